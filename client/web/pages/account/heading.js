@@ -6,7 +6,9 @@ import { account } from '../all/site.js';
 import { t } from '../all/words.js';
 
 function markTab() {
-  const tabs = [.../** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll('.tabs a'))].filter(tab => tab.pathname === location.pathname);
+  const tabs = [.../** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll('.tabs a'))].filter(
+    tab => tab.pathname === location.pathname,
+  );
   const current = tabs.find(tab => tab.hash === location.hash) ?? tabs[0];
   for (const tab of tabs) set(tab, { 'aria-current': tab === current && 'true' });
   // On a phone, the later tabs are beyond the edge of the screen.

@@ -24,7 +24,8 @@
  */
 
 const sum = (/** @type {number[]} */ amounts) => amounts.reduce((a, b) => a + b, 0);
-export const isUnderWay = (/** @type {Summary} */ { payments }) => payments.some(({ state }) => ['pending', 'cancelling'].includes(state));
+export const isUnderWay = (/** @type {Summary} */ { payments }) =>
+  payments.some(({ state }) => ['pending', 'cancelling'].includes(state));
 export const isPayable = (/** @type {Summary} */ { kind, balance }) => kind === 'invoice' && balance > 0;
 
 /**
@@ -33,16 +34,32 @@ export const isPayable = (/** @type {Summary} */ { kind, balance }) => kind === 
  */
 export function nameOf({ terms, restores }, number) {
   const restore = restores?.findLast(({ invoices }) => number > invoices);
-  return [terms.sale, restore?.series, String(number - (restore?.invoices ?? 0)).padStart(4, '0')].filter(Boolean).join('-');
+  return [terms.sale, restore?.series, String(number - (restore?.invoices ?? 0)).padStart(4, '0')]
+    .filter(Boolean)
+    .join('-');
 }
 
 /** @param {Api['OwnDocument']} own @returns {Summary} */
 export function summaryOfDocument({ total, paid, balance, statement: { document, credited, payments } }) {
   const { kind, number, sale, position, currency, issued, due } = document;
   return {
-    kind, number, sale, position, currency, issued, due, total, paid, balance, credited, payments,
-    corrects: document.corrects_number, title: document.sale_title, lots: document.lines.map(line => line.lot),
-    path: `/api/ledger/documents/${encodeURIComponent(number)}/pdf`, isPdf: true,
+    kind,
+    number,
+    sale,
+    position,
+    currency,
+    issued,
+    due,
+    total,
+    paid,
+    balance,
+    credited,
+    payments,
+    corrects: document.corrects_number,
+    title: document.sale_title,
+    lots: document.lines.map(line => line.lot),
+    path: `/api/ledger/documents/${encodeURIComponent(number)}/pdf`,
+    isPdf: true,
   };
 }
 
@@ -52,8 +69,22 @@ export function summaryOfInvoice(view, { number, corrects, time, lines, credited
   const total = sum(lines.flatMap(line => Object.values(line.charges)));
   const paid = sum(payments.filter(({ state }) => state === 'made').map(one => one.amount));
   return {
-    kind: corrects ? 'credit_note' : 'invoice', number: nameOf(view, number), corrects: corrects ? nameOf(view, corrects) : '', sale, title, position: number,
-    currency: limit.currency, issued: time, due: 0, total, paid, credited, balance: corrects ? 0 : total - credited - paid, payments,
-    lots: lines.map(line => line.lot), path: `/api/sales/${sale}/invoices/${number}/document`, isPdf: false,
+    kind: corrects ? 'credit_note' : 'invoice',
+    number: nameOf(view, number),
+    corrects: corrects ? nameOf(view, corrects) : '',
+    sale,
+    title,
+    position: number,
+    currency: limit.currency,
+    issued: time,
+    due: 0,
+    total,
+    paid,
+    credited,
+    balance: corrects ? 0 : total - credited - paid,
+    payments,
+    lots: lines.map(line => line.lot),
+    path: `/api/sales/${sale}/invoices/${number}/document`,
+    isPdf: false,
   };
 }

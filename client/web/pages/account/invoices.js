@@ -40,8 +40,10 @@ async function readDocuments() {
   /** @type {Api['OwnDocuments'] | null} */
   const own = await ifThere(whole('/api/ledger/documents', 'documents', 'after'));
   if (own) return own.documents.map(summaryOfDocument);
-  const inSale = async (/** @type {Api['SaleView']} */ sale) => /** @type {Api['Invoices']} */ (await whole(`/api/sales/${sale.terms.sale}/invoices`, 'invoices'))
-    .invoices.map(invoice => summaryOfInvoice(sale, invoice));
+  const inSale = async (/** @type {Api['SaleView']} */ sale) =>
+    /** @type {Api['Invoices']} */ (await whole(`/api/sales/${sale.terms.sale}/invoices`, 'invoices')).invoices.map(
+      invoice => summaryOfInvoice(sale, invoice),
+    );
   return (await Promise.all(knownSales.map(inSale))).flat();
 }
 
@@ -56,7 +58,12 @@ export async function readInvoices(sales = knownSales) {
     const open = read.some(isUnderWay) ? await ifThere(gavel.get('/api/ledger/checkouts')) : null;
     if (read.some(isPayable) && !provider?.name) provider = await showProvider('/api/ledger/provider');
     if (reading !== readings) return;
-    const settled = read.find(one => one.kind === 'invoice' && one.balance <= 0 && documents.some(old => old.number === one.number && isUnderWay(old)));
+    const settled = read.find(
+      one =>
+        one.kind === 'invoice' &&
+        one.balance <= 0 &&
+        documents.some(old => old.number === one.number && isUnderWay(old)),
+    );
     if (settled) notice('lead', t('Payment received'), t('Invoice {0}', settled.number));
     documents = read.sort((a, b) => b.issued - a.issued || a.position - b.position);
     checkouts = new Map(open?.payments.filter(one => one.url).map(one => [one.document, one.url]));
@@ -67,21 +74,29 @@ export async function readInvoices(sales = knownSales) {
     goToCheckout(address);
   } finally {
     if (reading === readings && account.me && documents.some(isUnderWay))
-      nextRead = setTimeout(() => readInvoices().catch(complain), pause = Math.min(1.2 * pause, 10000));
+      nextRead = setTimeout(() => readInvoices().catch(complain), (pause = Math.min(1.2 * pause, 10000)));
   }
 }
 
 export const isBilled = (/** @type {string} */ sale, /** @type {string} */ lot) =>
   documents.some(one => one.kind === 'invoice' && one.sale === sale && one.lots.includes(lot));
-export const amountIn = (/** @type {Summary} */ { currency }, /** @type {number} */ minor) => money({ minor, currency }, true);
+export const amountIn = (/** @type {Summary} */ { currency }, /** @type {number} */ minor) =>
+  money({ minor, currency }, true);
 
 /** @param {Summary} shown */
 async function pay(shown) {
   fill($('notice'));
   provider = await showProvider('/api/ledger/provider');
   // A provider with its own page asks for confirmation there.
-  if (!provider?.checkout && !await confirmed(t('Pay invoice {0}?', shown.number), [testNotice(provider), el('p.figure.fig', amountIn(shown, shown.balance))],
-    provider?.test ? t('Simulate payment') : t('Pay now'))) return;
+  if (
+    !provider?.checkout &&
+    !(await confirmed(
+      t('Pay invoice {0}?', shown.number),
+      [testNotice(provider), el('p.figure.fig', amountIn(shown, shown.balance))],
+      provider?.test ? t('Simulate payment') : t('Pay now'),
+    ))
+  )
+    return;
   // No event announces a refund or a credit note, so the balance is read again.
   await readInvoices();
   if (!documents.some(one => one.number === shown.number && one.balance === shown.balance))
@@ -94,26 +109,41 @@ async function pay(shown) {
 /** @param {Summary} one */
 function statusOf(one) {
   const { kind, balance, due } = one;
-  if (kind === 'settlement') return balance > 0 ? el('span.st.watch', t('Payout pending')) : el('span.st.lead', balance ? t('To repay: {0}', amountIn(one, -balance)) : t('Paid out'));
+  if (kind === 'settlement')
+    return balance > 0
+      ? el('span.st.watch', t('Payout pending'))
+      : el('span.st.lead', balance ? t('To repay: {0}', amountIn(one, -balance)) : t('Paid out'));
   if (kind !== 'invoice') return undefined;
   if (isUnderWay(one)) return el('span.st.watch', t('Payment in progress'));
   if (balance < 0) return el('span.st.lead', t('Refund due: {0}', amountIn(one, -balance)));
-  if (!balance) return one.credited >= one.total && one.credited > 0 ? el('span.st.done', t('Cancelled')) : el('span.st.lead', t('Paid in full'));
-  return el('span.st.out', one.payments.at(-1)?.state === 'declined' ? t('Payment declined') : due ? t('Due {0}', day(due)) : t('Payment due'));
+  if (!balance)
+    return one.credited >= one.total && one.credited > 0
+      ? el('span.st.done', t('Cancelled'))
+      : el('span.st.lead', t('Paid in full'));
+  return el(
+    'span.st.out',
+    one.payments.at(-1)?.state === 'declined' ? t('Payment declined') : due ? t('Due {0}', day(due)) : t('Payment due'),
+  );
 }
 
 /** @param {Summary} one */
-const titleOf = ({ kind, number, corrects }) => ({
-  invoice: t('Invoice {0}', number), credit_note: t('Credit note {0} for invoice {1}', number, corrects),
-  settlement: t('Settlement {0}', number), settlement_correction: t('Correction {0} to settlement {1}', number, corrects),
-})[kind];
+const titleOf = ({ kind, number, corrects }) =>
+  ({
+    invoice: t('Invoice {0}', number),
+    credit_note: t('Credit note {0} for invoice {1}', number, corrects),
+    settlement: t('Settlement {0}', number),
+    settlement_correction: t('Correction {0} to settlement {1}', number, corrects),
+  })[kind];
 
 /** @param {Summary} one @param {boolean} isFirstDue */
 function actionFor(one, isFirstDue) {
   const name = isFirstDue ? 'button.main' : 'button';
   if (!isPayable(one) || !one.sale) return undefined;
   if (!isUnderWay(one)) return button(name, t('Pay {0}', amountIn(one, one.balance)), () => pay(one).catch(complain));
-  return checkouts.has(one.number) && button(name, t('Continue to payment'), () => goToCheckout(checkouts.get(one.number) ?? ''));
+  return (
+    checkouts.has(one.number) &&
+    button(name, t('Continue to payment'), () => goToCheckout(checkouts.get(one.number) ?? ''))
+  );
 }
 
 /** Shows the balance and its payment. The server renders the document itself. @param {Summary} one @param {boolean} isFirstDue */
@@ -121,24 +151,47 @@ function articleOf(one, isFirstDue) {
   const { corrects, credited, paid } = one;
   const last = one.payments.at(-1);
   const address = url(one.isPdf ? one.path : `${one.path}?language=${language === 'de' ? 'de' : 'en'}`);
-  const facts = [`${one.sale ? one.title : t('Shop')}.`, !corrects && credited > 0 && t('Credited: {0}.', amountIn(one, credited)),
-    !corrects && paid > 0 && t('Paid: {0}.', amountIn(one, paid))];
-  return el(isPayable(one) ? 'article.invoice.stack.due' : 'article.invoice.stack',
-    el('div', el('p.spread.small', link('a.tap', one.isPdf ? `${titleOf(one)} (PDF)` : titleOf(one), address), statusOf(one)),
-      el('p.price.fig', amountIn(one, one.total)), el('p.small.quiet', facts.filter(Boolean).join(' '))),
+  const facts = [
+    `${one.sale ? one.title : t('Shop')}.`,
+    !corrects && credited > 0 && t('Credited: {0}.', amountIn(one, credited)),
+    !corrects && paid > 0 && t('Paid: {0}.', amountIn(one, paid)),
+  ];
+  return el(
+    isPayable(one) ? 'article.invoice.stack.due' : 'article.invoice.stack',
+    el(
+      'div',
+      el('p.spread.small', link('a.tap', one.isPdf ? `${titleOf(one)} (PDF)` : titleOf(one), address), statusOf(one)),
+      el('p.price.fig', amountIn(one, one.total)),
+      el('p.small.quiet', facts.filter(Boolean).join(' ')),
+    ),
     last?.state === 'declined' && last.reason && isPayable(one) && el('p.wrong.small', t('Reason: {0}', last.reason)),
-    last && hadNoCheckout(last.reason) && isPayable(one) && el('p.wrong.small', `${t('Card payment unavailable')}. ${t('Reason: {0}', last.reason)}`),
-    isBackFromCheckout && isUnderWay(one) && el('p.small', t('If you have paid, the confirmation will appear here. Do not pay again.')),
-    actionFor(one, isFirstDue));
+    last &&
+      hadNoCheckout(last.reason) &&
+      isPayable(one) &&
+      el('p.wrong.small', `${t('Card payment unavailable')}. ${t('Reason: {0}', last.reason)}`),
+    isBackFromCheckout &&
+      isUnderWay(one) &&
+      el('p.small', t('If you have paid, the confirmation will appear here. Do not pay again.')),
+    actionFor(one, isFirstDue),
+  );
 }
 
 /** @param {boolean} awaitsInvoice whether the visitor has won a lot that is on no invoice yet @param {string} [sale] shows only this sale's documents */
 export function drawInvoices(awaitsInvoice, sale) {
-  const all = documents.filter(one => !sale || one.sale === sale).sort((a, b) => Number(isPayable(b)) - Number(isPayable(a)));
-  const [bought, sold] = [false, true].map(isSettlement => all.filter(one => one.kind.startsWith('settlement') === isSettlement));
+  const all = documents
+    .filter(one => !sale || one.sale === sale)
+    .sort((a, b) => Number(isPayable(b)) - Number(isPayable(a)));
+  const [bought, sold] = [false, true].map(isSettlement =>
+    all.filter(one => one.kind.startsWith('settlement') === isSettlement),
+  );
   fill($('issued'), ...bought.map((one, i) => articleOf(one, i === 0)));
   fill($('settled'), ...sold.map(one => articleOf(one, false)));
   $('settlements').hidden = !sold.length;
   $('test-mode').hidden = !bought.length;
-  fill($('unbilled'), awaitsInvoice ? t('Your invoice will appear here once the auction house issues it.') : !bought.length && t('You have no invoices.'));
+  fill(
+    $('unbilled'),
+    awaitsInvoice
+      ? t('Your invoice will appear here once the auction house issues it.')
+      : !bought.length && t('You have no invoices.'),
+  );
 }

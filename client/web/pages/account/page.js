@@ -31,7 +31,8 @@ const parts = new Map();
 const cards = new Map();
 
 const now = () => performance.now() + clockOffset;
-const awaitsInvoice = () => sales.some(sale => sale.lots.some(own => own.fate === 'won' && !isBilled(sale.sale, own.view.number)));
+const awaitsInvoice = () =>
+  sales.some(sale => sale.lots.some(own => own.fate === 'won' && !isBilled(sale.sale, own.view.number)));
 
 /** @param {string} key @param {() => HTMLElement} build */
 function partOf(key, build) {
@@ -43,7 +44,14 @@ function partOf(key, build) {
 /** @param {Sale} sale @param {OwnLot} own @returns {[string, string]} the label and the address of the row's link */
 function actionFor(sale, { fate, view }) {
   if (fate === 'won' && isBilled(sale.sale, view.number)) return [t('View invoice'), '#invoices'];
-  const label = { offered: t('View offer'), outbid: t('Bid again'), leads: t('Raise bid'), waits: t('Edit bid'), won: t('View lot'), lost: t('View lot') }[fate];
+  const label = {
+    offered: t('View offer'),
+    outbid: t('Bid again'),
+    leads: t('Raise bid'),
+    waits: t('Edit bid'),
+    won: t('View lot'),
+    lost: t('View lot'),
+  }[fate];
   return [label, lotUrl(sale.sale, view.number)];
 }
 
@@ -51,16 +59,37 @@ function actionFor(sale, { fate, view }) {
 function rowOf(sale, own) {
   const { terms, view, fate, highest } = own;
   const lot = { sale: sale.sale, terms, view, now: now() };
-  const row = partOf(`${sale.sale}/${view.number}`,
-    () => el('li', set(el('img.thumb'), { alt: '', loading: 'lazy' }), el('div.what', el('a'), el('p')), el('p.price'), el('a.button.act')));
-  const [image, name, state, price, action] = /** @type {NodeListOf<HTMLElement>} */ (row.querySelectorAll('img, .what > *, .price, .act'));
+  const row = partOf(`${sale.sale}/${view.number}`, () =>
+    el(
+      'li',
+      set(el('img.thumb'), { alt: '', loading: 'lazy' }),
+      el('div.what', el('a'), el('p')),
+      el('p.price'),
+      el('a.button.act'),
+    ),
+  );
+  const [image, name, state, price, action] = /** @type {NodeListOf<HTMLElement>} */ (
+    row.querySelectorAll('img, .what > *, .price, .act')
+  );
   const [label, href] = actionFor(sale, own);
   const ownBid = money({ ...view.price, minor: highest });
   show(image, picturesOf(sale.sale, terms)[0]);
   set(fill(name, ...nameOf(terms)), { href: lotUrl(sale.sale, view.number) });
-  fill(state, standingOf(fate, highest), ' ', !['won', 'offered'].includes(fate) && el('span.quiet', isCountingDown(lot) && `${t('Closes in')} `, timeOrState(lot)));
-  fill(price, el('span.cap', priceLabel(lot)), el('span.fig', fate === 'offered' ? money(view.price) : priceText(lot)),
-    highest > 0 && !hasEnded(view) && el('span.cap', terms.kind === 'english' ? t('Your maximum {0}', ownBid) : t('Your bid {0}', ownBid)));
+  fill(
+    state,
+    standingOf(fate, highest),
+    ' ',
+    !['won', 'offered'].includes(fate) &&
+      el('span.quiet', isCountingDown(lot) && `${t('Closes in')} `, timeOrState(lot)),
+  );
+  fill(
+    price,
+    el('span.cap', priceLabel(lot)),
+    el('span.fig', fate === 'offered' ? money(view.price) : priceText(lot)),
+    highest > 0 &&
+      !hasEnded(view) &&
+      el('span.cap', terms.kind === 'english' ? t('Your maximum {0}', ownBid) : t('Your bid {0}', ownBid)),
+  );
   set(fill(action, label, el('span.sr', `, ${t('Lot {0}', view.number)}`)), { href });
   return row;
 }
@@ -72,24 +101,37 @@ function sectionOf(sale) {
   const amount = (/** @type {number} */ minor) => money({ minor, currency: sale.currency });
   fill(heading, sale.title);
   if (!sale.available) fill(about, el('span.st.out', t('Temporarily unavailable')));
-  else fill(about, `${t('Paddle {0}', sale.paddle)}. `, sale.limit > 0 && !sale.lots.every(own => hasEnded(own.view))
-    && t('Your bids use {0} of your {1} bidding limit.', amount(sale.committed), amount(sale.limit)));
-  arrange(list, sale.lots.toSorted((a, b) => urgency.indexOf(a.fate) - urgency.indexOf(b.fate)).map(own => rowOf(sale, own)));
+  else
+    fill(
+      about,
+      `${t('Paddle {0}', sale.paddle)}. `,
+      sale.limit > 0 &&
+        !sale.lots.every(own => hasEnded(own.view)) &&
+        t('Your bids use {0} of your {1} bidding limit.', amount(sale.committed), amount(sale.limit)),
+    );
+  arrange(
+    list,
+    sale.lots.toSorted((a, b) => urgency.indexOf(a.fate) - urgency.indexOf(b.fate)).map(own => rowOf(sale, own)),
+  );
   return section;
 }
 
 function drawWatchlist() {
-  arrange($('watched'), watchlist.lots.map(({ sale, lot, terms, view }) => {
-    const card = cards.get(`${sale}/${lot}`) ?? new Card();
-    const own = sales.find(one => one.sale === sale)?.lots.find(one => one.view.number === lot);
-    cards.set(`${sale}/${lot}`, card);
-    return card.draw({ sale, terms, view, now: now() }, own && standingOf(own.fate, own.highest));
-  }));
+  arrange(
+    $('watched'),
+    watchlist.lots.map(({ sale, lot, terms, view }) => {
+      const card = cards.get(`${sale}/${lot}`) ?? new Card();
+      const own = sales.find(one => one.sale === sale)?.lots.find(one => one.view.number === lot);
+      cards.set(`${sale}/${lot}`, card);
+      return card.draw({ sale, terms, view, now: now() }, own && standingOf(own.fate, own.highest));
+    }),
+  );
   $('no-watched').hidden = watchlist.lots.length > 0;
 }
 
 function draw() {
-  const rank = (/** @type {Sale} */ sale) => Math.min(urgency.length, ...sale.lots.map(own => urgency.indexOf(own.fate)));
+  const rank = (/** @type {Sale} */ sale) =>
+    Math.min(urgency.length, ...sale.lots.map(own => urgency.indexOf(own.fate)));
   const shown = sales.filter(sale => sale.lots.length > 0 || !sale.available).sort((a, b) => rank(a) - rank(b));
   const due = invoices.all().find(isPayable);
   arrange($('sales'), shown.map(sectionOf));
@@ -97,11 +139,17 @@ function draw() {
   drawWatchlist();
   drawInvoices(awaitsInvoice());
   $('due').hidden = !due;
-  if (due) fill($('due'), el('span', el('span.st.out', t('Payment due')), ' ', amountIn(due, due.balance)), link('a.tap', t('View and pay'), '#invoices'));
+  if (due)
+    fill(
+      $('due'),
+      el('span', el('span.st.out', t('Payment due')), ' ', amountIn(due, due.balance)),
+      link('a.tap', t('View and pay'), '#invoices'),
+    );
 }
 
 /** Returns the parts of a sale's view that its invoices need. @param {Sale} sale */
-const viewOf = ({ sale, title, currency, restores }) => /** @type {Api['SaleView']} */ ({ terms: { sale, title, limit: { minor: 0, currency } }, restores });
+const viewOf = ({ sale, title, currency, restores }) =>
+  /** @type {Api['SaleView']} */ ({ terms: { sale, title, limit: { minor: 0, currency } }, restores });
 
 /** Invoices are read once, and then only while one is expected or unpaid. @param {boolean} all */
 async function read(all) {

@@ -12,29 +12,51 @@ const notCountries = 'AC AN BU CP CQ CS DD DG DY EA EU EZ FX HV IC NH QO RH SU T
 function countries() {
   const names = new Intl.DisplayNames(language, { type: 'region', fallback: 'none' });
   const letters = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ'];
-  return letters.flatMap(first => letters.map(second => first + second)).filter(code => names.of(code) && !notCountries.includes(code))
-    .map(code => [code, names.of(code) ?? code]).sort((a, b) => a[1].localeCompare(b[1], language));
+  return letters
+    .flatMap(first => letters.map(second => first + second))
+    .filter(code => names.of(code) && !notCountries.includes(code))
+    .map(code => [code, names.of(code) ?? code])
+    .sort((a, b) => a[1].localeCompare(b[1], language));
 }
 
 /** A value that is not among the options is kept, because staff may have entered it. @param {string[][]} options @param {string} chosen */
 export function select(options, chosen) {
   const all = options.some(([value]) => value === chosen) ? options : [[chosen, chosen], ...options];
-  return el('select', ...all.map(([value, label]) => set(el('option', label), { value, selected: value === chosen && '' })));
+  return el(
+    'select',
+    ...all.map(([value, label]) => set(el('option', label), { value, selected: value === chosen && '' })),
+  );
 }
 
 /** @param {string} label @param {string} name @param {string | undefined} value @param {Record<string, unknown>} attributes */
-export const optional = (label, name, value, attributes) => field(label, { name, value, required: false, ...attributes });
+export const optional = (label, name, value, attributes) =>
+  field(label, { name, value, required: false, ...attributes });
 
 /** @param {'billing' | 'delivery'} kind @param {string} legend @param {Api['Address'] | undefined} address */
 export function addressFields(kind, legend, address) {
-  const about = (/** @type {string} */ part, /** @type {string} */ token) => ({ name: `${kind}_${part}`, autocomplete: `${kind === 'billing' ? kind : 'shipping'} ${token}` });
-  const line = (/** @type {string} */ label, /** @type {typeof addressParts[number]} */ part, /** @type {string} */ token) =>
-    optional(label, '', address?.[part], about(part, token));
-  return el('fieldset.stack', el('legend', legend),
-    labelled(t('Street and number'), set(el('textarea', address?.street), { rows: 2, ...about('street', 'street-address') })),
+  const about = (/** @type {string} */ part, /** @type {string} */ token) => ({
+    name: `${kind}_${part}`,
+    autocomplete: `${kind === 'billing' ? kind : 'shipping'} ${token}`,
+  });
+  const line = (
+    /** @type {string} */ label,
+    /** @type {typeof addressParts[number]} */ part,
+    /** @type {string} */ token,
+  ) => optional(label, '', address?.[part], about(part, token));
+  return el(
+    'fieldset.stack',
+    el('legend', legend),
+    labelled(
+      t('Street and number'),
+      set(el('textarea', address?.street), { rows: 2, ...about('street', 'street-address') }),
+    ),
     el('div.pair', line(t('Postcode'), 'postcode', 'postal-code'), line(t('City'), 'city', 'address-level2')),
-    el('div.pair', labelled(t('Country'), set(select(countries(), address?.country ?? ''), about('country', 'country'))),
-      line(t('State (optional)'), 'region', 'address-level1')));
+    el(
+      'div.pair',
+      labelled(t('Country'), set(select(countries(), address?.country ?? ''), about('country', 'country'))),
+      line(t('State (optional)'), 'region', 'address-level1'),
+    ),
+  );
 }
 
 /** @param {string} kind @param {(name: string) => string} text reads a field */

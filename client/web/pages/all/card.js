@@ -13,8 +13,25 @@ export class Card {
   #bid = el('p.bid');
   #closes = el('p.closes');
   #flag = el('p.flag');
-  #save = set(el('button.save', svg('svg', { class: 'icon', viewBox: '0 0 20 20', 'aria-hidden': 'true' }, svg('path', { d: 'M5 3h10v14l-5-4-5 4z' }))), { type: 'button' });
-  element = el('li.card', this.#image, el('h3', this.#link), this.#estimate, el('div.state', this.#bid, this.#closes, this.#flag), this.#save);
+  #save = set(
+    el(
+      'button.save',
+      svg(
+        'svg',
+        { class: 'icon', viewBox: '0 0 20 20', 'aria-hidden': 'true' },
+        svg('path', { d: 'M5 3h10v14l-5-4-5 4z' }),
+      ),
+    ),
+    { type: 'button' },
+  );
+  element = el(
+    'li.card',
+    this.#image,
+    el('h3', this.#link),
+    this.#estimate,
+    el('div.state', this.#bid, this.#closes, this.#flag),
+    this.#save,
+  );
 
   /** @param {boolean} [urgent] whether the card is in the first row, whose pictures load before all others */
   constructor(urgent = false) {
@@ -31,12 +48,23 @@ export class Card {
     show(this.#image, picturesOf(sale, terms)[0], '(min-width: 900px) 300px, 130px');
     set(fill(this.#link, ...nameOf(terms)), { href: lotUrl(sale, view.number) });
     fill(this.#estimate, estimate(terms));
-    fill(this.#bid, view.bids > 0 && el('span.sr', `${priceLabel(lot)} `), el('span.price.fig', price || '–'), ' ',
-      price && el(isCrowded ? 'span.sr' : standing ? 'span.small.quiet.wide' : 'span.small.quiet', bidCount(lot)));
-    fill(this.#closes, isCountingDown(lot) && `${t('Closes in')} `, el(endsSoon(lot) ? 'span.left.fig.soon' : 'span.left.fig', timeOrState(lot)));
+    fill(
+      this.#bid,
+      view.bids > 0 && el('span.sr', `${priceLabel(lot)} `),
+      el('span.price.fig', price || '–'),
+      ' ',
+      price && el(isCrowded ? 'span.sr' : standing ? 'span.small.quiet.wide' : 'span.small.quiet', bidCount(lot)),
+    );
+    fill(
+      this.#closes,
+      isCountingDown(lot) && `${t('Closes in')} `,
+      el(endsSoon(lot) ? 'span.left.fig.soon' : 'span.left.fig', timeOrState(lot)),
+    );
     fill(this.#flag, standing);
     set(this.#save, {
-      'aria-label': t('Watch lot {0}', view.number), 'aria-pressed': String(isWatched(sale, view.number)), onclick: () => toggleWatched(sale, view.number),
+      'aria-label': t('Watch lot {0}', view.number),
+      'aria-pressed': String(isWatched(sale, view.number)),
+      onclick: () => toggleWatched(sale, view.number),
     });
     return set(this.element, { 'data-lot': view.number });
   }

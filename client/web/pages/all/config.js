@@ -9,5 +9,6 @@ export const config = JSON.parse(document.getElementById('data')?.textContent ??
 /** Returns the address of a path of this site, which may be served under a sub-path. @param {string} path */
 export const url = path => config.base + path;
 export const saleUrl = (/** @type {string} */ sale) => url(`/sales/${sale}`);
-export const lotUrl = (/** @type {string} */ sale, /** @type {string} */ lot) => `${saleUrl(sale)}/lots/${encodeURIComponent(lot)}`;
+export const lotUrl = (/** @type {string} */ sale, /** @type {string} */ lot) =>
+  `${saleUrl(sale)}/lots/${encodeURIComponent(lot)}`;
 export const houseName = config.house.name || 'Gavel';

@@ -4,10 +4,10 @@
 export const reactionTime = 750;
 
 let pointerDownAt = 0;
-addEventListener('pointerdown', event => pointerDownAt = event.timeStamp, { capture: true });
+addEventListener('pointerdown', event => (pointerDownAt = event.timeStamp), { capture: true });
 
 /** A click fires on release, but the person decided when the finger went down. @param {UIEvent} event */
-const decidedAt = event => event.type === 'click' && event.detail > 0 ? pointerDownAt : event.timeStamp;
+const decidedAt = event => (event.type === 'click' && event.detail > 0 ? pointerDownAt : event.timeStamp);
 
 export class Display {
   /** Describes everything on the screen that decides what the control does. */

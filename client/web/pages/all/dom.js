@@ -6,7 +6,8 @@ export const $ = (/** @type {string} */ id) => /** @type {HTMLElement} */ (docum
 export const input = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ ($(id));
 
 /** @param {Child[]} children */
-const nodes = children => children.flatMap(child => child instanceof Node ? [child] : child || child === 0 ? [new Text(String(child))] : []);
+const nodes = children =>
+  children.flatMap(child => (child instanceof Node ? [child] : child || child === 0 ? [new Text(String(child))] : []));
 
 /**
  * @template {HTMLElement | SVGElement} E
@@ -28,7 +29,8 @@ export function set(element, attributes) {
  */
 export function fill(element, ...children) {
   const wanted = nodes(children);
-  const same = wanted.length === element.childNodes.length && wanted.every((node, i) => node.isEqualNode(element.childNodes[i]));
+  const same =
+    wanted.length === element.childNodes.length && wanted.every((node, i) => node.isEqualNode(element.childNodes[i]));
   if (!same) element.replaceChildren(...wanted);
   return element;
 }
@@ -40,12 +42,14 @@ export function el(name, ...children) {
 }
 
 /** @param {string} tag @param {Record<string, unknown>} attributes @param {Child[]} children */
-export const svg = (tag, attributes, ...children) => fill(set(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes), ...children);
+export const svg = (tag, attributes, ...children) =>
+  fill(set(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes), ...children);
 
 /** @param {string} name @param {Child} label @param {() => unknown} onclick */
 export const button = (name, label, onclick) => set(el(name, label), { type: 'button', onclick });
 
-export const link = (/** @type {string} */ name, /** @type {Child} */ label, /** @type {string} */ href) => set(el(name, label), { href });
+export const link = (/** @type {string} */ name, /** @type {Child} */ label, /** @type {string} */ href) =>
+  set(el(name, label), { href });
 
 /**
  * Makes `wanted` the children of the list, and moves as few as possible, so that the focused one keeps its focus.
@@ -64,7 +68,8 @@ export const labelled = (label, control) => el('label.field', el('span.small', l
 export const field = (label, attributes) => labelled(label, set(el('input'), { required: '', ...attributes }));
 
 /** @param {string} label @param {Record<string, unknown>} attributes */
-export const checkbox = (label, attributes) => el('label.check', set(el('input'), { type: 'checkbox', ...attributes }), label);
+export const checkbox = (label, attributes) =>
+  el('label.check', set(el('input'), { type: 'checkbox', ...attributes }), label);
 
 export const percent = (/** @type {number} */ share) => `${(100 * Math.max(0, Math.min(1, share))).toFixed(2)}%`;
 

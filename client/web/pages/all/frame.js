@@ -8,11 +8,13 @@ import { t, translatePage } from './words.js';
 const { house } = config;
 let paddle = 0;
 
-export const setTitle = (/** @type {string} */ title) => document.title = `${title} – ${houseName}`;
+export const setTitle = (/** @type {string} */ title) => (document.title = `${title} – ${houseName}`);
 
 /** The relative luminance that WCAG defines. @param {number[]} channels red, green and blue, from 0 to 255 */
 function luminanceOf(channels) {
-  const [red, green, blue] = channels.map(value => value <= 10 ? value / 3294.6 : ((value / 255 + 0.055) / 1.055) ** 2.4);
+  const [red, green, blue] = channels.map(value =>
+    value <= 10 ? value / 3294.6 : ((value / 255 + 0.055) / 1.055) ** 2.4,
+  );
   return 0.2126 * red + 0.7152 * green + 0.0722 * blue;
 }
 
@@ -30,15 +32,29 @@ const logo = () => set(el('img.logo'), { src: url(house.logo || '/pages/all/icon
 /** A link to the home page for the staff pages, which have no room for a masthead. */
 export const homeLink = () => set(link('a.home', logo(), url('/')), { 'aria-label': houseName });
 
-const brand = () => set(el('a.brand', house.logo && logo(), el('span', houseName, house.tagline && el('small', house.tagline))), { href: url('/') });
+const brand = () =>
+  set(el('a.brand', house.logo && logo(), el('span', houseName, house.tagline && el('small', house.tagline))), {
+    href: url('/'),
+  });
 
 /** @param {string} current */
 function drawMasthead(current) {
-  const entry = (/** @type {string} */ label, /** @type {string} */ path) => set(link('a.wide', label, url(path)), { 'aria-current': path === current && 'page' });
-  const navigation = el('nav', entry(t('Sales'), '/'), entry(t('Results'), '/#past'), set(entry(t('Shop'), '/shop'), { id: 'to-shop' }),
+  const entry = (/** @type {string} */ label, /** @type {string} */ path) =>
+    set(link('a.wide', label, url(path)), { 'aria-current': path === current && 'page' });
+  const navigation = el(
+    'nav',
+    entry(t('Sales'), '/'),
+    entry(t('Results'), '/#past'),
+    set(entry(t('Shop'), '/shop'), { id: 'to-shop' }),
     (house.address || house.email || house.phone) && link('a.wide', t('Contact'), '#contact'),
-    set(entry(t('Back office'), '/office'), { id: 'to-office', hidden: '' }), set(el('span'), { id: 'me' }));
-  fill($('mast'), link('a.skip', t('Skip to content'), '#main'), el('div.wrap', brand(), set(navigation, { 'aria-label': t('Main') })));
+    set(entry(t('Back office'), '/office'), { id: 'to-office', hidden: '' }),
+    set(el('span'), { id: 'me' }),
+  );
+  fill(
+    $('mast'),
+    link('a.skip', t('Skip to content'), '#main'),
+    el('div.wrap', brand(), set(navigation, { 'aria-label': t('Main') })),
+  );
 }
 
 /** An empty shop is of use only to a seller, who can list the first item. */
@@ -49,17 +65,37 @@ function drawShopEntry() {
 
 /** Stays until the visitor acts, so that no other notice can replace it. */
 function drawLoginState() {
-  const ended = [el('span.st.out', t('Your login has ended.')), ` ${t('Log in to see whether you are leading or outbid.')} `,
-    button('button.link.tap', t('Log in again'), () => logIn()), ' ', button('button.link.tap', t('Dismiss'), () => become(null))];
-  const totp = [el('span.st.out', t('Two-step login is required for staff.')), ' ', link('a.tap', t('Set up'), url('/account/settings#security'))];
-  fill($('login-state'), ...account.hasEnded ? ended : account.me?.totp_missing ? totp : []);
+  const ended = [
+    el('span.st.out', t('Your login has ended.')),
+    ` ${t('Log in to see whether you are leading or outbid.')} `,
+    button('button.link.tap', t('Log in again'), () => logIn()),
+    ' ',
+    button('button.link.tap', t('Dismiss'), () => become(null)),
+  ];
+  const totp = [
+    el('span.st.out', t('Two-step login is required for staff.')),
+    ' ',
+    link('a.tap', t('Set up'), url('/account/settings#security')),
+  ];
+  fill($('login-state'), ...(account.hasEnded ? ended : account.me?.totp_missing ? totp : []));
 }
 
 function drawMe() {
   $('to-office').hidden = !isStaff() && !account.me?.profile.clerk;
-  if (!account.me) return void fill($('me'), button('button.link', t('Log in'), () => logIn()));
-  const own = el('a', el('span', t('Account')), paddle > 0 && el('span.paddle', el('span.sr', `${t('Paddle')} `), paddle));
-  fill($('me'), set(own, { href: url('/account'), 'aria-current': location.pathname.startsWith(url('/account')) && 'page' }));
+  if (!account.me)
+    return void fill(
+      $('me'),
+      button('button.link', t('Log in'), () => logIn()),
+    );
+  const own = el(
+    'a',
+    el('span', t('Account')),
+    paddle > 0 && el('span.paddle', el('span.sr', `${t('Paddle')} `), paddle),
+  );
+  fill(
+    $('me'),
+    set(own, { href: url('/account'), 'aria-current': location.pathname.startsWith(url('/account')) && 'page' }),
+  );
 }
 
 /** Shows the visitor's paddle in this sale next to the link to the account. @param {number} number */
@@ -71,17 +107,36 @@ export function showPaddle(number) {
 
 function drawFooter() {
   /** @param {string} title @param {(HTMLElement | false | '')[]} links */
-  const column = (title, links) => links.some(Boolean) && el('div', el('h2', title), el('ul', ...links.map(one => one && el('li', one))));
-  const page = (/** @type {'legal' | 'privacy'} */ name, /** @type {string} */ label) => house.pages.includes(name) && link('a', label, url(`/${name}`));
-  fill($('contact'), el('div.wrap',
-    el('div.cols', brand(),
-      house.address && el('div', el('h2', t('Visit')), el('address.lines', house.address)),
-      column(t('Contact'), [house.email && link('a', house.email, `mailto:${house.email}`),
-        house.phone && link('a', house.phone, `tel:${house.phone.replace(/[^+\d]/g, '')}`)]),
-      column(t('Browse'), [link('a', t('Sales'), url('/')), config.shop !== 'none' && link('a', t('Shop'), url('/shop'))]),
-      column(t('Legal'), [page('privacy', t('Privacy policy')), page('legal', t('Legal notice'))])),
-    el('p.legal.spread', el('span', `© ${new Date().getFullYear()} ${houseName}`),
-      set(link('a.tap', t('Cluster status'), url('/house')), { id: 'house', hidden: '' }), el('span', t('Runs on Gavel'))))).hidden = false;
+  const column = (title, links) =>
+    links.some(Boolean) && el('div', el('h2', title), el('ul', ...links.map(one => one && el('li', one))));
+  const page = (/** @type {'legal' | 'privacy'} */ name, /** @type {string} */ label) =>
+    house.pages.includes(name) && link('a', label, url(`/${name}`));
+  fill(
+    $('contact'),
+    el(
+      'div.wrap',
+      el(
+        'div.cols',
+        brand(),
+        house.address && el('div', el('h2', t('Visit')), el('address.lines', house.address)),
+        column(t('Contact'), [
+          house.email && link('a', house.email, `mailto:${house.email}`),
+          house.phone && link('a', house.phone, `tel:${house.phone.replace(/[^+\d]/g, '')}`),
+        ]),
+        column(t('Browse'), [
+          link('a', t('Sales'), url('/')),
+          config.shop !== 'none' && link('a', t('Shop'), url('/shop')),
+        ]),
+        column(t('Legal'), [page('privacy', t('Privacy policy')), page('legal', t('Legal notice'))]),
+      ),
+      el(
+        'p.legal.spread',
+        el('span', `© ${new Date().getFullYear()} ${houseName}`),
+        set(link('a.tap', t('Cluster status'), url('/house')), { id: 'house', hidden: '' }),
+        el('span', t('Runs on Gavel')),
+      ),
+    ),
+  ).hidden = false;
 }
 
 /** Shows the footer's link to the cluster page if this visitor may open it. */

@@ -8,42 +8,91 @@ import { language, t } from './words.js';
 /** @typedef {'login' | 'create' | 'forgot'} Step */
 
 const verbatim = { autocapitalize: 'none', spellcheck: 'false' };
-const emailField = (/** @type {boolean} */ required) => field(t('E-mail address'),
-  { name: 'email', inputmode: 'email', autocomplete: 'email', pattern: '\\s*[^@\\s]+@[^@\\s]+\\.[^@\\s]+\\s*', ...verbatim, required: required && '' });
+const emailField = (/** @type {boolean} */ required) =>
+  field(t('E-mail address'), {
+    name: 'email',
+    inputmode: 'email',
+    autocomplete: 'email',
+    pattern: '\\s*[^@\\s]+@[^@\\s]+\\.[^@\\s]+\\s*',
+    ...verbatim,
+    required: required && '',
+  });
 const rememberBox = () => checkbox(t('Stay logged in for 30 days'), { name: 'remember', checked: '' });
 
-export const passwordField = (label = t('Password')) => field(label, { name: 'password', type: 'password', autocomplete: 'current-password' });
-export const codeField = (label = t('Code from your authenticator app, or a recovery code')) => field(label, { name: 'code', autocomplete: 'one-time-code', ...verbatim });
+export const passwordField = (label = t('Password')) =>
+  field(label, { name: 'password', type: 'password', autocomplete: 'current-password' });
+export const codeField = (label = t('Code from your authenticator app, or a recovery code')) =>
+  field(label, { name: 'code', autocomplete: 'one-time-code', ...verbatim });
 
 /** The cluster checks the length, because a browser does not count characters as it does. @param {string} label @param {string} name */
 export function newPasswordField(label, name) {
   const hint = el('span.cap', '\u00a0');
   const whole = field(label, { name, type: 'password', autocomplete: 'new-password' });
-  const tell = (/** @type {number} */ length) => hint.textContent = t('At least {0} characters. A few unrelated words make a good password.', length);
-  gavel.get('/api/account/policy').then(policy => tell(policy.minimum_length), error => tell(verdictOf(error) === 'needs_upgrade' ? 8 : 15));
+  const tell = (/** @type {number} */ length) =>
+    (hint.textContent = t('At least {0} characters. A few unrelated words make a good password.', length));
+  gavel.get('/api/account/policy').then(
+    policy => tell(policy.minimum_length),
+    error => tell(verdictOf(error) === 'needs_upgrade' ? 8 : 15),
+  );
   whole.append(hint);
   return whole;
 }
 
 /** Names this browser in the list of logins, such as "Firefox, Android". */
 function device() {
-  const first = (/** @type {Record<string, string>} */ names) => Object.entries(names).find(([mark]) => navigator.userAgent.includes(mark))?.[1];
-  return [first({ Edg: 'Edge', OPR: 'Opera', Firefox: 'Firefox', FxiOS: 'Firefox', Chrome: 'Chrome', CriOS: 'Chrome', Safari: 'Safari' }),
-    first({ Android: 'Android', iPhone: 'iPhone', iPad: 'iPad', Windows: 'Windows', 'Mac OS': 'macOS', CrOS: 'ChromeOS', Linux: 'Linux' })].filter(Boolean).join(', ');
+  const first = (/** @type {Record<string, string>} */ names) =>
+    Object.entries(names).find(([mark]) => navigator.userAgent.includes(mark))?.[1];
+  return [
+    first({
+      Edg: 'Edge',
+      OPR: 'Opera',
+      Firefox: 'Firefox',
+      FxiOS: 'Firefox',
+      Chrome: 'Chrome',
+      CriOS: 'Chrome',
+      Safari: 'Safari',
+    }),
+    first({
+      Android: 'Android',
+      iPhone: 'iPhone',
+      iPad: 'iPad',
+      Windows: 'Windows',
+      'Mac OS': 'macOS',
+      CrOS: 'ChromeOS',
+      Linux: 'Linux',
+    }),
+  ]
+    .filter(Boolean)
+    .join(', ');
 }
 
 /** Uses the older request if the cluster is not upgraded. @param {Promise<any>} request @param {() => Promise<any>} older */
-const orOlder = (request, older) => request.catch(error => verdictOf(error) === 'needs_upgrade' ? older() : Promise.reject(error));
+const orOlder = (request, older) =>
+  request.catch(error => (verdictOf(error) === 'needs_upgrade' ? older() : Promise.reject(error)));
 
 /** Asks for the password, and replaces this browser's login with a new one. The page keeps what the visitor has typed. */
 async function renewLogin() {
   /** @type {import('./words.js').Api['Logins']} */
   const { logins, totp } = await gavel.get('/api/account/logins');
   const name = account.me?.account ?? '';
-  const isRenewed = await ask(t('Confirm your password'), [el('p', t('For your security, log in again to make this change.')), passwordField(), totp && codeField()],
-    t('Confirm'), ({ password, code = '' }) => gavel.signIn({ name, password, code: code.trim(), remember: Boolean(account.me?.remembered_use), device: device() }));
+  const isRenewed = await ask(
+    t('Confirm your password'),
+    [el('p', t('For your security, log in again to make this change.')), passwordField(), totp && codeField()],
+    t('Confirm'),
+    ({ password, code = '' }) =>
+      gavel.signIn({
+        name,
+        password,
+        code: code.trim(),
+        remember: Boolean(account.me?.remembered_use),
+        device: device(),
+      }),
+  );
   // If this fails, the old login stays in the list of devices, where the visitor can end it.
-  if (isRenewed) await gavel.command('/api/account/logins/revoke', { login: logins.find(login => login.current)?.id }).catch(() => {});
+  if (isRenewed)
+    await gavel
+      .command('/api/account/logins/revoke', { login: logins.find(login => login.current)?.id })
+      .catch(() => {});
   return isRenewed;
 }
 
@@ -56,7 +105,7 @@ export async function commandWithRecentLogin(path, fields) {
     await gavel.command(path, fields);
   } catch (error) {
     if (!(error instanceof Refusal && error.message.includes('needs a recent login'))) throw error;
-    if (!await renewLogin()) return false;
+    if (!(await renewLogin())) return false;
     await gavel.command(path, fields);
   }
   return true;
@@ -71,20 +120,45 @@ function showCodeIfNeeded(place, error) {
 
 /** @param {(label: string, step: Step) => HTMLElement} goTo @param {string} name */
 function askForLogin(goTo, name) {
-  const nameField = field(t('E-mail address or user name'), { name: 'name', value: name, autocomplete: 'username', ...verbatim });
-  const secondFactor = set(el('div'), { hidden: '' });
-  return ask(t('Log in'), [nameField, passwordField(), secondFactor, rememberBox(),
-    el('p.spread', goTo(t('Create an account'), 'create'), goTo(t('Forgot your password?'), 'forgot')),
-  ], t('Log in'), async ({ name, password, code = '', remember }) => {
-    try {
-      const request = gavel.signIn({ name: name.trim(), password, code: code.trim(), remember: Boolean(remember), device: device() });
-      await become(await orOlder(request, () => gavel.logIn(name.trim(), password)));
-    } catch (error) {
-      showCodeIfNeeded(secondFactor, error);
-      if (verdictOf(error) !== 'wrong_password' || !name.includes('@')) throw error;
-      throw new Error(t('Incorrect address or password, or the address is not verified yet. To verify it, open the link in our e-mail. For a new link, select “Forgot your password?”.'), { cause: error });
-    }
+  const nameField = field(t('E-mail address or user name'), {
+    name: 'name',
+    value: name,
+    autocomplete: 'username',
+    ...verbatim,
   });
+  const secondFactor = set(el('div'), { hidden: '' });
+  return ask(
+    t('Log in'),
+    [
+      nameField,
+      passwordField(),
+      secondFactor,
+      rememberBox(),
+      el('p.spread', goTo(t('Create an account'), 'create'), goTo(t('Forgot your password?'), 'forgot')),
+    ],
+    t('Log in'),
+    async ({ name, password, code = '', remember }) => {
+      try {
+        const request = gavel.signIn({
+          name: name.trim(),
+          password,
+          code: code.trim(),
+          remember: Boolean(remember),
+          device: device(),
+        });
+        await become(await orOlder(request, () => gavel.logIn(name.trim(), password)));
+      } catch (error) {
+        showCodeIfNeeded(secondFactor, error);
+        if (verdictOf(error) !== 'wrong_password' || !name.includes('@')) throw error;
+        throw new Error(
+          t(
+            'Incorrect address or password, or the address is not verified yet. To verify it, open the link in our e-mail. For a new link, select “Forgot your password?”.',
+          ),
+          { cause: error },
+        );
+      }
+    },
+  );
 }
 
 /**
@@ -95,17 +169,40 @@ export async function logInByLink(token) {
   const secondFactor = set(el('div'), { hidden: '' });
   /** @type {unknown} A refusal that another password cannot fix. */
   let refusal;
-  const isDone = await ask(t('Confirm your password'), [el('p', t('Enter the password of the account that requested this link.')), passwordField(), secondFactor, rememberBox()],
-    t('Confirm'), async ({ password, code = '', remember }) => {
+  const isDone = await ask(
+    t('Confirm your password'),
+    [
+      el('p', t('Enter the password of the account that requested this link.')),
+      passwordField(),
+      secondFactor,
+      rememberBox(),
+    ],
+    t('Confirm'),
+    async ({ password, code = '', remember }) => {
       try {
-        await become(await gavel.signInByLink({ token, password, code: code.trim(), remember: Boolean(remember), device: device() }));
+        await become(
+          await gavel.signInByLink({
+            token,
+            password,
+            code: code.trim(),
+            remember: Boolean(remember),
+            device: device(),
+          }),
+        );
       } catch (error) {
         showCodeIfNeeded(secondFactor, error);
-        if (verdictOf(error) === 'wrong_password') throw new Error(t('Incorrect password. If you have forgotten the password of a new account, sign up again with this address.'), { cause: error });
+        if (verdictOf(error) === 'wrong_password')
+          throw new Error(
+            t(
+              'Incorrect password. If you have forgotten the password of a new account, sign up again with this address.',
+            ),
+            { cause: error },
+          );
         if (!['link_invalid', 'needs_upgrade'].includes(verdictOf(error))) throw error;
         refusal = error;
       }
-    });
+    },
+  );
   return refusal ? orOlder(Promise.reject(refusal), logIn) : isDone;
 }
 
@@ -115,36 +212,72 @@ function askForAccount(goTo) {
   const progress = set(el('p.small'), { role: 'status', hidden: '' });
   /** When many guests sign up at once, they wait their turn. @param {Promise<any>} request */
   const withProgress = request => {
-    const timer = setTimeout(() => fill(set(progress, { hidden: false }), t('Creating your account. This can take up to a minute, so keep this page open.')), 2000);
+    const timer = setTimeout(
+      () =>
+        fill(
+          set(progress, { hidden: false }),
+          t('Creating your account. This can take up to a minute, so keep this page open.'),
+        ),
+      2000,
+    );
     return request.finally(() => {
       clearTimeout(timer);
       progress.hidden = true;
     });
   };
-  return ask(t('Create an account'), [emailField(false),
-    field(t('User name (optional)'), { name: 'name', autocomplete: 'username', ...verbatim, required: false }),
-    newPasswordField(t('Password'), 'password'), rememberBox(), el('p', goTo(t('I already have an account'), 'login')), progress,
-  ], t('Sign up'), async values => {
-    const [name, email, { password }] = [values.name.trim(), values.email.trim(), values];
-    if (!name && !email) throw new Error(t('Enter an e-mail address or a user name.'));
-    const older = async () => {
-      if (!name) throw new Refusal(400, { verdict: 'name_needed', message: '' });
-      await gavel.post('/api/account/create', { name, password });
-      return gavel.logIn(name, password);
-    };
-    // If the address is refused, the next attempt must not create a second account.
-    if (!isCreated) await become(await orOlder(withProgress(gavel.signUp({ name, password, remember: Boolean(values.remember), device: device() })), older));
-    isCreated = true;
-    if (!email) return;
-    if (await orOlder(gavel.command('/api/person', { details: { email, language } }), async () => false)) tellLinkSent(email);
-    await account.onchange();
-  });
+  return ask(
+    t('Create an account'),
+    [
+      emailField(false),
+      field(t('User name (optional)'), { name: 'name', autocomplete: 'username', ...verbatim, required: false }),
+      newPasswordField(t('Password'), 'password'),
+      rememberBox(),
+      el('p', goTo(t('I already have an account'), 'login')),
+      progress,
+    ],
+    t('Sign up'),
+    async values => {
+      const [name, email, { password }] = [values.name.trim(), values.email.trim(), values];
+      if (!name && !email) throw new Error(t('Enter an e-mail address or a user name.'));
+      const older = async () => {
+        if (!name) throw new Refusal(400, { verdict: 'name_needed', message: '' });
+        await gavel.post('/api/account/create', { name, password });
+        return gavel.logIn(name, password);
+      };
+      // If the address is refused, the next attempt must not create a second account.
+      if (!isCreated)
+        await become(
+          await orOlder(
+            withProgress(gavel.signUp({ name, password, remember: Boolean(values.remember), device: device() })),
+            older,
+          ),
+        );
+      isCreated = true;
+      if (!email) return;
+      if (await orOlder(gavel.command('/api/person', { details: { email, language } }), async () => false))
+        tellLinkSent(email);
+      await account.onchange();
+    },
+  );
 }
 
 export async function askForReset() {
-  const isSent = await ask(t('Reset your password'), [el('p', t('Enter your account’s address. If it is not verified yet, you get a new verification link instead.')), emailField(true)], t('Send link'),
-    ({ email }) => gavel.post('/api/person/reset', { email: email.trim() }).catch(error => verdictOf(error) === 'not_open' || Promise.reject(error)));
-  if (isSent) inform(t('Check your e-mail'), [el('p', t('If this address belongs to an account, we have sent it a link. The link works for one hour.'))]);
+  const isSent = await ask(
+    t('Reset your password'),
+    [
+      el('p', t('Enter your account’s address. If it is not verified yet, you get a new verification link instead.')),
+      emailField(true),
+    ],
+    t('Send link'),
+    ({ email }) =>
+      gavel
+        .post('/api/person/reset', { email: email.trim() })
+        .catch(error => verdictOf(error) === 'not_open' || Promise.reject(error)),
+  );
+  if (isSent)
+    inform(t('Check your e-mail'), [
+      el('p', t('If this address belongs to an account, we have sent it a link. The link works for one hour.')),
+    ]);
 }
 
 /** @param {boolean} [creates] an account first @param {string} [name] @returns {Promise<boolean>} whether the visitor is logged in then */
@@ -163,9 +296,13 @@ export async function logIn(creates = false, name = '') {
   return Boolean(account.me);
 }
 
-export const loggedIn = async () => await hasLogin() || logIn();
+export const loggedIn = async () => (await hasLogin()) || logIn();
 
-export const logOut = () => gavel.logOut().catch(error => verdictOf(error) === 'no_session' || Promise.reject(error)).then(() => become(null), complain);
+export const logOut = () =>
+  gavel
+    .logOut()
+    .catch(error => verdictOf(error) === 'no_session' || Promise.reject(error))
+    .then(() => become(null), complain);
 
 export function accountButton() {
   if (!account.me) return button('button.link', t('Log in'), () => logIn());

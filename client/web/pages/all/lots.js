@@ -13,10 +13,13 @@ import { countdown, money, moneyRange, number, t } from './words.js';
  */
 
 export const hasEnded = (/** @type {Api['LotView']} */ view) => ['sold', 'passed', 'withdrawn'].includes(view.state);
-export const isPaused = (/** @type {Lot} */ { view, paused }) => view.state === 'paused' || (view.state === 'open' && Boolean(paused));
+export const isPaused = (/** @type {Lot} */ { view, paused }) =>
+  view.state === 'paused' || (view.state === 'open' && Boolean(paused));
 export const isSealed = (/** @type {Api['LotTerms']} */ terms) => ['sealed', 'vickrey'].includes(terms.kind);
-export const isCountingDown = (/** @type {Lot} */ lot) => lot.view.state === 'open' && lot.view.end > 0 && !isPaused(lot);
-export const endsSoon = (/** @type {Lot} */ { view, now }) => view.state === 'open' && (view.end ? view.end - now < 60000 : view.calls > 0);
+export const isCountingDown = (/** @type {Lot} */ lot) =>
+  lot.view.state === 'open' && lot.view.end > 0 && !isPaused(lot);
+export const endsSoon = (/** @type {Lot} */ { view, now }) =>
+  view.state === 'open' && (view.end ? view.end - now < 60000 : view.calls > 0);
 
 /** A Dutch price falls without an event, so it is computed from the time. @param {Api['LotTerms']} terms @param {Api['LotView']} view @param {number} now */
 export function currentPrice({ kind, start_price: start, fall, every, floor }, view, now) {
@@ -47,8 +50,11 @@ export function timeOrState(lot) {
   const { view, now } = lot;
   if (view.offered_to) return t('Offered');
   if (isPaused(lot)) return t('Paused');
-  if (view.state === 'open') return view.end ? countdown(view.end - now) : [t('Live'), t('Going once'), t('Going twice')][view.calls];
-  return { planned: t('Not yet open'), paused: '', sold: t('Sold'), passed: t('Not sold'), withdrawn: t('Withdrawn') }[view.state];
+  if (view.state === 'open')
+    return view.end ? countdown(view.end - now) : [t('Live'), t('Going once'), t('Going twice')][view.calls];
+  return { planned: t('Not yet open'), paused: '', sold: t('Sold'), passed: t('Not sold'), withdrawn: t('Withdrawn') }[
+    view.state
+  ];
 }
 
 /** Returns the estimate's amounts, or nothing. @param {Api['LotTerms']} terms */
@@ -57,17 +63,26 @@ export function estimateRange({ estimate_low: low, estimate_high: high, start_pr
   return low || high ? money({ minor: low || high, currency }) : '';
 }
 
-export const estimate = (/** @type {Api['LotTerms']} */ terms) => estimateRange(terms) && t('Estimate {0}', estimateRange(terms));
+export const estimate = (/** @type {Api['LotTerms']} */ terms) =>
+  estimateRange(terms) && t('Estimate {0}', estimateRange(terms));
 
 /** Returns the lot number and the title, for a heading or a link. @param {Api['LotTerms']} terms */
-export const nameOf = terms => [el('span.fig', el('span.sr', `${t('Lot')} `), terms.number, terms.marks && el('span.marks', terms.marks)), ' ', terms.title];
+export const nameOf = terms => [
+  el('span.fig', el('span.sr', `${t('Lot')} `), terms.number, terms.marks && el('span.marks', terms.marks)),
+  ' ',
+  terms.title,
+];
 
 /** Returns a bidder's standing as a shape and a word. @param {Api['MyLot']['fate']} fate @param {number} [highest] the bidder's highest valid bid */
 export function standingOf(fate, highest) {
   if (fate === 'outbid' && highest === 0) return el('span.st.out', t('Bid voided'));
   const [shape, word] = {
-    waits: ['watch', t('Bid placed')], leads: ['lead', t('Leading')], won: ['lead', t('Won')],
-    outbid: ['out', t('Outbid')], offered: ['out', t('Offered to you')], lost: ['done', t('Not won')],
+    waits: ['watch', t('Bid placed')],
+    leads: ['lead', t('Leading')],
+    won: ['lead', t('Won')],
+    outbid: ['out', t('Outbid')],
+    offered: ['out', t('Offered to you')],
+    lost: ['done', t('Not won')],
   }[fate];
   return el(`span.st.${shape}`, word);
 }

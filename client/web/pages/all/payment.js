@@ -6,8 +6,16 @@ import { t } from './words.js';
 /** @import { Api } from './words.js' */
 
 /** Returns the notice for a simulated or test payment, or nothing for a real one. @param {Api['ProviderInfo'] | undefined} provider */
-export const testNotice = provider => provider?.test && el('p.note.small.simulated', el('span.st.out', t('Test mode')), ' ',
-  provider.name === 'simulator' ? t('Payments on this site are simulated. No money is charged.') : t('Only test cards work. No money is charged.'));
+export const testNotice = provider =>
+  provider?.test &&
+  el(
+    'p.note.small.simulated',
+    el('span.st.out', t('Test mode')),
+    ' ',
+    provider.name === 'simulator'
+      ? t('Payments on this site are simulated. No money is charged.')
+      : t('Only test cards work. No money is charged.'),
+  );
 
 /**
  * Reads the payment provider, and shows its notice in the element `#test-mode`. A cluster that has not been upgraded cannot name it.

@@ -7,7 +7,10 @@ import { t } from './words.js';
 /** @import { Api } from './words.js' */
 
 /** Resolves to null if the group that has the data does not exist yet, or if the cluster is not upgraded. @param {Promise<any>} request */
-export const ifThere = request => request.catch(error => ['not_open', 'needs_upgrade', 'not_found'].includes(verdictOf(error)) ? null : Promise.reject(error));
+export const ifThere = request =>
+  request.catch(error =>
+    ['not_open', 'needs_upgrade', 'not_found'].includes(verdictOf(error)) ? null : Promise.reject(error),
+  );
 
 /** @param {object} [query] @returns {Promise<Api['Person'] | undefined>} nothing if the account has no details yet */
 export async function readPerson(query = {}) {
@@ -19,12 +22,17 @@ export async function readPerson(query = {}) {
 export const readNewEmail = async () => (await ifThere(gavel.get('/api/person/new-email')))?.email ?? '';
 
 /** The cluster sends the link by itself when an account saves a new address. @param {string} email */
-export const tellLinkSent = email => notice('watch', t('Check your e-mail'), t('We sent a link to {0}. Open it to verify your address.', email));
+export const tellLinkSent = email =>
+  notice('watch', t('Check your e-mail'), t('We sent a link to {0}. Open it to verify your address.', email));
 
-const sendLink = (/** @type {string} */ email) => gavel.command('/api/person/verify/send').then(() => tellLinkSent(email),
-  error => verdictOf(error) === 'already_verified' || complain(error));
+const sendLink = (/** @type {string} */ email) =>
+  gavel.command('/api/person/verify/send').then(
+    () => tellLinkSent(email),
+    error => verdictOf(error) === 'already_verified' || complain(error),
+  );
 
-export const resendButton = (/** @type {string} */ email) => button('button.link', t('Send the link again'), () => sendLink(email));
+export const resendButton = (/** @type {string} */ email) =>
+  button('button.link', t('Send the link again'), () => sendLink(email));
 
 /** Returns a list item for each requirement that the visitor has not met. */
 export async function missingFor() {
@@ -36,9 +44,17 @@ export async function missingFor() {
   const settings = (/** @type {string} */ label) => link('a', label, url('/account/settings#details'));
   return [
     rules.email && !email && el('li', settings(t('Add your e-mail address'))),
-    rules.email && email && !person?.email_verified && el('li', t('Verify your e-mail address with the link that we sent to {0}.', email), ' ', resendButton(email)),
+    rules.email &&
+      email &&
+      !person?.email_verified &&
+      el('li', t('Verify your e-mail address with the link that we sent to {0}.', email), ' ', resendButton(email)),
     rules.address && !name && !company && el('li', settings(t('Add your name'))),
-    rules.address && !(billing?.street && billing.city && billing.country) && el('li', settings(t('Add your billing address'))),
-    rules.approval && ['usual', 'guest'].includes(profile.role) && !person?.approved && el('li', t('Wait for the auction house to approve your account.')),
+    rules.address &&
+      !(billing?.street && billing.city && billing.country) &&
+      el('li', settings(t('Add your billing address'))),
+    rules.approval &&
+      ['usual', 'guest'].includes(profile.role) &&
+      !person?.approved &&
+      el('li', t('Wait for the auction house to approve your account.')),
   ].filter(item => item instanceof HTMLElement);
 }

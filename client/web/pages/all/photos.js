@@ -23,7 +23,7 @@ export const photosAt = (owner, photos = []) => photos.map(({ hash }) => photoAt
  */
 export function picturesOf(sale, { picture, picture_hash: hash, photo }, photos = photo ? [photo] : []) {
   const single = hash ? url(`/api/sales/${sale}/pictures/${hash}`) : picture?.startsWith('https://') && picture;
-  return [...single ? [inOneSize(single)] : [], ...photosAt(`/api/sales/${sale}`, photos)];
+  return [...(single ? [inOneSize(single)] : []), ...photosAt(`/api/sales/${sale}`, photos)];
 }
 
 /**
@@ -44,5 +44,9 @@ export function show(image, picture, sizes) {
   image.classList.remove('blank');
   image.onerror = showBlank;
   const scales = Boolean(sizes) && picture.small !== picture.medium;
-  return set(image, { sizes: scales && sizes, srcset: scales && `${picture.small} 400w, ${picture.medium} 1000w`, src: picture.small });
+  return set(image, {
+    sizes: scales && sizes,
+    srcset: scales && `${picture.small} 400w, ${picture.medium} 1000w`,
+    src: picture.small,
+  });
 }

@@ -14,14 +14,16 @@ export async function putLot(api, number, change, reason, added) {
   const editionNow = async () => (await gavel.get(`${api}/terms`)).edition;
   for (let attempt = 1; ; ++attempt) {
     const edition = await editionNow();
-    const found = await gavel.get(`${api}/catalogue`, { lot: number, alone: true }).catch(error => !change && error.status === 404 ? null : Promise.reject(error));
+    const found = await gavel
+      .get(`${api}/catalogue`, { lot: number, alone: true })
+      .catch(error => (!change && error.status === 404 ? null : Promise.reject(error)));
     if (!change && found) throw new Error(t('Lot {0} already exists. Choose another number.', number));
     const lot = change ? change(found.lots[0].terms) : added;
     try {
       await gavel.command(`${api}/catalogue`, { lot, reason, edition });
       return /** @type {Api['LotTerms']} */ (lot);
     } catch (error) {
-      if (attempt === 5 || await editionNow() === edition) throw error;
+      if (attempt === 5 || (await editionNow()) === edition) throw error;
     }
   }
 }

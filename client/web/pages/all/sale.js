@@ -33,15 +33,20 @@ document.querySelector('main')?.removeAttribute('hidden');
 export function follow(draw) {
   let available = true;
   // A web server can be back before the sale is.
-  watch.onconnection = connected => connected && !board.available || tellConnection(connected);
+  watch.onconnection = connected => (connected && !board.available) || tellConnection(connected);
   watch.onchange = changes => {
-    if (!board.available) notice('out', t('Temporarily unavailable'), t('Bidding will resume automatically. No lot closes during the outage.'));
+    if (!board.available)
+      notice(
+        'out',
+        t('Temporarily unavailable'),
+        t('Bidding will resume automatically. No lot closes during the outage.'),
+      );
     else if (!available) tellConnection(true);
     available = board.available;
     draw(changes);
   };
   const tick = () => {
-    setTimeout(tick, 1005 - watch.now() % 1000);
+    setTimeout(tick, 1005 - (watch.now() % 1000));
     draw();
   };
   tick();
@@ -55,21 +60,30 @@ export const views = () => board.order.map(lot => board.views[lot]);
 /** It stands still while the sale is paused. */
 export const now = () => board.sale.paused || watch.now();
 /** @param {string} number @returns {import('./lots.js').Lot} */
-export const lotOf = number => ({ sale: id, terms: board.lots[number], view: board.views[number], now: now(), paused: board.sale.paused > 0 });
+export const lotOf = number => ({
+  sale: id,
+  terms: board.lots[number],
+  view: board.views[number],
+  now: now(),
+  paused: board.sale.paused > 0,
+});
 export const priceOf = (/** @type {Api['LotView']} */ view) => currentPrice(board.lots[view.number], view, now());
 export const timeLeft = (/** @type {Api['LotView']} */ view) => timeOrState(lotOf(view.number));
 export const estimateOf = (/** @type {string} */ number) => estimate(board.lots[number]);
 
 export const reserveOf = (/** @type {Api['LotView']} */ view) =>
   ({ none: '', met: t('Reserve met'), not_met: t('Reserve not met'), untold: t('Has a reserve') })[view.reserve];
-export const bidderOf = (/** @type {number} */ paddle) => paddle ? t('Paddle {0}', paddle) : t('From the floor');
+export const bidderOf = (/** @type {number} */ paddle) => (paddle ? t('Paddle {0}', paddle) : t('From the floor'));
 
 /** Of a sale by the hammer: the lot on the desk, the one that was there last, and those to come. */
 export function atTheDesk() {
   const all = views();
   return {
     live: all.find(view => ['open', 'paused'].includes(view.state) && !view.end),
-    last: all.filter(view => ['sold', 'passed'].includes(view.state) && !view.offered_to).sort((a, b) => b.end - a.end).at(0),
+    last: all
+      .filter(view => ['sold', 'passed'].includes(view.state) && !view.offered_to)
+      .sort((a, b) => b.end - a.end)
+      .at(0),
     next: all.filter(view => view.state === 'planned' && !view.end && board.lots[view.number].kind === 'english'),
   };
 }

@@ -8,7 +8,7 @@ import { t, wordsFor } from './words.js';
 /** @import { Api } from './words.js' @import { Child } from './dom.js' */
 
 export const gavel = new Gavel(location.origin + config.base, { cookie: true });
-export const verdictOf = (/** @type {unknown} */ error) => error instanceof Refusal ? error.verdict : '';
+export const verdictOf = (/** @type {unknown} */ error) => (error instanceof Refusal ? error.verdict : '');
 
 export const account = {
   /** @type {Api['SessionNow'] | null} */
@@ -44,8 +44,11 @@ export async function become(me, hasEnded = false) {
 /** Asks the cluster who is logged in, and keeps a five-minute login alive. An outage changes nothing, and is followed by another attempt. */
 export async function checkLogin() {
   const before = changes;
-  const summaryOf = (/** @type {Api['SessionNow'] | null} */ me) => JSON.stringify([me?.account, me?.profile.role, me?.profile.clerk, me?.totp_missing]);
-  const me = await gavel.get('/api/account').catch(error => ['no_session', 'not_open'].includes(verdictOf(error)) ? null : undefined);
+  const summaryOf = (/** @type {Api['SessionNow'] | null} */ me) =>
+    JSON.stringify([me?.account, me?.profile.role, me?.profile.clerk, me?.totp_missing]);
+  const me = await gavel
+    .get('/api/account')
+    .catch(error => (['no_session', 'not_open'].includes(verdictOf(error)) ? null : undefined));
   if (before !== changes) return;
   clearTimeout(nextCheck);
   if (me === undefined) nextCheck = setTimeout(checkLogin, 5000);
@@ -119,8 +122,17 @@ export function tellConnection(connected) {
 export function ask(title, content, action, submit) {
   const dialog = set(document.createElement('dialog'), { 'aria-label': title });
   const wrong = set(el('p.wrong'), { role: 'alert' });
-  const form = fill(document.createElement('form'), el('h2', title), ...content, wrong,
-    el('div.pair', el('button.main', action), button('button', t('Cancel'), () => dialog.close())));
+  const form = fill(
+    document.createElement('form'),
+    el('h2', title),
+    ...content,
+    wrong,
+    el(
+      'div.pair',
+      el('button.main', action),
+      button('button', t('Cancel'), () => dialog.close()),
+    ),
+  );
   let busy = false;
   form.onsubmit = async event => {
     event.preventDefault();
@@ -137,10 +149,12 @@ export function ask(title, content, action, submit) {
   };
   document.body.append(fill(dialog, form));
   dialog.showModal();
-  return new Promise(resolve => dialog.addEventListener('close', () => {
-    dialog.remove();
-    resolve(dialog.returnValue === 'done');
-  }));
+  return new Promise(resolve =>
+    dialog.addEventListener('close', () => {
+      dialog.remove();
+      resolve(dialog.returnValue === 'done');
+    }),
+  );
 }
 
 /**
@@ -149,10 +163,12 @@ export function ask(title, content, action, submit) {
  */
 export function confirmed(title, content, action) {
   const answer = ask(title, content, action, () => {});
-  const [yes, no] = /** @type {NodeListOf<HTMLButtonElement>} */ (document.querySelectorAll('dialog:last-of-type .pair button'));
+  const [yes, no] = /** @type {NodeListOf<HTMLButtonElement>} */ (
+    document.querySelectorAll('dialog:last-of-type .pair button')
+  );
   yes.disabled = true;
   no.focus();
-  setTimeout(() => yes.disabled = false, reactionTime);
+  setTimeout(() => (yes.disabled = false), reactionTime);
   return answer;
 }
 
@@ -160,7 +176,9 @@ export function confirmed(title, content, action) {
 export function inform(title, content) {
   const dialog = set(document.createElement('dialog'), { 'aria-label': title, onclose: () => dialog.remove() });
   const heading = set(el('h2', title), { tabindex: -1, autofocus: '' });
-  document.body.append(fill(dialog, set(el('form', heading, ...content, el('button', t('Close'))), { method: 'dialog' })));
+  document.body.append(
+    fill(dialog, set(el('form', heading, ...content, el('button', t('Close'))), { method: 'dialog' })),
+  );
   dialog.showModal();
 }
 

@@ -32,17 +32,19 @@ export async function readWatchlist() {
 /** Shows the change immediately, and takes it back if the cluster refuses it. @param {string} sale @param {string} lot */
 export async function toggleWatched(sale, lot) {
   const adds = !isWatched(sale, lot);
-  if (!await loggedIn()) return;
+  if (!(await loggedIn())) return;
   const mark = (/** @type {boolean} */ watched) => {
     keys[watched ? 'add' : 'delete'](`${sale}/${lot}`);
     watchlist.onchange();
   };
   ++version;
   mark(adds);
-  queue = queue.then(() => gavel.command(`/api/account/watchlist/${adds ? 'add' : 'remove'}`, { sale, lot })).catch(error => {
-    mark(!adds);
-    complain(error);
-  });
+  queue = queue
+    .then(() => gavel.command(`/api/account/watchlist/${adds ? 'add' : 'remove'}`, { sale, lot }))
+    .catch(error => {
+      mark(!adds);
+      complain(error);
+    });
 }
 
 /** Version 1.0.0 kept a sale's watchlist in the browser. This moves it to the account. @param {string} sale */

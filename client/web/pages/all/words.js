@@ -3,24 +3,35 @@ import { config } from './config.js';
 
 /** @typedef {import('../../../../client/js/src/gavel.js').Api} Api */
 
-const preferred = navigator.languages.map(tag => tag.split('@')[0].replace('_', '-')).filter(tag => /^[a-z]{2,3}(-|$)/i.test(tag));
+const preferred = navigator.languages
+  .map(tag => tag.split('@')[0].replace('_', '-'))
+  .filter(tag => /^[a-z]{2,3}(-|$)/i.test(tag));
 /** Dates, times and amounts follow the browser's first locale, even if the site has no words in its language. */
 const locale = preferred[0] ?? 'en';
 const available = ['en', ...config.languages];
 export const language = preferred.flatMap(tag => [tag, tag.split('-')[0]]).find(tag => available.includes(tag)) ?? 'en';
 /** @type {Map<string, string>} */
-const translations = new Map(language === 'en' ? []
-  : await import(`../languages/${language}.js`).then(file => Object.entries(file.default), () => []));
+const translations = new Map(
+  language === 'en'
+    ? []
+    : await import(`../languages/${language}.js`).then(
+        file => Object.entries(file.default),
+        () => [],
+      ),
+);
 
 /** @param {string} english with `{0}` and so on @param {unknown[]} values */
-export const t = (english, ...values) => (translations.get(english) ?? english).replace(/\{(\d)\}/g, (_, i) => String(values[i]));
+export const t = (english, ...values) =>
+  (translations.get(english) ?? english).replace(/\{(\d)\}/g, (_, i) => String(values[i]));
 
 /** What stands in the HTML. To be called before anything is filled in. */
 export function translatePage() {
   document.documentElement.lang = translations.size ? language : 'en';
   for (const element of document.querySelectorAll('body :not([translate=no], [translate=no] *)')) {
-    for (const node of element.childNodes) if (node instanceof Text) node.data = node.data.replace(/\S(.*\S)?/, words => t(words));
-    for (const name of ['aria-label', 'placeholder']) if (element.hasAttribute(name)) element.setAttribute(name, t(element.getAttribute(name) ?? ''));
+    for (const node of element.childNodes)
+      if (node instanceof Text) node.data = node.data.replace(/\S(.*\S)?/, words => t(words));
+    for (const name of ['aria-label', 'placeholder'])
+      if (element.hasAttribute(name)) element.setAttribute(name, t(element.getAttribute(name) ?? ''));
   }
 }
 
@@ -33,13 +44,21 @@ const exponents = {
   3: 'BHD IQD JOD KWD LYD OMR TND',
   4: 'CLF UYW',
 };
-const exponentOf = new Map(Object.entries(exponents).flatMap(([exponent, codes]) => codes.split(' ').map(code => [code, Number(exponent)])));
+const exponentOf = new Map(
+  Object.entries(exponents).flatMap(([exponent, codes]) => codes.split(' ').map(code => [code, Number(exponent)])),
+);
 const decimalsOf = (/** @type {string} */ currency) => exponentOf.get(currency) ?? 2;
 
 /** @param {string} currency @param {number} digits */
 function formatOf(currency, digits) {
-  const format = formats.get(currency + digits)
-    ?? new Intl.NumberFormat(locale, { style: 'currency', currency, minimumFractionDigits: digits, maximumFractionDigits: digits });
+  const format =
+    formats.get(currency + digits) ??
+    new Intl.NumberFormat(locale, {
+      style: 'currency',
+      currency,
+      minimumFractionDigits: digits,
+      maximumFractionDigits: digits,
+    });
   formats.set(currency + digits, format);
   return format;
 }
@@ -65,22 +84,47 @@ export function moneyRange(low, high) {
   return /^\p{Nd}/u.test(money(high)) ? `${bareAmount(from)}–${money(high)}` : `${money(from)}–${bareAmount(high)}`;
 }
 
-export const signOf = (/** @type {string} */ currency) => formatOf(currency, 0).formatToParts(1).find(part => part.type === 'currency')?.value ?? currency;
+export const signOf = (/** @type {string} */ currency) =>
+  formatOf(currency, 0)
+    .formatToParts(1)
+    .find(part => part.type === 'currency')?.value ?? currency;
 
 /** Replaces the locale's own digits and separators, such as Arabic ones, and removes marks of text direction. @param {string} text */
 function inLatinDigits(text) {
   const digits = Array.from({ length: 10 }, (_, digit) => number(digit));
-  return text.replace(/\p{Nd}/gu, digit => digits.includes(digit) ? String(digits.indexOf(digit)) : digit)
-    .replaceAll('\u066b', '.').replaceAll('\u066c', ',').replace(/\p{Cf}/gu, '');
+  return text
+    .replace(/\p{Nd}/gu, digit => (digits.includes(digit) ? String(digits.indexOf(digit)) : digit))
+    .replaceAll('\u066b', '.')
+    .replaceAll('\u066c', ',')
+    .replace(/\p{Cf}/gu, '');
 }
 
 /** As the terminal takes them (common/base/money.cpp). @type {Record<string, string>} */
-const signs = { EUR: '€', GBP: '£', KRW: '₩', PLN: 'zł', CZK: 'Kč', CHF: 'Fr.', AUD: '$', CAD: '$', USD: '$', CNY: '¥', JPY: '¥', DKK: 'kr', NOK: 'kr', SEK: 'kr' };
+const signs = {
+  EUR: '€',
+  GBP: '£',
+  KRW: '₩',
+  PLN: 'zł',
+  CZK: 'Kč',
+  CHF: 'Fr.',
+  AUD: '$',
+  CAD: '$',
+  USD: '$',
+  CNY: '¥',
+  JPY: '¥',
+  DKK: 'kr',
+  NOK: 'kr',
+  SEK: 'kr',
+};
 
 /** A pattern for the currency's code and signs, including those that money() prints, such as HK$. @param {string} currency */
 function unitOf(currency) {
-  const printed = /** @type {const} */ (['symbol', 'narrowSymbol']).map(currencyDisplay =>
-    new Intl.NumberFormat(locale, { style: 'currency', currency, currencyDisplay }).formatToParts(1).find(part => part.type === 'currency')?.value);
+  const printed = /** @type {const} */ (['symbol', 'narrowSymbol']).map(
+    currencyDisplay =>
+      new Intl.NumberFormat(locale, { style: 'currency', currency, currencyDisplay })
+        .formatToParts(1)
+        .find(part => part.type === 'currency')?.value,
+  );
   return `(${[currency, signs[currency], ...printed].flatMap(sign => sign?.replace(/[$.]/g, '\\$&') ?? []).join('|')})`;
 }
 
@@ -92,8 +136,14 @@ export function readAmount(typed, currency) {
   const separator = `[${group}\\s'’]`;
   // Indian English writes 1,00,000.
   const lakhs = number(100000).length > '100,000'.length ? `(?:${separator}\\d{2})*` : '';
-  const text = inLatinDigits(typed).trim().replace(RegExp(`^${unit}|${unit}$`, 'i'), '').trim().replace(/[.,]-$/, '');
-  const parts = text.match(`^([1-9]\\d{0,2}${lakhs}(?:${separator}\\d{3})+|\\d+)(?:[${point}](\\d+))?$`) ?? text.match(/^(\d+)[.,](\d\d?)$/);
+  const text = inLatinDigits(typed)
+    .trim()
+    .replace(RegExp(`^${unit}|${unit}$`, 'i'), '')
+    .trim()
+    .replace(/[.,]-$/, '');
+  const parts =
+    text.match(`^([1-9]\\d{0,2}${lakhs}(?:${separator}\\d{3})+|\\d+)(?:[${point}](\\d+))?$`) ??
+    text.match(/^(\d+)[.,](\d\d?)$/);
   if (!parts || (parts[2] ?? '').length > decimals) return NaN;
   const minor = Number(parts[1].replace(/\D/g, '') + (parts[2] ?? '').padEnd(decimals, '0'));
   return Number.isSafeInteger(minor) ? minor : NaN;
@@ -116,9 +166,11 @@ export const time = new Intl.DateTimeFormat(locale, { timeStyle: 'medium' }).for
 export const day = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' }).format;
 export const date = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' }).format;
 
-export const rate = (/** @type {number} */ thousandths, tenths = 0) => ((thousandths + tenths / 10) / 100000).toLocaleString(locale, { style: 'percent', maximumFractionDigits: 4 });
+export const rate = (/** @type {number} */ thousandths, tenths = 0) =>
+  ((thousandths + tenths / 10) / 100000).toLocaleString(locale, { style: 'percent', maximumFractionDigits: 4 });
 
-const isSameDay = (/** @type {number} */ one, /** @type {number} */ other) => new Date(one).toDateString() === new Date(other).toDateString();
+const isSameDay = (/** @type {number} */ one, /** @type {number} */ other) =>
+  new Date(one).toDateString() === new Date(other).toDateString();
 
 /** The time of day, if it is on the day of `now`. @param {number} when @param {number} now */
 export const moment = (when, now) => (isSameDay(when, now) ? time : date)(when);
@@ -126,21 +178,24 @@ export const moment = (when, now) => (isSameDay(when, now) ? time : date)(when);
 /** @type {Intl.DateTimeFormatOptions} */
 const zoned = { hour: 'numeric', minute: '2-digit', timeZoneName: 'short' };
 export const zonedTime = new Intl.DateTimeFormat(locale, zoned).format;
-const zonedDate = new Intl.DateTimeFormat(locale, { weekday: 'short', day: 'numeric', month: 'short', ...zoned }).format;
+const zonedDate = new Intl.DateTimeFormat(locale, { weekday: 'short', day: 'numeric', month: 'short', ...zoned })
+  .format;
 export const weekday = new Intl.DateTimeFormat(locale, { weekday: 'short', day: 'numeric', month: 'short' }).format;
 
 /** Returns a time with the visitor's time zone. @param {number} when @param {number} now */
-export const deadline = (when, now) => isSameDay(when, now) ? t('Today, {0}', zonedTime(when)) : zonedDate(when);
+export const deadline = (when, now) => (isSameDay(when, now) ? t('Today, {0}', zonedTime(when)) : zonedDate(when));
 
 /** @param {number} when @param {number} now */
-export const opensAt = (when, now) => isSameDay(when, now) ? t('Opens today at {0}', zonedTime(when)) : t('Opens {0}', zonedDate(when));
+export const opensAt = (when, now) =>
+  isSameDay(when, now) ? t('Opens today at {0}', zonedTime(when)) : t('Opens {0}', zonedDate(when));
 /** @param {number} when @param {number} now */
-export const closesFrom = (when, now) => isSameDay(when, now) ? t('Lots close today from {0}', zonedTime(when)) : t('Lots close from {0}', zonedDate(when));
+export const closesFrom = (when, now) =>
+  isSameDay(when, now) ? t('Lots close today from {0}', zonedTime(when)) : t('Lots close from {0}', zonedDate(when));
 
 /** Returns the time left in its two largest units, such as "2 h 14 min". @param {number} ms */
 export function countdown(ms) {
   const seconds = Math.max(0, Math.ceil(ms / 1000));
-  const [days, hours, minutes] = [seconds / 86400, seconds / 3600 % 24, seconds / 60 % 60].map(Math.floor);
+  const [days, hours, minutes] = [seconds / 86400, (seconds / 3600) % 24, (seconds / 60) % 60].map(Math.floor);
   if (days) return t('{0} d {1} h', number(days), number(hours));
   if (hours) return t('{0} h {1} min', number(hours), number(minutes));
   return minutes ? t('{0} min {1} s', number(minutes), number(seconds % 60)) : t('{0} s', number(seconds));
@@ -160,11 +215,19 @@ export function wordsFor(error) {
     already_verified: t('Your address is already verified.'),
     address_taken: t('Another account already uses this address. Log in to that account, or reset its password.'),
     needs_upgrade: t('This feature is not available yet. Contact the auction house.'),
-    ...error.body?.field === 'email' && { bad_field: t('Enter a valid e-mail address, such as name@example.org.') },
-    ...error.body?.field === 'role' && { conflict: t('You are the last admin. Make another account an admin first.') },
-    ...error.message?.includes('needs the role') && { forbidden: t('Your account is not approved for this. Contact the auction house.') },
-    ...error.message?.includes('no payment service') && { forbidden: t('Online payment is not available. Pay by bank transfer or in cash.') },
-    ...error.message?.includes('has corrected it') && { refused: t('This invoice must be corrected before you can pay it. Contact the auction house.') },
+    ...(error.body?.field === 'email' && { bad_field: t('Enter a valid e-mail address, such as name@example.org.') }),
+    ...(error.body?.field === 'role' && {
+      conflict: t('You are the last admin. Make another account an admin first.'),
+    }),
+    ...(error.message?.includes('needs the role') && {
+      forbidden: t('Your account is not approved for this. Contact the auction house.'),
+    }),
+    ...(error.message?.includes('no payment service') && {
+      forbidden: t('Online payment is not available. Pay by bank transfer or in cash.'),
+    }),
+    ...(error.message?.includes('has corrected it') && {
+      refused: t('This invoice must be corrected before you can pay it. Contact the auction house.'),
+    }),
     name_taken: t('That name is already taken. Choose another one.'),
     no_session: t('Your login has ended.'),
     unavailable: t('The service is temporarily unavailable. Try again in a moment.'),
@@ -180,5 +243,10 @@ export function wordsFor(error) {
     price_changed: t('A price has changed, so nothing was bought. Check your cart and try again.'),
     given_already: t('You have already rated this item.'),
   };
-  return known[error.verdict] ?? String(error.message).replace(/^./, first => first.toUpperCase()).replace(/[^.!?。]$/u, '$&.');
+  return (
+    known[error.verdict] ??
+    String(error.message)
+      .replace(/^./, first => first.toUpperCase())
+      .replace(/[^.!?。]$/u, '$&.')
+  );
 }

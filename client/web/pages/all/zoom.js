@@ -32,17 +32,34 @@ export function zoom(title, pictures, first) {
   }
 
   const arrow = (/** @type {string} */ sign, /** @type {string} */ label, /** @type {number} */ step) =>
-    set(button('button.arrow', sign, () => turn(step)), { 'aria-label': label });
-  const arrows = pictures.length > 1 ? [arrow('‹', t('Previous picture'), -1), position, arrow('›', t('Next picture'), 1)] : [];
+    set(
+      button('button.arrow', sign, () => turn(step)),
+      { 'aria-label': label },
+    );
+  const arrows =
+    pictures.length > 1 ? [arrow('‹', t('Previous picture'), -1), position, arrow('›', t('Next picture'), 1)] : [];
   image.onclick = event => magnify(!isCloseUp(), event.offsetX / image.clientWidth, event.offsetY / image.clientHeight);
   dialog.onkeydown = ({ key }) => {
     if (!isCloseUp() && ['ArrowLeft', 'ArrowRight'].includes(key)) turn(key === 'ArrowLeft' ? -1 : 1);
   };
-  document.body.append(fill(dialog, pane, el('div.line', ...arrows, magnifier, button('button', t('Close'), () => dialog.close()))));
+  document.body.append(
+    fill(
+      dialog,
+      pane,
+      el(
+        'div.line',
+        ...arrows,
+        magnifier,
+        button('button', t('Close'), () => dialog.close()),
+      ),
+    ),
+  );
   dialog.showModal();
   turn(0);
-  return new Promise(resolve => dialog.addEventListener('close', () => {
-    dialog.remove();
-    resolve(index);
-  }));
+  return new Promise(resolve =>
+    dialog.addEventListener('close', () => {
+      dialog.remove();
+      resolve(index);
+    }),
+  );
 }

@@ -6,7 +6,20 @@ import { homeLink, setTitle } from '../all/frame.js';
 import { hasEnded } from '../all/lots.js';
 import { picturesOf, show } from '../all/photos.js';
 import { putLot } from '../all/put_lot.js';
-import { amount, api, atTheDesk, bidderOf, board, currency, estimateOf, follow, id, reserveOf, timeLeft, watch } from '../all/sale.js';
+import {
+  amount,
+  api,
+  atTheDesk,
+  bidderOf,
+  board,
+  currency,
+  estimateOf,
+  follow,
+  id,
+  reserveOf,
+  timeLeft,
+  watch,
+} from '../all/sale.js';
 import { accountButton, loggedIn } from '../all/login.js';
 import { account, ask, complain, explain, gavel, isStaff, notice, recognise, verdictOf } from '../all/site.js';
 import { priceIn, t, time, translatePage } from '../all/words.js';
@@ -22,8 +35,10 @@ const display = new Display();
 /** These keys record a bid or end a lot, so they apply only to what the clerk saw. */
 const guarded = ['floor', 'telephone', 'hammer', 'pass', 'under'];
 
-const summaryOf = (/** @type {Api['LotView']} */ view) => [view.number, view.state, view.bids, view.leader, view.price.minor, view.enough].join();
-const tellChanged = () => notice('out', t('Not recorded'), t('The lot has just changed. Check the amounts and press the key again.'));
+const summaryOf = (/** @type {Api['LotView']} */ view) =>
+  [view.number, view.state, view.bids, view.leader, view.price.minor, view.enough].join();
+const tellChanged = () =>
+  notice('out', t('Not recorded'), t('The lot has just changed. Check the amounts and press the key again.'));
 
 /** Returns the lot's latest bids that are not void, newest first. @param {Api['LotView']} view */
 async function latestBids(view) {
@@ -44,9 +59,11 @@ function bookOf(view) {
   if (isClerk() && books.get(view.number)?.as !== as) {
     const book = { as, bids: books.get(view.number)?.bids ?? [] };
     books.set(view.number, book);
-    latestBids(view).then(bids => book.bids = bids, complain).then(draw);
+    latestBids(view)
+      .then(bids => (book.bids = bids), complain)
+      .then(draw);
   }
-  return isClerk() && books.get(view.number)?.bids || [];
+  return (isClerk() && books.get(view.number)?.bids) || [];
 }
 
 /** @param {string} path @param {object} fields @param {(result: Api['LotView']) => boolean} [isExpected] whether the clerk can foresee this result */
@@ -62,57 +79,94 @@ async function tell(path, fields, isExpected) {
 }
 
 /** @param {string} call @param {Api['LotView']} seen @param {number} [paddle] */
-const callAt = (call, seen, paddle) => tell('/desk', { call, lot: seen.number, bids: seen.bids, amount: seen.price.minor, paddle }, hasEnded);
+const callAt = (call, seen, paddle) =>
+  tell('/desk', { call, lot: seen.number, bids: seen.bids, amount: seen.price.minor, paddle }, hasEnded);
 
 /** @param {string} via @param {Api['LotView']} view */
-const bidFrom = (via, view) => tell(`/lots/${view.number}/bids`, { bidder: '', via, amount: { minor: view.enough, currency }, meant: true },
-  result => result.leader === 0 && result.price.minor === view.enough);
+const bidFrom = (via, view) =>
+  tell(
+    `/lots/${view.number}/bids`,
+    { bidder: '', via, amount: { minor: view.enough, currency }, meant: true },
+    result => result.leader === 0 && result.price.minor === view.enough,
+  );
 
-const reasonField = (/** @type {string} */ label, required = true) => field(label, { name: 'reason', autocomplete: 'off', required: required && '' });
+const reasonField = (/** @type {string} */ label, required = true) =>
+  field(label, { name: 'reason', autocomplete: 'off', required: required && '' });
 
 /** An admin can open a lot below its start price. That is a correction of the lot, so it needs a reason. @param {Api['LotView']} view */
 function askAnother(view) {
   const mayLower = isStaff() && view.bids === 0;
-  return ask(t('Set the asking price'), [field(currency, { name: 'typed', inputmode: 'decimal', autocomplete: 'off' }),
-    mayLower && reasonField(t('Reason, if this is below the start price'), false)], t('Confirm'), async ({ typed, reason }) => {
-    const price = priceIn(typed, currency);
-    if (!isStaff() && !view.bids && price.minor < board.lots[view.number].start_price.minor) throw new Error(t('Only an admin can open a lot below its start price.'));
-    if (mayLower && price.minor < board.lots[view.number].start_price.minor) {
-      if (!reason.trim()) throw new Error(t('Give a reason for opening below the start price.'));
-      await putLot(api, view.number, lot => ({ ...lot, start_price: price }), reason);
-    }
-    await tell('/desk', { call: 'ask', lot: view.number, amount: price.minor }, result => result.bids === view.bids);
-  });
+  return ask(
+    t('Set the asking price'),
+    [
+      field(currency, { name: 'typed', inputmode: 'decimal', autocomplete: 'off' }),
+      mayLower && reasonField(t('Reason, if this is below the start price'), false),
+    ],
+    t('Confirm'),
+    async ({ typed, reason }) => {
+      const price = priceIn(typed, currency);
+      if (!isStaff() && !view.bids && price.minor < board.lots[view.number].start_price.minor)
+        throw new Error(t('Only an admin can open a lot below its start price.'));
+      if (mayLower && price.minor < board.lots[view.number].start_price.minor) {
+        if (!reason.trim()) throw new Error(t('Give a reason for opening below the start price.'));
+        await putLot(api, view.number, lot => ({ ...lot, start_price: price }), reason);
+      }
+      await tell('/desk', { call: 'ask', lot: view.number, amount: price.minor }, result => result.bids === view.bids);
+    },
+  );
 }
 
 /** Asks who on the floor has bought the lot, and registers a walk-in. @param {Api['LotView']} view */
 function askForBuyer(view) {
   let person = 0;
-  return ask(t('Sold to the floor for {0}', amount(view.price.minor)), [
-    field(t('Paddle number'), { name: 'paddle', inputmode: 'numeric', pattern: '[0-9]{1,9}', autocomplete: 'off', required: false }),
-    field(t('Name, if the buyer is not registered'), { name: 'name', autocomplete: 'off', required: false }),
-  ], t('Confirm'), async values => {
-    const name = values.name.trim();
-    let paddle = Number(values.paddle);
-    if (!name && !paddle) throw new Error(t('Enter a paddle number or a name.'));
-    if (name) {
-      [person] = (await gavel.command('/api/people', { people: [{ id: person, details: { name } }] })).ids;
-      ({ paddle } = await gavel.post(`${api}/paddles`, { person, paddle }));
-    }
-    await callAt('hammer', view, paddle);
-  });
+  return ask(
+    t('Sold to the floor for {0}', amount(view.price.minor)),
+    [
+      field(t('Paddle number'), {
+        name: 'paddle',
+        inputmode: 'numeric',
+        pattern: '[0-9]{1,9}',
+        autocomplete: 'off',
+        required: false,
+      }),
+      field(t('Name, if the buyer is not registered'), { name: 'name', autocomplete: 'off', required: false }),
+    ],
+    t('Confirm'),
+    async values => {
+      const name = values.name.trim();
+      let paddle = Number(values.paddle);
+      if (!name && !paddle) throw new Error(t('Enter a paddle number or a name.'));
+      if (name) {
+        [person] = (await gavel.command('/api/people', { people: [{ id: person, details: { name } }] })).ids;
+        ({ paddle } = await gavel.post(`${api}/paddles`, { person, paddle }));
+      }
+      await callAt('hammer', view, paddle);
+    },
+  );
 }
 
 /** @param {Api['LotView']} view */
-const hammer = view => view.leader || view.reserve === 'not_met' ? callAt('hammer', view) : askForBuyer(view);
+const hammer = view => (view.leader || view.reserve === 'not_met' ? callAt('hammer', view) : askForBuyer(view));
 
 /** Lowers the reserve to the highest bid, and then sells. @param {Api['LotView']} view */
-const sellBelowReserve = async view => await ask(t('Sell for {0}, below the reserve', amount(view.price.minor)), [reasonField(t('Reason (bidders can see it)'))], t('Confirm'),
-  ({ reason }) => putLot(api, view.number, lot => ({ ...lot, reserve: view.price.minor > lot.start_price.minor ? view.price.minor : 0 }), reason))
-  && hammer({ ...view, reserve: 'met' });
+const sellBelowReserve = async view =>
+  (await ask(
+    t('Sell for {0}, below the reserve', amount(view.price.minor)),
+    [reasonField(t('Reason (bidders can see it)'))],
+    t('Confirm'),
+    ({ reason }) =>
+      putLot(
+        api,
+        view.number,
+        lot => ({ ...lot, reserve: view.price.minor > lot.start_price.minor ? view.price.minor : 0 }),
+        reason,
+      ),
+  )) && hammer({ ...view, reserve: 'met' });
 
-const jump = () => ask(t('Go to a lot'), [field(t('Lot number'), { name: 'lot', autocomplete: 'off' })], t('Confirm'),
-  ({ lot }) => tell('/desk', { call: 'next', lot: lot.trim() }));
+const jump = () =>
+  ask(t('Go to a lot'), [field(t('Lot number'), { name: 'lot', autocomplete: 'off' })], t('Confirm'), ({ lot }) =>
+    tell('/desk', { call: 'next', lot: lot.trim() }),
+  );
 
 /** What each key does now; nothing if it is of no use. @returns {Record<string, (() => Promise<unknown>) | undefined | false>} */
 function actions() {
@@ -120,11 +174,28 @@ function actions() {
   const undo = () => tell('/desk', { call: 'undo' });
   if (!isClerk()) return {};
   if (board.sale.paused || live?.state === 'paused')
-    return { floor: () => tell('/intervene', { lot: board.sale.paused ? '' : live?.number, action: 'resume', reason: 'resumed by the clerk' }) };
-  if (!live) return { floor: next.length > 0 && (() => tell('/desk', { call: 'next', lot: next[0].number })), jump: next.length > 0 && jump, undo };
+    return {
+      floor: () =>
+        tell('/intervene', {
+          lot: board.sale.paused ? '' : live?.number,
+          action: 'resume',
+          reason: 'resumed by the clerk',
+        }),
+    };
+  if (!live)
+    return {
+      floor: next.length > 0 && (() => tell('/desk', { call: 'next', lot: next[0].number })),
+      jump: next.length > 0 && jump,
+      undo,
+    };
   return {
-    floor: () => bidFrom('floor', live), telephone: () => bidFrom('telephone', live), ask: () => askAnother(live),
-    going: live.calls < 2 && (() => callAt('going', live)), hammer: live.bids > 0 && (() => hammer(live)), pass: () => callAt('pass', live), undo,
+    floor: () => bidFrom('floor', live),
+    telephone: () => bidFrom('telephone', live),
+    ask: () => askAnother(live),
+    going: live.calls < 2 && (() => callAt('going', live)),
+    hammer: live.bids > 0 && (() => hammer(live)),
+    pass: () => callAt('pass', live),
+    undo,
     under: isStaff() && live.bids > 0 && live.reserve === 'not_met' && (() => sellBelowReserve(live)),
   };
 }
@@ -136,15 +207,31 @@ function drawLot(view) {
   fill($('count'), t('{0} of {1}', board.order.indexOf(view.number) + 1, board.order.length));
   fill($('no'), view.number);
   fill($('title'), board.lots[view.number].title);
-  fill($('estimate'), estimateOf(view.number), '\u2002', reserveOf(view) && el(view.reserve === 'met' ? 'span.st.lead' : 'span.st.watch', reserveOf(view)));
+  fill(
+    $('estimate'),
+    estimateOf(view.number),
+    '\u2002',
+    reserveOf(view) && el(view.reserve === 'met' ? 'span.st.lead' : 'span.st.watch', reserveOf(view)),
+  );
   show($('picture'), picturesOf(id, board.lots[view.number])[0]);
   fill($('what'), hasEnded(view) ? timeLeft(view) : t('Asking price'));
   set(fill($('asking'), figure), { '--n': figure.length });
   fill($('have'), view.bids > 0 && amount(view.price.minor));
   fill($('who'), view.bids ? bidderOf(view.leader) : t('No bids'));
   fill($('call'), timeLeft(view));
-  fill($('bids'), ...bookOf(view).slice(0, 5).map(bid => el('li', el('span.fig', bid.amount > 0 && amount(bid.amount)),
-    el('span', bidderOf(bid.paddle)), el('span.quiet', ways[bid.via], bid.maximum && `, ${t('maximum bid')}`))));
+  fill(
+    $('bids'),
+    ...bookOf(view)
+      .slice(0, 5)
+      .map(bid =>
+        el(
+          'li',
+          el('span.fig', bid.amount > 0 && amount(bid.amount)),
+          el('span', bidderOf(bid.paddle)),
+          el('span.quiet', ways[bid.via], bid.maximum && `, ${t('maximum bid')}`),
+        ),
+      ),
+  );
 }
 
 function draw() {
@@ -156,10 +243,27 @@ function draw() {
   fill($('clock'), time(watch.now()));
   if (shown) drawLot(shown);
   else fill($('title'), t('This sale has no live lots to open.'));
-  fill($('next'), ...next.slice(0, 3).map(view => el('li', el('span.fig', view.number), el('span.serif', board.lots[view.number].title),
-    el('span.small', bookOf(view).length > 0 && t('Bids: {0}', bookOf(view).length)))));
-  fill($('main'), board.sale.paused || live?.state === 'paused' ? t('Resume')
-    : live ? t('Floor bid {0}', amount(live.enough)) : t('Open lot {0}', next.at(0)?.number ?? ''));
+  fill(
+    $('next'),
+    ...next
+      .slice(0, 3)
+      .map(view =>
+        el(
+          'li',
+          el('span.fig', view.number),
+          el('span.serif', board.lots[view.number].title),
+          el('span.small', bookOf(view).length > 0 && t('Bids: {0}', bookOf(view).length)),
+        ),
+      ),
+  );
+  fill(
+    $('main'),
+    board.sale.paused || live?.state === 'paused'
+      ? t('Resume')
+      : live
+        ? t('Floor bid {0}', amount(live.enough))
+        : t('Open lot {0}', next.at(0)?.number ?? ''),
+  );
   fill($('calls'), live?.calls ? t('Going twice') : t('Going once'));
   $('hammer').classList.toggle('due', Boolean(live?.calls && live.bids));
   display.show(live ? summaryOf(live) : next.at(0)?.number, board.sale.paused > 0);
@@ -174,15 +278,22 @@ function draw() {
  */
 function press(action, event) {
   const [shown, pressed] = [display.shown, performance.now()];
-  queue = queue.then(async () => {
-    if (performance.now() - pressed > 1000) return notice('out', t('Not recorded'), t('The server was still busy with the previous key. Press the key again.'));
-    const act = actions()[action];
-    if (!act) return;
-    // Opening the next lot names no amount, so the clerk may press that key before the hammer shows.
-    const isAsSeen = display.wasSeenBefore(event) && (display.shown === shown || !atTheDesk().live);
-    if (guarded.includes(action) && !isAsSeen) return tellChanged();
-    await act();
-  }).catch(error => ['too_low', 'below_increment'].includes(verdictOf(error)) ? tellChanged() : complain(error));
+  queue = queue
+    .then(async () => {
+      if (performance.now() - pressed > 1000)
+        return notice(
+          'out',
+          t('Not recorded'),
+          t('The server was still busy with the previous key. Press the key again.'),
+        );
+      const act = actions()[action];
+      if (!act) return;
+      // Opening the next lot names no amount, so the clerk may press that key before the hammer shows.
+      const isAsSeen = display.wasSeenBefore(event) && (display.shown === shown || !atTheDesk().live);
+      if (guarded.includes(action) && !isAsSeen) return tellChanged();
+      await act();
+    })
+    .catch(error => (['too_low', 'below_increment'].includes(verdictOf(error)) ? tellChanged() : complain(error)));
 }
 
 const keys = [.../** @type {NodeListOf<HTMLButtonElement>} */ (document.querySelectorAll('[data-key]'))];
@@ -202,8 +313,10 @@ set($('hall'), { href: `${saleUrl(id)}/hall` });
 
 account.onchange = () => {
   if (isClerk()) fill($('notice'));
-  else if (account.hasEnded) notice('out', t('Your login has ended.'), t('To use the clerk’s desk, log in as a clerk or an admin.'));
-  else if (account.me?.totp_missing) notice('out', t('Two-step login is required for staff.'), t('Set it up in your account.'));
+  else if (account.hasEnded)
+    notice('out', t('Your login has ended.'), t('To use the clerk’s desk, log in as a clerk or an admin.'));
+  else if (account.me?.totp_missing)
+    notice('out', t('Two-step login is required for staff.'), t('Set it up in your account.'));
   else notice('out', t('To use the clerk’s desk, log in as a clerk or an admin.'));
   draw();
 };

@@ -9,11 +9,18 @@ translatePage();
 setTitle(t('Saleroom screen'));
 follow(() => {
   const { live, last, next } = atTheDesk();
-  const timed = views().filter(view => view.state === 'open' && view.end).sort((a, b) => a.end - b.end);
+  const timed = views()
+    .filter(view => view.state === 'open' && view.end)
+    .sort((a, b) => a.end - b.end);
   const view = live ?? timed.at(0) ?? last ?? views().at(0);
   const after = [...timed, ...next].find(other => other !== view);
   fill($('sale'), board.sale.terms.title);
-  fill($('next'), ...after ? [`${t('Up next')}: `, el('span.fig', after.number), ' ', el('span.serif', board.lots[after.number].title)] : []);
+  fill(
+    $('next'),
+    ...(after
+      ? [`${t('Up next')}: `, el('span.fig', after.number), ' ', el('span.serif', board.lots[after.number].title)]
+      : []),
+  );
   if (!view) return;
   const price = view.offered_to ? '' : amount(priceOf(view));
   show($('picture'), picturesOf(id, board.lots[view.number])[0], '60vw');

@@ -23,12 +23,15 @@ let preview = [];
 const cards = [];
 
 const now = () => performance.now() + clockOffset;
-const isOver = (/** @type {Sale} */ sale) => sale.available && !sale.draft && sale.lots > 0 && !sale.open && !sale.planned;
-const isRunning = (/** @type {Sale} */ sale) => !isOver(sale) && (sale.open > 0 || (sale.start > 0 && sale.start <= now()));
-const lotCount = (/** @type {Sale} */ sale) => sale.lots === 1 ? t('1 lot') : t('{0} lots', number(sale.lots));
+const isOver = (/** @type {Sale} */ sale) =>
+  sale.available && !sale.draft && sale.lots > 0 && !sale.open && !sale.planned;
+const isRunning = (/** @type {Sale} */ sale) =>
+  !isOver(sale) && (sale.open > 0 || (sale.start > 0 && sale.start <= now()));
+const lotCount = (/** @type {Sale} */ sale) => (sale.lots === 1 ? t('1 lot') : t('{0} lots', number(sale.lots)));
 
 /** @param {string} name @param {Sale} sale @param {string} [sizes] */
-const coverOf = (name, sale, sizes) => show(set(el(name), { alt: '' }), sale.cover ? photoAt(`/api/sales/${sale.sale}`, sale.cover) : undefined, sizes);
+const coverOf = (name, sale, sizes) =>
+  show(set(el(name), { alt: '' }), sale.cover ? photoAt(`/api/sales/${sale.sale}`, sale.cover) : undefined, sizes);
 
 /** @param {Sale} sale */
 function statusOf(sale) {
@@ -46,9 +49,15 @@ function scheduleOf(sale) {
 
 function drawCountdown() {
   if (!featured) return;
-  const [label, when] = isRunning(featured) ? [t('Next lot closes in'), featured.closes] : [t('Opens in'), featured.start];
-  const figure = (/** @type {string} */ caption, /** @type {string} */ value) => el('div', el('dt.cap', caption), el('dd.fig', value));
-  fill($('when'), ...when ? [figure(label, countdown(when - now())), figure(weekday(when), zonedTime(when))] : []).hidden = !when;
+  const [label, when] = isRunning(featured)
+    ? [t('Next lot closes in'), featured.closes]
+    : [t('Opens in'), featured.start];
+  const figure = (/** @type {string} */ caption, /** @type {string} */ value) =>
+    el('div', el('dt.cap', caption), el('dd.fig', value));
+  fill(
+    $('when'),
+    ...(when ? [figure(label, countdown(when - now())), figure(weekday(when), zonedTime(when))] : []),
+  ).hidden = !when;
 }
 
 /** @param {Sale} sale */
@@ -56,28 +65,42 @@ function drawHero(sale) {
   const key = JSON.stringify([sale.sale, sale.title, sale.description, sale.cover, sale.lots, isRunning(sale)]);
   if ($('featured').dataset.key === key) return;
   $('featured').dataset.key = key;
-  fill($('featured'), sale.cover && coverOf('img', sale, '(min-width: 900px) 58vw, 100vw'), el('div.words',
-    el('p', statusOf(sale)), set(el('h2.display', sale.title), { id: 'current' }), sale.description && el('p.lede.lines', sale.description),
-    set(el('dl.when'), { id: 'when' }),
-    el('p.line', link('a.button.main', t('Browse {0}', lotCount(sale)), saleUrl(sale.sale)),
-      set(link('a.button', t('Register to bid'), `${saleUrl(sale.sale)}#register`), { id: 'join' }))));
+  fill(
+    $('featured'),
+    sale.cover && coverOf('img', sale, '(min-width: 900px) 58vw, 100vw'),
+    el(
+      'div.words',
+      el('p', statusOf(sale)),
+      set(el('h2.display', sale.title), { id: 'current' }),
+      sale.description && el('p.lede.lines', sale.description),
+      set(el('dl.when'), { id: 'when' }),
+      el(
+        'p.line',
+        link('a.button.main', t('Browse {0}', lotCount(sale)), saleUrl(sale.sale)),
+        set(link('a.button', t('Register to bid'), `${saleUrl(sale.sale)}#register`), { id: 'join' }),
+      ),
+    ),
+  );
 }
 
 /** Offers registration only to a visitor who has no paddle in this sale. @param {Sale} sale @param {number} reading */
 async function drawRegistration(sale, reading) {
   // If the request fails, the offer stays: registering twice does no harm.
-  const own = account.me && await gavel.get(`/api/sales/${sale.sale}/mine`).catch(() => null);
+  const own = account.me && (await gavel.get(`/api/sales/${sale.sale}/mine`).catch(() => null));
   if (reading === readings) $('join').hidden = own?.paddle > 0;
 }
 
 function drawPreview() {
-  arrange($('first-lots'), preview.map(({ sale, terms, view }, i) => (cards[i] ??= new Card()).draw({ sale, terms, view, now: now() }, false)));
+  arrange(
+    $('first-lots'),
+    preview.map(({ sale, terms, view }, i) => (cards[i] ??= new Card()).draw({ sale, terms, view, now: now() }, false)),
+  );
   $('preview').hidden = !preview.length;
 }
 
 /** Shows lots of the featured sale when there are no other sales to show. @param {Sale | undefined} sale @param {number} reading */
 async function readPreview(sale, reading) {
-  const read = sale && await gavel.get(`/api/sales/${sale.sale}/preview`).catch(() => null);
+  const read = sale && (await gavel.get(`/api/sales/${sale.sale}/preview`).catch(() => null));
   if (reading !== readings) return;
   preview = read?.lots ?? [];
   fill($('h-preview'), t('In this sale'));
@@ -91,14 +114,45 @@ function drawPast() {
 }
 
 /** @param {Sale} sale */
-const upcomingEntry = sale => el('li', set(el('a', coverOf('img', sale, '(min-width: 640px) 33vw, 100vw'), el('p.small', statusOf(sale)), el('h3', sale.title),
-  sale.available && el('p', el('b', scheduleOf(sale))), sale.available && el('p.small.quiet', lotCount(sale))), { href: saleUrl(sale.sale) }));
+const upcomingEntry = sale =>
+  el(
+    'li',
+    set(
+      el(
+        'a',
+        coverOf('img', sale, '(min-width: 640px) 33vw, 100vw'),
+        el('p.small', statusOf(sale)),
+        el('h3', sale.title),
+        sale.available && el('p', el('b', scheduleOf(sale))),
+        sale.available && el('p.small.quiet', lotCount(sale)),
+      ),
+      { href: saleUrl(sale.sale) },
+    ),
+  );
 
 /** @param {Sale} sale */
-const pastEntry = sale => el('li', set(el('a', coverOf('img.thumb', sale),
-  el('div', el('h3', sale.title), el('p.small.quiet', sale.last_end > 0 && t('Closed {0}', day(sale.last_end)), sale.last_end > 0 && el('br'),
-    t('{0} of {1} lots sold.', number(sale.sold), number(sale.lots)))),
-  el('p.num', el('span.cap', t('Hammer total')), el('span.fig', money(sale.hammer)))), { href: `${saleUrl(sale.sale)}/results` }));
+const pastEntry = sale =>
+  el(
+    'li',
+    set(
+      el(
+        'a',
+        coverOf('img.thumb', sale),
+        el(
+          'div',
+          el('h3', sale.title),
+          el(
+            'p.small.quiet',
+            sale.last_end > 0 && t('Closed {0}', day(sale.last_end)),
+            sale.last_end > 0 && el('br'),
+            t('{0} of {1} lots sold.', number(sale.sold), number(sale.lots)),
+          ),
+        ),
+        el('p.num', el('span.cap', t('Hammer total')), el('span.fig', money(sale.hammer))),
+      ),
+      { href: `${saleUrl(sale.sale)}/results` },
+    ),
+  );
 
 async function drawSales() {
   const reading = ++readings;
@@ -109,8 +163,11 @@ async function drawSales() {
   const { sales, now: clusterTime } = await gavel.get('/api/sales');
   if (reading !== readings) return;
   clockOffset = clusterTime - performance.now();
-  const nextDate = (/** @type {Sale} */ sale) => (isRunning(sale) ? sale.closes || 1 : sale.start) || Number.MAX_SAFE_INTEGER;
-  const current = sales.filter(sale => !isOver(sale)).sort((a, b) => Number(isRunning(b)) - Number(isRunning(a)) || nextDate(a) - nextDate(b));
+  const nextDate = (/** @type {Sale} */ sale) =>
+    (isRunning(sale) ? sale.closes || 1 : sale.start) || Number.MAX_SAFE_INTEGER;
+  const current = sales
+    .filter(sale => !isOver(sale))
+    .sort((a, b) => Number(isRunning(b)) - Number(isRunning(a)) || nextDate(a) - nextDate(b));
   const ended = sales.filter(isOver).sort((a, b) => b.last_end - a.last_end);
   featured = current.find(sale => sale.available && !sale.draft && sale.lots > 0);
   const others = current.filter(sale => sale !== featured);
@@ -120,7 +177,11 @@ async function drawSales() {
   drawCountdown();
   fill($('h-sales'), others.some(isRunning) ? t('More sales') : t('Upcoming sales'));
   fill($('sales'), ...others.map(upcomingEntry));
-  fill($('ended'), ...ended.map(pastEntry), !ended.length && el('li.empty', t('Results appear here when a sale has ended.')));
+  fill(
+    $('ended'),
+    ...ended.map(pastEntry),
+    !ended.length && el('li.empty', t('Results appear here when a sale has ended.')),
+  );
   $('hero').hidden = !featured;
   $('upcoming').hidden = !others.length;
   drawPast();
@@ -142,7 +203,7 @@ startPage(() => {
   else if (featured) void drawRegistration(featured, readings);
   isFirstAccount = false;
   offerClusterPage().catch(complain);
-  readWatchlist().catch(() => {});  // The page works without the watchlist.
+  readWatchlist().catch(() => {}); // The page works without the watchlist.
 }, '/');
 drawSales().then(() => location.hash === '#past' && $('past').scrollIntoView(), complain);
 addEventListener('hashchange', () => {

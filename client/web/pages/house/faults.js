@@ -22,8 +22,19 @@ export function drawFaults(nodes) {
   if (input('pick').value !== chosen && nodes.some(({ name }) => name === chosen)) chooseNode(chosen);
 }
 
-fill($('do'), ...Object.entries(outcomes).map(([fault, outcome]) => button('button', fault, async () => {
-  const node = input('pick').value;
-  fill($('hurt'), node ? await gavel.post('/api/house/faults', { node, fault: fault.toLowerCase() }).then(() => `${node} ${outcome}.`, explain)
-    : 'Select a node first.');
-})));
+fill(
+  $('do'),
+  ...Object.entries(outcomes).map(([fault, outcome]) =>
+    button('button', fault, async () => {
+      const node = input('pick').value;
+      fill(
+        $('hurt'),
+        node
+          ? await gavel
+              .post('/api/house/faults', { node, fault: fault.toLowerCase() })
+              .then(() => `${node} ${outcome}.`, explain)
+          : 'Select a node first.',
+      );
+    }),
+  ),
+);

@@ -16,7 +16,7 @@ async function open() {
   try {
     return await gavel.watch('/api/house');
   } catch (error) {
-    if (['no_session', 'forbidden'].includes(verdictOf(error)) && await logIn()) return open();
+    if (['no_session', 'forbidden'].includes(verdictOf(error)) && (await logIn())) return open();
     complain(error);
     throw error;
   }
@@ -46,14 +46,21 @@ let busiest = { name: '', time: 0 };
 function group() {
   const { groups = [], time = 0 } = moment() ?? {};
   const named = (/** @type {string} */ name) => groups.find(one => one.name === name);
-  if (groups.length > 0 && (groups[0].name === busiest.name || Math.abs(time - busiest.time) > 5000)) busiest = { name: groups[0].name, time };
+  if (groups.length > 0 && (groups[0].name === busiest.name || Math.abs(time - busiest.time) > 5000))
+    busiest = { name: groups[0].name, time };
   return named(chosen.group) ?? named(busiest.name) ?? groups.at(0);
 }
 /** Up to that moment, the latest first. */
-const elections = () => Object.entries(board.elections).filter(([, election]) => !chosen.moment || election.time <= moment().time).reverse();
-const hadLeader = (/** @type {Api['Election']} */ { before, gone, steps }) => Boolean(before.leader) || gone.length > 0 || ['last_beat', 'hand_over'].includes(steps[0].kind);
+const elections = () =>
+  Object.entries(board.elections)
+    .filter(([, election]) => !chosen.moment || election.time <= moment().time)
+    .reverse();
+const hadLeader = (/** @type {Api['Election']} */ { before, gone, steps }) =>
+  Boolean(before.leader) || gone.length > 0 || ['last_beat', 'hand_over'].includes(steps[0].kind);
 /** The election that the buttons are for. */
-const offered = () => chosen.election || ((elections().find(([, one]) => one.after.name === group()?.name) ?? elections().at(0))?.[0] ?? '');
+const offered = () =>
+  chosen.election ||
+  ((elections().find(([, one]) => one.after.name === group()?.name) ?? elections().at(0))?.[0] ?? '');
 
 /** @param {Partial<typeof chosen>} what */
 function choose(what) {
@@ -62,19 +69,37 @@ function choose(what) {
 }
 
 /** @param {number} step @param {boolean} [plays] */
-const goTo = (step, plays = false) => choose({ election: offered(), step: (step + scenes.length) % scenes.length, plays });
+const goTo = (step, plays = false) =>
+  choose({ election: offered(), step: (step + scenes.length) % scenes.length, plays });
 const replay = (/** @type {string} */ election) => choose({ election, step: 0, plays: !still });
 
 function drawAccount() {
   const at = moment();
   const keys = moments();
-  fill($('about'), chosen.election ? 'Slow-motion replay' : recorded ? `Recording from ${date(at.time)}` : `Monitoring since ${date(since)}`);
+  fill(
+    $('about'),
+    chosen.election
+      ? 'Slow-motion replay'
+      : recorded
+        ? `Recording from ${date(at.time)}`
+        : `Monitoring since ${date(since)}`,
+  );
   fill($('clock'), time(board.elections[chosen.election]?.time ?? at.time));
   for (const count of /** @type {const} */ (['lost', 'doubled', 'acknowledged', 'violations', 'missed']))
-    fill($(count), number(at[count])).parentElement?.toggleAttribute('hidden', !at[count] && ['violations', 'missed'].includes(count));
+    fill($(count), number(at[count])).parentElement?.toggleAttribute(
+      'hidden',
+      !at[count] && ['violations', 'missed'].includes(count),
+    );
   $('verdict').classList.toggle('bad', at.lost + at.doubled + at.violations > 0);
-  fill($('group'), ...at.groups.map(({ name }) => name).sort().map(name => el('option', name)));
-  set(input('time'), { min: keys[0], max: keys.at(-1), 'aria-valuetext': time(at.time) }).value = chosen.moment || (keys.at(-1) ?? '');
+  fill(
+    $('group'),
+    ...at.groups
+      .map(({ name }) => name)
+      .sort()
+      .map(name => el('option', name)),
+  );
+  set(input('time'), { min: keys[0], max: keys.at(-1), 'aria-valuetext': time(at.time) }).value =
+    chosen.moment || (keys.at(-1) ?? '');
   set(fill($('now'), recorded ? 'Go to end' : 'Now'), { 'aria-pressed': String(!chosen.moment && !chosen.election) });
 }
 
@@ -83,7 +108,12 @@ function drawSteps() {
   fill($('pause'), chosen.plays ? 'Pause' : chosen.election ? 'Play' : 'Replay');
   set(input('at'), { max: scenes.length - 1, 'aria-valuetext': scenes[chosen.step]?.say }).value = String(chosen.step);
   $('list').querySelector('[aria-current]')?.removeAttribute('aria-current');
-  fill($('list'), ...scenes.map(({ ms = 0, say }, i) => el('li', set(el('button', el('span.fig', `${ms.toFixed(1)} ms`), say), { onclick: () => goTo(i) }))));
+  fill(
+    $('list'),
+    ...scenes.map(({ ms = 0, say }, i) =>
+      el('li', set(el('button', el('span.fig', `${ms.toFixed(1)} ms`), say), { onclick: () => goTo(i) })),
+    ),
+  );
   if (chosen.election) $('list').querySelectorAll('button')[chosen.step].setAttribute('aria-current', 'step');
 }
 
@@ -125,9 +155,16 @@ function animate(now) {
 
 watch.onconnection = tellConnection;
 watch.onchange = (/** @type {Api['HouseBoard']} */ changes) => {
-  if (board.about.since !== since) return location.reload();  // another server has seen other things
+  if (board.about.since !== since) return location.reload(); // another server has seen other things
   for (const [key, election] of Object.entries(changes.elections ?? {})) {
-    if (!announced.has(key) && hadLeader(election) && !chosen.election && !chosen.moment && election.after.name === group()?.name) replay(key);
+    if (
+      !announced.has(key) &&
+      hadLeader(election) &&
+      !chosen.election &&
+      !chosen.moment &&
+      election.after.name === group()?.name
+    )
+      replay(key);
     announced.add(key);
   }
   draw();

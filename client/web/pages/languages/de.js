@@ -3,7 +3,8 @@
 export default {
   '1 bid': '1 Gebot',
   '1 lot': '1 Los',
-  'A bid in the last {0} extends the lot’s closing time.': 'Ein Gebot in den letzten {0} verlängert die Laufzeit des Loses.',
+  'A bid in the last {0} extends the lot’s closing time.':
+    'Ein Gebot in den letzten {0} verlängert die Laufzeit des Loses.',
   'A clerk registers bidders and runs the desk. An admin can do everything.':
     'Protokollführer registrieren Bieter und bedienen das Pult. Admins dürfen alles.',
   'A file named 7-2.jpg becomes the second picture of lot 7. You can also drop files on a row.':
@@ -32,7 +33,8 @@ export default {
   'Add to cart': 'In den Warenkorb',
   'Add your billing address': 'Geben Sie Ihre Rechnungsadresse an',
   'Add your e-mail address': 'Geben Sie Ihre E-Mail-Adresse an',
-  'Add your e-mail address to receive notifications.': 'Geben Sie Ihre E-Mail-Adresse an, um Benachrichtigungen zu erhalten.',
+  'Add your e-mail address to receive notifications.':
+    'Geben Sie Ihre E-Mail-Adresse an, um Benachrichtigungen zu erhalten.',
   'Added to cart': 'In den Warenkorb gelegt',
   'Address': 'Anschrift',
   'Address of a video stream': 'Adresse eines Videostreams',
@@ -41,13 +43,16 @@ export default {
   'All bids': 'Alle Gebote',
   'All lots': 'Alle Lose',
   'All sales': 'Alle Auktionen',
-  'All your devices are logged out. Log in with your new password.': 'Alle Ihre Geräte sind abgemeldet. Melden Sie sich mit dem neuen Passwort an.',
+  'All your devices are logged out. Log in with your new password.':
+    'Alle Ihre Geräte sind abgemeldet. Melden Sie sich mit dem neuen Passwort an.',
   'Allow rows to replace a different lot or person': 'Zeilen dürfen ein anderes Los oder eine andere Person ersetzen',
   'Also move its unsold lots here': 'Auch ihre unverkauften Lose hierher verschieben',
-  'Also replace invoices whose rates or ownership have changed': 'Auch Rechnungen ersetzen, deren Sätze oder Eigentumsangaben sich geändert haben',
+  'Also replace invoices whose rates or ownership have changed':
+    'Auch Rechnungen ersetzen, deren Sätze oder Eigentumsangaben sich geändert haben',
   'Amount': 'Betrag',
   'Amount before tax': 'Nettobetrag',
-  'An xlsx, ods or CSV file. Nothing changes until you confirm.': 'Eine xlsx-, ods- oder CSV-Datei. Bis Sie bestätigen, ändert sich nichts.',
+  'An xlsx, ods or CSV file. Nothing changes until you confirm.':
+    'Eine xlsx-, ods- oder CSV-Datei. Bis Sie bestätigen, ändert sich nichts.',
   'Another account already uses this address. Log in to that account, or reset its password.':
     'Ein anderes Konto verwendet diese Adresse bereits. Melden Sie sich dort an, oder setzen Sie dessen Passwort zurück.',
   'Approve': 'Freigeben',
@@ -55,7 +60,8 @@ export default {
   'As in the sale’s terms': 'Wie in den Konditionen der Auktion',
   'Ask a question': 'Frage stellen',
   'Asking price': 'Aufrufpreis',
-  'Asks for a code from an authenticator app when you log in.': 'Fragt bei der Anmeldung nach einem Code aus einer Authenticator-App.',
+  'Asks for a code from an authenticator app when you log in.':
+    'Fragt bei der Anmeldung nach einem Code aus einer Authenticator-App.',
   'Ask…': 'Aufruf…',
   'At least {0} characters. A few unrelated words make a good password.':
     'Mindestens {0} Zeichen. Ein paar zufällige Wörter ergeben ein gutes Passwort.',
@@ -130,8 +136,10 @@ export default {
   'Character encoding': 'Zeichenkodierung',
   'Chat ({0} online)': 'Chat ({0} online)',
   'Chat message': 'Chatnachricht',
-  'Check the address, or start again from the list of sales.': 'Prüfen Sie die Adresse oder beginnen Sie bei der Liste der Auktionen.',
-  'Check the amount: {0} is {1} times the minimum bid.': 'Prüfen Sie den Betrag: {0} ist das {1}-Fache des Mindestgebots.',
+  'Check the address, or start again from the list of sales.':
+    'Prüfen Sie die Adresse oder beginnen Sie bei der Liste der Auktionen.',
+  'Check the amount: {0} is {1} times the minimum bid.':
+    'Prüfen Sie den Betrag: {0} ist das {1}-Fache des Mindestgebots.',
   'Check your e-mail': 'Sehen Sie in Ihr Postfach',
   'Checklist': 'Checkliste',
   'Cheque': 'Scheck',
@@ -149,7 +157,8 @@ export default {
   'Closes in': 'Endet in',
   'Closing soonest': 'Bald endend',
   'Cluster status': 'Clusterstatus',
-  'Code from your authenticator app, or a recovery code': 'Code aus Ihrer Authenticator-App oder Wiederherstellungscode',
+  'Code from your authenticator app, or a recovery code':
+    'Code aus Ihrer Authenticator-App oder Wiederherstellungscode',
   'Collected': 'Abgeholt',
   'Colour': 'Farbe',
   'Columns': 'Spalten',
@@ -160,7 +169,8 @@ export default {
   'Condition report': 'Zustandsbericht',
   'Conditions of sale': 'Versteigerungsbedingungen',
   'Confirm': 'Bestätigen',
-  'Confirm that you entered this address for your account at {0}.': 'Bestätigen Sie, dass Sie diese Adresse für Ihr Konto bei {0} angegeben haben.',
+  'Confirm that you entered this address for your account at {0}.':
+    'Bestätigen Sie, dass Sie diese Adresse für Ihr Konto bei {0} angegeben haben.',
   'Confirm your bid on lot {0}': 'Gebot auf Los {0} bestätigen',
   'Confirm your order': 'Bestellung bestätigen',
   'Confirm your password': 'Passwort bestätigen',
@@ -183,7 +193,8 @@ export default {
   'Credit': 'Korrigieren',
   'Credit note': 'Rechnungskorrektur',
   'Credit note {0} for invoice {1}': 'Gutschrift {0} zu Rechnung {1}',
-  'Credited lots are invoiced again. For a return, use “Take back a lot”.': 'Stornierte Positionen werden erneut berechnet. Wählen Sie bei einer Rückgabe „Los zurücknehmen“.',
+  'Credited lots are invoiced again. For a return, use “Take back a lot”.':
+    'Stornierte Positionen werden erneut berechnet. Wählen Sie bei einer Rückgabe „Los zurücknehmen“.',
   'Credited: {0}.': 'Gutgeschrieben: {0}.',
   'Currency': 'Währung',
   'Current bid': 'Aktuelles Gebot',
@@ -243,13 +254,15 @@ export default {
   'Enlarged picture': 'Vergrößertes Bild',
   'Enter a paddle number or a name.': 'Geben Sie eine Bieternummer oder einen Namen ein.',
   'Enter a user name.': 'Geben Sie einen Benutzernamen ein.',
-  'Enter a valid e-mail address, such as name@example.org.': 'Geben Sie eine gültige E-Mail-Adresse ein, zum Beispiel name@example.org.',
+  'Enter a valid e-mail address, such as name@example.org.':
+    'Geben Sie eine gültige E-Mail-Adresse ein, zum Beispiel name@example.org.',
   'Enter an amount above zero.': 'Geben Sie einen Betrag über null ein.',
   'Enter an amount such as {0}.': 'Geben Sie einen Betrag wie {0} ein.',
   'Enter an e-mail address or a user name.': 'Geben Sie eine E-Mail-Adresse oder einen Benutzernamen ein.',
   'Enter more than your maximum bid of {0}.': 'Geben Sie mehr als Ihr Maximalgebot von {0} ein.',
   'Enter the code from your authenticator app.': 'Geben Sie den Code aus Ihrer Authenticator-App ein.',
-  'Enter the password of the account that requested this link.': 'Geben Sie das Passwort des Kontos ein, das diesen Link angefordert hat.',
+  'Enter the password of the account that requested this link.':
+    'Geben Sie das Passwort des Kontos ein, das diesen Link angefordert hat.',
   'Enter when the first lot closes.': 'Geben Sie an, wann das erste Los endet.',
   'Enter your account’s address. If it is not verified yet, you get a new verification link instead.':
     'Geben Sie die Adresse Ihres Kontos ein. Ist sie noch nicht bestätigt, erhalten Sie stattdessen einen neuen Bestätigungslink.',
@@ -257,14 +270,16 @@ export default {
   'Estimate': 'Schätzpreis',
   'Estimate range': 'Schätzpreis von–bis',
   'Estimate {0}': 'Schätzpreis {0}',
-  'Even if it is out of date or a payment is disputed': 'Auch wenn der Beleg veraltet oder eine Zahlung angefochten ist',
+  'Even if it is out of date or a payment is disputed':
+    'Auch wenn der Beleg veraltet oder eine Zahlung angefochten ist',
   'Even if the invoice is unpaid': 'Auch wenn die Rechnung offen ist',
   'Every bid is binding. Other bidders see only your paddle number. The auction house sees your name.':
     'Jedes Gebot ist verbindlich. Andere Bieter sehen nur Ihre Bieternummer. Das Auktionshaus sieht Ihren Namen.',
   'Every bidder needs an account': 'Jeder Bieter braucht ein Konto',
   'Every lot has a consignor': 'Jedes Los hat einen Einlieferer',
   'Every lot has a photograph': 'Jedes Los hat ein Foto',
-  'Everyone can then see the catalogue. You cannot undo this.': 'Danach können alle den Katalog sehen. Das lässt sich nicht rückgängig machen.',
+  'Everyone can then see the catalogue. You cannot undo this.':
+    'Danach können alle den Katalog sehen. Das lässt sich nicht rückgängig machen.',
   'Expired': 'Abgelaufen',
   'Failed': 'Fehlgeschlagen',
   'Fair market value': 'Marktwert',
@@ -279,7 +294,8 @@ export default {
   'Follow the auctioneer': 'Dem Auktionator folgen',
   'Following is paused while you bid': 'Folgen pausiert, während Sie bieten',
   'Footer': 'Fußzeile',
-  'For your security, log in again to make this change.': 'Melden Sie sich zu Ihrer Sicherheit für diese Änderung erneut an.',
+  'For your security, log in again to make this change.':
+    'Melden Sie sich zu Ihrer Sicherheit für diese Änderung erneut an.',
   'Forgot your password?': 'Passwort vergessen?',
   'From': 'Ab',
   'From the floor': 'Im Saal',
@@ -365,8 +381,10 @@ export default {
   'Live: a clerk sells the lots': 'Saalauktion: Lose werden am Pult zugeschlagen',
   'Log in': 'Anmelden',
   'Log in again': 'Erneut anmelden',
-  'Log in to see whether you are leading or outbid.': 'Melden Sie sich an, um zu sehen, ob Sie führen oder überboten wurden.',
-  'Log in to see your bids, your watchlist and your invoices.': 'Melden Sie sich an, um Ihre Gebote, Ihre Merkliste und Ihre Rechnungen zu sehen.',
+  'Log in to see whether you are leading or outbid.':
+    'Melden Sie sich an, um zu sehen, ob Sie führen oder überboten wurden.',
+  'Log in to see your bids, your watchlist and your invoices.':
+    'Melden Sie sich an, um Ihre Gebote, Ihre Merkliste und Ihre Rechnungen zu sehen.',
   'Log out': 'Abmelden',
   'Log out ({0})': 'Abmelden ({0})',
   'Logged in as {0}': 'Angemeldet als {0}',
@@ -377,7 +395,8 @@ export default {
   'Lot number': 'Losnummer',
   'Lot {0}': 'Los {0}',
   'Lot {0} already exists. Choose another number.': 'Los {0} gibt es bereits. Wählen Sie eine andere Nummer.',
-  'Lots that the shop has sold get their own settlements, which you find under Shop.': 'Im Shop verkaufte Lose erhalten eigene Abrechnungen. Sie finden diese unter Shop.',
+  'Lots that the shop has sold get their own settlements, which you find under Shop.':
+    'Im Shop verkaufte Lose erhalten eigene Abrechnungen. Sie finden diese unter Shop.',
   'Lots': 'Lose',
   'Lots close from {0}': 'Lose enden ab {0}',
   'Lots close today from {0}': 'Lose enden heute ab {0}',
@@ -422,7 +441,8 @@ export default {
   'No bids': 'Keine Gebote',
   'No bids yet': 'Noch ohne Gebot',
   'No category': 'Ohne Kategorie',
-  'No items found. Try other keywords or another category.': 'Keine Artikel gefunden. Versuchen Sie andere Stichwörter oder eine andere Kategorie.',
+  'No items found. Try other keywords or another category.':
+    'Keine Artikel gefunden. Versuchen Sie andere Stichwörter oder eine andere Kategorie.',
   'No longer staff': 'Kein Mitarbeiter mehr',
   'No lot has closed yet.': 'Bisher ist kein Los beendet.',
   'No lots match.': 'Keine passenden Lose.',
@@ -459,9 +479,11 @@ export default {
   'One tap bids the asking price. To leave a maximum bid, enter a higher amount.':
     'Mit einem Klick bieten Sie den Aufrufpreis. Für ein Maximalgebot geben Sie einen höheren Betrag ein.',
   'Online': 'Online',
-  'Online payment is not available. Pay by bank transfer or in cash.': 'Online-Zahlung ist nicht verfügbar. Zahlen Sie per Überweisung oder bar.',
+  'Online payment is not available. Pay by bank transfer or in cash.':
+    'Online-Zahlung ist nicht verfügbar. Zahlen Sie per Überweisung oder bar.',
   'Only lots that their buyers have paid for': 'Nur Lose, die ihre Käufer bezahlt haben',
-  'Only staff can see this sale until it is published.': 'Bis zur Veröffentlichung sehen nur Mitarbeiter diese Auktion.',
+  'Only staff can see this sale until it is published.':
+    'Bis zur Veröffentlichung sehen nur Mitarbeiter diese Auktion.',
   'Only test cards work. No money is charged.': 'Nur Testkarten funktionieren. Es wird kein Geld abgebucht.',
   'Only these line numbers, separated by spaces': 'Nur diese Positionen, durch Leerzeichen getrennt',
   'Only these lots, separated by spaces': 'Nur diese Lose, durch Leerzeichen getrennt',
@@ -509,7 +531,8 @@ export default {
   'Payment in progress': 'Zahlung läuft',
   'Payment received': 'Zahlung eingegangen',
   'Payments': 'Zahlungen',
-  'Payments on this site are simulated. No money is charged.': 'Zahlungen auf dieser Website werden simuliert. Es wird kein Geld abgebucht.',
+  'Payments on this site are simulated. No money is charged.':
+    'Zahlungen auf dieser Website werden simuliert. Es wird kein Geld abgebucht.',
   'Payout pending': 'Auszahlung steht aus',
   'People': 'Personen',
   'Person {0}': 'Person {0}',
@@ -534,7 +557,8 @@ export default {
   'Previous picture': 'Vorheriges Bild',
   'Price': 'Preis',
   'Prices are up to date.': 'Die Preise sind aktuell.',
-  'Prices may be out of date. Reconnecting…': 'Die Preise sind möglicherweise veraltet. Verbindung wird wiederhergestellt…',
+  'Prices may be out of date. Reconnecting…':
+    'Die Preise sind möglicherweise veraltet. Verbindung wird wiederhergestellt…',
   'Print': 'Drucken',
   'Print and export': 'Drucken und exportieren',
   'Privacy policy': 'Datenschutzerklärung',
@@ -542,7 +566,8 @@ export default {
   'Processing': 'In Bearbeitung',
   'Progress of the sale': 'Stand der Auktion',
   'Publish': 'Veröffentlichen',
-  'Publish all bids and reserves after each lot ends': 'Nach dem Ende eines Loses alle Gebote und das Limit veröffentlichen',
+  'Publish all bids and reserves after each lot ends':
+    'Nach dem Ende eines Loses alle Gebote und das Limit veröffentlichen',
   'Publish the sale?': 'Auktion veröffentlichen?',
   'Published': 'Veröffentlicht',
   'QR code for your authenticator app': 'QR-Code für Ihre Authenticator-App',
@@ -555,7 +580,8 @@ export default {
   'Reason (bidders can see it)': 'Grund (für Bieter sichtbar)',
   'Reason (the credit note prints it)': 'Grund (steht auf der Rechnungskorrektur)',
   'Reason (the recipient can see it)': 'Grund (für den Empfänger sichtbar)',
-  'Reason, if the lot is open or has bids (bidders can see it)': 'Grund, falls das Los läuft oder Gebote hat (für Bieter sichtbar)',
+  'Reason, if the lot is open or has bids (bidders can see it)':
+    'Grund, falls das Los läuft oder Gebote hat (für Bieter sichtbar)',
   'Reason, if the sale has bids (bidders can see it)': 'Grund, falls es schon Gebote gibt (für Bieter sichtbar)',
   'Reason, if this is below the start price': 'Grund, falls der Betrag unter dem Startpreis liegt',
   'Reason: {0}': 'Grund: {0}',
@@ -627,7 +653,8 @@ export default {
   'Search people': 'Personen suchen',
   'Seconds between the lots’ closing times': 'Sekunden zwischen den Enden der Lose',
   'Security': 'Sicherheit',
-  'Select the bookmark on a lot to add it to your watchlist.': 'Mit dem Lesezeichen setzen Sie ein Los auf Ihre Merkliste.',
+  'Select the bookmark on a lot to add it to your watchlist.':
+    'Mit dem Lesezeichen setzen Sie ein Los auf Ihre Merkliste.',
   'Sell below reserve…': 'Unter Limit zuschlagen…',
   'Sell for {0}, below the reserve': 'Für {0} unter dem Limit zuschlagen',
   'Sell with us': 'Bei uns einliefern',
@@ -637,7 +664,8 @@ export default {
   'Send link': 'Link senden',
   'Send reminders': 'Zahlungserinnerungen senden',
   'Send the link again': 'Link erneut senden',
-  'Send us a few photographs of what you would like to sell.': 'Schicken Sie uns einige Fotos der Objekte, die Sie verkaufen möchten.',
+  'Send us a few photographs of what you would like to sell.':
+    'Schicken Sie uns einige Fotos der Objekte, die Sie verkaufen möchten.',
   'Sending…': 'Wird gesendet…',
   'Sent': 'Gesendet',
   'Server time': 'Serverzeit',
@@ -654,7 +682,8 @@ export default {
   'Shipped': 'Versandt',
   'Shipping': 'Versand',
   'Shop': 'Shop',
-  'Short name for links and invoice numbers, such as winter-2027': 'Kurzname für Links und Rechnungsnummern, etwa winter-2027',
+  'Short name for links and invoice numbers, such as winter-2027':
+    'Kurzname für Links und Rechnungsnummern, etwa winter-2027',
   'Show': 'Anzeigen',
   'Show first': 'Nach vorn',
   'Show more': 'Mehr anzeigen',
@@ -715,7 +744,8 @@ export default {
   'Tax, {0} of the premium': 'Steuer, {0} auf das Aufgeld',
   'Tax, {0} of the price': 'Steuer, {0} auf den Preis',
   'Tax, {0} of the price and {1} of the premium': 'Steuer, {0} auf den Preis und {1} auf das Aufgeld',
-  'Tax: {0} of the premium, unless the lot states otherwise.': 'Steuer: {0} auf das Aufgeld, sofern beim Los nicht anders angegeben.',
+  'Tax: {0} of the premium, unless the lot states otherwise.':
+    'Steuer: {0} auf das Aufgeld, sofern beim Los nicht anders angegeben.',
   'Telephone': 'Telefon',
   'Temporarily unavailable': 'Vorübergehend nicht verfügbar',
   'Terms of the sale': 'Konditionen der Auktion',
@@ -724,11 +754,13 @@ export default {
   'That code is incorrect or was already used. Wait for the next one.':
     'Dieser Code ist falsch oder wurde schon verwendet. Warten Sie auf den nächsten.',
   'That name is already taken. Choose another one.': 'Dieser Name ist bereits vergeben. Wählen Sie einen anderen.',
-  'That password is too easy to guess. Choose another one.': 'Dieses Passwort ist zu leicht zu erraten. Wählen Sie ein anderes.',
+  'That password is too easy to guess. Choose another one.':
+    'Dieses Passwort ist zu leicht zu erraten. Wählen Sie ein anderes.',
   'That password is too short.': 'Dieses Passwort ist zu kurz.',
   'The amount due has changed. Check the invoice and try again.':
     'Der offene Betrag hat sich geändert. Prüfen Sie die Rechnung und versuchen Sie es erneut.',
-  'The artist’s resale royalty is added to the hammer price.': 'Die Folgerechtsvergütung kommt zum Zuschlagspreis hinzu.',
+  'The artist’s resale royalty is added to the hammer price.':
+    'Die Folgerechtsvergütung kommt zum Zuschlagspreis hinzu.',
   'The auction house offers you this lot for {0}.': 'Das Auktionshaus bietet Ihnen dieses Los für {0} an.',
   'The bar is the estimate of the sold lots. The mark is their hammer total.':
     'Der Balken zeigt die Schätzung der verkauften Lose, der Strich ihre Zuschlagsumme.',
@@ -738,10 +770,12 @@ export default {
   'The fair market value is {0}. Only what you pay above it can count as a donation.':
     'Der Marktwert beträgt {0}. Nur was Sie darüber hinaus zahlen, kann als Spende gelten.',
   'The file has no header row': 'Die Datei hat keine Kopfzeile',
-  'The invoice includes tax, but does not show it separately.': 'Die Rechnung enthält die Steuer, weist sie aber nicht gesondert aus.',
+  'The invoice includes tax, but does not show it separately.':
+    'Die Rechnung enthält die Steuer, weist sie aber nicht gesondert aus.',
   'The lot has just changed. Check the amounts and press the key again.':
     'Das Los hat sich gerade geändert. Prüfen Sie die Beträge und drücken Sie die Taste erneut.',
-  'The lot leaves this sale, with its consignor, tax treatment and photographs.': 'Das Los verlässt diese Auktion, mit Einlieferer, Besteuerung und Fotos.',
+  'The lot leaves this sale, with its consignor, tax treatment and photographs.':
+    'Das Los verlässt diese Auktion, mit Einlieferer, Besteuerung und Fotos.',
   'The most you will pay': 'Sie zahlen höchstens',
   'The price falls until a bidder buys the lot.': 'Der Preis fällt, bis ein Bieter das Los kauft.',
   'The sale is paused': 'Die Auktion ist angehalten',
@@ -758,15 +792,19 @@ export default {
     'Es gibt noch keine Auktionen. Tragen Sie unter Einstellungen Ihre Angaben ein und legen Sie dann eine Auktion an.',
   'There is no other sale. Create one first.': 'Es gibt keine andere Auktion. Legen Sie zuerst eine an.',
   'This amount has too many decimal places.': 'Dieser Betrag hat zu viele Nachkommastellen.',
-  'This applies to all lots that have not opened. Times are in {0}.': 'Dies gilt für alle Lose, die noch nicht begonnen haben. Zeitzone: {0}.',
+  'This applies to all lots that have not opened. Times are in {0}.':
+    'Dies gilt für alle Lose, die noch nicht begonnen haben. Zeitzone: {0}.',
   'This bid would exceed your bidding limit of {0}. Ask the auction house to raise it.':
     'Dieses Gebot würde Ihr Bietlimit von {0} überschreiten. Bitten Sie das Auktionshaus, es zu erhöhen.',
   'This button has just changed, so nothing was sent. Check the amount and try again.':
     'Diese Schaltfläche hat sich gerade geändert, daher wurde nichts gesendet. Prüfen Sie den Betrag und versuchen Sie es erneut.',
-  'This cancels the lot’s sale, credits the buyer and corrects the settlement. You can then sell the lot again.': 'Der Verkauf wird storniert, Rechnung und Abrechnung werden korrigiert. Danach können Sie das Los erneut verkaufen.',
-  'This clears the balance without a payment. The tax stays the same.': 'Der Saldo wird ohne Zahlung ausgeglichen. Die Steuer bleibt unverändert.',
+  'This cancels the lot’s sale, credits the buyer and corrects the settlement. You can then sell the lot again.':
+    'Der Verkauf wird storniert, Rechnung und Abrechnung werden korrigiert. Danach können Sie das Los erneut verkaufen.',
+  'This clears the balance without a payment. The tax stays the same.':
+    'Der Saldo wird ohne Zahlung ausgeglichen. Die Steuer bleibt unverändert.',
   'This device': 'Dieses Gerät',
-  'This feature is not available yet. Contact the auction house.': 'Diese Funktion ist noch nicht verfügbar. Wenden Sie sich an das Auktionshaus.',
+  'This feature is not available yet. Contact the auction house.':
+    'Diese Funktion ist noch nicht verfügbar. Wenden Sie sich an das Auktionshaus.',
   'This invoice must be corrected before you can pay it. Contact the auction house.':
     'Diese Rechnung muss vor der Zahlung berichtigt werden. Wenden Sie sich an das Auktionshaus.',
   'This link no longer works': 'Dieser Link gilt nicht mehr',
@@ -791,13 +829,16 @@ export default {
   'To do': 'Offen',
   'To fix': 'Fehlerhaft',
   'To repay: {0}': 'Zurückzuzahlen: {0}',
-  'To use the back office, log in as an admin or a clerk.': 'Melden Sie sich als Admin oder Protokollführer an, um die Verwaltung zu nutzen.',
+  'To use the back office, log in as an admin or a clerk.':
+    'Melden Sie sich als Admin oder Protokollführer an, um die Verwaltung zu nutzen.',
   'To use the clerk’s desk, log in as a clerk or an admin.':
     'Melden Sie sich mit der Rolle „clerk“ oder als Administrator an, um das Pult zu bedienen.',
   'Today, {0}': 'Heute, {0}',
-  'Too many attempts. Wait a few minutes and try again.': 'Zu viele Versuche. Warten Sie einige Minuten und versuchen Sie es erneut.',
+  'Too many attempts. Wait a few minutes and try again.':
+    'Zu viele Versuche. Warten Sie einige Minuten und versuchen Sie es erneut.',
   'Total': 'Gesamt',
-  'Total estimate: {0} to {1}. Select a cell to edit it.': 'Gesamtschätzung: {0} bis {1}. Wählen Sie eine Zelle, um sie zu bearbeiten.',
+  'Total estimate: {0} to {1}. Select a cell to edit it.':
+    'Gesamtschätzung: {0} bis {1}. Wählen Sie eine Zelle, um sie zu bearbeiten.',
   'Try again': 'Erneut versuchen',
   'Turn off': 'Ausschalten',
   'Turn off two-step login': 'Zwei-Faktor-Anmeldung ausschalten',
@@ -827,7 +868,8 @@ export default {
   'Verified': 'Bestätigt',
   'Verify my address': 'Adresse bestätigen',
   'Verify your e-mail address': 'E-Mail-Adresse bestätigen',
-  'Verify your e-mail address with the link that we sent to {0}.': 'Bestätigen Sie Ihre E-Mail-Adresse mit dem Link, den wir an {0} gesendet haben.',
+  'Verify your e-mail address with the link that we sent to {0}.':
+    'Bestätigen Sie Ihre E-Mail-Adresse mit dem Link, den wir an {0} gesendet haben.',
   'Video': 'Video',
   'View and pay': 'Ansehen und bezahlen',
   'View catalogue': 'Katalog ansehen',
@@ -849,7 +891,8 @@ export default {
   'We erase your details within 24 hours.': 'Wir löschen Ihre Angaben innerhalb von 24 Stunden.',
   'We erase your details, your watchlist and your password. You cannot undo this.':
     'Wir löschen Ihre Angaben, Ihre Merkliste und Ihr Passwort. Das lässt sich nicht rückgängig machen.',
-  'We sent a link to {0}. Open it to verify your address.': 'Wir haben einen Link an {0} gesendet. Öffnen Sie ihn, um Ihre Adresse zu bestätigen.',
+  'We sent a link to {0}. Open it to verify your address.':
+    'Wir haben einen Link an {0} gesendet. Öffnen Sie ihn, um Ihre Adresse zu bestätigen.',
   'When the lot opens, we bid for you up to your maximum. Other bidders cannot see it.':
     'Sobald das Los beginnt, bieten wir für Sie bis zu Ihrem Maximalgebot. Andere Bieter sehen es nicht.',
   'Where you are logged in': 'Wo Sie angemeldet sind',
@@ -858,9 +901,11 @@ export default {
   'Withdraw': 'Zurückziehen',
   'Withdraw approval': 'Freigabe zurücknehmen',
   'Withdrawn': 'Zurückgezogen',
-  'Without a tax table, each sale uses the single rate in its terms.': 'Ohne Steuertabelle gilt für jede Auktion der Steuersatz in ihren Konditionen.',
+  'Without a tax table, each sale uses the single rate in its terms.':
+    'Ohne Steuertabelle gilt für jede Auktion der Steuersatz in ihren Konditionen.',
   'Without bids': 'Ohne Gebote',
-  'Without lots or an amount, this cancels the whole invoice.': 'Ohne Lose oder Betrag wird die ganze Rechnung storniert.',
+  'Without lots or an amount, this cancels the whole invoice.':
+    'Ohne Lose oder Betrag wird die ganze Rechnung storniert.',
   'Won': 'Ersteigert',
   'Won {0}': '{0} ersteigert',
   'Wording on invoices': 'Hinweis auf Rechnungen',
@@ -868,8 +913,10 @@ export default {
   'Write off': 'Ausbuchen',
   'Wrote off a balance': 'Saldo ausgebucht',
   'Yes': 'Ja',
-  'You are registered. Registering does not place a bid.': 'Sie sind registriert. Mit der Registrierung geben Sie noch kein Gebot ab.',
-  'You are sending messages too quickly. Wait a moment and try again.': 'Sie senden zu schnell. Warten Sie kurz und versuchen Sie es erneut.',
+  'You are registered. Registering does not place a bid.':
+    'Sie sind registriert. Mit der Registrierung geben Sie noch kein Gebot ab.',
+  'You are sending messages too quickly. Wait a moment and try again.':
+    'Sie senden zu schnell. Warten Sie kurz und versuchen Sie es erneut.',
   'You are the last admin. Make another account an admin first.':
     'Sie sind der letzte Administrator. Machen Sie zuerst ein anderes Konto zum Administrator.',
   'You are unsubscribed': 'Abbestellt',
@@ -881,7 +928,8 @@ export default {
   'You have no invoices.': 'Sie haben keine Rechnungen.',
   'You have not placed any bids yet.': 'Sie haben noch keine Gebote abgegeben.',
   'You will no longer get e-mails of this kind.': 'Sie erhalten keine E-Mails dieser Art mehr.',
-  'You will only get invoices and messages about your account.': 'Sie erhalten nur noch Rechnungen und Nachrichten zu Ihrem Konto.',
+  'You will only get invoices and messages about your account.':
+    'Sie erhalten nur noch Rechnungen und Nachrichten zu Ihrem Konto.',
   'You, paddle {0}': 'Sie, Bieter {0}',
   'Your account': 'Ihr Konto',
   'Your account has been deleted.': 'Ihr Konto wurde gelöscht.',
@@ -896,16 +944,19 @@ export default {
   'Your bid is {0}.': 'Ihr Gebot beträgt {0}.',
   'Your bid was not placed because the service is unavailable. Try again in a moment.':
     'Ihr Gebot wurde nicht abgegeben, weil der Dienst nicht erreichbar ist. Versuchen Sie es gleich noch einmal.',
-  'Your bid was placed, but an earlier maximum bid has outbid you.': 'Ihr Gebot wurde abgegeben, aber von einem früheren Maximalgebot überboten.',
+  'Your bid was placed, but an earlier maximum bid has outbid you.':
+    'Ihr Gebot wurde abgegeben, aber von einem früheren Maximalgebot überboten.',
   'Your bid {0}': 'Ihr Gebot {0}',
   'Your bids use {0} of your {1} bidding limit.': 'Ihre Gebote belegen {0} Ihres Bietlimits von {1}.',
   'Your cart': 'Ihr Warenkorb',
   'Your column': 'Ihre Spalte',
   'Your data': 'Ihre Daten',
   'Your details': 'Ihre Angaben',
-  'Your details, bids, invoices and purchases in one JSON file.': 'Ihre Angaben, Gebote, Rechnungen und Käufe in einer JSON-Datei.',
+  'Your details, bids, invoices and purchases in one JSON file.':
+    'Ihre Angaben, Gebote, Rechnungen und Käufe in einer JSON-Datei.',
   'Your highest bid was {0}.': 'Ihr höchstes Gebot war {0}.',
-  'Your invoice will appear here once the auction house issues it.': 'Ihre Rechnung erscheint hier, sobald das Auktionshaus sie ausgestellt hat.',
+  'Your invoice will appear here once the auction house issues it.':
+    'Ihre Rechnung erscheint hier, sobald das Auktionshaus sie ausgestellt hat.',
   'Your listings': 'Ihre Angebote',
   'Your login has ended.': 'Sie sind nicht mehr angemeldet.',
   'Your maximum bid': 'Ihr Maximalgebot',
@@ -915,7 +966,8 @@ export default {
   'Your other devices are logged out.': 'Ihre anderen Geräte sind abgemeldet.',
   'Your purchases': 'Ihre Käufe',
   'Your sealed bid': 'Ihr verdecktes Gebot',
-  'Your server’s operator sets up e-mail and card payments.': 'E-Mail und Kartenzahlung richtet der Betreiber Ihres Servers ein.',
+  'Your server’s operator sets up e-mail and card payments.':
+    'E-Mail und Kartenzahlung richtet der Betreiber Ihres Servers ein.',
   'Zoom': 'Zoom',
   'Zoom in': 'Vergrößern',
   'Zoom out': 'Verkleinern',
@@ -944,7 +996,8 @@ export default {
   '{0} on the portion above {1}': '{0} auf den Anteil über {1}',
   '{0} reaches the buy-now price. If your bid is the first to do so, you buy this lot for {1} when it opens.':
     '{0} erreicht den Sofortkaufpreis. Wenn Ihr Gebot das erste in dieser Höhe ist, kaufen Sie dieses Los bei Beginn für {1}.',
-  '{0} reaches the buy-now price. You buy this lot immediately for {1}.': '{0} erreicht den Sofortkaufpreis. Sie kaufen dieses Los sofort für {1}.',
+  '{0} reaches the buy-now price. You buy this lot immediately for {1}.':
+    '{0} erreicht den Sofortkaufpreis. Sie kaufen dieses Los sofort für {1}.',
   '{0} ready, {1} to fix, {2} skipped': '{0} bereit, {1} fehlerhaft, {2} übersprungen',
   '{0} s': '{0} s',
   '{0} with premium and tax.': '{0} mit Aufgeld und Steuer.',
@@ -1008,23 +1061,29 @@ export default {
   'Create the first admin account': 'Erstes Administratorkonto anlegen',
   'Setup token': 'Einrichtungscode',
   'Create account': 'Konto anlegen',
-  'That is not the setup token of this server. Ask its operator for the token.': 'Das ist nicht der Einrichtungscode dieses Servers. Fragen Sie den Betreiber nach dem Code.',
+  'That is not the setup token of this server. Ask its operator for the token.':
+    'Das ist nicht der Einrichtungscode dieses Servers. Fragen Sie den Betreiber nach dem Code.',
   'Welcome to Gavel': 'Willkommen bei Gavel',
-  'This server has no admin yet. To create one, you need the setup token that the first node printed when it started.': 'Dieser Server hat noch keinen Administrator. Um einen anzulegen, brauchen Sie den Einrichtungscode, den der erste Knoten beim Start ausgegeben hat.',
+  'This server has no admin yet. To create one, you need the setup token that the first node printed when it started.':
+    'Dieser Server hat noch keinen Administrator. Um einen anzulegen, brauchen Sie den Einrichtungscode, den der erste Knoten beim Start ausgegeben hat.',
   'Enter the setup token': 'Einrichtungscode eingeben',
-  'The sample file {0} could not be loaded. Try again.': 'Die Beispieldatei {0} konnte nicht geladen werden. Versuchen Sie es erneut.',
+  'The sample file {0} could not be loaded. Try again.':
+    'Die Beispieldatei {0} konnte nicht geladen werden. Versuchen Sie es erneut.',
   'Sample sale': 'Beispielauktion',
   'Set up your auction house': 'Auktionshaus einrichten',
   'Example tax table': 'Beispiel-Steuertabelle',
   'None for now': 'Vorerst keine',
   'Add a sample sale, as a draft': 'Beispielauktion als Entwurf anlegen',
   'Finish': 'Fertig',
-  'Every bidder will need an account. You can change all of this later, under Settings.': 'Jeder Bieter braucht dann ein Konto. Sie können alles später unter Einstellungen ändern.',
-  'Your admin account is ready. Next, enter your house’s name, time zone, currency and tax table.': 'Ihr Administratorkonto ist bereit. Geben Sie nun Name, Zeitzone, Währung und Steuertabelle Ihres Hauses an.',
+  'Every bidder will need an account. You can change all of this later, under Settings.':
+    'Jeder Bieter braucht dann ein Konto. Sie können alles später unter Einstellungen ändern.',
+  'Your admin account is ready. Next, enter your house’s name, time zone, currency and tax table.':
+    'Ihr Administratorkonto ist bereit. Geben Sie nun Name, Zeitzone, Währung und Steuertabelle Ihres Hauses an.',
   'List lot {0} in the shop': 'Los {0} in den Shop stellen',
   'Listed in the shop': 'In den Shop gestellt',
   'List in shop': 'In den Shop',
-  'Without a delivery address, you collect the items from the seller.': 'Ohne Lieferadresse holen Sie die Artikel beim Verkäufer ab.',
+  'Without a delivery address, you collect the items from the seller.':
+    'Ohne Lieferadresse holen Sie die Artikel beim Verkäufer ab.',
   'Deliver to me': 'An mich liefern',
   'Deliver to {0}': 'Lieferung an {0}',
   'For collection': 'Zur Abholung',
@@ -1038,7 +1097,8 @@ export default {
   'Carrier and tracking number (optional)': 'Versanddienst und Sendungsnummer (optional)',
   'Mark as shipped': 'Als versandt markieren',
   '{0} (delisted)': '{0} (nicht im Shop)',
-  'Only an admin can open a lot below its start price.': 'Nur ein Administrator kann ein Los unter dem Startpreis aufrufen.',
+  'Only an admin can open a lot below its start price.':
+    'Nur ein Administrator kann ein Los unter dem Startpreis aufrufen.',
   'No sale is published yet.': 'Es ist noch keine Auktion veröffentlicht.',
   'Offered to paddle {0}': 'Bieternummer {0} angeboten',
   'Accept the offer for the bidder': 'Angebot für den Bieter annehmen',
@@ -1049,10 +1109,13 @@ export default {
   'Also remind those whose invoice is not due yet: {0}': 'Auch an noch nicht fällige Rechnungen erinnern: {0}',
   'Overdue invoices: {0}': 'Überfällige Rechnungen: {0}',
   'Paddle {0} is not registered for this sale.': 'Bieternummer {0} ist für diese Auktion nicht registriert.',
-  'If this charge is on an invoice, issue invoices again to credit it.': 'Steht dieser Posten auf einer Rechnung, stellen Sie die Rechnungen erneut aus, um ihn gutzuschreiben.',
+  'If this charge is on an invoice, issue invoices again to credit it.':
+    'Steht dieser Posten auf einer Rechnung, stellen Sie die Rechnungen erneut aus, um ihn gutzuschreiben.',
   'Charges': 'Zusatzposten',
-  'These credited lots will be invoiced again, unless you take them back first: {0}': 'Diese stornierten Lose werden erneut berechnet, wenn Sie sie nicht vorher zurücknehmen: {0}',
-  'These paddles have no address, which an invoice may need: {0}': 'Diese Bieternummern haben keine Anschrift, die eine Rechnung brauchen kann: {0}',
+  'These credited lots will be invoiced again, unless you take them back first: {0}':
+    'Diese stornierten Lose werden erneut berechnet, wenn Sie sie nicht vorher zurücknehmen: {0}',
+  'These paddles have no address, which an invoice may need: {0}':
+    'Diese Bieternummern haben keine Anschrift, die eine Rechnung brauchen kann: {0}',
   'Who is {0}?': 'Wer ist {0}?',
   'Lots and documents belong to': 'Lose und Belege gehören zu',
   'A name without an account': 'Name ohne Konto',
@@ -1064,7 +1127,8 @@ export default {
   'Reason': 'Grund',
   'Identify': 'Zuordnen',
   'Merge': 'Zusammenführen',
-  'A merge cannot be undone. An account gets the documents of both records, so first make sure that they are the same person.': 'Das Zusammenführen ist endgültig. Ein Konto erhält die Belege beider Einträge. Prüfen Sie daher zuerst, ob es dieselbe Person ist.',
+  'A merge cannot be undone. An account gets the documents of both records, so first make sure that they are the same person.':
+    'Das Zusammenführen ist endgültig. Ein Konto erhält die Belege beider Einträge. Prüfen Sie daher zuerst, ob es dieselbe Person ist.',
   'Possible duplicates: {0}': 'Mögliche Dubletten: {0}',
   'Newer record': 'Neuerer Eintrag',
   'Older record': 'Älterer Eintrag',

@@ -11,7 +11,8 @@ import { t } from '../all/words.js';
 
 const token = new URLSearchParams(location.search).get('token') ?? '';
 const form = /** @type {HTMLFormElement} */ ($('form'));
-const settingsLink = (/** @type {string} */ label, /** @type {string} */ section) => link('a.button', label, url(`/account/settings#${section}`));
+const settingsLink = (/** @type {string} */ label, /** @type {string} */ section) =>
+  link('a.button', label, url(`/account/settings#${section}`));
 
 /** @param {string} heading @param {string} about @param {Child[]} controls */
 function show(heading, about, ...controls) {
@@ -50,21 +51,34 @@ function offer(heading, about, fields, action, submit, remedy) {
 async function verify() {
   const useLink = () => gavel.command('/api/person/verify', { token });
   // This browser may be logged out, or logged in to another account.
-  const isVerified = await hasLogin() && await useLink().catch(error => ['no_session', 'no_address'].includes(verdictOf(error)) ? null : Promise.reject(error));
+  const isVerified =
+    (await hasLogin()) &&
+    (await useLink().catch(error =>
+      ['no_session', 'no_address'].includes(verdictOf(error)) ? null : Promise.reject(error),
+    ));
   if (!isVerified) {
-    if (!await logInByLink(token)) return;
+    if (!(await logInByLink(token))) return;
     await useLink();
   }
-  show(t('Your address is verified'), t('You can now log in with it, and we will use it to tell you about your bids.'),
-    el('p.line', link('a.button.main', t('All sales'), url('/')), settingsLink(t('Your details'), 'details')));
+  show(
+    t('Your address is verified'),
+    t('You can now log in with it, and we will use it to tell you about your bids.'),
+    el('p.line', link('a.button.main', t('All sales'), url('/')), settingsLink(t('Your details'), 'details')),
+  );
 }
 
 /** @param {FormData} values */
 async function reset(values) {
-  const { account: { name } } = await gavel.post('/api/account/password/reset', { token, password: values.get('password') });
+  const {
+    account: { name },
+  } = await gavel.post('/api/account/password/reset', { token, password: values.get('password') });
   if (account.me?.account === name) await become(null);
-  const enter = async () => await logIn(false, name) && location.assign(url('/account'));
-  show(t('Password changed'), t('All your devices are logged out. Log in with your new password.'), el('p', button('button.main', t('Log in'), enter)));
+  const enter = async () => (await logIn(false, name)) && location.assign(url('/account'));
+  show(
+    t('Password changed'),
+    t('All your devices are logged out. Log in with your new password.'),
+    el('p', button('button.main', t('Log in'), enter)),
+  );
 }
 
 /** @param {boolean} all */
@@ -72,16 +86,46 @@ async function unsubscribe(all) {
   /** @type {import('../all/words.js').Api['MailPreferences']} */
   const { on } = await gavel.post('/api/person/unsubscribe', { token, all });
   const stopAll = () => unsubscribe(true).catch(error => fill($('about'), explain(error)));
-  show(t('You are unsubscribed'), on.length ? t('You will no longer get e-mails of this kind.') : t('You will only get invoices and messages about your account.'),
-    el('p.line', on.length > 0 && button('button', t('Stop all notifications'), stopAll), settingsLink(t('Choose notifications'), 'notifications')));
+  show(
+    t('You are unsubscribed'),
+    on.length
+      ? t('You will no longer get e-mails of this kind.')
+      : t('You will only get invoices and messages about your account.'),
+    el(
+      'p.line',
+      on.length > 0 && button('button', t('Stop all notifications'), stopAll),
+      settingsLink(t('Choose notifications'), 'notifications'),
+    ),
+  );
 }
 
 startPage(() => {});
 if (config.page === 'verify')
-  offer(t('Verify your e-mail address'), t('Confirm that you entered this address for your account at {0}.', houseName), [], t('Verify my address'), verify,
-    button('button', t('Request a new link'), () => account.me ? location.assign(url('/account/settings#details')) : askForReset()));
+  offer(
+    t('Verify your e-mail address'),
+    t('Confirm that you entered this address for your account at {0}.', houseName),
+    [],
+    t('Verify my address'),
+    verify,
+    button('button', t('Request a new link'), () =>
+      account.me ? location.assign(url('/account/settings#details')) : askForReset(),
+    ),
+  );
 else if (config.page === 'reset')
-  offer(t('Choose a new password'), '', [newPasswordField(t('New password'), 'password')], t('Save'), reset, button('button', t('Request a new link'), askForReset));
+  offer(
+    t('Choose a new password'),
+    '',
+    [newPasswordField(t('New password'), 'password')],
+    t('Save'),
+    reset,
+    button('button', t('Request a new link'), askForReset),
+  );
 else
-  offer(t('Unsubscribe'), t('Stop e-mails of this kind from {0}?', houseName), [], t('Unsubscribe'), () => unsubscribe(false),
-    settingsLink(t('Choose notifications'), 'notifications'));
+  offer(
+    t('Unsubscribe'),
+    t('Stop e-mails of this kind from {0}?', houseName),
+    [],
+    t('Unsubscribe'),
+    () => unsubscribe(false),
+    settingsLink(t('Choose notifications'), 'notifications'),
+  );

@@ -18,6 +18,8 @@ if (config.missing === 'sale') {
 } else if (config.missing === 'lot') {
   fill($('heading'), t('Lot not found'));
   fill($('why'), t('This sale has no lot with that number.'));
-  set(fill($('onward'), t('All lots')), { href: saleUrl(location.pathname.slice(url('/sales/').length).split('/')[0]) });
+  set(fill($('onward'), t('All lots')), {
+    href: saleUrl(location.pathname.slice(url('/sales/').length).split('/')[0]),
+  });
 }
 setTitle($('heading').textContent ?? '');

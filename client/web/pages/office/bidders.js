@@ -18,31 +18,57 @@ async function register(sale, request) {
 }
 
 /** @param {Sale} sale @param {Api['Person'][]} people */
-const registerKnown = (sale, people) => edit(t('Register a returning bidder'), {
-  person: choice(t('Bidder'), people.map(person => /** @type {[string, string]} */ ([String(person.id), [nameOf(person), person.details.billing.city, person.details.email].filter(Boolean).join(', ')]))
-    .sort((a, b) => a[1].localeCompare(b[1]))),
-  paddle: count(t('Paddle (empty: the next free one)'), 0),
-  limit: amount(t('Bidding limit'), 0, sale.currency),
-}, ({ person, paddle, limit }) => register(sale, { person: Number(person), paddle, limit: limit || null }));
+const registerKnown = (sale, people) =>
+  edit(
+    t('Register a returning bidder'),
+    {
+      person: choice(
+        t('Bidder'),
+        people
+          .map(
+            person =>
+              /** @type {[string, string]} */ ([
+                String(person.id),
+                [nameOf(person), person.details.billing.city, person.details.email].filter(Boolean).join(', '),
+              ]),
+          )
+          .sort((a, b) => a[1].localeCompare(b[1])),
+      ),
+      paddle: count(t('Paddle (empty: the next free one)'), 0),
+      limit: amount(t('Bidding limit'), 0, sale.currency),
+    },
+    ({ person, paddle, limit }) => register(sale, { person: Number(person), paddle, limit: limit || null }),
+  );
 
 /** @param {Sale} sale @param {Api['BidderEntry']} bidder @param {Api['Person'] | undefined} person */
-const editPaddle = (sale, bidder, person) => edit(t('Paddle {0}', bidder.paddle), {
-  paddle: count(t('Paddle'), bidder.paddle),
-  limit: amount(t('Bidding limit'), bidder.limit, sale.currency),
-}, values => person && bidder.person ? register(sale, { person: person.id, ...onlyChanged(bidder, values) })
-  : gavel.command(`${sale.api}/bidders`, { bidder: bidder.name, ...onlyChanged(bidder, values) }));
+const editPaddle = (sale, bidder, person) =>
+  edit(
+    t('Paddle {0}', bidder.paddle),
+    { paddle: count(t('Paddle'), bidder.paddle), limit: amount(t('Bidding limit'), bidder.limit, sale.currency) },
+    values =>
+      person && bidder.person
+        ? register(sale, { person: person.id, ...onlyChanged(bidder, values) })
+        : gavel.command(`${sale.api}/bidders`, { bidder: bidder.name, ...onlyChanged(bidder, values) }),
+  );
 
 /** @param {Sale} sale @param {Api['BidderEntry']} bidder */
-const absenteeBid = (sale, bidder) => edit(t('Absentee bid for paddle {0}', bidder.paddle), {
-  lot: required(t('Lot number')),
-  minor: amount(t('Maximum bid'), 0, sale.currency),
-}, async ({ lot, minor }) => {
-  const kind = sale.lots.find(one => one.terms.number.toLowerCase() === lot.toLowerCase())?.terms.kind ?? 'english';
-  const { verdict } = await gavel.command(`${sale.lotApi(lot)}/bids`,
-    { bidder: bidder.name, amount: { minor, currency: sale.currency }, maximum: kind === 'english', meant: true, via: 'absentee' });
-  if (verdict === 'outbid') notice('out', t('Outbid by an earlier maximum bid'));
-  else notice('lead', t('Bid placed'), `${t('Lot {0}', lot)}, ${sale.money(minor)}`);
-});
+const absenteeBid = (sale, bidder) =>
+  edit(
+    t('Absentee bid for paddle {0}', bidder.paddle),
+    { lot: required(t('Lot number')), minor: amount(t('Maximum bid'), 0, sale.currency) },
+    async ({ lot, minor }) => {
+      const kind = sale.lots.find(one => one.terms.number.toLowerCase() === lot.toLowerCase())?.terms.kind ?? 'english';
+      const { verdict } = await gavel.command(`${sale.lotApi(lot)}/bids`, {
+        bidder: bidder.name,
+        amount: { minor, currency: sale.currency },
+        maximum: kind === 'english',
+        meant: true,
+        via: 'absentee',
+      });
+      if (verdict === 'outbid') notice('out', t('Outbid by an earlier maximum bid'));
+      else notice('lead', t('Bid placed'), `${t('Lot {0}', lot)}, ${sale.money(minor)}`);
+    },
+  );
 
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function biddersTab(sale) {
@@ -55,17 +81,52 @@ export async function biddersTab(sale) {
   });
   const registered = new Set(rows.map(row => row.person));
   const others = people.filter(person => !registered.has(person) && person.state === 'active');
-  return () => [approvals(waiting, people), doubts(sale, review, people), section(t('Registered for this sale: {0}', rows.length), [list.search(t('Search people')),
-    h('a.button', { href: `#/people/import/${sale.id}` }, t('Import a spreadsheet')),
-    others.length > 0 && action(t('Register a returning bidder'), () => registerKnown(sale, others)),
-    action(t('Register a walk-in'), () => editPerson(t('Register a walk-in'), undefined, person => register(sale, { person })), 'button.main')],
-  list.paged(rows.filter(({ bidder, person }) => list.matches(bidder.paddle, bidder.name, person && nameOf(person), person?.details.email)), some => table(t('Bidders'), some, [
-    [t('Paddle'), row => h('span.paddle', null, row.bidder.paddle)],
-    [t('Bidder'), row => personLink(row.person, row.bidder.name)],
-    [t('Registered'), row => row.bidder.accepted ? t('Online') : t('By staff')],
-    [t('Bidding limit'), row => row.bidder.limit > 0 && sale.money(row.bidder.limit), 'num fig'],
-    ['', ({ bidder, person }) => h('div.line', null, rowAction(t('Absentee bid'), t('Paddle {0}', bidder.paddle), () => absenteeBid(sale, bidder)),
-      isStaff() && bidder.party.kind === 'name' && rowAction(t('Identify'), t('Paddle {0}', bidder.paddle), () => identify(sale, bidder, people)),
-      isStaff() && rowAction(t('Edit'), t('Paddle {0}', bidder.paddle), () => editPaddle(sale, bidder, person)))],
-  ], { props: row => ({ key: row.bidder.paddle }) })))];
+  return () => [
+    approvals(waiting, people),
+    doubts(sale, review, people),
+    section(
+      t('Registered for this sale: {0}', rows.length),
+      [
+        list.search(t('Search people')),
+        h('a.button', { href: `#/people/import/${sale.id}` }, t('Import a spreadsheet')),
+        others.length > 0 && action(t('Register a returning bidder'), () => registerKnown(sale, others)),
+        action(
+          t('Register a walk-in'),
+          () => editPerson(t('Register a walk-in'), undefined, person => register(sale, { person })),
+          'button.main',
+        ),
+      ],
+      list.paged(
+        rows.filter(({ bidder, person }) =>
+          list.matches(bidder.paddle, bidder.name, person && nameOf(person), person?.details.email),
+        ),
+        some =>
+          table(
+            t('Bidders'),
+            some,
+            [
+              [t('Paddle'), row => h('span.paddle', null, row.bidder.paddle)],
+              [t('Bidder'), row => personLink(row.person, row.bidder.name)],
+              [t('Registered'), row => (row.bidder.accepted ? t('Online') : t('By staff'))],
+              [t('Bidding limit'), row => row.bidder.limit > 0 && sale.money(row.bidder.limit), 'num fig'],
+              [
+                '',
+                ({ bidder, person }) =>
+                  h(
+                    'div.line',
+                    null,
+                    rowAction(t('Absentee bid'), t('Paddle {0}', bidder.paddle), () => absenteeBid(sale, bidder)),
+                    isStaff() &&
+                      bidder.party.kind === 'name' &&
+                      rowAction(t('Identify'), t('Paddle {0}', bidder.paddle), () => identify(sale, bidder, people)),
+                    isStaff() &&
+                      rowAction(t('Edit'), t('Paddle {0}', bidder.paddle), () => editPaddle(sale, bidder, person)),
+                  ),
+              ],
+            ],
+            { props: row => ({ key: row.bidder.paddle }) },
+          ),
+      ),
+    ),
+  ];
 }

@@ -14,11 +14,19 @@ export async function unknownConsignors(sale) {
 
 /** Uses the person who has that customer number, name or company, or else adds a person. @param {Sale} sale @param {string[]} names */
 export async function linkConsignors(sale, names) {
-  if (!await confirmed(t('Add consignors to People'), [el('p', names.join(', ')), el('p', t('Afterwards, enter their addresses under People.'))], t('Confirm'))) return false;
+  if (
+    !(await confirmed(
+      t('Add consignors to People'),
+      [el('p', names.join(', ')), el('p', t('Afterwards, enter their addresses under People.'))],
+      t('Confirm'),
+    ))
+  )
+    return false;
   notice('watch', t('Saving'));
   /** @type {import('../all/words.js').Api['PartyReview']} */
   const { sellers } = await gavel.post(`${sale.api}/parties/match`, { add_missing: true });
   const unclear = sellers.filter(one => one.candidates.length).length;
-  if (unclear) notice('watch', t('Identities to check: {0}', unclear), t('Choose the right records on the Bidders tab.'));
+  if (unclear)
+    notice('watch', t('Identities to check: {0}', unclear), t('Choose the right records on the Bidders tab.'));
   else notice('lead', t('Done'));
 }

@@ -28,7 +28,11 @@ export class Sale {
       lots.push(...page.lots);
       more = page.lots.length > 0;
     }
-    return new Sale(view, lots, listed.some(one => one.sale === id && one.draft));
+    return new Sale(
+      view,
+      lots,
+      listed.some(one => one.sale === id && one.draft),
+    );
   }
 
   /** @param {number} minor */
@@ -65,15 +69,21 @@ export const listPeople = async () => (await orEmpty(whole('/api/people', 'peopl
 /** @returns {Promise<Api['Account'][]>} */
 export const listAccounts = async () => (await whole('/api/accounts', 'accounts', 'after')).accounts;
 
-export const nameOf = (/** @type {Api['Person']} */ person) => person.details.name || person.details.company || person.account || t('Person {0}', person.id);
+export const nameOf = (/** @type {Api['Person']} */ person) =>
+  person.details.name || person.details.company || person.account || t('Person {0}', person.id);
 
 /** The name under which sales know a person. */
 export const saleNameOf = (/** @type {Api['Person']} */ person) => person.account || `person:${person.id}`;
 
 /** Finds the person behind a bidder's or a seller's name in a sale. @param {Api['Person'][]} people */
 export function personFinder(people) {
-  const byName = new Map(people.flatMap(person => [person.account, ...[person.id, ...person.merged_ids].map(id => `person:${id}`)]
-    .filter(Boolean).map(name => [name, person])));
+  const byName = new Map(
+    people.flatMap(person =>
+      [person.account, ...[person.id, ...person.merged_ids].map(id => `person:${id}`)]
+        .filter(Boolean)
+        .map(name => [name, person]),
+    ),
+  );
   return (/** @type {string} */ name) => byName.get(name);
 }
 

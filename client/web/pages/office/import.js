@@ -10,32 +10,70 @@ import { ListState, action, h, heading, report, runTask, screen, section, status
 
 /** @returns {Record<string, string>} */
 const fieldNames = () => ({
-  lot: t('Lot number'), title: t('Title'), description: t('Description'), estimate: t('Estimate range'), estimate_low: t('Low estimate'), estimate_high: t('High estimate'),
-  start: t('Start price'), reserve: t('Reserve'), buy_now: t('Buy-now price'), currency: t('Currency'), seller: t('Consignor'), quantity: t('Quantity'), picture: t('Pictures'),
-  steps: t('Bid increments'), maker: t('Maker'), category: t('Category'), condition: t('Condition report'), fair_value: t('Fair market value'), premium: t('Buyer’s premium'),
-  commission: t('Seller’s commission'), tax_treatment: t('Tax treatment'), name: t('Name'), company: t('Company'), email: t('E-mail address'), phone: t('Phone'),
-  paddle: t('Paddle'), reference: t('Customer number'), notes: t('Staff notes'),
+  lot: t('Lot number'),
+  title: t('Title'),
+  description: t('Description'),
+  estimate: t('Estimate range'),
+  estimate_low: t('Low estimate'),
+  estimate_high: t('High estimate'),
+  start: t('Start price'),
+  reserve: t('Reserve'),
+  buy_now: t('Buy-now price'),
+  currency: t('Currency'),
+  seller: t('Consignor'),
+  quantity: t('Quantity'),
+  picture: t('Pictures'),
+  steps: t('Bid increments'),
+  maker: t('Maker'),
+  category: t('Category'),
+  condition: t('Condition report'),
+  fair_value: t('Fair market value'),
+  premium: t('Buyer’s premium'),
+  commission: t('Seller’s commission'),
+  tax_treatment: t('Tax treatment'),
+  name: t('Name'),
+  company: t('Company'),
+  email: t('E-mail address'),
+  phone: t('Phone'),
+  paddle: t('Paddle'),
+  reference: t('Customer number'),
+  notes: t('Staff notes'),
 });
 
 /** @param {File} file @returns {Promise<string>} */
-export const base64Of = file => new Promise((resolve, reject) => {
-  const reader = new FileReader();
-  reader.onload = () => resolve(String(reader.result).split(',')[1] ?? '');
-  reader.onerror = () => reject(reader.error);
-  reader.readAsDataURL(file);
-});
+export const base64Of = file =>
+  new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve(String(reader.result).split(',')[1] ?? '');
+    reader.onerror = () => reject(reader.error);
+    reader.readAsDataURL(file);
+  });
 
 const emptyRequest = () => ({
-  file: '', sheet: '', encoding: '', decimal_mark: '',
-  columns: /** @type {Api['ColumnMapping'][]} */ ([]), fixes: /** @type {Api['CellFix'][]} */ ([]), skipped: /** @type {number[]} */ ([]),
-  number_from: /** @type {number | null} */ (null), default_start: /** @type {number | null} */ (null), reason: '',
-  no_header: false, skip_bad_rows: false, join_rows: false, replace: false,
+  file: '',
+  sheet: '',
+  encoding: '',
+  decimal_mark: '',
+  columns: /** @type {Api['ColumnMapping'][]} */ ([]),
+  fixes: /** @type {Api['CellFix'][]} */ ([]),
+  skipped: /** @type {number[]} */ ([]),
+  number_from: /** @type {number | null} */ (null),
+  default_start: /** @type {number | null} */ (null),
+  reason: '',
+  no_header: false,
+  skip_bad_rows: false,
+  join_rows: false,
+  replace: false,
 });
 
 /** @param {Api['PlannedRow']} row */
-const changesOf = row => row.changes.length > 0 && table(t('Row {0}', row.row), row.changes, [
-  [t('Field'), ({ field }) => fieldNames()[field] ?? field.replaceAll('_', ' ')], [t('Old value'), change => change.before], [t('New value'), change => change.after],
-]);
+const changesOf = row =>
+  row.changes.length > 0 &&
+  table(t('Row {0}', row.row), row.changes, [
+    [t('Field'), ({ field }) => fieldNames()[field] ?? field.replaceAll('_', ' ')],
+    [t('Old value'), change => change.before],
+    [t('New value'), change => change.after],
+  ]);
 
 class Import {
   request = emptyRequest();
@@ -76,30 +114,62 @@ class Import {
 
   async editOptions() {
     const { request, sale } = this;
-    await edit(t('Import options'), {
-      decimal_mark: choice(t('Read amounts as'), [['', t('Detect')], ['.', '1,200.50'], [',', '1.200,50']], request.decimal_mark),
-      sheet: text(t('Sheet of the workbook'), request.sheet),
-      encoding: text(t('Character encoding'), request.encoding),
-      no_header: tick(t('The file has no header row'), request.no_header),
-      skip_bad_rows: tick(t('Skip rows that have errors'), request.skip_bad_rows),
-      replace: tick(t('Allow rows to replace a different lot or person'), request.replace),
-      ...sale && {
-        join_rows: tick(t('Join rows with the same lot number'), request.join_rows),
-        number_from: count(t('Number the lots, starting at'), request.number_from ?? 0),
-        default_start: amount(t('Start price for lots without one'), request.default_start ?? 0, sale.currency),
-        reason: text(t('Reason, if the lot is open or has bids (bidders can see it)'), request.reason),
+    await edit(
+      t('Import options'),
+      {
+        decimal_mark: choice(
+          t('Read amounts as'),
+          [
+            ['', t('Detect')],
+            ['.', '1,200.50'],
+            [',', '1.200,50'],
+          ],
+          request.decimal_mark,
+        ),
+        sheet: text(t('Sheet of the workbook'), request.sheet),
+        encoding: text(t('Character encoding'), request.encoding),
+        no_header: tick(t('The file has no header row'), request.no_header),
+        skip_bad_rows: tick(t('Skip rows that have errors'), request.skip_bad_rows),
+        replace: tick(t('Allow rows to replace a different lot or person'), request.replace),
+        ...(sale && {
+          join_rows: tick(t('Join rows with the same lot number'), request.join_rows),
+          number_from: count(t('Number the lots, starting at'), request.number_from ?? 0),
+          default_start: amount(t('Start price for lots without one'), request.default_start ?? 0, sale.currency),
+          reason: text(t('Reason, if the lot is open or has bids (bidders can see it)'), request.reason),
+        }),
       },
-    }, values => this.update(/** @type {object} */ ({ ...values, number_from: values.number_from || null, default_start: values.default_start || null })));
+      values =>
+        this.update(
+          /** @type {object} */ ({
+            ...values,
+            number_from: values.number_from || null,
+            default_start: values.default_start || null,
+          }),
+        ),
+    );
     return false;
   }
 
   /** @param {Api['ImportPlan']} plan @param {Api['PlannedRow']} row */
   async fix(plan, row) {
-    const used = plan.columns.flatMap((column, i) => column.field ? [i] : []);
-    const fields = Object.fromEntries(used.map(i => [i, text(plan.columns[i].header || String(i + 1), row.cells[i] ?? '')]));
-    await edit(t('Row {0}', row.row), fields, values => this.update({
-      fixes: [...this.request.fixes, ...used.filter(i => values[i] !== (row.cells[i] ?? '')).map(column => ({ row: row.row, column, text: values[column] }))],
-    }), { about: el('p.wrong', row.remark) });
+    const used = plan.columns.flatMap((column, i) => (column.field ? [i] : []));
+    const fields = Object.fromEntries(
+      used.map(i => [i, text(plan.columns[i].header || String(i + 1), row.cells[i] ?? '')]),
+    );
+    await edit(
+      t('Row {0}', row.row),
+      fields,
+      values =>
+        this.update({
+          fixes: [
+            ...this.request.fixes,
+            ...used
+              .filter(i => values[i] !== (row.cells[i] ?? ''))
+              .map(column => ({ row: row.row, column, text: values[column] })),
+          ],
+        }),
+      { about: el('p.wrong', row.remark) },
+    );
     return false;
   }
 
@@ -112,7 +182,9 @@ class Import {
       const done = await runTask(this.path, { ...this.request, ...this.fixed, edition: plan.edition, commit: true });
       const rows = done.rows.filter(row => row.finding !== 'bad');
       if (this.sale && this.photos.length) await uploadByName(this.sale, this.photos, rows);
-      addEventListener('hashchange', () => notice('lead', t('Done'), t('Rows imported: {0}', rows.length)), { once: true });
+      addEventListener('hashchange', () => notice('lead', t('Done'), t('Rows imported: {0}', rows.length)), {
+        once: true,
+      });
       location.hash = this.back;
     } catch (error) {
       report(error);
@@ -127,33 +199,89 @@ class Import {
     const map = (/** @type {number} */ column, /** @type {string} */ field) =>
       this.update({ columns: [...this.request.columns.filter(one => one.column !== column), { column, field }] });
     const questionOn = (/** @type {number} */ index) => plan.questions.find(question => question.column === index);
-    return table(t('Columns'), plan.columns.map((column, index) => ({ ...column, index })), [
-      [t('Your column'), column => column.header || column.index + 1],
-      [t('Samples'), column => h('span.sample', null, column.samples.join(' · '))],
-      [t('Import as'), ({ header, index, field }) => h('select', { value: field, 'aria-label': t('Field for column {0}', header || index + 1),
-        onChange: (/** @type {{currentTarget: HTMLSelectElement}} */ event) => map(index, event.currentTarget.value) },
-      h('option', { value: '' }, t('Do not import')), plan.known_fields.map(key => h('option', { value: key }, names[key] ?? key.replaceAll('_', ' '))))],
-      [t('Status'), ({ index, field }) => [
-        questionOn(index)?.blocks ? [status('out', t('Decide')), ' ', action(t('Leave out'), () => map(index, ''), 'button.link')]
-          : field ? status('lead', t('Mapped')) : status('done', t('Left out')),
-        h('span.cap', null, questionOn(index)?.problem)]],
-    ]);
+    return table(
+      t('Columns'),
+      plan.columns.map((column, index) => ({ ...column, index })),
+      [
+        [t('Your column'), column => column.header || column.index + 1],
+        [t('Samples'), column => h('span.sample', null, column.samples.join(' · '))],
+        [
+          t('Import as'),
+          ({ header, index, field }) =>
+            h(
+              'select',
+              {
+                value: field,
+                'aria-label': t('Field for column {0}', header || index + 1),
+                onChange: (/** @type {{currentTarget: HTMLSelectElement}} */ event) =>
+                  map(index, event.currentTarget.value),
+              },
+              h('option', { value: '' }, t('Do not import')),
+              plan.known_fields.map(key => h('option', { value: key }, names[key] ?? key.replaceAll('_', ' '))),
+            ),
+        ],
+        [
+          t('Status'),
+          ({ index, field }) => [
+            questionOn(index)?.blocks
+              ? [status('out', t('Decide')), ' ', action(t('Leave out'), () => map(index, ''), 'button.link')]
+              : field
+                ? status('lead', t('Mapped'))
+                : status('done', t('Left out')),
+            h('span.cap', null, questionOn(index)?.problem),
+          ],
+        ],
+      ],
+    );
   }
 
   /** @param {Api['ImportPlan']} plan */
   rows(plan) {
     /** @type {Record<string, import('./view.js').View>} */
-    const findings = { added: status('lead', t('New')), changed: status('move', t('Changed')), same: status('done', t('Unchanged')),
-      bad: status('out', this.request.skip_bad_rows ? t('Skipped') : t('To fix')) };
+    const findings = {
+      added: status('lead', t('New')),
+      changed: status('move', t('Changed')),
+      same: status('done', t('Unchanged')),
+      bad: status('out', this.request.skip_bad_rows ? t('Skipped') : t('To fix')),
+    };
     const rows = plan.rows.toSorted((a, b) => Number(b.finding === 'bad') - Number(a.finding === 'bad'));
-    return this.list.paged(rows, some => table(t('Rows'), some, [
-      [t('Row'), row => row.row, 'fig'],
-      [this.sale ? t('Lot') : t('Name'), row => [`${row.lot} ${row.title}`, h('span.cap', null, row.replaces && !this.request.replace
-        ? t('This row would replace a different lot or person. Fix its number, skip it, or allow this in the import options.') : row.remark), changesOf(row)]],
-      [t('Status'), row => findings[row.finding]],
-      ['', row => h('div.line', null, row.cells.length > 0 && action(t('Fix'), () => this.fix(plan, row), 'button.link'),
-        action(t('Skip'), () => this.update({ skipped: [...this.request.skipped, row.row] }), 'button.link'))],
-    ], { props: row => ({ key: row.row }) }));
+    return this.list.paged(rows, some =>
+      table(
+        t('Rows'),
+        some,
+        [
+          [t('Row'), row => row.row, 'fig'],
+          [
+            this.sale ? t('Lot') : t('Name'),
+            row => [
+              `${row.lot} ${row.title}`,
+              h(
+                'span.cap',
+                null,
+                row.replaces && !this.request.replace
+                  ? t(
+                      'This row would replace a different lot or person. Fix its number, skip it, or allow this in the import options.',
+                    )
+                  : row.remark,
+              ),
+              changesOf(row),
+            ],
+          ],
+          [t('Status'), row => findings[row.finding]],
+          [
+            '',
+            row =>
+              h(
+                'div.line',
+                null,
+                row.cells.length > 0 && action(t('Fix'), () => this.fix(plan, row), 'button.link'),
+                action(t('Skip'), () => this.update({ skipped: [...this.request.skipped, row.row] }), 'button.link'),
+              ),
+          ],
+        ],
+        { props: row => ({ key: row.row }) },
+      ),
+    );
   }
 
   draw() {
@@ -167,17 +295,65 @@ class Import {
       return false;
     };
     return [
-      h('div.drop', dropTarget(open), pickFiles(t('Drop a spreadsheet here, or choose a file'), open, { accept: '.xlsx,.ods,.csv,.tsv,.txt' }),
-        h('p.cap', null, this.name || t('An xlsx, ods or CSV file. Nothing changes until you confirm.'))),
-      this.name && section(t('Columns'), action(t('Import options'), () => this.editOptions()), plan && [
-        plan.questions.filter(question => question.column === null).map(question => h('p.wrong', null, question.problem, '. ', t('Map a column, or use the import options.'))),
-        this.columns(plan), plan.remarks.map(remark => h('p.cap', null, remark))]),
-      plan && this.sale && h('div.drop', dropTarget(keepPhotos), pickFiles(t('Drop photographs here, or choose files'), keepPhotos, { multiple: true }),
-        h('p.cap', null, t('Photographs to upload with the lots: {0}', this.photos.length))),
-      plan && section(t('Rows'), request.skipped.length > 0 && action(t('Include the skipped rows again'), () => this.update({ skipped: [] })), this.rows(plan)),
-      plan && h('div.commit.spread', null, h('p', { role: 'status' }, t('{0} ready, {1} to fix, {2} skipped', plan.rows.length - bad, toFix, request.skipped.length + bad - toFix)),
-        h('div.line', null, h('a.button', { href: this.back }, t('Cancel')),
-          h('button.main', { type: 'button', disabled: !plan.ready || this.isBusy, onClick: () => this.commit(plan) }, t('Import')))),
+      h(
+        'div.drop',
+        dropTarget(open),
+        pickFiles(t('Drop a spreadsheet here, or choose a file'), open, { accept: '.xlsx,.ods,.csv,.tsv,.txt' }),
+        h('p.cap', null, this.name || t('An xlsx, ods or CSV file. Nothing changes until you confirm.')),
+      ),
+      this.name &&
+        section(
+          t('Columns'),
+          action(t('Import options'), () => this.editOptions()),
+          plan && [
+            plan.questions
+              .filter(question => question.column === null)
+              .map(question =>
+                h('p.wrong', null, question.problem, '. ', t('Map a column, or use the import options.')),
+              ),
+            this.columns(plan),
+            plan.remarks.map(remark => h('p.cap', null, remark)),
+          ],
+        ),
+      plan &&
+        this.sale &&
+        h(
+          'div.drop',
+          dropTarget(keepPhotos),
+          pickFiles(t('Drop photographs here, or choose files'), keepPhotos, { multiple: true }),
+          h('p.cap', null, t('Photographs to upload with the lots: {0}', this.photos.length)),
+        ),
+      plan &&
+        section(
+          t('Rows'),
+          request.skipped.length > 0 && action(t('Include the skipped rows again'), () => this.update({ skipped: [] })),
+          this.rows(plan),
+        ),
+      plan &&
+        h(
+          'div.commit.spread',
+          null,
+          h(
+            'p',
+            { role: 'status' },
+            t(
+              '{0} ready, {1} to fix, {2} skipped',
+              plan.rows.length - bad,
+              toFix,
+              request.skipped.length + bad - toFix,
+            ),
+          ),
+          h(
+            'div.line',
+            null,
+            h('a.button', { href: this.back }, t('Cancel')),
+            h(
+              'button.main',
+              { type: 'button', disabled: !plan.ready || this.isBusy, onClick: () => this.commit(plan) },
+              t('Import'),
+            ),
+          ),
+        ),
     ];
   }
 }

@@ -14,7 +14,8 @@ import { ListState, action, h, heading, orEmpty, rowAction, runTask, section, st
 const [invoiceList, settlementList, shopList] = [new ListState(), new ListState(), new ListState()];
 const isSettlement = (/** @type {Issued} */ one) => one.kind.startsWith('settlement');
 const isCorrection = (/** @type {Issued} */ one) => one.kind === 'credit_note' || one.kind === 'settlement_correction';
-const isOverdue = (/** @type {Issued} */ one) => one.kind === 'invoice' && one.balance.minor > 0 && one.due > 0 && one.due + 86400000 < Date.now();
+const isOverdue = (/** @type {Issued} */ one) =>
+  one.kind === 'invoice' && one.balance.minor > 0 && one.due > 0 && one.due + 86400000 < Date.now();
 
 /** @param {Issued} one */
 function stateOf(one) {
@@ -36,91 +37,168 @@ async function isPaidByCard({ number, payments }) {
 
 /** @param {Issued} one @param {string} title @param {boolean} refund */
 async function recordPayment(one, title, refund) {
-  const byCard = refund && await isPaidByCard(one);
+  const byCard = refund && (await isPaidByCard(one));
   /** @type {[string, string][]} */
-  const methods = [['bank', t('Bank transfer')], ['cash', t('Cash')], ['terminal', t('Card terminal')], ['cheque', t('Cheque')]];
+  const methods = [
+    ['bank', t('Bank transfer')],
+    ['cash', t('Cash')],
+    ['terminal', t('Card terminal')],
+    ['cheque', t('Cheque')],
+  ];
   if (byCard) methods.unshift(['service', t('Back to the buyer’s card')]);
   /** @type {Record<string, ReturnType<typeof tick>>} */
   const exceptions = {};
   if (!refund && isSettlement(one)) exceptions.force = tick(t('Even if it is out of date or a payment is disputed'));
   if (!refund && !isSettlement(one)) exceptions.allow_excess = tick(t('Use any excess for the buyer’s other invoices'));
-  return edit(`${title}: ${one.number}`, {
-    amount: amount(t('Amount'), Math.abs(one.balance.minor), one.total.currency),
-    method: choice(t('Method'), methods),
-    reference: text(t('Reference')),
-    date: calendarDay(t('Date, if not today')),
-    ...exceptions,
-  }, ({ amount, method, reference, ...rest }) => {
-    if (!amount) throw new Error(t('Enter an amount above zero.'));
-    // To the ledger, 0 means what is owed. It refuses that if a colleague has just refunded it.
-    if (refund && amount === -one.balance.minor) amount = 0;
-    return method === 'service' ? gavel.command('/api/ledger/refunds', { payment: one.number, amount })
-      : gavel.command('/api/ledger/payments', { document: one.number, amount, method, reference, refund, ...rest });
-  });
+  return edit(
+    `${title}: ${one.number}`,
+    {
+      amount: amount(t('Amount'), Math.abs(one.balance.minor), one.total.currency),
+      method: choice(t('Method'), methods),
+      reference: text(t('Reference')),
+      date: calendarDay(t('Date, if not today')),
+      ...exceptions,
+    },
+    ({ amount, method, reference, ...rest }) => {
+      if (!amount) throw new Error(t('Enter an amount above zero.'));
+      // To the ledger, 0 means what is owed. It refuses that if a colleague has just refunded it.
+      if (refund && amount === -one.balance.minor) amount = 0;
+      return method === 'service'
+        ? gavel.command('/api/ledger/refunds', { payment: one.number, amount })
+        : gavel.command('/api/ledger/payments', { document: one.number, amount, method, reference, refund, ...rest });
+    },
+  );
 }
 
 /** @param {Issued} one */
-const credit = one => edit(`${t('Credit note')}: ${one.number}`, {
-  lots: text(one.sale ? t('Only these lots, separated by spaces') : t('Only these line numbers, separated by spaces')),
-  amount: amount(t('Only this amount, including tax'), 0, one.total.currency),
-  reason: required(t('Reason (the credit note prints it)')),
-}, ({ lots, ...rest }) => gavel.command('/api/ledger/corrections', { document: one.number, lots: lots.split(/[\s,]+/).filter(Boolean), ...rest }),
-{ action: t('Issue'), about: `${t('Without lots or an amount, this cancels the whole invoice.')} ${one.sale ? t('Credited lots are invoiced again. For a return, use “Take back a lot”.') : ''}` });
+const credit = one =>
+  edit(
+    `${t('Credit note')}: ${one.number}`,
+    {
+      lots: text(
+        one.sale ? t('Only these lots, separated by spaces') : t('Only these line numbers, separated by spaces'),
+      ),
+      amount: amount(t('Only this amount, including tax'), 0, one.total.currency),
+      reason: required(t('Reason (the credit note prints it)')),
+    },
+    ({ lots, ...rest }) =>
+      gavel.command('/api/ledger/corrections', {
+        document: one.number,
+        lots: lots.split(/[\s,]+/).filter(Boolean),
+        ...rest,
+      }),
+    {
+      action: t('Issue'),
+      about: `${t('Without lots or an amount, this cancels the whole invoice.')} ${one.sale ? t('Credited lots are invoiced again. For a return, use “Take back a lot”.') : ''}`,
+    },
+  );
 
 /** @param {Issued} one */
-const writeOff = one => edit(`${t('Write off')}: ${one.number}`, {
-  amount: amount(t('Amount'), Math.abs(one.balance.minor), one.total.currency),
-  reason: required(t('Reason (the recipient can see it)')),
-}, values => gavel.command('/api/ledger/write-offs', { document: one.number, ...values }),
-{ action: t('Write off'), about: t('This clears the balance without a payment. The tax stays the same.') });
+const writeOff = one =>
+  edit(
+    `${t('Write off')}: ${one.number}`,
+    {
+      amount: amount(t('Amount'), Math.abs(one.balance.minor), one.total.currency),
+      reason: required(t('Reason (the recipient can see it)')),
+    },
+    values => gavel.command('/api/ledger/write-offs', { document: one.number, ...values }),
+    { action: t('Write off'), about: t('This clears the balance without a payment. The tax stays the same.') },
+  );
 
 /** @param {Sale} sale */
-const takeBack = sale => edit(t('Take back a lot'), { lot: required(t('Lot')), reason: reason() },
-  ({ lot, ...rest }) => gavel.command(`${sale.api}/lots/${encodeURIComponent(lot)}/cancel`, rest),
-  { action: t('Take back'), about: t('This cancels the lot’s sale, credits the buyer and corrects the settlement. You can then sell the lot again.') });
+const takeBack = sale =>
+  edit(
+    t('Take back a lot'),
+    { lot: required(t('Lot')), reason: reason() },
+    ({ lot, ...rest }) => gavel.command(`${sale.api}/lots/${encodeURIComponent(lot)}/cancel`, rest),
+    {
+      action: t('Take back'),
+      about: t(
+        'This cancels the lot’s sale, credits the buyer and corrects the settlement. You can then sell the lot again.',
+      ),
+    },
+  );
 
 /** @param {Issued[]} documents @param {boolean} reminders */
 async function send(documents, reminders) {
   let [queued, withoutAddress] = [0, 0];
   for (let i = 0; i < documents.length; i += 500) {
     /** @type {Api['DocumentsSent']} */
-    const sent = await gavel.command('/api/ledger/send', { numbers: documents.slice(i, i + 500).map(one => one.number), reminders });
+    const sent = await gavel.command('/api/ledger/send', {
+      numbers: documents.slice(i, i + 500).map(one => one.number),
+      reminders,
+    });
     queued += sent.queued.length;
     withoutAddress += sent.without_address.length;
   }
-  notice(withoutAddress ? 'watch' : 'lead', t('Done'), t('Queued: {0}. Without an e-mail address: {1}.', queued, withoutAddress));
+  notice(
+    withoutAddress ? 'watch' : 'lead',
+    t('Done'),
+    t('Queued: {0}. Without an e-mail address: {1}.', queued, withoutAddress),
+  );
 }
 
 /** @param {Issued} one */
-const sendAgain = async one => await confirmed(t('Send by e-mail'), [el('p', `${one.number}, ${one.recipient}`)], t('Send')) && send([one], false);
+const sendAgain = async one =>
+  (await confirmed(t('Send by e-mail'), [el('p', `${one.number}, ${one.recipient}`)], t('Send'))) && send([one], false);
 
 /** @param {Issued[]} unpaid */
 function remind(unpaid) {
   const overdue = unpaid.filter(isOverdue);
-  return edit(t('Send reminders'), { all: tick(t('Also remind those whose invoice is not due yet: {0}', unpaid.length - overdue.length)) },
-    ({ all }) => send(all ? unpaid : overdue, true), { action: t('Send'), about: t('Overdue invoices: {0}', overdue.length) });
+  return edit(
+    t('Send reminders'),
+    { all: tick(t('Also remind those whose invoice is not due yet: {0}', unpaid.length - overdue.length)) },
+    ({ all }) => send(all ? unpaid : overdue, true),
+    { action: t('Send'), about: t('Overdue invoices: {0}', overdue.length) },
+  );
 }
 
 /** @param {Issued} one */
 function actionsFor(one) {
-  const [payment, refund] = [isSettlement(one) ? t('Record payout') : t('Record payment'), isSettlement(one) ? t('Record repayment') : t('Refund')];
-  return h('div.line', null,
-    !isCorrection(one) && one.balance.minor > 0 && rowAction(payment, one.number, () => recordPayment(one, payment, false)),
-    !isCorrection(one) && (one.balance.minor < 0 || (!one.sale && !isSettlement(one))) && rowAction(refund, one.number, () => recordPayment(one, refund, true)),
+  const [payment, refund] = [
+    isSettlement(one) ? t('Record payout') : t('Record payment'),
+    isSettlement(one) ? t('Record repayment') : t('Refund'),
+  ];
+  return h(
+    'div.line',
+    null,
+    !isCorrection(one) &&
+      one.balance.minor > 0 &&
+      rowAction(payment, one.number, () => recordPayment(one, payment, false)),
+    !isCorrection(one) &&
+      (one.balance.minor < 0 || (!one.sale && !isSettlement(one))) &&
+      rowAction(refund, one.number, () => recordPayment(one, refund, true)),
     one.kind === 'invoice' && rowAction(t('Credit'), one.number, () => credit(one)),
     one.balance.minor !== 0 && one.payments.length > 0 && rowAction(t('Write off'), one.number, () => writeOff(one)),
-    rowAction(t('Send'), one.number, () => sendAgain(one)));
+    rowAction(t('Send'), one.number, () => sendAgain(one)),
+  );
 }
 
 /** @param {string} label @param {Issued[]} documents */
-export const documentTable = (label, documents) => table(label, documents, [
-  [t('Number'), one => [h('a', { href: url(`/api/ledger/documents/${encodeURIComponent(one.number)}/pdf`), target: '_blank' }, one.number), h('span.cap', null, day(one.issued))]],
-  [t('Name'), one => [one.paddle > 0 && h('span.paddle', null, one.paddle), ' ', one.recipient]],
-  [t('Status'), stateOf],
-  [t('Total'), one => money(one.total, true), 'num fig'],
-  [t('Balance'), one => !isCorrection(one) && money(one.balance, true), 'num fig'],
-  ['', actionsFor],
-], { props: one => ({ key: one.number }) });
+export const documentTable = (label, documents) =>
+  table(
+    label,
+    documents,
+    [
+      [
+        t('Number'),
+        one => [
+          h(
+            'a',
+            { href: url(`/api/ledger/documents/${encodeURIComponent(one.number)}/pdf`), target: '_blank' },
+            one.number,
+          ),
+          h('span.cap', null, day(one.issued)),
+        ],
+      ],
+      [t('Name'), one => [one.paddle > 0 && h('span.paddle', null, one.paddle), ' ', one.recipient]],
+      [t('Status'), stateOf],
+      [t('Total'), one => money(one.total, true), 'num fig'],
+      [t('Balance'), one => !isCorrection(one) && money(one.balance, true), 'num fig'],
+      ['', actionsFor],
+    ],
+    { props: one => ({ key: one.number }) },
+  );
 
 /** @param {Promise<Api['DocumentsIssued']>} request */
 async function issue(request) {
@@ -129,62 +207,134 @@ async function issue(request) {
 }
 
 /** @param {Sale} sale */
-const addExtra = sale => edit(t('Add a charge'), {
-  paddle: count(t('Paddle'), 0),
-  kind: choice(t('Kind'), [['shipping', t('Shipping')], ['fee', t('Fee')], ['discount', t('Discount')], ['donation', t('Donation')]]),
-  description: required(t('Description')),
-  amount: amount(t('Amount before tax'), 0, sale.currency),
-}, async extra => {
-  const bidder = (await sale.bidders()).find(one => one.paddle === extra.paddle);
-  if (!bidder) throw new Error(t('Paddle {0} is not registered for this sale.', extra.paddle));
-  await gavel.command('/api/ledger/extras', { extra: { ...extra, sale: sale.id, party: { person: bidder.person, account: bidder.name, key: bidder.party } } });
-}, { about: t('The buyer’s next invoice includes this line.') });
+const addExtra = sale =>
+  edit(
+    t('Add a charge'),
+    {
+      paddle: count(t('Paddle'), 0),
+      kind: choice(t('Kind'), [
+        ['shipping', t('Shipping')],
+        ['fee', t('Fee')],
+        ['discount', t('Discount')],
+        ['donation', t('Donation')],
+      ]),
+      description: required(t('Description')),
+      amount: amount(t('Amount before tax'), 0, sale.currency),
+    },
+    async extra => {
+      const bidder = (await sale.bidders()).find(one => one.paddle === extra.paddle);
+      if (!bidder) throw new Error(t('Paddle {0} is not registered for this sale.', extra.paddle));
+      await gavel.command('/api/ledger/extras', {
+        extra: { ...extra, sale: sale.id, party: { person: bidder.person, account: bidder.name, key: bidder.party } },
+      });
+    },
+    { about: t('The buyer’s next invoice includes this line.') },
+  );
 
 /** @param {Sale} sale @param {Api['Extra'][]} extras */
 function extrasSection(sale, extras) {
   const remove = async (/** @type {Api['Extra']} */ { id, description }) =>
-    await confirmed(description, [el('p', t('If this charge is on an invoice, issue invoices again to credit it.'))], t('Remove'))
-    && gavel.command('/api/ledger/extras/remove', { sale: sale.id, id });
-  return extras.length > 0 && section(t('Charges'), null, table(t('Charges'), extras, [
-    [t('Paddle'), one => one.paddle > 0 && one.paddle, 'fig'], [t('Description'), one => one.description],
-    [t('Amount before tax'), one => sale.money(one.kind === 'discount' ? -one.amount : one.amount), 'num fig'],
-    ['', one => rowAction(t('Remove'), one.description, () => remove(one)), 'num']]));
+    (await confirmed(
+      description,
+      [el('p', t('If this charge is on an invoice, issue invoices again to credit it.'))],
+      t('Remove'),
+    )) && gavel.command('/api/ledger/extras/remove', { sale: sale.id, id });
+  return (
+    extras.length > 0 &&
+    section(
+      t('Charges'),
+      null,
+      table(t('Charges'), extras, [
+        [t('Paddle'), one => one.paddle > 0 && one.paddle, 'fig'],
+        [t('Description'), one => one.description],
+        [t('Amount before tax'), one => sale.money(one.kind === 'discount' ? -one.amount : one.amount), 'num fig'],
+        ['', one => rowAction(t('Remove'), one.description, () => remove(one)), 'num'],
+      ]),
+    )
+  );
 }
 
 /** The sold lots whose latest document is a credit note. @param {Sale} sale */
 async function creditedLots(sale) {
-  const latest = new Map((await sale.documents()).filter(one => !isSettlement(one)).flatMap(one => one.lots.map(lot => [lot, one.kind])));
-  return sale.lots.filter(({ view }) => view.state === 'sold' && latest.get(view.number) === 'credit_note').map(({ view }) => view.number);
+  const latest = new Map(
+    (await sale.documents()).filter(one => !isSettlement(one)).flatMap(one => one.lots.map(lot => [lot, one.kind])),
+  );
+  return sale.lots
+    .filter(({ view }) => view.state === 'sold' && latest.get(view.number) === 'credit_note')
+    .map(({ view }) => view.number);
 }
 
 /** An issued invoice cannot be changed, so this names the buyers whose address is missing. @param {Sale} sale */
 async function bill(sale) {
   const [bidders, findPerson] = [await sale.bidders(), personFinder(await listPeople())];
   const buyers = new Set(sale.lots.filter(lot => lot.view.state === 'sold').map(lot => lot.view.leader));
-  const lacking = bidders.filter(one => buyers.has(one.paddle) && !findPerson(one.person ? `person:${one.person}` : one.name)?.details.billing.street);
+  const lacking = bidders.filter(
+    one =>
+      buyers.has(one.paddle) && !findPerson(one.person ? `person:${one.person}` : one.name)?.details.billing.street,
+  );
   const credited = await creditedLots(sale);
   const reissue = tick(t('Also replace invoices whose rates or ownership have changed'));
-  return await confirmed(t('Issue invoices'), [el('p', t('Each buyer gets an invoice for the lots that have none. A corrected lot gets a credit note.')),
-    credited.length > 0 && el('p.wrong', t('These credited lots will be invoiced again, unless you take them back first: {0}', credited.join(', '))),
-    lacking.length > 0 && el('p.wrong', t('These paddles have no address, which an invoice may need: {0}', lacking.map(one => one.paddle).join(', '))), reissue.element], t('Issue'))
-    && issue(runTask(`${sale.api}/bill`, { reissue: reissue.read() }));
+  return (
+    (await confirmed(
+      t('Issue invoices'),
+      [
+        el('p', t('Each buyer gets an invoice for the lots that have none. A corrected lot gets a credit note.')),
+        credited.length > 0 &&
+          el(
+            'p.wrong',
+            t('These credited lots will be invoiced again, unless you take them back first: {0}', credited.join(', ')),
+          ),
+        lacking.length > 0 &&
+          el(
+            'p.wrong',
+            t(
+              'These paddles have no address, which an invoice may need: {0}',
+              lacking.map(one => one.paddle).join(', '),
+            ),
+          ),
+        reissue.element,
+      ],
+      t('Issue'),
+    )) && issue(runTask(`${sale.api}/bill`, { reissue: reissue.read() }))
+  );
 }
 
 /** @param {Sale} sale */
-const handOver = sale => edit(t('Hand over lots'), {
-  paddle: count(t('Paddle'), 0),
-  state: choice(t('Status'), [['collected', t('Collected')], ['shipped', t('Shipped')]]),
-  note: text(t('Who collected them, or a tracking number')),
-  allow_unpaid: tick(t('Even if the invoice is unpaid')),
-  force: tick(t('Even if it is out of date or a payment is disputed')),
-}, async values => notice('lead', t('Done'), t('Lots: {0}', (await gavel.command('/api/ledger/deliveries', { ...values, sale: sale.id })).lots.join(', '))));
+const handOver = sale =>
+  edit(
+    t('Hand over lots'),
+    {
+      paddle: count(t('Paddle'), 0),
+      state: choice(t('Status'), [
+        ['collected', t('Collected')],
+        ['shipped', t('Shipped')],
+      ]),
+      note: text(t('Who collected them, or a tracking number')),
+      allow_unpaid: tick(t('Even if the invoice is unpaid')),
+      force: tick(t('Even if it is out of date or a payment is disputed')),
+    },
+    async values =>
+      notice(
+        'lead',
+        t('Done'),
+        t('Lots: {0}', (await gavel.command('/api/ledger/deliveries', { ...values, sale: sale.id })).lots.join(', ')),
+      ),
+  );
 
 /** @param {ListState} list @param {string} label @param {Issued[]} documents */
 function filteredTable(list, label, documents) {
-  const [tabs, shown] = list.filtered(documents, [[t('All'), () => true], [t('Unpaid'), one => !isCorrection(one) && one.balance.minor !== 0],
-    .../** @type {[string, (one: Issued) => boolean][]} */ (list === invoiceList ? [[t('Overdue'), isOverdue]] : [])]);
-  return [h('div.spread', null, tabs, h('div.line', null, list.search(t('Search')))),
-    list.paged(shown.filter(one => list.matches(one.number, one.recipient, one.paddle)), some => documentTable(label, some))];
+  const [tabs, shown] = list.filtered(documents, [
+    [t('All'), () => true],
+    [t('Unpaid'), one => !isCorrection(one) && one.balance.minor !== 0],
+    .../** @type {[string, (one: Issued) => boolean][]} */ (list === invoiceList ? [[t('Overdue'), isOverdue]] : []),
+  ]);
+  return [
+    h('div.spread', null, tabs, h('div.line', null, list.search(t('Search')))),
+    list.paged(
+      shown.filter(one => list.matches(one.number, one.recipient, one.paddle)),
+      some => documentTable(label, some),
+    ),
+  ];
 }
 
 /** @param {Sale} sale @returns {Promise<Draw>} */
@@ -192,33 +342,86 @@ export async function invoicesTab(sale) {
   const invoices = (await sale.documents()).filter(one => !isSettlement(one));
   const unpaid = invoices.filter(one => one.kind === 'invoice' && one.balance.minor > 0);
   const { extras } = await orEmpty(whole('/api/ledger/entries', 'extras', 'from', { sale: sale.id }), { extras: [] });
-  return () => [results(sale, invoices), section(t('Invoices'), [action(t('Add a charge'), () => addExtra(sale)),
-    invoices.length > 0 && action(t('Hand over lots'), () => handOver(sale)), unpaid.length > 0 && action(t('Send reminders'), () => remind(unpaid)),
-    invoices.length > 0 && action(t('Take back a lot'), () => takeBack(sale)),
-    action(t('Issue invoices'), () => bill(sale), 'button.main')], filteredTable(invoiceList, t('Invoices'), invoices)), extrasSection(sale, extras)];
+  return () => [
+    results(sale, invoices),
+    section(
+      t('Invoices'),
+      [
+        action(t('Add a charge'), () => addExtra(sale)),
+        invoices.length > 0 && action(t('Hand over lots'), () => handOver(sale)),
+        unpaid.length > 0 && action(t('Send reminders'), () => remind(unpaid)),
+        invoices.length > 0 && action(t('Take back a lot'), () => takeBack(sale)),
+        action(t('Issue invoices'), () => bill(sale), 'button.main'),
+      ],
+      filteredTable(invoiceList, t('Invoices'), invoices),
+    ),
+    extrasSection(sale, extras),
+  ];
 }
 
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function settlementsTab(sale) {
   const settlements = (await sale.documents()).filter(isSettlement);
-  const settle = () => edit(t('Issue settlements'), {
-    paid_only: tick(t('Only lots that their buyers have paid for'), true),
-    net: tick(t('Deduct the consignors’ own unpaid invoices')),
-  }, values => issue(runTask(`${sale.api}/settle`, values)), { action: t('Issue'), about: t('Lots that the shop has sold get their own settlements, which you find under Shop.') });
-  return () => section(t('Settlements'), action(t('Issue settlements'), settle, 'button.main'), filteredTable(settlementList, t('Settlements'), settlements));
+  const settle = () =>
+    edit(
+      t('Issue settlements'),
+      {
+        paid_only: tick(t('Only lots that their buyers have paid for'), true),
+        net: tick(t('Deduct the consignors’ own unpaid invoices')),
+      },
+      values => issue(runTask(`${sale.api}/settle`, values)),
+      {
+        action: t('Issue'),
+        about: t('Lots that the shop has sold get their own settlements, which you find under Shop.'),
+      },
+    );
+  return () =>
+    section(
+      t('Settlements'),
+      action(t('Issue settlements'), settle, 'button.main'),
+      filteredTable(settlementList, t('Settlements'), settlements),
+    );
 }
 
 /** @returns {Promise<Draw>} */
 export async function shopScreen() {
   /** @type {[Api['ProceedsPage'], Api['DocumentSummaries']]} */
-  const [{ proceeds }, { documents }] = await Promise.all([gavel.get('/api/ledger/shop/proceeds'), gavel.get('/api/ledger/shop/documents')]);
+  const [{ proceeds }, { documents }] = await Promise.all([
+    gavel.get('/api/ledger/shop/proceeds'),
+    gavel.get('/api/ledger/shop/documents'),
+  ]);
   return () => [
     heading(t('Shop'), null, h('a.button', { href: url('/shop') }, t('Items and orders'))),
-    section(t('Sold for others'), action(t('Issue settlements'), () => issue(runTask('/api/ledger/shop/settle', {})), 'button.main'), table(t('Sold for others'), proceeds, [
-      [t('Invoice'), one => one.invoice], [t('Title'), one => one.goods.lot.title],
-      [t('Consignor'), ({ goods: { lot: { consignor } } }) => consignor.company || consignor.name || consignor.account],
-      [t('Status'), one => one.state === 'on_hold' ? status('out', t('Payment disputed')) : status('watch', t('Not settled'))],
-      [t('Amount before tax'), ({ goods }) => money({ minor: goods.lot.hammer, currency: goods.terms.currency }, true), 'num fig'],
-    ], { empty: t('Nothing is waiting for a settlement.') })),
-    section(t('Invoices and settlements'), null, filteredTable(shopList, t('Invoices and settlements'), documents))];
+    section(
+      t('Sold for others'),
+      action(t('Issue settlements'), () => issue(runTask('/api/ledger/shop/settle', {})), 'button.main'),
+      table(
+        t('Sold for others'),
+        proceeds,
+        [
+          [t('Invoice'), one => one.invoice],
+          [t('Title'), one => one.goods.lot.title],
+          [
+            t('Consignor'),
+            ({
+              goods: {
+                lot: { consignor },
+              },
+            }) => consignor.company || consignor.name || consignor.account,
+          ],
+          [
+            t('Status'),
+            one => (one.state === 'on_hold' ? status('out', t('Payment disputed')) : status('watch', t('Not settled'))),
+          ],
+          [
+            t('Amount before tax'),
+            ({ goods }) => money({ minor: goods.lot.hammer, currency: goods.terms.currency }, true),
+            'num fig',
+          ],
+        ],
+        { empty: t('Nothing is waiting for a settlement.') },
+      ),
+    ),
+    section(t('Invoices and settlements'), null, filteredTable(shopList, t('Invoices and settlements'), documents)),
+  ];
 }

@@ -11,34 +11,57 @@ import { rowAction, runTask, status } from './view.js';
 export async function lotsAway(sale) {
   /** @type {Api['LotMoves']} */
   const { moves } = await gavel.get(`${sale.api}/moves`);
-  return new Map(moves.filter(({ state }) => state !== 'refused' && state !== 'recalled').map(move => [move.lot, move]));
+  return new Map(
+    moves.filter(({ state }) => state !== 'refused' && state !== 'recalled').map(move => [move.lot, move]),
+  );
 }
 
 /** @param {Sale} sale @param {Api['LotEntry']} lot */
-const listInShop = (sale, { terms }) => edit(t('List lot {0} in the shop', terms.number), {
-  price: amount(t('Price'), terms.reserve ? 0 : terms.start_price.minor, sale.currency),
-}, async ({ price }) => {
-  const { item } = await runTask(`${sale.lotApi(terms.number)}/shop`, { price });
-  notice('lead', t('Listed in the shop'), `${item.name}, ${sale.money(item.price.minor)}`);
-}, { action: t('List in shop'), about: t('The lot leaves this sale, with its consignor, tax treatment and photographs.') });
+const listInShop = (sale, { terms }) =>
+  edit(
+    t('List lot {0} in the shop', terms.number),
+    { price: amount(t('Price'), terms.reserve ? 0 : terms.start_price.minor, sale.currency) },
+    async ({ price }) => {
+      const { item } = await runTask(`${sale.lotApi(terms.number)}/shop`, { price });
+      notice('lead', t('Listed in the shop'), `${item.name}, ${sale.money(item.price.minor)}`);
+    },
+    {
+      action: t('List in shop'),
+      about: t('The lot leaves this sale, with its consignor, tax treatment and photographs.'),
+    },
+  );
 
 /** @param {Sale} sale @param {Api['LotEntry']} lot */
 async function moveToSale(sale, { terms }) {
   const others = (await listSales()).filter(one => one.sale !== sale.id);
   if (!others.length) throw new Error(t('There is no other sale. Create one first.'));
-  return edit(t('Move lot {0}', terms.number), {
-    to: choice(t('Sale'), others.map(one => /** @type {[string, string]} */ ([one.sale, one.title]))),
-    number: required(t('Lot number'), terms.number),
-  }, values => runTask(`${sale.lotApi(terms.number)}/move`, values),
-  { action: t('Move'), about: t('The lot leaves this sale, with its consignor, tax treatment and photographs.') });
+  return edit(
+    t('Move lot {0}', terms.number),
+    {
+      to: choice(
+        t('Sale'),
+        others.map(one => /** @type {[string, string]} */ ([one.sale, one.title])),
+      ),
+      number: required(t('Lot number'), terms.number),
+    },
+    values => runTask(`${sale.lotApi(terms.number)}/move`, values),
+    { action: t('Move'), about: t('The lot leaves this sale, with its consignor, tax treatment and photographs.') },
+  );
 }
 
 /** @param {Sale} sale @param {Api['LotEntry']} lot */
-export const moveActions = (sale, lot) => lot.view.state === 'passed' && !lot.view.offered_to && [
-  rowAction(t('Move'), t('Lot {0}', lot.terms.number), () => moveToSale(sale, lot)),
-  rowAction(t('List in shop'), t('Lot {0}', lot.terms.number), () => listInShop(sale, lot))];
+export const moveActions = (sale, lot) =>
+  lot.view.state === 'passed' &&
+  !lot.view.offered_to && [
+    rowAction(t('Move'), t('Lot {0}', lot.terms.number), () => moveToSale(sale, lot)),
+    rowAction(t('List in shop'), t('Lot {0}', lot.terms.number), () => listInShop(sale, lot)),
+  ];
 
 /** Shows where the lot is. @param {Sale} sale @param {Api['LotMove']} [move] */
-export const movedLot = (sale, move) => move && [
-  move.state !== 'moved' ? status('watch', t('In transit')) : status('done', move.to.sale ? t('Moved to {0}', move.to.sale) : t('In the shop')),
-  rowAction(t('Recall'), t('Lot {0}', move.lot), () => runTask(`${sale.lotApi(move.lot)}/recall`, {}))];
+export const movedLot = (sale, move) =>
+  move && [
+    move.state !== 'moved'
+      ? status('watch', t('In transit'))
+      : status('done', move.to.sale ? t('Moved to {0}', move.to.sale) : t('In the shop')),
+    rowAction(t('Recall'), t('Lot {0}', move.lot), () => runTask(`${sale.lotApi(move.lot)}/recall`, {})),
+  ];

@@ -21,14 +21,24 @@ const pathNow = () => location.hash.slice(1).split('/').filter(Boolean).map(deco
 
 /** @returns {Draw} */
 function loginScreen() {
-  const why = account.me?.totp_missing ? t('Two-step login is required for staff.') : t('To use the back office, log in as an admin or a clerk.');
-  return () => [heading(t('Back office'), null), h('p', null, why), h('p', null, action(t('Log in'), () => logIn(), 'button.main'))];
+  const why = account.me?.totp_missing
+    ? t('Two-step login is required for staff.')
+    : t('To use the back office, log in as an admin or a clerk.');
+  return () => [
+    heading(t('Back office'), null),
+    h('p', null, why),
+    h(
+      'p',
+      null,
+      action(t('Log in'), () => logIn(), 'button.main'),
+    ),
+  ];
 }
 
 /** @param {string[]} path @returns {Promise<Draw>} */
 async function load([area, id, tab]) {
-  if (!isStaff() && !account.me?.profile.clerk) return await needsFirstAdmin() ? welcomeScreen() : loginScreen();
-  if (isStaff() && (!area || area === 'setup')) return await setupScreen(Boolean(area)) || salesScreen();
+  if (!isStaff() && !account.me?.profile.clerk) return (await needsFirstAdmin()) ? welcomeScreen() : loginScreen();
+  if (isStaff() && (!area || area === 'setup')) return (await setupScreen(Boolean(area))) || salesScreen();
   if (area === 'log') return logScreen(id);
   if (area === 'shop') return shopScreen();
   if (area === 'settings') return settingsScreen();
@@ -38,10 +48,36 @@ async function load([area, id, tab]) {
 
 function rail() {
   const current = location.hash.split('/')[1] || 'sales';
-  const areas = [['sales', t('Sales')], ['people', t('People')], ...isStaff() ? [['shop', t('Shop')], ['settings', t('Settings')], ['log', t('Staff log')]] : []];
-  return h('div', null, h('a.brand', { href: '#/sales' }, h('span', null, houseName, h('small', null, t('Back office')))),
-    h('nav', { 'aria-label': t('Back office') }, areas.map(([area, label]) => h('a', { href: `#/${area}`, 'aria-current': area === current ? 'page' : undefined }, label))),
-    h('p.user', null, account.me && h('b', null, account.me.account), h('a', { href: url('/') }, t('View site')), account.me && action(t('Log out'), logOut, 'button.link')));
+  const areas = [
+    ['sales', t('Sales')],
+    ['people', t('People')],
+    ...(isStaff()
+      ? [
+          ['shop', t('Shop')],
+          ['settings', t('Settings')],
+          ['log', t('Staff log')],
+        ]
+      : []),
+  ];
+  return h(
+    'div',
+    null,
+    h('a.brand', { href: '#/sales' }, h('span', null, houseName, h('small', null, t('Back office')))),
+    h(
+      'nav',
+      { 'aria-label': t('Back office') },
+      areas.map(([area, label]) =>
+        h('a', { href: `#/${area}`, 'aria-current': area === current ? 'page' : undefined }, label),
+      ),
+    ),
+    h(
+      'p.user',
+      null,
+      account.me && h('b', null, account.me.account),
+      h('a', { href: url('/') }, t('View site')),
+      account.me && action(t('Log out'), logOut, 'button.link'),
+    ),
+  );
 }
 
 /** @type {Draw} */
@@ -65,7 +101,15 @@ screen.reload = async () => {
   try {
     next = await load(pathNow());
   } catch (error) {
-    next = () => [heading(t('Back office'), null), h('p.wrong', { role: 'alert' }, explain(error)), h('p', null, action(t('Try again'), () => true))];
+    next = () => [
+      heading(t('Back office'), null),
+      h('p.wrong', { role: 'alert' }, explain(error)),
+      h(
+        'p',
+        null,
+        action(t('Try again'), () => true),
+      ),
+    ];
   }
   if (own !== loads) return;
   const isNew = address !== shownAddress;

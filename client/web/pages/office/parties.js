@@ -10,22 +10,44 @@ import { h, rowAction, section, table } from './view.js';
 
 const MOST_ROWS = 20;
 
-const describe = (/** @type {Api['Person']} */ person) => [nameOf(person), person.details.billing.city, person.details.email,
-  person.account && `${t('Account')} ${person.account}`].filter(Boolean).join(', ');
+const describe = (/** @type {Api['Person']} */ person) =>
+  [
+    nameOf(person),
+    person.details.billing.city,
+    person.details.email,
+    person.account && `${t('Account')} ${person.account}`,
+  ]
+    .filter(Boolean)
+    .join(', ');
 
 /** Clerks may not see consignors. @param {Sale} sale @returns {Promise<Api['PartyReview']>} */
-export const reviewParties = async sale => isStaff() ? gavel.get(`${sale.api}/parties/review`) : { sellers: [], findings: [] };
+export const reviewParties = async sale =>
+  isStaff() ? gavel.get(`${sale.api}/parties/review`) : { sellers: [], findings: [] };
 
 /**
  * @param {Sale} sale @param {{paddle: number, name: string}} party a seller has the paddle 0
  * @param {Api['Person'][]} people @param {string} [account] an account to offer besides the people
  */
-export const identify = (sale, { paddle, name }, people, account) => edit(t('Who is {0}?', name), {
-  who: choice(t('Lots and documents belong to'), /** @type {[string, string][]} */ ([['', t('A name without an account')],
-    ...account ? [['account', `${t('Account')} ${account}`]] : [],
-    ...people.map(person => [String(person.id), describe(person)]).sort((a, b) => a[1].localeCompare(b[1]))])),
-}, ({ who }) => gavel.post(`${sale.api}/parties/confirm`,
-  { paddle, seller: paddle ? '' : name, ...who === 'account' ? { account } : { person: Number(who) } }));
+export const identify = (sale, { paddle, name }, people, account) =>
+  edit(
+    t('Who is {0}?', name),
+    {
+      who: choice(
+        t('Lots and documents belong to'),
+        /** @type {[string, string][]} */ ([
+          ['', t('A name without an account')],
+          ...(account ? [['account', `${t('Account')} ${account}`]] : []),
+          ...people.map(person => [String(person.id), describe(person)]).sort((a, b) => a[1].localeCompare(b[1])),
+        ]),
+      ),
+    },
+    ({ who }) =>
+      gavel.post(`${sale.api}/parties/confirm`, {
+        paddle,
+        seller: paddle ? '' : name,
+        ...(who === 'account' ? { account } : { person: Number(who) }),
+      }),
+  );
 
 /** @param {Sale} sale @param {Api['PartyReview']} review @param {Api['Person'][]} people */
 export function doubts(sale, { sellers, findings }, people) {
@@ -34,26 +56,58 @@ export function doubts(sale, { sellers, findings }, people) {
     const person = name.startsWith('person:') && findPerson(name);
     return person ? nameOf(person) : name;
   };
-  const rows = [...findings, ...sellers.filter(one => one.candidates.length && !findings.some(({ paddle, name }) => !paddle && name === one.seller))
-    .map(one => ({ finding: 'ambiguous', paddle: 0, name: one.seller, other: `person:${one.candidates[0]}` }))];
+  const rows = [
+    ...findings,
+    ...sellers
+      .filter(one => one.candidates.length && !findings.some(({ paddle, name }) => !paddle && name === one.seller))
+      .map(one => ({ finding: 'ambiguous', paddle: 0, name: one.seller, other: `person:${one.candidates[0]}` })),
+  ];
   /** @type {Record<string, (other: string) => string>} */
   const reasons = {
-    name_only: other => t('Only the name links it to the account {0}', other), ambiguous: other => t('May be {0}', shown(other)),
-    like_consignor: other => t('Resembles the consignor {0}', shown(other)), own_lot: other => t('Has the highest bid on their own lot {0}', other),
+    name_only: other => t('Only the name links it to the account {0}', other),
+    ambiguous: other => t('May be {0}', shown(other)),
+    like_consignor: other => t('Resembles the consignor {0}', shown(other)),
+    own_lot: other => t('Has the highest bid on their own lot {0}', other),
   };
   const title = t('Identities to check: {0}', rows.length);
-  return rows.length > 0 && section(title, null, table(title, rows, [
-    [t('Name'), row => [shown(row.name), h('span.cap', null, row.paddle ? t('Paddle {0}', row.paddle) : t('Consignor'))]],
-    [t('Reason'), row => reasons[row.finding](row.other)],
-    ['', row => ['name_only', 'ambiguous'].includes(row.finding)
-      && rowAction(t('Identify'), row.name, () => identify(sale, row, people, row.finding === 'name_only' ? row.other : undefined)), 'num'],
-  ]));
+  return (
+    rows.length > 0 &&
+    section(
+      title,
+      null,
+      table(title, rows, [
+        [
+          t('Name'),
+          row => [shown(row.name), h('span.cap', null, row.paddle ? t('Paddle {0}', row.paddle) : t('Consignor'))],
+        ],
+        [t('Reason'), row => reasons[row.finding](row.other)],
+        [
+          '',
+          row =>
+            ['name_only', 'ambiguous'].includes(row.finding) &&
+            rowAction(t('Identify'), row.name, () =>
+              identify(sale, row, people, row.finding === 'name_only' ? row.other : undefined),
+            ),
+          'num',
+        ],
+      ]),
+    )
+  );
 }
 
 /** @param {Api['Person']} duplicate @param {Api['Person']} into */
 async function merge(duplicate, into) {
-  const warning = t('A merge cannot be undone. An account gets the documents of both records, so first make sure that they are the same person.');
-  if (!await confirmed(t('Merge'), [el('p', describe(duplicate)), el('p', describe(into)), el('p', warning)], t('Merge'))) return false;
+  const warning = t(
+    'A merge cannot be undone. An account gets the documents of both records, so first make sure that they are the same person.',
+  );
+  if (
+    !(await confirmed(
+      t('Merge'),
+      [el('p', describe(duplicate)), el('p', describe(into)), el('p', warning)],
+      t('Merge'),
+    ))
+  )
+    return false;
   return gavel.command('/api/people/merge', { duplicate: duplicate.id, into: into.id });
 }
 
@@ -64,11 +118,26 @@ export function duplicates(pairs, people) {
     const [newer, older] = [byId.get(pair.id), byId.get(pair.other_id)];
     return newer && older ? [{ newer, older }] : [];
   });
-  const link = (/** @type {Api['Person']} */ person) => [h('a', { href: `#/people/${person.id}` }, describe(person)),
-    person.account && h('span.cap', null, person.email_verified ? t('Verified') : t('Not verified'))];
+  const link = (/** @type {Api['Person']} */ person) => [
+    h('a', { href: `#/people/${person.id}` }, describe(person)),
+    person.account && h('span.cap', null, person.email_verified ? t('Verified') : t('Not verified')),
+  ];
   const title = t('Possible duplicates: {0}', rows.length);
-  return rows.length > 0 && section(title, null, table(title, rows.slice(-MOST_ROWS).reverse(), [
-    [t('Newer record'), row => link(row.newer)], [t('Older record'), row => link(row.older)],
-    ['', ({ newer, older }) => isStaff() && rowAction(t('Merge'), nameOf(newer), () => merge(newer, older), `${newer.id} ${older.id}`), 'num'],
-  ]));
+  return (
+    rows.length > 0 &&
+    section(
+      title,
+      null,
+      table(title, rows.slice(-MOST_ROWS).reverse(), [
+        [t('Newer record'), row => link(row.newer)],
+        [t('Older record'), row => link(row.older)],
+        [
+          '',
+          ({ newer, older }) =>
+            isStaff() && rowAction(t('Merge'), nameOf(newer), () => merge(newer, older), `${newer.id} ${older.id}`),
+          'num',
+        ],
+      ]),
+    )
+  );
 }

@@ -19,29 +19,39 @@ const taxList = new ListState();
 export function editPerson(title, person, then) {
   const details = person?.details;
   let id = person?.id ?? 0;
-  return edit(title, {
-    name: (details?.company ? text : required)(t('Name'), details?.name),
-    company: text(t('Company'), details?.company),
-    email: text(t('E-mail address'), details?.email, { inputmode: 'email' }),
-    phone: text(t('Phone'), details?.phone, { type: 'tel' }),
-    street: text(t('Street'), details?.billing.street, { rows: 2 }),
-    postcode: text(t('Postcode'), details?.billing.postcode),
-    city: text(t('City'), details?.billing.city),
-    country: text(t('Country code, such as DE'), details?.billing.country, { maxlength: 2 }),
-    vat_number: text(t('VAT number'), details?.vat_number),
-    tax_exemption: text(t('Tax exemption'), details?.tax_exemption),
-    reference: text(t('Customer number'), person?.staff.reference),
-    notes: lines(t('Staff notes'), person?.staff.notes),
-  }, async ({ street, postcode, city, country, reference, notes, ...rest }) => {
-    const billing = { street, postcode, city, region: details?.billing.region ?? '', country: country.toUpperCase() };
-    const now = person && (await listPeople()).find(one => one.id === id);
-    const put = person && now
-      ? { id, revision: now.revision, details: merged(person.details, { ...rest, billing }, now.details), staff: merged(person.staff, { reference, notes }, now.staff) }
-      : { id, details: { ...rest, billing }, staff: { reference, notes } };
-    // If `then` fails, the next attempt must not add a second record.
-    [id] = (await gavel.command('/api/people', { people: [put] })).ids;
-    await then?.(id);
-  });
+  return edit(
+    title,
+    {
+      name: (details?.company ? text : required)(t('Name'), details?.name),
+      company: text(t('Company'), details?.company),
+      email: text(t('E-mail address'), details?.email, { inputmode: 'email' }),
+      phone: text(t('Phone'), details?.phone, { type: 'tel' }),
+      street: text(t('Street'), details?.billing.street, { rows: 2 }),
+      postcode: text(t('Postcode'), details?.billing.postcode),
+      city: text(t('City'), details?.billing.city),
+      country: text(t('Country code, such as DE'), details?.billing.country, { maxlength: 2 }),
+      vat_number: text(t('VAT number'), details?.vat_number),
+      tax_exemption: text(t('Tax exemption'), details?.tax_exemption),
+      reference: text(t('Customer number'), person?.staff.reference),
+      notes: lines(t('Staff notes'), person?.staff.notes),
+    },
+    async ({ street, postcode, city, country, reference, notes, ...rest }) => {
+      const billing = { street, postcode, city, region: details?.billing.region ?? '', country: country.toUpperCase() };
+      const now = person && (await listPeople()).find(one => one.id === id);
+      const put =
+        person && now
+          ? {
+              id,
+              revision: now.revision,
+              details: merged(person.details, { ...rest, billing }, now.details),
+              staff: merged(person.staff, { reference, notes }, now.staff),
+            }
+          : { id, details: { ...rest, billing }, staff: { reference, notes } };
+      // If `then` fails, the next attempt must not add a second record.
+      [id] = (await gavel.command('/api/people', { people: [put] })).ids;
+      await then?.(id);
+    },
+  );
 }
 
 /** An account that has entered no details has no record yet. @param {string} name @param {boolean} approved */
@@ -52,38 +62,63 @@ export async function waitingAccounts(people) {
   const { rules } = await gavel.get('/api/settings');
   if (!rules.bidders_approved) return [];
   const findPerson = personFinder(people);
-  return (await listAccounts()).filter(({ name, profile }) => profile.role === 'usual' && !findPerson(name)?.approved).map(({ name }) => name);
+  return (await listAccounts())
+    .filter(({ name, profile }) => profile.role === 'usual' && !findPerson(name)?.approved)
+    .map(({ name }) => name);
 }
 
 /** @param {string[]} names @param {Api['Person'][]} people */
 export function approvals(names, people) {
   const findPerson = personFinder(people);
-  return names.length > 0 && section(t('Waiting for approval: {0}', names.length), null, table(t('Waiting for approval: {0}', names.length), names, [
-    [t('Bidder'), name => personLink(findPerson(name), name)],
-    [t('E-mail address'), name => findPerson(name)?.email_verified ? status('lead', t('Verified')) : status('watch', t('Not verified'))],
-    ['', name => rowAction(t('Approve'), name, () => approve(name)), 'num'],
-  ]));
+  return (
+    names.length > 0 &&
+    section(
+      t('Waiting for approval: {0}', names.length),
+      null,
+      table(t('Waiting for approval: {0}', names.length), names, [
+        [t('Bidder'), name => personLink(findPerson(name), name)],
+        [
+          t('E-mail address'),
+          name =>
+            findPerson(name)?.email_verified ? status('lead', t('Verified')) : status('watch', t('Not verified')),
+        ],
+        ['', name => rowAction(t('Approve'), name, () => approve(name)), 'num'],
+      ]),
+    )
+  );
 }
 
 /** @param {Api['Person'] | undefined} person @param {string} otherwise */
-export const personLink = (person, otherwise = '') => person
-  ? [h('a', { href: `#/people/${person.id}` }, nameOf(person)), h('span.cap', null, person.details.email)] : otherwise;
+export const personLink = (person, otherwise = '') =>
+  person
+    ? [h('a', { href: `#/people/${person.id}` }, nameOf(person)), h('span.cap', null, person.details.email)]
+    : otherwise;
 
 /** Lists those of the people whose VAT number or tax exemption is a word such as "no". @param {Api['Person'][]} people */
 async function invalidTaxValues(people) {
   // The server reads every record, so it is asked only if some value has no number in it.
-  if (!people.some(({ details }) => [details.vat_number, details.tax_exemption].some(value => /^[^1-9]+$/.test(value)))) return () => null;
+  if (!people.some(({ details }) => [details.vat_number, details.tax_exemption].some(value => /^[^1-9]+$/.test(value))))
+    return () => null;
   const byId = new Map(people.map(person => [person.id, person]));
   /** @type {Api['IgnoredTaxValues']} */
   const { values } = await gavel.get('/api/people/invalid-tax');
   const rows = values.filter(one => byId.has(one.person));
   const title = t('Invalid tax details: {0}', rows.length);
-  return () => rows.length > 0 && section(title, null, [
-    h('p', null, t('New documents ignore these values. Check the tax on earlier documents, then clear or correct the values.')),
-    taxList.paged(rows, some => table(title, some, [
-      [t('Name'), row => personLink(byId.get(row.person))],
-      [t('Field'), row => `${row.field === 'vat_number' ? t('VAT number') : t('Tax exemption')}: ${row.text}`],
-    ]))]);
+  return () =>
+    rows.length > 0 &&
+    section(title, null, [
+      h(
+        'p',
+        null,
+        t('New documents ignore these values. Check the tax on earlier documents, then clear or correct the values.'),
+      ),
+      taxList.paged(rows, some =>
+        table(title, some, [
+          [t('Name'), row => personLink(byId.get(row.person))],
+          [t('Field'), row => `${row.field === 'vat_number' ? t('VAT number') : t('Tax exemption')}: ${row.text}`],
+        ]),
+      ),
+    ]);
 }
 
 /** @returns {Promise<Draw>} */
@@ -92,17 +127,36 @@ export async function peopleScreen() {
   const waiting = await waitingAccounts(people);
   const taxWarning = await invalidTaxValues(people);
   const matches = (/** @type {Api['Person']} */ { details, account, staff }) =>
-    list.matches(details.name, details.company, details.email, details.phone, details.billing.city, account, staff.reference);
+    list.matches(
+      details.name,
+      details.company,
+      details.email,
+      details.phone,
+      details.billing.city,
+      account,
+      staff.reference,
+    );
   return () => [
-    heading(t('People'), t('Bidders and consignors'), list.search(t('Search people')), h('a.button', { href: '#/people/import' }, t('Import a spreadsheet')),
-      action(t('Add a person'), () => editPerson(t('Add a person')), 'button.main')),
+    heading(
+      t('People'),
+      t('Bidders and consignors'),
+      list.search(t('Search people')),
+      h('a.button', { href: '#/people/import' }, t('Import a spreadsheet')),
+      action(t('Add a person'), () => editPerson(t('Add a person')), 'button.main'),
+    ),
     approvals(waiting, people),
     duplicates(similar.duplicates, people),
     taxWarning(),
-    list.paged(people.filter(matches), some => table(t('People'), some, [
-      [t('Name'), person => personLink(person)], [t('Company'), person => person.details.company], [t('City'), person => person.details.billing.city],
-      [t('Phone'), person => person.details.phone], [t('Account'), person => person.account], [t('Customer number'), person => person.staff.reference],
-    ])),
+    list.paged(people.filter(matches), some =>
+      table(t('People'), some, [
+        [t('Name'), person => personLink(person)],
+        [t('Company'), person => person.details.company],
+        [t('City'), person => person.details.billing.city],
+        [t('Phone'), person => person.details.phone],
+        [t('Account'), person => person.account],
+        [t('Customer number'), person => person.staff.reference],
+      ]),
+    ),
   ];
 }
 
@@ -110,15 +164,28 @@ export async function peopleScreen() {
 async function historyOf(person) {
   const isOwn = personFinder([person]);
   /** @type {Record<string, string>} */
-  const fates = { waits: t('Bid placed'), leads: t('Highest bid'), outbid: t('Outbid'), won: t('Won'), lost: t('Not won'), offered: t('Offered') };
+  const fates = {
+    waits: t('Bid placed'),
+    leads: t('Highest bid'),
+    outbid: t('Outbid'),
+    won: t('Won'),
+    lost: t('Not won'),
+    offered: t('Offered'),
+  };
   const rows = [];
   for (const listed of await listSales()) {
     const sale = await Sale.load(listed.sale);
-    const bidder = (await sale.bidders()).find(one => one.person === person.id || (one.party.kind !== 'name' && isOwn(one.name)));
+    const bidder = (await sale.bidders()).find(
+      one => one.person === person.id || (one.party.kind !== 'name' && isOwn(one.name)),
+    );
     /** @type {Api['MyLot'][]} */
     const bids = bidder ? (await gavel.get(`${sale.api}/mine`, { bidder: bidder.name })).lots : [];
-    rows.push(...bids.map(({ title, view, fate }) => ({ sale, title, view, role: fates[fate] })),
-      ...sale.lots.filter(lot => isOwn(lot.terms.seller)).map(({ terms, view }) => ({ sale, title: terms.title, view, role: t('Consigned') })));
+    rows.push(
+      ...bids.map(({ title, view, fate }) => ({ sale, title, view, role: fates[fate] })),
+      ...sale.lots
+        .filter(lot => isOwn(lot.terms.seller))
+        .map(({ terms, view }) => ({ sale, title: terms.title, view, role: t('Consigned') })),
+    );
   }
   return rows;
 }
@@ -127,22 +194,49 @@ async function historyOf(person) {
 export async function personScreen(id) {
   const person = (await listPeople()).find(one => one.id === id || one.merged_ids.includes(id));
   if (!person) throw new Error(t('This person does not exist.'));
-  const [history, { documents }] = isStaff() ? await Promise.all([historyOf(person), gavel.get(`/api/people/${person.id}/documents`)]) : [[], { documents: [] }];
+  const [history, { documents }] = isStaff()
+    ? await Promise.all([historyOf(person), gavel.get(`/api/people/${person.id}/documents`)])
+    : [[], { documents: [] }];
   const taxWarning = await invalidTaxValues([person]);
   const { details, staff } = person;
   const { street, postcode, city, country } = details.billing;
   return () => [
-    heading(nameOf(person), h('a', { href: '#/people' }, t('People')),
-      action(person.approved ? t('Withdraw approval') : t('Approve'), () => approve(saleNameOf(person), !person.approved)),
-      action(t('Edit'), () => editPerson(nameOf(person), person), 'button.main')),
+    heading(
+      nameOf(person),
+      h('a', { href: '#/people' }, t('People')),
+      action(person.approved ? t('Withdraw approval') : t('Approve'), () =>
+        approve(saleNameOf(person), !person.approved),
+      ),
+      action(t('Edit'), () => editPerson(nameOf(person), person), 'button.main'),
+    ),
     taxWarning(),
-    h('div.columns', null,
-      facts([[t('Company'), details.company], [t('E-mail address'), details.email], [t('Phone'), details.phone],
-        [t('Address'), [street, `${postcode} ${city}`.trim(), country].filter(Boolean).join('\n')]]),
-      facts([[t('Account'), person.account], [t('Customer number'), staff.reference], [t('Customer since'), day(person.created)], [t('Staff notes'), staff.notes]])),
-    isStaff() && section(t('Lots'), null, table(t('Lots'), history, [
-      [t('Sale'), row => h('a', { href: `#/sales/${row.sale.id}` }, row.sale.view.terms.title)], [t('Lot'), row => `${row.view.number} ${row.title}`],
-      [t('Status'), row => row.role], [t('Price'), row => row.view.bids > 0 && money(row.view.price), 'num fig']])),
+    h(
+      'div.columns',
+      null,
+      facts([
+        [t('Company'), details.company],
+        [t('E-mail address'), details.email],
+        [t('Phone'), details.phone],
+        [t('Address'), [street, `${postcode} ${city}`.trim(), country].filter(Boolean).join('\n')],
+      ]),
+      facts([
+        [t('Account'), person.account],
+        [t('Customer number'), staff.reference],
+        [t('Customer since'), day(person.created)],
+        [t('Staff notes'), staff.notes],
+      ]),
+    ),
+    isStaff() &&
+      section(
+        t('Lots'),
+        null,
+        table(t('Lots'), history, [
+          [t('Sale'), row => h('a', { href: `#/sales/${row.sale.id}` }, row.sale.view.terms.title)],
+          [t('Lot'), row => `${row.view.number} ${row.title}`],
+          [t('Status'), row => row.role],
+          [t('Price'), row => row.view.bids > 0 && money(row.view.price), 'num fig'],
+        ]),
+      ),
     isStaff() && section(t('Documents'), null, documentTable(t('Documents'), documents)),
   ];
 }

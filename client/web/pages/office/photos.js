@@ -13,19 +13,29 @@ const pictureTypes = 'image/*,.heic,.heif,.avif,.tif,.tiff';
 const mostInCommand = 50;
 
 /** @param {string} label @param {(files: File[]) => unknown} take @param {{multiple?: boolean, accept?: string}} [options] */
-export const pickFiles = (label, take, { multiple = false, accept = pictureTypes } = {}) => h('label', null, h('b', null, label),
-  h('input', { type: 'file', multiple, accept, onChange: (/** @type {{currentTarget: HTMLInputElement}} */ { currentTarget: input }) => {
-    const files = [...input.files ?? []];
-    input.value = '';
-    if (files.length) void act(() => take(files));
-  } }));
+export const pickFiles = (label, take, { multiple = false, accept = pictureTypes } = {}) =>
+  h(
+    'label',
+    null,
+    h('b', null, label),
+    h('input', {
+      type: 'file',
+      multiple,
+      accept,
+      onChange: (/** @type {{currentTarget: HTMLInputElement}} */ { currentTarget: input }) => {
+        const files = [...(input.files ?? [])];
+        input.value = '';
+        if (files.length) void act(() => take(files));
+      },
+    }),
+  );
 
 /** The properties of an element that accepts dropped files. @param {(files: File[]) => unknown} take */
 export const dropTarget = take => ({
   onDragOver: (/** @type {DragEvent} */ event) => event.preventDefault(),
   onDrop(/** @type {DragEvent} */ event) {
     event.preventDefault();
-    const files = [...event.dataTransfer?.files ?? []];
+    const files = [...(event.dataTransfer?.files ?? [])];
     if (files.length) void act(() => take(files));
   },
 });
@@ -40,16 +50,22 @@ export async function upload(sale, lots, problems = []) {
   const warn = (/** @type {Event} */ event) => event.preventDefault();
   let [tried, added] = [0, 0];
   addEventListener('beforeunload', warn);
-  await Promise.all([1, 2].map(async () => {
-    for (const [lot, files] of queue)
-      for (const file of files) {
-        notice('watch', t('Uploading'), t('{0} of {1}', ++tried, total));
-        await gavel.upload(`${sale.lotApi(lot)}/photos`, file).then(() => ++added, error => problems.push(`${file.name}: ${explain(error)}`));
-      }
-  }));
+  await Promise.all(
+    [1, 2].map(async () => {
+      for (const [lot, files] of queue)
+        for (const file of files) {
+          notice('watch', t('Uploading'), t('{0} of {1}', ++tried, total));
+          await gavel.upload(`${sale.lotApi(lot)}/photos`, file).then(
+            () => ++added,
+            error => problems.push(`${file.name}: ${explain(error)}`),
+          );
+        }
+    }),
+  );
   removeEventListener('beforeunload', warn);
   notice('lead', t('Done'), t('Photographs added: {0}', added));
-  if (problems.length) inform(t('Some files were not added'), [el('ul', ...problems.map(problem => el('li', problem)))]);
+  if (problems.length)
+    inform(t('Some files were not added'), [el('ul', ...problems.map(problem => el('li', problem)))]);
 }
 
 /**
@@ -57,8 +73,17 @@ export async function upload(sale, lots, problems = []) {
  * @param {Sale} sale @param {File[]} files @param {Api['PlannedRow'][]} [rows]
  */
 export async function uploadByName(sale, files, rows = []) {
-  const keyOf = (/** @type {string} */ path) => path.slice(path.lastIndexOf('/') + 1).normalize().toLowerCase();
-  const byName = new Map(files.flatMap(file => [[keyOf(file.name).replace(/\.\w+$/, ''), file], [keyOf(file.name), file]]));
+  const keyOf = (/** @type {string} */ path) =>
+    path
+      .slice(path.lastIndexOf('/') + 1)
+      .normalize()
+      .toLowerCase();
+  const byName = new Map(
+    files.flatMap(file => [
+      [keyOf(file.name).replace(/\.\w+$/, ''), file],
+      [keyOf(file.name), file],
+    ]),
+  );
   const filesNamed = (/** @type {string[]} */ names) => names.flatMap(name => byName.get(keyOf(name)) ?? []);
   /** @type {Map<string, File[]>} */
   const lots = new Map(rows.map(row => [row.lot, filesNamed(row.photos)]));
@@ -66,8 +91,12 @@ export async function uploadByName(sale, files, rows = []) {
   const others = files.filter(file => !taken.has(file)).map(file => file.name);
   /** @type {Api['MatchedPhotos']} */
   const matched = await gavel.post(`${sale.api}/photo-names`, { names: others });
-  for (const { lot, names } of matched.lots) lots.set(lot, [...lots.get(lot) ?? [], ...filesNamed(names)]);
-  await upload(sale, [...lots], matched.unmatched.map(name => t('{0}: this is not a picture that is named after a lot.', name)));
+  for (const { lot, names } of matched.lots) lots.set(lot, [...(lots.get(lot) ?? []), ...filesNamed(names)]);
+  await upload(
+    sale,
+    [...lots],
+    matched.unmatched.map(name => t('{0}: this is not a picture that is named after a lot.', name)),
+  );
 }
 
 /** @param {Sale} sale @param {Api['LotEntry']} lot */
@@ -78,26 +107,46 @@ export function arrangePhotos(sale, lot) {
   const show = (/** @type {Api['Photo'][]} */ next) => {
     photos = next;
     fill(list);
-    list.append(...photos.map((photo, i) => {
-      const rest = photos.filter(other => other !== photo);
-      return el('li', set(el('img.thumb'), { src: photoAt(sale.api, photo.hash).small, alt: '' }), el('span', photo.name),
-        el('span.line', i > 0 && button('button', t('Show first'), () => show([photo, ...rest])), button('button', t('Remove'), () => show(rest))));
-    }));
+    list.append(
+      ...photos.map((photo, i) => {
+        const rest = photos.filter(other => other !== photo);
+        return el(
+          'li',
+          set(el('img.thumb'), { src: photoAt(sale.api, photo.hash).small, alt: '' }),
+          el('span', photo.name),
+          el(
+            'span.line',
+            i > 0 && button('button', t('Show first'), () => show([photo, ...rest])),
+            button('button', t('Remove'), () => show(rest)),
+          ),
+        );
+      }),
+    );
   };
   show(photos);
-  const added = /** @type {HTMLInputElement} */ (set(el('input'), { type: 'file', multiple: '', accept: pictureTypes }));
-  return edit(t('Photographs of lot {0}', number), {
-    photos: { element: list, read: () => photos },
-    files: { element: el('label.field', el('span.small', t('Add photographs')), added), read: () => [...added.files ?? []] },
-    reason: text(t('Reason, if the lot is open or has bids (bidders can see it)')),
-  }, async ({ photos, files, reason }) => {
-    if (photos !== lot.photos) {
-      const [now] = (await gavel.get(`${sale.api}/catalogue`, { lot: number, alone: true })).lots;
-      /** @type {Api['Photo'][]} */
-      const kept = merged(lot, { photos }, now).photos;
-      const change = kept.length > mostInCommand ? { append: true, order: kept.map(({ hash }) => ({ hash })) } : { photos: kept };
-      await gavel.command(`${sale.lotApi(number)}/photo-order`, { ...change, reason });
-    }
-    if (files.length) await upload(sale, [[number, files]]);
-  });
+  const added = /** @type {HTMLInputElement} */ (
+    set(el('input'), { type: 'file', multiple: '', accept: pictureTypes })
+  );
+  return edit(
+    t('Photographs of lot {0}', number),
+    {
+      photos: { element: list, read: () => photos },
+      files: {
+        element: el('label.field', el('span.small', t('Add photographs')), added),
+        read: () => [...(added.files ?? [])],
+      },
+      reason: text(t('Reason, if the lot is open or has bids (bidders can see it)')),
+    },
+    async ({ photos, files, reason }) => {
+      if (photos !== lot.photos) {
+        const [now] = (await gavel.get(`${sale.api}/catalogue`, { lot: number, alone: true })).lots;
+        /** @type {Api['Photo'][]} */
+        const kept = merged(lot, { photos }, now).photos;
+        const change =
+          kept.length > mostInCommand ? { append: true, order: kept.map(({ hash }) => ({ hash })) } : { photos: kept };
+        await gavel.command(`${sale.lotApi(number)}/photo-order`, { ...change, reason });
+      }
+      if (files.length) await upload(sale, [[number, files]]);
+    },
+  );
 }

@@ -18,36 +18,66 @@ import { action, h, heading, runTask, status, table } from './view.js';
 /** A new sale's currency defaults to that of the house's default limit. @param {Api['SaleList']['sales']} sales */
 async function addSale(sales) {
   const { rules } = await gavel.get('/api/settings');
-  await edit(t('New sale'), {
-    title: required(t('Title')),
-    sale: text(t('Short name for links and invoice numbers, such as winter-2027'), '', { required: '', autocapitalize: 'none' }),
-    currency: text(t('Currency'), rules.limit.currency, { required: '', maxlength: 3 }),
-    copy_of: choice(t('Copy the terms and the currency of'), [['', t('No other sale')], ...sales.map(one => /** @type {[string, string]} */ ([one.sale, one.title]))]),
-    with_unsold: tick(t('Also move its unsold lots here')),
-  }, async values => {
-    const { sale } = await runTask('/api/sales', { ...values, sale: values.sale.toLowerCase(), currency: values.currency.toUpperCase() });
-    location.hash = `#/sales/${sale}`;
-  }, { action: t('Create draft') });
+  await edit(
+    t('New sale'),
+    {
+      title: required(t('Title')),
+      sale: text(t('Short name for links and invoice numbers, such as winter-2027'), '', {
+        required: '',
+        autocapitalize: 'none',
+      }),
+      currency: text(t('Currency'), rules.limit.currency, { required: '', maxlength: 3 }),
+      copy_of: choice(t('Copy the terms and the currency of'), [
+        ['', t('No other sale')],
+        ...sales.map(one => /** @type {[string, string]} */ ([one.sale, one.title])),
+      ]),
+      with_unsold: tick(t('Also move its unsold lots here')),
+    },
+    async values => {
+      const { sale } = await runTask('/api/sales', {
+        ...values,
+        sale: values.sale.toLowerCase(),
+        currency: values.currency.toUpperCase(),
+      });
+      location.hash = `#/sales/${sale}`;
+    },
+    { action: t('Create draft') },
+  );
   return false;
 }
 
 /** @param {Api['SaleList']['sales'][number]} sale */
-const stateOf = sale => sale.draft ? status('watch', t('Draft')) : sale.open ? status('move', t('Bidding'))
-  : sale.planned || !sale.lots ? status('lead', t('Published')) : status('done', t('Ended'));
+const stateOf = sale =>
+  sale.draft
+    ? status('watch', t('Draft'))
+    : sale.open
+      ? status('move', t('Bidding'))
+      : sale.planned || !sale.lots
+        ? status('lead', t('Published'))
+        : status('done', t('Ended'));
 
 /** @returns {Promise<Draw>} */
 export async function salesScreen() {
   const sales = await listSales();
   return () => [
     heading(t('Sales'), null, isStaff() && action(t('New sale'), () => addSale(sales), 'button.main')),
-    table(t('Sales'), sales, [
-      [t('Sale'), sale => h('a', { href: `#/sales/${sale.sale}` }, sale.title)],
-      [t('Status'), stateOf],
-      [t('Opens'), sale => sale.start > 0 && date(sale.start)],
-      [t('Lots'), sale => sale.lots, 'num fig'],
-      [t('Sold'), sale => sale.sold, 'num fig'],
-      [t('Hammer total'), sale => money(sale.hammer), 'num fig'],
-    ], { empty: isStaff() ? t('There are no sales yet. Enter your details under Settings, then create a sale.') : t('No sale is published yet.') }),
+    table(
+      t('Sales'),
+      sales,
+      [
+        [t('Sale'), sale => h('a', { href: `#/sales/${sale.sale}` }, sale.title)],
+        [t('Status'), stateOf],
+        [t('Opens'), sale => sale.start > 0 && date(sale.start)],
+        [t('Lots'), sale => sale.lots, 'num fig'],
+        [t('Sold'), sale => sale.sold, 'num fig'],
+        [t('Hammer total'), sale => money(sale.hammer), 'num fig'],
+      ],
+      {
+        empty: isStaff()
+          ? t('There are no sales yet. Enter your details under Settings, then create a sale.')
+          : t('No sale is published yet.'),
+      },
+    ),
   ];
 }
 
@@ -55,17 +85,40 @@ export async function salesScreen() {
 export async function saleScreen(id, tab) {
   const sale = await Sale.load(id);
   /** A screen without a label is reached from another one. @type {[string, string, (sale: Sale) => Draw | Promise<Draw>][]} */
-  const screens = [['overview', t('Overview'), overviewTab], ['lots', t('Lots'), lotsTab], ['bidders', t('Bidders'), biddersTab], ['day', t('Sale day'), dayTab],
-    ['invoices', t('Invoices'), invoicesTab], ['settlements', t('Settlements'), settlementsTab], ['print', t('Print and export'), printTab],
-    ['import', '', lotImport], ['labels', '', labelsTab]];
+  const screens = [
+    ['overview', t('Overview'), overviewTab],
+    ['lots', t('Lots'), lotsTab],
+    ['bidders', t('Bidders'), biddersTab],
+    ['day', t('Sale day'), dayTab],
+    ['invoices', t('Invoices'), invoicesTab],
+    ['settlements', t('Settlements'), settlementsTab],
+    ['print', t('Print and export'), printTab],
+    ['import', '', lotImport],
+    ['labels', '', labelsTab],
+  ];
   const allowed = screens.filter(([name]) => isStaff() || ['bidders', 'day'].includes(name));
   const [current, , load] = allowed.find(([name]) => name === tab) ?? allowed[0];
   const draw = await load(sale);
   return () => [
-    heading(sale.view.terms.title, h('a', { href: '#/sales' }, t('Sales')), sale.isDraft && status('watch', t('Draft')),
-      h('a.button', { href: saleUrl(sale.id), target: '_blank' }, sale.isDraft ? t('Preview catalogue') : t('View catalogue'))),
-    h('nav.tabs', { 'aria-label': t('Sale') }, allowed.map(([name, label]) =>
-      label && h('a', { href: `#/sales/${sale.id}/${name}`, 'aria-current': name === current ? 'page' : undefined }, label))),
+    heading(
+      sale.view.terms.title,
+      h('a', { href: '#/sales' }, t('Sales')),
+      sale.isDraft && status('watch', t('Draft')),
+      h(
+        'a.button',
+        { href: saleUrl(sale.id), target: '_blank' },
+        sale.isDraft ? t('Preview catalogue') : t('View catalogue'),
+      ),
+    ),
+    h(
+      'nav.tabs',
+      { 'aria-label': t('Sale') },
+      allowed.map(
+        ([name, label]) =>
+          label &&
+          h('a', { href: `#/sales/${sale.id}/${name}`, 'aria-current': name === current ? 'page' : undefined }, label),
+      ),
+    ),
     draw(),
   ];
 }

@@ -10,70 +10,158 @@ import { action, facts, h, heading, orEmpty, rowAction, section, status, table }
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
 /** @param {Api['SettingsHouseProfile']} profile */
-const editProfile = profile => edit(t('Branding'), {
-  name: required(t('Name'), profile.name),
-  tagline: text(t('Tagline'), profile.tagline),
-  colour: text(t('Colour'), profile.colour || '#1c3236', { type: 'color' }),
-  address: lines(t('Address'), profile.address),
-  email: text(t('E-mail address'), profile.email),
-  phone: text(t('Phone'), profile.phone),
-  legal: lines(t('Legal notice'), profile.legal),
-  privacy: lines(t('Privacy policy'), profile.privacy),
-}, values => gavel.command('/api/settings/profile', onlyChanged(profile, values)));
+const editProfile = profile =>
+  edit(
+    t('Branding'),
+    {
+      name: required(t('Name'), profile.name),
+      tagline: text(t('Tagline'), profile.tagline),
+      colour: text(t('Colour'), profile.colour || '#1c3236', { type: 'color' }),
+      address: lines(t('Address'), profile.address),
+      email: text(t('E-mail address'), profile.email),
+      phone: text(t('Phone'), profile.phone),
+      legal: lines(t('Legal notice'), profile.legal),
+      privacy: lines(t('Privacy policy'), profile.privacy),
+    },
+    values => gavel.command('/api/settings/profile', onlyChanged(profile, values)),
+  );
 
 /** @param {Api['HouseRules']} rules @param {Api['RegistrationRules']} registration */
-const editRules = (rules, registration) => edit(t('Rules'), {
-  zone: choice(t('Time zone'), [...new Set([rules.zone, ...Intl.supportedValuesOf('timeZone')])].map(zone => [zone, zone || '–']), rules.zone),
-  currency: text(t('Currency'), rules.limit.currency, { required: '', maxlength: 3, readonly: rules.limit.minor > 0 && '' }),
-  accounts_required: tick(t('Every bidder needs an account'), rules.accounts_required),
-  bidders_approved: tick(t('Staff approve each bidder'), rules.bidders_approved),
-  email_required: tick(t('Bidders need a verified e-mail address'), registration.email),
-  address_required: tick(t('Bidders need a name and a postal address'), registration.address),
-}, async ({ email_required, address_required, currency, ...values }) => {
-  const limit = currency.toUpperCase() === rules.limit.currency ? null : { minor: 0, currency: currency.toUpperCase() };
-  await gavel.command('/api/settings', { ...onlyChanged(rules, values), limit });
-  await gavel.command('/api/accounts/rules', onlyChanged({ email_required: registration.email, address_required: registration.address }, { email_required, address_required }));
-});
+const editRules = (rules, registration) =>
+  edit(
+    t('Rules'),
+    {
+      zone: choice(
+        t('Time zone'),
+        [...new Set([rules.zone, ...Intl.supportedValuesOf('timeZone')])].map(zone => [zone, zone || '–']),
+        rules.zone,
+      ),
+      currency: text(t('Currency'), rules.limit.currency, {
+        required: '',
+        maxlength: 3,
+        readonly: rules.limit.minor > 0 && '',
+      }),
+      accounts_required: tick(t('Every bidder needs an account'), rules.accounts_required),
+      bidders_approved: tick(t('Staff approve each bidder'), rules.bidders_approved),
+      email_required: tick(t('Bidders need a verified e-mail address'), registration.email),
+      address_required: tick(t('Bidders need a name and a postal address'), registration.address),
+    },
+    async ({ email_required, address_required, currency, ...values }) => {
+      const limit =
+        currency.toUpperCase() === rules.limit.currency ? null : { minor: 0, currency: currency.toUpperCase() };
+      await gavel.command('/api/settings', { ...onlyChanged(rules, values), limit });
+      await gavel.command(
+        '/api/accounts/rules',
+        onlyChanged(
+          { email_required: registration.email, address_required: registration.address },
+          { email_required, address_required },
+        ),
+      );
+    },
+  );
 
 /** @returns {[string, string][]} */
-const roles = () => [['clerk', t('Clerk')], ['admin', t('Admin')]];
-const rightsOf = (/** @type {string} */ role) => ({ role: role === 'admin' ? 'house' : 'bidder', clerk: role === 'clerk' });
-const roleOf = (/** @type {Api['Account']} */ { profile }) => profile.role === 'house' ? 'admin' : profile.clerk ? 'clerk' : '';
+const roles = () => [
+  ['clerk', t('Clerk')],
+  ['admin', t('Admin')],
+];
+const rightsOf = (/** @type {string} */ role) => ({
+  role: role === 'admin' ? 'house' : 'bidder',
+  clerk: role === 'clerk',
+});
+const roleOf = (/** @type {Api['Account']} */ { profile }) =>
+  profile.role === 'house' ? 'admin' : profile.clerk ? 'clerk' : '';
 
-const addStaff = () => edit(t('Add a staff member'), {
-  name: required(t('User name')),
-  password: text(t('Password'), '', { type: 'password', required: '', autocomplete: 'new-password' }),
-  role: choice(t('Role'), roles()),
-}, ({ role, ...login }) => gavel.command('/api/accounts', { ...login, ...rightsOf(role) }), { about: t('A clerk registers bidders and runs the desk. An admin can do everything.') });
+const addStaff = () =>
+  edit(
+    t('Add a staff member'),
+    {
+      name: required(t('User name')),
+      password: text(t('Password'), '', { type: 'password', required: '', autocomplete: 'new-password' }),
+      role: choice(t('Role'), roles()),
+    },
+    ({ role, ...login }) => gavel.command('/api/accounts', { ...login, ...rightsOf(role) }),
+    { about: t('A clerk registers bidders and runs the desk. An admin can do everything.') },
+  );
 
 /** @param {Api['Account']} member */
-const editStaff = member => edit(member.name, { role: choice(t('Role'), [...roles(), ['', t('No longer staff')]], roleOf(member)) },
-  ({ role }) => gavel.command('/api/accounts/rights', { name: member.name, ...rightsOf(role) }));
+const editStaff = member =>
+  edit(member.name, { role: choice(t('Role'), [...roles(), ['', t('No longer staff')]], roleOf(member)) }, ({ role }) =>
+    gavel.command('/api/accounts/rights', { name: member.name, ...rightsOf(role) }),
+  );
 
 /** @returns {Promise<Draw>} */
 export async function settingsScreen() {
   const ledger = await readLedgerSettings();
   const [{ profile }, { rules }, registration, accounts, { nodes, up }, mail, pause, { provider }] = await Promise.all([
-    gavel.get('/api/settings/profile'), gavel.get('/api/settings'), gavel.get('/api/registration'), listAccounts(), gavel.get('/api/settings/nodes'),
+    gavel.get('/api/settings/profile'),
+    gavel.get('/api/settings'),
+    gavel.get('/api/registration'),
+    listAccounts(),
+    gavel.get('/api/settings/nodes'),
     orEmpty(gavel.get('/api/people/mail'), { waiting: 0, failed: 0, sent: 0, last_taken: 0 }),
-    gavel.get('/api/people/mail/pause').catch(() => ({})), gavel.get('/api/ledger/provider')]);
-  const yesOrNo = (/** @type {boolean} */ value) => value ? t('Yes') : t('No');
+    gavel.get('/api/people/mail/pause').catch(() => ({})),
+    gavel.get('/api/ledger/provider'),
+  ]);
+  const yesOrNo = (/** @type {boolean} */ value) => (value ? t('Yes') : t('No'));
   return () => [
     heading(t('Settings'), null, status(up === nodes ? 'lead' : 'out', t('{0} of {1} nodes are up', up, nodes))),
-    h('div.columns', null,
-      section(t('Branding'), action(t('Edit branding'), () => editProfile(profile)),
-        facts([[t('Name'), profile.name], [t('Tagline'), profile.tagline], [t('E-mail address'), profile.email], [t('Logo'), profile.logo?.name]]),
-        pickFiles(t('Choose a logo'), ([file]) => gavel.upload('/api/settings/logo', file))),
-      section(t('Rules'), action(t('Edit rules'), () => editRules(rules, registration)), facts([[t('Time zone'), rules.zone], [t('Currency'), rules.limit.currency],
-        [t('Every bidder needs an account'), yesOrNo(rules.accounts_required)], [t('Staff approve each bidder'), yesOrNo(rules.bidders_approved)]])),
+    h(
+      'div.columns',
+      null,
+      section(
+        t('Branding'),
+        action(t('Edit branding'), () => editProfile(profile)),
+        facts([
+          [t('Name'), profile.name],
+          [t('Tagline'), profile.tagline],
+          [t('E-mail address'), profile.email],
+          [t('Logo'), profile.logo?.name],
+        ]),
+        pickFiles(t('Choose a logo'), ([file]) => gavel.upload('/api/settings/logo', file)),
+      ),
+      section(
+        t('Rules'),
+        action(t('Edit rules'), () => editRules(rules, registration)),
+        facts([
+          [t('Time zone'), rules.zone],
+          [t('Currency'), rules.limit.currency],
+          [t('Every bidder needs an account'), yesOrNo(rules.accounts_required)],
+          [t('Staff approve each bidder'), yesOrNo(rules.bidders_approved)],
+        ]),
+      ),
       issuerSection(ledger),
-      section(t('Staff'), action(t('Add a staff member'), addStaff), table(t('Staff'), accounts.filter(roleOf), [
-        [t('User name'), member => member.name], [t('Role'), member => roleOf(member) === 'admin' ? t('Admin') : t('Clerk')],
-        ['', member => member.name !== account.me?.account && rowAction(t('Edit'), member.name, () => editStaff(member)), 'num']])),
-      section(t('E-mail'), null, facts([[t('Sent'), String(mail.sent)], [t('Waiting'), String(mail.waiting)], [t('Failed'), String(mail.failed)],
-        [t('Mail service last seen'), mail.last_taken > 0 && date(mail.last_taken)]]),
-        pause.paused && h('p', null, h('b', null, t('Paused')), ': ', pause.reason)),
-      section(t('Payment'), null, facts([[t('Card payment provider'), provider.name]]), h('p.cap', null, t('Your server’s operator sets up e-mail and card payments.')))),
+      section(
+        t('Staff'),
+        action(t('Add a staff member'), addStaff),
+        table(t('Staff'), accounts.filter(roleOf), [
+          [t('User name'), member => member.name],
+          [t('Role'), member => (roleOf(member) === 'admin' ? t('Admin') : t('Clerk'))],
+          [
+            '',
+            member => member.name !== account.me?.account && rowAction(t('Edit'), member.name, () => editStaff(member)),
+            'num',
+          ],
+        ]),
+      ),
+      section(
+        t('E-mail'),
+        null,
+        facts([
+          [t('Sent'), String(mail.sent)],
+          [t('Waiting'), String(mail.waiting)],
+          [t('Failed'), String(mail.failed)],
+          [t('Mail service last seen'), mail.last_taken > 0 && date(mail.last_taken)],
+        ]),
+        pause.paused && h('p', null, h('b', null, t('Paused')), ': ', pause.reason),
+      ),
+      section(
+        t('Payment'),
+        null,
+        facts([[t('Card payment provider'), provider.name]]),
+        h('p.cap', null, t('Your server’s operator sets up e-mail and card payments.')),
+      ),
+    ),
     taxSection(ledger),
   ];
 }

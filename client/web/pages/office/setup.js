@@ -14,24 +14,54 @@ import { action, h, heading, orEmpty, runTask } from './view.js';
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
 /** A cluster that is not upgraded has no setup token. @returns {Promise<boolean>} */
-export const needsFirstAdmin = () => orEmpty(gavel.get('/api/account/setup'), { needed: true }).then(({ needed }) => needed, () => false);
+export const needsFirstAdmin = () =>
+  orEmpty(gavel.get('/api/account/setup'), { needed: true }).then(
+    ({ needed }) => needed,
+    () => false,
+  );
 
-const createFirstAdmin = () => ask(t('Create the first admin account'), [
-  field(t('Setup token'), { name: 'token', autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false' }),
-  field(t('User name'), { name: 'name', autocomplete: 'username', autocapitalize: 'none', spellcheck: 'false' }),
-  newPasswordField(t('Password'), 'password'),
-], t('Create account'), async ({ token, name, password }) => {
-  const request = { name: name.trim(), password, remember: true, setup_token: token.trim().toLowerCase() };
-  const me = await gavel.signUp(request).catch(error =>
-    Promise.reject(error.verdict === 'wrong_code' ? new Error(t('That is not the setup token of this server. Ask its operator for the token.')) : error));
-  history.replaceState(null, '', '#/setup');
-  await become(me);
-});
+const createFirstAdmin = () =>
+  ask(
+    t('Create the first admin account'),
+    [
+      field(t('Setup token'), { name: 'token', autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false' }),
+      field(t('User name'), { name: 'name', autocomplete: 'username', autocapitalize: 'none', spellcheck: 'false' }),
+      newPasswordField(t('Password'), 'password'),
+    ],
+    t('Create account'),
+    async ({ token, name, password }) => {
+      const request = { name: name.trim(), password, remember: true, setup_token: token.trim().toLowerCase() };
+      const me = await gavel
+        .signUp(request)
+        .catch(error =>
+          Promise.reject(
+            error.verdict === 'wrong_code'
+              ? new Error(t('That is not the setup token of this server. Ask its operator for the token.'))
+              : error,
+          ),
+        );
+      history.replaceState(null, '', '#/setup');
+      await become(me);
+    },
+  );
 
 /** @returns {Draw} */
-export const welcomeScreen = () => () => [heading(t('Welcome to Gavel'), null),
-  h('p', null, t('This server has no admin yet. To create one, you need the setup token that the first node printed when it started.')),
-  h('p.line', null, action(t('Enter the setup token'), createFirstAdmin, 'button.main'), action(t('Log in'), () => logIn()))];
+export const welcomeScreen = () => () => [
+  heading(t('Welcome to Gavel'), null),
+  h(
+    'p',
+    null,
+    t(
+      'This server has no admin yet. To create one, you need the setup token that the first node printed when it started.',
+    ),
+  ),
+  h(
+    'p.line',
+    null,
+    action(t('Enter the setup token'), createFirstAdmin, 'button.main'),
+    action(t('Log in'), () => logIn()),
+  ),
+];
 
 /** @param {string} name */
 async function sampleFile(name) {
@@ -42,7 +72,9 @@ async function sampleFile(name) {
 
 /** Running this again completes a sample sale that was interrupted. @param {string} currency */
 async function addSampleSale(currency) {
-  const sale = await Sale.load('sample').catch(() => runTask('/api/sales', { sale: 'sample', title: t('Sample sale'), currency }).then(() => Sale.load('sample')));
+  const sale = await Sale.load('sample').catch(() =>
+    runTask('/api/sales', { sale: 'sample', title: t('Sample sale'), currency }).then(() => Sale.load('sample')),
+  );
   const request = { file: await base64Of(await sampleFile('lots.csv')), edition: sale.view.edition, commit: true };
   /** @type {Api['ImportPlan']} */
   const { rows } = await runTask(`${sale.api}/import`, request);
@@ -51,31 +83,51 @@ async function addSampleSale(currency) {
 
 function setUpHouse() {
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
-  return edit(t('Set up your auction house'), {
-    name: required(t('Name')),
-    zone: choice(t('Time zone'), [...new Set([zone, ...Intl.supportedValuesOf('timeZone')])].map(one => [one, one]), zone),
-    currency: text(t('Currency'), 'EUR', { required: '', pattern: '[A-Za-z]{3}' }),
-    tax: choice(t('Example tax table'), [['', t('None for now')], ...exampleCountries()]),
-    address_required: tick(t('Bidders need a name and a postal address'), true),
-    sample: tick(t('Add a sample sale, as a draft'), true),
-  }, async ({ name, zone, tax, sample, address_required, ...values }) => {
-    const currency = values.currency.toUpperCase();
-    const { rules } = await gavel.get('/api/settings');
-    await gavel.command('/api/settings', { accounts_required: true, zone, limit: rules.limit.minor ? null : { minor: 0, currency } });
-    await gavel.command('/api/accounts/rules', { address_required });
-    const settings = await readLedgerSettings();
-    await saveLedgerSettings(settings, 'issuer', { party: { ...settings.issuer.party, company: name } });
-    if (tax) await loadExample(await readLedgerSettings(), tax);
-    if (sample) await addSampleSale(currency);
-    // The name comes last, because the set-up is offered until the house has one.
-    await gavel.command('/api/settings/profile', { name });
-    location.hash = '#/sales';
-  }, { action: t('Finish'), about: t('Every bidder will need an account. You can change all of this later, under Settings.') });
+  return edit(
+    t('Set up your auction house'),
+    {
+      name: required(t('Name')),
+      zone: choice(
+        t('Time zone'),
+        [...new Set([zone, ...Intl.supportedValuesOf('timeZone')])].map(one => [one, one]),
+        zone,
+      ),
+      currency: text(t('Currency'), 'EUR', { required: '', pattern: '[A-Za-z]{3}' }),
+      tax: choice(t('Example tax table'), [['', t('None for now')], ...exampleCountries()]),
+      address_required: tick(t('Bidders need a name and a postal address'), true),
+      sample: tick(t('Add a sample sale, as a draft'), true),
+    },
+    async ({ name, zone, tax, sample, address_required, ...values }) => {
+      const currency = values.currency.toUpperCase();
+      const { rules } = await gavel.get('/api/settings');
+      await gavel.command('/api/settings', {
+        accounts_required: true,
+        zone,
+        limit: rules.limit.minor ? null : { minor: 0, currency },
+      });
+      await gavel.command('/api/accounts/rules', { address_required });
+      const settings = await readLedgerSettings();
+      await saveLedgerSettings(settings, 'issuer', { party: { ...settings.issuer.party, company: name } });
+      if (tax) await loadExample(await readLedgerSettings(), tax);
+      if (sample) await addSampleSale(currency);
+      // The name comes last, because the set-up is offered until the house has one.
+      await gavel.command('/api/settings/profile', { name });
+      location.hash = '#/sales';
+    },
+    {
+      action: t('Finish'),
+      about: t('Every bidder will need an account. You can change all of this later, under Settings.'),
+    },
+  );
 }
 
 /** @param {boolean} isRequested by its address @returns {Promise<Draw | false>} false if the house is set up */
 export async function setupScreen(isRequested) {
-  if ((await gavel.get('/api/settings/profile')).profile.name || (!isRequested && (await listSales()).length)) return false;
-  return () => [heading(t('Welcome to Gavel'), null), h('p', null, t('Your admin account is ready. Next, enter your house’s name, time zone, currency and tax table.')),
-    h('p', null, action(t('Set up your auction house'), setUpHouse, 'button.main'))];
+  if ((await gavel.get('/api/settings/profile')).profile.name || (!isRequested && (await listSales()).length))
+    return false;
+  return () => [
+    heading(t('Welcome to Gavel'), null),
+    h('p', null, t('Your admin account is ready. Next, enter your house’s name, time zone, currency and tax table.')),
+    h('p', null, action(t('Set up your auction house'), setUpHouse, 'button.main')),
+  ];
 }

@@ -9,7 +9,7 @@ import { action, facts, h, orEmpty, rowAction, section, status, table } from './
 /** Opening a session creates the ledger if it does not exist yet. @returns {Promise<Api['Settings']>} */
 export async function readLedgerSettings() {
   const read = () => gavel.get('/api/ledger/settings');
-  return (await orEmpty(read(), null) ?? await gavel.post('/api/ledger/sessions', {}).then(read)).settings;
+  return ((await orEmpty(read(), null)) ?? (await gavel.post('/api/ledger/sessions', {}).then(read))).settings;
 }
 
 /** @param {Api['TaxTable']} tax @param {string} none @param {string} [current] is offered even if the table lacks it @returns {[string, string][]} */
@@ -24,64 +24,133 @@ export async function saveLedgerSettings(seen, part, change) {
 
 /** @param {Api['Settings']} settings */
 function editIssuer(settings) {
-  const { issuer, issuer: { party } } = settings;
-  return edit(t('Invoice details'), {
-    company: required(t('Legal name'), party.company),
-    address: lines(t('Address'), party.address),
-    email: text(t('E-mail address'), party.email),
-    vat_id: text(t('VAT number'), party.vat_id),
-    language: choice(t('Language of documents'), [['', 'English'], ['de', 'Deutsch']], party.language),
-    bank: lines(t('Bank details'), issuer.bank),
-    note: lines(t('Note on every invoice'), issuer.note),
-    footer: lines(t('Footer'), issuer.footer),
-    due_days: count(t('Days until an invoice is due'), issuer.due_days),
-    letter_paper: tick(t('Use US Letter paper'), issuer.letter_paper),
-    charity: tick(t('We are a charity'), issuer.charity),
-  }, ({ company, address, email, vat_id, language, ...rest }) => saveLedgerSettings(settings, 'issuer', { ...rest, party: { ...party, company, address, email, vat_id, language } }));
+  const {
+    issuer,
+    issuer: { party },
+  } = settings;
+  return edit(
+    t('Invoice details'),
+    {
+      company: required(t('Legal name'), party.company),
+      address: lines(t('Address'), party.address),
+      email: text(t('E-mail address'), party.email),
+      vat_id: text(t('VAT number'), party.vat_id),
+      language: choice(
+        t('Language of documents'),
+        [
+          ['', 'English'],
+          ['de', 'Deutsch'],
+        ],
+        party.language,
+      ),
+      bank: lines(t('Bank details'), issuer.bank),
+      note: lines(t('Note on every invoice'), issuer.note),
+      footer: lines(t('Footer'), issuer.footer),
+      due_days: count(t('Days until an invoice is due'), issuer.due_days),
+      letter_paper: tick(t('Use US Letter paper'), issuer.letter_paper),
+      charity: tick(t('We are a charity'), issuer.charity),
+    },
+    ({ company, address, email, vat_id, language, ...rest }) =>
+      saveLedgerSettings(settings, 'issuer', {
+        ...rest,
+        party: { ...party, company, address, email, vat_id, language },
+      }),
+  );
 }
 
 /** @returns {[string, string][]} */
-export const exampleCountries = () => [['de', t('Germany')], ['uk', t('United Kingdom')], ['us', t('United States')]];
+export const exampleCountries = () => [
+  ['de', t('Germany')],
+  ['uk', t('United Kingdom')],
+  ['us', t('United States')],
+];
 
 /** @param {Api['Settings']} settings @param {string} country */
-export const loadExample = async (settings, country) => saveLedgerSettings(settings, 'tax', await gavel.get(`/api/ledger/tax-examples/${country}`));
+export const loadExample = async (settings, country) =>
+  saveLedgerSettings(settings, 'tax', await gavel.get(`/api/ledger/tax-examples/${country}`));
 
 /** @param {Api['Settings']} settings */
-const useExample = settings => edit(t('Start from an example'), {
-  country: choice(t('Country'), exampleCountries()),
-}, ({ country }) => loadExample(settings, country),
-{ about: t('This replaces your tax table. The examples are not tax advice, so ask your accountant to check them.') });
+const useExample = settings =>
+  edit(
+    t('Start from an example'),
+    { country: choice(t('Country'), exampleCountries()) },
+    ({ country }) => loadExample(settings, country),
+    {
+      about: t('This replaces your tax table. The examples are not tax advice, so ask your accountant to check them.'),
+    },
+  );
 
 /** @param {Api['Settings']} settings @param {Api['Treatment']} [old] */
-const editTreatment = (settings, old) => edit(t('Tax treatment'), {
-  name: text(t('Name'), old?.name, { required: '', readonly: old && '' }),
-  hammer: taxRate(t('Tax on the hammer price'), old?.hammer_rate, old?.hammer_tenths),
-  premium: taxRate(t('Tax on the premium'), old?.premium_rate, old?.premium_tenths),
-  commission: taxRate(t('Tax on the commission'), old?.commission_rate, old?.commission_tenths),
-  included: tick(t('Do not show the tax (margin scheme)'), old?.included),
-  wording: text(t('Wording on invoices'), old?.wording),
-}, ({ hammer, premium, commission, ...rest }) => {
-  const values = {
-    ...rest, hammer_rate: hammer.rate, hammer_tenths: hammer.tenths, premium_rate: premium.rate, premium_tenths: premium.tenths,
-    commission_rate: commission.rate, commission_tenths: commission.tenths,
-  };
-  return saveLedgerSettings(settings, 'tax', {
-    treatments: old ? settings.tax.treatments.map(one => one === old ? { ...old, ...values } : one)
-      : [...settings.tax.treatments, { ...values, gross_premium: false, payout_rate: 0, payout_tenths: 0, translations: [] }],
-  });
-});
+const editTreatment = (settings, old) =>
+  edit(
+    t('Tax treatment'),
+    {
+      name: text(t('Name'), old?.name, { required: '', readonly: old && '' }),
+      hammer: taxRate(t('Tax on the hammer price'), old?.hammer_rate, old?.hammer_tenths),
+      premium: taxRate(t('Tax on the premium'), old?.premium_rate, old?.premium_tenths),
+      commission: taxRate(t('Tax on the commission'), old?.commission_rate, old?.commission_tenths),
+      included: tick(t('Do not show the tax (margin scheme)'), old?.included),
+      wording: text(t('Wording on invoices'), old?.wording),
+    },
+    ({ hammer, premium, commission, ...rest }) => {
+      const values = {
+        ...rest,
+        hammer_rate: hammer.rate,
+        hammer_tenths: hammer.tenths,
+        premium_rate: premium.rate,
+        premium_tenths: premium.tenths,
+        commission_rate: commission.rate,
+        commission_tenths: commission.tenths,
+      };
+      return saveLedgerSettings(settings, 'tax', {
+        treatments: old
+          ? settings.tax.treatments.map(one => (one === old ? { ...old, ...values } : one))
+          : [
+              ...settings.tax.treatments,
+              { ...values, gross_premium: false, payout_rate: 0, payout_tenths: 0, translations: [] },
+            ],
+      });
+    },
+  );
 
 /** @param {Api['Settings']} settings */
-export const issuerSection = settings => section(t('Invoice details'), action(t('Edit invoice details'), () => editIssuer(settings)), facts([
-  [t('Legal name'), settings.issuer.party.company], [t('Address'), settings.issuer.party.address],
-  [t('VAT number'), settings.issuer.party.vat_id], [t('Bank details'), settings.issuer.bank]]));
+export const issuerSection = settings =>
+  section(
+    t('Invoice details'),
+    action(t('Edit invoice details'), () => editIssuer(settings)),
+    facts([
+      [t('Legal name'), settings.issuer.party.company],
+      [t('Address'), settings.issuer.party.address],
+      [t('VAT number'), settings.issuer.party.vat_id],
+      [t('Bank details'), settings.issuer.bank],
+    ]),
+  );
 
 /** @param {Api['Settings']} settings */
-export const taxSection = settings => section(t('Tax'),
-  [action(t('Start from an example'), () => useExample(settings)), action(t('Add a treatment'), () => editTreatment(settings))],
-  settings.tax.example && h('p.line', null, status('watch', t('This table is an example.')), action(t('My accountant has checked it'), () => saveLedgerSettings(settings, 'tax', { example: false }))),
-  table(t('Tax'), settings.tax.treatments, [
-    [t('Tax treatment'), one => [one.name, h('span.cap', null, one.wording)]], [t('Tax on the hammer price'), one => rate(one.hammer_rate, one.hammer_tenths), 'num fig'],
-    [t('Tax on the premium'), one => rate(one.premium_rate, one.premium_tenths), 'num fig'], [t('Tax on the commission'), one => rate(one.commission_rate, one.commission_tenths), 'num fig'],
-    ['', one => rowAction(t('Edit'), one.name, () => editTreatment(settings, one)), 'num'],
-  ], { empty: t('Without a tax table, each sale uses the single rate in its terms.') }));
+export const taxSection = settings =>
+  section(
+    t('Tax'),
+    [
+      action(t('Start from an example'), () => useExample(settings)),
+      action(t('Add a treatment'), () => editTreatment(settings)),
+    ],
+    settings.tax.example &&
+      h(
+        'p.line',
+        null,
+        status('watch', t('This table is an example.')),
+        action(t('My accountant has checked it'), () => saveLedgerSettings(settings, 'tax', { example: false })),
+      ),
+    table(
+      t('Tax'),
+      settings.tax.treatments,
+      [
+        [t('Tax treatment'), one => [one.name, h('span.cap', null, one.wording)]],
+        [t('Tax on the hammer price'), one => rate(one.hammer_rate, one.hammer_tenths), 'num fig'],
+        [t('Tax on the premium'), one => rate(one.premium_rate, one.premium_tenths), 'num fig'],
+        [t('Tax on the commission'), one => rate(one.commission_rate, one.commission_tenths), 'num fig'],
+        ['', one => rowAction(t('Edit'), one.name, () => editTreatment(settings, one)), 'num'],
+      ],
+      { empty: t('Without a tax table, each sale uses the single rate in its terms.') },
+    ),
+  );

@@ -29,14 +29,15 @@ export const report = (/** @type {unknown} */ error) => notice('out', t('Error')
 /** Runs an action, then shows its error or the new data. @param {() => unknown} action */
 export async function act(action) {
   try {
-    if (await action() !== false) await screen.reload();
+    if ((await action()) !== false) await screen.reload();
   } catch (error) {
     report(error);
   }
 }
 
 /** @param {string} label @param {() => unknown} action returns false if nothing has changed @param {string} [name] */
-export const action = (label, action, name = 'button') => h(name, { type: 'button', onClick: () => act(action) }, label);
+export const action = (label, action, name = 'button') =>
+  h(name, { type: 'button', onClick: () => act(action) }, label);
 
 /**
  * A button in a table row. Screen readers also hear which row. Its key keeps it from being reused for another row when rows move.
@@ -46,22 +47,48 @@ export const rowAction = (label, row, action, key = `${label}: ${row}`) =>
   h('button.link', { key, type: 'button', 'aria-label': `${label}: ${row}`, onClick: () => act(action) }, label);
 
 /** @param {string} title @param {View} above @param {View[]} controls */
-export const heading = (title, above, ...controls) => h('div.spread', null,
-  h('div', null, above && h('p.small.quiet', null, above), h('h1', { tabIndex: -1 }, title)), h('div.line', null, ...controls));
+export const heading = (title, above, ...controls) =>
+  h(
+    'div.spread',
+    null,
+    h('div', null, above && h('p.small.quiet', null, above), h('h1', { tabIndex: -1 }, title)),
+    h('div.line', null, ...controls),
+  );
 
 /** @param {string} title @param {View} controls @param {View[]} content */
 export const section = (title, controls, ...content) =>
-  h('section.stack', null, h('div.section.spread', null, h('h2', null, title), h('div.line', null, controls)), ...content);
+  h(
+    'section.stack',
+    null,
+    h('div.section.spread', null, h('h2', null, title), h('div.line', null, controls)),
+    ...content,
+  );
 
 /** @param {'lead' | 'out' | 'watch' | 'move' | 'done'} kind @param {string} word */
 export const status = (kind, word) => h(`span.st.${kind}`, null, word);
 
 /** @param {[string, View][]} pairs */
-export const facts = pairs => h('dl.entries', null, pairs.map(([name, value]) => h('div', null, h('dt', null, name), h('dd', null, value || '–'))));
+export const facts = pairs =>
+  h(
+    'dl.entries',
+    null,
+    pairs.map(([name, value]) => h('div', null, h('dt', null, name), h('dd', null, value || '–'))),
+  );
 
 /** @param {[string, View, View?][]} entries name, figure and caption */
-export const figures = entries => h('dl.figures', null, entries.map(([name, figure, caption]) =>
-  h('div', null, h('dt.small', null, name), h('dd', null, h('span.fig', null, figure), caption && h('span.cap', null, caption)))));
+export const figures = entries =>
+  h(
+    'dl.figures',
+    null,
+    entries.map(([name, figure, caption]) =>
+      h(
+        'div',
+        null,
+        h('dt.small', null, name),
+        h('dd', null, h('span.fig', null, figure), caption && h('span.cap', null, caption)),
+      ),
+    ),
+  );
 
 /**
  * @template Row
@@ -69,12 +96,45 @@ export const figures = entries => h('dl.figures', null, entries.map(([name, figu
  * @param {[string, (row: Row) => View, string?][]} columns heading, content and class
  * @param {{empty?: string, name?: string, props?: (row: Row) => Record<string, unknown>}} [options]
  */
-export function table(label, rows, columns, { empty = t('Nothing here yet.'), name = 'table.data', props = () => ({}) } = {}) {
+export function table(
+  label,
+  rows,
+  columns,
+  { empty = t('Nothing here yet.'), name = 'table.data', props = () => ({}) } = {},
+) {
   if (!rows.length) return h('p.quiet', null, empty);
-  const cells = (/** @type {Row} */ row) => columns.map(([, content, kind], i) => h(i ? 'td' : 'th', { class: kind, scope: i ? undefined : 'row' }, content(row)));
-  return h('div.scroll', { tabIndex: 0, role: 'group', 'aria-label': label }, h(name, null,
-    h('thead', null, h('tr', null, columns.map(([title, , kind]) => h('th', { scope: 'col', class: kind?.includes('num') ? 'num' : undefined }, title || h('span.sr', null, t('Actions')))))),
-    h('tbody', null, rows.map(row => h('tr', props(row), cells(row))))));
+  const cells = (/** @type {Row} */ row) =>
+    columns.map(([, content, kind], i) =>
+      h(i ? 'td' : 'th', { class: kind, scope: i ? undefined : 'row' }, content(row)),
+    );
+  return h(
+    'div.scroll',
+    { tabIndex: 0, role: 'group', 'aria-label': label },
+    h(
+      name,
+      null,
+      h(
+        'thead',
+        null,
+        h(
+          'tr',
+          null,
+          columns.map(([title, , kind]) =>
+            h(
+              'th',
+              { scope: 'col', class: kind?.includes('num') ? 'num' : undefined },
+              title || h('span.sr', null, t('Actions')),
+            ),
+          ),
+        ),
+      ),
+      h(
+        'tbody',
+        null,
+        rows.map(row => h('tr', props(row), cells(row))),
+      ),
+    ),
+  );
 }
 
 /** Keeps a long list's search text, filter and length while its data is reloaded. */
@@ -92,13 +152,22 @@ export class ListState {
   /** @param {unknown[]} texts */
   matches(...texts) {
     const all = texts.join(' ').toLowerCase();
-    return this.text.toLowerCase().split(/\s+/).every(word => all.includes(word));
+    return this.text
+      .toLowerCase()
+      .split(/\s+/)
+      .every(word => all.includes(word));
   }
 
   /** @param {string} label */
   search(label) {
-    return h('input', { type: 'search', 'aria-label': label, placeholder: label, value: this.text,
-      onInput: (/** @type {{currentTarget: HTMLInputElement}} */ event) => this.set({ text: event.currentTarget.value }) });
+    return h('input', {
+      type: 'search',
+      'aria-label': label,
+      placeholder: label,
+      value: this.text,
+      onInput: (/** @type {{currentTarget: HTMLInputElement}} */ event) =>
+        this.set({ text: event.currentTarget.value }),
+    });
   }
 
   /**
@@ -107,17 +176,42 @@ export class ListState {
    */
   filtered(rows, filters) {
     const chosen = filters.find(([label]) => label === this.filter) ?? filters[0];
-    return [h('div.tabs', { role: 'group', 'aria-label': t('Filter') }, filters.map(([label, test]) =>
-      h('button', { type: 'button', 'aria-pressed': String(label === chosen[0]), onClick: () => this.set({ filter: label }) },
-        label, ' ', h('span.fig', null, rows.filter(test).length)))), rows.filter(chosen[1])];
+    return [
+      h(
+        'div.tabs',
+        { role: 'group', 'aria-label': t('Filter') },
+        filters.map(([label, test]) =>
+          h(
+            'button',
+            { type: 'button', 'aria-pressed': String(label === chosen[0]), onClick: () => this.set({ filter: label }) },
+            label,
+            ' ',
+            h('span.fig', null, rows.filter(test).length),
+          ),
+        ),
+      ),
+      rows.filter(chosen[1]),
+    ];
   }
 
   /** @template Row @param {Row[]} rows @param {(some: Row[]) => View} draw */
   paged(rows, draw) {
-    return [draw(rows.slice(0, this.shown)), rows.length > this.shown
-      && h('p', null, h('button', { type: 'button', onClick: () => this.set({ shown: this.shown + 200 }) }, t('Show more ({0} left)', rows.length - this.shown)))];
+    return [
+      draw(rows.slice(0, this.shown)),
+      rows.length > this.shown &&
+        h(
+          'p',
+          null,
+          h(
+            'button',
+            { type: 'button', onClick: () => this.set({ shown: this.shown + 200 }) },
+            t('Show more ({0} left)', rows.length - this.shown),
+          ),
+        ),
+    ];
   }
 }
 
 /** A built-in group exists only after its first write. @template T @param {Promise<T>} request @param {T} empty */
-export const orEmpty = (request, empty) => request.catch(error => verdictOf(error) === 'not_open' ? empty : Promise.reject(error));
+export const orEmpty = (request, empty) =>
+  request.catch(error => (verdictOf(error) === 'not_open' ? empty : Promise.reject(error)));

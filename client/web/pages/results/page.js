@@ -19,8 +19,15 @@ const awaitsInvoice = () => views().some(view => fateAt(view) === 'won' && !isBi
 function rowOf(view) {
   const terms = board.lots[view.number];
   const picture = show(set(el('img.thumb'), { alt: '', loading: 'lazy' }), picturesOf(id, terms)[0]);
-  return el('tr', el('td', set(el('a.result', picture, el('span', ...nameOf(terms))), { href: lotUrl(id, view.number) })),
-    el('td.num', view.state === 'sold' ? el('p.fig', amount(view.price.minor)) : el('p.small.quiet', timeLeft(view)), el('p.small', standingAt(view))));
+  return el(
+    'tr',
+    el('td', set(el('a.result', picture, el('span', ...nameOf(terms))), { href: lotUrl(id, view.number) })),
+    el(
+      'td.num',
+      view.state === 'sold' ? el('p.fig', amount(view.price.minor)) : el('p.small.quiet', timeLeft(view)),
+      el('p.small', standingAt(view)),
+    ),
+  );
 }
 
 function draw() {

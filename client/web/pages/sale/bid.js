@@ -39,10 +39,15 @@ function situation() {
   const fate = fateAt(view);
   const isEnglish = terms.kind === 'english';
   const holds = fate === 'leads' || fate === 'waits';
-  const highest = holds ? own?.highest ?? 0 : 0;
+  const highest = holds ? (own?.highest ?? 0) : 0;
   const asking = Math.max(1, terms.kind === 'dutch' ? priceOf(view) : view.enough);
   return {
-    terms, view, holds, highest, isEnglish, asking,
+    terms,
+    view,
+    holds,
+    highest,
+    isEnglish,
+    asking,
     minimum: isEnglish && holds ? Math.max(highest + 1, fate === 'leads' ? view.price.minor + 1 : asking) : asking,
     takesBids: !board.draft && (view.state === 'open' ? !isPaused(lotOf(lot)) : view.state === 'planned' && isEnglish),
     isOneTap: view.state === 'open' && !view.end && !typed && !holds,
@@ -53,7 +58,7 @@ function situation() {
 /** @typedef {ReturnType<typeof situation>} Situation */
 
 /** Returns the price at which this amount would buy the lot immediately, or 0. @param {number} minor @param {Situation} now */
-const buyNowPrice = (minor, { terms }) => terms.buy_now > 0 && minor >= terms.buy_now ? terms.buy_now : 0;
+const buyNowPrice = (minor, { terms }) => (terms.buy_now > 0 && minor >= terms.buy_now ? terms.buy_now : 0);
 
 /** Explains why the amount cannot be bid, or returns nothing. @param {number} minor @param {Situation} now */
 function problemWith(minor, now) {
@@ -66,9 +71,12 @@ function problemWith(minor, now) {
 /** @param {any} error */
 function whyNot(error) {
   const verdict = verdictOf(error);
-  if (error.message === 'a maximum can only be raised') return t('You can raise your maximum bid, but you cannot lower it.');
-  if (verdict === 'unavailable') return t('Your bid was not placed because the service is unavailable. Try again in a moment.');
-  if (['too_low', 'below_increment'].includes(verdict)) return t('Your bid is too low. The minimum bid is {0}.', amount(error.body.lot.enough));
+  if (error.message === 'a maximum can only be raised')
+    return t('You can raise your maximum bid, but you cannot lower it.');
+  if (verdict === 'unavailable')
+    return t('Your bid was not placed because the service is unavailable. Try again in a moment.');
+  if (['too_low', 'below_increment'].includes(verdict))
+    return t('Your bid is too low. The minimum bid is {0}.', amount(error.body.lot.enough));
   if (verdict === 'limit_exceeded' && mine.limit)
     return t('This bid would exceed your bidding limit of {0}. Ask the auction house to raise it.', amount(mine.limit));
   return explain(error);
@@ -111,8 +119,10 @@ async function send(what, fields) {
 const place = (minor, maximum) => send('bids', { amount: { minor, currency }, maximum, meant: true });
 
 /** Runs the action only if the visitor had time to read the button. @param {UIEvent} event @param {() => unknown} act */
-const ifSeen = (event, act) => display.wasSeenBefore(event) ? act()
-  : say(t('This button has just changed, so nothing was sent. Check the amount and try again.'));
+const ifSeen = (event, act) =>
+  display.wasSeenBefore(event)
+    ? act()
+    : say(t('This button has just changed, so nothing was sent. Check the amount and try again.'));
 
 /** @param {UIEvent} event */
 async function submit(event) {
@@ -127,8 +137,9 @@ async function submit(event) {
     return field.focus();
   }
   // The asking price moves on while a visitor registers, so the first tap only registers.
-  if (now.isOneTap && !buyNowPrice(minor, now)) return mine.paddle ? ifSeen(event, () => place(minor, false)) : register();
-  if (!await register() || at !== lot) return;
+  if (now.isOneTap && !buyNowPrice(minor, now))
+    return mine.paddle ? ifSeen(event, () => place(minor, false)) : register();
+  if (!(await register()) || at !== lot) return;
   reviewed = minor;
   mine.onchange();
   $('question').focus({ preventScroll: true });
@@ -151,19 +162,34 @@ function useAmount(minor) {
 
 /** Returns the field's label, and the sentence that explains this kind of bid. @param {Situation} now */
 function wordsFor({ terms, view, isOneTap }) {
-  if (isOneTap) return [t('Asking price'), t('One tap bids the asking price. To leave a maximum bid, enter a higher amount.')];
+  if (isOneTap)
+    return [t('Asking price'), t('One tap bids the asking price. To leave a maximum bid, enter a higher amount.')];
   if (terms.kind === 'dutch') return [t('Current price'), t('The price falls until a bidder buys the lot.')];
-  if (isSealed(terms)) return [t('Your sealed bid'), t('Other bidders cannot see your bid while the lot is open. A new bid replaces your previous one.')];
-  return [t('Your maximum bid'), view.state === 'planned' ? t('When the lot opens, we bid for you up to your maximum. Other bidders cannot see it.')
-    : t('We bid for you, one increment at a time, up to your maximum. Other bidders cannot see it.')];
+  if (isSealed(terms))
+    return [
+      t('Your sealed bid'),
+      t('Other bidders cannot see your bid while the lot is open. A new bid replaces your previous one.'),
+    ];
+  return [
+    t('Your maximum bid'),
+    view.state === 'planned'
+      ? t('When the lot opens, we bid for you up to your maximum. Other bidders cannot see it.')
+      : t('We bid for you, one increment at a time, up to your maximum. Other bidders cannot see it.'),
+  ];
 }
 
 /** @param {number} minor @param {Situation} now */
 function hintFor(minor, now) {
   const payable = buyNowPrice(minor, now) || minor;
   const total = totalOf(lot, payable);
-  return [total === undefined ? t('Premium and tax are added.') : total > payable && t('{0} with premium and tax.', amount(total, true)),
-    !now.isOneTap && now.terms.kind !== 'dutch' && now.minimum === now.asking && t('Minimum {0}.', amount(now.minimum))].filter(Boolean).join(' ');
+  return [
+    total === undefined
+      ? t('Premium and tax are added.')
+      : total > payable && t('{0} with premium and tax.', amount(total, true)),
+    !now.isOneTap && now.terms.kind !== 'dutch' && now.minimum === now.asking && t('Minimum {0}.', amount(now.minimum)),
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 /** @param {Situation} now */
@@ -178,7 +204,9 @@ function drawEntry(now) {
   }
   const minor = readAmount(field.value, currency);
   const isTooPrecise = Number.isNaN(minor) && readAmount(field.value.replace(/[.,]\d{3,}\s*$/, ''), currency) > 0;
-  const problem = isTooPrecise ? `${t('This amount has too many decimal places.')} ${problemWith(minor, now)}` : problemWith(minor, now);
+  const problem = isTooPrecise
+    ? `${t('This amount has too many decimal places.')} ${problemWith(minor, now)}`
+    : problemWith(minor, now);
   const [label, help] = wordsFor(now);
   const steps = terms.steps?.length ? terms.steps : board.sale.terms.steps;
   const step = steps.findLast(row => row.from <= view.price.minor)?.step;
@@ -187,19 +215,34 @@ function drawEntry(now) {
   fill($('sign'), signOf(currency));
   fill($('label'), label);
   fill($('help'), help);
-  fill($('current'), ...terms.kind === 'dutch' ? [] : [standingAt(view), ` ${priceLabel(lotOf(lot))} `, el('b', amount(priceOf(view)))]);
+  fill(
+    $('current'),
+    ...(terms.kind === 'dutch'
+      ? []
+      : [standingAt(view), ` ${priceLabel(lotOf(lot))} `, el('b', amount(priceOf(view)))]),
+  );
   fill($('increment'), isEnglish && step && t('Bid increment {0}', amount(step)));
   const isWrong = Boolean(problem) && submitted && !account.hasEnded;
-  const asksForMore = holds && !field.value && now.highest > 0 && (isEnglish ? problemWith(1, now) : t('Your bid is {0}.', amount(now.highest)));
+  const asksForMore =
+    holds &&
+    !field.value &&
+    now.highest > 0 &&
+    (isEnglish ? problemWith(1, now) : t('Your bid is {0}.', amount(now.highest)));
   const asksForLogin = account.hasEnded && t('Log in to see whether you are leading or outbid.');
   fill($('hint'), asksForLogin || asksForMore || problem || hintFor(minor, now)).classList.toggle('error', isWrong);
   set(field, { 'aria-invalid': String(isWrong) });
   $('choices').hidden = !isWrong || holds;
   fill($('choices'), isWrong && button('button', t('Use {0}', amount(minimum)), () => useAmount(minimum)));
-  const action = isOneTap ? t('Bid') : terms.kind === 'dutch' ? t('Review purchase') : holds && isEnglish ? t('Raise maximum') : t('Review bid');
+  const action = isOneTap
+    ? t('Bid')
+    : terms.kind === 'dutch'
+      ? t('Review purchase')
+      : holds && isEnglish
+        ? t('Raise maximum')
+        : t('Review bid');
   if (sending.has(lot)) fill($('review'), t('Sending…'));
   else if (account.hasEnded) fill($('review'), t('Log in'));
-  else fill($('review'), action, ...problem ? [] : [' ', el('span.fig', amount(minor))]);
+  else fill($('review'), action, ...(problem ? [] : [' ', el('span.fig', amount(minor))]));
   set($('review'), { class: holds && problem ? 'big' : 'main big' });
   display.show(lot, mine.paddle, $('review').textContent);
 }
@@ -207,9 +250,16 @@ function drawEntry(now) {
 /** @param {string} label @param {number} hammer @param {boolean} isExact whether the visitor cannot pay less */
 function drawCosts(label, hammer, isExact) {
   const total = totalOf(lot, hammer);
-  const row = (/** @type {string} */ name, /** @type {string} */ words, /** @type {number} */ minor) => el(name, el('dt', words), el('dd', amount(minor, true)));
-  fill($('costs'), row('div', label, hammer), ...additionsTo(lot, hammer)?.map(([words, minor]) => row('div', words, minor)) ?? [],
-    total === undefined ? row('div.total', t('Before premium and tax'), hammer) : row('div.total', isExact ? t('Total') : t('The most you will pay'), total));
+  const row = (/** @type {string} */ name, /** @type {string} */ words, /** @type {number} */ minor) =>
+    el(name, el('dt', words), el('dd', amount(minor, true)));
+  fill(
+    $('costs'),
+    row('div', label, hammer),
+    ...(additionsTo(lot, hammer)?.map(([words, minor]) => row('div', words, minor)) ?? []),
+    total === undefined
+      ? row('div.total', t('Before premium and tax'), hammer)
+      : row('div.total', isExact ? t('Total') : t('The most you will pay'), total),
+  );
 }
 
 /** @param {string} note @param {string} yes @param {number} minor @param {() => unknown} onYes */
@@ -237,10 +287,20 @@ function warningFor(now) {
   const price = buyNowPrice(reviewed, now);
   const { factor } = board.sale.terms;
   if (price && view.state === 'planned')
-    return t('{0} reaches the buy-now price. If your bid is the first to do so, you buy this lot for {1} when it opens.', amount(reviewed), amount(price));
-  if (price) return t('{0} reaches the buy-now price. You buy this lot immediately for {1}.', amount(reviewed), amount(price));
-  const isHigh = (isEnglish && reviewed >= highFactor * asking && reviewed > terms.estimate_high) || (factor > 0 && reviewed > factor * asking);
-  return isHigh && t('Check the amount: {0} is {1} times the minimum bid.', amount(reviewed), number(Math.floor(reviewed / asking)));
+    return t(
+      '{0} reaches the buy-now price. If your bid is the first to do so, you buy this lot for {1} when it opens.',
+      amount(reviewed),
+      amount(price),
+    );
+  if (price)
+    return t('{0} reaches the buy-now price. You buy this lot immediately for {1}.', amount(reviewed), amount(price));
+  const isHigh =
+    (isEnglish && reviewed >= highFactor * asking && reviewed > terms.estimate_high) ||
+    (factor > 0 && reviewed > factor * asking);
+  return (
+    isHigh &&
+    t('Check the amount: {0} is {1} times the minimum bid.', amount(reviewed), number(Math.floor(reviewed / asking)))
+  );
 }
 
 /** @param {Situation} now */
@@ -254,7 +314,12 @@ function drawConfirmation(now) {
   fill($('question'), t('Confirm your bid on lot {0}', lot));
   fill($('warning'), problem || warningFor(now));
   drawCosts(label, price || reviewed, price > 0 || terms.kind === 'sealed');
-  drawDecision(`${priceLabel(lotOf(lot))}: ${amount(priceOf(view))}.`, buys ? t('Buy for') : t('Place bid'), price || reviewed, () => place(reviewed, isEnglish));
+  drawDecision(
+    `${priceLabel(lotOf(lot))}: ${amount(priceOf(view))}.`,
+    buys ? t('Buy for') : t('Place bid'),
+    price || reviewed,
+    () => place(reviewed, isEnglish),
+  );
   input('yes').disabled = Boolean(problem);
   fill($('no'), terms.kind === 'dutch' ? t('Cancel') : t('Change')).onclick = changeAmount;
 }
@@ -264,7 +329,9 @@ const isEditing = () => reviewed > 0 || (typed && field.value.trim() !== '');
 /** Whether the visitor is typing, confirming or sending a bid, or is in a dialog. The page must not change the lot then. */
 export function isBidding() {
   if (!lot) return false;
-  return isEditing() || sending.has(lot) || performance.now() < staysUntil || Boolean(document.querySelector('dialog[open]'));
+  return (
+    isEditing() || sending.has(lot) || performance.now() < staysUntil || Boolean(document.querySelector('dialog[open]'))
+  );
 }
 
 /** Forgets the typed amount, so that it cannot be bid on another lot. */

@@ -34,7 +34,9 @@ const filters = {
 
 /** @type {Record<string, (one: Api['LotView'], other: Api['LotView']) => number>} */
 const orders = {
-  '': (one, other) => Number(hasEnded(one)) - Number(hasEnded(other)) || (hasEnded(one) ? 0 : (one.end || Infinity) - (other.end || Infinity) || 0),
+  '': (one, other) =>
+    Number(hasEnded(one)) - Number(hasEnded(other)) ||
+    (hasEnded(one) ? 0 : (one.end || Infinity) - (other.end || Infinity) || 0),
   number: () => 0,
   lowest: (one, other) => priceOf(one) - priceOf(other),
   highest: (one, other) => priceOf(other) - priceOf(one),
@@ -45,7 +47,13 @@ function sortedLots() {
   const source = matches ?? board.order;
   if (sorted.source === source && sorted.sort === chosen.sort) return sorted.lots;
   const found = new Set(source);
-  const lots = matches && !chosen.sort ? matches : views().filter(view => found.has(view.number)).sort(orders[chosen.sort]).map(view => view.number);
+  const lots =
+    matches && !chosen.sort
+      ? matches
+      : views()
+          .filter(view => found.has(view.number))
+          .sort(orders[chosen.sort])
+          .map(view => view.number);
   sorted = { source, sort: chosen.sort, lots };
   return lots;
 }
@@ -101,27 +109,48 @@ function schedule(all) {
   const firstEnd = remaining.reduce((first, view) => Math.min(first, view.end || Infinity), Infinity);
   if (!remaining.length) return all.length > 0 && t('This sale has ended.');
   if (!start) return t('The date of this sale will be announced.');
-  return [firstEnd === Infinity && t('Live sale'), start > now() && opensAt(start, now()), firstEnd < Infinity && closesFrom(firstEnd, now())]
-    .filter(Boolean).map(sentence => `${sentence}.`).join(' ');
+  return [
+    firstEnd === Infinity && t('Live sale'),
+    start > now() && opensAt(start, now()),
+    firstEnd < Infinity && closesFrom(firstEnd, now()),
+  ]
+    .filter(Boolean)
+    .map(sentence => `${sentence}.`)
+    .join(' ');
 }
 
 /** @param {Api['LotView'][]} all */
 function drawHeading(all) {
   const { title, tax } = board.sale.terms;
   const rates = bandsText(board.sale.terms.premium);
-  const premium = rates && (tax > 0 && !board.sale.terms.tax_treatment ? t('Buyer’s premium: {0}, plus tax.', rates) : t('Buyer’s premium: {0}.', rates));
+  const premium =
+    rates &&
+    (tax > 0 && !board.sale.terms.tax_treatment
+      ? t('Buyer’s premium: {0}, plus tax.', rates)
+      : t('Buyer’s premium: {0}.', rates));
   fill($('title'), title);
-  fill($('about'), schedule(all), ' ', all.some(view => view.end && !hasEnded(view)) && el('span.wide', softClose(), ' '), premium, ' ',
-    button('button.link', t('Sale terms'), showTerms));
+  fill(
+    $('about'),
+    schedule(all),
+    ' ',
+    all.some(view => view.end && !hasEnded(view)) && el('span.wide', softClose(), ' '),
+    premium,
+    ' ',
+    button('button.link', t('Sale terms'), showTerms),
+  );
   const fates = all.map(fateAt);
   const count = (/** @type {string} */ fate) => fates.filter(one => one === fate).length;
-  fill($('tally'),
+  fill(
+    $('tally'),
     count('leads') > 0 && el('span.st.lead', t('Leading on {0}', number(count('leads')))),
     count('outbid') > 0 && el('span.st.out', t('Outbid on {0}', number(count('outbid')))),
     count('won') > 0 && el('span.st.lead', t('Won {0}', number(count('won')))),
-    mine.paddle ? link('a', t('My bids'), url('/account')) : !all.every(hasEnded) && button('button.link', t('Register to bid'), register),
+    mine.paddle
+      ? link('a', t('My bids'), url('/account'))
+      : !all.every(hasEnded) && button('button.link', t('Register to bid'), register),
     all.some(hasEnded) && link('a', t('Results'), `${saleUrl(id)}/results`),
-    isStaff() && link('a', t('Clerk’s desk'), `${saleUrl(id)}/desk`));
+    isStaff() && link('a', t('Clerk’s desk'), `${saleUrl(id)}/desk`),
+  );
 }
 
 /** @type {Map<string, HTMLElement>} */
@@ -134,11 +163,16 @@ function drawCategories(lots) {
   const names = [...counts.keys()].filter(Boolean).sort((one, other) => one.localeCompare(other));
   counts.set('', lots.length);
   $('categories').hidden = !names.length;
-  arrange($('categories'), ['', ...names].map(category => {
-    const tab = tabs.get(category) ?? button('button', '', () => choose({ category }));
-    tabs.set(category, tab);
-    return set(fill(tab, category || t('All'), ' ', el('span.fig', number(counts.get(category) ?? 0))), { 'aria-pressed': String(category === chosen.category) });
-  }));
+  arrange(
+    $('categories'),
+    ['', ...names].map(category => {
+      const tab = tabs.get(category) ?? button('button', '', () => choose({ category }));
+      tabs.set(category, tab);
+      return set(fill(tab, category || t('All'), ' ', el('span.fig', number(counts.get(category) ?? 0))), {
+        'aria-pressed': String(category === chosen.category),
+      });
+    }),
+  );
 }
 
 /** @param {boolean} changed false if only the time has passed */
@@ -151,7 +185,12 @@ export function drawCatalogue(changed) {
   drawHeading(views());
   drawCategories(found);
   fill($('count'), lots.length === 1 ? t('1 lot') : t('{0} lots', number(lots.length)));
-  fill($('none'), ...board.order.length ? [t('No lots match.'), ' ', button('button.link', t('Clear filters'), clearChoices)] : [t('The catalogue is not online yet.')]);
+  fill(
+    $('none'),
+    ...(board.order.length
+      ? [t('No lots match.'), ' ', button('button.link', t('Clear filters'), clearChoices)]
+      : [t('The catalogue is not online yet.')]),
+  );
   $('none').hidden = lots.length > 0 || matches === pending;
   drawGrid(lots);
 }

@@ -21,11 +21,18 @@ function ratesOf(lot) {
   if (single) return single;
   const key = JSON.stringify([lot, terms.taxed, terms.billing, sale.tax, sale.tax_treatment]);
   if (key !== read.key || performance.now() > read.until) {
-    const reading = read = { key, until: performance.now() + ratesAge, rates: key === read.key ? read.rates : undefined };
-    gavel.get(`${api}/lots/${lot}/rates`, { language }).then(rates => {
-      reading.rates = rates;
-      mine.onchange();
-    }, () => reading.until = performance.now() + retryAfter);
+    const reading = (read = {
+      key,
+      until: performance.now() + ratesAge,
+      rates: key === read.key ? read.rates : undefined,
+    });
+    gavel.get(`${api}/lots/${lot}/rates`, { language }).then(
+      rates => {
+        reading.rates = rates;
+        mine.onchange();
+      },
+      () => (reading.until = performance.now() + retryAfter),
+    );
   }
   return read.rates;
 }
@@ -43,7 +50,9 @@ function taxLabel(rates) {
   const [hammer, premium] = taxRatesOf(rates).map(millionths => millionths / 10);
   if (hammer === premium) return t('Tax, {0} of both', rate(hammer));
   if (!hammer) return t('Tax, {0} of the premium', rate(premium));
-  return premium ? t('Tax, {0} of the price and {1} of the premium', rate(hammer), rate(premium)) : t('Tax, {0} of the price', rate(hammer));
+  return premium
+    ? t('Tax, {0} of the price and {1} of the premium', rate(hammer), rate(premium))
+    : t('Tax, {0} of the price', rate(hammer));
 }
 
 /** Returns the labelled amounts between a price and its total, or nothing if the rates are unknown. @param {string} lot @param {number} price */
@@ -52,10 +61,19 @@ export function additionsTo(lot, price) {
   if (!rates) return undefined;
   const { hammer, premium, tax, royalty } = costsOf(price, board.lots[lot], board.sale.terms, rates);
   const isQuotedNet = rates.gross_premium && tax > 0;
-  const premiumLabel = rates.included && rates.premium_rate && !rates.gross_premium ? t('Buyer’s premium, {0} plus tax', premiumText(lot))
-    : isQuotedNet ? t('Buyer’s premium before tax') : t('Buyer’s premium, {0}', premiumText(lot));
+  const premiumLabel =
+    rates.included && rates.premium_rate && !rates.gross_premium
+      ? t('Buyer’s premium, {0} plus tax', premiumText(lot))
+      : isQuotedNet
+        ? t('Buyer’s premium before tax')
+        : t('Buyer’s premium, {0}', premiumText(lot));
   /** @type {[string, number][]} */
-  const rows = [[premiumLabel, premium], [taxLabel(rates), tax], [t('Tax included in the invoice price'), hammer - price], [t('Artist’s resale right'), royalty]];
+  const rows = [
+    [premiumLabel, premium],
+    [taxLabel(rates), tax],
+    [t('Tax included in the invoice price'), hammer - price],
+    [t('Artist’s resale right'), royalty],
+  ];
   return rows.filter(([, minor]) => minor > 0);
 }
 
@@ -63,8 +81,15 @@ export function additionsTo(lot, price) {
 export function chargesOf(lot) {
   const [terms, rates] = [board.lots[lot], ratesOf(lot)];
   const premium = premiumText(lot);
-  return [premium && (rates?.gross_premium ? t('Buyer’s premium: {0}, including tax.', premium) : t('Buyer’s premium: {0}.', premium)),
-    rates && rates.hammer_rate + rates.premium_rate > 0 && (rates.included ? t('The invoice includes tax, but does not show it separately.') : `${taxLabel(rates)}.`),
-    rates?.wording, terms.billing.resale_right === 'buyer' && t('The artist’s resale royalty is added to the hammer price.'),
-    terms.fair_value > 0 && t('The fair market value is {0}. Only what you pay above it can count as a donation.', amount(terms.fair_value))];
+  return [
+    premium &&
+      (rates?.gross_premium ? t('Buyer’s premium: {0}, including tax.', premium) : t('Buyer’s premium: {0}.', premium)),
+    rates &&
+      rates.hammer_rate + rates.premium_rate > 0 &&
+      (rates.included ? t('The invoice includes tax, but does not show it separately.') : `${taxLabel(rates)}.`),
+    rates?.wording,
+    terms.billing.resale_right === 'buyer' && t('The artist’s resale royalty is added to the hammer price.'),
+    terms.fair_value > 0 &&
+      t('The fair market value is {0}. Only what you pay above it can count as a donation.', amount(terms.fair_value)),
+  ];
 }

@@ -7,14 +7,20 @@ const whole = 100000n;
 
 /** Applies each rate to its band of the amount, and rounds the sum half up. @param {Api['Band'][]} bands @param {number} amount */
 function shareOf(bands, amount) {
-  const parts = bands.map((band, i) => BigInt(Math.max(0, Math.min(amount, bands[i + 1]?.from ?? amount) - band.from)) * BigInt(band.rate));
+  const parts = bands.map(
+    (band, i) => BigInt(Math.max(0, Math.min(amount, bands[i + 1]?.from ?? amount) - band.from)) * BigInt(band.rate),
+  );
   return Number((parts.reduce((sum, part) => sum + part, 0n) + whole / 2n) / whole);
 }
 
 /** The tax rates of the hammer price and the premium, in millionths. @param {Api['LotRates']} rates */
-export const taxRatesOf = rates => [10 * rates.hammer_rate + (rates.hammer_tenths ?? 0), 10 * rates.premium_rate + (rates.premium_tenths ?? 0)];
+export const taxRatesOf = rates => [
+  10 * rates.hammer_rate + (rates.hammer_tenths ?? 0),
+  10 * rates.premium_rate + (rates.premium_tenths ?? 0),
+];
 
-const taxOn = (/** @type {number} */ net, /** @type {number} */ rate) => Number((BigInt(net) * BigInt(rate) + 5n * whole) / (10n * whole));
+const taxOn = (/** @type {number} */ net, /** @type {number} */ rate) =>
+  Number((BigInt(net) * BigInt(rate) + 5n * whole) / (10n * whole));
 
 /** @param {number} gross @param {number} rate */
 function taxWithin(gross, rate) {
@@ -29,8 +35,14 @@ export const premiumOf = (lot, terms) => lot.billing.premium ?? terms.premium;
 export function singleRate(lot, terms) {
   if (terms.tax_treatment || lot.billing.tax_treatment || lot.billing.resale_right === 'buyer') return undefined;
   return /** @type {Api['LotRates']} */ ({
-    hammer_rate: lot.taxed === 'both' ? terms.tax : 0, premium_rate: terms.tax, included: false, gross_premium: false, is_single_rate: true, wording: '',
-    hammer_tenths: lot.taxed === 'both' ? terms.tax_tenths : 0, premium_tenths: terms.tax_tenths,
+    hammer_rate: lot.taxed === 'both' ? terms.tax : 0,
+    premium_rate: terms.tax,
+    included: false,
+    gross_premium: false,
+    is_single_rate: true,
+    wording: '',
+    hammer_tenths: lot.taxed === 'both' ? terms.tax_tenths : 0,
+    premium_tenths: terms.tax_tenths,
   });
 }
 
@@ -42,7 +54,10 @@ export function costsOf(price, lot, terms, rates) {
   const isJoint = hammerRate === premiumRate && !rates.included;
   const hammerTax = taxOn(price, hammerRate);
   const [jointNet, jointTax] = isJoint ? [price, hammerTax] : [0, 0];
-  const premiumTax = (rates.gross_premium ? taxWithin(jointNet + jointTax + quoted, premiumRate) : taxOn(jointNet + quoted, premiumRate)) - jointTax;
+  const premiumTax =
+    (rates.gross_premium
+      ? taxWithin(jointNet + jointTax + quoted, premiumRate)
+      : taxOn(jointNet + quoted, premiumRate)) - jointTax;
   const premium = rates.gross_premium ? quoted - premiumTax : quoted;
   const scale = lot.billing.resale_right === 'buyer' && rates.royalty;
   const royalty = scale && price >= scale.threshold ? Math.min(shareOf(scale.bands, price), scale.cap || Infinity) : 0;

@@ -10,8 +10,12 @@ let shown = { lot: '', title: '', index: 0, pictures: /** @type {import('../all/
 function select(index) {
   const { title, pictures } = shown;
   shown.index = Math.max(0, Math.min(index, pictures.length - 1));
-  set(show($('picture'), pictures[shown.index], '(min-width: 900px) 700px, 85vw'), { alt: pictures.length ? title : t('No picture') });
-  [...$('views').children].forEach((thumbnail, i) => set(/** @type {HTMLElement} */ (thumbnail), { 'aria-pressed': String(i === shown.index) }));
+  set(show($('picture'), pictures[shown.index], '(min-width: 900px) 700px, 85vw'), {
+    alt: pictures.length ? title : t('No picture'),
+  });
+  [...$('views').children].forEach((thumbnail, i) =>
+    set(/** @type {HTMLElement} */ (thumbnail), { 'aria-pressed': String(i === shown.index) }),
+  );
 }
 
 /** @param {string} lot @param {string} title @param {typeof shown.pictures} pictures */
@@ -22,8 +26,14 @@ export function drawGallery(lot, title, pictures) {
   $('gallery').classList.toggle('bare', !pictures.length);
   input('stage').disabled = $('enlarge').hidden = !pictures.length;
   $('views').hidden = pictures.length < 2;
-  fill($('views'), ...pictures.map((picture, i) =>
-    button('button', show(set(el('img'), { alt: t('Picture {0}', i + 1), loading: 'lazy' }), picture), () => select(i))));
+  fill(
+    $('views'),
+    ...pictures.map((picture, i) =>
+      button('button', show(set(el('img'), { alt: t('Picture {0}', i + 1), loading: 'lazy' }), picture), () =>
+        select(i),
+      ),
+    ),
+  );
   select(shown.index);
 }
 

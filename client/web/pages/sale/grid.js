@@ -26,12 +26,19 @@ function measure() {
 function drawCards(first, end, refresh) {
   const previous = cards;
   cards = new Map();
-  arrange(list, lots.slice(first, end).map((lot, i) => {
-    const card = previous.get(lot) ?? new Card(first + i < 4);
-    cards.set(lot, card);
-    if (refresh || !previous.has(lot)) set(card.draw(lotOf(lot), standingAt(board.views[lot])), { 'aria-posinset': first + i + 1, 'aria-setsize': lots.length });
-    return card.element;
-  }));
+  arrange(
+    list,
+    lots.slice(first, end).map((lot, i) => {
+      const card = previous.get(lot) ?? new Card(first + i < 4);
+      cards.set(lot, card);
+      if (refresh || !previous.has(lot))
+        set(card.draw(lotOf(lot), standingAt(board.views[lot])), {
+          'aria-posinset': first + i + 1,
+          'aria-setsize': lots.length,
+        });
+      return card.element;
+    }),
+  );
 }
 
 /** @param {boolean} refresh */
@@ -59,4 +66,5 @@ export function drawGrid(numbers = lots) {
 /** Moves the focus to a lot's card if it is near the screen. @param {string} lot */
 export const focusCard = lot => cards.get(lot)?.element.querySelector('a')?.focus({ preventScroll: true });
 
-for (const name of ['scroll', 'resize']) addEventListener(name, () => $('catalogue').hidden || drawRows(false), { passive: true });
+for (const name of ['scroll', 'resize'])
+  addEventListener(name, () => $('catalogue').hidden || drawRows(false), { passive: true });

@@ -13,22 +13,36 @@ const [fewRows, mostRows] = [6, 1000];
 const interval = 400;
 
 /** `state` describes the lot as it was when the rows were requested. */
-let shown = { lot: '', state: '', limit: fewRows, rows: /** @type {Row[]} */ ([]), more: false, at_prices: false, reading: false };
+let shown = {
+  lot: '',
+  state: '',
+  limit: fewRows,
+  rows: /** @type {Row[]} */ ([]),
+  more: false,
+  at_prices: false,
+  reading: false,
+};
 
 /** @param {typeof shown} history @param {string} state */
 async function read(history, state) {
   history.reading = true;
   try {
-    const { rows, more, at_prices } = await gavel.get(`${api}/lots/${history.lot}/history`, { bids: board.views[history.lot].bids, limit: history.limit });
+    const { rows, more, at_prices } = await gavel.get(`${api}/lots/${history.lot}/history`, {
+      bids: board.views[history.lot].bids,
+      limit: history.limit,
+    });
     Object.assign(history, { state, rows, more, at_prices });
     mine.onchange();
   } catch {
     // The page reports a lost connection, and the next draw tries again.
   }
-  setTimeout(() => {
-    history.reading = false;
-    mine.onchange();
-  }, history.state === state ? interval : 5 * interval);
+  setTimeout(
+    () => {
+      history.reading = false;
+      mine.onchange();
+    },
+    history.state === state ? interval : 5 * interval,
+  );
 }
 
 /**
@@ -44,16 +58,24 @@ function amountOf(row) {
 /** @param {Row} row */
 function rowOf(row) {
   const isOwn = row.paddle > 0 && row.paddle === mine.paddle;
-  return el('tr', amountOf(row),
-    el('td', isOwn ? el('b', t('You, paddle {0}', row.paddle)) : bidderOf(row.paddle),
-      row.outbid && el('span.cap', t('Outbid by an earlier maximum bid')), row.automatic && el('span.cap', t('Automatic bid'))),
-    el('td.num.small.quiet', moment(row.time, now())));
+  return el(
+    'tr',
+    amountOf(row),
+    el(
+      'td',
+      isOwn ? el('b', t('You, paddle {0}', row.paddle)) : bidderOf(row.paddle),
+      row.outbid && el('span.cap', t('Outbid by an earlier maximum bid')),
+      row.automatic && el('span.cap', t('Automatic bid')),
+    ),
+    el('td.num.small.quiet', moment(row.time, now())),
+  );
 }
 
 /** @param {string} lot @param {number} revision changes when the house has changed the lot, for example by voiding a bid */
 export function drawHistory(lot, revision) {
   const view = board.views[lot];
-  if (shown.lot !== lot) shown = { lot, state: '', limit: fewRows, rows: [], more: false, at_prices: false, reading: false };
+  if (shown.lot !== lot)
+    shown = { lot, state: '', limit: fewRows, rows: [], more: false, at_prices: false, reading: false };
   const state = [view.state, view.bids, view.price.minor, view.leader, revision, shown.limit].join();
   if (!view.bids) Object.assign(shown, { rows: [], more: false, state: '' });
   else if (state !== shown.state && !shown.reading) void read(shown, state);

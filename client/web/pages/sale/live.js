@@ -14,7 +14,7 @@ let following = false;
 let declined = false;
 let videoShown = false;
 
-export const stopFollowing = () => following = false;
+export const stopFollowing = () => (following = false);
 
 /**
  * Goes to the lot that the auctioneer is selling, and returns whether it did.
@@ -32,19 +32,27 @@ export function followAuctioneer(busy) {
 /** @param {string} address */
 function playerFor(address) {
   const source = new URL(address);
-  if (/\.(mp4|webm|ogv|m3u8)$/i.test(source.pathname)) return set(el('video'), { src: address, controls: '', autoplay: '', playsinline: '' });
+  if (/\.(mp4|webm|ogv|m3u8)$/i.test(source.pathname))
+    return set(el('video'), { src: address, controls: '', autoplay: '', playsinline: '' });
   // YouTube refuses to show its ordinary pages in a frame.
-  const youtube = /(^|\.)youtube\.com$/.test(source.hostname) && (source.searchParams.get('v') ?? source.pathname.match(/^\/live\/([\w-]+)/)?.[1]);
+  const youtube =
+    /(^|\.)youtube\.com$/.test(source.hostname) &&
+    (source.searchParams.get('v') ?? source.pathname.match(/^\/live\/([\w-]+)/)?.[1]);
   return set(el('iframe'), {
-    sandbox: 'allow-scripts allow-same-origin allow-presentation', allow: 'autoplay; fullscreen; picture-in-picture',
-    referrerpolicy: 'strict-origin', title: t('Video'), src: youtube ? `${source.origin}/embed/${encodeURIComponent(youtube)}` : address,
+    sandbox: 'allow-scripts allow-same-origin allow-presentation',
+    allow: 'autoplay; fullscreen; picture-in-picture',
+    referrerpolicy: 'strict-origin',
+    title: t('Video'),
+    src: youtube ? `${source.origin}/embed/${encodeURIComponent(youtube)}` : address,
   });
 }
 
 /** The player loads only on request, because its host learns the visitor's address. @param {string} address */
 function drawVideo(address) {
   const shown = videoShown ? address : '';
-  set(fill($('show-video'), shown ? t('Hide video') : t('Show video')), { 'aria-expanded': String(Boolean(shown)) }).hidden = !address;
+  set(fill($('show-video'), shown ? t('Hide video') : t('Show video')), {
+    'aria-expanded': String(Boolean(shown)),
+  }).hidden = !address;
   if ($('video').dataset.address === shown) return;
   $('video').dataset.address = shown;
   fill($('video'), shown && playerFor(shown)).hidden = !shown;
@@ -64,12 +72,28 @@ export function drawLive(busy) {
   const lot = lotOf(view.number);
   const href = lotUrl(id, view.number);
   show($('live-picture'), picturesOf(id, lot.terms)[0]);
-  set(fill($('live-lot'), el('span.small', live ? el('span.st.move', t('Now selling')) : el('span.st.watch', t('Up next'))), el('span.serif', ...nameOf(lot.terms))), { href });
+  set(
+    fill(
+      $('live-lot'),
+      el('span.small', live ? el('span.st.move', t('Now selling')) : el('span.st.watch', t('Up next'))),
+      el('span.serif', ...nameOf(lot.terms)),
+    ),
+    { href },
+  );
   fill($('live-price'), priceText(lot));
-  fill($('live-call'), live && live.bids > 0 && el('span.wide', `${bidderOf(live.leader)}. `), live && timeOrState(lot));
+  fill(
+    $('live-call'),
+    live && live.bids > 0 && el('span.wide', `${bidderOf(live.leader)}. `),
+    live && timeOrState(lot),
+  );
   set(fill($('go-live'), t('Go to lot {0}', view.number)), { href });
   input('follow').checked = following;
-  fill($('follow-label'), following && busy && live && live.number !== currentLot() ? t('Following is paused while you bid') : t('Follow the auctioneer'));
+  fill(
+    $('follow-label'),
+    following && busy && live && live.number !== currentLot()
+      ? t('Following is paused while you bid')
+      : t('Follow the auctioneer'),
+  );
 }
 
 $('follow').onchange = () => {

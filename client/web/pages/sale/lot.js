@@ -1,7 +1,18 @@
 // One lot: its pictures, price, time, description and terms. The bid form, the history and the chat have their own files.
 import { config, lotUrl, saleUrl } from '../all/config.js';
 import { $, el, fill, percent, roundStep, set, svg } from '../all/dom.js';
-import { endsSoon, estimate, estimateRange, hasEnded, isCountingDown, isPaused, nameOf, priceLabel, priceText, timeOrState } from '../all/lots.js';
+import {
+  endsSoon,
+  estimate,
+  estimateRange,
+  hasEnded,
+  isCountingDown,
+  isPaused,
+  nameOf,
+  priceLabel,
+  priceText,
+  timeOrState,
+} from '../all/lots.js';
 import { picturesOf } from '../all/photos.js';
 import { amount, api, atTheDesk, board, currency, id, lotOf, priceOf, reserveOf } from '../all/sale.js';
 import { complain, gavel } from '../all/site.js';
@@ -27,10 +38,13 @@ let fields = [];
 /** @param {string} lot @param {string} state describes the lot, apart from its bids */
 async function readStory(lot, state) {
   const again = read.lot === lot;
-  const reading = read = again ? { ...read, state } : { lot, state, revision: 0, story: undefined };
+  const reading = (read = again ? { ...read, state } : { lot, state, revision: 0, story: undefined });
   // After a change, everyone who looks at the lot asks at once, and the server's cached response may predate the change.
   if (again) await new Promise(resolve => setTimeout(resolve, 300 + 700 * Math.random()));
-  [reading.story, { fields }] = await Promise.all([gavel.get(`${api}/lots/${lot}`), fields.length ? { fields } : gavel.get('/api/lot-fields')]);
+  [reading.story, { fields }] = await Promise.all([
+    gavel.get(`${api}/lots/${lot}`),
+    fields.length ? { fields } : gavel.get('/api/lot-fields'),
+  ]);
   if (again) ++reading.revision;
   mine.onchange();
 }
@@ -46,14 +60,23 @@ function drawScale({ terms, view }) {
   const steps = Math.floor((Math.max(...values) - first) / step) + 1;
   const at = (/** @type {number} */ value) => percent((value - first) / (steps * step));
   const label = (/** @type {number} */ i) => bareAmount({ minor: first + i * step, currency });
-  const ticks = Array.from({ length: 5 * steps + 1 }, (_, i) => at(first + i * step / 5));
+  const ticks = Array.from({ length: 5 * steps + 1 }, (_, i) => at(first + (i * step) / 5));
   set($('scale'), { 'aria-label': estimate(terms) });
-  fill($('scale'), svg('svg', { class: 'ticks' }, ...ticks.map((x, i) => svg('line', { x1: x, x2: x, y2: i % 5 ? 5 : 9 }))),
+  fill(
+    $('scale'),
+    svg('svg', { class: 'ticks' }, ...ticks.map((x, i) => svg('line', { x1: x, x2: x, y2: i % 5 ? 5 : 9 }))),
     set(el('span.span'), { '--at': at(low), '--to': at(high || low) }),
     set(el('span.lbl.up', estimate(terms)), { '--at': at((low + (high || low)) / 2) }),
     set(el('span.needle'), { '--at': at(priceOf(view)) }),
-    ...Array.from({ length: steps + 1 }, (_, i) => (i % steps === 0 || label(steps).length < 8) &&
-      set(el(`span.lbl${i === 0 ? '.start' : i === steps ? '.end' : ''}`, label(i)), { '--at': at(first + i * step) })));
+    ...Array.from(
+      { length: steps + 1 },
+      (_, i) =>
+        (i % steps === 0 || label(steps).length < 8) &&
+        set(el(`span.lbl${i === 0 ? '.start' : i === steps ? '.end' : ''}`, label(i)), {
+          '--at': at(first + i * step),
+        }),
+    ),
+  );
 }
 
 /** Returns the caption, the figure and the exact time that say when the lot opens or closes. @param {Lot} lot */
@@ -65,7 +88,11 @@ function timing(lot) {
     if (before >= 0) return [t('Comes up'), before ? t('In {0} lots', number(before + 1)) : t('Next'), ''];
   }
   if (view.state === 'planned') return ['', timeOrState(lot), view.start > 0 && opensAt(view.start, now)];
-  return [isCountingDown(lot) && t('Closes in'), timeOrState(lot), view.end > 0 && !isPaused(lot) && deadline(view.end, now)];
+  return [
+    isCountingDown(lot) && t('Closes in'),
+    timeOrState(lot),
+    view.end > 0 && !isPaused(lot) && deadline(view.end, now),
+  ];
 }
 
 /** @param {Lot} lot */
@@ -94,10 +121,13 @@ function drawPrice(lot) {
 
 /** @param {Lot} lot */
 function drawTerms({ terms, view, now }) {
-  const notes = [...read.story?.notes ?? [], ...board.sale.notes].filter(note => note.reason && note.what !== 'scheduled').sort((a, b) => a.time - b.time);
+  const notes = [...(read.story?.notes ?? []), ...board.sale.notes]
+    .filter(note => note.reason && note.what !== 'scheduled')
+    .sort((a, b) => a.time - b.time);
   const facts = [
     terms.quantity > 1 && t('{0} items, sold as one lot.', terms.quantity),
-    terms.buy_now > 0 && t('Buy-now price: {0}. A bid or maximum bid of this amount buys the lot immediately.', amount(terms.buy_now)),
+    terms.buy_now > 0 &&
+      t('Buy-now price: {0}. A bid or maximum bid of this amount buys the lot immediately.', amount(terms.buy_now)),
     terms.kind === 'dutch' && t('The price falls until a bidder buys the lot.'),
     terms.kind === 'vickrey' && t('The winner pays the second-highest bid.'),
     terms.kind === 'english' && view.end > 0 && !hasEnded(view) && softClose(),
@@ -111,10 +141,12 @@ function drawTerms({ terms, view, now }) {
 /** @param {Api['LotTerms']} terms */
 function drawDescription(terms) {
   const { description = '', condition = '' } = read.story?.lot.terms ?? {};
-  const details = fields.filter(({ key }) => !['maker', 'condition'].includes(key)).map(({ key, money, label }) => {
-    const value = terms[key] || read.story?.lot.terms[key];
-    return [label[language] ?? t(label.en), !value ? '' : money ? amount(Number(value)) : String(value)];
-  });
+  const details = fields
+    .filter(({ key }) => !['maker', 'condition'].includes(key))
+    .map(({ key, money, label }) => {
+      const value = terms[key] || read.story?.lot.terms[key];
+      return [label[language] ?? t(label.en), !value ? '' : money ? amount(Number(value)) : String(value)];
+    });
   const rows = [[t('Estimate'), estimateRange(terms)], ...details].filter(([, value]) => value);
   fill($('description'), description).hidden = !description;
   fill($('details'), ...rows.map(([name, value]) => el('div', el('dt', name), el('dd.lines', value))));
@@ -128,9 +160,15 @@ function drawLinks({ terms }) {
   const place = board.order.indexOf(terms.number);
   const { title } = board.sale.terms;
   set(fill($('back'), `‹ ${title}`), { href: saleUrl(id) + route.query });
-  for (const [name, other] of [['previous', board.order[place - 1]], ['following', board.order[place + 1]]])
+  for (const [name, other] of [
+    ['previous', board.order[place - 1]],
+    ['following', board.order[place + 1]],
+  ])
     set($(name), { href: other && lotUrl(id, other) }).hidden = !other;
-  set($('watch'), { 'aria-pressed': String(isWatched(id, terms.number)), onclick: () => toggleWatched(id, terms.number) });
+  set($('watch'), {
+    'aria-pressed': String(isWatched(id, terms.number)),
+    onclick: () => toggleWatched(id, terms.number),
+  });
   const subject = encodeURIComponent(`${title}: ${t('Lot {0}', terms.number)}, ${terms.title}`);
   set($('enquire'), { href: `mailto:${config.house.email}?subject=${subject}` }).hidden = !config.house.email;
 }
@@ -140,10 +178,11 @@ export function drawLot(shown) {
   const lot = lotOf(shown);
   const { terms, view } = lot;
   const state = [view.state, board.sale.edition, board.notes[shown]?.slot, picturesOf(id, terms)[0]?.small].join();
-  if (read.lot !== shown || read.state !== state) readStory(shown, state).catch(error => {
-    complain(error);
-    setTimeout(() => read.state = '', 5000);  // A later draw tries again.
-  });
+  if (read.lot !== shown || read.state !== state)
+    readStory(shown, state).catch(error => {
+      complain(error);
+      setTimeout(() => (read.state = ''), 5000); // A later draw tries again.
+    });
   fill($('name'), ...nameOf(terms));
   fill($('maker'), terms.maker);
   drawGallery(shown, terms.title, picturesOf(id, terms, read.story?.lot.photos));

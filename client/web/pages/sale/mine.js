@@ -25,7 +25,9 @@ let readings = 0;
 export async function readMine() {
   const reading = ++readings;
   /** @type {Api['Mine'] | undefined} */
-  const read = account.me ? await whole(`${api}/mine`, 'lots').catch(complain) : { paddle: 0, limit: 0, committed: 0, lots: [] };
+  const read = account.me
+    ? await whole(`${api}/mine`, 'lots').catch(complain)
+    : { paddle: 0, limit: 0, committed: 0, lots: [] };
   if (!read || reading !== readings) return;
   const lost = read.lots.filter(lot => lot.fate === 'outbid' && mine.lots.get(lot.view.number)?.fate === 'leads');
   Object.assign(mine, read, { lots: new Map(read.lots.map(lot => [lot.view.number, lot])) });
@@ -51,7 +53,10 @@ export function offeredPrice(view) {
 
 /** @param {Record<string, Api['LotView']>} changed */
 export function noticeChanges(changed) {
-  if (Object.values(changed).some(view => view.number in board.lots && fateAt(view) !== mine.lots.get(view.number)?.fate)) void readMine();
+  if (
+    Object.values(changed).some(view => view.number in board.lots && fateAt(view) !== mine.lots.get(view.number)?.fate)
+  )
+    void readMine();
 }
 
 /** @param {Api['LotView']} view */
@@ -60,24 +65,38 @@ export function standingAt(view) {
   return fate && standingOf(fate, mine.lots.get(view.number)?.highest);
 }
 
-export const softClose = () => board.sale.terms.window > 0 && (board.sale.last_end > 0 || !board.sale.start) && t('A bid in the last {0} extends the lot’s closing time.', duration(board.sale.terms.window));
+export const softClose = () =>
+  board.sale.terms.window > 0 &&
+  (board.sale.last_end > 0 || !board.sale.start) &&
+  t('A bid in the last {0} extends the lot’s closing time.', duration(board.sale.terms.window));
 
 export const bandsText = (/** @type {Api['Band'][]} */ bands) =>
-  bands.map(band => band.from ? t('{0} on the portion above {1}', rate(band.rate), amount(band.from)) : rate(band.rate)).join(', ');
+  bands
+    .map(band => (band.from ? t('{0} on the portion above {1}', rate(band.rate), amount(band.from)) : rate(band.rate)))
+    .join(', ');
 
 /** Says what is added to the hammer price. It is empty if nothing is. */
 function charges() {
   const { premium, tax, tax_treatment } = board.sale.terms;
-  const varies = tax_treatment || Object.values(board.lots).some(({ billing }) => billing.premium || billing.tax_treatment);
-  return [premium.length > 0 && t('Buyer’s premium: {0}.', bandsText(premium)),
+  const varies =
+    tax_treatment || Object.values(board.lots).some(({ billing }) => billing.premium || billing.tax_treatment);
+  return [
+    premium.length > 0 && t('Buyer’s premium: {0}.', bandsText(premium)),
     tax > 0 && !tax_treatment && t('Tax: {0} of the premium, unless the lot states otherwise.', rate(tax)),
-    varies && t('Each lot states its own premium and tax.')].filter(Boolean).join(' ');
+    varies && t('Each lot states its own premium and tax.'),
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 function saleTerms() {
   const { conditions } = board.sale.terms;
-  return [el('p', t('Every bid is binding. Other bidders see only your paddle number. The auction house sees your name.')),
-    softClose() && el('p', softClose()), charges() && el('p', charges()), conditions && el('p.serif.lines', conditions)];
+  return [
+    el('p', t('Every bid is binding. Other bidders see only your paddle number. The auction house sees your name.')),
+    softClose() && el('p', softClose()),
+    charges() && el('p', charges()),
+    conditions && el('p.serif.lines', conditions),
+  ];
 }
 
 export const showTerms = () => inform(t('Sale terms'), saleTerms());
@@ -93,9 +112,14 @@ async function meetsRequirements() {
 /** Leads the visitor through the login and the terms if necessary, and returns whether the visitor has a paddle then. */
 export async function register() {
   if (mine.paddle) return true;
-  if (!await loggedIn() || !await meetsRequirements()) return false;
+  if (!(await loggedIn()) || !(await meetsRequirements())) return false;
   const { terms, revision } = board.sale;
-  if (!mine.paddle && await ask(t('Register for {0}', terms.title), saleTerms(), t('Accept'), () => gavel.command(`${api}/register`, { revision }).then(readMine)))
+  if (
+    !mine.paddle &&
+    (await ask(t('Register for {0}', terms.title), saleTerms(), t('Accept'), () =>
+      gavel.command(`${api}/register`, { revision }).then(readMine),
+    ))
+  )
     notice('lead', t('Paddle {0}', mine.paddle), t('You are registered. Registering does not place a bid.'));
   return mine.paddle > 0;
 }

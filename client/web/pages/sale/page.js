@@ -24,7 +24,7 @@ let pendingDraw;
 function drawOutbid() {
   for (const lot of unseen) if (lot === currentLot() || fateAt(board.views[lot]) !== 'outbid') unseen.delete(lot);
   const links = [...unseen].flatMap(lot => [' ', link('a.tap', t('Lot {0}', lot), lotUrl(id, lot))]);
-  fill($('outbid'), ...unseen.size ? [el('span.st.out', t('Outbid')), ...links] : []);
+  fill($('outbid'), ...(unseen.size ? [el('span.st.out', t('Outbid')), ...links] : []));
 }
 
 /** @param {boolean} [changed] false if only the time has passed */
@@ -37,7 +37,9 @@ function draw(changed = true) {
   $('lot').hidden = !exists || !lotPage;
   $('missing').hidden = !lot || exists;
   $('draft').hidden = !board.draft;
-  setTitle(exists ? `${t('Lot {0}', lot)}, ${board.lots[lot].title}` : lot ? t('Lot not found') : board.sale.terms.title);
+  setTitle(
+    exists ? `${t('Lot {0}', lot)}, ${board.lots[lot].title}` : lot ? t('Lot not found') : board.sale.terms.title,
+  );
   showPaddle(mine.paddle);
   drawOutbid();
   drawLive(busy);
@@ -55,7 +57,10 @@ function drawSoon() {
 }
 
 /** Bidding works without the watchlist, so a failure to read it is not reported. A failure to change it is. */
-const refreshWatchlist = () => adoptLocalWatchlist(id).finally(readWatchlist).catch(() => {});
+const refreshWatchlist = () =>
+  adoptLocalWatchlist(id)
+    .finally(readWatchlist)
+    .catch(() => {});
 
 route.onchange = cause => {
   const lot = currentLot();
@@ -80,7 +85,10 @@ mine.onoutbid = lots => {
   drawOutbid();
 };
 // Another device may have changed the watchlist or raised a maximum bid, and no event announces either.
-document.addEventListener('visibilitychange', () => !document.hidden && account.me && Promise.all([readMine(), refreshWatchlist()]));
+document.addEventListener(
+  'visibilitychange',
+  () => !document.hidden && account.me && Promise.all([readMine(), refreshWatchlist()]),
+);
 
 startPage(async () => {
   await Promise.all([readMine(), refreshWatchlist()]);
@@ -92,7 +100,7 @@ set($('onward'), { href: saleUrl(id) });
 noteAddress();
 if (!currentLot()) readChoices();
 follow(changes => {
-  if (changes?.available && account.me) void readMine();  // The connection is back after a break.
+  if (changes?.available && account.me) void readMine(); // The connection is back after a break.
   noticeChanges(changes?.views ?? {});
   if (changes && !currentLot()) drawSoon();
   else draw(!$('count').textContent);

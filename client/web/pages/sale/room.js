@@ -27,11 +27,12 @@ async function attempt(deed, onerror = error => fill($('unsaid'), explain(error)
 }
 
 /** @param {string} what @param {object} fields */
-const inRoom = (what, fields) => gavel.command(`${api}/room/${what}`, fields).catch(async error => {
-  if (verdictOf(error) !== 'not_present') throw error;
-  await gavel.command(`${api}/room/enter`);
-  return gavel.command(`${api}/room/${what}`, fields);
-});
+const inRoom = (what, fields) =>
+  gavel.command(`${api}/room/${what}`, fields).catch(async error => {
+    if (verdictOf(error) !== 'not_present') throw error;
+    await gavel.command(`${api}/room/enter`);
+    return gavel.command(`${api}/room/${what}`, fields);
+  });
 
 /** @param {string} text */
 async function say(text) {
@@ -42,13 +43,26 @@ async function say(text) {
 }
 
 /** The node writes its names for speakers in English. @param {string} name */
-const translated = name => name.replace(/^Paddle (\d+)$/, (_, paddle) => t('Paddle {0}', paddle)).replace(/^Guest (\w+)$/, (_, tag) => t('Guest {0}', tag));
+const translated = name =>
+  name
+    .replace(/^Paddle (\d+)$/, (_, paddle) => t('Paddle {0}', paddle))
+    .replace(/^Guest (\w+)$/, (_, tag) => t('Guest {0}', tag));
 
 /** @param {import('../all/words.js').Api['Line']} line */
 function lineOf({ kind, who, text }) {
   if (kind !== 'said') return el('li.call', text);
-  return el('li', el('b', el('bdi', translated(who))), ' ', el('bdi', text), ' ', moderates && who !== spared
-    && button('button.link.small', t('Mute for a day'), () => attempt(() => inRoom('mute', { name: who, length: 86400000 }))));
+  return el(
+    'li',
+    el('b', el('bdi', translated(who))),
+    ' ',
+    el('bdi', text),
+    ' ',
+    moderates &&
+      who !== spared &&
+      button('button.link.small', t('Mute for a day'), () =>
+        attempt(() => inRoom('mute', { name: who, length: 86400000 })),
+      ),
+  );
 }
 
 /** @param {string} lot */
@@ -62,10 +76,13 @@ async function like(lot) {
 export function drawRoom(lot) {
   fill($('h-talk'), t('Chat ({0} online)', number(board.visitors || 1)));
   fill($('likes'), number(board.likes[lot] ?? 0));
-  set($('like'), { 'aria-pressed': String(liked.has(lot)), onclick: () => liked.has(lot) || attempt(() => like(lot), complain) });
+  set($('like'), {
+    'aria-pressed': String(liked.has(lot)),
+    onclick: () => liked.has(lot) || attempt(() => like(lot), complain),
+  });
   const talk = $('talk');
   const isStaff = account.me?.profile.role === 'house';
-  own.name = own.account === account.me?.account ? board.lines[own.line]?.who ?? own.name : '';
+  own.name = own.account === account.me?.account ? (board.lines[own.line]?.who ?? own.name) : '';
   if (moderates !== isStaff || (isStaff && spared !== own.name)) {
     [moderates, spared, lastLine] = [isStaff, own.name, 0];
     fill(talk);
@@ -79,7 +96,7 @@ export function drawRoom(lot) {
   if (atEnd) talk.scrollTop = talk.scrollHeight;
 }
 
-$('chat').addEventListener('toggle', () => $('talk').scrollTop = $('talk').scrollHeight);
+$('chat').addEventListener('toggle', () => ($('talk').scrollTop = $('talk').scrollHeight));
 $('say').onsubmit = event => {
   event.preventDefault();
   const text = input('text').value.trim();

@@ -21,10 +21,15 @@ let queue = Promise.resolve();
 /** @param {string} kind @param {HTMLInputElement} box */
 function save(kind, box) {
   const wanted = box.checked;
-  queue = queue.then(() => gavel.command('/api/person/notifications', { [wanted ? 'on' : 'off']: [kind] })).then(() => notice('lead', t('Saved')), error => {
-    box.checked = !wanted;
-    complain(error);
-  });
+  queue = queue
+    .then(() => gavel.command('/api/person/notifications', { [wanted ? 'on' : 'off']: [kind] }))
+    .then(
+      () => notice('lead', t('Saved')),
+      error => {
+        box.checked = !wanted;
+        complain(error);
+      },
+    );
 }
 
 /** @param {Api['Person'] | undefined} person */
@@ -32,9 +37,22 @@ export async function drawNotifications(person) {
   const email = person?.details.email;
   /** @type {Api['MailPreferences'] | null} */
   const chosen = email ? await ifThere(gavel.get('/api/person/notifications')) : null;
-  $('choices').replaceChildren(...Object.entries(chosen ? mailKinds : {}).map(([kind, label]) => el('li', checkbox(label, {
-    name: kind, checked: chosen?.on.some(one => one === kind) && '', onchange: (/** @type {any} */ event) => save(kind, event.target),
-  }))));
-  fill($('mail-note'), email ? t('Changes are saved automatically. Invoices and messages about your account always go to {0}.', email)
-    : t('Add your e-mail address to receive notifications.'));
+  $('choices').replaceChildren(
+    ...Object.entries(chosen ? mailKinds : {}).map(([kind, label]) =>
+      el(
+        'li',
+        checkbox(label, {
+          name: kind,
+          checked: chosen?.on.some(one => one === kind) && '',
+          onchange: (/** @type {any} */ event) => save(kind, event.target),
+        }),
+      ),
+    ),
+  );
+  fill(
+    $('mail-note'),
+    email
+      ? t('Changes are saved automatically. Invoices and messages about your account always go to {0}.', email)
+      : t('Add your e-mail address to receive notifications.'),
+  );
 }

@@ -60,4 +60,7 @@ async function drawOwn() {
 
 startPage(() => drawOwn().catch(complain));
 // The visitor may have verified the address in another tab.
-document.addEventListener('visibilitychange', () => !document.hidden && !$('own').hidden && drawPerson().catch(complain));
+document.addEventListener(
+  'visibilitychange',
+  () => !document.hidden && !$('own').hidden && drawPerson().catch(complain),
+);

@@ -11,26 +11,42 @@ import { rowOf } from './row.js';
 
 /** Reads everything that the cluster stores about the account. It fails if a part is unavailable, so that a download is never incomplete. */
 async function allData() {
-  const [person, new_email, notifications, logins, bids, watchlist, documents, cart, purchases, items] = await Promise.all([
-    readPerson({ with_notes: true }),
-    readNewEmail(),
-    ifThere(gavel.get('/api/person/notifications')),
-    ifThere(gavel.get('/api/account/logins')),
-    gavel.get('/api/account/bids'),
-    gavel.get('/api/account/watchlist'),
-    ifThere(whole('/api/ledger/documents', 'documents', 'after')),
-    gavel.get('/api/account/cart'),
-    ifThere(whole('/api/shop/purchases', 'purchases', 'before')),
-    ifThere(whole(`/api/shop/sellers/${encodeURIComponent(account.me?.account ?? '')}`, 'items', 'after')),
-  ]);
+  const [person, new_email, notifications, logins, bids, watchlist, documents, cart, purchases, items] =
+    await Promise.all([
+      readPerson({ with_notes: true }),
+      readNewEmail(),
+      ifThere(gavel.get('/api/person/notifications')),
+      ifThere(gavel.get('/api/account/logins')),
+      gavel.get('/api/account/bids'),
+      gavel.get('/api/account/watchlist'),
+      ifThere(whole('/api/ledger/documents', 'documents', 'after')),
+      gavel.get('/api/account/cart'),
+      ifThere(whole('/api/shop/purchases', 'purchases', 'before')),
+      ifThere(whole(`/api/shop/sellers/${encodeURIComponent(account.me?.account ?? '')}`, 'items', 'after')),
+    ]);
   /** @type {Api['AccountBids']['sales']} */
   const sales = bids.sales;
-  if (sales.some(sale => !sale.available)) throw new Error(t('The service is temporarily unavailable. Try again in a moment.'));
-  const withInvoices = await Promise.all(sales.map(async sale => ({ ...sale, invoices: (await whole(`/api/sales/${sale.sale}/invoices`, 'invoices')).invoices })));
+  if (sales.some(sale => !sale.available))
+    throw new Error(t('The service is temporarily unavailable. Try again in a moment.'));
+  const withInvoices = await Promise.all(
+    sales.map(async sale => ({
+      ...sale,
+      invoices: (await whole(`/api/sales/${sale.sale}/invoices`, 'invoices')).invoices,
+    })),
+  );
   return {
-    house: houseName, downloaded: new Date(bids.now).toISOString(), account: account.me, person: person ? { ...person, new_email } : null, notifications, logins: logins?.logins ?? [],
-    sales: withInvoices, watchlist: watchlist.lots.map((/** @type {Api['WatchedLot']} */ { sale, lot }) => ({ sale, lot })),
-    documents: documents?.documents ?? [], cart: cart.lines, purchases: purchases?.purchases ?? [], shop_items: items?.items ?? [],
+    house: houseName,
+    downloaded: new Date(bids.now).toISOString(),
+    account: account.me,
+    person: person ? { ...person, new_email } : null,
+    notifications,
+    logins: logins?.logins ?? [],
+    sales: withInvoices,
+    watchlist: watchlist.lots.map((/** @type {Api['WatchedLot']} */ { sale, lot }) => ({ sale, lot })),
+    documents: documents?.documents ?? [],
+    cart: cart.lines,
+    purchases: purchases?.purchases ?? [],
+    shop_items: items?.items ?? [],
   };
 }
 
@@ -42,15 +58,41 @@ async function download() {
 
 /** @param {Api['Person'] | undefined} person @param {(isDeleting: boolean) => unknown} onchange */
 export function drawRights(person, onchange) {
-  const request = (/** @type {boolean} */ cancel) => commandWithRecentLogin('/api/person/delete', { cancel }).then(isSent => isSent && onchange(!cancel), complain);
-  const confirm = async () => await confirmed(t('Delete your account?'), [
-    el('p', t('We erase your details, your watchlist and your password. You cannot undo this.')),
-    el('p', t('Deletion waits until your bids have closed and your invoices are paid. Invoices that were already issued are kept.')),
-  ], t('Delete account')) && request(false);
-  fill($('rights'),
-    rowOf(t('Download your data'), t('Your details, bids, invoices and purchases in one JSON file.'), button('button', t('Download'), () => download().catch(complain))),
+  const request = (/** @type {boolean} */ cancel) =>
+    commandWithRecentLogin('/api/person/delete', { cancel }).then(isSent => isSent && onchange(!cancel), complain);
+  const confirm = async () =>
+    (await confirmed(
+      t('Delete your account?'),
+      [
+        el('p', t('We erase your details, your watchlist and your password. You cannot undo this.')),
+        el(
+          'p',
+          t(
+            'Deletion waits until your bids have closed and your invoices are paid. Invoices that were already issued are kept.',
+          ),
+        ),
+      ],
+      t('Delete account'),
+    )) && request(false);
+  fill(
+    $('rights'),
+    rowOf(
+      t('Download your data'),
+      t('Your details, bids, invoices and purchases in one JSON file.'),
+      button('button', t('Download'), () => download().catch(complain)),
+    ),
     person?.state === 'deleting'
-      ? rowOf(el('span.st.out', t('Deletion requested')), person.waits_for ? t('Deletion waits for: {0}', person.waits_for) : t('Your account will be deleted shortly.'),
-        button('button', t('Keep account'), () => request(true)))
-      : rowOf(t('Delete your account'), t('We erase your details within 24 hours.'), button('button', t('Delete…'), confirm)));
+      ? rowOf(
+          el('span.st.out', t('Deletion requested')),
+          person.waits_for
+            ? t('Deletion waits for: {0}', person.waits_for)
+            : t('Your account will be deleted shortly.'),
+          button('button', t('Keep account'), () => request(true)),
+        )
+      : rowOf(
+          t('Delete your account'),
+          t('We erase your details within 24 hours.'),
+          button('button', t('Delete…'), confirm),
+        ),
+  );
 }

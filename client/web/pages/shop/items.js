@@ -12,8 +12,10 @@ export async function listed(path, list, cursor) {
   const all = [];
   for (let next, pages = 0; pages === 0 || (next && pages < 10); ++pages) {
     /** @type {any} */
-    const page = await gavel.get(path, { [cursor]: next }).catch(error => verdictOf(error) === 'not_open' ? {} : Promise.reject(error));
-    all.push(...page[list] ?? []);
+    const page = await gavel
+      .get(path, { [cursor]: next })
+      .catch(error => (verdictOf(error) === 'not_open' ? {} : Promise.reject(error)));
+    all.push(...(page[list] ?? []));
     next = page.next;
   }
   return all;
@@ -22,19 +24,33 @@ export async function listed(path, list, cursor) {
 /** @param {Api['ShopItem']} item */
 function factsOf(item) {
   const facts = [item.seller, item.condition === 'used' ? t('used') : t('new'), t('{0} in stock', number(item.units))];
-  if (item.thumbs_up + item.thumbs_down) facts.push(t('{0} of {1} ratings positive', item.thumbs_up, item.thumbs_up + item.thumbs_down));
+  if (item.thumbs_up + item.thumbs_down)
+    facts.push(t('{0} of {1} ratings positive', item.thumbs_up, item.thumbs_up + item.thumbs_down));
   return facts.join(', ');
 }
 
 /** @param {Api['ShopItem']} item @param {HTMLElement} action */
 export const rowOf = (item, action) =>
-  set(el('li.row', el('span.serif', item.name), el('span.fig', money(item.price)), el('span.small.quiet', factsOf(item)), action), { 'data-item': item.id });
+  set(
+    el(
+      'li.row',
+      el('span.serif', item.name),
+      el('span.fig', money(item.price)),
+      el('span.small.quiet', factsOf(item)),
+      action,
+    ),
+    { 'data-item': item.id },
+  );
 
 /** Returns at least the first photograph of each item. An older cluster returns all or none. @param {Api['ShopItem'][]} items */
 export async function photosOf(items, firstOnly = true) {
   const ask = (options = {}) => gavel.get('/api/shop/photos', { items: items.map(item => item.id), ...options });
   /** @type {{items?: {item: number, photos: {hash: string}[]}[]}} */
-  const found = items.length ? await ask({ first_only: firstOnly }).catch(() => ask()).catch(() => ({})) : {};
+  const found = items.length
+    ? await ask({ first_only: firstOnly })
+        .catch(() => ask())
+        .catch(() => ({}))
+    : {};
   return new Map(found.items?.map(({ item, photos }) => [item, photos]));
 }
 
@@ -44,7 +60,9 @@ export async function listingsOf(items) {
   const all = new Map();
   for (let first = 0; first < items.length; first += 50) {
     /** @type {Partial<Api['Listings']>} */
-    const { listings = [] } = await gavel.get('/api/shop/listings', { items: items.slice(first, first + 50).map(item => item.id) }).catch(() => ({}));
+    const { listings = [] } = await gavel
+      .get('/api/shop/listings', { items: items.slice(first, first + 50).map(item => item.id) })
+      .catch(() => ({}));
     for (const listing of listings) all.set(listing.item, listing);
   }
   return all;
@@ -54,11 +72,28 @@ export async function listingsOf(items) {
 export function cardOf(item, photos, description, action) {
   const pictures = photosAt(`/api/shop/items/${item.id}`, photos);
   const image = show(set(el('img'), { alt: '', loading: 'lazy' }), pictures[0], '(min-width: 900px) 300px, 45vw');
-  const showAll = async () => zoom(item.name, photosAt(`/api/shop/items/${item.id}`, (await photosOf([item], false)).get(item.id) ?? photos), 0);
-  const stage = pictures.length ? set(el('button.stage', image), {
-    type: 'button', 'aria-label': t('Pictures of {0}', item.name), 'aria-haspopup': 'dialog', onclick: showAll,
-  }) : image;
-  return set(el('li.card.item', stage, el('h3', item.name), el('div.cap', factsOf(item), description && el('details', el('summary', t('Description')), el('p.lines', description))),
-    el('div.state', el('span.price.fig', money(item.price)), action)),
-    { 'data-item': item.id });
+  const showAll = async () =>
+    zoom(item.name, photosAt(`/api/shop/items/${item.id}`, (await photosOf([item], false)).get(item.id) ?? photos), 0);
+  const stage = pictures.length
+    ? set(el('button.stage', image), {
+        type: 'button',
+        'aria-label': t('Pictures of {0}', item.name),
+        'aria-haspopup': 'dialog',
+        onclick: showAll,
+      })
+    : image;
+  return set(
+    el(
+      'li.card.item',
+      stage,
+      el('h3', item.name),
+      el(
+        'div.cap',
+        factsOf(item),
+        description && el('details', el('summary', t('Description')), el('p.lines', description)),
+      ),
+      el('div.state', el('span.price.fig', money(item.price)), action),
+    ),
+    { 'data-item': item.id },
+  );
 }

@@ -34,7 +34,9 @@ let isUpgraded = true;
 async function findItems(next) {
   const [category, text] = [input('category').value, input('q').value];
   if (!input('category').childElementCount) return { items: [] };
-  return isUpgraded ? gavel.get('/api/shop/find', { category, text, before: next }) : gavel.get('/api/shop/search', { category, keywords: text.split(/[\s,]+/), after: next });
+  return isUpgraded
+    ? gavel.get('/api/shop/find', { category, text, before: next })
+    : gavel.get('/api/shop/search', { category, keywords: text.split(/[\s,]+/), after: next });
 }
 
 /** @param {unknown} [next] @param {HTMLElement[]} [before] the cards of earlier pages */
@@ -43,26 +45,61 @@ async function search(next = null, before = []) {
   const found = await findItems(next);
   const [photos, listings] = await Promise.all([photosOf(found.items), listingsOf(found.items)]);
   if (searching !== searches) return;
-  const items = [...before, ...found.items.map(item =>
-    cardOf(item, photos.get(item.id), listings.get(item.id)?.description, button('button', t('Add to cart'), attempt(() => changeCart('add', item)))))];
+  const items = [
+    ...before,
+    ...found.items.map(item =>
+      cardOf(
+        item,
+        photos.get(item.id),
+        listings.get(item.id)?.description,
+        button(
+          'button',
+          t('Add to cart'),
+          attempt(() => changeCart('add', item)),
+        ),
+      ),
+    ),
+  ];
   $('items').replaceChildren(...items);
-  const none = !$('find').hidden ? t('No items found. Try other keywords or another category.') : t('Nothing is for sale at the moment.');
-  $('further').replaceChildren(found.next ? button('button', t('Show more'), attempt(() => search(found.next, items))) : items.length ? '' : none);
+  const none = !$('find').hidden
+    ? t('No items found. Try other keywords or another category.')
+    : t('Nothing is for sale at the moment.');
+  $('further').replaceChildren(
+    found.next
+      ? button(
+          'button',
+          t('Show more'),
+          attempt(() => search(found.next, items)),
+        )
+      : items.length
+        ? ''
+        : none,
+  );
 }
 
 async function drawShelves() {
   const chosen = input('category').value;
   const categories = await listed('/api/shop/categories', 'categories', 'after');
-  isUpgraded = !categories.length || await gavel.get('/api/shop/find').then(() => true, () => false);
-  fill($('category'), isUpgraded && categories.length > 0 && set(el('option', t('All categories')), { value: '' }), ...categories.map(name => set(el('option', name), { selected: name === chosen && '' })));
+  isUpgraded =
+    !categories.length ||
+    (await gavel.get('/api/shop/find').then(
+      () => true,
+      () => false,
+    ));
+  fill(
+    $('category'),
+    isUpgraded && categories.length > 0 && set(el('option', t('All categories')), { value: '' }),
+    ...categories.map(name => set(el('option', name), { selected: name === chosen && '' })),
+  );
   $('find').hidden = !categories.length;
   await search();
 }
 
 /** @param {'add' | 'remove'} how @param {Api['ShopItem']} item */
 async function changeCart(how, item) {
-  if (!await loggedIn()) return;
-  if (how === 'add' && inCart.some(line => line.item === item.id && line.units >= item.units)) return notice('out', t('Not enough in stock.'), item.name);
+  if (!(await loggedIn())) return;
+  if (how === 'add' && inCart.some(line => line.item === item.id && line.units >= item.units))
+    return notice('out', t('Not enough in stock.'), item.name);
   await gavel.command(`/api/account/cart/${how}`, { line: { item: item.id, units: 1 } });
   await drawCart(await gavel.command('/api/account/cart/save'));
   if (how === 'add') notice('lead', t('Added to cart'), item.name);
@@ -72,24 +109,66 @@ async function changeCart(how, item) {
 async function drawCart({ lines }) {
   inCart = lines;
   /** @type {Api['Items']} */
-  const { items } = lines.length ? await gavel.get('/api/shop/items', { items: lines.map(line => line.item) }) : { items: [] };
-  const wanted = items.map(item => ({ item: item.id, price: item.price, units: lines.find(line => line.item === item.id)?.units ?? 0 }));
+  const { items } = lines.length
+    ? await gavel.get('/api/shop/items', { items: lines.map(line => line.item) })
+    : { items: [] };
+  const wanted = items.map(item => ({
+    item: item.id,
+    price: item.price,
+    units: lines.find(line => line.item === item.id)?.units ?? 0,
+  }));
   const totals = [...new Set(items.map(item => item.price.currency))].map(currency =>
-    money({ currency, minor: wanted.reduce((sum, { price, units }) => sum + (price.currency === currency ? price.minor * units : 0), 0) }, true));
+    money(
+      {
+        currency,
+        minor: wanted.reduce(
+          (sum, { price, units }) => sum + (price.currency === currency ? price.minor * units : 0),
+          0,
+        ),
+      },
+      true,
+    ),
+  );
   $('in-cart').hidden = !items.length;
-  fill($('cart'), ...items.map((item, i) =>
-    rowOf({ ...item, name: `${wanted[i].units} × ${item.name}` }, button('button', t('Remove one'), attempt(() => changeCart('remove', item))))));
+  fill(
+    $('cart'),
+    ...items.map((item, i) =>
+      rowOf(
+        { ...item, name: `${wanted[i].units} × ${item.name}` },
+        button(
+          'button',
+          t('Remove one'),
+          attempt(() => changeCart('remove', item)),
+        ),
+      ),
+    ),
+  );
   fill($('total'), totals.join(' + '));
   $('buy').onclick = attempt(() => checkOut(items, wanted, totals.join(' + ')));
 }
 
 /** The purchase names these prices, so the shop refuses it if one has changed. @param {Api['ShopItem'][]} items @param {Api['Wanted'][]} wanted @param {string} total */
 async function checkOut(items, wanted, total) {
-  const [provider, address] = await Promise.all([showProvider('/api/shop/provider'), isUpgraded && (addressForm ??= recipientForm())]);
+  const [provider, address] = await Promise.all([
+    showProvider('/api/shop/provider'),
+    isUpgraded && (addressForm ??= recipientForm()),
+  ]);
   const rows = wanted.map(({ units, price }, i) =>
-    el('tr', el('td.serif', `${units} × ${items[i].name}`), el('td.fig.num', money({ ...price, minor: units * price.minor }, true))));
-  const isConfirmed = await confirmed(t('Confirm your order'), [testNotice(provider),
-    el('table.data', el('tbody', ...rows), el('tfoot', el('tr', el('td', t('Total')), el('td.fig.num', total)))), address && address.element], t('Buy and pay'));
+    el(
+      'tr',
+      el('td.serif', `${units} × ${items[i].name}`),
+      el('td.fig.num', money({ ...price, minor: units * price.minor }, true)),
+    ),
+  );
+  const isConfirmed = await confirmed(
+    t('Confirm your order'),
+    [
+      testNotice(provider),
+      el('table.data', el('tbody', ...rows), el('tfoot', el('tr', el('td', t('Total')), el('td.fig.num', total)))),
+      address && address.element,
+    ],
+    t('Buy and pay'),
+  );
   if (isConfirmed) await buy(wanted, address ? address.read() : null);
 }
 
@@ -97,7 +176,8 @@ async function checkOut(items, wanted, total) {
 async function returnToCart({ key, lines }) {
   if (returned.has(key)) return;
   returned.add(key);
-  for (const { item, units } of lines) if (item) await gavel.command('/api/account/cart/add', { line: { item, units } });
+  for (const { item, units } of lines)
+    if (item) await gavel.command('/api/account/cart/add', { line: { item, units } });
   await gavel.command('/api/account/cart/save');
 }
 
@@ -105,7 +185,8 @@ async function returnToCart({ key, lines }) {
 async function buy(wanted, recipient) {
   const cart = `cart ${account.me?.account} ${JSON.stringify(wanted)}`;
   // Keys that start with the time are neighbours in the database's index.
-  const key = localStorage[cart] ??= Date.now().toString(36) + [...crypto.getRandomValues(new Uint32Array(4))].map(part => part.toString(36)).join('-');
+  const key = (localStorage[cart] ??=
+    Date.now().toString(36) + [...crypto.getRandomValues(new Uint32Array(4))].map(part => part.toString(36)).join('-'));
   input('buy').disabled = true;
   try {
     const made = await gavel.command('/api/shop/purchases', { key, wanted, recipient });
@@ -113,7 +194,7 @@ async function buy(wanted, recipient) {
     await gavel.command('/api/account/cart/save');
     localStorage.removeItem(cart);
     awaited = key;
-    if (!await settle(made)) await returnToCart(made.purchase);
+    if (!(await settle(made))) await returnToCart(made.purchase);
   } finally {
     input('buy').disabled = false;
     await Promise.all([drawOwn(), drawShelves()]);
@@ -121,7 +202,7 @@ async function buy(wanted, recipient) {
 }
 
 /** @param {string} [reason] */
-const failureOf = reason => hadNoCheckout(reason) ? t('Card payment unavailable') : t('Payment declined');
+const failureOf = reason => (hadNoCheckout(reason) ? t('Card payment unavailable') : t('Payment declined'));
 
 /** @param {Api['Purchase']} purchase @param {string} [reason] @returns {['lead' | 'out' | 'watch', string]} */
 function stateOf({ state }, reason) {
@@ -132,7 +213,10 @@ function stateOf({ state }, reason) {
 
 /** Returns the addresses of the open checkouts, by purchase key. @param {Api['Purchase'][]} purchases */
 async function checkoutsOf(purchases) {
-  const keys = purchases.filter(({ state }) => state === 'reserved').slice(0, 50).map(({ key }) => key);
+  const keys = purchases
+    .filter(({ state }) => state === 'reserved')
+    .slice(0, 50)
+    .map(({ key }) => key);
   /** @type {Partial<Api['Checkouts']>} */
   const { checkouts = [] } = keys.length ? await gavel.get('/api/shop/checkouts', { keys }).catch(() => ({})) : {};
   return new Map(checkouts.map(({ key, url }) => [key, url]));
@@ -171,7 +255,10 @@ async function settle({ purchase }) {
 
 /** Why the latest 50 unpaid purchases were declined, by key. A cluster below feature level 3 has no reasons. @param {Api['Purchase'][]} purchases */
 async function declinesOf(purchases) {
-  const keys = purchases.filter(({ state }) => ['declined', 'due'].includes(state)).slice(0, 50).map(({ key }) => key);
+  const keys = purchases
+    .filter(({ state }) => ['declined', 'due'].includes(state))
+    .slice(0, 50)
+    .map(({ key }) => key);
   /** @type {{declines?: {key: string, reason: string}[]}} */
   const { declines = [] } = keys.length ? await gavel.get('/api/shop/declines', { keys }).catch(() => ({})) : {};
   return new Map(declines.map(({ key, reason }) => [key, reason]));
@@ -186,27 +273,55 @@ function purchaseOf(purchase, reason, checkout, delivery) {
     return gavel.command(`${path}/pay`).then(settle);
   };
   const cancel = async () => {
-    if (!await settle(await gavel.command(`${path}/cancel`))) await returnToCart(purchase);
+    if (!(await settle(await gavel.command(`${path}/cancel`)))) await returnToCart(purchase);
     await drawOwn();
   };
-  const rating = (/** @type {number} */ item, /** @type {boolean} */ up) => button('button', up ? t('Thumbs up') : t('Thumbs down'),
-    attempt(() => gavel.command('/api/account/feedback', { item, up }).then(() => notice('lead', t('Thank you for your rating')))));
-  return el('li.row', el('span.small', el(`span.st.${shape}`, word), ` ${date(purchase.made)}`), el('span.fig', money(purchase.total, true)),
-    ...purchase.lines.flatMap(({ item, units, name }) => [el('span.serif', `${units} × ${name}`), el('span.line',
-      purchase.state === 'due' && button('button', t('Pay {0}', money(purchase.total)), attempt(pay)),
-      ...shape === 'lead' && item ? [rating(item, true), rating(item, false)] : [])]),
-    ...shape === 'lead' ? deliveryLines(delivery) : [],
-    checkout && el('span.line', button('button', t('Continue to payment'), () => goToCheckout(checkout)),
-      button('button', t('Cancel payment'), attempt(cancel))),
-    reason && el('span.wrong.small', `${failureOf(reason)}. ${t('Reason: {0}', reason)}`));
+  const rating = (/** @type {number} */ item, /** @type {boolean} */ up) =>
+    button(
+      'button',
+      up ? t('Thumbs up') : t('Thumbs down'),
+      attempt(() =>
+        gavel.command('/api/account/feedback', { item, up }).then(() => notice('lead', t('Thank you for your rating'))),
+      ),
+    );
+  return el(
+    'li.row',
+    el('span.small', el(`span.st.${shape}`, word), ` ${date(purchase.made)}`),
+    el('span.fig', money(purchase.total, true)),
+    ...purchase.lines.flatMap(({ item, units, name }) => [
+      el('span.serif', `${units} × ${name}`),
+      el(
+        'span.line',
+        purchase.state === 'due' && button('button', t('Pay {0}', money(purchase.total)), attempt(pay)),
+        ...(shape === 'lead' && item ? [rating(item, true), rating(item, false)] : []),
+      ),
+    ]),
+    ...(shape === 'lead' ? deliveryLines(delivery) : []),
+    checkout &&
+      el(
+        'span.line',
+        button('button', t('Continue to payment'), () => goToCheckout(checkout)),
+        button('button', t('Cancel payment'), attempt(cancel)),
+      ),
+    reason && el('span.wrong.small', `${failureOf(reason)}. ${t('Reason: {0}', reason)}`),
+  );
 }
 
 async function drawOwn() {
   await drawCart(account.me ? await gavel.get('/api/account/cart') : { lines: [] });
   const purchases = account.me ? await listed('/api/shop/purchases', 'purchases', 'before') : [];
-  const [reasons, checkouts, deliveries] = await Promise.all([declinesOf(purchases), checkoutsOf(purchases), deliveriesOf(purchases)]);
+  const [reasons, checkouts, deliveries] = await Promise.all([
+    declinesOf(purchases),
+    checkoutsOf(purchases),
+    deliveriesOf(purchases),
+  ]);
   $('bought').hidden = !purchases.length;
-  fill($('purchases'), ...purchases.map(purchase => purchaseOf(purchase, reasons.get(purchase.key), checkouts.get(purchase.key), deliveries.get(purchase.number))));
+  fill(
+    $('purchases'),
+    ...purchases.map(purchase =>
+      purchaseOf(purchase, reasons.get(purchase.key), checkouts.get(purchase.key), deliveries.get(purchase.number)),
+    ),
+  );
   for (const purchase of purchases.filter(one => stateOf(one)[0] === 'watch' && !followed.has(one.key))) {
     followed.add(purchase.key);
     settle({ purchase }).catch(complain);
@@ -220,9 +335,12 @@ $('find').onsubmit = event => {
   event.preventDefault();
   search().catch(complain);
 };
-startPage(attempt(() => {
-  addressForm = undefined;
-  return drawOwn();
-}), '/shop');
+startPage(
+  attempt(() => {
+    addressForm = undefined;
+    return drawOwn();
+  }),
+  '/shop',
+);
 drawShelves().catch(complain);
 void showProvider('/api/shop/provider');

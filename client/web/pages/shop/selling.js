@@ -7,16 +7,19 @@ import { listed, listingsOf, rowOf } from './items.js';
 
 /** @import { Api } from '../all/words.js' */
 
-const picturesField = () => field(t('Add pictures'), { name: 'pictures', type: 'file', accept: 'image/*,.heic', multiple: '', required: false });
+const picturesField = () =>
+  field(t('Add pictures'), { name: 'pictures', type: 'file', accept: 'image/*,.heic', multiple: '', required: false });
 
 /** Uploads the files that are chosen in the field. One bad file does not stop the others. @param {number} item @param {HTMLElement} chooser */
 async function upload(item, chooser) {
   /** @type {string[]} */
   const failures = [];
-  for (const file of [...chooser.querySelector('input')?.files ?? []]) {
+  for (const file of [...(chooser.querySelector('input')?.files ?? [])]) {
     notice('watch', t('Uploading'), file.name);
-    await gavel.upload(`/api/shop/items/${item}/photos?name=${encodeURIComponent(file.name)}`, file)
-      .then(() => notice('lead', t('Picture added'), file.name), error => failures.push(explain(error)));
+    await gavel.upload(`/api/shop/items/${item}/photos?name=${encodeURIComponent(file.name)}`, file).then(
+      () => notice('lead', t('Picture added'), file.name),
+      error => failures.push(explain(error)),
+    );
   }
   if (failures.length) notice('out', t('Picture not added'), failures.join(' '));
 }
@@ -25,62 +28,133 @@ async function upload(item, chooser) {
 const textFields = (item, description) => [
   field(t('Name'), { name: 'name', value: item?.name, maxlength: 256 }),
   labelled(t('Description'), set(el('textarea', description), { name: 'description', rows: 4, maxlength: 32000 })),
-  el('div.pair', field(t('Category'), { name: 'category', value: item?.category, maxlength: 32 }),
-    field(t('Keywords'), { name: 'keywords', value: item?.keywords.join(' '), required: false }))];
+  el(
+    'div.pair',
+    field(t('Category'), { name: 'category', value: item?.category, maxlength: 32 }),
+    field(t('Keywords'), { name: 'keywords', value: item?.keywords.join(' '), required: false }),
+  ),
+];
 
 /** @param {Record<string, string>} values */
-const textsIn = ({ name, description, category, keywords }) =>
-  ({ name: name.trim(), description: description.replaceAll('\r', '').trim(), category: category.trim(), keywords: keywords.split(/[\s,]+/).filter(Boolean) });
+const textsIn = ({ name, description, category, keywords }) => ({
+  name: name.trim(),
+  description: description.replaceAll('\r', '').trim(),
+  category: category.trim(),
+  keywords: keywords.split(/[\s,]+/).filter(Boolean),
+});
 
 function offer() {
   const chooser = picturesField();
-  return ask(t('List an item'), [
-    ...textFields(),
-    el('div.pair', field(t('Price'), { name: 'price', inputmode: 'decimal' }), field(t('Currency'), { name: 'currency', value: 'EUR', pattern: '[A-Z]{3}' })),
-    el('div.pair', field(t('Quantity'), { name: 'units', type: 'number', min: 1, value: 1 }), el('label', el('span.small', t('Condition')),
-      set(el('select', set(el('option', t('new')), { value: 'as_new' }), set(el('option', t('used')), { value: 'used' })), { name: 'condition' }))),
-    chooser,
-  ], t('Save'), async ({ condition, price, currency, units, ...texts }) => {
-    const { item } = await gavel.command('/api/shop/items', { ...textsIn(texts), condition, price: priceIn(price, currency), units: Number(units) });
-    await upload(item.id, chooser);
-  });
+  return ask(
+    t('List an item'),
+    [
+      ...textFields(),
+      el(
+        'div.pair',
+        field(t('Price'), { name: 'price', inputmode: 'decimal' }),
+        field(t('Currency'), { name: 'currency', value: 'EUR', pattern: '[A-Z]{3}' }),
+      ),
+      el(
+        'div.pair',
+        field(t('Quantity'), { name: 'units', type: 'number', min: 1, value: 1 }),
+        el(
+          'label',
+          el('span.small', t('Condition')),
+          set(
+            el(
+              'select',
+              set(el('option', t('new')), { value: 'as_new' }),
+              set(el('option', t('used')), { value: 'used' }),
+            ),
+            { name: 'condition' },
+          ),
+        ),
+      ),
+      chooser,
+    ],
+    t('Save'),
+    async ({ condition, price, currency, units, ...texts }) => {
+      const { item } = await gavel.command('/api/shop/items', {
+        ...textsIn(texts),
+        condition,
+        price: priceIn(price, currency),
+        units: Number(units),
+      });
+      await upload(item.id, chooser);
+    },
+  );
 }
 
 /** @param {Api['ShopItem']} item @param {Api['Listing']} [listing] absent in a cluster that is not upgraded */
 function change(item, listing) {
   const chooser = picturesField();
-  return ask(item.name, [
-    ...listing ? [...textFields(item, listing.description), checkbox(t('Show this item in the shop'), { name: 'listed', checked: listing.listed && '' })] : [],
-    field(t('Price'), { name: 'price', inputmode: 'decimal', required: false, placeholder: money(item.price) }),
-    field(t('Stock change (for example, 5 or -2)'), { name: 'more', type: 'number', required: false }),
-    chooser,
-  ], t('Save'), async ({ price, more, listed, ...texts }) => {
-    if (listing) await gavel.command(`/api/shop/items/${item.id}/edit`, { ...textsIn(texts), listed: Boolean(listed) });
-    if (price) await gavel.command(`/api/shop/items/${item.id}/price`, { price: priceIn(price, item.price.currency) });
-    if (Number(more)) await gavel.command(`/api/shop/items/${item.id}/units`, { difference: Number(more) });
-    await upload(item.id, chooser);
-  });
+  return ask(
+    item.name,
+    [
+      ...(listing
+        ? [
+            ...textFields(item, listing.description),
+            checkbox(t('Show this item in the shop'), { name: 'listed', checked: listing.listed && '' }),
+          ]
+        : []),
+      field(t('Price'), { name: 'price', inputmode: 'decimal', required: false, placeholder: money(item.price) }),
+      field(t('Stock change (for example, 5 or -2)'), { name: 'more', type: 'number', required: false }),
+      chooser,
+    ],
+    t('Save'),
+    async ({ price, more, listed, ...texts }) => {
+      if (listing)
+        await gavel.command(`/api/shop/items/${item.id}/edit`, { ...textsIn(texts), listed: Boolean(listed) });
+      if (price)
+        await gavel.command(`/api/shop/items/${item.id}/price`, { price: priceIn(price, item.price.currency) });
+      if (Number(more)) await gavel.command(`/api/shop/items/${item.id}/units`, { difference: Number(more) });
+      await upload(item.id, chooser);
+    },
+  );
 }
 
 /** @param {Api['Purchase']} order @param {string} [seller] for an admin, who sees the items of all sellers */
-const ship = (order, seller) => ask(t('Order {0}', order.number), [field(t('Carrier and tracking number (optional)'), { name: 'tracking', maxlength: 200, required: false })],
-  t('Mark as shipped'), ({ tracking }) => gavel.command(`/api/shop/sold/${order.number}/ship`, { tracking: tracking.trim(), seller }));
+const ship = (order, seller) =>
+  ask(
+    t('Order {0}', order.number),
+    [field(t('Carrier and tracking number (optional)'), { name: 'tracking', maxlength: 200, required: false })],
+    t('Mark as shipped'),
+    ({ tracking }) => gavel.command(`/api/shop/sold/${order.number}/ship`, { tracking: tracking.trim(), seller }),
+  );
 
 /** The orders that are not shipped come first. */
 async function drawOrders() {
   /** @type {Api['Purchase'][]} */
-  const orders = (await listed('/api/shop/sold', 'purchases', 'before')).filter(({ state }) => state === 'paid' || state === 'done');
+  const orders = (await listed('/api/shop/sold', 'purchases', 'before')).filter(
+    ({ state }) => state === 'paid' || state === 'done',
+  );
   const deliveries = await deliveriesOf(orders);
   const sellersOf = (/** @type {Api['Purchase']} */ order) => [...new Set(order.lines.map(line => line.seller))];
-  const waitingFor = (/** @type {Api['Purchase']} */ order) => sellersOf(order).filter(seller => deliveries.get(order.number)?.shipments.every(one => one.seller !== seller));
+  const waitingFor = (/** @type {Api['Purchase']} */ order) =>
+    sellersOf(order).filter(seller => deliveries.get(order.number)?.shipments.every(one => one.seller !== seller));
   const isOpen = (/** @type {Api['Purchase']} */ order) => waitingFor(order).length > 0;
   $('ordered').hidden = !orders.length;
-  fill($('orders'), ...[...orders.filter(isOpen), ...orders.filter(order => !isOpen(order))].map(order => el('li.row',
-    el('span.small', `${t('Order {0}', order.number)}, ${order.buyer}, ${date(order.made)}`), el('span.fig', money(order.total, true)),
-    ...order.lines.map(({ units, name }) => el('span.line.serif', `${units} × ${name}`)), ...deliveryLines(deliveries.get(order.number)),
-    isOpen(order) && el('span.line', ...waitingFor(order).map(seller => sellersOf(order).length > 1
-      ? button('button', `${t('Mark as shipped')}: ${seller}`, () => ship(order, seller).then(drawOrders))
-      : button('button', t('Mark as shipped'), () => ship(order).then(drawOrders)))))));
+  fill(
+    $('orders'),
+    ...[...orders.filter(isOpen), ...orders.filter(order => !isOpen(order))].map(order =>
+      el(
+        'li.row',
+        el('span.small', `${t('Order {0}', order.number)}, ${order.buyer}, ${date(order.made)}`),
+        el('span.fig', money(order.total, true)),
+        ...order.lines.map(({ units, name }) => el('span.line.serif', `${units} × ${name}`)),
+        ...deliveryLines(deliveries.get(order.number)),
+        isOpen(order) &&
+          el(
+            'span.line',
+            ...waitingFor(order).map(seller =>
+              sellersOf(order).length > 1
+                ? button('button', `${t('Mark as shipped')}: ${seller}`, () => ship(order, seller).then(drawOrders))
+                : button('button', t('Mark as shipped'), () => ship(order).then(drawOrders)),
+            ),
+          ),
+      ),
+    ),
+  );
 }
 
 /** @param {() => Promise<unknown>} onchange */
@@ -91,10 +165,18 @@ export async function drawOwnItems(onchange) {
   // What everybody sees is up to a quarter of a second old.
   const again = () => setTimeout(() => Promise.all([drawOwnItems(onchange), onchange()]), 300);
   $('offer').onclick = () => offer().then(again);
-  const items = await listed('/api/shop/managed', 'items', 'from')
-    .catch(() => listed(`/api/shop/sellers/${encodeURIComponent(seller)}`, 'items', 'from'));  // For a cluster that is not upgraded.
+  const items = await listed('/api/shop/managed', 'items', 'from').catch(() =>
+    listed(`/api/shop/sellers/${encodeURIComponent(seller)}`, 'items', 'from'),
+  ); // For a cluster that is not upgraded.
   const listings = await listingsOf(items);
-  fill($('own'), ...items.map(item => rowOf(listings.get(item.id)?.listed === false ? { ...item, name: t('{0} (delisted)', item.name) } : item,
-    button('button', t('Edit'), () => change(item, listings.get(item.id)).then(again)))));
+  fill(
+    $('own'),
+    ...items.map(item =>
+      rowOf(
+        listings.get(item.id)?.listed === false ? { ...item, name: t('{0} (delisted)', item.name) } : item,
+        button('button', t('Edit'), () => change(item, listings.get(item.id)).then(again)),
+      ),
+    ),
+  );
   await drawOrders();
 }
