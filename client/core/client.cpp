@@ -513,8 +513,9 @@ void Client::complete(CallId id, Outcome&& outcome) {
   effects_.emplace_back(Completed{id, std::move(outcome)});
 }
 
-void Client::fail_with(const Call& call, OutcomeKind kind, std::string message, bool needs_log_in) {
+void Client::fail_with(const Call& call, OutcomeKind kind, std::string message, bool needs_log_in, std::string code) {
   Outcome outcome;
+  outcome.code = std::move(code);
   outcome.needs_log_in = needs_log_in;
   outcome.kind = kind;
   outcome.session = call.session;
@@ -707,7 +708,7 @@ void Client::on(TimePoint now, wire::Answer& answer) {
     case wire::AnswerStatus::needs_log_in:
       --call->uncertain;
       if (call->once() && call->uncertain > 0) return fail_with(*call, OutcomeKind::unknown, answer.message);
-      return fail_with(*call, OutcomeKind::forbidden, answer.message, needs_log_in(answer, level()));
+      return fail_with(*call, OutcomeKind::forbidden, answer.message, needs_log_in(answer, level()), answer.code);
     case wire::AnswerStatus::lost:
       return again_after(options_.retry_pause);
   }

@@ -183,7 +183,8 @@ class Client {
   void send_gathered();
   void forget_gathered();
   void complete(CallId id, Outcome&& outcome);
-  void fail_with(const Call& call, OutcomeKind kind, std::string message, bool needs_log_in = false);
+  void fail_with(const Call& call, OutcomeKind kind, std::string message, bool needs_log_in = false,
+                 std::string code = {});
   /// Completes the commands that wait for a session in the group.
   void fail_waiting(GroupId group, OutcomeKind kind, const std::string& message);
 

@@ -77,6 +77,8 @@ struct Outcome {
   bool session_over = false;
   /// The request was forbidden because the visitor is not logged in.
   bool needs_log_in = false;
+  /// Why the gateway forbade the request, if it gave a code. A service's code is in `body`.
+  std::string code = {};
 };
 
 /// Leave the present gateway, if any, and connect to this one. What was queued for the former is worthless.

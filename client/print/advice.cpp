@@ -126,6 +126,6 @@ std::string with_advice(const ClusterError& error) {
   return (is_about_option(error.help.remedy) ? "--node " : "") + error.message + advice;
 }
 
-void fail_with(const ClusterError& error) { fail_with(exit_for(error.kind), with_advice(error)); }
+void fail_with(const ClusterError& error) { fail_with(exit_for(error.kind), with_advice(error), error.code); }
 
 }  // namespace gavel::cli

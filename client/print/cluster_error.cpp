@@ -5,6 +5,9 @@ namespace gavel::cli {
 Failed::~Failed() = default;
 
 Failed fail(ErrorKind kind, std::string message, Help help) { return {{kind, std::move(message), std::move(help)}}; }
+Failed fail(RefusalCode code, ErrorKind kind, std::string message, Help help) {
+  return {with_code(code, ClusterError{kind, std::move(message), std::move(help)})};
+}
 Failed fail(const ClusterError& error) { return {error}; }
 
 ClusterResult<void>::ClusterResult() = default;

@@ -80,6 +80,8 @@ struct ClusterError {
   /// Under which a command went out whose outcome is unknown.
   SessionId session = {};
   RequestNumber number = {};
+  /// The stable code of a refusal (refusal_code.hpp). Empty if `kind` is all that is known.
+  std::string code = {};
 };
 
 /// What fail() returns. It converts to any ClusterResult.
@@ -89,6 +91,7 @@ struct Failed {
 };
 using gavel::fail;
 Failed fail(ErrorKind kind, std::string message, Help help = {});
+Failed fail(RefusalCode code, ErrorKind kind, std::string message, Help help = {});
 Failed fail(const ClusterError& error);
 
 /// A value or a ClusterError, with the interface of tl::expected. The clients have about a hundred result types, and

@@ -22,8 +22,12 @@ enum class Exit : int {
 struct Failure {
   Exit code = Exit::internal;
   std::string message;
+  /// The stable code of a refusal. Empty if the exit code is all that is known.
+  std::string refusal = {};
 };
 
-[[noreturn]] inline void fail_with(Exit code, std::string message) { throw Failure{code, std::move(message)}; }
+[[noreturn]] inline void fail_with(Exit code, std::string message, std::string refusal = {}) {
+  throw Failure{code, std::move(message), std::move(refusal)};
+}
 
 }  // namespace gavel::cli

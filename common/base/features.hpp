@@ -14,6 +14,7 @@ enum class Feature : Level {
   account_safeguards = 4,  ///< Verified address changes, security notices, and protection of the last admin.
   large_catalogues = 4,    ///< More photographs, longer descriptions and larger imports.
   mail_pauses = 4,         ///< Trouble with the house's mail account pauses the sender.
+  refusal_codes = 4,       ///< A refusal has a stable code in addition to its verdict.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }

@@ -5,6 +5,8 @@
 #include <tl/expected.hpp>
 #include <utility>
 
+#include "common/base/refusal_code.hpp"
+
 namespace gavel {
 
 /// The class of a failure. Code that reacts to a failure branches on this, never on the message.
@@ -21,6 +23,8 @@ struct Error {
   /// For people: what failed, why, and what to do next. The wording may change between releases.
   std::string message;
   ErrorCode code = ErrorCode::unspecified;
+  /// Set if the failure is the reason to refuse a request.
+  RefusalCode refusal = {};
 };
 
 template <class T>
@@ -29,6 +33,19 @@ using Result = tl::expected<T, Error>;
 inline tl::unexpected<Error> fail(std::string message) { return tl::unexpected<Error>(Error{std::move(message)}); }
 inline tl::unexpected<Error> fail(ErrorCode code, std::string message) {
   return tl::unexpected<Error>(Error{std::move(message), code});
+}
+
+/// A failure that refuses a request.
+inline tl::unexpected<Error> fail(RefusalCode refusal, std::string message, ErrorCode code = ErrorCode::unspecified) {
+  return tl::unexpected<Error>(Error{std::move(message), code, refusal});
+}
+
+/// The reply that refuses a request because of `error`.
+template <class Refusal>
+Refusal refusal_from(const Error& error) {
+  Refusal refusal{};
+  refusal.message = error.message;
+  return with_code(error.refusal, std::move(refusal));
 }
 
 }  // namespace gavel

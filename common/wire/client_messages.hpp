@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/wire/alarm.hpp"
 #include "common/wire/discovery_messages.hpp"
 #include "common/wire/order_messages.hpp"
@@ -154,7 +155,9 @@ struct Answer {
   SessionId session;       ///< `open` only
   Duration retry_after{};  ///< `busy` only
   std::string message;     ///< for people; empty when ok
-  GAVEL_FIELDS(id, status, slot, body, session, retry_after, message);
+  std::string code = {};   ///< See refusal_code.hpp.
+  GAVEL_FIELDS(id, status, slot, body, session, retry_after, message, code);
+  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 8 : 7; }
 };
 
 /// Calls that a client had to make at the same time, in their order: as if each came by itself.

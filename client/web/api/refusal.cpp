@@ -4,8 +4,9 @@
 
 namespace gavel::web {
 
-Response refusal(unsigned status, std::string_view verdict, std::string_view message) {
-  Response response = json_response(text_of({{"verdict", verdict}, {"message", message}}), status);
+Response refusal(unsigned status, std::string_view verdict, std::string_view message, std::string_view code) {
+  Response response = json_response(
+      text_of({{"verdict", verdict}, {"message", message}, {"code", code.empty() ? verdict : code}}), status);
   if (status == 429 || status == 503) response.headers["Retry-After"] = "1";
   if (status == 401) response.headers["WWW-Authenticate"] = "Bearer";
   return response;

@@ -54,8 +54,8 @@ struct Response {
   Fields headers = {};
 };
 Response json_response(std::string json, unsigned status = 200);
-/// `verdict` is for programs, `message` for people.
-Response refusal(unsigned status, std::string_view verdict, std::string_view message);
+/// `verdict` and `code` are for programs, `message` for people. An empty code stands for the verdict.
+Response refusal(unsigned status, std::string_view verdict, std::string_view message, std::string_view code = {});
 
 /// A WebSocket on which the server alone speaks.
 class Channel {

@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/payment.hpp"
 
@@ -154,7 +155,9 @@ struct CardRefused {
   static constexpr std::uint64_t kKind = 7220;
   static constexpr Level kSince = 3;
   std::string message = {};
-  GAVEL_FIELDS(message);
+  std::string code = {};  ///< See refusal_code.hpp.
+  GAVEL_FIELDS(message, code);
+  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 2 : 1; }
 };
 struct CardNow {
   static constexpr std::uint64_t kKind = 7221;

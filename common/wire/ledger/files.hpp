@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/ledger/records.hpp"
 #include "common/wire/people/mail.hpp"
@@ -84,7 +85,9 @@ struct FilingRefused {
   static constexpr Level kSince = 3;
   std::string message = {};
   bool not_found = false;
-  GAVEL_FIELDS(message, not_found);
+  std::string code = {};  ///< See refusal_code.hpp.
+  GAVEL_FIELDS(message, not_found, code);
+  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 3 : 2; }
 };
 struct FileAttached {
   static constexpr std::uint64_t kKind = 7311;

@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/ledger/files.hpp"
 #include "common/wire/ledger/parties.hpp"
@@ -175,7 +176,9 @@ struct Refused {
   static constexpr Level kSince = 3;
   std::string message = {};
   bool not_found = false;
-  GAVEL_FIELDS(message, not_found);
+  std::string code = {};  ///< See refusal_code.hpp.
+  GAVEL_FIELDS(message, not_found, code);
+  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 3 : 2; }
 };
 struct Done {
   static constexpr std::uint64_t kKind = 7031;
@@ -209,7 +212,9 @@ struct Finished {
   std::string refusal = {};     ///< Empty if the request succeeded.
   std::uint32_t first = 0;      ///< As sale::Done::invoice.
   std::uint32_t remaining = 0;  ///< As sale::Done::remaining.
-  GAVEL_FIELDS(refusal, first, remaining);
+  std::string code = {};        ///< See refusal_code.hpp.
+  GAVEL_FIELDS(refusal, first, remaining, code);
+  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 4 : 3; }
 };
 struct Unpaid {
   static constexpr std::uint64_t kKind = 7036;

@@ -103,7 +103,9 @@ struct OfficeRefused {
   static constexpr Level kSince = 3;
   std::string message = {};
   bool not_found = false;
-  GAVEL_FIELDS(message, not_found);
+  std::string code = {};  ///< See refusal_code.hpp.
+  GAVEL_FIELDS(message, not_found, code);
+  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 3 : 2; }
 };
 struct OfficeDone {
   static constexpr std::uint64_t kKind = 7381;

@@ -149,7 +149,9 @@ struct Refused {
   Refusal refusal = Refusal::malformed;
   std::string message = {};
   std::string field = {};  ///< For bad_field: the field's key, such as "email" or "billing_country".
-  GAVEL_FIELDS(refusal, message, field);
+  std::string code = {};   ///< See refusal_code.hpp.
+  GAVEL_FIELDS(refusal, message, field, code);
+  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 4 : 3; }
 };
 /// The people that a command concerned, in its order.
 struct Saved {

@@ -50,10 +50,10 @@ std::pair<Bytes, Bytes> bytes_around_lot() {
   std::size_t lot_begin = 0;
   std::size_t lot_end = 0;
   wire::Writer::append(out, [&](wire::Writer& writer) {
-    const auto& [verdict, slot, ordinal, lot, message, chain] = reply;
+    const auto& [verdict, slot, ordinal, lot, message, chain, code] = reply;
     writer.array(2);
     writer.number(BidReply::kKind);
-    writer.array(wire::fields_at<BidReply>(kLevel));
+    writer.array(wire::fields_at<BidReply>(code.empty() ? BidReply::kSince : kLevel));
     wire::put(writer, verdict);
     wire::put(writer, slot);
     wire::put(writer, ordinal);
@@ -62,6 +62,7 @@ std::pair<Bytes, Bytes> bytes_around_lot() {
     lot_end = writer.size();
     wire::put(writer, message);
     wire::put(writer, chain);
+    if (!code.empty()) wire::put(writer, code);
   });
   if (lot_news != nullptr) write_lot_news(*lot_news, BytesView(out).substr(lot_begin, lot_end - lot_begin));
   return out;

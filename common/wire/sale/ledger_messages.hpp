@@ -47,7 +47,9 @@ struct RequestFinished {
   std::uint32_t remaining = 0;
   std::uint64_t version = 0;  ///< Of the results that the ledger had.
   Digest documents = {};      ///< For Archive: of the documents that were sent with KeepDocuments.
-  GAVEL_FIELDS(ticket, refusal, first, remaining, version, documents);
+  std::string code = {};      ///< See refusal_code.hpp.
+  GAVEL_FIELDS(ticket, refusal, first, remaining, version, documents, code);
+  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 7 : 6; }
   bool operator==(const RequestFinished&) const = default;
 };
 /// The leader records that the ledger has the invoices that the sale issued below level 3.

@@ -12,6 +12,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/sale/ledger_messages.hpp"
 #include "common/wire/sale/mail.hpp"
@@ -342,7 +343,9 @@ struct Refused {
   static constexpr std::uint64_t kKind = 525;
   static constexpr Level kSince = 2;
   std::string message;
-  GAVEL_FIELDS(message);
+  std::string code = {};  ///< See refusal_code.hpp.
+  GAVEL_FIELDS(message, code);
+  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 2 : 1; }
 };
 struct BidReply {
   static constexpr std::uint64_t kKind = 526;
@@ -358,7 +361,9 @@ struct BidReply {
   std::string message;
   /// The lot's proof up to this bid, to be kept (common/sale/proof.hpp); empty: it was not recorded.
   Bytes chain;
-  GAVEL_FIELDS(verdict, slot, ordinal, lot, message, chain);
+  std::string code = {};  ///< See refusal_code.hpp.
+  GAVEL_FIELDS(verdict, slot, ordinal, lot, message, chain, code);
+  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 7 : 6; }
 };
 struct Done {
   static constexpr std::uint64_t kKind = 527;
@@ -371,8 +376,11 @@ struct Done {
   /// Of IssueSettlements: the ledger's ID of the first new one.
   std::uint32_t invoice = 0;
   std::uint32_t remaining = 0;  ///< How many documents the command's limit has left for a later command.
-  GAVEL_FIELDS(verdict, message, lot, paddle, invoice, remaining);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 5 : 6; }
+  std::string code = {};        ///< See refusal_code.hpp.
+  GAVEL_FIELDS(verdict, message, lot, paddle, invoice, remaining, code);
+  static constexpr std::size_t fields_at(Level level) {
+    return level < 3 ? 5 : has(level, Feature::refusal_codes) ? 7 : 6;
+  }
 };
 using Reply = std::variant<Refused, BidReply, Done, Deferred, PeopleFollowed>;
 

@@ -11,6 +11,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/base/ids.hpp"
 #include "common/base/time.hpp"
 #include "common/wire/codec.hpp"
@@ -231,7 +232,9 @@ using Command = std::variant<Enter, Leave, Say, Stay, OpenRoom, Invite, Mute, Ap
 struct Refused {
   static constexpr std::uint64_t kKind = 220;
   std::string message;
-  GAVEL_FIELDS(message);
+  std::string code = {};  ///< See refusal_code.hpp.
+  GAVEL_FIELDS(message, code);
+  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 2 : 1; }
 };
 struct RoomReply {
   static constexpr std::uint64_t kKind = 221;

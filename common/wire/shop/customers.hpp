@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/base/time.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/shop/account.hpp"
@@ -202,7 +203,9 @@ struct Refused {
   Refusal refusal = Refusal::malformed;
   /// What was wrong and what would be right.
   std::string message;
-  GAVEL_FIELDS(refusal, message);
+  std::string code = {};  ///< See refusal_code.hpp.
+  GAVEL_FIELDS(refusal, message, code);
+  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 3 : 2; }
 };
 /// To a node's command, to CreateAccount and to GiveFeedback; `changed` is false for what was known already.
 struct Done {

@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/base/money.hpp"
 #include "common/base/time.hpp"
 #include "common/wire/codec.hpp"
@@ -215,7 +216,9 @@ struct Refused {
   Refusal refusal = Refusal::malformed;
   /// What was wrong and what would be right.
   std::string message;
-  GAVEL_FIELDS(refusal, message);
+  std::string code = {};  ///< See refusal_code.hpp.
+  GAVEL_FIELDS(refusal, message, code);
+  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 3 : 2; }
 };
 /// The item after the command; to AskItem too.
 struct ItemNow {
