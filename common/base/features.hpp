@@ -15,6 +15,12 @@ enum class Feature : Level {
   large_catalogues = 4,    ///< More photographs, longer descriptions and larger imports.
   mail_pauses = 4,         ///< Trouble with the house's mail account pauses the sender.
   refusal_codes = 4,       ///< A refusal has a stable code in addition to its verdict.
+  sale_preparation = 4,    ///< Default and standing terms, editing a draft's lots, and rescheduling.
+  sale_day = 4,            ///< A hammer that can be undone, results that staff enter, and the cashier's desk.
+  blocked_bidders = 4,     ///< Staff can stop a bidder's further bids.
+  bidder_messages = 4,     ///< Payment links, and one summary for a live sale.
+  restore_holds = 4,       ///< Overdue lots and old mail wait for staff after a restore.
+  stored_archives = 4,     ///< Archived sales live in the file store, which protects them.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }
