@@ -56,6 +56,9 @@ endfunction()
 set(standard_headers
     <algorithm> <array> <charconv> <chrono> <concepts> <cstdint> <deque> <functional> <limits> <map> <memory> <optional>
     <set> <span> <sstream> <string> <string_view> <tl/expected.hpp> <type_traits> <unordered_map> <utility> <variant> <vector>)
+if(GAVEL_QUICK)
+  list(PREPEND standard_headers <tools/cmake/strings.hpp>)
+endif()
 
 set(message_headers
     <common/wire/envelope.hpp> <common/wire/family.hpp> <common/wire/sale/messages.hpp> <common/wire/services/auction.hpp>
