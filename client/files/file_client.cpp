@@ -2,11 +2,7 @@
 
 #include <sodium.h>
 
-#include <cerrno>
-#include <filesystem>
-#include <fstream>
 #include <set>
-#include <system_error>
 #include <utility>
 
 #include "client/files/file_link.hpp"
@@ -35,32 +31,6 @@ class RunningHash {
   crypto_hash_sha256_state state_{};
 };
 
-/// A file to upload, which may have to be read more than once.
-struct UploadSource {
-  std::string name;
-  std::uint64_t size = 0;
-  std::function<bool(std::uint64_t offset, Bytes& piece)> fill;
-};
-
-UploadSource source_of(BytesView contents) {
-  return {"the file", contents.size(), [contents](std::uint64_t offset, Bytes& piece) {
-            return contents.copy(piece.data(), piece.size(), offset) == piece.size();
-          }};
-}
-
-ClusterResult<UploadSource> open_source(const std::string& path) {
-  std::error_code error;
-  const auto size = std::filesystem::file_size(path, error);
-  auto file = std::make_shared<std::ifstream>();
-  if (!error) file->open(path, std::ios::binary);
-  if (!error && !*file) error.assign(errno, std::generic_category());
-  if (error) return fail(ErrorKind::misused, "cannot read " + harmless(path) + ": " + error.message());
-  return UploadSource{harmless(path), size, [file](std::uint64_t offset, Bytes& piece) {
-                        file->seekg(static_cast<std::streamoff>(offset));
-                        return file->read(piece.data(), static_cast<std::streamsize>(piece.size())).good();
-                      }};
-}
-
 }  // namespace
 
 files::Hash hash_of_file(BytesView contents) {
@@ -76,15 +46,15 @@ class FileClient::Impl {
   FileLink link;
 
   template <class PutPiece, class Finish>
-  FileReply upload(const UploadSource& source) {
-    if (source.size == 0 || source.size > files::kMaxFileBytes)
+  FileReply upload(BytesView contents) {
+    if (contents.empty() || contents.size() > files::kMaxFileBytes)
       return {{},
-              ClusterError{ErrorKind::misused, "cannot store " + source.name + ": it is " +
-                                                   (source.size == 0 ? "empty" : "larger than 64 MiB")}};
+              ClusterError{ErrorKind::misused, std::string("cannot store the file: it is ") +
+                                                   (contents.empty() ? "empty" : "larger than 64 MiB")}};
     return link.at_any_node([&] {
-      FileReply reply = upload_once<PutPiece, Finish>(source);
+      FileReply reply = upload_once<PutPiece, Finish>(contents);
       for (int attempt = 1; attempt < kAttemptsPerFile && reply.is(files::Problem::start_again); ++attempt)
-        reply = upload_once<PutPiece, Finish>(source);
+        reply = upload_once<PutPiece, Finish>(contents);
       return reply;
     });
   }
@@ -133,25 +103,22 @@ class FileClient::Impl {
 
  private:
   template <class PutPiece, class Finish>
-  FileReply upload_once(const UploadSource& source) {
+  FileReply upload_once(BytesView contents) {
     const Bytes id = bus::random_bytes(files::kUploadIdBytes);
     RunningHash hash;
-    for (std::uint64_t offset = 0; offset < source.size;) {
+    for (std::uint64_t offset = 0; offset < contents.size();) {
       // The first piece travels alone, because it shows whether this node can use the store.
       const std::size_t count = offset == 0 ? 1 : kPiecesInFlight;
       std::vector<Bytes> requests;
-      while (requests.size() < count && offset < source.size) {
-        PutPiece put{
-            {id, offset, Bytes(std::min<std::uint64_t>(files::kUploadPieceBytes, source.size - offset), '\0')}};
-        if (!source.fill(offset, put.piece.bytes))
-          return {{}, ClusterError{ErrorKind::internal, "cannot read " + source.name + " to its end"}};
+      while (requests.size() < count && offset < contents.size()) {
+        const PutPiece put{{id, offset, Bytes(contents.substr(offset, files::kUploadPieceBytes))}};
         hash.add(put.piece.bytes);
         offset += put.piece.bytes.size();
         requests.push_back(wire::encode_as<files::Request>(put));
       }
       if (FileReply reply = link.ask_all(std::move(requests)); reply.error) return reply;
     }
-    return link.ask(Finish{{id, source.size, hash.finish()}});
+    return link.ask(Finish{{id, contents.size(), hash.finish()}});
   }
 };
 
@@ -177,33 +144,16 @@ ClusterResult<void> success_of(const FileReply& reply) {
 
 }  // namespace
 
-ClusterResult<files::Receipt> FileClient::put_file(const std::string& path) {
-  const auto source = open_source(path);
-  if (!source) return fail(source.error());
-  return receipt_in(impl_->upload<files::PutPiece, files::FinishPut>(*source));
-}
-
 ClusterResult<files::Receipt> FileClient::put(BytesView contents) {
-  return receipt_in(impl_->upload<files::PutPiece, files::FinishPut>(source_of(contents)));
+  return receipt_in(impl_->upload<files::PutPiece, files::FinishPut>(contents));
 }
 
 ClusterResult<files::Receipt> FileClient::put_as_operator(BytesView contents) {
-  return receipt_in(impl_->upload<files::RestoreFilePiece, files::FinishRestore>(source_of(contents)));
-}
-
-ClusterResult<void> FileClient::restore_file(const std::string& path) {
-  const auto source = open_source(path);
-  if (!source) return fail(source.error());
-  return success_of(impl_->upload<files::RestoreFilePiece, files::FinishRestore>(*source));
+  return receipt_in(impl_->upload<files::RestoreFilePiece, files::FinishRestore>(contents));
 }
 
 ClusterResult<void> FileClient::restore(BytesView contents) {
-  return success_of(impl_->upload<files::RestoreFilePiece, files::FinishRestore>(source_of(contents)));
-}
-
-ClusterResult<void> FileClient::may_get(const files::Owner& owner, const files::Hash& hash) {
-  if (const auto permit = impl_->permit(owner, hash); !permit) return fail(permit.error());
-  return {};
+  return success_of(impl_->upload<files::RestoreFilePiece, files::FinishRestore>(contents));
 }
 
 ClusterResult<void> FileClient::get(const files::Owner& owner, const files::Hash& hash, const Sink& sink) {

@@ -36,12 +36,9 @@ class FileClient {
   void act_for(std::optional<wire::Visitor> visitor);
 
   /// Returns once the file is durable. Requires the role seller or house where accounts are required.
-  ClusterResult<files::Receipt> put_file(const std::string& path);
   ClusterResult<files::Receipt> put(BytesView contents);
 
-  /// Succeeds if `owner` refers to the file and the caller may see it. Otherwise the error is `not_found`. It does not
-  /// use the store, so a cache can call it before it serves a file.
-  ClusterResult<void> may_get(const files::Owner& owner, const files::Hash& hash);
+  /// Fails with `not_found` unless `owner` refers to the file and the caller may see it.
   ClusterResult<void> get(const files::Owner& owner, const files::Hash& hash, const Sink& sink);
   ClusterResult<Bytes> get(const files::Owner& owner, const files::Hash& hash);
 
@@ -52,7 +49,6 @@ class FileClient {
   /// As put(), and needs no login.
   ClusterResult<files::Receipt> put_as_operator(BytesView contents);
   ClusterResult<void> restore(BytesView contents);
-  ClusterResult<void> restore_file(const std::string& path);
   /// Every stored file, ordered by hash. Empty if the cluster has no store yet, or runs release 1.0.0.
   ClusterResult<std::vector<files::Entry>> list(Store store = Store::current);
   /// The files that a group refers to, ascending. It reflects every command that was acknowledged before the call.

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <array>
 
+#include "common/base/escape.hpp"
+
 namespace gavel::office {
 namespace {
 
@@ -51,21 +53,14 @@ footer { border-color: #cfd6d3; font-size: 8.5pt }
 @media print { body, section + section { margin: 0; padding: 0 } }
 )";
 
-std::string as_html(std::string_view text) {
-  std::string html;
-  for (const char& c : text)
-    html += c == '&' ? "&amp;" : c == '<' ? "&lt;" : c == '"' ? "&quot;" : std::string_view(&c, 1);
-  return html;
-}
-
 /// Returns nothing for an element without contents. `tag` may include attributes.
 std::string element(const std::string& tag, const std::string& html) {
   return html.empty() ? "" : '<' + tag + '>' + html + "</" + tag.substr(0, tag.find(' ')) + '>';
 }
 
-std::string language_attribute(const std::string& code) { return " lang=\"" + as_html(code) + "\">\n"; }
+std::string language_attribute(const std::string& code) { return " lang=\"" + html_escaped(code) + "\">\n"; }
 
-std::string image(const std::string& url) { return "<img alt=\"\" src=\"" + as_html(url) + "\">"; }
+std::string image(const std::string& url) { return "<img alt=\"\" src=\"" + html_escaped(url) + "\">"; }
 
 /// Browsers detect the format from the bytes.
 std::string embedded_image(const Bytes& picture) {
@@ -79,13 +74,13 @@ std::string embedded_image(const Bytes& picture) {
 std::string facts_html(const std::vector<Fact>& facts) {
   std::string html;
   for (const Fact& fact : facts)
-    html += "<div><dt>" + as_html(fact.label) + "</dt><dd>" +
-            (fact.is_bold ? element("b", as_html(fact.value)) : as_html(fact.value)) + "</dd></div>";
+    html += "<div><dt>" + html_escaped(fact.label) + "</dt><dd>" +
+            (fact.is_bold ? element("b", html_escaped(fact.value)) : html_escaped(fact.value)) + "</dd></div>";
   return html;
 }
 
 std::string cell_html(const TableCell& cell) {
-  const std::string text = as_html(cell.text) + element("small", as_html(cell.note));
+  const std::string text = html_escaped(cell.text) + element("small", html_escaped(cell.note));
   const std::string picture = cell.picture_url.empty() ? embedded_image(cell.picture) : image(cell.picture_url);
   return picture.empty() ? text : element("div", picture + element("span", text));
 }
@@ -98,7 +93,7 @@ std::string table_html(const std::string& tag, const PrintedTable& table) {
   };
   std::string html;
   for (std::size_t i = 0; i < table.columns.size(); ++i)
-    html.append("<th").append(attributes(i)).append(as_html(table.columns[i].heading));
+    html.append("<th").append(attributes(i)).append(html_escaped(table.columns[i].heading));
   html = element("thead", element("tr", html));
   for (const TableRow& row : table.rows) {
     std::string cells;
@@ -111,31 +106,31 @@ std::string table_html(const std::string& tag, const PrintedTable& table) {
 
 std::string head_html(const Document& document) {
   const Brand& brand = document.brand;
-  const std::string name = element("b", as_html(brand.name)) + element("small", as_html(brand.tagline));
+  const std::string name = element("b", html_escaped(brand.name)) + element("small", html_escaped(brand.tagline));
   std::string blocks;
   for (const AddressBlock& block : document.addresses)
-    blocks += element("address", element("small", as_html(block.caption)) + element("b", as_html(block.name)) + '\n' +
-                                     as_html(block.lines));
+    blocks += element("address", element("small", html_escaped(block.caption)) +
+                                     element("b", html_escaped(block.name)) + '\n' + html_escaped(block.lines));
   return element("header", element("div", embedded_image(brand.logo) + element("span", name)) +
-                               element("h1", as_html(document.title()))) +
+                               element("h1", html_escaped(document.title()))) +
          '\n' + element("div class=columns", blocks + element("dl", facts_html(document.facts))) +
-         element("p", as_html(document.above));
+         element("p", html_escaped(document.above));
 }
 
 std::string closing_html(const Document& document) {
   std::string summary = table_html("table", document.summary);
-  for (const std::string& note : document.notes) summary += element("p", element("small", as_html(note)));
+  for (const std::string& note : document.notes) summary += element("p", element("small", html_escaped(note)));
   std::string totals = facts_html(document.totals);
   if (!document.result.value.empty())
-    totals += element("div class=result",
-                      element("dt", as_html(document.result.label) + element("small", as_html(document.result_note))) +
-                          element("dd", as_html(document.result.value)));
+    totals += element("div class=result", element("dt", html_escaped(document.result.label) +
+                                                            element("small", html_escaped(document.result_note))) +
+                                              element("dd", html_escaped(document.result.value)));
   std::string panels;
   for (const Panel& panel : document.panels)
-    panels += element("div", element("h2", as_html(panel.heading)) + element("dl", facts_html(panel.facts)) +
-                                 element("p", as_html(panel.text)));
+    panels += element("div", element("h2", html_escaped(panel.heading)) + element("dl", facts_html(panel.facts)) +
+                                 element("p", html_escaped(panel.text)));
   return element("div class=columns", "<div>" + summary + "</div>" + element("dl", totals)) + '\n' +
-         element("div class=\"columns panels\"", panels) + element("footer", as_html(document.footer));
+         element("div class=\"columns panels\"", panels) + element("footer", html_escaped(document.footer));
 }
 
 }  // namespace
@@ -154,7 +149,7 @@ std::string html_page(std::string_view title, std::span<const Document> document
   const std::string first = documents.empty() ? "en" : documents.front().language;
   std::string html = "<!doctype html>\n<html" + language_attribute(first) +
                      "<meta charset=utf-8>\n<meta name=viewport content=\"width=device-width\">\n<title>" +
-                     as_html(title) + "</title>\n<style>" + kPrintStyle + "</style>\n";
+                     html_escaped(title) + "</title>\n<style>" + kPrintStyle + "</style>\n";
   for (const Document& one : documents) html += html_section(one);
   return html;
 }

@@ -113,7 +113,7 @@ bool make_private(const std::string& path) {
 }
 
 std::shared_ptr<const order::StateCopy> copy_out(const std::string& from, std::shared_ptr<PageChecksums> checksums,
-                                                 RowCheck rows_match, std::string to, Worker& worker) {
+                                                 RowCheck rows_match, std::string to, WorkerPool& worker) {
   auto connection = open(from, SQLITE_OPEN_READONLY, checksums->vfs().c_str());
   const auto* const begin = "BEGIN; SELECT count(*) FROM sqlite_schema";
   if (!connection || sqlite3_exec(connection.get(), begin, nullptr, nullptr, nullptr) != SQLITE_OK) return nullptr;
@@ -142,7 +142,7 @@ bool Incoming::take(std::uint64_t offset, BytesView piece) {
   return true;
 }
 
-std::optional<Digest> Incoming::digest(Worker& worker, const RowCheck& rows_match) {
+std::optional<Digest> Incoming::digest(WorkerPool& worker, const RowCheck& rows_match) {
   if (!std::exchange(asked_, true))
     worker.give([shared = shared_, size = size_, rows_match](const std::stop_token& stop) {
       // The digest is taken last, so it also shows that the recorded pages are the ones that were sent.

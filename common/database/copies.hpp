@@ -11,9 +11,9 @@
 #include "common/base/result.hpp"
 #include "common/database/page_checksums.hpp"
 #include "common/database/verification.hpp"
-#include "common/database/worker.hpp"
 #include "common/order/state_file.hpp"
 #include "common/store/file.hpp"
+#include "common/threads/worker_pool.hpp"
 
 namespace gavel::database {
 
@@ -23,7 +23,7 @@ bool make_private(const std::string& path);
 /// Begins a copy of the last state of the database at `from` that was committed, into a file at `to`, which goes with
 /// the copy. Null if it cannot. A copy that fails verification is never offered, and is reported to `checksums`.
 std::shared_ptr<const order::StateCopy> copy_out(const std::string& from, std::shared_ptr<PageChecksums> checksums,
-                                                 RowCheck rows_match, std::string to, Worker& worker);
+                                                 RowCheck rows_match, std::string to, WorkerPool& worker);
 
 /// A file that arrives in pieces.
 class Incoming {
@@ -34,7 +34,7 @@ class Incoming {
   bool take(std::uint64_t offset, BytesView piece);
   /// Of all that came, once a power cut would not take it; 0: that cannot be. The first question sets `worker` on it.
   /// A file that fails verification cannot be kept either.
-  std::optional<Digest> digest(Worker& worker, const RowCheck& rows_match);
+  std::optional<Digest> digest(WorkerPool& worker, const RowCheck& rows_match);
   /// The page checksums of the file. Null unless it has passed verification.
   std::shared_ptr<PageChecksums> checksums() const { return shared_->done ? shared_->checksums : nullptr; }
 

@@ -19,8 +19,8 @@
 #include "common/base/time.hpp"
 #include "common/database/answers.hpp"
 #include "common/database/copies.hpp"
-#include "common/database/worker.hpp"
 #include "common/order/state_file.hpp"
+#include "common/threads/worker_pool.hpp"
 
 namespace gavel::database {
 
@@ -171,8 +171,8 @@ class StateDatabase final : public order::StateFile {
   std::weak_ptr<const order::StateCopy> last_copy_;
   std::atomic<std::uint64_t> scrubbed_bytes_ = 0;
   std::jthread scrubber_;
-  Worker copier_;  ///< apart, for a copy may take minutes, and the log waits for checkpoints
-  Worker keeper_;
+  WorkerPool copier_;  ///< apart, for a copy may take minutes, and the log waits for checkpoints
+  WorkerPool keeper_;
 };
 
 }  // namespace gavel::database

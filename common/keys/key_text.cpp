@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "common/base/digest.hpp"
+#include "common/base/hex.hpp"
 #include "common/base/print.hpp"
 
 namespace gavel::keys {
@@ -43,16 +44,8 @@ const Kind& kind_of(Holder holder) {
 }
 
 /// Of kKeyBytes.
-std::optional<Bytes> from_hex(const std::string& text) {
-  if (text.size() != 2 * kKeyBytes) return std::nullopt;
-  Bytes out;
-  for (std::size_t i = 0; i < text.size(); i += 2) {
-    unsigned value = 0;
-    const char* const end = text.data() + i + 2;
-    if (std::from_chars(text.data() + i, end, value, 16).ptr != end) return std::nullopt;
-    out += static_cast<char>(value);
-  }
-  return out;
+std::optional<Bytes> key_from_hex(const std::string& text) {
+  return text.size() == 2 * kKeyBytes ? from_hex(text) : std::nullopt;
 }
 
 /// What the checksum is of.
@@ -87,11 +80,11 @@ std::optional<Key> key_in(Holder holder, std::map<std::string, std::string>& val
   const std::string& number = values["door"];
   std::from_chars(number.data(), number.data() + number.size(), door);
   if (door < 1 || door > kDoors) return std::nullopt;
-  const auto secret = from_hex(values["secret"]);
+  const auto secret = key_from_hex(values["secret"]);
   if (holder != Holder::everybody && !secret) return std::nullopt;
   if (holder == Holder::nodes) return key_from(*secret, door);
-  const auto nodes = from_hex(values["nodes"]);
-  const auto beacons = from_hex(values["beacons"]);
+  const auto nodes = key_from_hex(values["nodes"]);
+  const auto beacons = key_from_hex(values["beacons"]);
   if (!nodes || !beacons) return std::nullopt;
   return Key{holder, {*nodes, *beacons, door}, secret.value_or(Bytes())};
 }

@@ -1,6 +1,8 @@
 #include "common/wire/file_messages.hpp"
 
+#include "common/base/hex.hpp"
 #include "common/base/plain_text.hpp"
+#include "common/base/print.hpp"
 
 GAVEL_CODECS(, gavel::files::Request);
 GAVEL_CODECS(, gavel::files::Response);
@@ -46,22 +48,11 @@ std::string problem_with(const Location& location) {
   return {};
 }
 
-std::string to_hex(const Hash& hash) {
-  std::string text;
-  for (const char letter : hash) {
-    const auto byte = static_cast<unsigned char>(letter);
-    text += kHexDigits[byte >> 4U];
-    text += kHexDigits[byte & 15U];
-  }
-  return text;
-}
+std::string to_hex(const Hash& hash) { return in_hex(hash); }
 
 std::optional<Hash> hash_from_hex(std::string_view text) {
   if (text.size() != 2 * kHashBytes || text.find_first_not_of(kHexDigits) != std::string_view::npos) return {};
-  Hash hash;
-  for (std::size_t i = 0; i < text.size(); i += 2)
-    hash += static_cast<char>(kHexDigits.find(text[i]) * 16 + kHexDigits.find(text[i + 1]));
-  return hash;
+  return from_hex(text);
 }
 
 }  // namespace gavel::files

@@ -4,5 +4,5 @@ find_package(OpenSSL REQUIRED)
 find_package(Threads REQUIRED)
 
 gavel_library(gavel_file_store .)
-target_link_libraries(gavel_file_store PUBLIC gavel_wire PRIVATE gavel_bus gavel_store CURL::libcurl OpenSSL::Crypto pugixml
-                                                               Threads::Threads)
+target_link_libraries(gavel_file_store PUBLIC gavel_threads gavel_wire
+                      PRIVATE gavel_bus gavel_store CURL::libcurl OpenSSL::Crypto pugixml Threads::Threads)

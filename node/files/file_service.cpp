@@ -4,11 +4,9 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include <condition_variable>
-#include <deque>
+#include <array>
 #include <mutex>
 #include <system_error>
-#include <thread>
 #include <utility>
 
 #include "common/base/check.hpp"
@@ -29,6 +27,10 @@ constexpr Duration kStopTimeout = 1500ms;
 /// A task that has waited longer fails without being tried, so that a store that hangs builds up no backlog.
 constexpr Duration kQueueTimeout = 20s;
 
+Bytes failure_response(const std::string& reason) {
+  return wire::encode_as<Response>(FileRefused{Problem::failed, reason});
+}
+
 }  // namespace
 
 /// A thread that hangs keeps this alive after the service is gone.
@@ -38,91 +40,68 @@ struct FileService::Shared {
   }
   ~Shared() { ::close(event); }
 
-  void work() {
-    const auto thread = static_cast<id_t>(::gettid());
-    ::setpriority(PRIO_PROCESS, thread, ::getpriority(PRIO_PROCESS, thread) + kWorkerNiceness);
-    TaskRunner runner(paths, uploads, stop);
-    std::unique_lock lock(mutex);
-    for (;;) {
-      changed.wait(lock, [this] { return stop || to_check || !tasks.empty(); });
-      if (stop) return;
-      ++busy;
-      if (const auto location = std::exchange(to_check, std::nullopt)) {
-        lock.unlock();
-        uploads.drop_idle(bus::steady_now());
-        auto result = runner.check(*location);
-        lock.lock();
-        checked.emplace(*location, std::move(result));
-      } else {
-        const auto [task, queued] = std::move(tasks.front());
-        tasks.pop_front();
-        lock.unlock();
-        Bytes response = bus::steady_now() < queued + kQueueTimeout
-                             ? runner.run(task)
-                             : wire::encode_as<Response>(
-                                   FileRefused{Problem::failed, "the file store is too slow, or does not respond"});
-        lock.lock();
-        results.push_back({task.id, std::move(response)});
-        ::eventfd_write(event, 1);
-      }
-      --busy;
-      if (stop) changed.notify_all();
+  /// The calling worker thread's runner. The first call also lowers that thread's priority.
+  TaskRunner& runner() {
+    auto& own = runners.at(WorkerPool::thread_index());
+    if (!own) {
+      const auto thread = static_cast<id_t>(::gettid());
+      ::setpriority(PRIO_PROCESS, thread, ::getpriority(PRIO_PROCESS, thread) + kWorkerNiceness);
+      own = std::make_unique<TaskRunner>(paths, uploads, stop);
     }
+    return *own;
+  }
+
+  void check() {
+    std::unique_lock lock(mutex);
+    const auto location = std::exchange(to_check, std::nullopt);
+    if (!location) return;
+    lock.unlock();
+    uploads.drop_idle(bus::steady_now());
+    auto result = runner().check(*location);
+    lock.lock();
+    checked.emplace(*location, std::move(result));
+  }
+
+  void deliver(host::FileResult result) {
+    const std::lock_guard lock(mutex);
+    results.push_back(std::move(result));
+    ::eventfd_write(event, 1);
   }
 
   const NodePaths paths;
   Uploads uploads;
   const int event = ::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
   std::atomic<bool> stop = false;
+  std::array<std::unique_ptr<TaskRunner>, kWorkerThreads> runners;
 
   std::mutex mutex;  ///< Guards the rest, and is never held during I/O on the store.
-  std::condition_variable changed;
-  std::size_t busy = 0;
-  std::deque<std::pair<host::FileTask, TimePoint>> tasks;
   std::vector<host::FileResult> results;
   std::optional<Location> to_check;
   std::optional<std::pair<Location, Result<void>>> checked;
 };
 
-struct FileService::Threads {
-  std::vector<std::thread> all;
-};
-
 FileService::FileService(std::string data_directory, std::string s3_credentials)
     : shared_(std::make_shared<Shared>(NodePaths{std::move(data_directory), std::move(s3_credentials)})),
-      threads_(std::make_unique<Threads>()) {}
+      workers_(kWorkerThreads) {}
 
 FileService::~FileService() {
-  std::unique_lock lock(shared_->mutex);
   shared_->stop = true;
-  shared_->changed.notify_all();
-  const bool idle = shared_->changed.wait_for(lock, kStopTimeout, [this] { return shared_->busy == 0; });
-  lock.unlock();
-  for (std::thread& thread : threads_->all) idle ? thread.join() : thread.detach();
-}
-
-/// Called with the lock held, after work was added.
-void FileService::start_thread() {
-  const std::size_t wanted = shared_->busy + shared_->tasks.size() + (shared_->to_check ? 1 : 0);
-  try {
-    if (threads_->all.size() < std::min(wanted, kWorkerThreads))
-      threads_->all.emplace_back([shared = shared_] { shared->work(); });
-  } catch (const std::system_error& error) {
-    if (!threads_->all.empty()) return shared_->changed.notify_one();
-    // The node keeps serving bids, and tries again with the next task.
-    const FileRefused refusal{Problem::failed,
-                              std::string("cannot start a thread for the file store: ") + error.what()};
-    for (const auto& [task, queued] : std::exchange(shared_->tasks, {}))
-      shared_->results.push_back({task.id, wire::encode_as<Response>(refusal)});
-    ::eventfd_write(shared_->event, 1);
-  }
-  shared_->changed.notify_one();
+  workers_.stop_within(kStopTimeout);
 }
 
 void FileService::give(host::FileTask task) {
-  const std::lock_guard lock(shared_->mutex);
-  shared_->tasks.emplace_back(std::move(task), bus::steady_now());
-  start_thread();
+  const auto id = task.id;
+  const TimePoint deadline = bus::steady_now() + kQueueTimeout;
+  try {
+    workers_.give([shared = shared_, queued = std::move(task), deadline](const std::stop_token& /*stop*/) {
+      shared->deliver({queued.id, bus::steady_now() < deadline
+                                      ? shared->runner().run(queued)
+                                      : failure_response("the file store is too slow, or does not respond")});
+    });
+  } catch (const std::system_error& error) {
+    // The node keeps serving bids, and tries again with the next task.
+    shared_->deliver({id, failure_response(std::string("cannot start a thread for the file store: ") + error.what())});
+  }
 }
 
 int FileService::fd() const { return shared_->event; }
@@ -167,7 +146,11 @@ std::optional<std::string> FileService::watch(TimePoint now, const Setting& sett
     checking_ = true;
     check_began_ = now;
     shared_->to_check = location;
-    start_thread();
+    try {
+      workers_.give_first([shared = shared_](const std::stop_token& /*stop*/) { shared->check(); });
+    } catch (const std::system_error& error) {
+      shared_->checked.emplace(location, fail(ErrorCode::io, std::string("cannot start a thread: ") + error.what()));
+    }
   }
   if (had_problem == !problem_.empty()) return {};
   return had_problem ? "the problem with the file store has ended" : problem_;

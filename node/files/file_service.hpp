@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "common/base/time.hpp"
+#include "common/threads/worker_pool.hpp"
 #include "node/host/file_task.hpp"
 
 namespace gavel::wire {
@@ -38,11 +39,9 @@ class FileService {
 
  private:
   struct Shared;
-  struct Threads;
-  void start_thread();
 
   std::shared_ptr<Shared> shared_;
-  std::unique_ptr<Threads> threads_;
+  WorkerPool workers_;
 
   std::optional<Location> watched_;
   TimePoint check_began_ = kLongAgo;

@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "common/database/page_checksums.hpp"
-#include "common/database/worker.hpp"
+#include "common/threads/worker_pool.hpp"
 #include "common/wire/shop/rows.hpp"
 
 namespace SQLite {
@@ -33,7 +33,7 @@ class RowCount {
   struct Running;
   std::shared_ptr<Running> running_;
   std::deque<std::pair<std::uint64_t, rows::RowsNow>> known_;
-  database::Worker worker_;  ///< last, so that it ends first
+  WorkerPool worker_;  ///< last, so that it ends first
 };
 
 }  // namespace gavel::host

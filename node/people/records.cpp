@@ -117,7 +117,6 @@ struct Records::Tables {
         counts(database, sum),
         address_check(database, sum),
         by_account(database, "WHERE account = ?"),
-        by_email(database, "WHERE email_key = ? ORDER BY id"),
         by_state(database, "WHERE state = ? ORDER BY id"),
         page(database, "WHERE id > ? AND +state != ? ORDER BY id LIMIT ?"),
         oldest_updates(database, "ORDER BY version LIMIT ?") {}
@@ -138,7 +137,6 @@ struct Records::Tables {
   shop::Table<PeopleCountsRow> counts;
   shop::Table<AddressCheckRow> address_check;
   shop::Selection<PersonRow> by_account;
-  shop::Selection<PersonRow> by_email;
   shop::Selection<PersonRow> by_state;
   shop::Selection<PersonRow> page;
   shop::Selection<AccountUpdateRow> oldest_updates;
@@ -161,11 +159,6 @@ std::optional<Person> Records::find(const PersonRef& ref) const {
 std::optional<Person> Records::of_account(const std::string& account) const {
   const auto row = account.empty() ? std::nullopt : tables_->by_account.first(account);
   return row ? std::optional(person_in(*row)) : std::nullopt;
-}
-
-std::vector<Person> Records::with_email(const std::string& email) const {
-  if (email.empty()) return {};
-  return people_in(tables_->by_email.all(email_key(email)));
 }
 
 std::vector<Person> Records::after(PersonId id, std::size_t limit) const {

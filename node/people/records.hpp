@@ -25,8 +25,6 @@ class Records {
   std::optional<Person> find(PersonId id) const;
   std::optional<Person> find(const PersonRef& ref) const;
   std::optional<Person> of_account(const std::string& account) const;
-  /// Ignores the case of ASCII letters. Several people may share an address. The oldest record comes first.
-  std::vector<Person> with_email(const std::string& email) const;
   /// The people who are not deleted, by ID.
   std::vector<Person> after(PersonId id, std::size_t limit) const;
   std::vector<Person> being_deleted() const;

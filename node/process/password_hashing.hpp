@@ -6,7 +6,7 @@
 #include <mutex>
 #include <vector>
 
-#include "common/database/worker.hpp"
+#include "common/threads/worker_pool.hpp"
 #include "node/host/node_effects.hpp"
 
 namespace gavel::node {
@@ -40,7 +40,7 @@ class PasswordHashing {
   EventDescriptor done_event_;
   std::mutex mutex_;
   std::vector<host::Hashed> done_;
-  database::Worker worker_;  ///< last, so that it ends first
+  WorkerPool worker_;  ///< last, so that it ends first
 };
 
 }  // namespace gavel::node

@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 BASE, WIRE, ORDER, STORE, BUS = "common/base", "common/wire", "common/order", "common/store", "common/bus"
 DATABASE = "common/database"  # a state machine's own file: SQLite
+THREADS = "common/threads"  # the worker pool
 KEYS = "common/keys"  # who is who: libsodium
 HOSTING, GROUP = "common/hosting", "common/group"  # what every host of a replica needs; and a host for services of others
 EXAMPLES = "common/examples"  # built against the installed library
@@ -59,8 +60,9 @@ MAY_INCLUDE = {
     STORE: [BASE],
     BUS: [BASE],
     ARGS: [BASE],
+    THREADS: [BASE],
     KEYS: [BASE, WIRE, BUS],
-    DATABASE: [BASE, WIRE, ORDER, STORE],
+    DATABASE: [THREADS, BASE, WIRE, ORDER, STORE],
     HOSTING: [BASE, WIRE, ORDER, STORE],
     GROUP: [BASE, WIRE, ORDER, STORE, BUS, HOSTING],
     EXAMPLES: [BASE, WIRE, ORDER, GROUP],
@@ -77,7 +79,7 @@ MAY_INCLUDE = {
     SALE_RULES: [BASE, WIRE, SALE_MESSAGES, PEOPLE_MESSAGES, TEXT],
     SALE: [OUTBOX, BASE, WIRE, SALE_MESSAGES, TEXT, SERVICES, ROOMS, AUCTION, SALE_RULES, SHOP_MESSAGES, PEOPLE_MESSAGES,
            LEDGER_MESSAGES, ACCOUNTING, DIRECTORY],
-    HOST: [OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, STORE, DATABASE, HOSTING, TEXT, SERVICES, DIRECTORY, ACCESS],
+    HOST: [THREADS, OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, STORE, DATABASE, HOSTING, TEXT, SERVICES, DIRECTORY, ACCESS],
     ACCESS: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_RULES, TEXT, SERVICES, DIRECTORY, SALE_MESSAGES, PEOPLE_MESSAGES,
              LEDGER_MESSAGES, UNICODE],
     GATEWAY: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, ORDER, STORE, HOSTING, TEXT, SERVICES, DIRECTORY, ACCESS, HOST,
@@ -85,9 +87,9 @@ MAY_INCLUDE = {
     WHOLE: NODE,
     SURVIVOR: [BASE, WIRE, MESSAGES, ORDER, STORE, HOSTING, SERVICES, *SMALL_SERVICES, SALE, HOST, WHOLE, PEOPLE_MESSAGES,
                LEDGER_MESSAGES, LEDGER],
-    FILE_STORE: [BASE, WIRE, STORE, BUS, HOST],
+    FILE_STORE: [THREADS, BASE, WIRE, STORE, BUS, HOST],
     FILE_CLIENT: [BASE, WIRE, MESSAGES, BUS, PRINT, REMOTE],
-    MAIN: NODE + [FILE_STORE, ARGS, BUS, KEYS, DATABASE, SURVIVOR],
+    MAIN: NODE + [THREADS, FILE_STORE, ARGS, BUS, KEYS, DATABASE, SURVIVOR],
     CORE: [BASE, WIRE, MESSAGES],
     # Those after BUS read backups and the data of stopped nodes, as a replica would.
     PRINT: [ARGS, BASE, WIRE, MESSAGES],
@@ -98,10 +100,10 @@ MAY_INCLUDE = {
              LEDGER_MESSAGES, ACCOUNTING],
     CLI: [FILE_CLIENT, ARGS, BASE, WIRE, MESSAGES, SHOP_MESSAGES, CORE, BUS, KEYS, ORDER, TEXT, STORE, SURVIVOR, PRINT, REMOTE,
           SALE_MESSAGES, SALE_RULES, SHEET, OFFICE, PHOTO, PEOPLE_MESSAGES, LEDGER_MESSAGES, ACCOUNTING, UNICODE, TOTP,
-          DOCUMENTS, STAFF],
+          DOCUMENTS, THREADS, STAFF],
     STAFF: [SHOP_MESSAGES, LEDGER_MESSAGES, SALE_RULES, ACCOUNTING, TEXT, BUS, REMOTE, OFFICE, FILE_CLIENT],
     WEB: [FILE_CLIENT, ARGS, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, CORE, PRINT, REMOTE, OFFICE, PHOTO,
-          BUS, KEYS, TOOLS, PEOPLE_MESSAGES, LEDGER_MESSAGES, ACCOUNTING, UNICODE, TOTP, DOCUMENTS, STAFF, SHEET],
+          BUS, KEYS, TOOLS, PEOPLE_MESSAGES, LEDGER_MESSAGES, ACCOUNTING, UNICODE, TOTP, DOCUMENTS, THREADS, STAFF, SHEET],
     PEOPLE_MESSAGES: [BASE, WIRE, MESSAGES],
     LEDGER_MESSAGES: [BASE, WIRE, MESSAGES, SALE_MESSAGES, SHOP_MESSAGES, PEOPLE_MESSAGES],
     UNICODE: [BASE],
@@ -121,7 +123,7 @@ MAY_INCLUDE = {
     "tests/sim": NODE + [CORE, SIM, TOOLS],
     "tests/trace": NODE + [CORE, SIM, "tests/sim"],
     "tests/property": NODE + [FILE_STORE, CORE, SIM, TOOLS, "tests"],
-    "tests": EVERYTHING + [FILE_STORE, FILE_CLIENT, "tests/sim"],
+    "tests": EVERYTHING + [THREADS, FILE_STORE, FILE_CLIENT, "tests/sim"],
 }
 
 # A function of (state, now, event): no socket, no clock, no thread, no randomness of their own.
@@ -144,6 +146,10 @@ KNOWN_TO_HOSTS = re.compile(r".*/services/(directory\w*|catalogue|kinds|service|
 TOP_LEVEL = set("CMakeLists.txt CMakePresets.json Makefile README.md LICENSE common node client tools tests "
                 ".ci .gitignore .clang-format .clang-tidy .editorconfig".split())
 MACHINE_PATH = re.compile(r"(?<![\w./])/([w]ork|[r]oot|[h]ome/\w+)/")
+
+# Levels 2 and 3 were released before features had names. "Above 3" is another way to write level 4.
+LEVEL = r"\b\w*(?:[lL]evel_?|Since)(?:\(\))?"
+LITERAL_LEVEL = re.compile(rf"(?!kLevel = ){LEVEL} (?:(?:[<>]=?|[=!]?=) [4-9]|(?:>|<=) 3)\b")
 
 UNORDERED = r"(?:std::)?unordered_(?:multi)?(?:map|set)\s*<[^;{}()]*>"
 
@@ -220,6 +226,14 @@ def check_unordered(path, text, files):
                             f"'{name}' has no order that replicas share: use a sorted container, or never walk over it")
 
 
+def check_levels(path, text, files):
+    if path.startswith("tests/"):
+        return
+    for match in LITERAL_LEVEL.finditer(text):
+        yield Violation(path, text.count("\n", 0, match.start()) + 1, "literal-level",
+                        "name the feature with has() or level_of() from common/base/features.hpp")
+
+
 def check_header(path, text, files):
     if path.endswith(".hpp"):
         original = files[path]
@@ -245,7 +259,7 @@ def check_tree(files):
         found += check_place(path, original, files)
         if path.endswith((".cpp", ".hpp")):
             code = without_comments(original)
-            for check in (check_includes, check_purity, check_unordered, check_header):
+            for check in (check_includes, check_purity, check_unordered, check_levels, check_header):
                 found += check(path, code, files)
     return found
 

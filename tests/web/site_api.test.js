@@ -211,14 +211,14 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.deepEqual([profile.name, profile.pages], ['Lind & Moor', ['legal']]);
     assert.equal((await get(profile.logo)).headers.get('content-type'), 'image/png');
     assert.match(await textOf('/house.css'), /--house:#123456/);
-    assert.match(await textOf('/legal'), /<p>Moor &#60;GmbH&#62;<br>Hamburg<\/p>\s*<p>HRB 1<\/p>/);
+    assert.match(await textOf('/legal'), /<p>Moor &lt;GmbH&gt;<br>Hamburg<\/p>\s*<p>HRB 1<\/p>/);
     assert.equal(await statusOf('/privacy'), 404);
   });
 
   await claim('a lot\'s page has its title and preview tags, in which the catalogue\'s text stays text', async () => {
     const response = await get('/sales/winter/lots/02');
     const html = await response.text();
-    assert.match(html, /<title>Lot 2, German violin &#60;b&#62;&#34;A&#34;&#60;\/b&#62; {{text}} – Lind &#38; Moor<\/title>/);
+    assert.match(html, /<title>Lot 2, German violin &lt;b&gt;&quot;A&quot;&lt;\/b&gt; {{text}} – Lind &amp; Moor<\/title>/);
     assert.ok(html.includes(`<link rel="canonical" href="${site}/sales/winter/lots/2">`));
     assert.doesNotMatch(html, /<script>alert/);
     assert.equal((await fetch(html.match(/"og:image" content="([^"]+)"/)[1])).headers.get('content-type'), 'image/jpeg');

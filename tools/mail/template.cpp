@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <optional>
 
+#include "common/base/escape.hpp"
+
 namespace gavel::mail {
 namespace {
 
@@ -30,21 +32,6 @@ std::optional<Tag> next_tag(std::string_view source, std::size_t from) {
   return tag;
 }
 
-std::string html_escaped(std::string_view text) {
-  std::string out;
-  for (const char c : text) {
-    const std::string_view entity = c == '&'    ? "&amp;"
-                                    : c == '<'  ? "&lt;"
-                                    : c == '>'  ? "&gt;"
-                                    : c == '"'  ? "&quot;"
-                                    : c == '\'' ? "&#39;"
-                                    : c == '\n' ? "<br>"
-                                                : "";
-    out += entity.empty() ? std::string_view(&c, 1) : entity;
-  }
-  return out;
-}
-
 struct Filler {
   std::string_view source;
   const Values& values;
@@ -64,7 +51,7 @@ struct Filler {
       if (tag->mark == '/') return at;
       const std::string value = value_of(tag->name, lot);
       if (tag->mark == 0) {
-        out += markup == Markup::html ? html_escaped(value) : value;
+        out += markup == Markup::html ? html_escaped(value, "<br>") : value;
       } else if (tag->mark == '#' && tag->name == "lots" && !values.lots.empty()) {
         for (const Fields& each : values.lots) at = fill_section(tag->end, &each, out);
       } else {

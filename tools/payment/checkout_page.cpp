@@ -1,5 +1,6 @@
 #include "tools/payment/checkout_page.hpp"
 
+#include "common/base/escape.hpp"
 #include "common/bus/clock.hpp"
 #include "tools/payment/simulator.hpp"
 
@@ -8,17 +9,6 @@ namespace {
 
 constexpr std::string_view kCheckoutPath = "/checkout/";
 
-std::string escaped(const std::string& text) {
-  std::string out;
-  for (const char c : text) {
-    if (std::string_view("<>&\"'").find(c) == std::string_view::npos)
-      out += c;
-    else
-      out += "&#" + std::to_string(int{c}) + ";";
-  }
-  return out;
-}
-
 std::string page_of(const Entry& entry, const std::string& back) {
   std::string body = "<p>This checkout has closed.</p>";
   if (entry.state == State::approved) body = "<p>Paid.</p>";
@@ -26,14 +16,14 @@ std::string page_of(const Entry& entry, const std::string& back) {
   if (entry.details.open)
     body = R"(<form method="post"><button id="pay" name="do" value="pay">Simulate a payment</button> )"
            R"(<button id="decline" name="do" value="decline">Simulate a decline</button></form>)";
-  if (!back.empty()) body += R"(<p><a id="back" href=")" + escaped(back) + R"(">Back to the site</a></p>)";
+  if (!back.empty()) body += R"(<p><a id="back" href=")" + html_escaped(back) + R"(">Back to the site</a></p>)";
   return R"(<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">)"
          "<title>Simulated checkout</title><style>body{font:1.1rem/1.5 system-ui;max-width:32rem;margin:3rem auto;"
          "padding:0 1rem}button{font:inherit;padding:.6rem 1rem;margin:.2rem 0}</style><main><h1>Simulated "
          "checkout</h1>"
          "<p>This is Gavel's payment simulator. No money moves.</p><p>" +
-         escaped(entry.details.description) + ": <strong>" + format(entry.amount.value_or(Money{})) + "</strong></p>" +
-         body + "</main></html>\n";
+         html_escaped(entry.details.description) + ": <strong>" + format(entry.amount.value_or(Money{})) +
+         "</strong></p>" + body + "</main></html>\n";
 }
 
 }  // namespace

@@ -1,8 +1,6 @@
 // receipt get, verify.
 #include "client/cli/sale/receipts.hpp"
 
-#include <sodium.h>
-
 #include <filesystem>
 
 #include "client/cli/sale/command.hpp"
@@ -11,6 +9,7 @@
 #include "client/remote/private_file.hpp"
 #include "client/remote/state_place.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/base/hex.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/sale/receipt.hpp"
 
@@ -39,14 +38,6 @@ std::string receipt_text(const sale::Receipt& receipt) {
   std::ostringstream text;
   Output(text, Format::json).record(receipt_row(receipt), {});
   return text.str();
-}
-
-Bytes bytes_of_hex(const std::string& digits) {
-  Bytes bytes(digits.size() / 2, '\0');
-  return sodium_hex2bin(reinterpret_cast<unsigned char*>(bytes.data()), bytes.size(), digits.data(), digits.size(),
-                        nullptr, nullptr, nullptr) == 0
-             ? bytes
-             : Bytes();
 }
 
 void get_receipt(Context& context, const TypedWords& typed) {
@@ -110,7 +101,7 @@ sale::Receipt read_receipt(const std::string& file) {
   const Row written = Row::parse(text ? text->utf8 : "", is_flat, false);
   if (!written.is_object() || !written.contains("signed"))
     fail_with(Exit::usage, file + " is not a receipt. Get one with gavel lot receipt get");
-  const wire::Decoded<sale::Answer> message(bytes_of_hex(cell(written["signed"])));
+  const wire::Decoded<sale::Answer> message(from_hex(cell(written["signed"])).value_or(""));
   const auto* receipt = message.get_if<sale::Receipt>();
   if (!receipt || !sale::is_signed(*receipt))
     fail_with(Exit::rejected, file + " failed verification: its signature is invalid");

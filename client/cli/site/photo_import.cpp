@@ -5,15 +5,16 @@
 
 #include <algorithm>
 #include <atomic>
-#include <condition_variable>
+#include <deque>
+#include <future>
 #include <map>
-#include <mutex>
-#include <thread>
+#include <memory>
 
 #include "client/office/import/photo_names.hpp"
 #include "client/photo/storing.hpp"
 #include "client/remote/interrupts.hpp"
 #include "common/sale/lot_number.hpp"
+#include "common/threads/worker_pool.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -45,29 +46,22 @@ struct FileResult {
 };
 
 /// Processes files on one thread for each core, and hands out the results in order.
-class PhotoWorkers {
+class PhotoQueue {
  public:
-  PhotoWorkers(const Settings& settings, std::vector<FileTask> tasks) : tasks_(std::move(tasks)) {
-    for (std::size_t i = 0; i < std::min(usable_cores(), tasks_.size()); ++i)
-      threads_.emplace_back([this, settings] { work(settings); });
+  PhotoQueue(Settings settings, std::vector<FileTask> tasks)
+      : settings_(std::move(settings)), tasks_(std::move(tasks)) {
+    queue_more();
   }
-  ~PhotoWorkers() {
-    {
-      const std::lock_guard lock(mutex_);
-      stopped_ = true;
-    }
-    changed_.notify_all();
-    for (std::thread& thread : threads_) thread.join();
-  }
-  PhotoWorkers(const PhotoWorkers&) = delete;
-  PhotoWorkers& operator=(const PhotoWorkers&) = delete;
+  ~PhotoQueue() { stopped_ = true; }
+  PhotoQueue(const PhotoQueue&) = delete;
+  PhotoQueue& operator=(const PhotoQueue&) = delete;
 
   FileResult next() {
-    std::unique_lock lock(mutex_);
-    while (!interrupted() && !results_.contains(taken_)) changed_.wait_for(lock, 100ms);
+    while (!interrupted() && results_.front().wait_for(100ms) != std::future_status::ready) continue;
     if (interrupted()) return {.error = {ErrorKind::interrupted, "the import was interrupted"}};
-    FileResult result = std::move(results_.extract(taken_++).mapped());
-    changed_.notify_all();
+    FileResult result = results_.front().get();
+    results_.pop_front();
+    queue_more();
     return result;
   }
 
@@ -78,24 +72,30 @@ class PhotoWorkers {
   using RecentCopies = std::map<Bytes, photo::Scaled>;
   static constexpr std::size_t kMaxRecentCopies = 8;
 
-  void work(const Settings& settings) {
-    FileClient files(settings);
+  struct ThreadState {
+    std::unique_ptr<FileClient> files;
     RecentCopies recent;
-    std::unique_lock lock(mutex_);
-    for (;;) {
-      changed_.wait(lock, [this] { return stopped_ || begun_ < taken_ + kMostAhead; });
-      if (stopped_ || begun_ == tasks_.size()) return;
-      const std::size_t index = begun_++;
-      lock.unlock();
+  };
+
+  void queue_more() {
+    while (queued_ < tasks_.size() && results_.size() < kMostAhead) {
+      const auto result = std::make_shared<std::promise<FileResult>>();
+      results_.push_back(result->get_future());
+      pool_.give([this, result, index = queued_++](const std::stop_token& /*stop*/) {
+        result->set_value(work(tasks_[index]));
+      });
+    }
+  }
+
+  FileResult work(const FileTask& task) {
+    try {
+      ThreadState& own = threads_.at(WorkerPool::thread_index());
+      if (!own.files) own.files = std::make_unique<FileClient>(settings_);
+      return process(task, *own.files, own.recent);
+    } catch (const std::exception& error) {
       FileResult result;
-      try {
-        result = process(tasks_[index], files, recent);
-      } catch (const std::exception& error) {
-        result.error.message = error.what();
-      }
-      lock.lock();
-      results_[index] = std::move(result);
-      changed_.notify_all();
+      result.error.message = error.what();
+      return result;
     }
   }
 
@@ -124,14 +124,13 @@ class PhotoWorkers {
     return result;
   }
 
+  const Settings settings_;
   const std::vector<FileTask> tasks_;
-  std::mutex mutex_;
-  std::condition_variable changed_;
-  std::map<std::size_t, FileResult> results_;
-  std::size_t begun_ = 0;
-  std::size_t taken_ = 0;
+  std::deque<std::future<FileResult>> results_;
+  std::size_t queued_ = 0;
   std::atomic<bool> stopped_ = false;
-  std::vector<std::thread> threads_;
+  std::vector<ThreadState> threads_ = std::vector<ThreadState>(usable_cores());
+  WorkerPool pool_{threads_.size()};
 };
 
 /// At a terminal, one line that is rewritten. Elsewhere, a line every ten seconds, so that a log shows progress too.
@@ -175,7 +174,7 @@ class PhotoImport {
         reason_(std::move(reason)),
         limit_(limit),
         progress_(tasks.size()),
-        workers_(settings, std::move(tasks)) {
+        queue_(settings, std::move(tasks)) {
     progress_.show(0);
   }
 
@@ -186,7 +185,7 @@ class PhotoImport {
     Photos named = wanted.append ? lot.photos : Photos();
     bool keeps_picture = !wanted.replace_picture || lot.terms.picture.empty();
     for (const fs::path& file : wanted.files) {
-      FileResult result = workers_.next();
+      FileResult result = queue_.next();
       if (result.kind == Kind::fatal) stop(result.error);
       keeps_picture = keeps_picture || result.kind == Kind::in_terms || result.kind == Kind::unreadable;
       if (result.kind == Kind::unreadable)
@@ -290,7 +289,7 @@ class PhotoImport {
   PhotoCounts counts_;
   std::size_t done_ = 0;
   PhotoProgress progress_;
-  PhotoWorkers workers_;
+  PhotoQueue queue_;
 };
 
 }  // namespace

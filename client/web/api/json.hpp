@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "common/base/bytes.hpp"
+#include "common/base/hex.hpp"
 #include "common/base/print.hpp"
 #include "common/base/time.hpp"
 
@@ -21,14 +22,6 @@ inline std::string text_of(const Json& json, int indent = -1) {
 }
 
 inline std::int64_t millis_of(WallTime time) { return time.micros / 1000; }
-
-inline std::optional<Bytes> from_hex(std::string_view text) {
-  Bytes out(text.size() / 2, '\0');
-  if (sodium_hex2bin(reinterpret_cast<unsigned char*>(out.data()), out.size(), text.data(), text.size(), nullptr,
-                     nullptr, nullptr) != 0)
-    return {};
-  return out;
-}
 
 template <class Number = std::uint64_t>
 std::optional<Number> number_in(std::string_view text) {

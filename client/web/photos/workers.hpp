@@ -1,42 +1,28 @@
-// Threads for work that blocks, so that the serving thread never waits for it.
+// Connects a worker pool to the server's event loop.
 #pragma once
 
-#include <condition_variable>
-#include <deque>
-#include <mutex>
-#include <thread>
-#include <vector>
+#include <utility>
 
 #include "client/web/http/loop.hpp"
+#include "common/threads/worker_pool.hpp"
 
 namespace gavel::web {
 
-/// Callers bound the queue. Threads start when there is work for them.
 class Workers {
  public:
-  Workers(Loop& loop, std::size_t threads) : loop_(loop), most_threads_(threads) {}
-  Workers(const Workers&) = delete;
-  Workers& operator=(const Workers&) = delete;
-  ~Workers();
+  Workers(Loop& loop, std::size_t threads) : loop_(loop), pool_(threads) {}
 
   /// Calls `work` on a worker thread, and then `done` on the serving thread, which also destroys `done`.
-  void run(Task work, Task done);
+  void run(Task work, Task done) {
+    pool_.give([this, first = std::move(work), then = std::move(done)](const std::stop_token& /*stop*/) mutable {
+      std::exchange(first, {})();
+      loop_.post(std::exchange(then, {}));
+    });
+  }
 
  private:
-  struct Job {
-    Task work;
-    Task done;
-  };
-  void serve();
-
   Loop& loop_;
-  const std::size_t most_threads_;
-  std::mutex mutex_;
-  std::condition_variable changed_;
-  std::deque<Job> jobs_;
-  std::size_t idle_ = 0;
-  bool stopping_ = false;
-  std::vector<std::thread> threads_;
+  WorkerPool pool_;
 };
 
 }  // namespace gavel::web

@@ -4,17 +4,6 @@
 
 namespace gavel::web {
 
-std::string html_escaped(std::string_view text) {
-  std::string html;
-  for (const char c : text) {
-    if (c == '&' || c == '<' || c == '>' || c == '"' || c == '\'')
-      html.append("&#").append(std::to_string(c)).append(";");
-    else
-      html += c;
-  }
-  return html;
-}
-
 std::string html_paragraphs(std::string_view text) {
   std::string html;
   bool in_paragraph = false;

@@ -5,11 +5,10 @@
 #include <string_view>
 
 #include "client/web/http/exchange.hpp"
+#include "common/base/escape.hpp"
 
 namespace gavel::web {
 
-/// The result is safe in an element and in a quoted attribute.
-std::string html_escaped(std::string_view text);
 /// Blank lines separate paragraphs, and other line breaks are kept.
 std::string html_paragraphs(std::string_view text);
 /// Makes JSON safe inside a script element, without changing its value.

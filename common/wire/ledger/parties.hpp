@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/wire/party.hpp"
 
 namespace gavel::ledger {
@@ -12,14 +13,14 @@ namespace gavel::ledger {
 /// A job of the people group. The reply is LinksFollowed.
 struct FollowLinks {
   static constexpr std::uint64_t kKind = 7180;
-  static constexpr Level kSince = 4;
+  static constexpr Level kSince = level_of(Feature::party_ids);
   LinkChanges changes = {};
   GAVEL_FIELDS(changes);
 };
 /// As sale::ConfirmParty, for the documents of an archived sale. The reply is Done or Refused.
 struct ConfirmRecipient {
   static constexpr std::uint64_t kKind = 7181;
-  static constexpr Level kSince = 4;
+  static constexpr Level kSince = level_of(Feature::party_ids);
   std::string sale = {};
   std::uint32_t paddle = 0;
   std::string seller = {};
@@ -29,7 +30,7 @@ struct ConfirmRecipient {
 };
 struct LinksFollowed {
   static constexpr std::uint64_t kKind = 7182;
-  static constexpr Level kSince = 4;
+  static constexpr Level kSince = level_of(Feature::party_ids);
   std::uint64_t version = 0;  ///< The version of the people group that the ledger has reached.
   GAVEL_FIELDS(version);
 };
@@ -37,13 +38,13 @@ struct LinksFollowed {
 /// For admins: the parties to whom a sale has issued documents.
 struct AskRecipients {
   static constexpr std::uint64_t kKind = 7183;
-  static constexpr Level kSince = 4;
+  static constexpr Level kSince = level_of(Feature::party_ids);
   std::string sale = {};
   GAVEL_FIELDS(sale);
 };
 struct Recipients {
   static constexpr std::uint64_t kKind = 7184;
-  static constexpr Level kSince = 4;
+  static constexpr Level kSince = level_of(Feature::party_ids);
   std::vector<SaleParty> parties = {};
   GAVEL_FIELDS(parties);
 };

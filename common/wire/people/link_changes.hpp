@@ -4,13 +4,14 @@
 #include <cstdint>
 #include <variant>
 
+#include "common/base/features.hpp"
 #include "common/wire/party.hpp"
 
 namespace gavel::people {
 
 struct AskLinkChanges {
   static constexpr std::uint64_t kKind = 6800;
-  static constexpr Level kSince = 4;
+  static constexpr Level kSince = level_of(Feature::party_ids);
   std::uint64_t after = 0;
   WallTime accounts_since = {};  ///< Of earlier changes, only merges are listed.
   GAVEL_FIELDS(after, accounts_since);
@@ -20,7 +21,7 @@ using ChangesQuestion = std::variant<AskLinkChanges>;
 /// If there are no further changes, `through` equals `after`.
 struct LinkChangesPage {
   static constexpr std::uint64_t kKind = 6801;
-  static constexpr Level kSince = 4;
+  static constexpr Level kSince = level_of(Feature::party_ids);
   LinkChanges changes = {};
   GAVEL_FIELDS(changes);
 };

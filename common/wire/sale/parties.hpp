@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/wire/party.hpp"
 
 namespace gavel::sale {
@@ -32,7 +33,7 @@ struct Identified {
 /// Staff confirm who a paddle or a seller is. Without a person or an account, it is a typed name.
 struct ConfirmParty {
   static constexpr std::uint64_t kKind = 6300;
-  static constexpr Level kSince = 4;
+  static constexpr Level kSince = level_of(Feature::party_ids);
   std::uint32_t paddle = 0;
   std::string seller = {};
   std::uint64_t person = 0;
@@ -43,20 +44,20 @@ struct ConfirmParty {
 /// A job of the people group. The reply is PeopleFollowed.
 struct FollowPeople {
   static constexpr std::uint64_t kKind = 6301;
-  static constexpr Level kSince = 4;
+  static constexpr Level kSince = level_of(Feature::party_ids);
   LinkChanges changes = {};
   GAVEL_FIELDS(changes);
 };
 /// The leader records the keys of those unconfirmed parties that need no decision by staff.
 struct RecordParties {
   static constexpr std::uint64_t kKind = 6302;
-  static constexpr Level kSince = 4;
+  static constexpr Level kSince = level_of(Feature::party_ids);
   std::vector<SaleParty> parties = {};
   GAVEL_FIELDS(parties);
 };
 struct PeopleFollowed {
   static constexpr std::uint64_t kKind = 6310;
-  static constexpr Level kSince = 4;
+  static constexpr Level kSince = level_of(Feature::party_ids);
   std::uint64_t version = 0;  ///< The version of the people group that the sale has reached.
   GAVEL_FIELDS(version);
 };
@@ -64,13 +65,13 @@ struct PeopleFollowed {
 /// For admins: the paddles in their order, and then the sellers.
 struct AskParties {
   static constexpr std::uint64_t kKind = 6315;
-  static constexpr Level kSince = 4;
+  static constexpr Level kSince = level_of(Feature::party_ids);
   std::uint32_t from = 0;  ///< Skips this many.
   GAVEL_FIELDS(from);
 };
 struct Parties {
   static constexpr std::uint64_t kKind = 6320;
-  static constexpr Level kSince = 4;
+  static constexpr Level kSince = level_of(Feature::party_ids);
   std::vector<SaleParty> parties = {};
   std::uint32_t next = 0;  ///< The `from` of the next page, or 0 if this is the last one.
   GAVEL_FIELDS(parties, next);

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "common/base/features.hpp"
 #include "common/base/level.hpp"
 #include "common/wire/fields.hpp"
 #include "common/wire/party.hpp"
@@ -62,13 +63,13 @@ struct RegistrationRules {
 /// For nodes: which of these names are, or were, exactly the name of an account.
 struct AskNamedAccounts {
   static constexpr std::uint64_t kKind = 4300;
-  static constexpr Level kSince = 4;
+  static constexpr Level kSince = level_of(Feature::party_ids);
   std::vector<std::string> names = {};
   GAVEL_FIELDS(names);
 };
 struct NamedAccounts {
   static constexpr std::uint64_t kKind = 4301;
-  static constexpr Level kSince = 4;
+  static constexpr Level kSince = level_of(Feature::party_ids);
   std::vector<NamedAccount> accounts = {};
   GAVEL_FIELDS(accounts);
 };

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "common/base/time.hpp"
-#include "common/database/worker.hpp"
+#include "common/threads/worker_pool.hpp"
 
 namespace gavel::node {
 
@@ -31,7 +31,7 @@ class TimeNote {
   const WallTime former_;
   WallTime kept_;
   std::future<void> writing_;
-  database::Worker worker_;
+  WorkerPool worker_;
 };
 
 }  // namespace gavel::node

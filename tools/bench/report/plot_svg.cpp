@@ -1,6 +1,7 @@
 #include <array>
 #include <sstream>
 
+#include "common/base/escape.hpp"
 #include "tools/bench/report/axes.hpp"
 
 namespace gavel::bench {
@@ -9,19 +10,6 @@ namespace {
 constexpr double kWidth = 800, kHeight = 480;
 constexpr double kLeft = 70, kRight = 130, kTop = 46, kBottom = 56;
 constexpr std::array<const char*, 6> kColours{"#1b6ca8", "#d9822b", "#b02a37", "#3a7d44", "#6f42c1", "#555555"};
-
-std::string escaped(const std::string& words) {
-  std::string out;
-  for (const char c : words) {
-    if (c == '<')
-      out += "&lt;";
-    else if (c == '&')
-      out += "&amp;";
-    else
-      out += c;
-  }
-  return out;
-}
 
 class Drawing {
  public:
@@ -47,7 +35,7 @@ class Drawing {
 
   void words(double at_x, double at_y, const char* anchor, const std::string& text, const char* colour = "#222222") {
     out_ << "<text x=\"" << at_x << "\" y=\"" << at_y << "\" text-anchor=\"" << anchor << "\" fill=\"" << colour
-         << "\">" << escaped(text) << "</text>\n";
+         << "\">" << html_escaped(text) << "</text>\n";
   }
   void rule(double x1, double y1, double x2, double y2) {
     out_ << "<line x1=\"" << x1 << "\" y1=\"" << y1 << "\" x2=\"" << x2 << "\" y2=\"" << y2

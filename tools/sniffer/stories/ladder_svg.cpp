@@ -1,6 +1,7 @@
 // The ladder as a picture that stands by itself: readable on light and dark pages, with a background of its own.
 #include <algorithm>
 
+#include "common/base/escape.hpp"
 #include "tools/sniffer/stories/ladder_draw.hpp"
 
 namespace gavel::sniffer {
@@ -11,33 +12,11 @@ constexpr int kApart = 230;
 constexpr int kTop = 90;
 constexpr int kStep = 34;
 
-std::string escaped_xml(const std::string& text) {
-  std::string out;
-  for (const char c : text) {
-    switch (c) {
-      case '&':
-        out += "&amp;";
-        break;
-      case '<':
-        out += "&lt;";
-        break;
-      case '>':
-        out += "&gt;";
-        break;
-      case '"':
-        out += "&quot;";
-        break;
-      default:
-        out += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
-    }
-  }
-  return out;
-}
 std::string number(int value) { return std::to_string(value); }
 
 std::string text_at(int x, int y, const std::string& anchor, const std::string& kind, const std::string& text) {
   return "<text x=\"" + number(x) + "\" y=\"" + number(y) + "\" text-anchor=\"" + anchor + "\" class=\"" + kind +
-         "\">" + escaped_xml(text) + "</text>\n";
+         "\">" + html_escaped(text) + "</text>\n";
 }
 std::string line(int x1, int x2, int y, const std::string& kind) {
   return "<line x1=\"" + number(x1) + "\" y1=\"" + number(y) + "\" x2=\"" + number(x2) + "\" y2=\"" + number(y) +
@@ -65,7 +44,7 @@ std::string draw_svg(const Story& story, const Names& names) {
   const int width = kTimeWidth + kApart * static_cast<int>(actors.size()) + 20;
   const int height = kTop + kStep * static_cast<int>(story.steps.size()) + 30;
   std::string out = "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + number(width) + " " + number(height) +
-                    "\" width=\"" + number(width) + "\" role=\"img\">\n<title>" + escaped_xml(story.title) +
+                    "\" width=\"" + number(width) + "\" role=\"img\">\n<title>" + html_escaped(story.title) +
                     "</title>\n" + kStyle + "<rect class=\"paper\" x=\"0\" y=\"0\" width=\"" + number(width) +
                     "\" height=\"" + number(height) + "\" rx=\"6\"/>\n";
   out += text_at(16, 28, "start", "name", story.title);

@@ -220,7 +220,7 @@ TEST_CASE("no text that a user wrote becomes markup in a document") {
   records.lots[0].terms.title = records.lots[0].terms.seller = records.lots[0].terms.picture = markup;
   for (const BookType& type : book_types())
     CHECK_THAT(html_page(markup, documents_of(type.make(records), records, {})),
-               Contains("&quot;>&lt;script>&amp;") && !Contains("<script"));
+               Contains("&quot;&gt;&lt;script&gt;&amp;") && !Contains("<script"));
 }
 
 }  // namespace

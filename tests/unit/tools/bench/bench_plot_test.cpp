@@ -38,7 +38,7 @@ TEST_CASE("plot: the picture has a line and a name for each series, and its word
   CHECK(picture.ends_with("</svg>\n"));
   CHECK(count_of("<polyline", picture) == 2);
   CHECK(count_of("<circle", picture) == 6);
-  CHECK(count_of("bids &lt;3 nodes>", picture) == 1);
+  CHECK(count_of("bids &lt;3 nodes&gt;", picture) == 1);
   CHECK(count_of(">p99</text>", picture) == 1);
 }
 
