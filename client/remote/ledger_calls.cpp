@@ -17,8 +17,6 @@
 namespace gavel::cli {
 namespace {
 
-/// Small enough that the ledger's other work does not wait long.
-constexpr std::uint32_t kDocumentsPerBatch = 100;
 constexpr std::size_t kPeoplePerQuery = 200;
 
 template <class T>
@@ -32,19 +30,6 @@ ClusterResult<Wanted> expect_from_ledger(const client::Outcome& outcome, const H
   const auto* refused = error_in(outcome) ? nullptr : answer.template get_if<std::variant_alternative_t<0, Answer>>();
   if (refused) return fail(refused->not_found ? ErrorKind::not_found : ErrorKind::rejected, harmless(refused->message));
   return expect<Wanted, Answer>(outcome, shows_in);
-}
-
-template <class Request>
-ClusterResult<std::uint32_t> issue_in_batches(SaleCalls& sale, Request request, const SaleCalls::Progress& progress) {
-  request.limit = kDocumentsPerBatch;
-  std::uint32_t first = 0;
-  for (std::size_t issued = kDocumentsPerBatch;; issued += kDocumentsPerBatch) {
-    const auto done = sale.tell(request, Remedy::see_invoices);
-    if (!done) return fail(done.error());
-    if (first == 0) first = done->invoice;
-    if (done->remaining == 0) return first;
-    if (progress) progress(issued, issued + done->remaining);
-  }
 }
 
 }  // namespace
@@ -137,6 +122,18 @@ ClusterResult<ledger::SaleEntries> LedgerCalls::entries(const std::string& sale)
 }
 
 ClusterResult<std::vector<ledger::Statement>> LedgerCalls::statements(ledger::AskDocuments filter) {
+  std::vector<ledger::Statement> all;
+  do {
+    auto page = ask<ledger::Documents, ledger::Answer>(wire::encode_as<ledger::Question>(filter));
+    if (!page) return fail(page.error());
+    for (ledger::DocumentView& view : page->documents) all.push_back(std::move(view.statement));
+    filter.after = page->next;
+  } while (filter.after != 0);
+  return all;
+}
+
+ClusterResult<std::vector<ledger::Statement>> LedgerCalls::own_statements() {
+  ledger::AskOwnDocuments filter;
   std::vector<ledger::Statement> all;
   do {
     auto page = ask<ledger::Documents, ledger::Answer>(wire::encode_as<ledger::Question>(filter));
@@ -292,22 +289,6 @@ ClusterResult<std::vector<ledger::Statement>> archived_statements(SaleCalls& sal
     after = page->next;
   } while (after != 0);
   return all;
-}
-
-ClusterResult<std::uint32_t> issue_invoices(SaleCalls& sale, const std::string& buyer,
-                                            const SaleCalls::Progress& progress, bool reissue) {
-  const sale::IssueInvoices request{buyer, 0, reissue};
-  auto first = issue_in_batches(sale, request, progress);
-  // Below feature level 3, a sale cannot decode a limit, and issues all invoices in one step.
-  if (first || wire::claimed_kind(sale.outcome().body) != sale::Refused::kKind) return first;
-  return sale.tell(request, Remedy::see_invoices).map([](const sale::Done& done) { return done.invoice; });
-}
-
-ClusterResult<ledger::DocumentId> issue_settlements(SaleCalls& sale, sale::IssueSettlements request,
-                                                    const SaleCalls::Progress& progress) {
-  return issue_in_batches(sale, std::move(request), progress).map([](std::uint32_t id) {
-    return ledger::DocumentId{id};
-  });
 }
 
 }  // namespace gavel::cli

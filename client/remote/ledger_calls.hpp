@@ -25,6 +25,8 @@ class LedgerCalls {
                                                                 const sale::Mine& mine,
                                                                 const std::vector<sale::Invoice>& invoices);
 
+  ClusterResult<std::vector<ledger::Statement>> own_statements();
+
   // For staff.
   ClusterResult<ledger::Settings> settings();
   /// Empty below feature level 4.
@@ -58,12 +60,5 @@ class LedgerCalls {
 
 /// The copy of its documents that an archived sale keeps.
 ClusterResult<std::vector<ledger::Statement>> archived_statements(SaleCalls& sale);
-
-/// Issues the invoices and credit notes that are due, in batches. Returns the position of the first, or 0.
-ClusterResult<std::uint32_t> issue_invoices(SaleCalls& sale, const std::string& buyer,
-                                            const SaleCalls::Progress& progress = {}, bool reissue = false);
-/// The same for settlements. Returns the ID of the first, or 0.
-ClusterResult<ledger::DocumentId> issue_settlements(SaleCalls& sale, sale::IssueSettlements request,
-                                                    const SaleCalls::Progress& progress = {});
 
 }  // namespace gavel::cli

@@ -7,6 +7,7 @@
 #include "client/remote/party_calls.hpp"
 #include "client/remote/people_calls.hpp"
 #include "client/remote/shop_calls.hpp"
+#include "common/sale/parties.hpp"
 
 namespace gavel::staff {
 namespace {
@@ -64,6 +65,22 @@ cli::ClusterResult<void> confirm_party(cli::Cluster& cluster, cli::SaleCalls& sa
   if (const auto done = sale.tell(confirm); !done) return cli::fail(done.error());
   // Returns only once the documents have followed.
   return sale.tell(sale::PassResults{}).map([](const sale::Done& /*done*/) {});
+}
+
+cli::ClusterResult<void> add_missing_sellers(cli::Cluster& cluster, std::vector<office::SellerMatch>& matches) {
+  std::map<std::string, people::PersonId> added;
+  for (office::SellerMatch& match : matches) {
+    if (match.person != 0 || match.is_account || !match.candidates.empty()) continue;
+    people::PersonId& id = added[sale::folded_seller(match.seller)];
+    if (id == 0) {
+      const people::Put put{.details = {.name = match.seller}};
+      const auto saved = cli::PeopleCalls(cluster).tell(people::PutPeople{{put}});
+      if (!saved) return cli::fail(saved.error());
+      id = saved->ids.at(0);
+    }
+    match.person = id;
+  }
+  return {};
 }
 
 cli::ClusterResult<void> link_sellers(cli::Cluster& cluster, cli::SaleCalls& sale,

@@ -15,6 +15,8 @@ cli::ClusterResult<void> read_parties(cli::Cluster& cluster, cli::SaleCalls& sal
 
 /// Also works for the documents of an archived sale.
 cli::ClusterResult<void> confirm_party(cli::Cluster& cluster, cli::SaleCalls& sale, const sale::ConfirmParty& confirm);
+/// Adds a person for each typed name that resembles no record, and makes that person the match.
+cli::ClusterResult<void> add_missing_sellers(cli::Cluster& cluster, std::vector<office::SellerMatch>& matches);
 /// Makes each matched person the seller. Their agreements, extra lines and settlements follow.
 cli::ClusterResult<void> link_sellers(cli::Cluster& cluster, cli::SaleCalls& sale,
                                       const std::vector<office::SellerMatch>& matches,

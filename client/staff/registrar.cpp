@@ -72,25 +72,4 @@ ClusterResult<void> Registrar::add_all(std::vector<office::PersonLine> lines, co
   return {};
 }
 
-ClusterResult<void> save_people(cli::Cluster& cluster, std::vector<office::PersonLine>& lines,
-                                const Progress& progress) {
-  constexpr std::size_t kBatchBytes = std::size_t{32} << 10U;
-  for (std::size_t next = 0; next < lines.size();) {
-    people::PutPeople batch;
-    std::vector<office::PersonLine*> sent;
-    for (std::size_t bytes = 0; next < lines.size() && bytes < kBatchBytes && sent.size() < people::kPage; ++next) {
-      if (lines[next].finding == office::Finding::same) continue;
-      sent.push_back(&lines[next]);
-      batch.people.push_back(lines[next].put);
-      bytes += wire::encode(lines[next].put).size();
-    }
-    if (sent.empty()) break;
-    const auto saved = cli::PeopleCalls(cluster).tell(batch);
-    if (!saved) return fail(saved.error());
-    for (std::size_t i = 0; i < sent.size(); ++i) sent[i]->put.id = saved->ids.at(i);
-    if (progress) progress(next, lines.size());
-  }
-  return {};
-}
-
 }  // namespace gavel::staff

@@ -1,4 +1,4 @@
-// Stores imported people, and registers people for a sale.
+// Registers people for a sale.
 #pragma once
 
 #include <optional>
@@ -8,12 +8,12 @@
 #include "client/office/people/person_import.hpp"
 #include "client/remote/people_calls.hpp"
 #include "client/remote/sale_calls.hpp"
+#include "client/staff/progress.hpp"
 #include "common/wire/shop/customers.hpp"
 
 namespace gavel::staff {
 
 using cli::ClusterResult;
-using Progress = cli::SaleCalls::Progress;
 
 class Registrar {
  public:
@@ -25,7 +25,7 @@ class Registrar {
   /// With `paddle` 0, the person keeps their paddle or gets the lowest free one. Returns their name and paddle.
   ClusterResult<sale::BidderEntry> add(const people::Person& person, sale::Paddle paddle,
                                        std::optional<sale::Amount> limit = {});
-  /// Registers the people of an import, after save_people().
+  /// Registers the people of an import, once they are stored.
   ClusterResult<void> add_all(std::vector<office::PersonLine> lines, const Progress& progress = {});
 
  private:
@@ -38,9 +38,5 @@ class Registrar {
   std::vector<sale::BidderEntry> bidders_;
   std::optional<std::vector<customers::Account>> accounts_;
 };
-
-/// Gives the new people's lines their IDs. After a failure, importing the file again completes the work.
-ClusterResult<void> save_people(cli::Cluster& cluster, std::vector<office::PersonLine>& lines,
-                                const Progress& progress = {});
 
 }  // namespace gavel::staff

@@ -50,19 +50,6 @@ ledger::Party consignor_named(Context& context, OpenedSale& opened, const std::s
                                  ". List the sellers with gavel sale export " + opened.id() + " settlements");
 }
 
-ledger::Books ledger_books_of(Context& context, OpenedSale& opened, bool is_live) {
-  if (!is_live) {
-    ledger::Books archived{.statements = need(archived_statements(opened.calls))};
-    // A sale that issued its invoices without the ledger rounded the tax of each line.
-    if (archived.statements.empty()) archived.level = kFirstLevel;
-    return archived;
-  }
-  if (!need(context.cluster().standing(std::string(ledger::kGroupName)))) return {.level = kFirstLevel};
-  auto books = LedgerCalls(context.cluster()).books_of(opened.calls);
-  if (!books && books.error().kind == ErrorKind::not_allowed) return {};
-  return need(std::move(books));
-}
-
 WallTime typed_date(const TypedWords& typed, const ledger::Document& document) {
   if (!typed.has("--date")) return {};
   const auto noon = parse_time(typed["--date"] + (document.zone.empty() ? " 12:00 +00:00" : " 12:00"), document.zone);

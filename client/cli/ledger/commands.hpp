@@ -28,9 +28,6 @@ sale::Paddle typed_paddle(const TypedWords& typed, const char* name);
 ledger::Party buyer_with(OpenedSale& opened, sale::Paddle paddle);
 ledger::Party consignor_named(Context& context, OpenedSale& opened, const std::string& name);
 
-/// For an export. It is empty without a ledger, or for a user who is not staff. An archive has only the documents.
-ledger::Books ledger_books_of(Context& context, OpenedSale& opened, bool is_live);
-
 /// Noon of the day in --date, in the document's time zone. 0 if the option was not given.
 WallTime typed_date(const TypedWords& typed, const ledger::Document& document);
 /// Waits until the ledger has the sale's latest results. An archived or unreachable sale has none to pass on.

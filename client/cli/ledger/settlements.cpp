@@ -1,47 +1,19 @@
 // ledger settle and payout.
 #include <algorithm>
-#include <map>
 
 #include "client/cli/ledger/commands.hpp"
 #include "client/cli/ledger/shop_sales.hpp"
 #include "client/cli/sale/export.hpp"
 #include "client/cli/sale/rows.hpp"
+#include "client/cli/sale/step_line.hpp"
 #include "client/office/books/ledger_rows.hpp"
 #include "client/remote/party_calls.hpp"
+#include "client/staff/billing.hpp"
 #include "client/staff/shop_settlements.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::cli {
 namespace {
-
-std::vector<ledger::Statement> issue_typed_settlements(Context& context, const TypedWords& typed, OpenedSale& opened,
-                                                       const ledger::SettleOptions& options) {
-  sale::IssueSettlements request;
-  request.consignor = options.only ? options.only->account : "";
-  request.paid_only = options.paid_only;
-  request.net = typed.has("--net");
-  ledger::DocumentId first = 0;
-  {
-    ProgressLine progress("issuing the settlements");
-    first = need(issue_settlements(opened.calls, request, [&](auto done, auto all) { progress.show(done, all); }));
-  }
-  if (first == 0) return {};
-  store_issued_files(context, opened.id());
-  auto issued = need(LedgerCalls(context.cluster()).statements({.sale = opened.id(), .after = first - 1}));
-  std::erase_if(issued, [](const ledger::Statement& one) { return !is_for_consignor(one.document.kind); });
-  return issued;
-}
-
-/// The amount that settlements have paid of each invoice, by the invoice's number and buyer.
-std::map<std::string, sale::Amount> netted_invoices(Context& context, const OpenedSale& opened) {
-  std::map<std::string, sale::Amount> netted;
-  for (const auto& [document, credited, payments] :
-       need(LedgerCalls(context.cluster()).statements({.sale = opened.id()})))
-    for (const ledger::Payment& payment : payments)
-      if (payment.method == ledger::Method::netting && !is_for_consignor(document.kind))
-        netted[document.number + " (" + harmless(ledger::display_name(document.party)) + ")"] += payment.amount;
-  return netted;
-}
 
 std::vector<ledger::Statement> settle_in_shop(Context& context, const TypedWords& typed,
                                               const staff::ProceedsFilter& filter) {
@@ -79,30 +51,18 @@ void settle_sale(Context& context, const TypedWords& typed) {
       std::cerr << "gavel: the seller " << harmless(party.name)
                 << " counts as a typed name until you confirm its account. See gavel person review " << opened.id()
                 << '\n';
-  ledger::SettleOptions options{.paid_only = typed.has("--paid-only")};
-  if (typed.has("--consignor")) options.only = consignor_named(context, opened, typed["--consignor"]);
-  std::vector<ledger::Statement> statements;
-  if (typed.has("--preview")) {
-    const ledger::Books books = need(LedgerCalls(context.cluster()).books_of(opened.calls));
-    for (const ledger::LotResult& lot : books.results)
-      if (options.only && lot.consignor.account == options.only->account) options.only->key = lot.consignor.key;
-    const auto drafts = ledger::settlements_due(books, options, need(context.cluster().now()));
-    if (!drafts) fail_with(Exit::rejected, harmless(drafts.error().message));
-    for (const ledger::Document& draft : *drafts) statements.push_back({draft});
-  } else if (typed.has("--net")) {
-    auto before = netted_invoices(context, opened);
-    statements = issue_typed_settlements(context, typed, opened, options);
-    for (const auto& [invoice, amount] : netted_invoices(context, opened))
-      if (const sale::Amount added = amount - before[invoice]; added > 0)
-        std::cerr << "gavel: netted " << opened.money(added) << " against invoice " << invoice << '\n';
-  } else {
-    statements = issue_typed_settlements(context, typed, opened, options);
-  }
-  for (auto& one : settle_in_shop(context, typed, {opened.id(), options.only ? options.only->account : ""}))
-    statements.push_back(std::move(one));
+  staff::SettleRequest request{{}, typed.has("--paid-only"), typed.has("--net"), typed.has("--preview")};
+  if (typed.has("--consignor")) request.consignor = consignor_named(context, opened, typed["--consignor"]).account;
+  const auto [statements, netted] = need(staff::settle_sale(context.cluster(), opened.calls, request, step_line()));
+  // The shop's settlements belong to no sale.
+  for (const std::string& id : {opened.id(), std::string()})
+    if (!request.preview && std::ranges::any_of(statements, [&id](const auto& one) { return one.document.sale == id; }))
+      store_issued_files(context, id);
+  for (const auto& [invoice, amount] : netted)
+    std::cerr << "gavel: netted " << opened.money(amount) << " against invoice " << harmless(invoice) << '\n';
   print_settlements(context, statements, "A lot is settled only after gavel sale bill has invoiced it");
   for (const sale::LotEntry& lot : need(opened.calls.catalogue()))
-    if (!options.only && lot.view.state == sale::State::sold && lot.terms.seller.empty() &&
+    if (request.consignor.empty() && lot.view.state == sale::State::sold && lot.terms.seller.empty() &&
         lot.terms.billing.ownership == sale::Ownership::consigned) {
       std::cerr << "gavel: sold lots without a seller, such as lot " << lot.terms.number
                 << ", are not settled. Set --seller or --ownership with gavel lot correct\n";

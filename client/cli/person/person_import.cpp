@@ -11,6 +11,7 @@
 #include "client/office/import/questions.hpp"
 #include "client/office/people/person_columns.hpp"
 #include "client/office/people/person_json.hpp"
+#include "client/staff/imports.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -89,8 +90,7 @@ void import_people(Context& context, const TypedWords& typed) {
   {
     ProgressLine progress("importing");
     const auto show = [&progress](std::size_t done, std::size_t all) { progress.show(done, all); };
-    need(staff::save_people(context.cluster(), plan.lines, show));
-    if (registrar) need(registrar->add_all(std::move(plan.lines), show));
+    need(staff::import_people(context.cluster(), std::move(plan), registrar, show));
   }
   context.output().text(
       "imported: " + sum +

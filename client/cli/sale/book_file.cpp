@@ -73,15 +73,9 @@ BookFile::BookFile(std::string name, const std::string& decimal_mark)
     fail_with(Exit::usage, "unknown file format. End the file name with .csv, .tsv, .xlsx, .json, .pdf or .html");
 }
 
-void BookFile::write(Context& context, office::Book book, Currency currency, const std::string& title,
-                     const std::function<Documents()>& lay_out) const {
-  write_parts(context, office::in_one_part(std::move(book)), currency, title,
-              [&] { return office::parts_of(lay_out()); });
-}
-
-void BookFile::write_parts(Context& context, const office::Parts<office::Book>& book, Currency currency,
-                           const std::string& title,
-                           const std::function<office::Parts<office::Document>()>& lay_out) const {
+void BookFile::write(Context& context, const staff::Export& made) const {
+  const office::Parts<office::Book>& book = made.book;
+  const Currency currency = made.currency;
   office::Book last = book.make(book.count - 1);
   const std::size_t rows = (book.count - 1) * office::kRowsInPart + std::exchange(last.rows, {}).size();
   const Section section = empty_section_for(last);
@@ -100,9 +94,9 @@ void BookFile::write_parts(Context& context, const office::Parts<office::Book>& 
   if (format_ == "xlsx") {
     save_workbook(name_, book, currency);
   } else if (format_ == "html") {
-    save_html(name_, title, lay_out());
+    save_html(name_, made.title, made.printed);
   } else if (format_ == "pdf") {
-    save_pdf(name_, title, lay_out(), section.if_empty);
+    save_pdf(name_, made.title, made.printed, section.if_empty);
   } else if (format_ == "json") {
     std::ostringstream text;
     ListWriter writer(text, section, Format::json);

@@ -1,17 +1,12 @@
 // Writes a book to a file, in the format that the file's name ends with.
 #pragma once
 
-#include <functional>
 #include <string>
-#include <vector>
 
 #include "client/cli/commands.hpp"
-#include "client/office/books/book_parts.hpp"
-#include "client/office/document.hpp"
+#include "client/staff/exports.hpp"
 
 namespace gavel::cli {
-
-using Documents = std::vector<office::Document>;
 
 class BookFile {
  public:
@@ -20,12 +15,7 @@ class BookFile {
 
   bool is_pdf() const { return format_ == "pdf"; }
   bool is_printed() const { return is_pdf() || format_ == "html"; }
-  /// Calls `lay_out` only for a printed format.
-  void write(Context& context, office::Book book, Currency currency, const std::string& title,
-             const std::function<Documents()>& lay_out) const;
-  /// The same for a long book.
-  void write_parts(Context& context, const office::Parts<office::Book>& book, Currency currency,
-                   const std::string& title, const std::function<office::Parts<office::Document>()>& lay_out) const;
+  void write(Context& context, const staff::Export& made) const;
 
  private:
   std::string name_;

@@ -11,6 +11,7 @@
 #include "client/cli/terminal/question.hpp"
 #include "client/files/file_client.hpp"
 #include "client/office/import/questions.hpp"
+#include "client/staff/imports.hpp"
 #include "common/sale/picture_type.hpp"
 #include "common/sale/terms.hpp"
 
@@ -222,25 +223,22 @@ void import_catalogue(Context& context, const TypedWords& typed) {
               why_not_imported(typed["FILE"], plan, plan.count(office::Finding::bad), plan.lines.size()));
 
   const std::string sum = import_summary(planned_lines(plan));
-  sale::Import whole;
-  whole.edition = opened.view.edition;
-  whole.reason = typed.has("--reason") ? typed["--reason"] : "the catalogue was imported again";
-  whole.lots = plan.lots_to_send();
+  const bool changes_lots = !plan.lots_to_send().empty();
   const auto photos = obstacle.empty() ? photos_to_import(typed, plan) : std::vector<LotFiles>();
   std::size_t files = 0;
   for (const LotFiles& lot : photos) files += lot.files.size();
   const std::string planned = sum + (files == 0 ? "" : ", with " + plural(files, "picture file"));
-  if ((whole.lots.empty() && photos.empty()) || typed.has("--dry-run"))
+  if ((!changes_lots && photos.empty()) || typed.has("--dry-run"))
     return context.output().text(planned + "; nothing was imported");
   if (!typed.has("--yes") && somebody_is_there(context) && !agrees(context, planned + "; import?"))
     fail_with(Exit::rejected, "nothing was imported");
-  if (!whole.lots.empty()) {
+  if (changes_lots) {
     ProgressLine progress("importing");
-    need(opened.calls.import(whole, plan.pictures,
-                             [&](std::size_t done, std::size_t all) { progress.show(done, all); }));
+    need(staff::import_lots(opened.calls, plan, opened.view.edition, typed["--reason"],
+                            [&](std::size_t done, std::size_t all) { progress.show(done, all); }));
   }
-  const PhotoCounts counts = import_photos(context, opened, photos, whole.reason);
-  const bool changed = !whole.lots.empty() || counts.added > 0;
+  const PhotoCounts counts = import_photos(context, opened, photos, staff::import_reason(typed["--reason"]));
+  const bool changed = changes_lots || counts.added > 0;
   context.output().text((changed ? "imported: " + sum : sum + "; nothing was imported") +
                         (photos.empty() ? "" : "\n" + counts.summary()) +
                         (plan.count(office::Finding::added) > 0

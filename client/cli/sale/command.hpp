@@ -87,8 +87,6 @@ std::vector<std::string> draft_sales(Context& context, const std::string& id = {
 std::string zone_of(Context& context, const OpenedSale& opened);
 /// As whom this user takes part in sales.
 std::string own_bidder(Context& context);
-/// That buyer's; without one, everybody's if this user may see them, and else the own.
-std::vector<sale::Invoice> invoices_in_sight(Context& context, OpenedSale& opened, const std::string& buyer);
 /// In a shell: its notices are to show from now on.
 void take_part(Context& context);
 /// Whole or not at all, and for its owner alone.

@@ -5,11 +5,11 @@
 
 #include "client/cli/sale/book_file.hpp"
 #include "client/cli/sale/command.hpp"
-#include "client/cli/sale/document_source.hpp"
 #include "client/cli/sale/export.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/documents/issued_files.hpp"
 #include "client/print/zones.hpp"
+#include "client/remote/ledger_calls.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/bus/clock.hpp"
 #include "common/text/text.hpp"
@@ -70,7 +70,7 @@ std::vector<std::string> numbers_to_send(Context& context, const TypedWords& typ
       numbers.push_back(need(files.find(number)).statement.document.number);
     return numbers;
   }
-  const office::Statements all = LedgerDocuments(context).of_sale(typed["--sale"], false);
+  const office::Statements all = need(LedgerCalls(context.cluster()).statements({.sale = typed["--sale"]}));
   if (all.empty()) fail_with(Exit::not_found, "the ledger has no documents of the sale " + harmless(typed["--sale"]));
   const WallTime now = need(context.cluster().now());
   for (const ledger::Statement& one : all)
@@ -126,10 +126,8 @@ void export_journal(Context& context, const TypedWords& typed) {
   const office::Period period{typed_date(typed, "--from"), typed_date(typed, "--until")};
   if (!period.to.empty() && period.to < period.from) fail_with(Exit::usage, "--until must not be before --from");
   confirm_replacing(context, typed["TO"]);
-  LedgerDocuments source(context);
-  const office::Book book = office::journal_book(source.of_sale({}, false), period, source.account_numbers());
-  file.write(context, book, {}, "Journal",
-             [&] { return Documents{source.on_house_paper(office::printed_journal(book, bus::wall_now()))}; });
+  FileClient files(context.settings);
+  file.write(context, need(staff::export_journal(context.cluster(), files, period, file.is_printed())));
 }
 
 }  // namespace

@@ -7,8 +7,10 @@
 #include "client/cli/sale/export.hpp"
 #include "client/cli/sale/lots.hpp"
 #include "client/cli/sale/rows.hpp"
+#include "client/cli/sale/step_line.hpp"
 #include "client/office/books/ledger_rows.hpp"
 #include "client/remote/card_calls.hpp"
+#include "client/staff/billing.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/reductions.hpp"
 #include "common/ledger/released.hpp"
@@ -25,21 +27,6 @@ Statements statements_of(const OpenedSale& opened, const std::vector<sale::Invoi
   return ledger::from_released(invoices, opened.view.restores, ledger::terms_of(opened.view.terms));
 }
 
-/// Staff can read the ledger's own records, which also have the buyers' names. Other users keep what they have.
-void add_ledger_details(Context& context, const OpenedSale& opened, Statements& statements) {
-  if (statements.empty()) return;
-  ledger::AskDocuments filter{.sale = opened.id()};
-  const sale::Paddle first = statements.front().document.paddle;
-  if (std::ranges::all_of(statements, [first](const ledger::Statement& one) { return one.document.paddle == first; }))
-    filter.paddle = first;
-  auto stored = LedgerCalls(context.cluster()).statements(filter);
-  if (!stored) return;
-  std::map<std::string, ledger::Statement*> by_number;
-  for (ledger::Statement& one : *stored) by_number[one.document.number] = &one;
-  for (ledger::Statement& one : statements)
-    if (const auto found = by_number.find(one.document.number); found != by_number.end()) one = *found->second;
-}
-
 void print_invoices(Context& context, const Statements& statements, const char* if_empty) {
   const bool has_names = std::ranges::any_of(statements, [](const ledger::Statement& one) {
     return ledger::display_name(one.document.party) != one.document.party.account;
@@ -49,32 +36,6 @@ void print_invoices(Context& context, const Statements& statements, const char* 
       if_empty);
   for (const auto& statement : statements) section.rows.push_back(office::invoice_row(statement));
   context.output().list(section);
-}
-
-Statements preview_invoices(Context& context, OpenedSale& opened, const std::string& buyer, bool reissue) {
-  sale::Paddle paddle = 0;
-  if (!buyer.empty() && (paddle = need(opened.calls.mine(buyer)).paddle) == 0)
-    fail_with(Exit::not_found, harmless(buyer) + " is not registered in " + opened.id());
-  const auto drafts = ledger::invoices_due(need(LedgerCalls(context.cluster()).books_of(opened.calls)), paddle,
-                                           need(context.cluster().now()), reissue);
-  if (!drafts) fail_with(Exit::rejected, harmless(drafts.error().message));
-  Statements statements;
-  for (const ledger::Document& draft : *drafts) statements.push_back({draft});
-  return statements;
-}
-
-Statements issue_due_invoices(Context& context, OpenedSale& opened, const std::string& buyer, bool reissue) {
-  std::uint32_t first = 0;
-  {
-    ProgressLine progress("issuing the invoices");
-    first = need(issue_invoices(
-        opened.calls, buyer, [&](auto done, auto all) { progress.show(done, all); }, reissue));
-  }
-  if (first == 0) return {};
-  store_issued_files(context, opened.id());
-  Statements issued = statements_of(opened, need(opened.calls.invoices({}, first)));
-  add_ledger_details(context, opened, issued);
-  return issued;
 }
 
 /// After a whole sale is billed, points out what the billing has left alone.
@@ -96,8 +57,9 @@ void bill_sale(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   const std::string buyer =
       typed.has("--paddle") ? buyer_with(opened, typed_paddle(typed, "--paddle")).account : typed["--for"];
-  const Statements statements =
-      (typed.has("--preview") ? preview_invoices : issue_due_invoices)(context, opened, buyer, typed.has("--reissue"));
+  const Statements statements = need(staff::bill_sale(
+      context.cluster(), opened.calls, {buyer, typed.has("--reissue"), typed.has("--preview")}, step_line()));
+  if (!statements.empty() && !typed.has("--preview")) store_issued_files(context, opened.id());
   print_invoices(context, statements, "there are no sold lots left to bill");
   warn_about_drafts(context, statements);
   if (buyer.empty() && !typed.has("--preview")) note_what_is_not_billed(context, opened);
@@ -105,13 +67,14 @@ void bill_sale(Context& context, const TypedWords& typed) {
 
 void list_invoices(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"], typed["--file"]);
-  Statements statements = statements_of(opened, invoices_in_sight(context, opened, typed["--for"]));
+  const auto own_name = [&context] { return own_bidder(context); };
+  Statements statements = statements_of(opened, need(staff::visible_invoices(opened.calls, typed["--for"], own_name)));
   if (const sale::Paddle paddle = typed_paddle(typed, "--paddle"); paddle != 0) {
     std::erase_if(statements, [paddle](const ledger::Statement& one) { return one.document.paddle != paddle; });
     if (statements.empty())
       fail_with(Exit::not_found, "paddle " + std::to_string(paddle) + " has no invoice in " + opened.id());
   }
-  if (!typed.has("--file")) add_ledger_details(context, opened, statements);
+  if (!typed.has("--file")) staff::add_ledger_details(context.cluster(), opened.id(), statements);
   print_invoices(context, statements, "there are no invoices yet");
 }
 
@@ -260,15 +223,6 @@ void pay_invoice(Context& context, const TypedWords& typed) {
 }
 
 }  // namespace
-
-std::vector<sale::Invoice> invoices_in_sight(Context& context, OpenedSale& opened, const std::string& buyer) {
-  const auto all = opened.calls.invoices(buyer);
-  if (all && all->empty() && !buyer.empty())
-    fail_with(Exit::not_found, harmless(buyer) + " has no invoice in " + opened.id());
-  return need(!all && buyer.empty() && all.error().kind == ErrorKind::not_allowed
-                  ? opened.calls.invoices(own_bidder(context))
-                  : all);
-}
 
 void add_sale_invoices(const SaleGroups& under, Context& context) {
   SaleCommand(under.sale, context, bill_sale, "bill",

@@ -9,6 +9,7 @@
 #include "client/remote/ledger_calls.hpp"
 #include "client/remote/placement.hpp"
 #include "client/sheet/text_file.hpp"
+#include "client/staff/new_sale.hpp"
 #include "common/ledger/lines.hpp"
 #include "common/sale/terms.hpp"
 
@@ -108,11 +109,10 @@ void add_sale(Context& context, const TypedWords& typed) {
   terms.sale = typed["SALE"];
   terms.title = typed["TITLE"];
   terms = with_typed_terms(terms, typed);
-  if (terms.zone.empty()) terms.zone = need(context.cluster().house_rules()).zone;
   const bool draft = typed.has("--draft");
   const auto presentation = typed_presentation(context, typed);
   if (presentation) require_upgraded_cluster(context);
-  auto calls = need(SaleCalls::add(context.cluster(), terms, draft, typed_replicas(typed)));
+  auto calls = need(staff::add_sale(context.cluster(), terms, draft, typed_replicas(typed)));
   if (presentation) need(calls.tell(*presentation));
   Row all = sale_row(need(calls.view()), draft).row;
   all["served_by"] = need(context.cluster().names()).of(calls.listed().members);

@@ -1,14 +1,8 @@
 // A sale's books as spreadsheets and PDF files, and its lot labels.
-#include <algorithm>
 
-#include "client/documents/artwork.hpp"
 #include "client/documents/renderer.hpp"
-#include "client/office/books/book_parts.hpp"
-#include "client/office/books/ledger_books.hpp"
-#include "client/office/books/printed_books.hpp"
-#include "client/remote/ledger_calls.hpp"
 #include "client/sheet/text_file.hpp"
-#include "client/staff/sale_records.hpp"
+#include "client/staff/exports.hpp"
 #include "client/web/customer/qr_code.hpp"
 #include "client/web/http/headers.hpp"
 #include "client/web/office/tasks.hpp"
@@ -20,59 +14,9 @@ namespace {
 
 constexpr std::string_view kXlsx = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
-struct Export {
-  office::Parts<office::Book> book;
-  office::Parts<office::Document> printed;  ///< May be empty unless a PDF is requested.
-};
-
-Export short_export(office::Book book, std::vector<office::Document> printed) {
-  return {office::in_one_part(std::move(book)), office::parts_of(std::move(printed))};
-}
-
-Export ledger_export(TaskCall& call, const office::SaleRecords& records, const std::string& name, WallTime now) {
-  cli::LedgerCalls ledger(call.cluster);
-  const office::Statements statements = must(ledger.statements({.sale = records.view.terms.sale}));
-  if (name == "journal") {
-    const office::Book book = office::journal_book(statements, {}, must(ledger.account_numbers()));
-    return short_export(book, {office::printed_journal(book, now)});
-  }
-  const auto rows = ledger::pickup_list(statements, must(ledger.entries(records.view.terms.sale)).deliveries);
-  return short_export(office::pickup_book(rows, records.currency()),
-                      {office::printed_pickup_list(rows, records, must(ledger.settings()).issuer, now)});
-}
-
-/// Fills in `records`, which must outlive the result.
-Export sale_export(TaskCall& call, cli::SaleCalls& sale, office::SaleRecords& records, const std::string& name,
-                   std::optional<WallTime> printed_at) {
-  const auto types = office::book_types();
-  const auto type = std::ranges::find(types, name, &office::BookType::name);
-  if (type == types.end())
-    throw TaskFailure(cli::ErrorKind::not_found, "there is no such export; /api/openapi.json lists the names");
-  if (printed_at && sheet::is_among(name, "invoices settlements"))
-    throw TaskFailure(cli::ErrorKind::misused, "get each issued PDF from /api/ledger/documents/{number}/pdf");
-  if ((type->needs & office::kNeedsInvoices) != 0) records.invoices = must(sale.invoices({}));
-  must(staff::fetch_records(sale, type->needs, records));
-  if (name == "bids") {
-    staff::name_bidders(call.cluster, records.bidders);
-    return {office::bids_in_parts(records), office::printed_bids(records, printed_at.value_or(WallTime()))};
-  }
-  records.ledger.level = kFirstLevel;  // Without a ledger, a sale rounds the tax of each line.
-  if ((type->needs & office::kNeedsLedger) != 0 && must(call.cluster.standing(std::string(ledger::kGroupName))))
-    records.ledger = must(cli::LedgerCalls(call.cluster).books_of(sale));
-  if (!printed_at) office::name_photos(records);
-  office::Book book = type->make(records);
-  staff::name_people(call.cluster, book);
-  if (printed_at && name == "catalogue") must(staff::fetch_pictures(sale, &call.files, records));
-  auto printed = printed_at ? office::documents_of(book, records, *printed_at) : std::vector<office::Document>();
-  return short_export(std::move(book), std::move(printed));
-}
-
-Bytes as_pdf(TaskCall& call, const std::string& title, const office::Parts<office::Document>& printed) {
-  if (printed.count == 0) throw TaskFailure(cli::ErrorKind::misused, "this export has no PDF form; use .csv or .xlsx");
-  const office::Brand house = must(documents::Artwork(call.cluster, call.files).brand());
-  const ledger::Issuer issuer = must(cli::LedgerCalls(call.cluster).settings()).issuer;
+Bytes as_pdf(const staff::Export& made) {
   thread_local documents::Renderer renderer;
-  auto pdf = renderer.render_parts(title, office::on_house_paper(printed, house, issuer));
+  auto pdf = renderer.render_parts(made.title, made.printed);
   if (!pdf) throw TaskFailure(cli::ErrorKind::internal, pdf.error().message);
   return *std::move(pdf);
 }
@@ -94,22 +38,15 @@ Response export_file(TaskCall& call) {
   if (!sheet::is_among(format, ".csv .xlsx .pdf"))
     throw TaskFailure(cli::ErrorKind::misused, "unknown file format; end the name with .csv, .xlsx or .pdf");
   cli::SaleCalls sale = call.open_sale();
-  office::SaleRecords records{must(sale.view())};
-  records.cluster_zone = must(call.cluster.house_rules()).zone;
-  const WallTime now = must(call.cluster.now());
-  const Export made =
-      sheet::is_among(name, "journal pickup")
-          ? ledger_export(call, records, name, now)
-          : sale_export(call, sale, records, name, format == ".pdf" ? std::optional(now) : std::nullopt);
+  staff::DocumentSource source(call.cluster, call.files);
+  const staff::Export made =
+      must(staff::export_sale(source, sale, {.name = name, .printed = format == ".pdf", .prints_empty_list = true}));
   const Fields headers{{"Content-Disposition", "attachment; filename=\"" + url_segment(sale.id()) + '-' + file + '"'}};
-  if (format == ".pdf") {
-    const std::string title = records.view.terms.title + ": " + name;
-    return {200, {"application/pdf", share(as_pdf(call, title, made.printed))}, headers};
-  }
-  if (format == ".xlsx") return {200, {kXlsx, share(as_workbook(made.book, records.currency()))}, headers};
+  if (format == ".pdf") return {200, {"application/pdf", share(as_pdf(made))}, headers};
+  if (format == ".xlsx") return {200, {kXlsx, share(as_workbook(made.book, made.currency))}, headers};
   Bytes csv;
   for (std::size_t index = 0; index < made.book.count; ++index)
-    csv += office::csv_part(made.book, index, records.currency(), ',', '.');
+    csv += office::csv_part(made.book, index, made.currency, ',', '.');
   return {200, {"text/csv; charset=utf-8", share(std::move(csv))}, headers};
 }
 
@@ -140,7 +77,7 @@ LotLabels lot_labels(TaskCall& call, const NoFields& /*none*/) {
 void add_export_tasks(OfficeTasks& tasks) {
   tasks.push_back({"GET", "/api/sales/{sale}/exports/{file}", TaskRole::admin,
                    "Export auctioneer, bidders, bids, catalogue, invoices, journal, liveauctioneers, payments, pickup, "
-                   "results, settlements or the-saleroom, with the ending .csv, .xlsx or .pdf",
+                   "receipts, reminders, results, settlements or the-saleroom, with the ending .csv, .xlsx or .pdf",
                    shape_of(NoFields{}), std::nullopt, export_file});
   tasks.push_back(json_task("GET", "/api/sales/{sale}/labels", TaskRole::clerk,
                             "Get a label with a QR code for each lot", lot_labels));

@@ -5,7 +5,7 @@
 #include "client/office/import/questions.hpp"
 #include "client/office/people/person_columns.hpp"
 #include "client/office/people/tax_warnings.hpp"
-#include "client/staff/registrar.hpp"
+#include "client/staff/imports.hpp"
 #include "client/web/office/tasks.hpp"
 
 namespace gavel::web {
@@ -122,12 +122,6 @@ void add_planned_row(ImportPlan& plan, const office::PlannedLine& line, const st
   plan.rows.push_back(std::move(row));
 }
 
-void require_ready(const ImportPlan& plan) {
-  if (!plan.ready)
-    throw TaskFailure(cli::ErrorKind::rejected,
-                      "the file has bad rows or unclear columns, so nothing was imported; check the preview");
-}
-
 ImportPlan import_lots(TaskCall& call, const SheetImport& request) {
   cli::SaleCalls sale = call.open_sale();
   const sale::SaleView view = must(sale.view());
@@ -148,14 +142,8 @@ ImportPlan import_lots(TaskCall& call, const SheetImport& request) {
   plan.remarks = comparison.remarks;
   plan.edition = view.edition;
   plan.ready = comparison.can_be_imported();
-  if (!request.commit) return plan;
-
-  require_ready(plan);
-  sale::Import whole;
-  whole.edition = request.edition.value_or(view.edition);
-  whole.reason = request.reason.empty() ? "the catalogue was imported again" : request.reason;
-  whole.lots = comparison.lots_to_send();
-  if (!whole.lots.empty()) must(sale.import(whole, comparison.pictures));
+  if (request.commit)
+    must(staff::import_lots(sale, comparison, request.edition.value_or(view.edition), request.reason));
   return plan;
 }
 
@@ -175,12 +163,7 @@ ImportPlan import_persons(TaskCall& call, const SheetImport& request) {
                     cells);
   plan.remarks = people.remarks;
   plan.ready = people.can_be_imported();
-  if (!request.commit) return plan;
-
-  require_ready(plan);
-  people.drop_bad_lines();
-  must(staff::save_people(call.cluster, people.lines));
-  if (registrar) must(registrar->add_all(std::move(people.lines)));
+  if (request.commit) must(staff::import_people(call.cluster, std::move(people), registrar));
   return plan;
 }
 

@@ -1,6 +1,7 @@
 // Issues and lists invoices and settlements, and offers the example tax tables.
 #include "client/office/books/tax_tables.hpp"
 #include "client/remote/ledger_calls.hpp"
+#include "client/staff/billing.hpp"
 #include "client/staff/shop_settlements.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/ledger/totals.hpp"
@@ -25,13 +26,13 @@ struct SettlementRequest {
 
 DocumentsIssued bill_sale(TaskCall& call, const BillingRequest& request) {
   cli::SaleCalls sale = call.open_sale();
-  return {must(cli::issue_invoices(sale, {}, {}, request.reissue)) != 0};
+  return {!must(staff::bill_sale(call.cluster, sale, {.reissue = request.reissue})).empty()};
 }
 
 DocumentsIssued settle_sale(TaskCall& call, const SettlementRequest& request) {
   cli::SaleCalls sale = call.open_sale();
-  const bool issued = must(cli::issue_settlements(sale, {request.consignor, request.paid_only, request.net})) != 0;
-  return {!must(staff::settle_shop(call.cluster, {sale.id(), request.consignor})).empty() || issued};
+  const staff::SettleRequest settle{request.consignor, request.paid_only, request.net};
+  return {!must(staff::settle_sale(call.cluster, sale, settle)).settlements.empty()};
 }
 
 DocumentsIssued settle_shop_sales(TaskCall& call, const NoFields& /*none*/) {

@@ -3,7 +3,6 @@
 #include "client/remote/people_calls.hpp"
 #include "client/staff/parties.hpp"
 #include "client/web/office/tasks.hpp"
-#include "common/sale/parties.hpp"
 
 namespace gavel::web {
 namespace {
@@ -34,15 +33,9 @@ struct MatchRequest {
 PartyReview match_sale_sellers(TaskCall& call, const MatchRequest& request) {
   cli::SaleCalls sale = call.open_sale();
   std::vector<office::SellerMatch> matches = office::match_sellers(people_of(call, sale));
-  std::map<std::string, people::PersonId> added;
-  for (office::SellerMatch& match : matches) {
+  for (office::SellerMatch& match : matches)
     if (match.is_account) match.person = 0;  // Without a preview, an account stays the seller.
-    if (!request.add_missing || match.person != 0 || match.is_account || !match.candidates.empty()) continue;
-    people::PersonId& id = added[sale::folded_seller(match.seller)];
-    const people::Put put{.details = {.name = match.seller}};
-    if (id == 0) id = must(cli::PeopleCalls(call.cluster).tell(people::PutPeople{{put}})).ids.at(0);
-    match.person = id;
-  }
+  if (request.add_missing) must(staff::add_missing_sellers(call.cluster, matches));
   must(staff::link_sellers(call.cluster, sale, matches));
   return review_sale(call, {});
 }

@@ -542,6 +542,8 @@ export default {
   'Photographs of lot {0}': 'Fotos von Los {0}',
   'Photographs to upload with the lots: {0}': 'Fotos, die mit den Losen hochgeladen werden: {0}',
   'Pickup list': 'Abholliste',
+  'Payment reminders': 'Zahlungserinnerungen',
+  'Donation receipts': 'Spendenbelege',
   'Picture added': 'Bild hinzugefügt',
   'Picture not added': 'Bild nicht hinzugefügt',
   'Picture {0}': 'Bild {0}',

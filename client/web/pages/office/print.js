@@ -9,10 +9,7 @@ import { action, h, section, table } from './view.js';
 
 /** @param {Sale} sale @returns {Draw} */
 export function printTab(sale) {
-  const [all, sheets] = [
-    ['pdf', 'xlsx', 'csv'],
-    ['xlsx', 'csv'],
-  ];
+  const all = ['pdf', 'xlsx', 'csv'];
   /** @type {[string, string, string[]][]} */
   const books = [
     ['catalogue', t('Catalogue'), all],
@@ -21,9 +18,11 @@ export function printTab(sale) {
     ['bids', t('Bids'), all],
     ['results', t('Results'), all],
     ['pickup', t('Pickup list'), all],
-    ['invoices', t('Invoices'), sheets],
+    ['invoices', t('Invoices'), all],
     ['payments', t('Payments'), all],
-    ['settlements', t('Settlements'), sheets],
+    ['reminders', t('Payment reminders'), all],
+    ['receipts', t('Donation receipts'), all],
+    ['settlements', t('Settlements'), all],
     ['journal', t('Journal for your accountant'), all],
     ['liveauctioneers', t('Catalogue for {0}', 'LiveAuctioneers'), ['csv']],
     ['the-saleroom', t('Catalogue for {0}', 'the-saleroom'), ['csv']],

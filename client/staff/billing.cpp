@@ -1,0 +1,169 @@
+#include "client/staff/billing.hpp"
+
+#include <algorithm>
+
+#include "client/remote/ledger_calls.hpp"
+#include "client/staff/shop_settlements.hpp"
+#include "common/ledger/released.hpp"
+#include "common/ledger/totals.hpp"
+#include "common/wire/people/person.hpp"
+
+namespace gavel::staff {
+namespace {
+
+using cli::ClusterResult;
+using cli::ErrorKind;
+using cli::fail;
+
+/// Small enough that the ledger's other work does not wait long.
+constexpr std::uint32_t kDocumentsPerBatch = 100;
+
+/// Returns the position of the first new invoice or the ID of the first new settlement, or 0 if nothing was due.
+template <class Request>
+ClusterResult<std::uint32_t> issue_in_batches(cli::SaleCalls& sale, Request request, const Progress& progress) {
+  request.limit = kDocumentsPerBatch;
+  std::uint32_t first = 0;
+  for (std::size_t issued = kDocumentsPerBatch;; issued += kDocumentsPerBatch) {
+    const auto done = sale.tell(request, cli::Remedy::see_invoices);
+    if (!done) return fail(done.error());
+    if (first == 0) first = done->invoice;
+    if (done->remaining == 0) return first;
+    progress(issued, issued + done->remaining);
+  }
+}
+
+ClusterResult<Statements> as_statements(const Result<std::vector<ledger::Document>>& drafts) {
+  if (!drafts) return fail(ErrorKind::rejected, cli::harmless(drafts.error().message));
+  Statements statements;
+  for (const ledger::Document& draft : *drafts) statements.push_back({draft});
+  return statements;
+}
+
+ClusterResult<Statements> preview_invoices(cli::Cluster& cluster, cli::SaleCalls& sale, const BillRequest& request) {
+  sale::Paddle paddle = 0;
+  if (!request.buyer.empty()) {
+    const auto mine = sale.mine(request.buyer);
+    if (!mine) return fail(mine.error());
+    paddle = mine->paddle;
+    if (paddle == 0)
+      return fail(ErrorKind::not_found, cli::harmless(request.buyer) + " is not registered in " + sale.id());
+  }
+  const auto books = cli::LedgerCalls(cluster).books_of(sale);
+  if (!books) return fail(books.error());
+  const auto now = cluster.now();
+  if (!now) return fail(now.error());
+  return as_statements(ledger::invoices_due(*books, paddle, *now, request.reissue));
+}
+
+ClusterResult<std::uint32_t> issue_invoices(cli::SaleCalls& sale, const BillRequest& request,
+                                            const Progress& progress) {
+  const sale::IssueInvoices issue{request.buyer, 0, request.reissue};
+  auto first = issue_in_batches(sale, issue, progress);
+  // Below feature level 3, a sale cannot decode a limit, and issues all invoices in one step.
+  if (first || wire::claimed_kind(sale.outcome().body) != sale::Refused::kKind) return first;
+  return sale.tell(issue, cli::Remedy::see_invoices).map([](const sale::Done& done) { return done.invoice; });
+}
+
+ClusterResult<Settled> preview_settlements(cli::Cluster& cluster, cli::SaleCalls& sale, const SettleRequest& request) {
+  const auto books = cli::LedgerCalls(cluster).books_of(sale);
+  if (!books) return fail(books.error());
+  ledger::SettleOptions options{.paid_only = request.paid_only};
+  if (!request.consignor.empty()) {
+    ledger::Party only{.person = people::id_in(request.consignor), .account = request.consignor};
+    for (const ledger::LotResult& lot : books->results)
+      if (lot.consignor.account == only.account) only.key = lot.consignor.key;
+    options.only = std::move(only);
+  }
+  const auto now = cluster.now();
+  if (!now) return fail(now.error());
+  auto drafts = as_statements(ledger::settlements_due(*books, options, *now));
+  if (!drafts) return fail(drafts.error());
+  return Settled{*std::move(drafts)};
+}
+
+/// Adds what settlements have paid of each invoice so far, multiplied by `sign`.
+ClusterResult<void> add_netted(cli::Cluster& cluster, const std::string& id, sale::Amount sign, Settled& settled) {
+  const auto all = cli::LedgerCalls(cluster).statements({.sale = id});
+  if (!all) return fail(all.error());
+  for (const ledger::Statement& one : *all)
+    for (const ledger::Payment& payment : one.payments)
+      if (payment.method == ledger::Method::netting && !is_for_consignor(one.document.kind))
+        settled.netted[one.document.number + " (" + ledger::display_name(one.document.party) + ")"] +=
+            sign * payment.amount;
+  return {};
+}
+
+ClusterResult<Settled> issue_settlements(cli::Cluster& cluster, cli::SaleCalls& sale, const SettleRequest& request,
+                                         const Progress& progress) {
+  Settled settled;
+  if (request.net)
+    if (const auto read = add_netted(cluster, sale.id(), -1, settled); !read) return fail(read.error());
+  const auto first =
+      issue_in_batches(sale, sale::IssueSettlements{request.consignor, request.paid_only, request.net}, progress);
+  if (!first) return fail(first.error());
+  if (request.net)
+    if (const auto read = add_netted(cluster, sale.id(), 1, settled); !read) return fail(read.error());
+  std::erase_if(settled.netted, [](const auto& invoice) { return invoice.second <= 0; });
+  if (*first == 0) return settled;
+  auto issued = cli::LedgerCalls(cluster).statements({.sale = sale.id(), .after = *first - 1});
+  if (!issued) return fail(issued.error());
+  for (ledger::Statement& one : *issued)
+    if (is_for_consignor(one.document.kind)) settled.settlements.push_back(std::move(one));
+  return settled;
+}
+
+}  // namespace
+
+ClusterResult<Statements> bill_sale(cli::Cluster& cluster, cli::SaleCalls& sale, const BillRequest& request,
+                                    const StepProgress& progress) {
+  if (request.preview) return preview_invoices(cluster, sale, request);
+  const auto view = sale.view();
+  if (!view) return fail(view.error());
+  const auto first = issue_invoices(sale, request, in_step(progress, "issuing the invoices"));
+  if (!first) return fail(first.error());
+  if (*first == 0) return {};
+  const auto invoices = sale.invoices({}, *first);
+  if (!invoices) return fail(invoices.error());
+  Statements issued = ledger::from_released(*invoices, view->restores, ledger::terms_of(view->terms));
+  add_ledger_details(cluster, sale.id(), issued);
+  return issued;
+}
+
+ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::SaleCalls& sale, const SettleRequest& request,
+                                   const StepProgress& progress) {
+  auto settled = request.preview
+                     ? preview_settlements(cluster, sale, request)
+                     : issue_settlements(cluster, sale, request, in_step(progress, "issuing the settlements"));
+  if (!settled) return settled;
+  const ProceedsFilter filter{sale.id(), request.consignor};
+  auto in_shop = request.preview ? preview_shop(cluster, filter)
+                                 : settle_shop(cluster, filter, in_step(progress, "settling the shop's sales"));
+  if (!in_shop) return fail(in_shop.error());
+  for (ledger::Statement& one : *in_shop) settled->settlements.push_back(std::move(one));
+  return settled;
+}
+
+ClusterResult<std::vector<sale::Invoice>> visible_invoices(cli::SaleCalls& sale, const std::string& buyer,
+                                                           const std::function<std::string()>& own_name) {
+  auto all = sale.invoices(buyer);
+  if (all && all->empty() && !buyer.empty())
+    return fail(ErrorKind::not_found, cli::harmless(buyer) + " has no invoice in " + sale.id());
+  if (all || !buyer.empty() || !own_name || all.error().kind != ErrorKind::not_allowed) return all;
+  return sale.invoices(own_name());
+}
+
+void add_ledger_details(cli::Cluster& cluster, const std::string& sale, Statements& statements) {
+  if (statements.empty()) return;
+  ledger::AskDocuments filter{.sale = sale};
+  const sale::Paddle first = statements.front().document.paddle;
+  if (std::ranges::all_of(statements, [first](const ledger::Statement& one) { return one.document.paddle == first; }))
+    filter.paddle = first;
+  auto stored = cli::LedgerCalls(cluster).statements(filter);
+  if (!stored) return;
+  std::map<std::string, ledger::Statement*> by_number;
+  for (ledger::Statement& one : *stored) by_number[one.document.number] = &one;
+  for (ledger::Statement& one : statements)
+    if (const auto found = by_number.find(one.document.number); found != by_number.end()) one = *found->second;
+}
+
+}  // namespace gavel::staff

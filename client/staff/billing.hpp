@@ -1,0 +1,46 @@
+// Bills a sale's buyers and settles with its consignors.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "client/remote/sale_calls.hpp"
+#include "client/staff/progress.hpp"
+#include "common/wire/ledger/records.hpp"
+
+namespace gavel::staff {
+
+using Statements = std::vector<ledger::Statement>;
+
+struct BillRequest {
+  std::string buyer = {};  ///< Empty selects all buyers.
+  bool reissue = false;    ///< Also replaces invoices whose rates have changed.
+  bool preview = false;    ///< Returns drafts and issues nothing.
+};
+/// Issues the invoices and credit notes that are due, and returns them.
+cli::ClusterResult<Statements> bill_sale(cli::Cluster& cluster, cli::SaleCalls& sale, const BillRequest& request,
+                                         const StepProgress& progress = {});
+
+struct SettleRequest {
+  std::string consignor = {};  ///< The seller as the catalogue names them. Empty selects all.
+  bool paid_only = false;      ///< Leaves out lots whose buyer has not paid in full.
+  bool net = false;            ///< Pays the consignors' own invoices out of their settlements.
+  bool preview = false;        ///< Returns drafts and issues nothing.
+};
+struct Settled {
+  Statements settlements = {};
+  /// What the new settlements have paid of each invoice, by a label such as "winter-0007 (Ann Miller)".
+  std::map<std::string, sale::Amount> netted = {};
+};
+/// Issues the settlements that are due, including those for the sale's lots that the shop has sold.
+cli::ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::SaleCalls& sale, const SettleRequest& request,
+                                        const StepProgress& progress = {});
+
+/// The invoices of `buyer`, or else all. A user who may not read all gets those of `own_name()`, if that is set.
+cli::ClusterResult<std::vector<sale::Invoice>> visible_invoices(cli::SaleCalls& sale, const std::string& buyer,
+                                                                const std::function<std::string()>& own_name);
+/// Staff can read the ledger's own records, which also have the buyers' names. Other users keep what they have.
+void add_ledger_details(cli::Cluster& cluster, const std::string& sale, Statements& statements);
+
+}  // namespace gavel::staff

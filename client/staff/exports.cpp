@@ -1,0 +1,258 @@
+#include "client/staff/exports.hpp"
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "client/office/books/printed_books.hpp"
+#include "client/remote/ledger_calls.hpp"
+#include "client/staff/billing.hpp"
+#include "client/staff/sale_records.hpp"
+#include "common/bus/clock.hpp"
+#include "common/ledger/released.hpp"
+
+namespace gavel::staff {
+namespace {
+
+using cli::ClusterResult;
+using cli::ErrorKind;
+using cli::fail;
+using PrintedDocuments = std::vector<office::Document>;
+
+/// These are made from the ledger's documents. office::book_types() lists the others.
+constexpr std::array<std::string_view, 4> kLedgerExports{"journal", "pickup", "receipts", "reminders"};
+
+ClusterResult<void> print_lists(DocumentSource& source, const office::Parts<office::Document>& lists, Export& made) {
+  auto printed = source.on_house_paper(lists);
+  if (!printed) return fail(printed.error());
+  made.printed = *std::move(printed);
+  return {};
+}
+
+ClusterResult<void> print_list(DocumentSource& source, office::Document list, Export& made) {
+  return print_lists(source, office::parts_of(PrintedDocuments{std::move(list)}), made);
+}
+
+ClusterResult<void> make_journal(DocumentSource& source, const office::Statements& statements,
+                                 const office::Period& period, bool printed, Export& made) {
+  const auto numbers = source.account_numbers();
+  if (!numbers) return fail(numbers.error());
+  office::Book book = office::journal_book(statements, period, *numbers);
+  if (printed)
+    if (auto done = print_list(source, office::printed_journal(book, bus::wall_now()), made); !done) return done;
+  made.book = office::in_one_part(std::move(book));
+  return {};
+}
+
+/// Fills in the book and the printed documents of one export.
+class SaleExporter {
+ public:
+  SaleExporter(DocumentSource& source, cli::SaleCalls& sale, const ExportRequest& request, Export& made)
+      : source_(source), sale_(sale), request_(request), made_(made), records_(*made.records) {}
+
+  ClusterResult<void> run() {
+    if (cli::Cluster* cluster = source_.cluster()) {
+      const auto rules = cluster->house_rules();
+      if (!rules) return fail(rules.error());
+      records_.cluster_zone = rules->zone;
+      const auto now = cluster->now();
+      if (!now) return fail(now.error());
+      now_ = *now;
+    }
+    auto done = std::ranges::count(kLedgerExports, request_.name) > 0 ? make_ledger_book() : make_sale_book();
+    if (!done || !request_.printed || !request_.prints_empty_list || made_.printed.count > 0) return done;
+    return print_list(source_, office::printed_list(made_.book.make(0), made_.currency, made_.title, now_), made_);
+  }
+
+ private:
+  ClusterResult<void> fetch(unsigned needs) {
+    const bool by_seller = request_.name == "settlements";
+    if (by_seller) records_.seller = request_.party;
+    if ((needs & office::kNeedsInvoices) != 0) {
+      auto invoices = by_seller ? sale_.invoices({}) : visible_invoices(sale_, request_.party, request_.own_name);
+      if (!invoices) return fail(invoices.error());
+      records_.invoices = *std::move(invoices);
+    }
+    auto read = fetch_records(sale_, needs, records_, in_step(request_.progress, "reading the bids"));
+    if (!read || (needs & office::kNeedsLedger) == 0) return read;
+    auto books = source_.books(sale_);
+    if (!books) return fail(books.error());
+    records_.ledger = *std::move(books);
+    return {};
+  }
+
+  ClusterResult<void> make_sale_book() {
+    const office::BookType& type = office::book_type(request_.name);
+    if (auto read = fetch(type.needs); !read) return read;
+    if (type.name == "bids") return make_bids();
+    if (!request_.printed) office::name_photos(records_);
+    office::Book book = type.make(records_);
+    if (cli::Cluster* cluster = source_.cluster()) name_people(*cluster, book);
+    if (book.rows.empty() && !records_.seller.empty())
+      return fail(ErrorKind::not_found, "no lot has the seller " + cli::harmless(records_.seller));
+    if (request_.printed)
+      if (auto done = print(book); !done) return done;
+    made_.book = office::in_one_part(std::move(book));
+    return {};
+  }
+
+  ClusterResult<void> make_bids() {
+    if (cli::Cluster* cluster = source_.cluster()) name_bidders(*cluster, records_.bidders);
+    made_.book = office::bids_in_parts(records_);
+    if (!request_.printed) return {};
+    return print_lists(source_, office::printed_bids(records_, now_), made_);
+  }
+
+  ClusterResult<void> print(const office::Book& book) {
+    if (!book.headers.empty())
+      return fail(ErrorKind::misused, book.name + " is an upload format. End the file name with .csv or .xlsx");
+    if (book.name == "invoices") return print_invoices();
+    if (book.name == "settlements") return print_settlements(book);
+    if (book.name == "catalogue") {
+      auto read = fetch_pictures(sale_, source_.files(), records_, in_step(request_.progress, "reading the pictures"));
+      if (!read) return read;
+    }
+    return print_lists(source_, office::parts_of(office::documents_of(book, records_, now_)), made_);
+  }
+
+  /// The ledger's document replaces the sale's own copy of an invoice.
+  ClusterResult<void> print_invoices() {
+    const auto issued = source_.statements(sale_, true);
+    if (!issued) return fail(issued.error());
+    const Progress progress = in_step(request_.progress, "laying out the invoices");
+    PrintedDocuments all;
+    for (const sale::Invoice& invoice : records_.invoices) {
+      const auto found = std::ranges::find_if(
+          *issued, [&invoice](const ledger::Statement& one) { return one.document.number == invoice.name; });
+      auto document = source_.lay_out(
+          found != issued->end() ? *found : office::statement_of(records_.view, invoice, records_.cluster_zone));
+      if (!document) return fail(document.error());
+      all.push_back(*std::move(document));
+      progress(all.size(), records_.invoices.size());
+    }
+    made_.printed = office::parts_of(std::move(all));
+    return {};
+  }
+
+  /// Prints the issued settlements, and then a preview for each seller who has none.
+  ClusterResult<void> print_settlements(office::Book unsettled) {
+    const auto issued = source_.statements(sale_, true);
+    if (!issued) return fail(issued.error());
+    PrintedDocuments all;
+    for (const ledger::Statement& one : *issued) {
+      // After a match or a merge, the catalogue names the consignor differently than the settlement does.
+      std::set<std::wstring> names{office::seller_key(one.document.party.account)};
+      if (const PartyKey& key = one.document.party.key; key.kind == PartyKind::person)
+        names.insert(office::seller_key(key.text()));
+      if (!is_for_consignor(one.document.kind) ||
+          (!records_.seller.empty() && !names.contains(office::seller_key(records_.seller))))
+        continue;
+      auto document = source_.lay_out(one);
+      if (!document) return fail(document.error());
+      all.push_back(*std::move(document));
+      std::erase_if(unsettled.rows, [&](const cli::Row& row) {
+        return names.contains(office::seller_key(cli::cell(row.at("seller")))) ||
+               std::ranges::count(one.document.lines, cli::cell(row.at("lot")), &ledger::Line::lot) > 0;
+      });
+    }
+    const auto previews = source_.on_house_paper(office::parts_of(office::documents_of(unsettled, records_, now_)));
+    if (!previews) return fail(previews.error());
+    for (std::size_t index = 0; index < previews->count; ++index) all.push_back(previews->make(index));
+    made_.printed = office::parts_of(std::move(all));
+    return {};
+  }
+
+  ClusterResult<office::Statements> selected_statements() {
+    const bool is_receipts = request_.name == "receipts";
+    auto all = source_.statements(sale_, is_receipts);
+    if (!all) return all;
+    if (all->empty() && !is_receipts) {
+      // The sale may still keep its own invoices, as before feature level 3.
+      const auto earlier = sale_.invoices({});
+      if (!earlier) return fail(earlier.error());
+      *all = ledger::from_released(*earlier, records_.view.restores, ledger::terms_of(records_.view.terms));
+      for (ledger::Statement& one : *all)
+        if (one.document.zone.empty()) one.document.zone = records_.cluster_zone;
+    }
+    if (!request_.party.empty())
+      std::erase_if(*all, [buyer = office::seller_key(request_.party)](const ledger::Statement& one) {
+        return office::seller_key(one.document.party.account) != buyer;
+      });
+    return all;
+  }
+
+  ClusterResult<void> make_ledger_book() {
+    const auto statements = selected_statements();
+    if (!statements) return fail(statements.error());
+    if (request_.name == "journal") return make_journal(source_, *statements, {}, request_.printed, made_);
+    return request_.name == "pickup" ? make_pickup_list(*statements) : make_letters(*statements);
+  }
+
+  ClusterResult<void> make_pickup_list(const office::Statements& statements) {
+    const auto entries = source_.entries(sale_.id());
+    if (!entries) return fail(entries.error());
+    const auto rows = ledger::pickup_list(statements, entries->deliveries);
+    made_.book = office::in_one_part(office::pickup_book(rows, made_.currency));
+    if (!request_.printed) return {};
+    const auto settings = source_.settings();
+    if (!settings) return fail(settings.error());
+    return print_list(source_, office::printed_pickup_list(rows, records_, settings->issuer, now_), made_);
+  }
+
+  /// Donation receipts or payment reminders.
+  ClusterResult<void> make_letters(const office::Statements& statements) {
+    const bool is_receipts = request_.name == "receipts";
+    made_.book =
+        office::in_one_part(is_receipts ? office::receipts_book(statements) : office::reminders_book(statements, now_));
+    if (!request_.printed) return {};
+    const auto house = source_.brand();
+    if (!house) return fail(house.error());
+    PrintedDocuments all;
+    for (const ledger::Statement& one : statements) {
+      if (is_receipts && office::has_receipt(one))
+        all.push_back(office::receipt_document(office::after_corrections(one, statements), {*house}));
+      if (!is_receipts && office::is_overdue(one, now_)) all.push_back(office::reminder_document(one, now_, {*house}));
+    }
+    made_.printed = office::parts_of(std::move(all));
+    return {};
+  }
+
+  DocumentSource& source_;
+  cli::SaleCalls& sale_;
+  const ExportRequest& request_;
+  Export& made_;
+  office::SaleRecords& records_;
+  WallTime now_ = bus::wall_now();
+};
+
+}  // namespace
+
+std::vector<std::string> export_names() {
+  std::vector<std::string> names;
+  for (const office::BookType& type : office::book_types()) names.emplace_back(type.name);
+  names.insert(names.end(), kLedgerExports.begin(), kLedgerExports.end());
+  return names;
+}
+
+ClusterResult<Export> export_sale(DocumentSource& source, cli::SaleCalls& sale, const ExportRequest& request) {
+  if (const auto names = export_names(); std::ranges::count(names, request.name) == 0)
+    return fail(ErrorKind::not_found, "there is no such export. Use one of these: " + cli::joined(names));
+  const auto view = sale.view();
+  if (!view) return fail(view.error());
+  Export made{view->terms.title + ": " + request.name, view->terms.limit.currency};
+  made.records = std::make_shared<office::SaleRecords>(office::SaleRecords{*view});
+  if (const auto done = SaleExporter(source, sale, request, made).run(); !done) return fail(done.error());
+  return made;
+}
+
+ClusterResult<Export> export_journal(cli::Cluster& cluster, cli::FileClient& files, const office::Period& period,
+                                     bool printed) {
+  const auto statements = cli::LedgerCalls(cluster).statements({});
+  if (!statements) return fail(statements.error());
+  DocumentSource source(cluster, files);
+  Export made{"Journal"};
+  if (const auto done = make_journal(source, *statements, period, printed, made); !done) return fail(done.error());
+  return made;
+}
+
+}  // namespace gavel::staff
