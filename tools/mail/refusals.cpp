@@ -47,13 +47,24 @@ class RefusalText {
     return is_about_size() || status_.starts_with("6.") || mentions({"virus", "malware", "attachment"});
   }
   bool is_about_full_mailbox() const {
-    return (has_status({"2.2"}) && !mentions({"submission"})) || mentions({"mailbox full", "mailbox is full"});
+    // At submission, the full mailbox is the sender's, which keeps a copy of each message.
+    return (has_status({"2.2"}) || mentions({"mailbox full", "mailbox is full"})) && !mentions({"submission"});
   }
-  bool is_about_recipient() const {
-    return has_status({"1.1", "1.2", "1.3", "1.6", "1.10", "2.1"}) || is_about_full_mailbox() ||
-           mentions({"no such", "user unknown", "unknown user", "unknown recipient", "recipient unknown",
-                     "invalid recipient", "invalid address", "does not exist", "not found", "unrouteable",
-                     "unroutable"});
+  bool is_about_recipient(SmtpStep step) const {
+    if (has_status({"1.1", "1.2", "1.3", "1.6", "1.10"}) ||
+        mentions({"no such user", "user unknown", "unknown user", "unknown recipient", "recipient unknown",
+                  "invalid recipient"}))
+      return true;
+    // Servers use these words for the sender's host, domain and account too, and some delay that refusal until RCPT.
+    return (step == SmtpStep::recipient || mentions({"recipient"})) &&
+           !mentions({"helo", "ehlo", "client host", "hostname", "reverse", "ptr ", "spf", "dkim", "dmarc",
+                      "sending domain", "your domain", "your account"}) &&
+           (has_status({"2.1"}) || is_about_full_mailbox() ||
+            mentions({"no such", "invalid address", "does not exist", "not found", "unrouteable", "unroutable"}));
+  }
+  /// Without a more precise cause, 552 in response to MAIL refuses the announced size (RFC 1870).
+  bool is_plain_552() const {
+    return code_ == "552" && status_.empty() && !is_about_sender() && !is_about_full_mailbox();
   }
 
  private:
@@ -86,7 +97,7 @@ Delivery judge_refusal(SmtpStep step, const std::string& response) {
   Delivery delivery{response.starts_with('5') ? Outcome::rejected : Outcome::deferred,
                     "the SMTP server responded with " + text.code(), response};
   // The MAIL command announces the size of the message.
-  if (step >= SmtpStep::sender && (text.is_about_size() || (step == SmtpStep::sender && text.code() == "552")) &&
+  if (step >= SmtpStep::sender && (text.is_about_size() || (step == SmtpStep::sender && text.is_plain_552())) &&
       !text.is_about_quota())
     return delivery;
   const char* const problem = account_problem(step, text);
@@ -95,7 +106,7 @@ Delivery judge_refusal(SmtpStep step, const std::string& response) {
   // Whatever a response to RCPT says, a visitor's address may have caused it.
   if (step <= SmtpStep::sender || (problem != nullptr && step != SmtpStep::recipient))
     delivery.scope = Scope::account;
-  else if (problem != nullptr || !(text.is_about_recipient() || text.is_about_content()))
+  else if (problem != nullptr || !(text.is_about_recipient(step) || text.is_about_content()))
     delivery.scope = Scope::unclear;
   return delivery;
 }
