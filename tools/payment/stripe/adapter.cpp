@@ -198,7 +198,8 @@ void Adapter::poll_events(Api& api) try {
   if (failed_polls_ == 0) say(std::string("cannot poll Stripe: ") + error.what() + "; retrying", "warn");
   failed_polls_ = std::min(failed_polls_ + 1, kFailedPollsToReport);
   const auto* failure = dynamic_cast<const ApiError*>(&error);
-  if (failed_polls_ == kFailedPollsToReport || (failure && failure->code == ApiError::kKeyRejected))
+  if (failed_polls_ == kFailedPollsToReport ||
+      (failure && (failure->code == ApiError::kKeyRejected || failure->code == ApiError::kNotPermitted)))
     health_.on_poll(error.what());
   const std::lock_guard lock(mutex_);
   poll_events_at_ = bus::steady_now() + settings_.poll * failed_polls_;

@@ -35,9 +35,11 @@ int should_abort(void* stopping, curl_off_t, curl_off_t, curl_off_t, curl_off_t)
 ApiError error_of(long status, const json& response, bool should_retry) {
   const json error = response.is_object() ? response.value("error", json::object()) : json::object();
   const std::string message = text_in(error, "message");
-  if (status == 401 || status == 403)
-    return {"Stripe rejected the API key (HTTP " + std::to_string(status) + "). Check --stripe-key", false,
-            ApiError::kKeyRejected};
+  if (status == 401)
+    return {"Stripe rejected the API key (HTTP 401). Check --stripe-key", false, ApiError::kKeyRejected};
+  if (status == 403)
+    return {"Stripe rejected the API key (HTTP 403). Check --stripe-key and its permissions", false,
+            ApiError::kNotPermitted};
   // After an idempotency error, an earlier request with this key may have succeeded.
   const std::string type = text_in(error, "type");
   const bool is_about_request =

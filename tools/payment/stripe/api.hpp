@@ -22,9 +22,10 @@ class ApiError : public std::runtime_error {
       : std::runtime_error(message), refused(is_refusal), code(std::move(error_code)) {}
   /// Stripe did nothing, and will never accept this request. After any other error, the outcome is unknown.
   bool refused;
-  std::string code;  ///< Stripe's code for a refusal, or kKeyRejected.
+  std::string code;  ///< Stripe's code for a refusal, or one of those below.
 
   static constexpr const char* kKeyRejected = "key rejected";
+  static constexpr const char* kNotPermitted = "not permitted";
 };
 
 /// Every call throws ApiError if it fails.

@@ -180,6 +180,9 @@ void Reconciler::create_session() {
     });
     health_.on_checkout({});
   } catch (const ApiError& error) {
+    // A key that may only read passes every poll, so nothing else reports it after the buyer has given up.
+    if (error.code == ApiError::kNotPermitted)
+      health_.on_checkout(std::string("cannot open a checkout: ") + error.what());
     if (!error.refused) throw;
     const std::string refusal = std::string("Stripe refused to open a checkout: ") + error.what();
     say("payment " + entry_.key + ": " + refusal, "warn");
