@@ -71,13 +71,26 @@ std::optional<std::string> prepared_html(std::string_view text) {
       // Tags that do not affect the text become custom elements. Repairing misnested formatting takes the parser
       // quadratic memory, and some misplaced SVG makes it abort.
       const std::string name = bare_word(std::string(leading_html_name(text)));
-      if (!is_among(name, kBlockTags) && !is_among(name, kInvisibleTags) && !is_among(name, "br td th sup sub img"))
+      if (!is_among(name, kBlockTags) && !is_among(name, kInvisibleTags) &&
+          !is_among(name, "br td th sup sub img input meta link embed source"))
         html += "x-";
     } else {
       html += sign == '<' ? "&lt;" : "&amp;";
     }
   }
   return has_markup ? std::optional(html.append(text)) : std::nullopt;
+}
+
+/// Listing tools hide keywords and tracking codes in a description.
+bool is_hidden_element(const GumboElement& element) {
+  const GumboAttribute* style = gumbo_get_attribute(&element.attributes, "style");
+  return gumbo_get_attribute(&element.attributes, "hidden") != nullptr ||
+         (style != nullptr && bare_word(style->value).find("displaynone") != std::string::npos);
+}
+
+bool is_struck_element(const GumboElement& element) {
+  const std::string_view tag(element.original_tag.data, element.original_tag.length);
+  return tag.starts_with("<x-") && is_among(bare_word(std::string(leading_html_name(tag.substr(3)))), "del s strike");
 }
 
 class PlainTextWriter {
@@ -87,7 +100,7 @@ class PlainTextWriter {
     if (node.type != GUMBO_NODE_ELEMENT) return;
     const GumboElement& element = node.v.element;
     const std::string name = gumbo_normalized_tagname(element.tag);
-    if (is_among(name, kInvisibleTags)) return;
+    if (is_among(name, kInvisibleTags) || is_hidden_element(element)) return;
     const bool is_block = is_among(name, kBlockTags);
     if (name == "br") out += '\n';
     if (is_block || name == "br") separate('\n');
@@ -99,6 +112,8 @@ class PlainTextWriter {
     }
     if (is_block) separate('\n');
     if (name == "sup") mark_superscript(begin, node);
+    // Without its line, a retracted "gold" would describe the lot.
+    if (out.size() > begin && is_struck_element(element)) out.insert(begin, "[deleted: ").append("]");
   }
 
   std::string out;

@@ -101,7 +101,9 @@ class CatalogueReader {
     std::size_t unfilled = 0;
     for (; !body_.empty() && is_unfilled(body_.back(), true); body_ = body_.first(body_.size() - 1)) ++unfilled;
     if (file_.join_rows && file_.number_from)
-      return fail("--join-rows finds a mixed lot by its number, so it cannot be used with --number-from");
+      return fail("a mixed lot is found by its number, so " +
+                  advice_for(file_.audience, "--join-rows cannot be used with --number-from",
+                             "you cannot both join rows and number the lots"));
     if (file_.join_rows && lot_) find_mixed_lots();
     for (const SheetRow& line : body_) {
       if (continuations_.contains(line.number)) continue;
@@ -136,8 +138,7 @@ class CatalogueReader {
       const auto one = parse_money("1 " + column.unit, reading_.currency);
       if (!one || one->currency != reading_.currency)
         return fail("the sale is in " + std::string(reading_.currency.code()) + ", but " + column.label() +
-                    " is in another currency; convert the amounts, or use " +
-                    option_for_column(out_.columns, column.index));
+                    " is in another currency; convert the amounts, or " + out_.how_to_choose(column));
     }
     out_.note_unused_columns();
     return {};
@@ -317,9 +318,9 @@ class CatalogueReader {
         return "the lot numbers end in .0, which a program probably added; format the column as text and save again";
     }
     const auto [first, is_first] = seen_.try_emplace(sale::lot_key(number), line.number);
-    return is_first
-               ? ""
-               : "line " + std::to_string(first->second) + " has the same lot number; for a mixed lot, use --join-rows";
+    return is_first ? ""
+                    : "line " + std::to_string(first->second) + " has the same lot number; for a mixed lot, " +
+                          advice_for(file_.audience, "use --join-rows", "join the rows in the import options");
   }
 
   Result<void> read_cell(const SheetRow& line, const ImportColumn& column, sale::LotTerms& lot) {
@@ -428,9 +429,11 @@ class CatalogueReader {
 
   std::string replacement_refusal(const sale::LotTerms& before) const {
     return "the row would replace " + gavel::quoted(before.title) + " with a different lot; " +
-           (file_.number_from ? "to add lots, use --number-from " + std::to_string(out_.next_free_number)
-                              : "check the lot number") +
-           ", or use --replace";
+           (file_.number_from
+                ? "to add lots, " + advice_for(file_.audience, "use --number-from ", "number them from ") +
+                      std::to_string(out_.next_free_number)
+                : "check the lot number") +
+           advice_for(file_.audience, ", or use --replace", ", or allow this in the import options");
   }
 
   /// `contents` is the description of a mixed lot.

@@ -39,7 +39,8 @@ Result<Sheet> choose_sheet(const CatalogueFile& file, const Vocabulary& vocabula
   }
   if (file.sheet.empty() && !file.no_header) chosen = likely_sheets(*sheets, file.choices, vocabulary);
   if (chosen.size() > 1 || (chosen.empty() && !file.sheet.empty()))
-    return fail("the workbook has the sheets " + names + "; choose one with --sheet");
+    return fail("the workbook has the sheets " + names + "; choose one " +
+                advice_for(file.audience, "with --sheet", "in the import options"));
   if (chosen.empty()) {
     const auto too_large = std::ranges::find_if(*sheets, [](const Sheet& one) { return !one.fault.empty(); });
     return too_large == sheets->end() ? Sheet() : std::move(*too_large);
@@ -84,13 +85,15 @@ Result<Sheet> table_as_saved(const CatalogueFile& file, const Vocabulary& vocabu
   if (file.bytes.starts_with("PK\x03\x04")) return choose_sheet(file, vocabulary);
   if (file.bytes.starts_with("\xd0\xcf\x11\xe0"))
     return fail("the file is an old xls workbook or has a password; save it as xlsx or CSV without a password");
-  if (!file.sheet.empty()) return fail("--sheet applies only to xlsx and ods workbooks, and this file is not one");
+  if (!file.sheet.empty())
+    return fail(advice_for(file.audience, "--sheet", "a sheet name") +
+                " applies only to xlsx and ods workbooks, and this file is not one");
   const auto text = sheet::decode_text(file.bytes, file.encoding);
   if (!text) return tl::unexpected(text.error());
   Sheet table = sheet::read_csv(text->utf8, separator_of(text->utf8, file, vocabulary));
   if (text->guessed)
-    table.remarks.emplace_back(
-        "the file is not UTF-8, so it is read as Windows-1252; if letters look wrong, use --encoding");
+    table.remarks.emplace_back("the file is not UTF-8, so it is read as Windows-1252; if letters look wrong, " +
+                               advice_for(file.audience, "use --encoding", "set the encoding in the import options"));
   if (text->utf8.find("Ã¤") != std::string::npos || text->utf8.find("Ã¼") != std::string::npos ||
       text->utf8.find("Ã©") != std::string::npos || text->utf8.find("\ufffd") != std::string::npos)
     table.remarks.emplace_back("some letters were already garbled when the file was saved; check the titles");
@@ -116,12 +119,13 @@ Result<ColumnPlan> columns_in(const CatalogueFile& file, const Vocabulary& vocab
     untitled.cells.set(std::max<std::size_t>(UsualWidth(*table).cells, 1) - 1, {});
     table->lines.insert(table->lines.begin(), std::move(untitled));
   } else if (header.evidence == HeaderRow::Evidence::none) {
-    return fail(
-        std::string("no header row was found; add a first row that names the columns, or name them by position, such "
-                    "as --no-header ") +
-        (vocabulary.main_field == "lot" ? "--map 1=lot --map 2=title --map 3=start" : "--map 1=name --map 2=email"));
+    const std::string mappings =
+        vocabulary.main_field == "lot" ? "--map 1=lot --map 2=title --map 3=start" : "--map 1=name --map 2=email";
+    return fail("no header row was found; add a first row that names the columns, or " +
+                advice_for(file.audience, "name them by position, such as --no-header " + mappings,
+                           "say in the import options that the file has none"));
   }
-  return plan_columns(*std::move(table), header, file.choices, file.find_photo != nullptr, vocabulary);
+  return plan_columns(*std::move(table), header, file.choices, file.find_photo != nullptr, vocabulary, file.audience);
 }
 
 }  // namespace gavel::office

@@ -36,6 +36,7 @@ struct CatalogueFile {
   bool skip_bad = false;                    ///< Bad rows are left out, and do not stop the import.
   bool join_rows = false;                   ///< Rows with the same lot number are one mixed lot.
   bool replace = false;                     ///< A row may turn a stored lot or person into another one.
+  Audience audience = Audience::command_line;
 };
 
 /// Reads the file and matches its columns.

@@ -186,8 +186,8 @@ void report_contradiction(ColumnPlan& plan, const ImportColumn& column) {
   const ImportColumn* other = plan.column_for(field);
   if ((other != nullptr && !other->samples.empty()) || is_among(field, "lot title name display_name") ||
       (column.contradiction == kAnswers && !column.is_money_term))
-    plan.remarks.push_back(column.label() + " " + problem + "; to read it anyway, use " +
-                           option_for_column(plan.columns, column.index, field));
+    plan.remarks.push_back(column.label() + " " + problem + "; to read it anyway, " +
+                           plan.how_to_choose(column, field));
   else
     plan.ask_about(column, OpenQuestion::Kind::contradicted_column, problem);
 }
@@ -196,7 +196,8 @@ void note_header_choice(ColumnPlan& plan, const HeaderRow& header) {
   const std::string line = "line " + std::to_string(plan.table->lines[header.line].number);
   if (header.line > 0) plan.remarks.push_back(line + " is the header, and the lines above it are skipped");
   if (header.evidence == Evidence::only_text && header.fields == 0)
-    plan.remarks.push_back(line + " is read as the header; if it is data, use --no-header");
+    plan.remarks.push_back(line + " is read as the header; if it is data, " +
+                           advice_for(plan.audience, "use --no-header", "say so in the import options"));
 }
 
 }  // namespace
@@ -280,6 +281,11 @@ void ColumnPlan::ask_about(const ImportColumn& column, OpenQuestion::Kind kind, 
                        column.index});
 }
 
+std::string ColumnPlan::how_to_choose(const ImportColumn& column, std::string_view field) const {
+  return advice_for(audience, "use " + option_for_column(columns, column.index, field),
+                    (field.empty() ? "leave out " : "choose a field for ") + column.label());
+}
+
 bool ColumnPlan::needs_answers() const {
   return std::ranges::any_of(questions,
                              [](const OpenQuestion& one) { return one.kind != OpenQuestion::Kind::guessed_column; });
@@ -298,8 +304,9 @@ std::vector<std::size_t> ColumnPlan::columns_named(const std::string& header) co
 }
 
 Result<ColumnPlan> plan_columns(Sheet table, const HeaderRow& header, const std::vector<ColumnChoice>& choices,
-                                bool many_pictures, const Vocabulary& vocabulary) {
+                                bool many_pictures, const Vocabulary& vocabulary, Audience audience) {
   ColumnPlan plan;
+  plan.audience = audience;
   plan.remarks = std::move(table.remarks);
   plan.table = std::make_shared<const Sheet>(std::move(table));
   plan.header_line = header.line;

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "client/office/import/audience.hpp"
 #include "client/office/import/column_names.hpp"
 #include "client/office/import/column_values.hpp"
 #include "client/sheet/sheet.hpp"
@@ -97,6 +98,7 @@ struct ColumnPlan {
   std::shared_ptr<const Sheet> table;
   std::size_t header_line = 0;  ///< The index in Sheet::lines.
   std::size_t width = 0;        ///< The most cells that a row of a text file may have.
+  Audience audience = Audience::command_line;
 
   std::span<const SheetRow> body() const { return std::span(table->lines).subspan(header_line + 1); }
   /// Why the row cannot be read, or why its cells may not be under their headers. Empty if it is sound.
@@ -108,6 +110,8 @@ struct ColumnPlan {
   /// `problem` follows the column's label. `field` is the one to suggest.
   void ask_about(const ImportColumn& column, OpenQuestion::Kind kind, const std::string& problem,
                  std::string_view field = "FIELD");
+  /// Says how to leave the column out. With a field, says how to map it.
+  std::string how_to_choose(const ImportColumn& column, std::string_view field = {}) const;
   bool needs_answers() const;
   const ImportColumn* column_for(std::string_view field) const;
   /// The indexes of the columns that a ColumnChoice with this header applies to.
@@ -116,7 +120,7 @@ struct ColumnPlan {
 /// Fails with ErrorCode::not_found if a choice names no column. With `many_pictures`, several columns can have the
 /// field `picture`.
 Result<ColumnPlan> plan_columns(Sheet table, const HeaderRow& header, const std::vector<ColumnChoice>& choices,
-                                bool many_pictures = false, const Vocabulary& vocabulary = lot_vocabulary());
+                                bool many_pictures, const Vocabulary& vocabulary, Audience audience);
 
 /// The option that ignores this column and no other, quoted for a shell. With a field, the option that maps it.
 std::string option_for_column(const std::vector<ImportColumn>& columns, std::size_t index, std::string_view field = {});

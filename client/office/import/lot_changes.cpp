@@ -36,16 +36,23 @@ bool is_another_lot(const sale::LotTerms& before, const sale::LotTerms& after, b
                                 : after.title;
   if (is_derived && title.starts_with(before.title)) return false;
   const NameLikeness likeness = compare_names(before.title, title);
-  if (likeness == NameLikeness::same) return false;
   if (likeness == NameLikeness::different) return true;
   const auto differs = [](const std::string& old_text, const std::string& new_text) {
     return !old_text.empty() && compare_names(old_text, new_text) < NameLikeness::corrected;
   };
-  const bool has_other_origin = differs(before.seller, after.seller) || differs(before.maker, after.maker);
-  if (likeness == NameLikeness::corrected) return has_other_origin && before.start_price != after.start_price;
-  return has_other_origin || before.start_price != after.start_price || before.estimate_low != after.estimate_low ||
-         (!is_derived && differs(before.description, after.description)) ||
-         std::ranges::any_of(catalogue, [&](const sale::LotEntry& other) { return other.terms.title == title; });
+  const bool has_other_seller = differs(before.seller, after.seller);
+  const bool has_other_maker = differs(before.maker, after.maker);
+  const bool has_other_text = !is_derived && differs(before.description, after.description);
+  const bool has_other_price = before.start_price != after.start_price || before.estimate_low != after.estimate_low;
+  // Many lots share a title such as "Untitled".
+  if (likeness == NameLikeness::same) return has_other_maker && has_other_price && (has_other_seller || has_other_text);
+  const bool has_other_identity =
+      has_other_seller || has_other_maker || has_other_text ||
+      std::ranges::any_of(catalogue, [&](const sale::LotEntry& other) { return other.terms.title == title; });
+  if (likeness == NameLikeness::overlapping) return has_other_identity || has_other_price;
+  // No further word confirms that "Chain" corrects "Chair", or that "Carpet" completes "Car".
+  const bool are_single_words = (before.title + title).find(' ') == std::string::npos;
+  return has_other_price && (has_other_identity || are_single_words);
 }
 
 }  // namespace gavel::office

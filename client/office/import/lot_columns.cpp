@@ -71,9 +71,38 @@ void prefer_lot_over_id(ColumnPlan& plan) {
       column.unmap();
 }
 
+/// An "ID" that begins at 4411 is the database's own if another column counts the rows from 1.
+void question_id_beside_count(ColumnPlan& plan) {
+  const ImportColumn* id = plan.column_for("lot");
+  if (id == nullptr || !has_vague_header(*id) || !has_word(id->header, "id") || id->samples.empty() ||
+      id->samples.front().size() < 3)
+    return;
+  const auto counts_rows = [&plan](const ImportColumn& column) {
+    const auto top = plan.body().first(std::min<std::size_t>(plan.body().size(), 5));
+    std::size_t count = 0;
+    return column.is_open() && top.size() > 1 && std::ranges::all_of(top, [&](const SheetRow& row) {
+             return row.cells.text(column.index) == std::to_string(++count);
+           });
+  };
+  if (const auto found = std::ranges::find_if(plan.columns, counts_rows); found != plan.columns.end())
+    plan.ask_about(*found, OpenQuestion::Kind::contradicted_column,
+                   "looks more like the lot numbers than " + id->label(), "lot");
+}
+
+/// A database exports "has a reserve" as 1 or 0.
+bool has_flags_for_prices(const ImportColumn& column) {
+  return column.field != nullptr && column.match != Match::mapped &&
+         is_among(std::string(column.field->key), "reserve buy_now") && column.samples.size() == 2 &&
+         is_among(column.samples[0] + '/' + column.samples[1], "0/1 1/0");
+}
+
 void refine_lot_columns(ColumnPlan& plan) {
-  for (ImportColumn& column : plan.columns)
+  for (ImportColumn& column : plan.columns) {
     if (describes_hallmarks(column)) column.unmap();
+    if (!has_flags_for_prices(column)) continue;
+    column.contradiction = kAnswers;
+    column.unmap();
+  }
   prefer_lot_over_id(plan);
   find_title_column(plan);
 }
@@ -87,13 +116,21 @@ bool is_doubtful_guess(const ImportColumn& column, const ColumnPlan& plan) {
   return column.field->key == "fair_value";
 }
 
+/// Other percentages, such as the strength of a whisky, are harmless.
+bool has_fee_rates(const ImportColumn& column) {
+  return column.values.are(kPercentages) && has_word(column.header,
+                                                     "comm commissie commissione comision comissao kommission provisie "
+                                                     "provvigione prowizja courtage opgeld diritti moms rate");
+}
+
 void question_lot_column(ColumnPlan& plan, const ImportColumn& column) {
   using enum OpenQuestion::Kind;
   const std::string example = ", for example " + gavel::quoted(column.samples.front());
   if (column.field != nullptr) {
+    if (column.field->key == "lot") question_id_beside_count(plan);
     if (is_doubtful_guess(column, plan))
       plan.ask_about(column, guessed_column, "is read as the public " + std::string(column.field->key) + example);
-  } else if (column.is_money_term && column.contradiction == 0) {
+  } else if ((column.is_money_term || has_fee_rates(column)) && column.contradiction == 0) {
     plan.ask_about(column, money_column, "looks like a money term but is not mapped to a field");
   } else if (looks_like_prices(column, plan)) {
     plan.ask_about(column, money_column, "is not mapped to a field but looks like prices" + example,

@@ -27,7 +27,16 @@ constexpr std::string_view kOtherCountryNames =
     "HK:Hong Kong SAR;MO:Macau|Macao SAR;TW:Taiwan, Province of China;CZ:Czech Rep.;SK:Slovak "
     "Republic;MK:Macedonia;BA:Bosnia;MD:Republic of Moldova|Moldova, Republic of;"
     "VA:Vatican|Holy See;MM:Burma;TR:Turkey;SA:KSA;ZA:RSA;BN:Brunei Darussalam;IR:Iran, Islamic Republic "
-    "of;TZ:Tanzania, United Republic of;CD:DRC|DR Congo|Democratic Republic of the Congo;CG:Republic of the Congo";
+    "of;TZ:Tanzania, United Republic of;CD:DRC|DR Congo|Democratic Republic of the Congo;CG:Republic of the Congo;"
+    "CD:Congo, Democratic Republic of the;KP:Korea, Democratic People's Republic of;LA:Lao People's Democratic "
+    "Republic|Lao PDR;"
+    "SY:Syrian Arab Republic;VE:Venezuela, Bolivarian Republic of;BO:Bolivia, Plurinational State of;PS:Palestine, "
+    "State of;"
+    "FM:Micronesia, Federated States of;VG:Virgin Islands, British|BVI;VI:Virgin Islands, U.S.|USVI;US:America;CN:P.R. "
+    "China;"
+    "TW:Republic of China;AT:Oesterreich;DK:Daenemark;RO:Rumaenien;TR:Tuerkei;ZA:Suedafrika;"
+    // Older European address lists have the letters of number plates.
+    "DE:D;AT:A;FR:F;IT:I;BE:B;ES:E;LU:L";
 
 std::string locale_name_key(const std::string& name) {
   std::string plain = without_accents(name);
@@ -98,14 +107,21 @@ std::string country_code(const std::string& name) {
   // "N.I." and "n.a." do not mean Nicaragua and Namibia.
   if (key.size() <= 3 && name.find('.') != std::string::npos && !sheet::is_among(key, "uk gb us usa uae nz hk prc"))
     return {};
-  const auto found = kCountries.find(key);
-  return found == kCountries.end() ? "" : found->second;
+  for (const std::string_view title : {"", "republicof", "kingdomof", "principalityof"})
+    if (const auto found = key.starts_with(title) ? kCountries.find(key.substr(title.size())) : kCountries.end();
+        found != kCountries.end())
+      return found->second;
+  // Both parts of "Germany (DE)" must agree, because "Georgia (US)" is a state.
+  const auto parts = sheet::split_at(name, "()/");
+  if (parts.size() != 2) return {};
+  const std::string code = country_code(parts[0]);
+  return code == country_code(parts[1]) ? code : "";
 }
 
 std::string language_code(const std::string& name) {
   static const CodesByName kLanguages = all_language_names();
   if (name.size() > 2 && (name[2] == '-' || name[1] == '.')) return {};
-  const auto found = kLanguages.find(locale_name_key(name));
+  const auto found = kLanguages.find(locale_name_key(name.substr(0, name.find('('))));  // "English (Canada)"
   return found == kLanguages.end() ? "" : found->second;
 }
 

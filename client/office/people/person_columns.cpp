@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "client/office/people/contact_columns.hpp"
+#include "client/office/people/exemption_words.hpp"
 #include "client/office/people/locale_codes.hpp"
 #include "common/text/tax_ids.hpp"
 #include "common/text/text.hpp"
@@ -36,8 +38,11 @@ constexpr std::array kPersonColumns{
                   "street2 address2 addressline2 billingaddress2 adresszusatz line2 line3 street3 address3 "
                   "addressline3 strasse2 strasse3 extendedaddress pobox"),
     person_column("billing_postcode",
-                  "postcode postalcode zip zipcode zippostalcode billingzip plz postleitzahl codepostal"),
-    person_column("billing_city", "city town towncity ort stadt wohnort ville plaats woonplaats"),
+                  "postcode postalcode zip zipcode zippostalcode billingzip plz postleitzahl codepostal codigopostal "
+                  "postnr postnummer postinumero kodpocztowy zippostcode"),
+    person_column("billing_city",
+                  "city town towncity ort stadt wohnort ville plaats woonplaats citytown ciudad citta cidade miasto "
+                  "postort poststed"),
     person_column("billing_region",
                   "region state province county stateprovince billingstate bundesland provincecode statecode "
                   "provincestate stateregion"),
@@ -82,7 +87,7 @@ constexpr std::string_view kPlainQualifiers =
     "consignor mobile cell day daytime evening car value address";
 constexpr std::string_view kAddressQualifiers =
     "home business work office company other mailing postal personal alternate alt secondary privat geschaeftlich "
-    "weitere weiteres address1 address2 address3 address4";
+    "weitere weiteres po sa address1 address2 address3 address4";
 
 const LotField* person_field(const std::string& word) {
   for (const LotField& field : kPersonColumns)
@@ -191,17 +196,30 @@ void join_address_groups(ColumnPlan& plan) {
   for (ImportColumn& column : plan.columns) column.group.clear();
 }
 
+void question_unclear_exemptions(ColumnPlan& plan, ImportColumn& column) {
+  // Gavel's own export has the key as its header.
+  if (column.field != person_field("taxexemption") || column.match == Match::mapped ||
+      column.header == column.field->key)
+    return;
+  const std::string word = first_unclear_exemption(column, plan);
+  if (word.empty()) return;
+  column.unmap();
+  plan.ask_about(column, OpenQuestion::Kind::contradicted_column,
+                 "has " + gavel::quoted(word) + ", which would exempt a person from tax (if it means no, write no)",
+                 "tax_exemption");
+}
+
 void refine_person_columns(ColumnPlan& plan) {
-  const bool is_from_mailchimp = !plan.columns_named("MEMBER_RATING").empty() || !plan.columns_named("LEID").empty();
+  const bool is_from_mailchimp = is_mailchimp_export(plan);
   const auto guess = [&plan](ImportColumn& column, const char* field) {
     column.field = person_field(field);
     column.match = Match::words;
     plan.remarks.push_back(column.label() + " is read as " + std::string(column.field->key) + ", for example " +
-                           gavel::quoted(column.samples.front()) + "; if that is wrong, use " +
-                           option_for_column(plan.columns, column.index));
+                           gavel::quoted(column.samples.front()) + "; if that is wrong, " + plan.how_to_choose(column));
   };
   for (ImportColumn& column : plan.columns) {
     const std::string word = bare_word(column.header);
+    question_unclear_exemptions(plan, column);
     // Mailchimp estimates this from an IP address.
     if (is_from_mailchimp && column.header == "REGION" && column.match != Match::mapped) column.unmap();
     if (column.contradiction == kNumbers && is_among(word, "bidder bieter") && plan.column_for("paddle") == nullptr)
@@ -216,12 +234,7 @@ void refine_person_columns(ColumnPlan& plan) {
 void question_person_column(ColumnPlan& plan, const ImportColumn& column) {
   if (column.field != nullptr) return;
   for (const auto& [kind, field] : {std::pair(kEmails, "email"), {kPhones, "phone"}, {kAddresses, "billing_street"}}) {
-    if (!column.values.are(kind, kind == kAddresses ? 40 : 50) || has_filled_column(plan, field)) continue;
-    if (kind == kPhones &&
-        has_word(column.header,
-                 "fax telefax pager id leid account konto ref card member membership licence license passport tax "
-                 "steuernummer order invoice created updated time timestamp balance total"))
-      continue;
+    if (has_filled_column(plan, field) || !looks_like_contacts(column, kind)) continue;
     plan.ask_about(column, OpenQuestion::Kind::contact_column,
                    "is not mapped to a field but looks like " + std::string(name_of_kinds(kind)) + ", for example " +
                        gavel::quoted(column.samples.front()),
@@ -236,6 +249,10 @@ const Vocabulary& person_vocabulary() {
                                       kRepeatablePersonFields, wrong_for_person_field,  refine_person_columns,
                                       question_person_column};
   return kVocabulary;
+}
+
+bool is_mailchimp_export(const ColumnPlan& plan) {
+  return !plan.columns_named("MEMBER_RATING").empty() || !plan.columns_named("LEID").empty();
 }
 
 std::string normalized_detail(std::string_view key, const std::string& text) {

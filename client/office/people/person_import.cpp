@@ -85,11 +85,20 @@ Result<sale::Paddle> paddle_in(const Values& values) {
               std::to_string(sale::kMaxPaddle));
 }
 
+/// Address books and mailing lists have entries without a name.
+bool is_address_book(const ColumnPlan& plan) {
+  return plan.column_for("first_name") != nullptr || is_mailchimp_export(plan);
+}
+
 class PeoplePlanner {
  public:
   PeoplePlanner(const std::vector<people::Person>& present, const std::vector<sale::BidderEntry>* bidders,
                 const ColumnPlan& columns, bool may_replace)
-      : present_(present), bidders_(bidders), columns_(columns), may_replace_(may_replace) {
+      : present_(present),
+        bidders_(bidders),
+        columns_(columns),
+        may_replace_(may_replace),
+        is_address_book_(is_address_book(columns)) {
     for (const people::Person& person : present) {
       index_.add(person.details);
       // A stored reference can have the apostrophe of the export that it came from.
@@ -109,10 +118,8 @@ class PeoplePlanner {
       if (by_reference_.count(reference) > 1) return fail("several people have this reference; merge them first");
     }
     const people::Details given = line.put.details;
-    // Address books and mailing lists, which have first and last names, also have entries with neither.
     const bool is_nameless = given.name.empty() && given.company.empty();
-    if (is_nameless && columns_.column_for("first_name") != nullptr)
-      line.put.details.name = given.email.empty() ? given.phone : given.email;
+    if (is_nameless && is_address_book_) line.put.details.name = given.email.empty() ? given.phone : given.email;
     const auto similar = index_.similar_to(line.put.details);
     const people::Person* person = match(line, similar);
     if (person == nullptr && !present_.empty()) person = match_other_form(row, line, similar, is_nameless);
@@ -125,12 +132,20 @@ class PeoplePlanner {
                       is_another_person(person->details, given);
       if (line.replaces && !may_replace_)
         return fail("the row would turn person " + std::to_string(person->id) +
-                    " into somebody else with the same reference; to add a new person, change the reference or use " +
-                    option_for_column(columns_.columns, columns_.column_for("reference")->index) +
-                    ", or to overwrite the record, use --replace");
+                    " into somebody else with the same reference; to add a new person, change the reference or " +
+                    columns_.how_to_choose(*columns_.column_for("reference")) + ", or to overwrite the record, " +
+                    advice_for(columns_.audience, "use --replace", "allow this in the import options"));
     } else if (line.put.details.name.empty() && line.put.details.company.empty()) {
       return fail("a new person needs a name or a company");
+    } else if (has_number_as_name(given)) {
+      return fail("the name is only a number; correct it, or to keep it, " +
+                  columns_.how_to_choose(*columns_.column_for("name"), "name"));
     }
+    for (const auto& [key, address] :
+         {std::pair("billing_country", &given.billing), {"delivery_country", &given.delivery}})
+      if (address->country.size() > 2)
+        return fail("invalid " + std::string(key) + ": " + gavel::quoted(address->country) +
+                    " is not a known country; use its English name or its two-letter ISO 3166 code, such as DE");
     if (const auto refused = people::check(line.put.details)) return fail(refused->message);
     if (const auto refused = people::check(line.put.staff)) return fail(refused->message);
     if (auto free = claim_paddle(line, person); !free) return free;
@@ -142,6 +157,14 @@ class PeoplePlanner {
   }
 
  private:
+  /// A paddle or a customer number has slipped into the column. An address book can name an entry by a phone number.
+  bool has_number_as_name(const people::Details& given) const {
+    if (is_address_book_ || given.name.empty() || given.name.find_first_not_of("0123456789") != std::string::npos)
+      return false;
+    const ImportColumn* column = columns_.column_for("name");
+    return column != nullptr && column->match != Match::mapped;
+  }
+
   const sale::BidderEntry* registration(const people::Person* person) const {
     return person != nullptr && bidders_ != nullptr ? registration_of(*person, *bidders_) : nullptr;
   }
@@ -218,6 +241,7 @@ class PeoplePlanner {
   const std::vector<sale::BidderEntry>* bidders_;
   const ColumnPlan& columns_;
   bool may_replace_;
+  bool is_address_book_;
   DuplicateIndex index_;  ///< The stored people, followed by the new ones.
   std::vector<std::size_t> new_lines_;
   std::multimap<std::string, const people::Person*> by_reference_;
@@ -255,8 +279,9 @@ void note_tax_words(PeoplePlan& plan) {
     std::vector<std::string> kept;
     for (const PersonLine& line : plan.lines) {
       const std::string text = line.text(column.index);
-      if (text.find_first_of("123456789") != std::string::npos || !seen.insert(text).second) continue;
-      auto& list = normalized_detail(column.field->key, text).empty() ? dropped : kept;
+      const bool is_none = normalized_detail(column.field->key, text).empty();
+      if ((!is_none && text.find_first_of("123456789") != std::string::npos) || !seen.insert(text).second) continue;
+      auto& list = is_none ? dropped : kept;
       if (list.size() <= kMostWords) list.push_back(list.size() == kMostWords ? "…" : gavel::quoted(text));
     }
     if (!dropped.empty())
@@ -303,12 +328,17 @@ Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<p
   if (!columns) return tl::unexpected(columns.error());
   PeoplePlan plan{*std::move(columns), {}, file.skip_bad};
   plan.note_unused_columns();
-  for (std::string& warning : tax_warnings(present)) plan.remarks.push_back(std::move(warning));
-  if (std::ranges::none_of(std::array{"name", "last_name", "display_name", "company", "reference"},
+  // The back office lists these values on its page of people.
+  if (file.audience == Audience::command_line)
+    for (std::string& warning : tax_warnings(present)) plan.remarks.push_back(std::move(warning));
+  if (!is_mailchimp_export(plan) &&
+      std::ranges::none_of(std::array{"name", "last_name", "display_name", "company", "reference"},
                            [&plan](const char* key) { return plan.column_for(key) != nullptr; }))
     plan.questions.push_back({OpenQuestion::Kind::no_name, "no column has the names", "use --map \"HEADER=name\""});
   if (bidders == nullptr && plan.column_for("paddle") != nullptr)
-    plan.remarks.emplace_back("the paddles are not used; to register the people for a sale, add --sale SALE");
+    plan.remarks.emplace_back(
+        "the paddles are not used; to register the people for a sale, " +
+        advice_for(file.audience, "add --sale SALE", "import them on that sale's page of bidders"));
 
   PeoplePlanner planner(present, bidders, plan, file.replace);
   const PersonRowReader reader(plan);
@@ -324,6 +354,10 @@ Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<p
       plan.remarks.push_back("line " + std::to_string(row.number) + " is a total or a separator, and is skipped");
       continue;
     }
+    if (values && values->values.empty() && values->further.empty() && is_address_book(plan)) {
+      plan.remarks.push_back("line " + std::to_string(row.number) + " has no name or contact, and is skipped");
+      continue;
+    }
     const auto planned = values ? planner.plan(*values, line) : tl::unexpected(values.error());
     if (planned && !values->further.empty()) ++with_further;
     plan.note_missing_cells(row);
@@ -333,7 +367,8 @@ Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<p
   if (plan.lines.empty()) return fail("there are no rows below the header");
   if (bidders != nullptr && plan.lines.size() > sale::kMaxPaddle)
     return fail(ErrorCode::too_large, "a sale can have at most " + std::to_string(sale::kMaxPaddle) +
-                                          " bidders; import the people without --sale");
+                                          " bidders; import the people " +
+                                          advice_for(file.audience, "without --sale", "under People instead"));
   note_tax_words(plan);
   if (with_further > 0)
     plan.remarks.push_back("further phone numbers, e-mail addresses and other details go into the staff notes of " +

@@ -34,8 +34,14 @@ Result<void> restore_digits(std::string& text) {
 
 Result<std::string> text_for_field(const Cell& cell, const std::string& key) {
   if (!cell.fault.empty()) return fail(cell.fault);
-  const auto plain = sheet::html_to_text(cell.shown.empty() ? cell.text : cell.shown);
+  auto plain = sheet::html_to_text(cell.shown.empty() ? cell.text : cell.shown);
   if (!plain) return tl::unexpected(plain.error());
+  if (!unicode::is_ascii(*plain)) {
+    // Phones wrap a copied number in invisible left-to-right marks, and write it with non-breaking hyphens.
+    for (const char last_byte : {'\xaa', '\xac', '\xad'})
+      replace_all(*plain, std::string{'\xe2', '\x80', last_byte}, "");
+    if (key == "phone") replace_all(*plain, "\u2011", "-");
+  }
   std::string text = tidied(*plain, is_among(key, "notes phone email") || key.ends_with("_street") ? '\n' : ' ');
   if (is_among(key, "paddle reference phone vat_number") || key.ends_with("_postcode") ||
       key.ends_with("_house_number"))
@@ -89,6 +95,8 @@ struct AddressCells {
 class PersonAssembler {
  public:
   void add(const ImportColumn& column, const std::string& key, const std::string& text) {
+    // "NO" and "no" are the codes of Norway and Norwegian.
+    if ((key == "language" || key.ends_with("_country")) && text.size() > 2 && people::means_none(text)) return;
     if (key.starts_with("billing_") || key.starts_with("delivery_")) {
       std::size_t position = 0;
       for (const std::string& value : google_values(text)) add_address_part(column, key, value, position++);
