@@ -3,7 +3,7 @@
 set(layers base wire order store bus hosting group)
 gavel_add_directories(${layers})
 if(GAVEL_PROGRAMS)
-  gavel_add_directories(args database keys ledger sale text threads totp unicode)
+  gavel_add_directories(args database keys ledger requests sale text threads totp unicode)
 endif()
 if(NOT GAVEL_INSTALL)
   return()

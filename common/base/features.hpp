@@ -21,6 +21,7 @@ enum class Feature : Level {
   bidder_messages = 4,     ///< Payment links, and one summary for a live sale.
   restore_holds = 4,       ///< Overdue lots and old mail wait for staff after a restore.
   stored_archives = 4,     ///< Archived sales live in the file store, which protects them.
+  named_calls = 4,         ///< The tap says which request a client's call contains.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }

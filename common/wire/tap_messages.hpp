@@ -12,6 +12,7 @@
 #include <string_view>
 #include <variant>
 
+#include "common/base/features.hpp"
 #include "common/wire/client_messages.hpp"
 
 namespace gavel::wire {
@@ -46,9 +47,12 @@ struct TappedClient {
   RequestNumber number;
   std::optional<AnswerStatus> status;  ///< of answers
   Slot slot;                           ///< of answers and events
-  Bytes refusal{};  ///< of answers: why the service refused the command, in words; empty if it did not
-  GAVEL_FIELDS(published, incoming, client, kind, size, group, id, session, number, status, slot, refusal);
-  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 11 : 12; }
+  Bytes refusal{};            ///< of answers: why the service refused the command, in words; empty if it did not
+  std::uint64_t request = 0;  ///< The kind of the request in a call, or 0.
+  GAVEL_FIELDS(published, incoming, client, kind, size, group, id, session, number, status, slot, refusal, request);
+  static constexpr std::size_t fields_at(Level level) {
+    return has(level, Feature::named_calls) ? 13 : level < 2 ? 11 : 12;
+  }
 };
 
 /// Goes out every 100 ms, whatever else was sent: lets a sniffer count what it missed of all lanes, also when nothing

@@ -50,7 +50,7 @@ inline constexpr Form kFormOf = kIsOneOf<Family, OrderMessage, Discovery, Passed
 
 /// Calls visit(family, form, std::type_identity<Variant>{}) for each variant of messages.
 template <class Visit>
-void for_each_family(Visit&& visit) {
+constexpr void for_each_family(Visit&& visit) {
   visit("order", Form::frame, std::type_identity<OrderMessage>{});
   visit("discovery", Form::frame, std::type_identity<Discovery>{});
   visit("passed", Form::frame, std::type_identity<Passed>{});
