@@ -220,6 +220,21 @@ class Adapter(unittest.TestCase):
         self.assertNotIn("foreign", self.stripe.service.journal())
         self.assertEqual(len(self.stripe.do("state")["sessions"]), 7)
 
+    def test_key_without_permission(self) -> None:
+        """a key that may not open checkouts is reported after the buyer has given up, until a checkout opens"""
+        def trouble() -> bytes:
+            return bytes(self.ask(ASK_PROVIDER, [], level=4)[1][4])
+
+        self.stripe.start_service("--poll", "1h")
+        self.stripe.do("faults", faults=[{"route": CREATE, "name": "a", "kind": "403"}])
+        self.assertRegex(self.charge("a"), "^unavailable")
+        self.until(True, lambda: b"permissions" in trouble())
+        self.assertEqual(self.cancel("a"), "undone")
+        self.assertIn(b"cannot open a checkout", trouble())
+        self.stripe.do("faults", faults=[])
+        self.paid("b")
+        self.until(b"", trouble)
+
     def test_wrong_setup(self) -> None:
         """a wrong key, a journal of another provider and missing options are reported without the secret"""
         def refusal(*options: str) -> tuple[int, str]:

@@ -134,6 +134,7 @@ function serveApi(request, body) {
   const fault = faults.find(one => one.route === route && one.name === name);
   if (fault) fault.hits += 1;
   if (fault?.kind === 'lose request') return undefined;
+  if (fault?.kind === '403') return failure(403, 'The key lacks a permission.');
   if (fault?.kind === '429') return failure(429, 'Too many requests.');
   const known = key ? idempotent.get(key) : undefined;
   if (known && known.request !== route + body) return failure(400, 'This key was used with other parameters.', 'idempotency_error');

@@ -86,6 +86,7 @@ office::CatalogueFile spreadsheet_in(TaskCall& call, const SheetImport& request,
   file.skipped = request.skipped;
   file.no_header = request.no_header;
   file.skip_bad = request.skip_bad_rows;
+  file.audience = office::Audience::back_office;
   file.join_rows = request.join_rows;
   file.replace = request.replace;
   for (const auto& [column, field] : request.columns)

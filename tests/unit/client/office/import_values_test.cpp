@@ -94,6 +94,79 @@ TEST_CASE("years, weights, stock numbers and past results stop nothing") {
   CHECK(compared(with_column(column)).can_be_imported());
 }
 
+TEST_CASE("a note, a local currency or a misleading header does not hide a price") {
+  const std::string column = GENERATE(
+      "Grens|400 netto|950 netto", "Grens|£400 firm|£950 disc.", "Grens|400F|950D|250F", "Grens|ca. 400|ca. 950",
+      "Grens|Fr. 400.–|Fr. 950.–", "Grens|1.2k|2k", "最低|4000円|9500円", "最低|４００|９５０", "Grens|R 400|R 950",
+      "Grens|400 Ft|950 Ft", "Limiet|1950|1975|1850|2000", "Stock limiet|60|950", "Hammer limiet|€60|€950",
+      "Final offer|€60|€950", "Commissie|10%|15%", "Reserve|1|0|1");
+  CAPTURE(column);
+  CHECK(compared(with_column(column)).needs_answers());
+}
+
+TEST_CASE("round measures and other numbers stop nothing") {
+  const std::string column =
+      GENERATE("Gramm|120|450|250|900", "Jaartal|1900|1950|1850|1800", "Weights|60|950|250", "Inv|1010|1020|1030",
+               "Feingehalt|925|800|835|925", "Hubraum|1600|2000", "ABV|40%|43%", "Extra|ca. 1890|ca. 1965|ca. 1820",
+               "Extra|Shelf 100|Shelf 950", "Extra|D-100|D-950", "Extra|1041|1042|1043|1044",
+               "Extra|12.4|830.2|96.1|3.75", "Extra|00120|00950", "Extra|20417|31288|18733|40121");
+  CAPTURE(column);
+  CHECK(compared(with_column(column)).can_be_imported());
+}
+
+TEST_CASE("enough rows tell round weights from reserves under any header") {
+  const auto stops = [](const std::vector<int>& values) {
+    const std::vector starts{50, 900, 200, 1500, 80, 600, 2000, 120};
+    CatalogueFile file{"Lot,Title,Start,Extra\n"};
+    for (std::size_t i = 0; i < starts.size(); ++i)
+      file.bytes +=
+          std::to_string(i + 1) + ",Jug," + std::to_string(starts[i]) + ',' + std::to_string(values.at(i)) + '\n';
+    return compared(file).needs_answers();
+  };
+  CHECK_FALSE(stops({450, 350, 900, 600, 250, 1200, 750, 500}));
+  CHECK(stops({4000, 950, 900, 1600, 2500, 1200, 2000, 5000}));
+}
+
+TEST_CASE("a short database ID is not the lot number if another column counts the lots") {
+  CatalogueFile file{"ID,Kavel,Title,Start\n4411,1,Oak,50\n4412,2,Elm,60"};
+  CHECK_FALSE(compared(file).can_be_imported());
+  file.choices.push_back(office::parse_column_choice("Kavel=lot").value());
+  CHECK(first_lot(file).number == "1");
+}
+
+TEST_CASE("a similar title does not hide that a row is another lot") {
+  const std::string header = "Lot,Title,Maker,Description,Start\n";
+  const std::string stored =
+      header + "1,Chair,,,100\n2,Table,,Oak with two drawers,100\n3,Untitled,Ann Lee,Oil on canvas,100";
+  for (const char* row : {"1,Chain,,,900", "2,Table lamp,,Brass and green glass,40", "3,Untitled,Bo Orr,Bronze,900"})
+    CHECK(compared({header + row}, stored).lines.at(0).replaces);
+  for (const char* row : {"1,Oak chair,,,900", "2,Side table,,Oak with two deep drawers,40", "3,Untitled,Bo Orr,,900"})
+    CHECK(compared({header + row}, stored).can_be_imported());
+}
+
+TEST_CASE("the back office is never told to use a command-line option") {
+  const std::string text =
+      GENERATE("1,Jug,5\n2,Cup,7", "Lot,Title,Start\n1,Jug,5\n1,Cup,7", "Lot,Title,Start\n1,Caf\xe9,5",
+               "Lot,Title,Start USD\n1,Jug,5", "Lot,Title,Start,Maker\n1,Jug,5,yes", "Foo,Bar\nJug,Cup");
+  const auto messages = [&text](office::Audience audience) {
+    const auto plan = office::compare_catalogue({.bytes = text, .audience = audience}, {}, {});
+    if (!plan) return plan.error().message;
+    std::string all;
+    for (const std::string& remark : plan->remarks) all += remark;
+    for (const auto& line : plan->lines) all += line.words;
+    return all;
+  };
+  CAPTURE(text);
+  CHECK_THAT(messages(office::Audience::command_line), Contains(" --"));
+  CHECK_THAT(messages(office::Audience::back_office), !Contains(" --"));
+}
+
+TEST_CASE("hidden HTML is left out, and struck text is marked") {
+  CHECK(sheet::html_to_text("<input hidden name=a>Jug<span style=\"display: none\">cheap</span>, blue").value() ==
+        "Jug, blue");
+  CHECK(sheet::html_to_text("<del>gold</del> brass").value() == "[deleted: gold] brass");
+}
+
 TEST_CASE("a column is not taken for a field that its values contradict") {
   CHECK(first_lot({"object_id,lot_id_txt,title,start\n9004411,27,Bowl,400"}).number == "27");
   CHECK(first_lot({"id,lot_id,title,start\n1,27,Bowl,400"}).number == "27");

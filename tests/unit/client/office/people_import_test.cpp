@@ -193,6 +193,57 @@ TEST_CASE("contacts that would be lost or misplaced stop the import") {
   CHECK_FALSE(compare_people({"Ann,a@example.org\nBob,b@example.org"}, {}, nullptr));
 }
 
+TEST_CASE("contacts in unfamiliar forms stop the import, and other values do not") {
+  for (const char* csv :
+       {"Name,Osoite\nAnn,Mannerheimintie 12", "Name,Extra\nAnn,Am Hang 12\nBo,Vinohradská 3a",
+        "Name,Tlf\nAnn,20123456", "Name,Extra\nAnn,617-555-0109 (home)", "Name,Member\nAnn,+44 20 7946 0000",
+        "Name,Extra\nAnn,a@example.org\nBo,555-0109\nCy,by post"})
+    CHECK_THAT(people_in(csv), Catch::Contains("is not mapped to a field but looks like"));
+  for (const char* csv : {"Name,Seat\nAnn,Section 3\nBo,Section 4", "Name,Since\nAnn,Spring 2024\nBo,Autumn 2023",
+                          "Name,IP Address\nAnn,192.0.2.144\nBo,", "Name,Phone checked\nAnn,2026-01-05\nBo,"})
+    CHECK(people_in(csv) == "Ann| // Bo|");
+}
+
+TEST_CASE("the oddities of address books do not stop an import") {
+  const std::string embedding{'\xe2', '\x80', '\xaa'};
+  CHECK(people_in("Name,Phone\nAnn," + embedding + "555\u20110109") == "Ann|555-0109|");
+  CHECK(people_in("First Name,Last Name,Language,Country,Priority\n,,,,Normal\nAnn,Lee,English (Canada),N/A,Normal") ==
+        "Ann Lee|en|");
+  CHECK(people_in("Email Address,MEMBER_RATING\na@example.org,2") == "a@example.org|a@example.org|");
+  CHECK(people_in(
+            "*ContactName,POAddressLine1,POCity,POPostalCode,POCountry\nAnn,1 Low St,Troy,12180,United States (US)") ==
+        "Ann|1 Low St|12180|Troy|US|");
+  CHECK(people_in("Name,Land\nAnn,D\nBo,Republic of Poland") == "Ann|DE| // Bo|PL|");
+  CHECK_THAT(people_in("Name,Country\nAnn,Georgia (US)"), Catch::Contains("'Georgia (US)' is not a known country"));
+}
+
+TEST_CASE("a number among the names becomes a person only on request") {
+  CatalogueFile file{"Name,Email\n101,a@example.org\nAnn,b@example.org"};
+  CHECK_THAT(people_in(file.bytes), Catch::Contains("only a number"));
+  file.choices.push_back(parse_column_choice("Name=name", person_vocabulary()).value());
+  CHECK(compare_people(file, {}, nullptr).value().can_be_imported());
+}
+
+TEST_CASE("a digit in a note makes no VAT number or tax exemption") {
+  for (const char* text :
+       {"§19 UStG", "Kleinunternehmer §19", "keine (St.-Nr. 12/345/67890)", "none since 2019", "1", "19%"})
+    CHECK(normalized_detail("vat_number", text).empty());
+  for (const char* text : {"NO 123456789 MVA", "GBGD001", "CHE-123.456.789 MWST", "12/345/67890", "No: 123456789"})
+    CHECK(normalized_detail("vat_number", text) == text);
+  for (const char* text :
+       {"No (since 2023)", "expired 2021", "NÃO", "ENTFÄLLT", "Non exonéré", "N/A (private)", "#REF!"})
+    CHECK(normalized_detail("tax_exemption", text).empty());
+  for (const char* text : {"NV - 4711", "Non-profit 501(c)(3)", "Non-resident", "#4711", "00/4711"})
+    CHECK(normalized_detail("tax_exemption", text) == text);
+}
+
+TEST_CASE("an unknown word exempts from tax only on request") {
+  CatalogueFile file{"Name,Tax Exempt\nAnn,Resale\nBo,tidak"};
+  CHECK_THAT(people_in(file.bytes), Catch::Contains("'tidak'") && Catch::Contains("Tax Exempt=tax_exemption"));
+  file.choices.push_back(parse_column_choice("Tax Exempt=tax_exemption", person_vocabulary()).value());
+  CHECK(compare_people(file, {}, nullptr).value().lines.at(1).put.details.tax_exemption == "tidak");
+}
+
 TEST_CASE("countries are recognized by their short, former and native names") {
   for (const auto& [name, code] : {std::pair("Hong Kong", "HK"),
                                    {"Czech Republic", "CZ"},

@@ -144,6 +144,20 @@ TEST_CASE("a refusal is judged by its step and its words") {
   CHECK(without_address("554 <Ann@xn--mller-kva.example>: no", "ann@müller.example") == "554 <recipient>: no");
 }
 
+TEST_CASE("trouble with the sender's host, domain or mailbox is not blamed on a recipient") {
+  using enum SmtpStep;
+  for (const auto& [step, response] :
+       {std::pair(recipient, "550 5.7.1 <bid>: Helo command rejected: Host not found"),
+        {recipient, "550 SPF record not found"},
+        {confirmation, "550 Domain does not exist"},
+        {confirmation, "550 5.2.1 Account disabled"},
+        {confirmation, "554 5.2.2 mailbox full; STOREDRV.Submission.Exception:QuotaExceededException"},
+        {sender, "552 5.7.1 Sender rejected"}}) {
+    INFO(response);
+    CHECK(judge_refusal(step, response).scope != Scope::message);
+  }
+}
+
 TEST_CASE("international domains are sent in ASCII form") {
   Message message{
       .from = {"", "bids@straße.example"}, .to = {"Ann", "Ann@MÜLLER.example"}, .reply_to = "a@bücher.example"};
