@@ -24,6 +24,13 @@ class Copies(ClusterTest):
         wait_until(f"{node.name} follows",
                    lambda: self.client.members(auction).get(node.name, {}).get("leader", "none") != "none", 10)
 
+    def store_evidence(self, restarted: Node, other: Node) -> None:
+        """Waits until the other node's disk has a log entry from this run of the restarted node. Heartbeats are not stored."""
+        self.cluster.client([restarted]).add_item("a clock")
+        last = max(row["durable"] for row in self.client.ask("members", "directory"))
+        wait_until(f"{other.name} has stored log index {last}",
+                   lambda: any(row["node"] == other.name and row["durable"] >= last for row in self.client.ask("members", "directory")), 10)
+
     def is_kept_out(self, node: Node, *options: str) -> None:
         """Started on what it has, it ends, and says why."""
         self.cluster.launch(node, options)
@@ -45,6 +52,7 @@ class Copies(ClusterTest):
         self.restart(rolled)
         self.bids(self.load(auction, count=1), 1)
         self.follows(rolled, auction)
+        self.store_evidence(rolled, away)
         self.kill(away)
         load = self.load(auction, seed=2)
         self.bids(load, 20)
