@@ -222,8 +222,10 @@ ClusterResult<ledger::Books> LedgerCalls::books_of(SaleCalls& sale) {
   }
   auto in_sale = parties_in(cluster_, sale);
   if (!in_sale) return fail(in_sale.error());
+  const sale::Roster roster(*std::move(in_sale));
+  ledger::follow_new_keys(books.statements, roster);
   // The details that are added below resolve the keys.
-  ledger::identify(books, sale::Roster(*std::move(in_sale)), std::identity());
+  ledger::identify(books, roster, std::identity());
   std::vector<ledger::Party*> parties;
   for (ledger::Agreement& agreement : books.agreements)
     if (agreement.party.key.is_set()) parties.push_back(&agreement.party);

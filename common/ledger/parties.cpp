@@ -100,6 +100,17 @@ void identify(Books& books, const sale::Roster& roster, const ResolveKey& resolv
   share_tax_statuses(books);
 }
 
+void follow_new_keys(std::vector<Statement>& statements, const sale::Roster& roster) {
+  for (Statement& one : statements) {
+    Party& party = one.document.party;
+    // The ledger can be ahead of the sale for a person, because it follows merges itself.
+    if (!party.key.is_set() || party.key.kind == PartyKind::person) continue;
+    const SaleParty* now = is_for_consignor(one.document.kind) ? roster.seller(party.account)
+                                                               : roster.bidder(one.document.paddle, {party.key});
+    if (now != nullptr && sale::has_had(*now, party.key)) party.key = now->key;
+  }
+}
+
 PartyKey recipient_of(const Document& document) {
   const Party& party = document.party;
   if (party.key.is_set()) return party.key;

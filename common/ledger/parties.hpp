@@ -12,6 +12,10 @@ namespace gavel::ledger {
 /// Follows merges, and replaces an account that has details with its person.
 using ResolveKey = std::function<PartyKey(const PartyKey&)>;
 
+/// Gives documents the keys that their parties have in the sale now. The ledger learns of a new key after the sale, but
+/// before it bills. Without this step, a preview in between would correct all documents of that party.
+void follow_new_keys(std::vector<Statement>& statements, const sale::Roster& roster);
+
 /// Sets the keys of the sale's parties in the books. Does nothing if the roster is empty, as it is below level 4.
 void identify(Books& books, const sale::Roster& roster, const ResolveKey& resolve);
 void identify(LotResult& lot, const sale::Roster& roster, const ResolveKey& resolve);
