@@ -42,7 +42,7 @@ foreach(part IN ITEMS common/keys/key common/keys/key_text node/access/likeness 
         tools/sniffer/message/schemas)
   target_sources(reader_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)
 endforeach()
-target_link_libraries(reader_fuzz PRIVATE sodium icui18n icuuc)
+target_link_libraries(reader_fuzz PRIVATE gavel_requests sodium icui18n icuuc)
 if(GAVEL_FUZZ)
   file(GLOB importer CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/client/office/import/*.cpp ${PROJECT_SOURCE_DIR}/client/sheet/*.cpp)
   target_sources(text_fuzz PRIVATE ${importer})

@@ -14,7 +14,7 @@ list(FILTER core EXCLUDE REGEX "/secrets\\.cpp$")
 list(REMOVE_ITEM rest ${core})
 set_target_properties(gavel_sniffer_core PROPERTIES SOURCES "${core}")
 set_target_properties(gavel_sniffer PROPERTIES SOURCES "${rest}")
-target_link_libraries(gavel_sniffer_core PUBLIC gavel_remote gavel_bus gavel_wire nlohmann_json::nlohmann_json
+target_link_libraries(gavel_sniffer_core PUBLIC gavel_remote gavel_requests gavel_bus gavel_wire nlohmann_json::nlohmann_json
                                          PRIVATE LibArchive::LibArchive)
 target_link_libraries(gavel_sniffer PUBLIC gavel_sniffer_core gavel_args)
 

@@ -44,6 +44,7 @@ void Tap::publish_identities(const Message& message, const wire::TappedClient& f
     tapped.kind = std::remove_cvref_t<decltype(one)>::kKind;
     tapped.size = frame.size / share;
     note_identity(one, tapped);
+    if (!has(level_, Feature::named_calls)) tapped.request = 0;
     publish(std::move(tapped));
   };
   if constexpr (std::same_as<Message, wire::Calls>)

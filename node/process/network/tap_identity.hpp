@@ -49,6 +49,7 @@ void note_identity(const Message& message, wire::TappedClient& out) {
 inline void note_identity(const wire::Call& call, wire::TappedClient& out) {
   out.id = call.id;
   out.group = call.group;
+  out.request = wire::claimed_kind(call.body).value_or(0);
   if (call.kind != wire::CallKind::command) return;
   out.session = call.session;
   out.number = call.number;

@@ -1,7 +1,9 @@
 #include "tools/sniffer/capture/secrets.hpp"
 
 #include <algorithm>
+#include <vector>
 
+#include "common/requests/row.hpp"
 #include "common/wire/cursor.hpp"
 #include "common/wire/kind_ranges.hpp"
 #include "common/wire/services/catalogue.hpp"
@@ -11,24 +13,27 @@
 namespace gavel::sniffer {
 namespace {
 
-/// Of sales: what holds a maximum, a bid under seal, a reserve or the sale's secret. No type marks these, and a frame
-/// does not say whether a lot is sealed.
-using WithSecretAmounts =
-    std::variant<sale::Bid, sale::PutLot, sale::Import, sale::Mine, sale::Bids, sale::Catalogue, sale::Receipt>;
-using WithSecretBytes = std::variant<directory::AddSale, sale::BidReply, sale::AskReceipt, sale::Receipt,
-                                     directory::SetFileStore, sale::SetPhotos, sale::SetPresentation>;
-
 constexpr int kMostNesting = 3;  // a request in a batch in a frame that the tap has copied
 
-/// A login's messages contain an e-mail address, an IP address or the name of a device.
-using WithLoginDetails =
-    std::variant<desk::SignUp, desk::SignIn, customers::BeginLogin, customers::OpenAccount, customers::SetPassword,
-                 customers::SetPasswordByLink, customers::SetTotp, customers::AskCredentials, customers::Logins>;
+/// What the rows say about a request, or about a reply. A reply loses what any of its requests erases.
+requests::Erasure erasure_of(std::uint64_t kind) {
+  static const auto kByKind = [] {
+    std::vector<requests::Erasure> all(wire::kKindLimit);
+    for (const requests::Row& row : requests::all_rows()) {
+      all[row.kind] = row.secrets.in_request;
+      all[row.reply_kind].amounts |= row.secrets.in_reply.amounts;
+      all[row.reply_kind].keys |= row.secrets.in_reply.keys;
+      all[row.reply_kind].texts |= row.secrets.in_reply.texts;
+    }
+    return all;
+  }();
+  return kind < kByKind.size() ? kByKind[kind] : requests::Erasure();
+}
 
 /// The messages of these services can contain people's details anywhere.
-bool is_personal(std::uint64_t kind, BytesView message) {
+bool is_personal(std::uint64_t kind) {
   const std::string_view service = wire::service_of_kind(kind);
-  return service == "people" || service == "ledger" || wire::claims_to_be<WithLoginDetails>(message);
+  return service == "people" || service == "ledger" || erasure_of(kind).texts;
 }
 
 class Blanking {
@@ -39,7 +44,7 @@ class Blanking {
   void look_into(BytesView bytes, int depth) {
     blank_in_sale(bytes);
     if (const auto kind = wire::claimed_kind(bytes))
-      return is_personal(*kind, bytes) ? blank_texts(bytes) : look_at_message(*kind, bytes, depth);
+      return is_personal(*kind) ? blank_texts(bytes) : look_at_message(*kind, bytes, depth);
     wire::Cursor cursor(bytes);
     std::size_t elements = 0;
     if (depth >= kMostNesting || !cursor.array(elements)) return;
@@ -61,9 +66,8 @@ class Blanking {
  private:
   /// Numbers become 0 in as many bytes as they had; hashes, signatures and longer strings become zeros.
   void blank_in_sale(BytesView bytes) {
-    const bool amounts = wire::claims_to_be<WithSecretAmounts>(bytes);
-    const bool strings = wire::claims_to_be<WithSecretBytes>(bytes);
-    if (!amounts && !strings) return;
+    const requests::Erasure erasure = erasure_of(wire::claimed_kind(bytes).value_or(0));
+    if (!erasure.amounts && !erasure.keys) return;
     wire::Cursor cursor(bytes);
     std::size_t elements = 0;
     std::uint64_t number = 0;
@@ -71,10 +75,10 @@ class Blanking {
     for (BytesView string; !cursor.done();) {
       const BytesView rest = bytes.substr(bytes.size() - cursor.left());
       if (cursor.bin(string)) {
-        if (strings && string.size() >= sale::kHashBytes) blank(string);
+        if (erasure.keys && string.size() >= sale::kHashBytes) blank(string);
       } else if (cursor.number(number)) {
         const std::size_t size = rest.size() - cursor.left();
-        if (amounts) blank(rest.substr(0, size).substr(size == 1 ? 0 : 1));
+        if (erasure.amounts) blank(rest.substr(0, size).substr(size == 1 ? 0 : 1));
       } else if (!cursor.array(elements) && !cursor.skip()) {
         return blank(rest);
       }

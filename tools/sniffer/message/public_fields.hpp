@@ -1,5 +1,5 @@
-// The fields that the sniffer may display. A field of a service's message is private unless it is listed here, so a new
-// field cannot leak. In a frame between nodes only byte strings need a listing, because its numbers are protocol state.
+// The fields that the sniffer may display. A request's row lists them (common/requests), and all others are private.
+// In a frame between nodes only byte strings need a listing, because its numbers are protocol state.
 #pragma once
 
 #include <optional>

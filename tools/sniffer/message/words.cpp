@@ -4,6 +4,7 @@
 
 #include "client/print/output.hpp"
 #include "client/print/rows.hpp"
+#include "common/requests/row.hpp"
 #include "common/wire/describe.hpp"
 #include "common/wire/passed_messages.hpp"
 #include "tools/sniffer/message/contents.hpp"
@@ -150,6 +151,7 @@ std::string told(const wire::TappedClient& m, const Names& /*names*/) {
   std::string said;
   const auto add = [&said](const std::string& more) { said += (said.empty() ? "" : ", ") + more; };
   if (m.status) add(shown_outcome(m) + (m.slot ? " at index " + shown_slot(m.slot) : std::string()));
+  if (const auto name = requests::row_of(m.request).name; !name.empty()) add(std::string(name));
   if (m.id != 0) add("request " + std::to_string(m.id));
   if (m.session || m.number) add("session " + std::to_string(m.session.value) + " #" + std::to_string(m.number.value));
   return said;

@@ -158,6 +158,15 @@ TEST_CASE("a line begins with the message's number, as violations name it") {
   CHECK_THAT(printed({ack}), Catch::StartsWith("1234567  00:00:01.000000"));
 }
 
+TEST_CASE("the line for a client's call names the request, if the node reports it") {
+  wire::TappedClient call;
+  call.kind = wire::Call::kKind;
+  call.id = 513;
+  CHECK(words_of(tap(kN1, call)) == "request 513");
+  call.request = auction::Bid::kKind;
+  CHECK(words_of(tap(kN1, call)) == "auction::Bid, request 513");
+}
+
 TEST_CASE("an answer that refuses a command says why") {
   wire::TappedClient answer;
   answer.kind = wire::Answer::kKind;

@@ -96,7 +96,7 @@ TEST_CASE("every message of every service is decoded, and none shows a field tha
   }
 }
 
-TEST_CASE("public_fields.cpp lists every command and query, and only fields that it has") {
+TEST_CASE("a request's row lists only fields that the request has") {
   for (const ServiceMessages messages; const auto& [family, kind] : messages.all) {
     const Schema& schema = *schema_of_kind(kind);
     const bool is_sent = family.ends_with("command") || family.ends_with("question") || family.ends_with("request");
