@@ -8,6 +8,7 @@
 #include "common/wire/limits.hpp"
 #include "common/wire/msgpack.hpp"
 #include "common/wire/recovery.hpp"
+#include "common/wire/services/released_refusals.hpp"
 #include "common/wire/unavailable.hpp"
 
 namespace gavel::client {
@@ -708,7 +709,8 @@ void Client::on(TimePoint now, wire::Answer& answer) {
     case wire::AnswerStatus::needs_log_in:
       --call->uncertain;
       if (call->once() && call->uncertain > 0) return fail_with(*call, OutcomeKind::unknown, answer.message);
-      return fail_with(*call, OutcomeKind::forbidden, answer.message, needs_log_in(answer, level()), answer.code);
+      return fail_with(*call, OutcomeKind::forbidden, answer.message, needs_log_in(answer, level()),
+                       wire::code_or_released(answer.code, answer.message));
     case wire::AnswerStatus::lost:
       return again_after(options_.retry_pause);
   }

@@ -31,17 +31,20 @@ Result<void> check_account_number(const AccountNumber& one) {
   bool is_account = false;
   for (std::size_t i = 0; i < kAccounts; ++i)
     is_account = is_account || words_for(static_cast<Account>(i)) == one.account;
-  if (!is_account) return fail("the journal has no account with this name; see gavel ledger accounts");
+  if (!is_account)
+    return fail("unknown_journal_account"_code, "the journal has no account with this name; see gavel ledger accounts");
   if (!one.tax_code.empty() && !is_tax_code(one.tax_code))
-    return fail("invalid tax code: use input, output, or a code from the journal, such as output-19 or input-5.5");
+    return fail("tax_code_invalid"_code,
+                "invalid tax code: use input, output, or a code from the journal, such as output-19 or input-5.5");
   const auto is_alphanumeric = [](char c) {
     return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z');
   };
   const auto is_allowed = [&](char c) { return is_alphanumeric(c) || c == '.' || c == '-' || c == ':'; };
   if (one.number.size() > kMaxAccountNumberBytes || !std::ranges::all_of(one.number, is_allowed) ||
       (!one.number.empty() && !is_alphanumeric(one.number.front())))
-    return fail("invalid account number: use at most " + std::to_string(kMaxAccountNumberBytes) +
-                " letters, digits, points, dashes and colons, and start with a letter or a digit");
+    return fail("account_number_invalid"_code,
+                "invalid account number: use at most " + std::to_string(kMaxAccountNumberBytes) +
+                    " letters, digits, points, dashes and colons, and start with a letter or a digit");
   return {};
 }
 
@@ -51,11 +54,13 @@ Result<std::vector<AccountNumber>> with_account_numbers(std::vector<AccountNumbe
                                                         const std::vector<AccountNumber>& changes) {
   const auto key_of = [](const AccountNumber& one) { return std::tie(one.account, one.tax_code); };
   for (const AccountNumber& change : changes) {
-    if (const auto valid = check_account_number(change); !valid) return fail(valid.error().message);
+    if (const auto valid = check_account_number(change); !valid)
+      return fail(valid.error().refusal, valid.error().message);
     std::erase_if(numbers, [&](const AccountNumber& one) { return key_of(one) == key_of(change); });
     if (!change.number.empty()) numbers.push_back(change);
     if (numbers.size() > kMaxAccountNumbers)
-      return fail("the journal can have at most " + std::to_string(kMaxAccountNumbers) + " account numbers");
+      return fail("too_many_account_numbers"_code,
+                  "the journal can have at most " + std::to_string(kMaxAccountNumbers) + " account numbers");
   }
   std::ranges::sort(numbers, {}, key_of);
   return numbers;

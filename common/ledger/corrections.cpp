@@ -90,16 +90,20 @@ std::vector<Document> corrections_for_lot(const Books& books, const std::string&
 Result<Document> correction_of(const Books& books, DocumentId document, const CreditOptions& options, WallTime now) {
   const auto found =
       std::ranges::find(books.statements, document, [](const Statement& one) { return one.document.id; });
-  if (found == books.statements.end()) return fail(ErrorCode::not_found, "there is no such document");
+  if (found == books.statements.end())
+    return fail("unknown_document"_code, "there is no such document", ErrorCode::not_found);
   const Document& original = found->document;
   if (original.corrects != 0)
-    return fail(original.number + " is itself a correction; use the document that it corrects, " +
-                original.corrects_number);
+    return fail(
+        "document_is_correction"_code,
+        original.number + " is itself a correction; use the document that it corrects, " + original.corrects_number);
   if (!is_plain_text(options.reason, 1, kMaxLabel))
-    return fail("a correction needs a reason in plain text of at most " + std::to_string(kMaxLabel) + " bytes");
-  if (options.amount < 0) return fail("the amount must be above 0");
+    return fail("reason_required"_code,
+                "a correction needs a reason in plain text of at most " + std::to_string(kMaxLabel) + " bytes");
+  if (options.amount < 0) return fail("amount_invalid"_code, "the amount must be above 0");
   if (options.amount != 0 && original.kind != DocumentKind::invoice)
-    return fail("you can credit an amount only on an invoice; add a fee or a discount to the next settlement instead");
+    return fail("correction_not_supported"_code,
+                "you can credit an amount only on an invoice; add a fee or a discount to the next settlement instead");
 
   const auto is_of_lot = [](const Line* line, const std::string& lot) {
     return sale::lot_key(line->lot) == sale::lot_key(lot);
@@ -107,10 +111,11 @@ Result<Document> correction_of(const Books& books, DocumentId document, const Cr
   std::vector<const Line*> lines;
   for (const auto& [item, standing] : standing_lines(books.statements, original.kind))
     if (standing.statement == &*found) lines.push_back(standing.line);
-  if (lines.empty()) return fail(original.number + " is already cancelled in full");
+  if (lines.empty()) return fail("already_cancelled"_code, original.number + " is already cancelled in full");
   for (const std::string& lot : options.lots)
     if (lot.empty() || std::ranges::none_of(lines, [&](const Line* line) { return is_of_lot(line, lot); }))
-      return fail(original.number + " does not contain one of these lots, or that lot is already cancelled");
+      return fail("unknown_line"_code,
+                  original.number + " does not contain one of these lots, or that lot is already cancelled");
   if (!options.lots.empty())
     std::erase_if(lines, [&](const Line* line) {
       return std::ranges::none_of(options.lots, [&](const std::string& lot) { return is_of_lot(line, lot); });
@@ -121,8 +126,9 @@ Result<Document> correction_of(const Books& books, DocumentId document, const Cr
   const Reductions granted(original, books.statements);
   for (const Amount left : {total_of(original) - found->credited, granted.room_for(LineKind::allowance, lines)})
     if (options.amount > left)
-      return fail("the amount exceeds the " + format({std::max<Amount>(left, 0), original.currency}) +
-                  " that can still be credited");
+      return fail("credit_out_of_range"_code, "the amount exceeds the " +
+                                                  format({std::max<Amount>(left, 0), original.currency}) +
+                                                  " that can still be credited");
   Document draft = draft_correction(original, options.reason, now);
   draft.lines = granted.spread({.kind = LineKind::allowance, .amount = options.amount}, lines);
   if (has(books.level, Feature::ledger_corrections)) round_tax(draft, books.statements);

@@ -34,9 +34,11 @@ Result<std::string> agreed_status(const TaxTable& table, const std::map<Paddle, 
   if (found == agreements.end() || !is_same_buyer(found->second->party, buyer)) return std::string();
   const std::string& status = found->second->tax_status;
   if (status == kDomestic || std::ranges::count(table.rules, status, &TaxRule::buyer) != 0) return status;
-  return fail("paddle " + std::to_string(paddle) + " has the tax status '" + status +
-              "', but the tax table has no rule for it. Add one with gavel ledger tax rule, or change the status with "
-              "gavel ledger buyer");
+  return fail(
+      "tax_rule_missing"_code,
+      "paddle " + std::to_string(paddle) + " has the tax status '" + status +
+          "', but the tax table has no rule for it. Add one with gavel ledger tax rule, or change the status with "
+          "gavel ledger buyer");
 }
 
 /// Every line that the results and the extras call for: lots in their order, and then extras.
@@ -50,17 +52,17 @@ Result<std::vector<Charge>> charges_of(const Books& books, const StandingLines& 
   std::vector<Charge> charges;
   const auto add = [&](Paddle paddle, const Party& buyer, WallTime supplied, const auto& price) -> Result<void> {
     const auto agreed = agreed_status(books.settings.tax, agreements, paddle, buyer);
-    if (!agreed) return fail(agreed.error().message);
+    if (!agreed) return fail(agreed.error().refusal, agreed.error().message);
     const auto price_for = [&](const Party& party) {
       return price(Pricing(books.settings.tax, books.terms, tax_status_of(*agreed, party, uses_table),
                            language_of(party, books.settings)));
     };
     Result<Line> line = price_for(buyer);
-    if (!line) return fail(line.error().message);
+    if (!line) return fail(line.error().refusal, line.error().message);
     if (line->kind == LineKind::royalty && line->amount == 0) return {};
     const auto billed = standing.find(item_of(*line));
     Result<Line> as_billed = billed == standing.end() ? line : price_for(billed->second.statement->document.party);
-    if (!as_billed) return fail(as_billed.error().message);
+    if (!as_billed) return fail(as_billed.error().refusal, as_billed.error().message);
     charges.push_back({paddle, &buyer, supplied, *std::move(line), *std::move(as_billed)});
     return {};
   };
@@ -72,14 +74,14 @@ Result<std::vector<Charge>> charges_of(const Books& books, const StandingLines& 
     auto added = add(lot->paddle, lot->buyer, lot->ended, [lot](const Pricing& by) { return by.purchase(*lot); });
     if (added && lot->billing.resale_right == ResaleRight::buyer)
       added = add(lot->paddle, lot->buyer, lot->ended, [lot](const Pricing& by) { return by.royalty(*lot); });
-    if (!added) return fail(added.error().message);
+    if (!added) return fail(added.error().refusal, added.error().message);
   }
   for (const Extra& extra : books.extras) {
     if (extra.paddle == 0) continue;
     const Party& buyer = *buyers.try_emplace(extra.paddle, &extra.party).first->second;
     if (!is_same_buyer(buyer, extra.party)) continue;
     if (auto added = add(extra.paddle, buyer, {}, [&extra](const Pricing& by) { return by.extra(extra); }); !added)
-      return fail(added.error().message);
+      return fail(added.error().refusal, added.error().message);
   }
   return charges;
 }
@@ -120,7 +122,7 @@ struct Differences {
 Result<Differences> differences_of(const Books& books, bool reissue = false) {
   StandingLines standing = standing_lines(books.statements, DocumentKind::invoice);
   auto charges = charges_of(books, standing);
-  if (!charges) return fail(charges.error().message);
+  if (!charges) return fail(charges.error().refusal, charges.error().message);
   Differences differences;
   std::string changed_lot;
   for (Charge& charge : *charges) {
@@ -143,7 +145,7 @@ Result<Differences> differences_of(const Books& books, bool reissue = false) {
 
 Result<std::vector<Document>> invoices_due(const Books& books, Paddle only, WallTime now, bool reissue) {
   auto differences = differences_of(books, reissue);
-  if (!differences) return fail(differences.error().message);
+  if (!differences) return fail(differences.error().refusal, differences.error().message);
   std::map<Paddle, std::vector<const Charge*>> to_bill;
   std::set<Item> rebilled;
   for (const Charge& charge : differences->unbilled) {

@@ -60,7 +60,8 @@ Result<Treatment> Pricing::treatment_for(const std::string& name, Treatment othe
     if (wanted.empty()) continue;
     const Treatment* found = find_treatment(table_, wanted);
     if (found == nullptr)
-      return fail("the tax table has no treatment '" + wanted + "'. List the treatments with gavel ledger tax show");
+      return fail("unknown_tax_treatment"_code,
+                  "the tax table has no treatment '" + wanted + "'. List the treatments with gavel ledger tax show");
     otherwise = *found;
   }
   return in_language(std::move(otherwise), language_);
@@ -70,13 +71,13 @@ Result<Treatment> Pricing::treatment_of(const LotResult& lot) const {
   auto treatment = treatment_for(lot.billing.tax_treatment.empty() ? terms_.tax_treatment : lot.billing.tax_treatment,
                                  single_rate(lot.taxed == sale::Taxed::both ? terms_.tax_rate() : TaxRate(),
                                              terms_.tax_rate(), terms_.tax_rate()));
-  if (!treatment) return fail("lot " + lot.lot + ": " + treatment.error().message);
+  if (!treatment) return fail(treatment.error().refusal, "lot " + lot.lot + ": " + treatment.error().message);
   return treatment;
 }
 
 Result<Line> Pricing::purchase(const LotResult& lot) const {
   auto treatment = treatment_of(lot);
-  if (!treatment) return fail(treatment.error().message);
+  if (!treatment) return fail(treatment.error().refusal, treatment.error().message);
   Line line = line_of_lot(LineKind::lot, lot);
   line.treatment = *std::move(treatment);
   line.fair_value = lot.fair_value;
@@ -101,7 +102,7 @@ Result<Line> Pricing::purchase(const LotResult& lot) const {
 
 Result<Line> Pricing::proceeds(const LotResult& lot, const Bands& commission) const {
   auto treatment = treatment_of(lot);
-  if (!treatment) return fail(treatment.error().message);
+  if (!treatment) return fail(treatment.error().refusal, treatment.error().message);
   Line line = line_of_lot(LineKind::lot, lot);
   line.treatment = *std::move(treatment);
   line.treatment.set_line_rates(lot.consignor.vat_id.empty() ? TaxRate() : line.treatment.payout_tax(),
@@ -115,8 +116,9 @@ Result<Line> Pricing::proceeds(const LotResult& lot, const Bands& commission) co
 
 Result<Line> Pricing::royalty(const LotResult& lot) const {
   if (table_.royalty.bands.empty() || table_.royalty.currency != terms_.currency)
-    return fail("lot " + lot.lot + " has a resale right, but the tax table has no royalty scale in " +
-                std::string(terms_.currency.code()) + ". Set one with gavel ledger tax set --royalty");
+    return fail("royalty_scale_missing"_code,
+                "lot " + lot.lot + " has a resale right, but the tax table has no royalty scale in " +
+                    std::string(terms_.currency.code()) + ". Set one with gavel ledger tax set --royalty");
   return Line{.kind = LineKind::royalty, .lot = lot.lot, .amount = royalty_on(lot.hammer, table_.royalty)};
 }
 
@@ -125,7 +127,9 @@ Result<Line> Pricing::extra(const Extra& extra) const {
   if (!extra.treatment.empty() || (extra.kind != LineKind::donation && extra.kind != LineKind::royalty)) {
     auto treatment = treatment_for(extra.treatment.empty() ? table_.services : extra.treatment,
                                    single_rate(terms_.tax_rate(), terms_.tax_rate(), {}));
-    if (!treatment) return fail("extra line " + std::to_string(extra.id) + ": " + treatment.error().message);
+    if (!treatment)
+      return fail(treatment.error().refusal,
+                  "extra line " + std::to_string(extra.id) + ": " + treatment.error().message);
     line.treatment = *std::move(treatment);
     // An extra line is a service of the house, so it is taxed like the premium.
     line.treatment.set_line_rates(line.treatment.premium_tax(), line.treatment.premium_tax());

@@ -92,36 +92,38 @@ Result<Payment> payment_for(const Statement& statement, const PaymentEntry& entr
   const std::string kind(words_for(document.kind));
   const auto money = [&](Amount amount) { return format({std::max<Amount>(amount, 0), document.currency}); };
   if (document.kind == DocumentKind::credit_note || document.kind == DocumentKind::settlement_correction)
-    return fail(document.number + " is a " + kind + " and cannot be paid; use the " +
-                (is_for_consignor(document.kind) ? "settlement" : "invoice") + " that it corrects, " +
-                document.corrects_number);
+    return fail("document_is_correction"_code, document.number + " is a " + kind + " and cannot be paid; use the " +
+                                                   (is_for_consignor(document.kind) ? "settlement" : "invoice") +
+                                                   " that it corrects, " + document.corrects_number);
   const bool settles = entry.amount == 0 || entry.amount == (entry.refund ? -1 : 1) * balance_of(statement);
   if (statement.payments.size() >= kMaxPayments && !(settles && entry.may_settle_when_full))
-    return fail("cannot add a payment: the " + kind + " has reached its limit of " + std::to_string(kMaxPayments) +
-                " payments");
+    return fail("too_many_payments"_code, "cannot add a payment: the " + kind + " has reached its limit of " +
+                                              std::to_string(kMaxPayments) + " payments");
   if (entry.method == Method::service || entry.method == Method::offset || entry.method == Method::netting)
-    return fail("you can record only payments by bank transfer, cash, card terminal or cheque");
+    return fail("payment_method_invalid"_code,
+                "you can record only payments by bank transfer, cash, card terminal or cheque");
   if (!is_plain_text(entry.reference, 0, sale::kMaxName))
-    return fail("the payment reference must be plain text of at most " + std::to_string(sale::kMaxName) + " bytes");
+    return fail("payment_reference_invalid"_code,
+                "the payment reference must be plain text of at most " + std::to_string(sale::kMaxName) + " bytes");
   if (!entry.reference.empty() && std::ranges::any_of(statement.payments, [&](const Payment& one) {
         return one.reference == entry.reference && (one.amount < 0) == entry.refund;
       }))
-    return fail("payment '" + entry.reference + "' is already recorded on this " + kind +
-                "; use another reference for a new payment");
+    return fail("payment_reference_reused"_code, "payment '" + entry.reference + "' is already recorded on this " +
+                                                     kind + "; use another reference for a new payment");
   if (entry.amount < 0 || (entry.allow_excess && entry.amount > sale::kMaxAmount))
-    return fail("the amount must be between 0 and " + money(sale::kMaxAmount));
+    return fail("amount_invalid"_code, "the amount must be between 0 and " + money(sale::kMaxAmount));
 
   const Amount balance = balance_of(statement);
   const Amount amount = entry.amount != 0 ? entry.amount : entry.refund ? -balance : balance;
   if (entry.refund) {
-    if (amount <= 0) return fail("the " + kind + " is not overpaid; specify the amount to refund");
+    if (amount <= 0) return fail("not_overpaid"_code, "the " + kind + " is not overpaid; specify the amount to refund");
     // A document whose total is negative owes money although nothing was paid.
     if (const Amount most = std::max(paid_of(statement), -balance); amount > most)
-      return fail("the refund exceeds the " + money(most) + " paid on this " + kind);
+      return fail("refund_too_large"_code, "the refund exceeds the " + money(most) + " paid on this " + kind);
   } else {
-    if (amount <= 0) return fail("the " + kind + " has no balance due, so there is nothing to pay");
+    if (amount <= 0) return fail("nothing_due"_code, "the " + kind + " has no balance due, so there is nothing to pay");
     if (amount > balance && !(entry.allow_excess && document.kind == DocumentKind::invoice))
-      return fail("the payment exceeds the balance due of " + money(balance));
+      return fail("payment_exceeds_balance"_code, "the payment exceeds the balance due of " + money(balance));
   }
   return Payment{.document = document.id,
                  .time = now,

@@ -34,25 +34,30 @@ Result<std::vector<PickupRow>> lots_to_mark(const std::vector<PickupRow>& rows, 
   };
   std::vector<PickupRow> selected;
   for (const std::string& lot : lots) {
-    if (!sale::is_lot_number(lot)) return fail("invalid lot number");
+    if (!sale::is_lot_number(lot)) return fail("lot_number_invalid"_code, "invalid lot number");
     const auto row = std::ranges::find_if(
         rows, [&lot](const PickupRow& one) { return sale::compare_lot_numbers(one.lot, lot) == 0; });
-    if (row == rows.end()) return fail(ErrorCode::not_found, "lot " + lot + " is not on an invoice");
+    if (row == rows.end())
+      return fail("lot_not_invoiced"_code, "lot " + lot + " is not on an invoice", ErrorCode::not_found);
     if (paddle != 0 && row->paddle != paddle)
-      return fail("lot " + lot + " belongs to paddle " + std::to_string(row->paddle));
+      return fail("lot_of_other_buyer"_code, "lot " + lot + " belongs to paddle " + std::to_string(row->paddle));
     if (!can_change(*row))
-      return fail("lot " + lot + " is already marked as " + std::string(words_for(row->delivery.state)));
+      return fail("lot_already_marked"_code,
+                  "lot " + lot + " is already marked as " + std::string(words_for(row->delivery.state)));
     selected.push_back(*row);
   }
   for (const PickupRow& row : rows)
     if (lots.empty() && row.paddle == paddle && can_change(row)) selected.push_back(row);
   if (selected.empty())
-    return fail(ErrorCode::not_found, "paddle " + std::to_string(paddle) + " has no invoiced lots that " +
-                                          (leaves ? "are waiting" : "have left"));
+    return fail(
+        "no_lots_to_mark"_code,
+        "paddle " + std::to_string(paddle) + " has no invoiced lots that " + (leaves ? "are waiting" : "have left"),
+        ErrorCode::not_found);
   for (const PickupRow& row : selected)
     if (leaves && row.balance > 0 && !allow_unpaid)
-      return fail("lot " + row.lot + " is on invoice " + row.invoice +
-                  ", which is not paid in full. Record the payment first, or release the lot with --unpaid");
+      return fail("not_paid"_code,
+                  "lot " + row.lot + " is on invoice " + row.invoice +
+                      ", which is not paid in full. Record the payment first, or release the lot with --unpaid");
   return selected;
 }
 

@@ -57,9 +57,9 @@ class Settler {
 
   Result<std::vector<Document>> drafts(WallTime now) {
     for (const LotResult* lot : in_lot_order(books_.results))
-      if (auto added = add(*lot); !added) return fail(added.error().message);
+      if (auto added = add(*lot); !added) return fail(added.error().refusal, added.error().message);
     for (const Extra& extra : books_.extras)
-      if (auto added = add(extra); !added) return fail(added.error().message);
+      if (auto added = add(extra); !added) return fail(added.error().refusal, added.error().message);
     for (const auto& [item, standing] : settled_)
       if (is_selected(options_, standing.statement->document.party)) cancel(standing);
 
@@ -126,12 +126,12 @@ class Settler {
     entry.supplied = std::max(entry.supplied, lot.ended);
     if (!holds) {
       auto line = proceeds_of(books_, lot);
-      if (!line) return fail(line.error().message);
+      if (!line) return fail(line.error().refusal, line.error().message);
       entry.lines.push_back(*std::move(line));
     }
     if (owes_royalty) {
       auto line = pricing_for(lot.consignor).royalty(lot);
-      if (!line) return fail(line.error().message);
+      if (!line) return fail(line.error().refusal, line.error().message);
       if (line->amount != 0) entry.lines.push_back(negated(*std::move(line)));
     }
     return {};
@@ -154,7 +154,7 @@ class Settler {
         books_.results, [&](const LotResult& one) { return is_same_consignor(one.consignor, extra.party); });
     const Party& party = lot == books_.results.end() ? extra.party : lot->consignor;
     auto line = pricing_for(party).extra(extra);
-    if (!line) return fail(line.error().message);
+    if (!line) return fail(line.error().refusal, line.error().message);
     consignors_.of(party).lines.push_back(negated(*std::move(line)));
     return {};
   }

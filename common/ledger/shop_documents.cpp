@@ -21,12 +21,12 @@ Result<std::vector<Line>> shop_settlement_lines(const consigned::ShopProceeds& s
   single_rate.tax_treatment.clear();
   const Pricing pricing(table, single_rate, {}, language_of(lot.consignor, settings));
   auto proceeds = pricing.proceeds(lot, lot.billing.commission.value_or(terms.commission));
-  if (!proceeds) return fail(proceeds.error().message);
+  if (!proceeds) return fail(proceeds.error().refusal, proceeds.error().message);
   std::vector<Line> lines{*std::move(proceeds)};
   // The shop adds nothing to its price, so a royalty comes out of the proceeds even if the buyer was to pay it.
   if (lot.billing.resale_right != ResaleRight::none) {
     auto royalty = pricing.royalty(lot);
-    if (!royalty) return fail(royalty.error().message);
+    if (!royalty) return fail(royalty.error().refusal, royalty.error().message);
     if (royalty->amount != 0) lines.push_back(negated(*std::move(royalty)));
   }
   for (Line& line : lines) {
@@ -52,7 +52,7 @@ Result<std::vector<Document>> shop_settlements(const std::vector<consigned::Shop
   std::vector<Document> drafts;
   for (const consigned::ShopProceeds& sold : proceeds) {
     const auto lines = shop_settlement_lines(sold, settings);
-    if (!lines) return fail(lines.error().message);
+    if (!lines) return fail(lines.error().refusal, lines.error().message);
     const SaleTerms& terms = sold.goods.terms;
     auto draft = std::ranges::find_if(drafts, [&](const Document& one) {
       return one.currency == terms.currency && one.party.key == sold.goods.lot.consignor.key &&

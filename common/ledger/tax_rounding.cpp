@@ -109,16 +109,18 @@ Result<void> check_balance(const Document& draft, const std::vector<Statement>& 
   const Remainder left(draft, statements);
   // The shop's lines have no lot numbers to match them by, and its corrections follow the amounts that were refunded.
   if (draft.corrects != 0 && draft.sale.empty())
-    return left.total >= 0 || is_for_consignor(draft.kind) ? Result<void>() : fail("it credits more than was invoiced");
-  if (!left.mirrors) return fail("it cancels a line that is not on the corrected document");
+    return left.total >= 0 || is_for_consignor(draft.kind)
+               ? Result<void>()
+               : fail("document_unbalanced"_code, "it credits more than was invoiced");
+  if (!left.mirrors) return fail("document_unbalanced"_code, "it cancels a line that is not on the corrected document");
   if (std::ranges::any_of(left.cancelled, [](const auto& row) { return row.second != 0; }))
-    return fail("the cancelled lines do not add up to zero");
+    return fail("document_unbalanced"_code, "the cancelled lines do not add up to zero");
 
   std::map<TaxRow, TaxRowSum> sums;
   std::set<Item> lots;
   for (const Line& line : draft.lines) {
     if (line.kind == LineKind::lot && !draft.sale.empty() && !lots.insert(item_of(line)).second)
-      return fail("it lists lot " + line.lot + " twice");
+      return fail("document_unbalanced"_code, "it lists lot " + line.lot + " twice");
     for_each_taxed_part(line, [&](const TaxRow& row, const Amount& net, Amount tax) {
       TaxRowSum& sum = sums[row];
       sum = {sum.net + net, sum.tax + tax, sum.has_gross || is_agreed_gross(draft, line, net)};
@@ -126,7 +128,7 @@ Result<void> check_balance(const Document& draft, const std::vector<Statement>& 
   }
   for (const auto& [row, sum] : sums)
     if (!left.cancelled.contains(row) && std::abs(sum.tax - sale::tax_on(sum.net, row.first)) > (sum.has_gross ? 1 : 0))
-      return fail("its tax does not match its rate and its base");
+      return fail("document_unbalanced"_code, "its tax does not match its rate and its base");
   return {};
 }
 

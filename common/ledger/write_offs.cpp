@@ -24,29 +24,35 @@ Result<WallTime> booking_time(const Document& document, WallTime date, WallTime 
   if (date == WallTime{}) return now;
   // Clients send noon for a day, so today's date can be up to 12 hours ahead.
   if (date > now + std::chrono::hours(12))
-    return fail("the date is in the future; record the payment after it is made");
+    return fail("payment_date_invalid"_code, "the date is in the future; record the payment after it is made");
   if (date < document.issued + -sale::kMaxSpan)
-    return fail("the date is more than a year before " + document.number + " was issued; check the year");
+    return fail("payment_date_invalid"_code,
+                "the date is more than a year before " + document.number + " was issued; check the year");
   return std::min(date, now);
 }
 
 Result<Payment> write_off_for(const Statement& statement, const WriteOff& command, WallTime now) {
   const Document& document = statement.document;
   if (!is_plain_text(command.reason, 1, kMaxLabel))
-    return fail("a write-off needs a reason in plain text of at most " + std::to_string(kMaxLabel) + " bytes");
+    return fail("reason_required"_code,
+                "a write-off needs a reason in plain text of at most " + std::to_string(kMaxLabel) + " bytes");
   const auto time = booking_time(document, command.date, now);
-  if (!time) return fail(time.error().message);
+  if (!time) return fail(time.error().refusal, time.error().message);
   const Amount whole = command.undo ? -written_off_of(statement) : balance_of(statement);
   if (whole == 0)
-    return fail(document.number + (command.undo ? " has no write-off to undo" : " has no balance to write off"));
+    return fail("nothing_to_write_off"_code,
+                document.number + (command.undo ? " has no write-off to undo" : " has no balance to write off"));
   const Amount most = std::abs(whole);
   const std::string printed = format({most, document.currency});
-  if (command.amount < 0 || command.amount > most) return fail("the amount must be between 0 and " + printed);
+  if (command.amount < 0 || command.amount > most)
+    return fail("amount_invalid"_code, "the amount must be between 0 and " + printed);
   if (command.amount == 0 && most > kSmallBalance && !command.undo)
-    return fail("the balance of " + printed + " is not small. To write it off anyway, specify the amount");
+    return fail("write_off_needs_amount"_code,
+                "the balance of " + printed + " is not small. To write it off anyway, specify the amount");
   const Amount amount = command.amount == 0 ? most : command.amount;
   if (statement.payments.size() >= kMaxPayments && (command.undo || amount != most))
-    return fail(document.number + " has reached its limit of payments; you can only write off its whole balance");
+    return fail("too_many_payments"_code,
+                document.number + " has reached its limit of payments; you can only write off its whole balance");
   return write_off_entry(document, whole < 0 ? -amount : amount, command.reason, *time);
 }
 

@@ -18,7 +18,8 @@ constexpr bool is_amount(Amount amount) { return amount >= 0 && amount <= kMaxAm
 constexpr bool is_span(Duration span) { return span >= Duration{} && span <= kMaxSpan; }
 
 tl::unexpected<Error> no_text(const std::string& what, std::size_t most) {
-  return fail(worded(released::kInvalidField, "{0} must be plain text of at most {1} bytes, without control characters",
+  return fail("text_invalid"_code,
+              worded(released::kInvalidField, "{0} must be plain text of at most {1} bytes, without control characters",
                      {what, most}));
 }
 
@@ -37,23 +38,28 @@ Result<void> check_description(const LotTerms& lot, const std::string& which) {
       lot.picture.empty() || lot.picture.starts_with("https://") || lot.picture.starts_with("http://");
   if (lot.picture_hash.empty() ? !is_address : lot.picture_hash.size() != kHashBytes)
     return fail(
+        "url_invalid"_code,
         worded(released::kInvalidPicture, "{0}the picture must be a file or a URL that begins with https://", {which}));
-  if (lot.quantity == 0) return fail(worded(released::kZeroQuantity, "{0}the quantity must be at least 1", {which}));
+  if (lot.quantity == 0)
+    return fail("quantity_invalid"_code,
+                worded(released::kZeroQuantity, "{0}the quantity must be at least 1", {which}));
   if (lot.estimate_high != 0 && lot.estimate_high < lot.estimate_low)
-    return fail(which + "the high estimate is below the low one");
+    return fail("estimate_invalid"_code, which + "the high estimate is below the low one");
   return {};
 }
 
 Result<void> check_treatment_name(const std::string& name, const std::string& which) {
   if (name.empty() || is_tax_name(name)) return {};
-  return fail(which + "invalid tax treatment: expected a name from the tax table, such as standard or margin-art");
+  return fail("tax_name_invalid"_code,
+              which + "invalid tax treatment: expected a name from the tax table, such as standard or margin-art");
 }
 
 Result<void> check_billing(const LotBilling& billing, const std::string& which) {
   if (!are_bands(billing.premium.value_or(Bands())) || !are_bands(billing.commission.value_or(Bands())))
-    return fail(which +
-                "premium and commission must be 0 to 100 %, and each band must start at a higher price than the "
-                "previous one");
+    return fail("rate_invalid"_code,
+                which +
+                    "premium and commission must be 0 to 100 %, and each band must start at a higher price than the "
+                    "previous one");
   return check_treatment_name(billing.tax_treatment, which);
 }
 
@@ -109,22 +115,27 @@ Amount step_at(const Steps& steps, Amount price) {
 }
 
 Result<void> check_steps(const Steps& steps) {
-  if (steps.empty()) return fail(worded(released::kNoIncrements, "the increment table is empty; add at least one row"));
+  if (steps.empty())
+    return fail("increments_invalid"_code,
+                worded(released::kNoIncrements, "the increment table is empty; add at least one row"));
   if (steps.size() > kMaxRows)
-    return fail(
-        worded(released::kTooManyIncrements, "the increment table is too long; use at most {0} rows", {kMaxRows}));
+    return fail("increments_invalid"_code, worded(released::kTooManyIncrements,
+                                                  "the increment table is too long; use at most {0} rows", {kMaxRows}));
   for (std::size_t i = 0; i < steps.size(); ++i) {
     const std::string row = "row " + std::to_string(i + 1) + " of the increment table: ";
     if (!is_amount(steps[i].from) || !is_amount(steps[i].step) || steps[i].step == 0)
-      return fail(worded(released::kInvalidIncrementRow,
+      return fail("increments_invalid"_code,
+                  worded(released::kInvalidIncrementRow,
                          "{0}the price must be 0 or more, the increment must be positive, and neither may exceed the "
                          "largest supported amount",
                          {row}));
     if (i == 0) continue;
     if (steps[i].from <= steps[i - 1].from)
-      return fail(worded(released::kPricesMustRise, "{0}the price must be higher than in the previous row", {row}));
+      return fail("increments_invalid"_code,
+                  worded(released::kPricesMustRise, "{0}the price must be higher than in the previous row", {row}));
     if (steps[i].step < steps[i - 1].step)
-      return fail(worded(released::kIncrementsMustNotFall,
+      return fail("increments_invalid"_code,
+                  worded(released::kIncrementsMustNotFall,
                          "{0}the increment must not be smaller than in the previous row", {row}));
   }
   return {};
@@ -137,22 +148,27 @@ Result<void> check_terms(const Terms& terms) {
     return no_text(worded(released::kConditions, "the conditions of sale"), kMaxConditions);
   if (!is_user_lines(terms.letterhead, kMaxLetterhead)) return no_text("a letterhead", kMaxLetterhead);
   if (!are_bands(terms.premium) || !are_bands(terms.commission) || !TaxRate::is_valid(terms.tax, terms.tax_tenths))
-    return fail(worded(released::kInvalidRates,
+    return fail("rate_invalid"_code,
+                worded(released::kInvalidRates,
                        "premium, commission and tax rates must be 0 to 100 %, and each band must start at a higher "
                        "price than the previous one"));
   if (!is_amount(terms.limit.minor))
-    return fail(worded(released::kInvalidDefaultLimit, "the bidding limit must be between 0 (no limit) and {0}",
+    return fail("bidding_limit_invalid"_code,
+                worded(released::kInvalidDefaultLimit, "the bidding limit must be between 0 (no limit) and {0}",
                        {format({kMaxAmount, terms.limit.currency})}));
   if (!is_span(terms.window) || !is_span(terms.cap) || !is_span(terms.patience))
     return fail(
+        "duration_invalid"_code,
         worded(released::kInvalidSpan,
                "the soft close, its cap and the clerk's timeout (patience) must each be between 0 and one year"));
   if (terms.factor > kMaxFactor)
-    return fail(worded(released::kInvalidFactor, "the confirmation factor must be at most {0}", {kMaxFactor}));
+    return fail("factor_invalid"_code,
+                worded(released::kInvalidFactor, "the confirmation factor must be at most {0}", {kMaxFactor}));
   if (terms.secret.size() != kHashBytes)
-    return fail(worded(released::kInvalidSaleSecret, "the sale's secret must be 32 random bytes"));
+    return fail("sale_secret_invalid"_code,
+                worded(released::kInvalidSaleSecret, "the sale's secret must be 32 random bytes"));
   if (terms.sale.size() > kMaxTitle || terms.endorsement.size() > 2 * kHashBytes)
-    return fail("the id or the endorsement of the sale is too long");
+    return fail("sale_id_invalid"_code, "the id or the endorsement of the sale is too long");
   if (auto sound = check_treatment_name(terms.tax_treatment, ""); !sound) return sound;
   return check_steps(terms.steps);
 }
@@ -160,13 +176,14 @@ Result<void> check_terms(const Terms& terms) {
 Result<Terms> read_terms(BytesView encoded, Level level) {
   auto terms = wire::decode_at<Terms>(encoded, level);
   if (!terms) return terms;
-  if (auto sound = check_terms(*terms); !sound) return fail(sound.error().message);
+  if (auto sound = check_terms(*terms); !sound) return fail(sound.error().refusal, sound.error().message);
   return terms;
 }
 
 Result<void> check_lot(const LotTerms& lot, const Terms& sale) {
   if (!is_lot_number(lot.number))
-    return fail(worded(released::kInvalidLotNumber,
+    return fail("lot_number_invalid"_code,
+                worded(released::kInvalidLotNumber,
                        "invalid lot number; use 1 to {0} letters and digits with single '.', '-' or '_' between them, "
                        "such as 12A or 7.1",
                        {kMaxLotNumber}));
@@ -174,33 +191,38 @@ Result<void> check_lot(const LotTerms& lot, const Terms& sale) {
   if (auto sound = check_description(lot, which); !sound) return sound;
   if (auto sound = check_billing(lot.billing, which); !sound) return sound;
   if (lot.start_price.currency != sale.limit.currency)
-    return fail(which + "the sale is in " + std::string(sale.limit.currency.code()) + ", not in " +
-                std::string(lot.start_price.currency.code()));
+    return fail("wrong_currency"_code, which + "the sale is in " + std::string(sale.limit.currency.code()) +
+                                           ", not in " + std::string(lot.start_price.currency.code()));
   const Amount start = lot.start_price.minor;
   for (const Amount amount :
        {start, lot.reserve, lot.buy_now, lot.floor, lot.fall, lot.estimate_low, lot.estimate_high, lot.fair_value})
     if (!is_amount(amount))
-      return fail(worded(released::kInvalidAmount, "{0}amounts must be between 0 and {1}",
-                         {which, format({kMaxAmount, sale.limit.currency})}));
+      return fail("amount_invalid"_code, worded(released::kInvalidAmount, "{0}amounts must be between 0 and {1}",
+                                                {which, format({kMaxAmount, sale.limit.currency})}));
   if (lot.kind != Kind::english && (lot.buy_now != 0 || !lot.steps.empty()))
     return fail(
+        "wrong_lot_kind"_code,
         worded(released::kEnglishOnly,
                "{0}only an English auction can have bid increments or a buy-now price; remove them or change the kind",
                {which}));
   if (lot.buy_now != 0 && lot.buy_now < std::max({start, lot.reserve, Amount{1}}))
-    return fail(worded(released::kBuyNowTooLow, "{0}the buy-now price must be at least the start price and the reserve",
+    return fail("buy_now_too_low"_code,
+                worded(released::kBuyNowTooLow, "{0}the buy-now price must be at least the start price and the reserve",
                        {which}));
   if (lot.kind == Kind::dutch) {
     if (lot.reserve != 0)
       return fail(
+          "wrong_lot_kind"_code,
           worded(released::kDutchReserve, "{0}a Dutch lot cannot have a reserve; set a 'floor' instead", {which}));
     if (lot.floor > start || lot.fall < 1 || lot.every <= Duration{} || !is_span(lot.every))
-      return fail(which +
-                  "a Dutch lot needs 'fall' (by how much), 'every' (how often), and a 'floor' below its start price");
+      return fail(
+          "dutch_terms_invalid"_code,
+          which + "a Dutch lot needs 'fall' (by how much), 'every' (how often), and a 'floor' below its start price");
   } else if (lot.floor != 0 || lot.fall != 0 || lot.every != Duration{}) {
-    return fail(worded(released::kDutchOnly,
-                       "{0}only a Dutch lot can have 'floor', 'fall' or 'every'; remove them or change the kind",
-                       {which}));
+    return fail(
+        "wrong_lot_kind"_code,
+        worded(released::kDutchOnly,
+               "{0}only a Dutch lot can have 'floor', 'fall' or 'every'; remove them or change the kind", {which}));
   }
   return lot.steps.empty() ? Result<void>() : check_steps(lot.steps);
 }
@@ -210,14 +232,16 @@ Result<void> check_presentation(const Presentation& presentation) {
     return no_text("a sale's description", kMaxSaleDescription);
   const std::string& video = presentation.video;
   if (!video.empty() && !is_video_address(video))
-    return fail("invalid video address: expected a URL that begins with https://, without spaces, of at most " +
-                std::to_string(kMaxAddress) + " bytes");
+    return fail("url_invalid"_code,
+                "invalid video address: expected a URL that begins with https://, without spaces, of at most " +
+                    std::to_string(kMaxAddress) + " bytes");
   return presentation.cover ? check_photo(*presentation.cover) : Result<void>();
 }
 
 Result<void> check_imported(const LotTerms& before, State state, bool has_bids, const LotTerms& after) {
   if (has_bids && !is_same_offer(before, after))
-    return fail(worded(released::kImportOverBids,
+    return fail("lot_has_bids"_code,
+                worded(released::kImportOverBids,
                        "lot {0} has bids, so an import can change only descriptive fields such as its title, estimates "
                        "and picture; correct the lot to change its terms",
                        {before.number}));
@@ -226,7 +250,8 @@ Result<void> check_imported(const LotTerms& before, State state, bool has_bids, 
 
 Result<void> check_correction(const LotTerms& before, State state, bool has_bids, const LotTerms& after) {
   if (state != State::planned && after.kind != before.kind)
-    return fail(worded(released::kKindFixed,
+    return fail("lot_already_opened"_code,
+                worded(released::kKindFixed,
                        "cannot change the kind of lot {0}: it has already opened; withdraw it and add a new lot",
                        {before.number}));
   LotTerms retaxed = before;
@@ -234,7 +259,8 @@ Result<void> check_correction(const LotTerms& before, State state, bool has_bids
   retaxed.seller = after.seller;
   retaxed.billing = after.billing;
   if ((state == State::sold || state == State::passed) && has_bids && !is_same_offer(retaxed, after))
-    return fail(worded(released::kEndedLotFixed,
+    return fail("lot_ended"_code,
+                worded(released::kEndedLotFixed,
                        "lot {0} has ended, so you can change only its descriptive fields, its seller and its tax",
                        {before.number}));
   if (!has_bids) return {};
@@ -242,16 +268,20 @@ Result<void> check_correction(const LotTerms& before, State state, bool has_bids
   if (after.kind != before.kind || after.start_price != before.start_price || after.steps != before.steps ||
       after.floor != before.floor || after.fall != before.fall || after.every != before.every)
     return fail(
+        "lot_has_bids"_code,
         worded(released::kPricesFixed,
                "{0}you cannot change its kind, start price, currency or bid increments; withdraw it and add a new lot",
                {which}));
   if (after.quantity != before.quantity)
     return fail(
+        "lot_has_bids"_code,
         worded(released::kQuantityFixed, "{0}you cannot change its quantity; withdraw it and add a new lot", {which}));
   if (after.reserve > before.reserve)
-    return fail(worded(released::kReserveOnlyFalls, "{0}you can lower its reserve, but not raise it", {which}));
+    return fail("lot_has_bids"_code,
+                worded(released::kReserveOnlyFalls, "{0}you can lower its reserve, but not raise it", {which}));
   if (after.buy_now != 0 && (before.buy_now == 0 || after.buy_now < before.buy_now))
-    return fail(worded(released::kBuyNowOnlyRises,
+    return fail("lot_has_bids"_code,
+                worded(released::kBuyNowOnlyRises,
                        "{0}you can raise or remove its buy-now price, but not add or lower one", {which}));
   return {};
 }

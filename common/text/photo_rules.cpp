@@ -40,8 +40,8 @@ bool renew_photo(Photos& photos, const Photo& photo) {
 }
 
 tl::unexpected<Error> no_room_for(const Photo& photo, std::size_t limit) {
-  return fail("cannot add " + quoted(photo.name) + ": the limit is " + std::to_string(limit) +
-              " photographs; remove one first");
+  return fail("too_many_photos"_code, "cannot add " + quoted(photo.name) + ": the limit is " + std::to_string(limit) +
+                                          " photographs; remove one first");
 }
 
 Result<Photos> photos_in_order(const Photos& photos, const std::vector<PhotoRef>& order) {
@@ -49,7 +49,8 @@ Result<Photos> photos_in_order(const Photos& photos, const std::vector<PhotoRef>
   for (const PhotoRef& ref : order) {
     const auto photo = std::ranges::find(photos, ref.hash, &Photo::hash);
     if (photo == photos.end())
-      return fail("the order names a photograph that is not there; list the photographs and try again");
+      return fail("unknown_photo"_code,
+                  "the order names a photograph that is not there; list the photographs and try again");
     if (lists_photo(ordered, ref.hash)) continue;
     if (ordered.size() == kMaxPhotos) return no_room_for(*photo, kMaxPhotos);
     ordered.push_back(*photo);
@@ -75,11 +76,14 @@ bool loses_photo(const Photos& before, const Photos& after) {
 
 Result<void> check_photo(const Photo& photo) {
   if (!is_plain_text(photo.name, 0, kMaxPhotoName))
-    return fail("a photograph's name must be plain text of at most " + std::to_string(kMaxPhotoName) + " bytes");
+    return fail("text_invalid"_code,
+                "a photograph's name must be plain text of at most " + std::to_string(kMaxPhotoName) + " bytes");
   if (photo.type != "image/jpeg" && photo.type != "image/png")
-    return fail("photograph " + quoted(photo.name) + " must have the type image/jpeg or image/png");
+    return fail("photo_type_invalid"_code,
+                "photograph " + quoted(photo.name) + " must have the type image/jpeg or image/png");
   if (photo.hash.size() != files::kHashBytes || !std::ranges::all_of(photo.sizes(), is_photo_file))
-    return fail("photograph " + quoted(photo.name) + " has an invalid hash or size; upload it again");
+    return fail("upload_invalid"_code,
+                "photograph " + quoted(photo.name) + " has an invalid hash or size; upload it again");
   return {};
 }
 
@@ -91,7 +95,8 @@ Result<void> check_stored(const Photos& photos, const std::vector<files::Receipt
   };
   for (const Photo& photo : photos)
     if (!std::ranges::all_of(photo.sizes(), is_stored))
-      return fail("photograph " + quoted(photo.name) + " was not uploaded, or its upload has expired; upload it again");
+      return fail("upload_expired"_code,
+                  "photograph " + quoted(photo.name) + " was not uploaded, or its upload has expired; upload it again");
   return {};
 }
 
@@ -162,14 +167,17 @@ Result<directory::HouseProfile> changed_profile(directory::HouseProfile profile,
     if (!field.given) continue;
     const bool one_line = field.most == kMaxProfileLine;
     if (one_line ? !is_plain_text(*field.given, 0, field.most) : !is_plain_lines(*field.given, field.most))
-      return fail(std::string("the ") + field.name + " must be " + (one_line ? "one line of " : "") +
-                  "plain text of at most " + std::to_string(field.most) + " bytes");
+      return fail("text_invalid"_code, std::string("the ") + field.name + " must be " +
+                                           (one_line ? "one line of " : "") + "plain text of at most " +
+                                           std::to_string(field.most) + " bytes");
     field.value = *field.given;
   }
   if (!profile.colour.empty() && !is_colour(profile.colour))
-    return fail("invalid colour " + quoted(profile.colour) + ": expected six hexadecimal digits, such as #1f4d3a");
+    return fail("colour_invalid"_code,
+                "invalid colour " + quoted(profile.colour) + ": expected six hexadecimal digits, such as #1f4d3a");
   if (!profile.email.empty() && !is_email_address(profile.email))
-    return fail("invalid email address " + quoted(profile.email) + ": expected one such as office@example.com");
+    return fail("email_invalid"_code,
+                "invalid email address " + quoted(profile.email) + ": expected one such as office@example.com");
   if (set.remove_logo) profile.logo.reset();
   if (set.logo) {
     if (auto valid = check_photo(*set.logo); !valid) return tl::unexpected(valid.error());

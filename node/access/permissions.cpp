@@ -204,8 +204,8 @@ constexpr PermissionTable kPermissions = all_permissions();
 static_assert(static_cast<int>(Least::guest) == static_cast<int>(shop::AccountRole::guest) &&
               static_cast<int>(Least::house) == static_cast<int>(shop::AccountRole::house));
 
-/// What the sender lacks; empty if nothing.
-std::string lacking(Least least, const Sender& sender, const directory::HouseRules& rules) {
+/// Fails with what the sender lacks.
+Result<void> lacking(Least least, const Sender& sender, const directory::HouseRules& rules) {
   constexpr const char* kOperatorsKey = "the operator key (--key ops.key)";
   constexpr const char* kSecondFactor =
       "a second factor, which this cluster requires for staff. Set one up with: gavel account totp enable";
@@ -218,33 +218,40 @@ std::string lacking(Least least, const Sender& sender, const directory::HouseRul
     case Least::managers:
       if (sender.owns || (sender.log_in && sender.log_in->profile.role == shop::AccountRole::house)) return {};
       if (least == Least::staff && sender.log_in && sender.log_in->profile.clerk) return {};
-      if (sender.log_in && sender.log_in->totp_missing) return kSecondFactor;
-      return std::string(least == Least::staff ? "an admin or clerk account, or " : "an admin account, or ") + owners;
+      if (sender.log_in && sender.log_in->totp_missing) return fail("second_factor_required"_code, kSecondFactor);
+      return fail(
+          "staff_required"_code,
+          std::string(least == Least::staff ? "an admin or clerk account, or " : "an admin account, or ") + owners);
     case Least::operators:
-      return sender.operates ? "" : kOperatorsKey;
+      if (sender.operates) return {};
+      return fail("operator_required"_code, kOperatorsKey);
     case Least::owners:
-      return sender.owns ? "" : owners;
+      if (sender.owns) return {};
+      return fail("operator_required"_code, owners);
     case Least::nodes:
-      return "one of the cluster's own nodes";
+      return fail("nodes_only"_code, "one of the cluster's own nodes");
     default:
       break;
   }
   if (!rules.accounts_required && !sender.needs_account) return {};
-  if (!sender.log_in && sender.needs_account) return std::string(wire::kLacksLogIn);
-  if (!sender.log_in) return "a login. You are not logged in, or your login has expired. Run: gavel login NAME";
+  if (!sender.log_in && sender.needs_account) return fail("no_session"_code, std::string(wire::kLacksLogIn));
+  if (!sender.log_in)
+    return fail("no_session"_code, "a login. You are not logged in, or your login has expired. Run: gavel login NAME");
   const auto profile = shop::in_effect(sender.log_in->profile, rules);
   const auto needed = least == Least::clerk ? shop::AccountRole::house : static_cast<shop::AccountRole>(least);
   if (profile.role >= needed || (least == Least::clerk && profile.clerk)) return {};
   if (cluster::broken(cluster::Mistake::any_role_will_do)) return {};
-  if (sender.log_in->totp_missing) return kSecondFactor;
+  if (sender.log_in->totp_missing) return fail("second_factor_required"_code, kSecondFactor);
   if (sender.log_in->eligibility.leaving)
-    return "an active account, but " + sender.log_in->account + " is being deleted. Cancel the deletion to continue";
-  // The web UI recognizes a bidder who is not approved by the words "needs the role".
+    return fail("deletion_pending"_code, "an active account, but " + sender.log_in->account +
+                                             " is being deleted. Cancel the deletion to continue");
+  // The web UI of 1.1.0 recognizes a bidder who is not approved by the words "needs the role".
   const std::string required = least == Least::clerk   ? "an admin or clerk account"
                                : least == Least::house ? "an admin account"
                                                        : "the role " + std::string(words_for(needed));
-  return required + ", but " + sender.log_in->account + " has the role " + std::string(role_name(profile)) +
-         ". Ask the auction house to change it";
+  return fail(needed == shop::AccountRole::house ? "staff_required"_code : "role_required"_code,
+              required + ", but " + sender.log_in->account + " has the role " + std::string(role_name(profile)) +
+                  ". Ask the auction house to change it");
 }
 
 }  // namespace
@@ -264,10 +271,18 @@ std::string limit_clerk(Bytes& message) {
   return "a clerk can only pause and resume lots. Ask an admin to end, withdraw, reopen or offer a lot";
 }
 
+Error denial_of(const Permission& permission, const Sender& sender, const directory::HouseRules& rules) {
+  const auto allowed = lacking(permission.least, sender, rules);
+  if (allowed) return {};
+  Error denial = allowed.error();
+  if (permission.deed.empty()) denial.refusal = "request_unknown"_code;
+  denial.message.insert(
+      0, std::string(permission.deed.empty() ? "a message of an unknown kind" : permission.deed) + " needs ");
+  return denial;
+}
+
 std::string objection_to(const Permission& permission, const Sender& sender, const directory::HouseRules& rules) {
-  std::string lack = lacking(permission.least, sender, rules);
-  if (lack.empty()) return lack;
-  return std::string(permission.deed.empty() ? "a message of an unknown kind" : permission.deed) + " needs " + lack;
+  return denial_of(permission, sender, rules).message;
 }
 
 }  // namespace gavel::access

@@ -70,5 +70,7 @@ std::string limit_clerk(Bytes& message);
 
 /// Why that sender may not, and who may; empty if they may.
 std::string objection_to(const Permission& permission, const Sender& sender, const directory::HouseRules& rules);
+/// The same, with the code of the refusal.
+Error denial_of(const Permission& permission, const Sender& sender, const directory::HouseRules& rules);
 
 }  // namespace gavel::access

@@ -10,7 +10,9 @@
 namespace gavel {
 namespace {
 
-customers::Refused refusal_for(const shop::Objection& objection) { return {objection->refusal, objection->message}; }
+customers::Refused refusal_for(const shop::Objection& objection) {
+  return {objection->refusal, objection->message, objection->code};
+}
 
 /// Names a login in lists. It gives nothing away, because the session's key is itself a digest.
 std::string login_id(const shop::SessionKey& session) { return in_hex(session.bytes.substr(0, 6)); }
@@ -66,8 +68,9 @@ customers::LastAdmin CustomersService::last_admin() const {
 std::optional<customers::Refused> CustomersService::check_not_last_admin(const Context& context,
                                                                          const std::string& account) const {
   if (!has(context.level, Feature::account_safeguards) || last_admin().account != account) return {};
-  return customers::Refused{shop::Refusal::conflict, "cannot remove the last admin, " + gavel::quoted(account) +
-                                                         ". Make another account an admin first"};
+  return with_code("last_admin"_code, customers::Refused{shop::Refusal::conflict,
+                                                         "cannot remove the last admin, " + gavel::quoted(account) +
+                                                             ". Make another account an admin first"});
 }
 
 void CustomersService::set_password(const Context& context, const shop::AccountRow& account,
@@ -91,8 +94,10 @@ void CustomersService::set_profile(const Context& context, const std::string& ac
 customers::Reply CustomersService::on(const Context& context, const customers::OpenAccount& open) {
   if (const auto wrong = shop::check_login(open.login)) return refusal_for(wrong);
   if (open.first_admin && !needs_setup())
-    return customers::Refused{shop::Refusal::conflict,
-                              "this cluster is already set up, so its setup token is no longer valid. Log in instead"};
+    return with_code(
+        "already_set_up"_code,
+        customers::Refused{shop::Refusal::conflict,
+                           "this cluster is already set up, so its setup token is no longer valid. Log in instead"});
   const auto role = open.first_admin ? shop::AccountRole::house : shop::AccountRole::usual;
   auto created = on(context, customers::CreateAccount{open.name, open.password, open.likeness, role});
   if (std::holds_alternative<customers::Refused>(created)) return created;
@@ -133,7 +138,8 @@ customers::Reply CustomersService::on(const Context& context, const customers::S
   }
   if (const auto wrong = second_factors_.use(context.time, account->name, set.proof.code)) return refusal_for(wrong);
   if (!second_factors_.remove(account->name))
-    return customers::Refused{shop::Refusal::conflict, "this account has no second factor"};
+    return with_code("second_factor_missing"_code,
+                     customers::Refused{shop::Refusal::conflict, "this account has no second factor"});
   notify_owner(context, account->name, mail::Notice::second_factor_off);
   return customers::LoggedOut{};
 }
@@ -142,7 +148,9 @@ customers::Reply CustomersService::on(const Context& context, const customers::R
   const auto account = sessions_.account(reset.name);
   if (!account) return no_account(reset.name);
   if (!second_factors_.remove(account->name))
-    return customers::Refused{shop::Refusal::conflict, gavel::quoted(account->name) + " has no second factor"};
+    return with_code(
+        "second_factor_missing"_code,
+        customers::Refused{shop::Refusal::conflict, gavel::quoted(account->name) + " has no second factor"});
   notify_owner(context, account->name, mail::Notice::second_factor_off);
   return end_logins(account->name);
 }

@@ -5,6 +5,7 @@
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "common/wire/people/person.hpp"
+#include "common/wire/services/refusals.hpp"
 #include "node/shop/legacy/released_words.hpp"
 #include "node/shop/text.hpp"
 
@@ -14,7 +15,7 @@ namespace {
 using namespace customers;
 using shop::SessionRow;
 
-Refused refused(const shop::Objection& objection) { return {objection->refusal, objection->message}; }
+Refused refused(const shop::Objection& objection) { return {objection->refusal, objection->message, objection->code}; }
 
 /// Sales use such names for people without an account.
 shop::Objection check_not_person(const std::string& name) {
@@ -60,6 +61,7 @@ Bytes CustomersService::apply(const Context& context, BytesView command, Events&
   const WordingScope wording(context.level);
   sum_.load();
   Bytes reply = wire::encode_any(execute(context, command));
+  wire::fit_refusal_to_level(reply, context.level);
   sum_.store();
   return reply;
 }
@@ -162,8 +164,9 @@ Reply CustomersService::on(const Context& context, const LogIn& log_in) {
       sessions_.check_password(context, {log_in.name, log_in.matched, log_in.compared, log_in.place});
   if (objection) return refused(objection);
   if (second_factors_.is_on(account->name))
-    return Refused{Refusal::forbidden,
-                   "this account has a second factor, which this client cannot send. Upgrade the client"};
+    return with_code("client_too_old"_code,
+                     Refused{Refusal::forbidden,
+                             "this account has a second factor, which this client cannot send. Upgrade the client"});
   if (!log_in.next.bytes.empty()) {
     if (sessions_.is_taken(log_in.session)) return refused(shop::session_key_taken());
     set_password(context, *account, log_in.next);

@@ -40,7 +40,9 @@ std::uint32_t SecondFactors::recovery_codes_left(const std::string& account) con
 
 Objection SecondFactors::enable(WallTime now, const std::string& account, const customers::SetTotp& set) {
   if (is_on(account))
-    return Reason{Refusal::conflict, "this account already has a second factor. Turn it off before you set up another"};
+    return with_code(
+        "second_factor_exists"_code,
+        Reason{Refusal::conflict, "this account already has a second factor. Turn it off before you set up another"});
   SecondFactorRow row{account, {set.secret.bytes}};
   for (const auto& digest : set.recovery_codes) row.recovery_codes.bytes += digest.bytes;
   if (!use_totp_code(row, now, set.proof.code.bytes)) return wrong_code();

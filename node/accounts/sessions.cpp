@@ -31,8 +31,9 @@ std::string counted_as(const std::string& place) { return broken(Mistake::locks_
 }  // namespace
 
 Reason session_key_taken() {
-  return {Refusal::conflict,
-          worded(released::kSessionKeyTaken, "another session already uses that key; generate a new key")};
+  return with_code("session_key_taken"_code,
+                   Reason{Refusal::conflict, worded(released::kSessionKeyTaken,
+                                                    "another session already uses that key; generate a new key")});
 }
 
 Objection check_login(const customers::NewLogin& login) {

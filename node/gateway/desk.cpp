@@ -23,10 +23,10 @@ wire::Answer busy(const wire::Call& call, std::string_view why) {
 
 /// In the words of the service: of a reply to a command, or of an answer to a question, which are the same.
 template <class Refused>
-wire::Answer refused(const wire::Call& call, Refusal refusal, std::string why) {
+wire::Answer refused(const wire::Call& call, Refusal refusal, std::string why, RefusalCode code = {}) {
   wire::Answer answer;
   answer.id = call.id;
-  answer.body = wire::encode_any(std::variant<Refused>(Refused{refusal, std::move(why)}));
+  answer.body = wire::encode_any(std::variant<Refused>(with_code(code, Refused{refusal, std::move(why)})));
   return answer;
 }
 
@@ -156,8 +156,9 @@ Desk::Seen Desk::check(Now now, const wire::Call& call, shop::Caller& by, host::
         "you are not logged in: your login was revoked, has expired, or was unused for " +
             std::to_string(customers::kIdle / std::chrono::minutes(1)) + " minutes; log in again")};
   const auto& permission = access::permission_for(wire::claimed_kind(call.body).value_or(0));
-  auto objection = access::objection_to(permission, {.log_in = session}, placement_.directory()->state().rules);
-  if (!objection.empty()) return {refused<products::Refused>(call, Refusal::forbidden, std::move(objection))};
+  const Error denial = access::denial_of(permission, {.log_in = session}, placement_.directory()->state().rules);
+  if (!denial.message.empty())
+    return {refused<products::Refused>(call, Refusal::forbidden, denial.message, denial.refusal)};
   by.session = {};
   if (session->profile.role == shop::AccountRole::house &&
       has(replicas_.find(kDirectoryGroup)->replica->level(), Feature::lot_handover))

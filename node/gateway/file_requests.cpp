@@ -281,8 +281,10 @@ std::optional<wire::Answer> FileRequests::check_receipts(Now now, const wire::Ca
   if (!placement_.caught_up(now.at))
     return declined(call, wire::AnswerStatus::busy, "this node has not received the cluster settings yet",
                     kFileRetryPause);
-  return declined(call, wire::AnswerStatus::forbidden,
-                  "the request names a file that was not uploaded to this cluster's file store; upload it again");
+  return with_code(
+      "upload_expired"_code,
+      declined(call, wire::AnswerStatus::forbidden,
+               "the request names a file that was not uploaded to this cluster's file store; upload it again"));
 }
 
 void FileRequests::run(Now now, host::NodeEffects& effects) {

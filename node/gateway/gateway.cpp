@@ -9,6 +9,7 @@
 #include "common/wire/limits.hpp"
 #include "common/wire/people/links.hpp"
 #include "common/wire/sale/messages.hpp"
+#include "common/wire/services/refusals.hpp"
 #include "common/wire/unavailable.hpp"
 #include "node/gateway/older_clients.hpp"
 #include "node/host/cut_off.hpp"
@@ -198,8 +199,9 @@ void Gateway::on(Now now, BytesView routing_id, wire::Call& call, host::NodeEffe
 void Gateway::on(Now now, BytesView routing_id, wire::VisitorCall& visit, host::NodeEffects& effects) {
   auto& client = *clients_.find(routing_id);
   if (!client.for_visitors)
-    return answer(routing_id, declined(visit.call, wire::AnswerStatus::forbidden,
-                                       "only a web server may send requests on behalf of visitors"));
+    return answer(routing_id, with_code("web_server_only"_code,
+                                        declined(visit.call, wire::AnswerStatus::forbidden,
+                                                 "only a web server may send requests on behalf of visitors")));
   const auto secret = visit.who.credential.secret.size();
   if (secret < wire::kLeastSecret || secret > wire::kMostSecret || visit.who.address.size() > wire::kMaxVisitorAddress)
     return answer(routing_id, declined(visit.call, wire::AnswerStatus::malformed,
@@ -580,7 +582,7 @@ void Gateway::answer_waiter(const Waiter& waiter, wire::Answer&& message) {
   if (client->level < wire::kUnavailableSince && wire::is_unavailable(message)) message.body.clear();
   if (client->level < 3 && !node_named(waiter.routing_id)) Desk::fit_to_level(message.body, client->level);
   if (client->level < kLevel && !node_named(waiter.routing_id)) fit_documents_to_level(message.body, client->level);
-  answer(waiter.routing_id, std::move(message));
+  answer_at(client->level, waiter.routing_id, std::move(message));
 }
 
 void Gateway::on_hashed(Now now, host::Hashed hashed, host::NodeEffects& effects) {
@@ -614,6 +616,20 @@ void Gateway::on_group_gone(Now now, GroupId group) {
 }
 
 void Gateway::answer(BytesView routing_id, wire::Answer&& answer) {
+  const auto* client = find(routing_id);
+  answer_at(client ? client->level : kFirstLevel, routing_id, std::move(answer));
+}
+
+void Gateway::answer_at(Level level, BytesView routing_id, wire::Answer&& answer) {
+  // A node that passes calls on does not announce its level, but it has at least that of the cluster.
+  if (node_named(routing_id)) {
+    const auto* metadata = replicas_.find(kDirectoryGroup);
+    level = metadata && metadata->serves() ? metadata->replica->level() : kFirstLevel;
+  }
+  if (!has(level, Feature::refusal_codes)) {
+    answer.code.clear();
+    wire::fit_refusal_to_level(answer.body, level);
+  }
   ++counters_.answers;
   gathered_.add(routing_id, std::move(answer));
 }

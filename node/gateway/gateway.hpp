@@ -138,6 +138,8 @@ class Gateway {
   Doubt doubt_about_directory(Now now) const;
   void answer_locally(Now now, BytesView routing_id, const Client& client, const wire::Call& call);
   void answer(BytesView routing_id, wire::Answer&& answer);
+  /// The same, for a client whose feature level is already known.
+  void answer_at(Level level, BytesView routing_id, wire::Answer&& answer);
   void answer_waiter(const Waiter& waiter, wire::Answer&& message);
   Watches::Push pusher(Now now, host::NodeEffects& effects);
   /// `level`: as it announced, if the client is not known.

@@ -187,13 +187,14 @@ std::optional<wire::Answer> Guard::charge_visitor(TimePoint at, const Client& cl
 
 // ---- what -------------------------------------------------------------------------------------------------------
 
-std::optional<wire::Answer> Guard::forbid(const Client& client, const wire::Call& call, std::string why,
-                                          bool needs_log_in) {
+std::optional<wire::Answer> Guard::forbid(const Client& client, const wire::Call& call, RefusalCode code,
+                                          std::string why, bool needs_log_in) {
   if (why.empty()) return {};
   ++counters_.calls_forbidden;
   const auto status =
       needs_log_in && client.level >= 3 ? wire::AnswerStatus::needs_log_in : wire::AnswerStatus::forbidden;
-  return declined(call, client.level > kFirstLevel ? status : wire::AnswerStatus::malformed, std::move(why));
+  return with_code(code,
+                   declined(call, client.level > kFirstLevel ? status : wire::AnswerStatus::malformed, std::move(why)));
 }
 
 wire::Answer Guard::wait(const wire::Call& call, std::string_view why) {
@@ -210,7 +211,8 @@ std::optional<wire::Answer> Guard::check(TimePoint at, Client& client, std::uint
   wire::Call call;
   call.id = id;
   if (auto refusal = charge(at, client, call)) return refusal;
-  return forbid(client, call, access::objection_to(access::permission_for(kind), sender_of(client), {}));
+  const Error denial = access::denial_of(access::permission_for(kind), sender_of(client), {});
+  return forbid(client, call, denial.refusal, denial.message);
 }
 
 std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& call, host::NodeEffects& effects) {
@@ -221,7 +223,8 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   if (call.kind == wire::CallKind::open && client.visitor && client.log_in) {  // a token costs nothing to make up
     const auto [session, doubt] = log_ins_.find(now, *client.log_in, effects);
     if (!doubt.empty()) return wait(call, doubt);
-    if (!session) return forbid(client, call, "a command needs " + std::string(wire::kLacksLogIn), true);
+    if (!session)
+      return forbid(client, call, "no_session"_code, "a command needs " + std::string(wire::kLacksLogIn), true);
   }
   // These say nothing to a service. An empty question shows whether a group orders.
   if (call.kind == wire::CallKind::open || call.kind == wire::CallKind::mark || call.body.empty()) return {};
@@ -257,10 +260,10 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
     sender.log_in = session;
   }
   const bool lacks_log_in = permission.depends_on_rules() && sender.needs_account && !sender.log_in;
-  if (auto refusal = forbid(client, call, access::objection_to(permission, sender, state.rules), lacks_log_in))
-    return refusal;
+  const Error denial = access::denial_of(permission, sender, state.rules);
+  if (auto refusal = forbid(client, call, denial.refusal, denial.message, lacks_log_in)) return refusal;
   if (sender.log_in && sender.log_in->profile.clerk)
-    if (auto refusal = forbid(client, call, access::limit_clerk(call.body))) return refusal;
+    if (auto refusal = forbid(client, call, "admin_required"_code, access::limit_clerk(call.body))) return refusal;
   if (sender.log_in && (sender.log_in->profile.role == shop::AccountRole::house || sender.log_in->profile.clerk))
     acting_staff_ = sender.log_in->account;
   else if (client.is_operator && permission.least >= access::Least::house)
@@ -272,7 +275,8 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   client.uploads = kind == files::PutPiece::kKind;
   if (!by_rules && !asks_sale) return {};
   if (kind == sale::Pay::kKind && !setup_.takes_payments)
-    return forbid(client, call, "this cluster has no payment service. Pay by bank transfer or in cash");
+    return forbid(client, call, "no_payment_service"_code,
+                  "this cluster has no payment service. Pay by bank transfer or in cash");
   if (kind == directory::AddSale::kKind && setup_.draw_secret)
     access::give_secret(call.body, setup_.draw_secret(), setup_.sign);
   // Rooms of the first release know nobody who is of the house.
@@ -294,17 +298,18 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
                                   machine.terms());
     };
   }
-  if (auto refusal = forbid(client, call, attribution_.attribute(kind, call.body, call.group, author, state)))
+  if (auto refusal = forbid(client, call, "sender_not_allowed"_code,
+                            attribution_.attribute(kind, call.body, call.group, author, state)))
     return refusal;
   if (access::names_party(kind)) {
     auto identified = parties_.identify(now, call, sender.log_in, effects);
     if (identified.pending) return wait(call, "this node is still looking up the accounts and people that you named");
-    if (identified.is_forbidden) return forbid(client, call, std::move(identified.objection));
+    if (identified.is_forbidden) return forbid(client, call, "admin_required"_code, std::move(identified.objection));
     if (!identified.objection.empty())
       return declined(call, wire::AnswerStatus::malformed, std::move(identified.objection));
   }
   if (sender.log_in && access::changes_own_account(kind) && !access::is_recent(*sender.log_in, now.wall))
-    return forbid(client, call, access::limit_old_login(call.body));
+    return forbid(client, call, "recent_login_required"_code, access::limit_old_login(call.body));
   if (asks_sale)
     wrap_sale_question(client, kind, call.body,
                        access::objection_to({access::Least::house, {}}, sender, state.rules).empty(),

@@ -29,10 +29,11 @@ std::optional<wire::Answer> refuse_deleting_last_admin(const host::Replicas& rep
   if (admin == nullptr || admin->account.empty() || !requests_deletion_of(*admin, call.body, own_account)) return {};
   wire::Answer answer;
   answer.id = call.id;
-  answer.body = wire::encode_as<people::Reply>(people::Refused{
-      people::Refusal::conflict,
-      "cannot delete the last admin, " + gavel::quoted(admin->account) + ". Make another account an admin first",
-      "role"});
+  answer.body = wire::encode_as<people::Reply>(
+      with_code("last_admin"_code, people::Refused{people::Refusal::conflict,
+                                                   "cannot delete the last admin, " + gavel::quoted(admin->account) +
+                                                       ". Make another account an admin first",
+                                                   "role"}));
   return answer;
 }
 

@@ -156,7 +156,10 @@ PasswordRequests::Outcome PasswordRequests::start(const Turn& turn) {
   pending.proof.place = pending.sender.address;
   if (const Level needed = level_needed_by(pending.request); pending.level < needed) {
     if (of_cluster >= needed || !placement_.caught_up(turn.now.at)) return not_yet(LogIns::kNoAccountsYet);
-    return refusal({shop::Refusal::conflict, "some nodes run an older version that cannot do this. Upgrade all nodes"});
+    return refusal(
+        with_code("needs_upgrade"_code,
+                  customers::Refused{shop::Refusal::conflict,
+                                     "some nodes run an older version that cannot do this. Upgrade all nodes"}));
   }
   if (const auto* up = std::get_if<desk::SignUp>(&pending.request); up && up->setup_token) {
     if (!placement_.directory()) return not_yet(LogIns::kNoAccountsYet);

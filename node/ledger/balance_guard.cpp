@@ -55,7 +55,7 @@ Result<void> BalanceGuard::admit(const Document& draft, const DocumentTable& doc
                               (draft.sale.empty() ? " in the shop" : " in sale " + draft.sale) +
                               " that does not balance: " + balanced.error().message + ". Report this as a bug in Gavel";
   put_row(rows_, before, Row{draft.sale, draft.party.account, refusal});
-  return fail(refusal);
+  return fail("document_unbalanced"_code, refusal);
 }
 
 Unbalanced BalanceGuard::refusals() const {

@@ -20,7 +20,7 @@ struct MoneyCommand {
   std::string key;
   std::string content;
   std::uint64_t refusal_kind = 0;
-  Bytes (*refuse)(const std::string& why) = nullptr;
+  Bytes (*refuse)(RefusalCode code, const std::string& why) = nullptr;
 
   std::string name() const { return key.empty() ? content : "key " + key; }
 };
@@ -34,8 +34,9 @@ std::optional<MoneyCommand> read_money_command(BytesView bytes, Level level) {
   if (message == nullptr) return {};
   std::string key = std::exchange(message->idempotency_key, {});
   if constexpr (std::is_same_v<Message, RecordPayment>) message->force = false;
-  return MoneyCommand{std::move(key), std::to_string(digest_of(wire::encode_as<Family>(*message)).value),
-                      Refusal::kKind, [](const std::string& why) { return wire::encode_as<Replies>(Refusal{why}); }};
+  return MoneyCommand{
+      std::move(key), std::to_string(digest_of(wire::encode_as<Family>(*message)).value), Refusal::kKind,
+      [](RefusalCode code, const std::string& why) { return wire::encode_as<Replies>(with_code(code, Refusal{why})); }};
 }
 
 std::optional<MoneyCommand> money_command_in(BytesView bytes, Level level) {
@@ -62,12 +63,13 @@ Bytes BookedCommands::apply_once(const Context& context, BytesView command, cons
   const auto money = money_command_in(command, context.level);
   if (!money) return run();
   if (!is_plain_text(money->key, 0, kMaxIdempotencyKey))
-    return money->refuse("the idempotency key must be plain text of at most " + std::to_string(kMaxIdempotencyKey) +
-                         " bytes");
+    return money->refuse("idempotency_key_invalid"_code, "the idempotency key must be plain text of at most " +
+                                                             std::to_string(kMaxIdempotencyKey) + " bytes");
   const bool has_key = !money->key.empty() && !sale::broken(sale::Mistake::ignores_idempotency_key);
   if (const auto earlier = has_key ? rows_.find(money->name()) : std::nullopt) {
     if (earlier->content == money->content) return earlier->reply.bytes;
-    return money->refuse("the idempotency key '" + money->key + "' belongs to a different command; use a new key");
+    return money->refuse("idempotency_key_reused"_code,
+                         "the idempotency key '" + money->key + "' belongs to a different command; use a new key");
   }
   Bytes reply = run();
   if (wire::claimed_kind(reply) == money->refusal_kind) return reply;

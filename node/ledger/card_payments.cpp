@@ -37,7 +37,8 @@ bool has_safeguards(const Context& context) { return has(context.level, Feature:
 std::string plain_or_empty(const std::string& text) { return is_plain_text(text, 1, payment::kMaxReason) ? text : ""; }
 
 CardRefused unknown_payment(const std::string& name) {
-  return {"no card payment has the key or invoice number " + gavel::quoted(name) + "; see gavel ledger card list"};
+  return with_code("unknown_payment"_code, CardRefused{"no card payment has the key or invoice number " +
+                                                       gavel::quoted(name) + "; see gavel ledger card list"});
 }
 
 }  // namespace
@@ -126,25 +127,36 @@ class Cards::State {
     const auto row = std::ranges::max(rows, {}, [&](const PaymentRow& one) { return refundable(context, one); });
     const std::string subject = "cannot refund " + refund.payment + ": ";
     const std::int64_t left = refundable(context, row);
-    if (left <= 0) return CardRefused{subject + "it has no card payment that is paid, undisputed and not yet refunded"};
-    if (refund.amount < 0) return CardRefused{subject + "the amount must be more than 0"};
+    if (left <= 0)
+      return with_code("nothing_to_refund"_code,
+                       CardRefused{subject + "it has no card payment that is paid, undisputed and not yet refunded"});
+    if (refund.amount < 0)
+      return with_code("amount_invalid"_code, CardRefused{subject + "the amount must be more than 0"});
     const std::int64_t amount = refund.amount != 0 ? refund.amount : std::min(left, overpaid(context, row));
-    if (amount <= 0) return CardRefused{subject + "the invoice is not overpaid. Specify the amount to refund"};
+    if (amount <= 0)
+      return with_code("not_overpaid"_code,
+                       CardRefused{subject + "the invoice is not overpaid. Specify the amount to refund"});
     if (amount > left)
-      return CardRefused{subject + "at most " + format(money_of(row, left)) + " of one card payment can be refunded"};
+      return with_code("refund_too_large"_code, CardRefused{subject + "at most " + format(money_of(row, left)) +
+                                                            " of one card payment can be refunded"});
     if (has_safeguards(context) && !row.document.empty() && !broken(Mistake::ignores_other_refunds)) {
       if (const std::int64_t most = left_to_pay_back(row.document); amount > most)
-        return CardRefused{
-            subject + "only " + format(money_of(row, most)) +
-            " is left of what the buyer paid, because money was paid back in another way. See gavel ledger show " +
-            row.document};
+        return with_code(
+            "refund_too_large"_code,
+            CardRefused{
+                subject + "only " + format(money_of(row, most)) +
+                " is left of what the buyer paid, because money was paid back in another way. See gavel ledger show " +
+                row.document});
     }
     const std::size_t earlier = refunds_of_.all(row.key).size();
     if (earlier >= payment::kMaxRefunds / 2)
-      return CardRefused{subject + "the payment has too many refunds. Refund the rest by bank transfer"};
+      return with_code("too_many_payments"_code,
+                       CardRefused{subject + "the payment has too many refunds. Refund the rest by bank transfer"});
     const bool is_old_service = service().provider == payment::kUnknownProvider;
     if (is_old_service && (amount != row.amount || earlier > 0))
-      return CardRefused{subject + "this payment service can refund only a whole payment. Upgrade gavel-payment"};
+      return with_code(
+          "partial_refund_not_supported"_code,
+          CardRefused{subject + "this payment service can refund only a whole payment. Upgrade gavel-payment"});
     // The time keeps the key unique even if a restore has lost an earlier refund.
     const Digest digest =
         digest_of(digest_of(row.key), std::to_string(earlier) + " " + std::to_string(context.time.micros));
@@ -156,11 +168,14 @@ class Cards::State {
 
   Reply on(const Context& context, const ClearCardFlag& clear, Events& events) {
     if (!is_plain_text(clear.note, 0, kMaxNote))
-      return CardRefused{"the note must be one line of at most " + std::to_string(kMaxNote) + " bytes"};
+      return with_code("text_invalid"_code,
+                       CardRefused{"the note must be one line of at most " + std::to_string(kMaxNote) + " bytes"});
     const auto rows = named(clear.payment, has_safeguards(context));
     if (rows.empty()) return unknown_payment(clear.payment);
     const auto row = std::ranges::find_if(rows, [](const PaymentRow& one) { return one.flags != 0; });
-    if (row == rows.end()) return CardRefused{clear.payment + " is not flagged; see gavel ledger card list --flagged"};
+    if (row == rows.end())
+      return with_code("payment_not_flagged"_code,
+                       CardRefused{clear.payment + " is not flagged; see gavel ledger card list --flagged"});
     return CardNow{change(context, *row, events, [&](Change& one) {
       one.row.flags = 0;
       one.row.note = clear.note;
@@ -170,19 +185,27 @@ class Cards::State {
   Reply on(const Context& context, const AssignCardPayment& assign, Events& events) {
     const auto row = payments_.find(assign.payment);
     if (!row)
-      return CardRefused{"no card payment has the key " + gavel::quoted(assign.payment) +
-                         "; see gavel ledger card list"};
+      return with_code(
+          "unknown_payment"_code,
+          CardRefused{"no card payment has the key " + gavel::quoted(assign.payment) + "; see gavel ledger card list"});
     const auto linked = invoices_.linked_to(assign.document);
     const std::string subject = "cannot assign " + row->key + ": ";
-    if (linked.empty()) return CardRefused{subject + "there is no invoice " + gavel::quoted(assign.document)};
+    if (linked.empty())
+      return with_code("unknown_document"_code,
+                       CardRefused{subject + "there is no invoice " + gavel::quoted(assign.document)});
     const InvoiceFunds& invoice = linked.front();
     if (row->document == invoice.document && has_money(row->state)) return CardNow{whole(*row)};
-    if (!row->document.empty()) return CardRefused{subject + "it already belongs to invoice " + row->document};
+    if (!row->document.empty())
+      return with_code("payment_already_assigned"_code,
+                       CardRefused{subject + "it already belongs to invoice " + row->document});
     if (row->reason != kWithoutInvoice && (row->flags & bit_of(Flag::unmatched)) == 0)
-      return CardRefused{subject + "it belongs to a shop purchase. You can assign only an unmatched payment"};
+      return with_code(
+          "payment_already_assigned"_code,
+          CardRefused{subject + "it belongs to a shop purchase. You can assign only an unmatched payment"});
     if (invoice.currency.code() != row->currency)
-      return CardRefused{subject + "it is in " + row->currency + ", and the invoice is in " +
-                         std::string(invoice.currency.code())};
+      return with_code("wrong_currency"_code,
+                       CardRefused{subject + "it is in " + row->currency + ", and the invoice is in " +
+                                   std::string(invoice.currency.code())});
     const CardPayment booked = attach(context, *row, invoice.document, false, events);
     return CardNow{flag_overpayment(context, booked, events)};
   }
@@ -583,13 +606,17 @@ Cards::~Cards() = default;
 
 Bytes Cards::apply(const Context& context, BytesView command, Events& events) {
   const auto decoded = wire::decode_any<Command>(command, context.level);
-  if (!decoded) return wire::encode_any(Reply(CardRefused{"invalid card command: " + decoded.error().message}));
+  if (!decoded)
+    return wire::encode_any(
+        Reply(with_code("malformed"_code, CardRefused{"invalid card command: " + decoded.error().message})));
   return wire::encode_any(std::visit([&](const auto& one) { return state_->on(context, one, events); }, *decoded));
 }
 
 Bytes Cards::query(BytesView question) const {
   const auto decoded = wire::decode_any<Question>(question);
-  if (!decoded) return wire::encode_any(Answer(CardRefused{"invalid card query: " + decoded.error().message}));
+  if (!decoded)
+    return wire::encode_any(
+        Answer(with_code("malformed"_code, CardRefused{"invalid card query: " + decoded.error().message})));
   return wire::encode_any(std::visit([this](const auto& one) { return state_->on(one); }, *decoded));
 }
 

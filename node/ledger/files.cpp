@@ -61,7 +61,8 @@ Bytes filing_reply(wire::MessageRef<filing::Reply> reply) { return wire::encode_
 Bytes filing_answer(wire::MessageRef<filing::Answer> answer) { return wire::encode_as(answer); }
 
 filing::FilingRefused no_such_document(const std::string& number) {
-  return {"there is no document \"" + number.substr(0, kMaxLabel) + '"', true};
+  return with_code("unknown_document"_code,
+                   filing::FilingRefused{"there is no document \"" + number.substr(0, kMaxLabel) + '"', true});
 }
 
 }  // namespace
@@ -86,11 +87,13 @@ class DocumentFiles::State {
       return filing_reply(filing::FileAttached{{before->hash.bytes, before->token.bytes}});
     const DocumentFile& file = attach.file;
     if (file.hash.size() != files::kHashBytes || file.token.size() != kFileTokenBytes)
-      return filing_reply(filing::FilingRefused{"a file needs a hash of 32 bytes and a token of 16 bytes"});
+      return filing_reply(with_code("upload_invalid"_code,
+                                    filing::FilingRefused{"a file needs a hash of 32 bytes and a token of 16 bytes"}));
     const auto proves = [&](const files::Receipt& one) { return one.hash == file.hash && context.time <= one.expires; };
     if (std::ranges::none_of(attach.receipts, proves))
       return filing_reply(
-          filing::FilingRefused{"the file's upload receipt is missing or has expired; upload it again"});
+          with_code("upload_expired"_code,
+                    filing::FilingRefused{"the file's upload receipt is missing or has expired; upload it again"}));
     DocumentFileRow row = *before;
     row.hash.bytes = file.hash;
     row.token.bytes = file.token;
@@ -100,7 +103,8 @@ class DocumentFiles::State {
 
   Bytes send(const Context& context, const filing::SendDocuments& send) {
     if (send.numbers.size() > filing::kMaxNumbers)
-      return filing_reply(filing::FilingRefused{"one request can send at most 500 documents"});
+      return filing_reply(
+          with_code("batch_too_large"_code, filing::FilingRefused{"one request can send at most 500 documents"}));
     for (const std::string& number : send.numbers)
       if (!files_.find(number)) return filing_reply(no_such_document(number));
     filing::DocumentsSent sent;
@@ -233,7 +237,9 @@ DocumentFiles::~DocumentFiles() = default;
 
 Bytes DocumentFiles::apply(const Context& context, BytesView command) {
   const wire::Decoded<filing::Command> decoded(command, context.level);
-  if (!decoded) return filing_reply(filing::FilingRefused{"malformed command: " + decoded.error().message});
+  if (!decoded)
+    return filing_reply(
+        with_code("malformed"_code, filing::FilingRefused{"malformed command: " + decoded.error().message}));
   if (const auto* attach = decoded.get_if<filing::AttachFile>()) return state_->attach(context, *attach);
   if (const auto* attach = decoded.get_if<filing::AttachFileAsOperator>()) return state_->attach(context, *attach);
   if (const auto* send = decoded.get_if<filing::SendDocuments>()) return state_->send(context, *send);
@@ -248,7 +254,8 @@ Bytes DocumentFiles::query(BytesView question) const {
   if (const auto* ask = decoded.get_if<filing::AskUnfiledAsOperator>()) return state_->unfiled(*ask);
   if (const auto* ask = decoded.get_if<filing::AskDocumentAsOperator>()) return state_->find(ask->number);
   if (decoded.get_if<filing::AskUnqueuedMail>()) return state_->unqueued_mail();
-  return filing_answer(filing::FilingRefused{"malformed query: " + decoded.error().message});
+  return filing_answer(
+      with_code("malformed"_code, filing::FilingRefused{"malformed query: " + decoded.error().message}));
 }
 
 void DocumentFiles::on_issued(const Context& context, const Document& document, bool is_migrated) {

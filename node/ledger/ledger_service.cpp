@@ -7,6 +7,7 @@
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/kind_ranges.hpp"
+#include "common/wire/services/refusals.hpp"
 #include "node/ledger/card_jobs.hpp"
 #include "node/ledger/holds.hpp"
 #include "node/ledger/obligations.hpp"
@@ -39,6 +40,7 @@ Bytes LedgerService::apply(const Context& context, BytesView command, Events& ev
   sum_.load();
   store_.numbering().observe(context);
   Bytes reply = booked_.apply_once(context, command, [&] { return dispatch(context, command, events); });
+  wire::fit_refusal_to_level(reply, context.level);
   sum_.store();
   return reply;
 }
@@ -58,10 +60,14 @@ Bytes LedgerService::dispatch(const Context& context, BytesView command, Events&
 
 Bytes LedgerService::execute_consigned(const Context& context, BytesView bytes) {
   const wire::Decoded<consigned::Command> command(bytes, context.level);
-  if (!command) return wire::encode_as<Reply>(Refused{"invalid ledger command: " + command.error().message});
+  if (!command)
+    return wire::encode_as<Reply>(
+        with_code("request_unknown"_code, Refused{"invalid ledger command: " + command.error().message}));
   if (const auto* settle = command.get_if<consigned::SettleShop>())
     return wire::encode_any(proceeds_.on(context, *settle, office_.settings()));
-  if (context.session) return wire::encode_as<Reply>(Refused{"only a node can send this command to the ledger"});
+  if (context.session)
+    return wire::encode_as<Reply>(
+        with_code("nodes_only"_code, Refused{"only a node can send this command to the ledger"}));
   if (const auto* record = command.get_if<consigned::RecordMoves>()) return moves_.on(*record);
   if (const auto* read = command.get_if<consigned::ReadMoves>()) return moves_.on(*read);
   if (const auto* sold = command.get_if<consigned::RecordShopSales>())
@@ -74,12 +80,12 @@ Bytes LedgerService::execute_consigned(const Context& context, BytesView bytes) 
 
 Reply LedgerService::execute(const Context& context, BytesView bytes) {
   const wire::Decoded<Command> command(bytes, context.level);
-  if (!command) return Refused{"invalid ledger command: " + command.error().message};
+  if (!command) return with_code("request_unknown"_code, Refused{"invalid ledger command: " + command.error().message});
   if (const auto* payment = command.get_if<RecordPayment>()) return record_payment(context, *payment);
   if (const auto* write = command.get_if<WriteOff>()) return write_off(context, *write);
   if (const auto* confirm = command.get_if<ConfirmRecipient>())
     return confirm_recipient(store_, *confirm, context.session != SessionId{});
-  if (context.session) return Refused{"only a node can send this command to the ledger"};
+  if (context.session) return with_code("nodes_only"_code, Refused{"only a node can send this command to the ledger"});
   if (const auto* links = command.get_if<FollowLinks>()) return LinksFollowed{store_.parties().follow(links->changes)};
   if (const auto* offer = command.get_if<OfferResults>()) {
     if (moves_.has_ended(offer->stamp.sale, offer->stamp.epoch)) return Stale{};
@@ -100,17 +106,20 @@ Reply LedgerService::execute(const Context& context, BytesView bytes) {
 
 Reply LedgerService::record_payment(const Context& context, const RecordPayment& payment) {
   const auto statement = store_.find(payment.document);
-  if (!statement) return Refused{"there is no invoice or settlement " + gavel::quoted(payment.document), true};
+  if (!statement)
+    return with_code("unknown_document"_code,
+                     Refused{"there is no invoice or settlement " + gavel::quoted(payment.document), true});
   const Document& document = statement->document;
   const auto time = booking_time(document, payment.date, context.time);
-  if (!time) return Refused{time.error().message};
+  if (!time) return refusal_from<Refused>(time.error());
   const auto checked = store_.check_payment(
       context, *statement, {payment.amount, payment.refund, payment.method, payment.reference, payment.allow_excess},
       *time);
-  if (!checked) return Refused{checked.error().message};
+  if (!checked) return refusal_from<Refused>(checked.error());
   const bool is_current = has(context.level, Feature::ledger_corrections);
   if (is_current && document.kind == DocumentKind::settlement && !payment.refund && !payment.force)
-    if (auto why = hold_on(context, document); !why.empty()) return Refused{std::move(why)};
+    if (auto why = hold_on(context, document); !why.empty())
+      return with_code("payout_held"_code, Refused{std::move(why)});
   store_.add_payment(*checked);
   if (payment.refund) credits_.on_refund(context, document.number, -checked->amount);
   store_.reverse_write_off(context, document.number);
@@ -129,9 +138,11 @@ std::string LedgerService::hold_on(const Context& context, const Document& settl
 
 Reply LedgerService::write_off(const Context& context, const WriteOff& command) {
   const auto statement = store_.find(command.document);
-  if (!statement) return Refused{"there is no invoice or settlement " + gavel::quoted(command.document), true};
+  if (!statement)
+    return with_code("unknown_document"_code,
+                     Refused{"there is no invoice or settlement " + gavel::quoted(command.document), true});
   const auto entry = write_off_for(*statement, command, context.time);
-  if (!entry) return Refused{entry.error().message};
+  if (!entry) return refusal_from<Refused>(entry.error());
   store_.add_payment(*entry);
   return Done{};
 }
@@ -143,7 +154,9 @@ Bytes LedgerService::query(BytesView question) const {
   if (wire::claims_to_be<consigned::Question>(question)) return proceeds_.query(question);
   if (kOfficeKinds.contains(kind)) return office_.query(question);
   const wire::Decoded<Question> asked(question);
-  if (!asked) return wire::encode_as<Answer>(Refused{"invalid ledger query: " + asked.error().message});
+  if (!asked)
+    return wire::encode_as<Answer>(
+        with_code("malformed"_code, Refused{"invalid ledger query: " + asked.error().message}));
   if (const auto* invoices = asked.get_if<AskSaleInvoices>()) return sales_.on(*invoices);
   if (const auto* last = asked.get_if<AskLastBooked>())
     return wire::encode_as<Answer>(LastBooked{booked_.last_booked(last->command)});

@@ -79,10 +79,12 @@ struct LastExtra {
   GAVEL_FIELDS(id);
 };
 
-OfficeRefused refusal(const Error& error) { return {error.message, error.code == ErrorCode::not_found}; }
+OfficeRefused refusal(const Error& error) {
+  return {error.message, error.code == ErrorCode::not_found, error.refusal.name};
+}
 
 Result<void> check_sale(const std::string& sale) {
-  return is_plain_text(sale, 1, sale::kMaxName) ? Result<void>() : fail("invalid sale ID");
+  return is_plain_text(sale, 1, sale::kMaxName) ? Result<void>() : fail("sale_id_invalid"_code, "invalid sale ID");
 }
 
 /// Only issued documents keep a person's details.
@@ -135,13 +137,13 @@ Office::~Office() = default;
 
 Bytes Office::apply(const Context& context, BytesView command) {
   const auto decoded = wire::decode_any<OfficeCommand>(command, context.level);
-  if (!decoded) return wire::encode_any(OfficeReply(refusal(decoded.error())));
+  if (!decoded) return wire::encode_any(OfficeReply(with_code("malformed"_code, refusal(decoded.error()))));
   return wire::encode_any(std::visit([&](const auto& one) { return on(context, one); }, *decoded));
 }
 
 Bytes Office::query(BytesView question) const {
   const auto decoded = wire::decode_any<OfficeQuestion>(question);
-  if (!decoded) return wire::encode_any(OfficeAnswer(refusal(decoded.error())));
+  if (!decoded) return wire::encode_any(OfficeAnswer(with_code("malformed"_code, refusal(decoded.error()))));
   return wire::encode_any(std::visit([this](const auto& one) { return on(one); }, *decoded));
 }
 
@@ -164,7 +166,8 @@ std::uint64_t Office::count() const { return tables_->rows.count(); }
 OfficeReply Office::on(const Context& /*context*/, const PutSettings& put) {
   if (auto valid = check_settings(put.settings); !valid) return refusal(valid.error());
   if (put.settings.revision != settings().revision)
-    return OfficeRefused{"another user changed the ledger's settings at the same time; try again"};
+    return with_code("edit_conflict"_code,
+                     OfficeRefused{"another user changed the ledger's settings at the same time; try again"});
   Settings next = put.settings;
   ++next.revision;
   tables_->put({"settings", "", "", {wire::encode(next)}});
@@ -176,9 +179,12 @@ OfficeReply Office::on(const Context& /*context*/, const AddExtra& add) {
   for (const auto& valid : {check_sale(extra.sale), check_extra(extra, settings().tax)})
     if (!valid) return refusal(valid.error());
   if (extra.party.person == 0 && extra.party.account.empty())
-    return OfficeRefused{"an extra line needs its party: set party.account to the name of the buyer or consignor"};
+    return with_code(
+        "party_required"_code,
+        OfficeRefused{"an extra line needs its party: set party.account to the name of the buyer or consignor"});
   if (tables_->count("extra", extra.sale) >= kMaxExtras)
-    return OfficeRefused{"the sale has reached its limit of " + std::to_string(kMaxExtras) + " extra lines"};
+    return with_code("too_many_extras"_code,
+                     OfficeRefused{"the sale has reached its limit of " + std::to_string(kMaxExtras) + " extra lines"});
   extra.party = without_details(extra.party);
   extra.id = tables_->find<LastExtra>("last extra", extra.sale, "").value_or(LastExtra()).id + 1;
   tables_->put({"last extra", extra.sale, "", {wire::encode(LastExtra{extra.id})}});
@@ -188,7 +194,7 @@ OfficeReply Office::on(const Context& /*context*/, const AddExtra& add) {
 
 OfficeReply Office::on(const Context& /*context*/, const RemoveExtra& remove) {
   if (tables_->remove("extra", remove.sale, std::to_string(remove.id))) return OfficeDone{};
-  return OfficeRefused{"the sale has no extra line " + std::to_string(remove.id), true};
+  return with_code("unknown_line"_code, OfficeRefused{"the sale has no extra line " + std::to_string(remove.id), true});
 }
 
 OfficeReply Office::on(const Context& context, const PutAgreement& put) {
@@ -222,23 +228,31 @@ OfficeReply Office::on(const Context& context, const PutAgreement& put) {
   }
   if (agreement.tax_status.empty() && !agreement.commission) return OfficeDone{};
   if (!existed && tables_->count("agreement", agreement.sale) >= kMaxAgreements)
-    return OfficeRefused{"the sale has reached its limit of " + std::to_string(kMaxAgreements) + " agreements"};
+    return with_code("too_many_agreements"_code, OfficeRefused{"the sale has reached its limit of " +
+                                                               std::to_string(kMaxAgreements) + " agreements"});
   tables_->put({"agreement", agreement.sale, name, {wire::encode(agreement)}});
   return OfficeDone{};
 }
 
 OfficeReply Office::on(const Context& context, const CorrectDocument& correct) {
   const auto original = store_.find(correct.document);
-  if (!original) return OfficeRefused{"there is no document with this number", true};
+  if (!original)
+    return with_code("unknown_document"_code, OfficeRefused{"there is no document with this number", true});
   const std::string& sale = original->document.sale;
   if (sale.empty())
-    return OfficeRefused{"a shop invoice is credited when its purchase is refunded. Use gavel ledger card refund"};
+    return with_code(
+        "correction_not_supported"_code,
+        OfficeRefused{"a shop invoice is credited when its purchase is refunded. Use gavel ledger card refund"});
   const auto books = store_.books_of(sale, context.level);
-  if (!books) return OfficeRefused{"the ledger does not have this sale's results yet; try again"};
+  if (!books)
+    return with_code("results_pending"_code,
+                     OfficeRefused{"the ledger does not have this sale's results yet; try again"});
   if (const auto state = store_.results().sale(sale); state && state->closed && correct.amount == 0)
-    return OfficeRefused{
-        "cannot cancel lines of an archived sale, because it cannot issue them again. To reduce an invoice, use "
-        "--amount"};
+    return with_code(
+        "sale_archived"_code,
+        OfficeRefused{
+            "cannot cancel lines of an archived sale, because it cannot issue them again. To reduce an invoice, use "
+            "--amount"});
   auto correction =
       correction_of(*books, original->document.id, {correct.lots, correct.amount, correct.reason}, context.time);
   if (!correction) return refusal(correction.error());
@@ -258,7 +272,8 @@ OfficeReply Office::on(const Context& context, const MarkLots& mark) {
     return refusal(valid.error());
   if (books && has(context.level, Feature::ledger_corrections) && mark.state != Handover::waiting && !mark.force) {
     complete(*books);
-    if (auto why = hold_on_lots(*books, store_.cards(), *selected); !why.empty()) return OfficeRefused{std::move(why)};
+    if (auto why = hold_on_lots(*books, store_.cards(), *selected); !why.empty())
+      return with_code("lot_held"_code, OfficeRefused{std::move(why)});
   }
   OfficeDone done;
   for (const PickupRow& row : *selected) {

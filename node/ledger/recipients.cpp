@@ -71,9 +71,12 @@ Recipients recipients_of(const Store& store, const std::string& sale_id) {
 }
 
 Reply confirm_recipient(Store& store, const ConfirmRecipient& confirm, bool by_staff) {
-  if ((confirm.paddle == 0) == confirm.seller.empty()) return Refused{"specify either a paddle or a seller"};
+  if ((confirm.paddle == 0) == confirm.seller.empty())
+    return with_code("party_required"_code, Refused{"specify either a paddle or a seller"});
   const auto state = store.results().sale(confirm.sale);
-  if (state && !state->closed) return Refused{"the sale is not archived, so confirm the party in the sale itself"};
+  if (state && !state->closed)
+    return with_code("sale_not_archived"_code,
+                     Refused{"the sale is not archived, so confirm the party in the sale itself"});
   bool found = false;
   for (const DocumentRow& row : state ? documents_about(store, confirm.sale) : std::vector<DocumentRow>()) {
     if (row.paddle != confirm.paddle || (!by_staff && !store.parties().recipient(row).unconfirmed)) continue;
@@ -85,9 +88,10 @@ Reply confirm_recipient(Store& store, const ConfirmRecipient& confirm, bool by_s
     found = true;
   }
   if (found) return Done{};
-  return Refused{"sale " + gavel::quoted(confirm.sale) +
-                     " has no document for this paddle or seller. List its documents with gavel ledger list",
-                 true};
+  return with_code("unknown_document"_code,
+                   Refused{"sale " + gavel::quoted(confirm.sale) +
+                               " has no document for this paddle or seller. List its documents with gavel ledger list",
+                           true});
 }
 
 KnownParties::KnownParties(PartyTable& table, const std::vector<Party>& parties) {

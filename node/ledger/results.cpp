@@ -61,12 +61,13 @@ sale::Roster Results::roster_of(const std::string& id) const {
 
 Reply Results::on(const OfferResults& offer) {
   const Stamp& stamp = offer.stamp;
-  if (stamp.sale.empty() || offer.terms.sale != stamp.sale) return Refused{"the results do not name their sale"};
+  if (stamp.sale.empty() || offer.terms.sale != stamp.sale)
+    return with_code("malformed"_code, Refused{"the results do not name their sale"});
   SaleState state =
       sale(stamp.sale).value_or(SaleState{.identity = offer.identity, .series = stamp.epoch, .epoch = stamp.epoch});
   if (state.identity != offer.identity)
-    return Refused{"the ledger has the documents of another sale with the ID " + stamp.sale +
-                   ". Create the sale again under a new ID"};
+    return with_code("sale_id_reused"_code, Refused{"the ledger has the documents of another sale with the ID " +
+                                                    stamp.sale + ". Create the sale again under a new ID"});
   if (state.epoch != stamp.epoch && std::ranges::count(state.former_epochs, stamp.epoch) == 0) {
     state.former_epochs.push_back(std::exchange(state.epoch, stamp.epoch));
     state.version = 0;

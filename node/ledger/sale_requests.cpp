@@ -22,7 +22,9 @@ namespace {
 /// One command issues at most this many documents, so that it does not hold up the other groups of its node.
 constexpr std::size_t kDocumentsPerCommand = 100;
 
-Finished finished_with(const Result<void>& result) { return {result ? std::string() : result.error().message}; }
+Finished finished_with(const Result<void>& result) {
+  return result ? Finished{} : with_code(result.error().refusal, Finished{result.error().message});
+}
 
 /// Archive only checks, and a sale sends it again if its results have changed since the last check.
 bool is_repeatable(const RunSaleRequest& run) {
@@ -60,6 +62,7 @@ Reply SaleRequests::on(const Context& context, const RunSaleRequest& run) {
   const auto* outcome = std::get_if<Finished>(&reply);
   state->finished = outcome != nullptr;
   if (outcome != nullptr) state->outcome = *outcome;
+  if (!has(context.level, Feature::refusal_codes)) state->outcome.code.clear();
   store_.results().put(*state);
   return reply;
 }
@@ -85,7 +88,7 @@ Reply SaleRequests::execute(const Context& context, const RunSaleRequest& run, S
     return finished_with(checked);
   }
   if (command.get_if<sale::PassResults>() != nullptr) return Finished{};
-  return Finished{"the ledger does not know this command"};
+  return with_code("malformed"_code, Finished{"the ledger does not know this command"});
 }
 
 // Documents.
@@ -97,7 +100,7 @@ Reply SaleRequests::issue(const Context& context, const RunSaleRequest& run, std
   Books books = books_of(id, context.level);
   known.fill_in(books);
   auto documents = due(books);
-  if (!documents) return Finished{documents.error().message};
+  if (!documents) return with_code(documents.error().refusal, Finished{documents.error().message});
 
   std::set<Paddle> without_account;
   for (const PassedLot& lot : store_.results().lots_of(id))
@@ -110,7 +113,7 @@ Reply SaleRequests::issue(const Context& context, const RunSaleRequest& run, std
     const auto issued = store_.issue(context, std::move((*documents)[next]), is_namesake);
     if (!issued) {
       store_.offset(context, id);
-      return Finished{issued.error().message};
+      return with_code(issued.error().refusal, Finished{issued.error().message});
     }
     if (state.issued++ == 0)
       state.outcome.first = is_for_consignor(issued->kind) ? static_cast<std::uint32_t>(issued->id) : issued->position;
@@ -153,22 +156,23 @@ Result<void> SaleRequests::check_archive(const Context& context, const SaleState
                                          const sale::Archive& archive) const {
   const Books books = books_of(state.terms.sale, context.level);
   if (std::ranges::any_of(books.statements, is_being_paid))
-    return fail("cannot archive the sale: a payment is pending; try again after the payment service responds");
+    return fail("payment_pending"_code,
+                "cannot archive the sale: a payment is pending; try again after the payment service responds");
   if (archive.unsettled) return {};
   // The client of 1.0.0 suggests --unsettled if the message ends with "billed" or "settled".
   if (const auto due = invoices_due(books, 0, context.time); !due || !due->empty())
-    return fail("cannot archive the sale: some sold lots or corrections are not billed");
+    return fail("sale_not_billed"_code, "cannot archive the sale: some sold lots or corrections are not billed");
   bool has_settlements = false;
   for (const Statement& one : books.statements) {
     has_settlements = has_settlements || is_for_consignor(one.document.kind);
     if (balance_of(one) != 0)
-      return fail("cannot archive the sale: " + std::string(words_for(one.document.kind)) + " " + one.document.number +
-                  " is not settled");
+      return fail("sale_not_settled"_code, "cannot archive the sale: " + std::string(words_for(one.document.kind)) +
+                                               " " + one.document.number + " is not settled");
   }
   // No settlement can be issued after the sale is archived.
   if (!has_settlements && !has(context.level, Feature::lot_handover)) return {};
   if (const auto due = settlements_due(books, {}, context.time); !due || !due->empty())
-    return fail("cannot archive the sale: some consignors are not settled");
+    return fail("sale_not_settled"_code, "cannot archive the sale: some consignors are not settled");
   return {};
 }
 
@@ -176,22 +180,25 @@ Result<void> SaleRequests::check_archive(const Context& context, const SaleState
 
 Result<Statement> SaleRequests::payable(const std::string& id, std::uint32_t position) const {
   const auto rows = store_.documents().invoices(id, {}, 0, position);
-  if (rows.empty() || rows.front().position != position) return fail("there is no invoice " + std::to_string(position));
+  if (rows.empty() || rows.front().position != position)
+    return fail("unknown_document"_code, "there is no invoice " + std::to_string(position));
   Statement statement = store_.documents().statement(rows.front());
   if (const Document& document = statement.document; document.corrects != 0)
-    return fail(document.number + " is a credit note and cannot be paid; use the invoice that it corrects, " +
-                document.corrects_number);
+    return fail("document_is_correction"_code,
+                document.number + " is a credit note and cannot be paid; use the invoice that it corrects, " +
+                    document.corrects_number);
   return statement;
 }
 
 Result<void> SaleRequests::enter(const Context& context, const SaleState& state, const sale::EnterPayment& payment) {
   const auto invoice = payable(state.terms.sale, payment.invoice);
-  if (!invoice) return fail(invoice.error().message);
-  if (payment.method >= sale::Method::service) return fail("you can record only payments by bank transfer or in cash");
+  if (!invoice) return fail(invoice.error().refusal, invoice.error().message);
+  if (payment.method >= sale::Method::service)
+    return fail("payment_method_invalid"_code, "you can record only payments by bank transfer or in cash");
   const auto checked = store_.check_payment(
       context, *invoice, {payment.amount, payment.refund, static_cast<Method>(payment.method), payment.reference},
       context.time);
-  if (!checked) return fail(checked.error().message);
+  if (!checked) return fail(checked.error().refusal, checked.error().message);
   store_.add_payment(*checked);
   store_.reverse_write_off(context, invoice->document.number);
   return {};
@@ -200,18 +207,21 @@ Result<void> SaleRequests::enter(const Context& context, const SaleState& state,
 Result<void> SaleRequests::pay(const Context& context, const SaleState& state, const sale::Pay& command,
                                const RunSaleRequest& run) {
   const auto invoice = payable(state.terms.sale, command.invoice);
-  if (!invoice) return fail(invoice.error().message);
+  if (!invoice) return fail(invoice.error().refusal, invoice.error().message);
   const Document& document = invoice->document;
   if (!is_payers_invoice(store_, document, command, run))
-    return fail("the invoice does not belong to " + gavel::quoted(command.bidder) + "; check the invoice number");
+    return fail("not_yours"_code,
+                "the invoice does not belong to " + gavel::quoted(command.bidder) + "; check the invoice number");
   if (is_being_paid(*invoice) && !sale::broken(sale::Mistake::charges_twice)) return {};
-  if (balance_of(*invoice) <= 0) return fail("the invoice has no balance due, so there is nothing to pay");
+  if (balance_of(*invoice) <= 0)
+    return fail("nothing_due"_code, "the invoice has no balance due, so there is nothing to pay");
   if (is_outdated(books_of(document.sale, context.level, document.paddle), document.id))
     return fail(
+        "invoice_outdated"_code,
         "the invoice is out of date because a result or the terms changed; pay after the auction house has corrected "
         "it");
   if (invoice->payments.size() >= kMaxPayments / 2)
-    return fail("the invoice has too many payment attempts; pay by bank transfer or in cash");
+    return fail("too_many_payments"_code, "the invoice has too many payment attempts; pay by bank transfer or in cash");
   store_.begin_card_payment(context, *invoice, payment_key(state.identity, *invoice), command.bidder);
   return {};
 }
@@ -228,7 +238,9 @@ Reply SaleRequests::on(const Context& context, const MoveInvoices& move) {
   if (digest_of(whole) != move.whole) return Stale{};
   for (RecordReader reader(whole); !reader.done();) {
     const auto moved = reader.next_as<MovedInvoice>();
-    if (!moved) return Refused{"cannot move the sale's invoices to the ledger: " + moved.error().message};
+    if (!moved)
+      return with_code("invoices_not_moved"_code,
+                       Refused{"cannot move the sale's invoices to the ledger: " + moved.error().message});
     // A sale that was restored from an older backup has invoices that moved before, and may have changed since.
     if (const auto known = store_.documents().row(moved->invoice.name); known && known->sale == move.stamp.sale)
       continue;

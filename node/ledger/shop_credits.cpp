@@ -55,13 +55,16 @@ void ShopCredits::on_refund(const Context& context, const std::string& document,
 Result<Document> ShopCredits::correct(const Context& context, const Document& original,
                                       const CorrectDocument& command) {
   if (original.corrects != 0)
-    return fail(original.number + " is itself a correction; use the document that it corrects, " +
-                original.corrects_number);
+    return fail(
+        "document_is_correction"_code,
+        original.number + " is itself a correction; use the document that it corrects, " + original.corrects_number);
   if (!is_plain_text(command.reason, 1, kMaxLabel))
-    return fail("a correction needs a reason in plain text of at most " + std::to_string(kMaxLabel) + " bytes");
+    return fail("reason_required"_code,
+                "a correction needs a reason in plain text of at most " + std::to_string(kMaxLabel) + " bytes");
   if (original.kind == DocumentKind::settlement) {
     if (command.amount == 0 && command.lots.empty()) return proceeds_.cancel(context, original, command.reason);
-    return fail("a shop settlement can only be cancelled as a whole. To lower it, credit the buyer's invoice");
+    return fail("correction_not_supported"_code,
+                "a shop settlement can only be cancelled as a whole. To lower it, credit the buyer's invoice");
   }
   std::vector<Line> lines = rests_of(original);
   std::set<std::string> wanted(command.lots.begin(), command.lots.end());
@@ -71,11 +74,13 @@ Result<Document> ShopCredits::correct(const Context& context, const Document& or
     left += lines[i].total();
   }
   if (!wanted.empty())
-    return fail(original.number + " has no such line. Give line numbers between 1 and " + std::to_string(lines.size()));
-  if (left == 0) return fail("these lines of " + original.number + " are already credited in full");
+    return fail("unknown_line"_code,
+                original.number + " has no such line. Give line numbers between 1 and " + std::to_string(lines.size()));
+  if (left == 0)
+    return fail("already_cancelled"_code, "these lines of " + original.number + " are already credited in full");
   if (command.amount < 0 || command.amount > left)
-    return fail("the amount must be above 0, and at most the " + format({left, original.currency}) +
-                " that can still be credited");
+    return fail("credit_out_of_range"_code, "the amount must be above 0, and at most the " +
+                                                format({left, original.currency}) + " that can still be credited");
   return credit(context, original, refunded_parts(std::move(lines), command.amount == 0 ? left : command.amount),
                 command.reason);
 }
@@ -87,7 +92,7 @@ std::optional<Bytes> ShopCredits::apply(const Context& context, BytesView comman
   const auto original = wanted ? store_.find(wanted->document) : std::nullopt;
   if (!original || !original->document.sale.empty()) return {};
   const auto issued = correct(context, original->document, *wanted);
-  if (!issued) return wire::encode_as<OfficeReply>(OfficeRefused{issued.error().message});
+  if (!issued) return wire::encode_as<OfficeReply>(refusal_from<OfficeRefused>(issued.error()));
   return wire::encode_as<OfficeReply>(OfficeDone{.document = issued->number});
 }
 

@@ -138,14 +138,15 @@ void ProceedsBook::set_state(std::uint64_t id, ProceedsState state, DocumentId s
 
 Reply ProceedsBook::on(const Context& context, const consigned::SettleShop& settle, const Settings& settings) {
   if (settle.proceeds.size() > kProceedsAtOnce)
-    return Refused{"cannot settle more than " + std::to_string(kProceedsAtOnce) + " shop sales in one request"};
+    return with_code("batch_too_large"_code, Refused{"cannot settle more than " + std::to_string(kProceedsAtOnce) +
+                                                     " shop sales in one request"});
   SaleBooks cache;
   std::vector<consigned::ShopProceeds> due;
   for (const std::uint64_t id : settle.proceeds)
     if (const auto row = rows_.find(id))
       if (auto sold = current(*row, cache); sold.state == ProceedsState::due) due.push_back(std::move(sold));
   if (const auto drafts = shop_settlements(due, settings, context.time); !drafts)
-    return Refused{drafts.error().message};
+    return refusal_from<Refused>(drafts.error());
   for (const consigned::ShopProceeds& sold : due) set_state(sold.id, ProceedsState::settling);
   return Done{};
 }
@@ -206,7 +207,7 @@ Result<Document> ProceedsBook::cancel_rows(const Context& context, const std::ve
 
 Result<Document> ProceedsBook::cancel(const Context& context, const Document& settlement, const std::string& reason) {
   const std::vector<Row> rows = of_settlement_.all(settlement.id);
-  if (rows.empty()) return fail(settlement.number + " is already cancelled in full");
+  if (rows.empty()) return fail("already_cancelled"_code, settlement.number + " is already cancelled in full");
   return cancel_rows(context, rows, reason);
 }
 
@@ -237,7 +238,9 @@ void ProceedsBook::on(const consigned::ReturnReported& reported) {
 
 Bytes ProceedsBook::query(BytesView question) const {
   const wire::Decoded<consigned::Question> asked(question);
-  if (!asked) return wire::encode_as<Answer>(Refused{"invalid ledger query: " + asked.error().message});
+  if (!asked)
+    return wire::encode_as<Answer>(
+        with_code("malformed"_code, Refused{"invalid ledger query: " + asked.error().message}));
   consigned::ProceedsPage page;
   if (const auto* ask = asked.get_if<consigned::AskShopProceeds>()) {
     SaleBooks cache;

@@ -87,7 +87,7 @@ Result<Document> Store::issue(const Context& context, Document document, bool wi
   if (has(context.level, Feature::ledger_corrections)) {
     if (document.sale.empty() && document.corrects == 0) round_tax(document);
     if (const auto admitted = balance_guard_.admit(document, documents_); !admitted)
-      return fail(admitted.error().message);
+      return fail(admitted.error().refusal, admitted.error().message);
   }
   // A seller's name is free text, so a consignor reads a settlement only as the person that it names.
   bool for_account = !without_account && !is_for_consignor(document.kind);
@@ -133,9 +133,10 @@ Result<Payment> Store::check_payment(const Context& context, const Statement& st
   for (const cards::InvoiceFunds& one : linked_to(invoice.number)) most -= std::min<Amount>(one.paid + one.balance, 0);
   if (-payment->amount <= most) return payment;
   return fail(
+      "refund_too_large"_code,
       "only " + format({most, invoice.currency}) +
-      " can be refunded, because the rest is being refunded to a card or is disputed. See gavel ledger card list " +
-      invoice.number);
+          " can be refunded, because the rest is being refunded to a card or is disputed. See gavel ledger card list " +
+          invoice.number);
 }
 
 void Store::add_payment(const Payment& payment) {

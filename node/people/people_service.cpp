@@ -6,6 +6,7 @@
 #include "common/text/person_details.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
+#include "common/wire/services/refusals.hpp"
 #include "common/wire/shop/account.hpp"
 #include "node/people/mistakes.hpp"
 #include "node/people/parts.hpp"
@@ -21,12 +22,13 @@ Refused no_such_person(const PersonRef& ref) {
                                            : "no person has the account " + gavel::quoted(ref.name)};
 }
 
-Refused person_conflict(PersonId id, const std::string& what) {
-  return {Refusal::conflict, "person " + std::to_string(id) + " " + what};
+Refused person_conflict(RefusalCode code, PersonId id, const std::string& what) {
+  return with_code(code, Refused{Refusal::conflict, "person " + std::to_string(id) + " " + what});
 }
 
 Refused too_many_people() {
-  return {Refusal::malformed, "a request may name at most " + std::to_string(kPage) + " people"};
+  return with_code("batch_too_large"_code,
+                   Refused{Refusal::malformed, "a request may name at most " + std::to_string(kPage) + " people"});
 }
 
 Refused unusable_account(const std::string& name) {
@@ -49,6 +51,7 @@ Bytes PeopleService::apply(const Context& context, BytesView command, Events& /*
   const WordingScope wording(context.level);
   sum_.load();
   Bytes reply = dispatch(context, command);
+  wire::fit_refusal_to_level(reply, context.level);
   sum_.store();
   return reply;
 }
@@ -90,9 +93,10 @@ std::optional<Refused> PeopleService::check_put(const Put& put, bool keeps_email
   }
   const auto person = existing({put.id});
   if (!person) return no_such_person({put.id});
-  if (person->id != put.id) return person_conflict(put.id, "was merged into person " + std::to_string(person->id));
+  if (person->id != put.id)
+    return person_conflict("person_merged"_code, put.id, "was merged into person " + std::to_string(person->id));
   if (put.revision != 0 && put.revision != person->revision)
-    return person_conflict(put.id, "has changed since you read the record. Try again");
+    return person_conflict("edit_conflict"_code, put.id, "has changed since you read the record. Try again");
   const std::string& email = person->details.email;
   if (keeps_email && !email.empty() && email_key(email) != email_key(put.details.email))
     return Refused{Refusal::bad_field,
@@ -107,7 +111,8 @@ Reply PeopleService::on(const Context& context, const PutPeople& put) {
   std::set<PersonId> ids;
   for (const Put& one : put.people) {
     if (auto refused = check_put(one, put.keeps_emails)) return *std::move(refused);
-    if (one.id != 0 && !ids.insert(one.id).second) return person_conflict(one.id, "is listed twice");
+    if (one.id != 0 && !ids.insert(one.id).second)
+      return person_conflict("person_repeated"_code, one.id, "is listed twice");
   }
   Saved saved;
   for (const Put& one : put.people) {
@@ -126,13 +131,15 @@ Reply PeopleService::on(const Context& context, const LinkAccount& link) {
   const auto person = existing({link.id});
   if (!person) return no_such_person({link.id});
   if (person->account == link.name) return Saved{{person->id}, false};
-  if (person->state == State::deleting) return person_conflict(person->id, "is being deleted");
+  if (person->state == State::deleting) return person_conflict("deletion_pending"_code, person->id, "is being deleted");
   if (!link.name.empty()) {
     const auto holder = for_account(link.name);
     if (!holder) return unusable_account(link.name);
     if (holder->id != 0)
-      return person_conflict(holder->id, "already has this account. If they are the same person, merge the two");
-    if (!person->account.empty()) return person_conflict(person->id, "already has an account. Unlink it first");
+      return person_conflict("account_already_linked"_code, holder->id,
+                             "already has this account. If they are the same person, merge the two");
+    if (!person->account.empty())
+      return person_conflict("account_already_linked"_code, person->id, "already has an account. Unlink it first");
   }
   Person after = *person;
   after.account = link.name;
@@ -144,16 +151,22 @@ Reply PeopleService::on(const Context& context, const MergePeople& merge) {
   const auto duplicate = existing({merge.duplicate});
   const auto into = existing({merge.into});
   if (!duplicate || !into) return no_such_person({duplicate ? merge.into : merge.duplicate});
-  if (merge.duplicate == merge.into) return person_conflict(merge.into, "is given twice. Name two different people");
+  if (merge.duplicate == merge.into)
+    return person_conflict("person_repeated"_code, merge.into, "is given twice. Name two different people");
   if (duplicate->id == into->id) return Saved{{into->id}, false};
   for (const Person* person : {&*duplicate, &*into})
-    if (person->state == State::deleting) return person_conflict(person->id, "is being deleted");
+    if (person->state == State::deleting)
+      return person_conflict("deletion_pending"_code, person->id, "is being deleted");
   if (!duplicate->account.empty() && !into->account.empty())
-    return Refused{Refusal::conflict, "both people have an account. Unlink one of the accounts first"};
+    return with_code("account_already_linked"_code,
+                     Refused{Refusal::conflict, "both people have an account. Unlink one of the accounts first"});
   if (duplicate->merged_ids.size() + into->merged_ids.size() >= kMaxMergedIds)
-    return person_conflict(into->id, "would have more than " + std::to_string(kMaxMergedIds) + " merged records");
+    return person_conflict("merge_too_large"_code, into->id,
+                           "would have more than " + std::to_string(kMaxMergedIds) + " merged records");
   Person merged = merged_person(*into, *duplicate);
-  if (check(merged.staff)) return Refused{Refusal::conflict, "the notes are too long to be combined. Shorten them"};
+  if (check(merged.staff))
+    return with_code("merge_too_large"_code,
+                     Refused{Refusal::conflict, "the notes are too long to be combined. Shorten them"});
   records_.merge(context, *duplicate, std::move(merged));
   return Saved{{into->id}, true};
 }
@@ -192,8 +205,9 @@ Reply PeopleService::on(const Context& context, const PutOwnDetails& put) {
   details.tax_exemption = before->details.tax_exemption;
   const bool is_new_email = email_key(details.email) != email_key(before->details.email);
   if (put.keeps_email && is_new_email)
-    return Refused{Refusal::bad_field, "changing your e-mail address needs a recent login. Log in again, then retry",
-                   "login"};
+    return with_code("recent_login_required"_code,
+                     Refused{Refusal::bad_field,
+                             "changing your e-mail address needs a recent login. Log in again, then retry", "login"});
   if (auto refused = check(details)) return *std::move(refused);
   // A typing error must not cost the address with which the owner logs in.
   if (is_new_email && before->email_verified && !details.email.empty() &&

@@ -44,10 +44,11 @@ Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::s
   if (auto sound = check_lot(after, book.terms()); !sound) return sound;
   if (!after.picture_hash.empty() && book.pictures().find(after.picture_hash).empty())
     return fail(
+        "upload_expired"_code,
         worded(released::kPictureMissing, "lot {0}: its picture was not uploaded; upload it again", {after.number}));
   const auto known = book.find(after.number);
   // A restore can lose a lot that has moved since.
-  if (auto why = known ? "" : why_gone(book, after.number); !why.empty()) return fail(std::move(why));
+  if (auto why = known ? "" : why_gone(book, after.number); !why.empty()) return fail("lot_moved"_code, std::move(why));
   if (!known || book.lot(*known).terms() == after) return {};
   const Lot& lot = book.lot(*known);
   if (auto fits = (imported ? check_imported : check_correction)(lot.terms(), lot.state(), lot.size() > 0, after);
@@ -57,13 +58,13 @@ Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::s
       (after.seller != before.seller || after.billing.commission != before.billing.commission ||
        after.billing.ownership != before.billing.ownership) &&
       entered_shop_before_restore(book, after.number))
-    return fail("cannot change the seller, commission or ownership of lot " + after.number +
-                ": it moved to the shop before this sale was restored. Run gavel lot recall " + book.terms().sale +
-                '/' + after.number + ", correct the lot, and list it again");
+    return fail("lot_moved"_code, "cannot change the seller, commission or ownership of lot " + after.number +
+                                      ": it moved to the shop before this sale was restored. Run gavel lot recall " +
+                                      book.terms().sale + '/' + after.number + ", correct the lot, and list it again");
   const Bands& usual = book.terms().premium;
   if (lot.size() > 0 && is_dearer(after.billing.premium.value_or(usual), lot.terms().billing.premium.value_or(usual)))
-    return fail("cannot raise the buyer's premium of lot " + after.number +
-                ": it already has bids; you can only lower it");
+    return fail("lot_has_bids"_code, "cannot raise the buyer's premium of lot " + after.number +
+                                         ": it already has bids; you can only lower it");
   // A merge can make a bidder the seller, which must not block other corrections.
   const auto becomes_seller = [&](Paddle paddle) {
     if (!book.record().parties.keyed) return is_seller(book.bidder(paddle).name, after);
@@ -71,12 +72,13 @@ Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::s
   };
   for (const Paddle paddle : lot.paddles())
     if (becomes_seller(paddle) && lot.highest_of(paddle) != 0)
-      return fail(worded(released::kSellerHasBid, "lot {0}: the new seller has bid on this lot; void those bids first",
+      return fail("seller_has_bid"_code,
+                  worded(released::kSellerHasBid, "lot {0}: the new seller has bid on this lot; void those bids first",
                          {after.number}));
-  if (is_on_offer(lot) && !is_reason(reason)) return fail(reason_required());
+  if (is_on_offer(lot) && !is_reason(reason)) return fail("reason_required"_code, reason_required());
   if (lot.record().notes.size() >= kMaxNotes)
-    return fail(
-        worded(released::kTooManyCorrections, "cannot correct lot {0}: its audit trail is full", {after.number}));
+    return fail("audit_trail_full"_code, worded(released::kTooManyCorrections,
+                                                "cannot correct lot {0}: its audit trail is full", {after.number}));
   return {};
 }
 
@@ -144,21 +146,26 @@ Reply SaleService::on(const Context& context, const SetTerms& set, Events& event
   if (after == record.terms) return Done{};
   if (auto sound = check_terms(after); !sound) return done_if(sound);
   if (set.revision != record.revision)
-    return refused(
-        worded(released::kTermsChanged, "another user changed the sale's terms at the same time; try again"));
+    return refused("edit_conflict"_code, worded(released::kTermsChanged,
+                                                "another user changed the sale's terms at the same time; try again"));
   if (book_->size() + book_->bidders() > 0 && after.limit.currency != record.terms.limit.currency)
     return refused(
+        "currency_fixed"_code,
         worded(released::kCurrencyFixed,
                "cannot change the currency: the sale already has lots or bidders; create a new sale instead"));
   if (book_->offers() > 0 && after.steps != record.terms.steps)
-    return refused(worded(released::kIncrementsFixed, "cannot change the bid increments: the sale already has bids"));
+    return refused("sale_has_bids"_code,
+                   worded(released::kIncrementsFixed, "cannot change the bid increments: the sale already has bids"));
   if (book_->offers() > 0 && is_dearer(after.premium, record.terms.premium))
-    return refused(worded(released::kPremiumOnlyFalls,
+    return refused("sale_has_bids"_code,
+                   worded(released::kPremiumOnlyFalls,
                           "cannot raise the buyer's premium: the sale already has bids; you can only lower it"));
   for (LotIndex i = 0; i < book_->size() && after.cap != record.terms.cap; ++i)
     if (book_->lot(i).state() != State::planned)
-      return refused(worded(released::kCapFixed, "cannot change the soft-close cap: lots have already opened"));
-  if ((book_->offers() > 0 || !set.reason.empty()) && !is_reason(set.reason)) return refused(reason_required());
+      return refused("lot_already_opened"_code,
+                     worded(released::kCapFixed, "cannot change the soft-close cap: lots have already opened"));
+  if ((book_->offers() > 0 || !set.reason.empty()) && !is_reason(set.reason))
+    return refused("reason_required"_code, reason_required());
   if (context.level >= 3) book_->billing().freeze(record.terms);
   const bool discloses = after.full_disclosure && !record.terms.full_disclosure;
   record.terms = std::move(after);
@@ -168,7 +175,7 @@ Reply SaleService::on(const Context& context, const SetTerms& set, Events& event
 }
 
 Reply SaleService::on(const Context& context, const PutLot& put, Events& events) {
-  if (put.edition && put.edition != book_->record().edition) return refused(catalogue_changed());
+  if (put.edition && put.edition != book_->record().edition) return refused("edit_conflict"_code, catalogue_changed());
   return put_lots(context, {put.from_level_2 ? with_newer_fields(*book_, put.lot) : put.lot}, put.reason, false, events,
                   put.seller_accounts);
 }
@@ -182,9 +189,10 @@ Reply SaleService::on(const Context& context, const Import& part, Events& events
     if (!part.last) drop_unused_pictures(*book_);  // of an import that was given up
   }
   if (part.token != import.token || part.part != import.part)
-    return refused(worded(released::kImportInterrupted,
+    return refused("import_in_progress"_code,
+                   worded(released::kImportInterrupted,
                           "another user started an import at the same time; try again when it has finished"));
-  if (import.lots.size() + part.lots.size() > kMaxLots) return refused(too_many_lots());
+  if (import.lots.size() + part.lots.size() > kMaxLots) return refused("too_many_lots"_code, too_many_lots());
   for (const LotTerms& lot : part.lots)
     if (auto sound = check_lot(lot, book_->terms()); !sound) return done_if(sound);
   if (import.seller_accounts && part.seller_accounts)
@@ -194,7 +202,7 @@ Reply SaleService::on(const Context& context, const Import& part, Events& events
   ++import.part;
   if (!part.last) return Done{};
   Import whole = std::exchange(import, {});
-  if (part.edition != book_->record().edition) return refused(catalogue_changed());
+  if (part.edition != book_->record().edition) return refused("edit_conflict"_code, catalogue_changed());
   return put_lots(context, std::move(whole.lots), part.reason, true, events, whole.seller_accounts);
 }
 
@@ -214,9 +222,10 @@ Reply SaleService::put_lots(const Context& context, std::vector<LotTerms> lots, 
     if (auto fits = check_put(*book_, lot, reason, imported); !fits) return done_if(fits);
     if (!seen.insert(lot_key(lot.number)).second)
       return refused(
+          "lot_number_repeated"_code,
           worded(released::kDuplicateLot, "lot {0} appears twice; give each lot its own number", {lot.number}));
   }
-  if (book_->size() + added > kMaxLots) return refused(too_many_lots());
+  if (book_->size() + added > kMaxLots) return refused("too_many_lots"_code, too_many_lots());
   enter_sellers(*book_, lots, accounts);
   bool changed = added > 0;
   for (const LotTerms& lot : lots) {

@@ -33,36 +33,36 @@ std::string changed_since_step() {
 
 }  // namespace
 
-/// Why it cannot be, or empty, is what the functions here return.
 Reply SaleService::on(const Context& context, const Desk& desk, Events& events) {
   auto& record = book_->record();
   record.clerk = context.time;
   if (desk.call == Call::here) return Done{};
-  if (book_->is_paused()) return refused("the sale is paused: resume it first");
+  if (book_->is_paused()) return refused("sale_paused"_code, "the sale is paused: resume it first");
   std::optional<LotIndex> lot = record.live;
-  std::string why;
+  Result<void> result;
   std::string undone;
   if (desk.call == Call::undo) {
     while (!record.steps.empty() && !still_stands(*book_, record.steps.back())) record.steps.pop_back();
-    if (record.steps.empty()) return refused("there is nothing to undo");
+    if (record.steps.empty()) return refused("nothing_to_undo"_code, "there is nothing to undo");
     lot = record.steps.back().lot;
     undone = words_for(record.steps.back());
-    why = book_->lot(*lot).record().notes.size() < kMaxNotes
-              ? undo(context, record.steps.back())
-              : worded(released::kTooManyUndos, "cannot undo: the lot's audit trail is full");
-    if (why.empty()) record.steps.pop_back();
+    result = book_->lot(*lot).record().notes.size() < kMaxNotes
+                 ? undo(context, record.steps.back())
+                 : fail("audit_trail_full"_code,
+                        worded(released::kTooManyUndos, "cannot undo: the lot's audit trail is full"));
+    if (result) record.steps.pop_back();
   } else if (desk.call == Call::next) {
     const auto opened = open_next(context, desk);
-    if (!opened) return refused(opened.error().message);
+    if (!opened) return refused(opened.error());
     lot = *opened;
   } else if (!lot) {
-    why = "no lot is on the desk: open the next one";
+    result = fail("lot_not_on_desk"_code, "no lot is on the desk: open the next one");
   } else if (!desk.lot.empty() && book_->find(desk.lot) != lot) {
-    why = "another lot is on the desk now";
+    result = fail("lot_not_on_desk"_code, "another lot is on the desk now");
   } else {
-    why = call(context, *lot, desk);
+    result = call(context, *lot, desk);
   }
-  if (!why.empty()) return refused(std::move(why));
+  if (!result) return refused(result.error());
   auto note = desk.call == Call::undo
                   ? std::optional(Note{context.slot, context.time, undone + " undone by the clerk", {}})
                   : std::nullopt;
@@ -72,13 +72,14 @@ Reply SaleService::on(const Context& context, const Desk& desk, Events& events) 
 
 Result<LotIndex> SaleService::open_next(const Context& context, const Desk& desk) {
   if (book_->record().live)
-    return fail(worded(released::kLotStillOnDesk, "lot {0} is still on the desk; sell or pass it first",
+    return fail("lot_on_desk"_code,
+                worded(released::kLotStillOnDesk, "lot {0} is still on the desk; sell or pass it first",
                        {book_->lot(*book_->record().live).terms().number}));
-  if (context.time < book_->record().start) return fail("the sale has not begun yet");
+  if (context.time < book_->record().start) return fail("sale_not_started"_code, "the sale has not begun yet");
   std::optional<LotIndex> next;
   if (!desk.lot.empty()) {
     next = book_->find(desk.lot);
-    if (!next) return fail("there is no lot " + gavel::quoted(desk.lot));
+    if (!next) return fail("unknown_lot"_code, "there is no lot " + gavel::quoted(desk.lot));
   } else {
     for (const auto& [number, index] : book_->by_number()) {
       const auto& lot = book_->lot(index).record();
@@ -86,15 +87,17 @@ Result<LotIndex> SaleService::open_next(const Context& context, const Desk& desk
       next = index;
       break;
     }
-    if (!next) return fail(worded(released::kNoLotLeft, "no lots are left to sell live"));
+    if (!next) return fail("no_lots_left"_code, worded(released::kNoLotLeft, "no lots are left to sell live"));
   }
   const auto& lot = book_->lot(*next);
   if (lot.state() != State::planned || lot.record().end != WallTime{})
-    return fail(worded(released::kNotALiveLot,
+    return fail("lot_not_planned"_code,
+                worded(released::kNotALiveLot,
                        "cannot open lot {0} live: it has already opened, has ended, or has a closing time",
                        {lot.terms().number}));
   if (lot.terms().kind != Kind::english)
-    return fail(worded(released::kLiveIsEnglish,
+    return fail("wrong_lot_kind"_code,
+                worded(released::kLiveIsEnglish,
                        "only an English auction can be sold live; give this lot a closing time instead"));
   book_->change(*next, [&](Lot& one) { one.open(context.time, {}); });
   if (has_ended(lot.state())) return *next;  // a maximum has bought it
@@ -108,34 +111,38 @@ void SaleService::put_on_desk(WallTime now, LotIndex index) {
   book_->record().clerk = now;
 }
 
-std::string SaleService::call(const Context& context, LotIndex index, const Desk& desk) {
+Result<void> SaleService::call(const Context& context, LotIndex index, const Desk& desk) {
   const Lot& lot = book_->lot(index);
-  if (lot.state() != State::open) return "the lot is paused: resume it first";
+  if (lot.state() != State::open) return fail("paused"_code, "the lot is paused: resume it first");
   if (lot.record().notes.size() >= kMaxNotes)
-    return worded(released::kTooManyHammers, "cannot continue with this lot: its audit trail is full");
+    return fail("audit_trail_full"_code,
+                worded(released::kTooManyHammers, "cannot continue with this lot: its audit trail is full"));
   if (const auto seen = lot.view(context.time);
       desk.bids && (desk.bids != seen.bids || desk.amount != seen.price.minor))
-    return "another bid has just come in";
+    return fail("bid_arrived"_code, "another bid has just come in");
   const auto standing = lot.standing();
   switch (desk.call) {
     case Call::ask: {
       const Amount least = standing.offer == 0 ? lot.terms().start_price.minor : standing.price + 1;
       if (desk.amount < least || desk.amount > kMaxAmount)
-        return worded(released::kAskTooLow, "the asking price must be between {0} and {1}",
-                      {format({least, lot.terms().start_price.currency}),
-                       format({kMaxAmount, lot.terms().start_price.currency})});
+        return fail("amount_invalid"_code, worded(released::kAskTooLow, "the asking price must be between {0} and {1}",
+                                                  {format({least, lot.terms().start_price.currency}),
+                                                   format({kMaxAmount, lot.terms().start_price.currency})}));
       book_->change(index, [&](Lot& one) { one.ask(desk.amount); });
       return {};
     }
     case Call::going:
       if (lot.record().calls >= 2)
-        return worded(released::kCalledTwice, "the lot has already been called twice; sell or pass it");
+        return fail("called_twice"_code,
+                    worded(released::kCalledTwice, "the lot has already been called twice; sell or pass it"));
       book_->change(index, [&](Lot& one) { one.set_calls(lot.record().calls + 1); });
       break;
     case Call::hammer: {
-      if (standing.offer == 0) return worded(released::kNoBids, "the lot has no bids; pass it instead");
-      if (!standing.met) return "the reserve is not met: pass the lot, or lower its reserve";
-      if (auto why = check_floor(lot, standing, desk.paddle); !why.empty()) return why;
+      if (standing.offer == 0)
+        return fail("no_bids"_code, worded(released::kNoBids, "the lot has no bids; pass it instead"));
+      if (!standing.met)
+        return fail("reserve_not_met"_code, "the reserve is not met: pass the lot, or lower its reserve");
+      if (auto checked = check_floor(lot, standing, desk.paddle); !checked) return checked;
       book_->change(index, [&](Lot& one) { one.close(context.time, desk.paddle); });
       break;
     }
@@ -145,28 +152,32 @@ std::string SaleService::call(const Context& context, LotIndex index, const Desk
     case Call::here:
     case Call::next:
     case Call::undo:
-      return "unknown";
+      return fail("malformed"_code, "unknown");
   }
   remember(desk.call, index);
   return {};
 }
 
 /// Whether this is the paddle of who leads, if that is somebody on the floor.
-std::string SaleService::check_floor(const Lot& lot, const Standing& standing, Paddle paddle) const {
-  if (standing.leader != 0)
-    return paddle == 0 || paddle == standing.leader
-               ? ""
-               : worded(released::kWrongPaddle, "that paddle is not the high bidder; check the paddle number");
+Result<void> SaleService::check_floor(const Lot& lot, const Standing& standing, Paddle paddle) const {
+  if (standing.leader != 0) {
+    if (paddle == 0 || paddle == standing.leader) return {};
+    return fail("wrong_paddle"_code,
+                worded(released::kWrongPaddle, "that paddle is not the high bidder; check the paddle number"));
+  }
   if (paddle != 0 && !book_->has_paddle(paddle))
-    return worded(released::kUnknownPaddle, "paddle {0} is not registered; check the number or register the bidder",
-                  {paddle});
+    return fail("unknown_paddle"_code,
+                worded(released::kUnknownPaddle,
+                       "paddle {0} is not registered; check the number or register the bidder", {paddle}));
   if (paddle == 0)
-    return worded(released::kPaddleRequired, "the high bid came from the floor; enter the buyer's paddle number");
-  if (is_own_lot(*book_, paddle, lot.terms())) return "the seller cannot buy the lot";
+    return fail("paddle_required"_code,
+                worded(released::kPaddleRequired, "the high bid came from the floor; enter the buyer's paddle number"));
+  if (is_own_lot(*book_, paddle, lot.terms())) return fail("own_item"_code, "the seller cannot buy the lot");
   const Amount limit = book_->limit(paddle);
   if (limit != 0 && book_->committed(paddle) + standing.price > limit)
-    return worded(released::kHammerOverLimit,
-                  "the price would exceed the buyer's bidding limit; raise the limit or undo the bid");
+    return fail("bidding_limit_exceeded"_code,
+                worded(released::kHammerOverLimit,
+                       "the price would exceed the buyer's bidding limit; raise the limit or undo the bid"));
   return {};
 }
 
@@ -178,7 +189,7 @@ void SaleService::remember(Call call, LotIndex lot) {
   steps.push_back({call, lot, book_->lot(lot).record().offers});
 }
 
-std::string SaleService::undo(const Context& context, const DeskStep& step) {
+Result<void> SaleService::undo(const Context& context, const DeskStep& step) {
   auto& record = book_->record();
   const Lot& lot = book_->lot(step.lot);
   const bool on_desk = record.live == step.lot && lot.state() == State::open;
@@ -191,23 +202,25 @@ std::string SaleService::undo(const Context& context, const DeskStep& step) {
       book_->change(step.lot, [&](Lot& one) { one.set_calls(lot.record().calls - 1); });
       return {};
     case Call::next:
-      if (!on_desk) return changed_since_step();
+      if (!on_desk) return fail("undo_outdated"_code, changed_since_step());
       for (auto ordinal = step.offers + 1; ordinal <= lot.record().offers; ++ordinal)
         if (!lot.is_voided(ordinal))
-          return worded(released::kUndoAfterBids,
-                        "cannot undo the opening: the lot has received bids; void them first");
+          return fail(
+              "lot_has_bids"_code,
+              worded(released::kUndoAfterBids, "cannot undo the opening: the lot has received bids; void them first"));
       book_->change(step.lot, [](Lot& one) { one.back_to_planned(); });
       record.live.reset();
       return {};
     case Call::hammer:
     case Call::pass:
       if (record.live || (lot.state() != State::sold && lot.state() != State::passed) || lot.record().offered_on)
-        return changed_since_step();
+        return fail("undo_outdated"_code, changed_since_step());
       reopen();
       return {};
     case Call::ask: {  // a bid from the floor
       const bool had_ended = has_ended(lot.state());
-      if (had_ended && (record.live || lot.record().offered_on)) return changed_since_step();
+      if (had_ended && (record.live || lot.record().offered_on))
+        return fail("undo_outdated"_code, changed_since_step());
       book_->change(step.lot, [&](Lot& one) { one.void_offer(step.offers); });
       if (had_ended) reopen();  // the bid had bought it
       return {};
@@ -216,7 +229,7 @@ std::string SaleService::undo(const Context& context, const DeskStep& step) {
     case Call::undo:
       break;
   }
-  return "there is nothing to undo";
+  return fail("nothing_to_undo"_code, "there is nothing to undo");
 }
 
 }  // namespace gavel::sale

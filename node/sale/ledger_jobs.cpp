@@ -14,6 +14,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/people/person.hpp"
+#include "common/wire/services/released_refusals.hpp"
 #include "node/outbox/parties.hpp"
 #include "node/outbox/sequence.hpp"
 #include "node/sale/parties.hpp"
@@ -63,7 +64,9 @@ Bytes own_invoices(const SaleBook& book) {
 }
 
 /// During an upgrade, the sale can reach a feature level a moment before the ledger does.
-bool is_below_level(const ledger::Refused& refusal) { return refusal.message.starts_with("invalid ledger command"); }
+bool is_below_level(const ledger::Refused& refusal) {
+  return wire::code_or_released(refusal.code, refusal.message) == "request_unknown"_code;
+}
 
 class LedgerJobs final : public outbox::Sequence {
  public:
@@ -106,7 +109,7 @@ class LedgerJobs final : public outbox::Sequence {
       else if (const auto* needed = reply.get_if<ledger::PartiesNeeded>())
         look_up(view, needed->parties);
       else if (const auto* refusal = reply.get_if<ledger::Refused>(); refusal && request_ && !is_below_level(*refusal))
-        record({request_->ticket, refusal->message});
+        record(view, {request_->ticket, refusal->message}, refusal->code);
       else
         pause(view);
     });
@@ -158,10 +161,10 @@ class LedgerJobs final : public outbox::Sequence {
     const std::uint64_t person = request_->paddle == 0 ? 0 : book().bidder(request_->paddle).person;
     to_ledger<ledger::Finished>(
         ledger::RunSaleRequest{offer_.stamp, ticket, request_->command, request_->paddle, person, std::move(parties)},
-        [this, ticket, archives](const View& /*view*/, const ledger::Finished& finished) {
+        [this, ticket, archives](const View& view, const ledger::Finished& finished) {
           documents_.clear();
           if (archives && finished.refusal.empty()) return read_documents(ticket, 0);
-          record({ticket, finished.refusal, finished.first, finished.remaining});
+          record(view, {ticket, finished.refusal, finished.first, finished.remaining}, finished.code);
         });
   }
 
@@ -180,6 +183,11 @@ class LedgerJobs final : public outbox::Sequence {
             [this, ticket, offset] { keep_documents(ticket, offset + ledger::kPieceBytes); });
   }
 
+  /// The ledger can reach the level of codes a moment before the sale does.
+  void record(const View& view, RequestFinished finished, const std::string& code) {
+    if (has(view.level, Feature::refusal_codes)) finished.code = code;
+    record(finished);
+  }
   void record(const RequestFinished& finished) {
     to_sale(finished, [] {});
   }

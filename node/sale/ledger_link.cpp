@@ -11,6 +11,7 @@
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/messages.hpp"
+#include "common/wire/services/refusals.hpp"
 #include "node/sale/parties.hpp"
 #include "node/sale/sale_service.hpp"
 
@@ -23,8 +24,8 @@ bool uses_ledger(const SaleBook& book) {
 }
 
 Done unknown_outcome(const std::string& why) {
-  return refused("the outcome of this command is unknown, because " + why +
-                 "; check the sale's invoices before you repeat it");
+  return refused("outcome_unknown"_code, "the outcome of this command is unknown, because " + why +
+                                             "; check the sale's invoices before you repeat it");
 }
 
 /// Empty if every lot has ended.
@@ -48,15 +49,19 @@ Reply enqueue(SaleBook& book, const Command& command, Paddle paddle) {
 
 constexpr const char* kSaleCancelled = "sale cancelled";
 
-/// Empty if the lot's sale can be cancelled, or has been.
-std::string why_not_cancellable(const LotRecord& lot, const CancelSale& cancel) {
-  if (!is_reason(cancel.reason)) return reason_required();
+/// Succeeds if the lot's sale can be cancelled, or has been.
+Result<void> check_cancellable(const LotRecord& lot, const CancelSale& cancel) {
+  if (!is_reason(cancel.reason)) return fail("reason_required"_code, reason_required());
   const std::string subject = "cannot cancel the sale of lot " + lot.terms.number;
-  if (lot.state != State::sold)
-    return std::ranges::count(lot.notes, kSaleCancelled, &Note::what) > 0 ? "" : subject + ": it is not sold";
+  if (lot.state != State::sold) {
+    if (std::ranges::count(lot.notes, kSaleCancelled, &Note::what) > 0) return {};
+    return fail("lot_not_sold"_code, subject + ": it is not sold");
+  }
   if (cancel.paddle != 0 && cancel.paddle != lot.buyer)
-    return subject + ": it is sold to paddle " + std::to_string(lot.buyer) + "; check the lot number";
-  return lot.notes.size() < kMaxNotes ? "" : subject + ": its audit trail is full";
+    return fail("wrong_paddle"_code,
+                subject + ": it is sold to paddle " + std::to_string(lot.buyer) + "; check the lot number");
+  if (lot.notes.size() >= kMaxNotes) return fail("audit_trail_full"_code, subject + ": its audit trail is full");
+  return {};
 }
 
 void keep_piece(LedgerLink& link, const KeepDocuments& keep) {
@@ -79,15 +84,17 @@ void for_each_document(const SaleBook& book, Visit visit) {
 
 }  // namespace
 
-void LedgerLink::finish(const Done& done) {
+void LedgerLink::finish(Level level, const Done& done) {
   if (outcomes.size() >= kMostOutcomes) outcomes.erase(outcomes.begin());
   outcomes.push_back({requests.front().ticket, wire::encode_as<Reply>(done)});
+  wire::fit_refusal_to_level(outcomes.back().reply, level);
   requests.erase(requests.begin());
 }
 
 void LedgerLink::abandon() {
   if (!requests.empty()) documents.clear();
-  while (!requests.empty()) finish(unknown_outcome("the sale was restored"));
+  // The level of the restored group is not known here, so the outcome must be readable at every level.
+  while (!requests.empty()) finish(kFirstLevel, unknown_outcome("the sale was restored"));
 }
 
 // Commands.
@@ -100,9 +107,9 @@ Reply SaleService::on_billing(const Context& context, const Command& command, Ev
   if (const auto* pay = std::get_if<Pay>(&command))
     return is_own ? on(context, *pay, events) : enqueue(*book_, command, book_->paddle_of(pay->bidder));
   if (const auto* archive = std::get_if<Archive>(&command)) {
-    if (auto why = why_still_moving(*book_); !why.empty()) return refused(std::move(why));
+    if (auto why = why_still_moving(*book_); !why.empty()) return refused("move_pending"_code, std::move(why));
     if (is_own) return on(context, *archive, events);
-    if (auto why = why_not_ended(*book_); !why.empty()) return refused(std::move(why));
+    if (auto why = why_not_ended(*book_); !why.empty()) return refused("lot_not_ended"_code, std::move(why));
     return enqueue(*book_, command, 0);
   }
   if (const auto* issue = std::get_if<IssueInvoices>(&command)) {
@@ -114,7 +121,7 @@ Reply SaleService::on_billing(const Context& context, const Command& command, Ev
     const auto index = book_->find(cancel->lot);
     if (!index) return refused("there is no lot " + gavel::quoted(cancel->lot), Verdict::unknown_lot);
     const Lot& lot = book_->lot(*index);
-    if (auto why = why_not_cancellable(lot.record(), *cancel); !why.empty()) return refused(std::move(why));
+    if (const auto checked = check_cancellable(lot.record(), *cancel); !checked) return refused(checked.error());
     Reply reply = is_own ? Reply(Done{}) : enqueue(*book_, CancelSale{lot.terms().number, cancel->reason}, 0);
     if (lot.state() == State::sold && (is_own || std::holds_alternative<Deferred>(reply))) {
       if (!broken(Mistake::bills_cancelled_lot)) book_->change(*index, [](Lot& one) { one.cancel_sale(); });
@@ -124,14 +131,14 @@ Reply SaleService::on_billing(const Context& context, const Command& command, Ev
   }
   if (const auto* settle = std::get_if<IssueSettlements>(&command);
       settle && settle->consignor.size() > ledger::kMaxText)
-    return refused("no lot has the seller " + gavel::quoted(settle->consignor));
+    return refused("unknown_seller"_code, "no lot has the seller " + gavel::quoted(settle->consignor));
   if (std::holds_alternative<IssueSettlements>(command) || std::holds_alternative<PassResults>(command))
     return enqueue(*book_, command, 0);
 
   // The ledger asks the payment service again about a charge that was in flight when the level rose.
   if (const auto* charged = std::get_if<Charged>(&command); charged && (is_own || context.session))
     return on(context, *charged, events);
-  if (context.session) return refused("only a node can record the ledger's response");
+  if (context.session) return refused("nodes_only"_code, "only a node can record the ledger's response");
   LedgerLink& link = book_->billing().link();
   if (const auto* keep = std::get_if<KeepDocuments>(&command)) keep_piece(link, *keep);
   if (const auto* finished = std::get_if<RequestFinished>(&command)) finish_request(context, *finished, events);
@@ -146,22 +153,24 @@ void SaleService::finish_request(const Context& context, const RequestFinished& 
   LedgerLink& link = book_->billing().link();
   if (link.requests.empty() || link.requests.front().ticket != finished.ticket) return;
   const bool archives = wire::claimed_kind(link.requests.front().command) == Archive::kKind;
-  std::string refusal = finished.refusal;
-  if (archives && refusal.empty()) {
+  Done refusal = refused(RefusalCode{finished.code.c_str()}, finished.refusal);
+  if (archives && refusal.message.empty()) {
     // If the results or the copy have changed meanwhile, the request stays queued and the leader runs it again.
     if (finished.version != link.version) return;
     if (finished.documents != digest_of(link.documents)) return link.documents.clear();
-    refusal = why_not_ended(*book_);
+    refusal = refused("lot_not_ended"_code, why_not_ended(*book_));
   }
-  if (!refusal.empty()) {
+  if (!refusal.message.empty()) {
     link.documents.clear();
-    return link.finish(refused(std::move(refusal)));
+    return link.finish(context.level, refusal);
   }
   const bool bills = wire::claimed_kind(link.requests.front().command) == IssueInvoices::kKind;
   link.finish(
+      context.level,
       {Verdict::accepted, {}, {}, bills ? link.requests.front().paddle : 0, finished.first, finished.remaining});
   if (!archives) return;
-  while (!link.requests.empty()) link.finish(refused("the sale is archived", Verdict::closed));
+  while (!link.requests.empty())
+    link.finish(context.level, refused("sale_archived"_code, "the sale is archived", Verdict::closed));
   book_->record().archived = context.time;
   push_note(context, "archived", {}, events);
 }

@@ -48,7 +48,7 @@ struct LedgerLink {
   /// Call it whenever a result or the terms may have changed.
   void touch() { version += started ? 1 : 0; }
   /// Records the outcome of the first request, and removes that request.
-  void finish(const Done& done);
+  void finish(Level level, const Done& done);
   /// Ends all requests after a restore, because the ledger may have run them already.
   void abandon();
 };

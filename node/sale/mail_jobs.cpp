@@ -232,7 +232,7 @@ outbox::Sources with_mail_sources(const SaleService& sale, outbox::Sources sourc
 Reply SaleService::on(const Context& /*context*/, const MailQueued& queued, Events& /*events*/) {
   const auto is_lot = [this](LotIndex index) { return index < book_->size(); };
   if (queued.notices > book_->notices().last() || !std::ranges::all_of(queued.closing, is_lot))
-    return refused("the sale has no such notice or lot");
+    return refused("unknown_notice"_code, "the sale has no such notice or lot");
   // Activating it now would take back an archiving that the leader may have reported.
   if (book_->record().archived != WallTime{} && !book_->mail().is_active()) return Done{};
   book_->mail().advance(queued.notices, queued.paddle);

@@ -64,7 +64,8 @@ class SaleService::Mover {
   // As the source.
 
   Bytes on(const handover::MoveLots& command) {
-    if (auto why = why_invalid(command); !why.empty()) return to_staff(refused("cannot move the lots: " + why));
+    if (auto why = why_invalid(command); !why.empty())
+      return to_staff(refused("move_invalid"_code, "cannot move the lots: " + why));
     std::set<LotIndex> lots;
     for (const std::string& number : command.lots) {
       const auto index = book_.find(number);
@@ -72,7 +73,8 @@ class SaleService::Mover {
       const Departure* earlier = departure_of(moves_.departures, number);
       const bool repeats =
           earlier && earlier->move.to.sale == command.to.sale && earlier->move.state != MoveState::recalling;
-      if (auto why = repeats ? "" : why_fixed(*index); !why.empty()) return to_staff(refused(std::move(why)));
+      if (auto why = repeats ? "" : why_fixed(*index); !why.empty())
+        return to_staff(refused("lot_not_movable"_code, std::move(why)));
       lots.insert(*index);
     }
     for (const LotIndex index : lots) {
@@ -90,7 +92,8 @@ class SaleService::Mover {
   Bytes on(const handover::RecallLot& recall) {
     Departure* departure = is_lot_number(recall.lot) ? departure_of(moves_.departures, recall.lot) : nullptr;
     if (departure == nullptr)
-      return to_staff(refused("cannot recall lot " + gavel::quoted(recall.lot) +
+      return to_staff(refused("lot_not_moved"_code,
+                              "cannot recall lot " + gavel::quoted(recall.lot) +
                                   ": it has not left this sale. See gavel sale moves " + book_.terms().sale,
                               book_.find(recall.lot) ? Verdict::refused : Verdict::unknown_lot));
     if ((departure->recorded == 0 && departure->move.item == 0) || broken(Mistake::recall_needs_no_reply))
@@ -331,9 +334,11 @@ class SaleService::Mover {
 
 Bytes SaleService::on_handover(const Context& context, BytesView bytes, Events& events) {
   const wire::Decoded<handover::Command> command(bytes, context.level);
-  if (!command) return wire::encode_as<Reply>(Refused{"invalid sale command: " + command.error().message});
+  if (!command)
+    return wire::encode_as<Reply>(
+        with_code("malformed"_code, Refused{"invalid sale command: " + command.error().message}));
   if (context.session && !command.get_if<handover::MoveLots>() && !command.get_if<handover::RecallLot>())
-    return to_staff(refused("only a node can send this command"));
+    return to_staff(refused("nodes_only"_code, "only a node can send this command"));
   if (!knows_its_moves(*book_) && !command.get_if<handover::RecoverMoves>())
     return to_staff(
         refused("the sale was restored, and is asking the ledger which lots have moved; try again", Verdict::busy));
@@ -369,7 +374,9 @@ std::string why_still_moving(const SaleBook& book) {
 
 Bytes list_moves(const SaleBook& book, BytesView question) {
   const wire::Decoded<handover::Question> asked(question);
-  if (!asked) return wire::encode_as<Answer>(Refused{"invalid sale query: " + asked.error().message});
+  if (!asked)
+    return wire::encode_as<Answer>(
+        with_code("malformed"_code, Refused{"invalid sale query: " + asked.error().message}));
   const std::vector<Departure>& all = book.record().moves.departures;
   handover::LotMoves page;
   std::uint32_t next = asked.get_if<handover::AskMoves>()->from;

@@ -39,7 +39,7 @@ std::string what_happens(Action action) {
 /// name changes, as it does when they get an account. `wanted` is the paddle that staff chose, or 0.
 template <class Change>
 Done admit(SaleBook& book, const Result<Admission>& admission, Paddle wanted, const Change& change) {
-  if (!admission) return refused(admission.error().message);
+  if (!admission) return refused(admission.error());
   const std::string& name = admission->name;
   const std::uint64_t person = admission->person;
   if (!is_user_text(name, 1, kMaxName))
@@ -50,17 +50,21 @@ Done admit(SaleBook& book, const Result<Admission>& admission, Paddle wanted, co
   const Paddle by_person = book.paddle_of_person(person);
   const Paddle held = by_name != 0 ? by_name : by_person;
   if (by_person != 0 && by_person != held)
-    return refused("this person already has paddle " + std::to_string(by_person) + ", and their account has paddle " +
-                   std::to_string(held) + ". Bid with one of them");
+    return refused("paddles_conflict"_code, "this person already has paddle " + std::to_string(by_person) +
+                                                ", and their account has paddle " + std::to_string(held) +
+                                                ". Bid with one of them");
   if (held == 0 && book.registered() >= kMaxBidders)
-    return refused(worded(released::kTooManyBidders,
+    return refused("too_many_bidders"_code,
+                   worded(released::kTooManyBidders,
                           "cannot register the bidder: the sale has reached its limit of {0} bidders", {kMaxBidders}));
   const Paddle paddle = wanted != 0 ? wanted : held != 0 ? held : book.lowest_free_paddle();
-  if (paddle > kMaxBidders) return refused("a paddle number must be between 1 and " + std::to_string(kMaxBidders));
+  if (paddle > kMaxBidders)
+    return refused("paddle_invalid"_code, "a paddle number must be between 1 and " + std::to_string(kMaxBidders));
   if (paddle != held && book.has_paddle(paddle))
-    return refused("paddle " + std::to_string(paddle) + " is taken; choose another number");
+    return refused("paddle_taken"_code, "paddle " + std::to_string(paddle) + " is taken; choose another number");
   if (paddle != held && held != 0 && book.is_in_use(held))
-    return refused("this bidder has already bid with paddle " + std::to_string(held) + ", so it cannot be changed");
+    return refused("paddle_has_bids"_code,
+                   "this bidder has already bid with paddle " + std::to_string(held) + ", so it cannot be changed");
   Bidder bidder = held != 0 ? book.bidder(held) : Bidder{name};
   if (person != 0) {
     bidder.name = name;
@@ -84,7 +88,8 @@ std::string reason_required() {
 
 Reply SaleService::on(const Context& /*context*/, const Register& registration, Events& /*events*/) {
   if (registration.limit.value_or(0) < 0 || registration.limit > kMaxAmount)
-    return refused(worded(released::kInvalidBidderLimit, "the bidding limit must be between 0 and {0}",
+    return refused("bidding_limit_invalid"_code,
+                   worded(released::kInvalidBidderLimit, "the bidding limit must be between 0 and {0}",
                           {format({kMaxAmount, book_->terms().limit.currency})}));
   return admit(*book_, admission_for(*book_, registration), registration.paddle, [&](Bidder& bidder) {
     bidder.limit = registration.limit.value_or(bidder.limit);
@@ -95,8 +100,8 @@ Reply SaleService::on(const Context& /*context*/, const Register& registration, 
 
 Reply SaleService::on(const Context& context, const Enrol& enrolment, Events& /*events*/) {
   if (enrolment.revision != book_->record().revision)
-    return refused(
-        worded(released::kTermsOutdated, "the sale's terms have just changed; read them and register again"));
+    return refused("terms_changed"_code, worded(released::kTermsOutdated,
+                                                "the sale's terms have just changed; read them and register again"));
   return admit(*book_, admission_for(*book_, enrolment), 0, [&](Bidder& bidder) {
     bidder.cover = book_->cover_of(enrolment.cover);
     bidder.accepted = context.time;
@@ -104,10 +109,11 @@ Reply SaleService::on(const Context& context, const Enrol& enrolment, Events& /*
 }
 
 Reply SaleService::on(const Context& context, const Schedule& schedule, Events& events) {
-  if (book_->is_paused()) return refused(kPausedSale);
+  if (book_->is_paused()) return refused("sale_paused"_code, kPausedSale);
   const WallTime start = schedule.start == WallTime{} ? context.time : schedule.start;
   if (start != context.time && !is_ahead(start, context.time))
     return refused(
+        "schedule_invalid"_code,
         start < context.time
             ? worded(released::kStartInPast, "the start time is in the past; choose a later time")
             : worded(released::kStartTooLate, "the start time is more than a year away; choose an earlier time"));
@@ -115,7 +121,8 @@ Reply SaleService::on(const Context& context, const Schedule& schedule, Events& 
       schedule.length == Duration{} ? schedule.end : start + std::clamp(schedule.length, Duration{}, 2 * kMaxSpan);
   const bool by_hand = end == WallTime{};
   if (!by_hand && (!is_ahead(end, start) || schedule.every < Duration{} || schedule.every > std::chrono::hours(24)))
-    return refused(worded(released::kInvalidSchedule,
+    return refused("schedule_invalid"_code,
+                   worded(released::kInvalidSchedule,
                           "invalid schedule: the first lot must close within a year after the start, and lots must "
                           "close at most 24 hours apart"));
   std::size_t planned = 0;
@@ -127,6 +134,7 @@ Reply SaleService::on(const Context& context, const Schedule& schedule, Events& 
   }
   if (planned == 0)
     return refused(
+        "no_lots_left"_code,
         worded(released::kNothingToStart, "cannot start the sale: it has no planned lots; add or import lots first"));
   push_note(context, "scheduled", std::to_string(planned) + (planned == 1 ? " lot" : " lots"), events);
   book_->record().start = start;
@@ -137,12 +145,13 @@ Reply SaleService::on(const Context& context, const Schedule& schedule, Events& 
 // ---- stepping in ------------------------------------------------------------------------------------------------
 
 Reply SaleService::on(const Context& context, const Intervene& intervene, Events& events) {
-  if (!is_reason(intervene.reason)) return refused(reason_required());
+  if (!is_reason(intervene.reason)) return refused("reason_required"_code, reason_required());
   if (intervene.lot.empty()) return intervene_in_sale(context, intervene, events);
   const auto index = book_->find(intervene.lot);
   if (!index) return refused(unknown(intervene.lot), Verdict::unknown_lot);
-  if (book_->lot(*index).record().notes.size() >= kMaxNotes) return refused(audit_trail_full());
-  if (auto why = act(context, *index, intervene); !why.empty()) return refused(std::move(why));
+  if (book_->lot(*index).record().notes.size() >= kMaxNotes)
+    return refused("audit_trail_full"_code, audit_trail_full());
+  if (const auto acted = act(context, *index, intervene); !acted) return refused(acted.error());
   std::string what = what_happens(intervene.action);
   if (const auto& lot = book_->lot(*index).record(); intervene.action == Action::offer_next)
     what += ", paddle " + std::to_string(lot.offered_to) + std::string(kOfferPrice) +
@@ -154,10 +163,10 @@ Reply SaleService::on(const Context& context, const Intervene& intervene, Events
 Reply SaleService::intervene_in_sale(const Context& context, const Intervene& intervene, Events& events) {
   auto& record = book_->record();
   if (intervene.action == Action::pause) {
-    if (book_->is_paused()) return refused("the sale is paused already");
+    if (book_->is_paused()) return refused("sale_paused"_code, "the sale is paused already");
     record.paused = context.time;
   } else if (intervene.action == Action::resume) {
-    if (!book_->is_paused()) return refused("the sale is not paused");
+    if (!book_->is_paused()) return refused("sale_not_paused"_code, "the sale is not paused");
     // Time stood still: what was to come comes so much later.
     const Duration pause = context.time - std::exchange(record.paused, {});
     record.clerk = context.time;
@@ -169,6 +178,7 @@ Reply SaleService::intervene_in_sale(const Context& context, const Intervene& in
   } else if (intervene.action == Action::end) {
     if (record.live)
       return refused(
+          "lot_on_desk"_code,
           worded(released::kLiveLotInSale,
                  "cannot end sale {0}: lot {1} is still open; sell or pass it at the clerk's desk, then try again",
                  {book_->terms().sale, book_->lot(*record.live).terms().number}));
@@ -180,85 +190,100 @@ Reply SaleService::intervene_in_sale(const Context& context, const Intervene& in
     }
     record.paused = {};
   } else {
-    return refused(worded(released::kLotRequired,
+    return refused("lot_required"_code,
+                   worded(released::kLotRequired,
                           "this action requires a lot; a whole sale can only be paused, resumed or ended"));
   }
   push_note(context, what_happens(intervene.action), intervene.reason, events);
   return Done{};
 }
 
-/// Why it cannot be; empty: it was done.
-std::string SaleService::act(const Context& context, LotIndex index, const Intervene& intervene) {
+Result<void> SaleService::act(const Context& context, LotIndex index, const Intervene& intervene) {
   const Lot& lot = book_->lot(index);
   const State state = lot.state();
   const WallTime now = context.time;
   const bool waits_for_time = intervene.action != Action::withdraw && intervene.action != Action::end;
-  if (book_->is_paused() && waits_for_time) return kPausedSale;
+  if (book_->is_paused() && waits_for_time) return fail("sale_paused"_code, kPausedSale);
   switch (intervene.action) {
     case Action::pause:
-      if (state != State::open) return "the lot is not open";
+      if (state != State::open) return fail("not_open"_code, "the lot is not open");
       book_->change(index, [now](Lot& one) { one.pause(now); });
       return {};
     case Action::resume:
-      if (state != State::paused) return "the lot is not paused";
+      if (state != State::paused) return fail("lot_not_paused"_code, "the lot is not paused");
       book_->change(index, [now](Lot& one) { one.resume(now); });
       book_->record().clerk = now;
       return {};
     case Action::end:
-      if (state != State::open && state != State::paused) return "the lot is not open";
+      if (state != State::open && state != State::paused) return fail("not_open"_code, "the lot is not open");
       if (lot.record().live)
-        return worded(released::kLiveLot,
-                      "cannot end the lot: it is being sold live; sell or pass it at the clerk's desk");
+        return fail("lot_on_desk"_code,
+                    worded(released::kLiveLot,
+                           "cannot end the lot: it is being sold live; sell or pass it at the clerk's desk"));
       book_->change(index, [now](Lot& one) { one.close(now); });
       return {};
     case Action::withdraw:
-      if (state == State::withdrawn) return worded(released::kAlreadyWithdrawn, "the lot is already withdrawn");
+      if (state == State::withdrawn)
+        return fail("withdrawn"_code, worded(released::kAlreadyWithdrawn, "the lot is already withdrawn"));
       book_->change(index, [now](Lot& one) { one.withdraw(now); });
       return {};
     case Action::reopen:
-      if (!has_ended(state)) return worded(released::kReopenBeforeEnd, "cannot reopen the lot: it has not ended");
+      if (!has_ended(state))
+        return fail("lot_not_ended"_code,
+                    worded(released::kReopenBeforeEnd, "cannot reopen the lot: it has not ended"));
       if (lot.standing().ended)
-        return worded(released::kReopenBought, "cannot reopen the lot: a bid bought it outright; void that bid first");
+        return fail(
+            "lot_bought_outright"_code,
+            worded(released::kReopenBought, "cannot reopen the lot: a bid bought it outright; void that bid first"));
       if (intervene.until == WallTime{} && lot.terms().kind != Kind::english)
-        return worded(released::kLiveIsEnglish,
-                      "only an English auction can be sold live; reopen the lot with a duration instead");
+        return fail("wrong_lot_kind"_code,
+                    worded(released::kLiveIsEnglish,
+                           "only an English auction can be sold live; reopen the lot with a duration instead"));
       if (intervene.until == WallTime{} && book_->record().live)
-        return worded(released::kDeskBusy,
-                      "cannot reopen the lot live: another lot is on the clerk's desk; sell or pass that lot first");
+        return fail(
+            "lot_on_desk"_code,
+            worded(released::kDeskBusy,
+                   "cannot reopen the lot live: another lot is on the clerk's desk; sell or pass that lot first"));
       if (intervene.until != WallTime{} && !is_ahead(intervene.until, now))
-        return worded(released::kInvalidReopenTime, "the new closing time must be in the future, and within a year");
+        return fail("schedule_invalid"_code, worded(released::kInvalidReopenTime,
+                                                    "the new closing time must be in the future, and within a year"));
       book_->change(index, [&](Lot& one) { one.open(now, intervene.until); });
       if (intervene.until == WallTime{}) put_on_desk(now, index);
       return {};
     case Action::offer_next:
       if (state != State::sold && state != State::passed)
-        return worded(released::kOfferBeforeEnd,
-                      "cannot offer the lot to the next bidder: it must be sold or passed first");
+        return fail("lot_not_ended"_code,
+                    worded(released::kOfferBeforeEnd,
+                           "cannot offer the lot to the next bidder: it must be sold or passed first"));
       if (!is_ahead(intervene.until, now))
-        return worded(released::kInvalidOfferTime, "the offer's deadline must be in the future, and within a year");
+        return fail("schedule_invalid"_code, worded(released::kInvalidOfferTime,
+                                                    "the offer's deadline must be in the future, and within a year"));
       if (!lot.next_bidder())
-        return worded(released::kNoNextBidder, "cannot offer the lot: no other bidder is left to offer it to");
+        return fail("no_next_bidder"_code,
+                    worded(released::kNoNextBidder, "cannot offer the lot: no other bidder is left to offer it to"));
       book_->change(index, [&](Lot& one) { one.offer_to_next(intervene.until); });
       return {};
   }
-  return "unknown";
+  return fail("malformed"_code, "unknown");
 }
 
 Reply SaleService::on(const Context& context, const VoidBid& voided, Events& events) {
-  if (!is_reason(voided.reason)) return refused(reason_required());
+  if (!is_reason(voided.reason)) return refused("reason_required"_code, reason_required());
   const auto index = book_->find(voided.lot);
   if (!index) return refused(unknown(voided.lot), Verdict::unknown_lot);
   const Lot& lot = book_->lot(*index);
   const auto& all = lot.record().voided;
   if (voided.ordinal == 0 || voided.ordinal > lot.record().offers ||
       std::binary_search(all.begin(), all.end(), voided.ordinal))
-    return refused(worded(released::kUnknownBid,
+    return refused("unknown_bid"_code,
+                   worded(released::kUnknownBid,
                           "cannot void bid {0}: it does not exist or is already void; check the lot's list of bids",
                           {voided.ordinal}));
   if (lot.record().offered_on)
-    return refused(worded(released::kVoidAfterOffer,
+    return refused("offer_pending"_code,
+                   worded(released::kVoidAfterOffer,
                           "cannot void the bid: the lot has been offered to another bidder; reopen the lot first"));
-  if (lot.record().notes.size() >= kMaxNotes) return refused(audit_trail_full());
+  if (lot.record().notes.size() >= kMaxNotes) return refused("audit_trail_full"_code, audit_trail_full());
   book_->change(*index, [&](Lot& one) { one.void_offer(voided.ordinal); });
   tell(context, *index, events,
        Note{context.slot, context.time, "bid " + std::to_string(voided.ordinal) + " voided", voided.reason});
@@ -271,7 +296,7 @@ Reply SaleService::on(const Context& context, const Respond& response, Events& e
   const auto& lot = book_->lot(*index).record();
   const Paddle paddle = book_->paddle_of(response.bidder);
   if (paddle == 0 || lot.offered_to != paddle)
-    return refused("the lot is not offered to " + gavel::quoted(response.bidder));
+    return refused("not_offered"_code, "the lot is not offered to " + gavel::quoted(response.bidder));
   if (response.takes && has(context.level, Feature::party_ids) && is_own_lot(*book_, paddle, lot.terms))
     return refused("the seller cannot buy the lot", Verdict::own_item);
   const Amount limit = book_->limit(paddle);
@@ -306,7 +331,8 @@ Reply SaleService::on(const Context& /*context*/, const Pay& pay, Events& /*even
 
 Reply SaleService::on(const Context& context, const Charged& charged, Events& /*events*/) {
   if (context.session)
-    return refused(worded(released::kChargedByClient, "only a node can record the payment service's response"));
+    return refused("nodes_only"_code,
+                   worded(released::kChargedByClient, "only a node can record the payment service's response"));
   book_->billing().end(charged);
   return Done{};
 }
@@ -314,20 +340,24 @@ Reply SaleService::on(const Context& context, const Charged& charged, Events& /*
 Reply SaleService::on(const Context& context, const Archive& archive, Events& events) {
   for (const auto& [number, index] : book_->by_number())
     if (!has_ended(book_->lot(index).state()) || book_->lot(index).record().offered_to != 0)
-      return refused(worded(released::kArchiveOpenLot,
+      return refused("lot_not_ended"_code,
+                     worded(released::kArchiveOpenLot,
                             "cannot archive the sale: lot {0} has not ended, or an offer for it is pending", {number}));
   if (std::ranges::any_of(book_->billing().invoices(), is_being_paid))
     return refused(
+        "payment_pending"_code,
         worded(released::kArchivePendingPayment,
                "cannot archive the sale: a payment is pending; try again after the payment service responds"));
   if (!archive.unsettled) {
     // The client of 1.0.0 suggests --unsettled if the message ends with "billed" or "settled".
     if (!book_->billing().due(*book_, 0).empty())
       return refused(
+          "sale_not_billed"_code,
           worded(released::kArchiveUnbilled, "cannot archive the sale: some sold lots or corrections are not billed"));
     for (const Invoice& invoice : book_->billing().invoices())
       if (open_of(invoice) != 0)
-        return refused(worded(released::kArchiveUnsettled, "cannot archive the sale: invoice {0} is not settled",
+        return refused("sale_not_settled"_code,
+                       worded(released::kArchiveUnsettled, "cannot archive the sale: invoice {0} is not settled",
                               {book_->invoice_name(invoice.number)}));
   }
   book_->record().archived = context.time;

@@ -185,10 +185,12 @@ Result<void> confirm_seller(SaleBook& book, const std::string& name, const Party
     if (is_seller(name, book.lot(i).terms())) lots.push_back(i);
   if (lots.empty()) {
     if (key.is_set() && seller_key(book, name) == key) return {};
-    return fail("no lot has the seller " + gavel::quoted(name) + "; check the name in the catalogue");
+    return fail("unknown_seller"_code,
+                "no lot has the seller " + gavel::quoted(name) + "; check the name in the catalogue");
   }
   if (typed_seller(name).kind == PartyKind::person)
-    return fail("the seller " + gavel::quoted(name) + " is already a person; merge the records, or correct the lots");
+    return fail("party_already_identified"_code,
+                "the seller " + gavel::quoted(name) + " is already a person; merge the records, or correct the lots");
   SaleParty& seller = seller_entry(book, book.lot(lots.front()).terms().seller);
   replace_key(seller, key.is_set() ? key : PartyKey::of_name(seller.name));
   if (key.kind != PartyKind::person) return {};
@@ -204,14 +206,17 @@ Result<void> confirm_seller(SaleBook& book, const std::string& name, const Party
 
 Result<void> confirm_paddle(SaleBook& book, Paddle paddle, const PartyKey& key, const std::string& account) {
   const std::string which = "paddle " + std::to_string(paddle);
-  if (!book.has_paddle(paddle)) return fail("there is no " + which + "; check the sale's list of bidders");
+  if (!book.has_paddle(paddle))
+    return fail("unknown_paddle"_code, "there is no " + which + "; check the sale's list of bidders");
   const SaleParty holder = holder_of(book, paddle);
   if (holder.key != key && !holder.unconfirmed && holder.key.kind != PartyKind::name &&
       book.bidder(paddle).accepted != WallTime{})
-    return fail("cannot reassign " + which + ": its holder registered with their own account. If two records are " +
-                "the same person, merge them");
+    return fail("party_already_identified"_code,
+                "cannot reassign " + which + ": its holder registered with their own account. If two records are " +
+                    "the same person, merge them");
   if (key.kind != PartyKind::person && people::id_in(holder.name) != 0)
-    return fail("cannot reassign " + which + ": it has no typed name. Specify the person who holds it");
+    return fail("party_required"_code,
+                "cannot reassign " + which + ": it has no typed name. Specify the person who holds it");
   assign_paddle(book, paddle, key.is_set() ? key : PartyKey::of_name(holder.name));
   const Paddle of_account = book.paddle_of(account);
   if (!account.empty() && (of_account == 0 || of_account == paddle))
@@ -337,20 +342,24 @@ Result<Admission> admission_for(SaleBook& book, const Register& registration) {
   const std::string which = "paddle " + std::to_string(paddle);
   // Refused bids would show how much of a chosen limit the sealed bids use.
   if (by_clerk && registration.limit.value_or(bidder.limit) != bidder.limit && has_sealed_bid(book, paddle))
-    return fail("a clerk cannot change the limit of " + which + " while it has sealed bids. Ask an admin to change it");
+    return fail("admin_required"_code,
+                "a clerk cannot change the limit of " + which + " while it has sealed bids. Ask an admin to change it");
   const bool changes_login = registration.without_account.value_or(bidder.without_account) != bidder.without_account;
   const bool names_party = registration.person != 0 || registration.without_account.has_value();
   if (!changes_login && (!names_party || (holder.key == key && !holder.unconfirmed))) return Admission{bidder.name};
-  if (by_clerk) return fail("a clerk cannot change who holds " + which + ". Ask an admin to confirm its holder");
+  if (by_clerk)
+    return fail("admin_required"_code,
+                "a clerk cannot change who holds " + which + ". Ask an admin to confirm its holder");
   if (holder.key.kind == PartyKind::person) {
     if (key.kind != PartyKind::person || key == holder.key) return Admission{bidder.name};
-    return fail(which + " belongs to person " + std::to_string(holder.key.person) +
-                ". If the two records are the same person, merge them");
+    return fail("party_already_identified"_code, which + " belongs to person " + std::to_string(holder.key.person) +
+                                                     ". If the two records are the same person, merge them");
   }
   if (holder.key.kind == PartyKind::name && !registration.without_account)
-    return fail(which + " has the typed name " + gavel::quoted(bidder.name) +
-                ", which may be someone else. Confirm its holder first: gavel person confirm " + book.terms().sale +
-                " --paddle " + std::to_string(paddle) + " --person ID");
+    return fail("holder_unconfirmed"_code,
+                which + " has the typed name " + gavel::quoted(bidder.name) +
+                    ", which may be someone else. Confirm its holder first: gavel person confirm " + book.terms().sale +
+                    " --paddle " + std::to_string(paddle) + " --person ID");
   return Admission{bidder.name, 0, key};
 }
 
@@ -367,7 +376,8 @@ Result<Admission> admission_for(SaleBook& book, const Enrol& enrolment) {
   const auto& recent = book.record().parties.recent;
   const auto known = std::ranges::find(recent, key.person, &PersonLinks::person);
   if (known != recent.end() && known->account != enrolment.bidder && people::id_in(enrolment.bidder) == 0)
-    return fail("the auction house has just changed your account's record; register again in a moment");
+    return fail("person_changed"_code,
+                "the auction house has just changed your account's record; register again in a moment");
   return Admission{enrolment.bidder, key.person, key, book.paddle_of_person(key.person) == 0};
 }
 
@@ -383,7 +393,8 @@ void complete_admission(SaleBook& book, Paddle paddle, const Admission& admissio
 
 Reply SaleService::on(const Context& /*context*/, const ConfirmParty& confirm, Events& /*events*/) {
   const Identified& identified = confirm.identified;
-  if ((confirm.paddle == 0) == confirm.seller.empty()) return refused("specify either a paddle or a seller");
+  if ((confirm.paddle == 0) == confirm.seller.empty())
+    return refused("party_required"_code, "specify either a paddle or a seller");
   if (!identified.key.is_set() && (confirm.person != 0 || !confirm.account.empty()))
     return refused("the gateway has not finished its upgrade; try again", Verdict::busy);
   follow_person(*book_, identified.links);

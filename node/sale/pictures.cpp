@@ -25,7 +25,8 @@ Result<void> Pictures::put(const PutPicture& put) {
     std::size_t all = put.size;
     for (const auto& [hash, record] : records_) all += record->size();
     if (put.size == 0 || put.size > kMaxPicture || all > kMaxPictures || records_.size() >= 2 * kMaxLots)
-      return fail(worded(released::kPicturesTooLarge,
+      return fail("picture_too_large"_code,
+                  worded(released::kPicturesTooLarge,
                          "cannot store the picture: a sale allows {0} MiB per picture and {1} MiB in total; use "
                          "smaller files or link to URLs",
                          {kMaxPicture >> 20U, kMaxPictures >> 20U}));
@@ -33,12 +34,14 @@ Result<void> Pictures::put(const PutPicture& put) {
   } else if (put.hash == coming_.hash && put.offset == coming_.piece.size()) {
     coming_.piece += put.piece;
   } else {
-    return fail(worded(released::kPictureInterrupted, "another user is uploading a picture; try again"));
+    return fail("upload_in_progress"_code,
+                worded(released::kPictureInterrupted, "another user is uploading a picture; try again"));
   }
   if (coming_.piece.size() < coming_.size) return {};
   const PutPicture whole = std::exchange(coming_, {});
   if (whole.piece.size() != whole.size || hash_of(whole.piece) != whole.hash)
     return fail(
+        "upload_invalid"_code,
         worded(released::kPictureCorrupt, "the uploaded picture does not match its size or checksum; upload it again"));
   keep(whole.hash, whole.piece);
   return {};

@@ -62,12 +62,13 @@ Reply SaleService::on(const Context& context, const SetPhotos& set, Events& even
   const Galleries& galleries = book_->galleries();
   const Photos& before = galleries.of(*index);
   auto after = changed_photos(before, set.photos, set.append, context.level, set.order);
-  if (!after) return refused(which + after.error().message);
+  if (!after) return refused(after.error().refusal, which + after.error().message);
   if (*after == before) return done(*index);
-  if (auto stored = check_files(context, *after, set.receipts); !stored) return refused(which + stored.error().message);
+  if (auto stored = check_files(context, *after, set.receipts); !stored)
+    return refused(stored.error().refusal, which + stored.error().message);
   if (galleries.photos() - before.size() + after->size() > kMaxSalePhotos)
-    return refused(which + "the sale has reached its limit of " + std::to_string(kMaxSalePhotos) +
-                   " photographs; remove some first");
+    return refused("too_many_photos"_code, which + "the sale has reached its limit of " +
+                                               std::to_string(kMaxSalePhotos) + " photographs; remove some first");
 
   // A bidder may have relied on a photograph, so its removal goes into the audit trail.
   const bool removes =
@@ -76,8 +77,9 @@ Reply SaleService::on(const Context& context, const SetPhotos& set, Events& even
   const std::string reason = rescales && set.reason.empty() ? kRescaledReason : set.reason;
   const bool is_recorded = (removes || !reason.empty()) && (lot.state() != State::planned || lot.size() > 0) &&
                            !(rescales && has_recent_rescaling_note(lot, context.time));
-  if (is_recorded && !is_reason(reason)) return refused(which + reason_required());
-  if (is_recorded && lot.record().notes.size() >= kMaxNotes) return refused(which + "its audit trail is full");
+  if (is_recorded && !is_reason(reason)) return refused("reason_required"_code, which + reason_required());
+  if (is_recorded && lot.record().notes.size() >= kMaxNotes)
+    return refused("audit_trail_full"_code, which + "its audit trail is full");
   book_->set_photos(*index, *std::move(after));
   if (is_recorded) tell(context, *index, events, Note{context.slot, context.time, "photographs corrected", reason});
   announce_change(context, "catalogue changed", events);

@@ -22,7 +22,7 @@ namespace gavel::sale {
 namespace {
 
 Refused no_such_lot(const SaleBook& book, const std::string& lot) {
-  return {"there is no lot " + gavel::quoted(lot) + " in " + book.terms().sale};
+  return with_code("unknown_lot"_code, Refused{"there is no lot " + gavel::quoted(lot) + " in " + book.terms().sale});
 }
 
 LotView view_for(const SaleBook& book, const Query& reader, const Lot& lot) {
@@ -169,7 +169,7 @@ Answer answer(const SaleBook& book, const Query& /*reader*/, const AskPhoto& ask
   const Bytes renewed = photo_id(ask.hash);
   if (const Photo* photo = cover && cover->hash == renewed ? &*cover : book.galleries().find(renewed))
     return PhotoFound{*photo};
-  return Refused{"there is no such photograph"};
+  return with_code("unknown_photo"_code, Refused{"there is no such photograph"});
 }
 
 /// A client of level 2 takes a short page for the last one. It gets a full page, without condition reports, or none.
@@ -183,7 +183,9 @@ Answer catalogue_after(const SaleBook& book, const Query& reader, const std::str
   }
   static_assert(kMaxPage * kMaxShortDescription < wire::kMaxFrameBytes / 2);
   if (reader.level < 3 && text >= wire::kMaxFrameBytes / 2)
-    return Refused{"cannot list the catalogue: its descriptions are too long for this client. Upgrade gavel"};
+    return with_code(
+        "client_too_old"_code,
+        Refused{"cannot list the catalogue: its descriptions are too long for this client. Upgrade gavel"});
   return page;
 }
 
@@ -196,20 +198,22 @@ Answer answer(const SaleBook& book, const Query& reader, const AskCatalogue& ask
 
 Answer answer(const SaleBook& book, const Query& /*reader*/, const AskPicture& ask) {
   const BytesView picture = book.pictures().find(ask.hash);
-  if (picture.empty()) return Refused{"there is no such picture"};
+  if (picture.empty()) return with_code("unknown_photo"_code, Refused{"there is no such picture"});
   return Picture{Bytes(picture)};
 }
 
 Answer answer_of_lot(const SaleBook& /*book*/, const Query& reader, const Lot& lot, const AskBids& ask) {
   // The proof covers all fields of the lot. A client that cannot see some of them would report tampering.
   if (reader.released_audit && has_ended(lot.state()) && wire::fields_that_speak(lot.terms()) > LotTerms::fields_at(2))
-    return Refused{"cannot audit lot " + lot.terms().number +
-                   ": it has fields that this client does not know. Upgrade gavel"};
+    return with_code("client_too_old"_code, Refused{"cannot audit lot " + lot.terms().number +
+                                                    ": it has fields that this client does not know. Upgrade gavel"});
   if (reader.house || is_disclosed(lot)) return bids_from(lot, ask.from, ask.limit, is_decided);
   if (reader.released_audit && has_ended(lot.state()))
-    return Refused{"cannot audit lot " + lot.terms().number +
-                   ": its bids and its reserve are private. Ask the auction house for an audit file, or upgrade gavel "
-                   "to check a receipt"};
+    return with_code(
+        "bids_private"_code,
+        Refused{"cannot audit lot " + lot.terms().number +
+                ": its bids and its reserve are private. Ask the auction house for an audit file, or upgrade gavel "
+                "to check a receipt"});
   return public_history(lot, ask.from, ask.limit);
 }
 
@@ -233,11 +237,13 @@ Answer answer_of_lot(const SaleBook& book, const Query& /*reader*/, const Lot& l
     return one.paddle == paddle && (ask.ordinal == 0 || one.ordinal == ask.ordinal);
   });
   if (bid == lot.offers().rend() || (paddle == 0 && !ask.bidder.empty()))
-    return Refused{"lot " + lot.terms().number + " has no such bid by " + gavel::quoted(ask.bidder) +
-                   "; check the bid number"};
+    return with_code("unknown_bid"_code, Refused{"lot " + lot.terms().number + " has no such bid by " +
+                                                 gavel::quoted(ask.bidder) + "; check the bid number"});
   const Bytes chain = lot.chain_at(bid->ordinal);
   if (lot.is_sealed() && !ask.vouched && ask.chain != chain)
-    return Refused{"the bid is sealed. Until the lot ends, you must log in as its bidder to get its receipt"};
+    return with_code(
+        "bids_private"_code,
+        Refused{"the bid is sealed. Until the lot ends, you must log in as its bidder to get its receipt"});
   const Terms& terms = book.terms();
   return signed_with(terms.secret,
                      {terms.sale, lot.terms().number, ask.bidder, std::string(terms.limit.currency.code()), *bid, chain,
@@ -245,14 +251,16 @@ Answer answer_of_lot(const SaleBook& book, const Query& /*reader*/, const Lot& l
 }
 
 Answer answer_of_lot(const SaleBook& /*book*/, const Query& /*reader*/, const Lot& lot, const AskChain& ask) {
-  if (!has_ended(lot.state())) return Refused{"lot " + lot.terms().number + " has not ended yet"};
+  if (!has_ended(lot.state()))
+    return with_code("lot_not_ended"_code, Refused{"lot " + lot.terms().number + " has not ended yet"});
   if (ask.ordinal == 0 || ask.ordinal > lot.record().offers)
-    return Refused{"lot " + lot.terms().number + " has no bid " + std::to_string(ask.ordinal)};
+    return with_code("unknown_bid"_code,
+                     Refused{"lot " + lot.terms().number + " has no bid " + std::to_string(ask.ordinal)});
   return Chain{lot.chain_at(ask.ordinal)};
 }
 
 Answer answer(const SaleBook& /*book*/, const Query& /*reader*/, const Query& /*nested*/) {
-  return Refused{"a query cannot hold another query"};
+  return with_code("malformed"_code, Refused{"a query cannot hold another query"});
 }
 
 Answer answer(const SaleBook& book, const Query& /*reader*/, const AskMailLots& ask) { return mail_lots(book, ask); }
@@ -387,10 +395,11 @@ void name_by_paddles(const SaleBook& book, chat::RoomState& room) {
 
 Answer answer_to(const SaleBook& book, const Query& reader) {
   auto asked = wire::decode_any<Question>(reader.question);
-  if (!asked) return Refused{"invalid sale query: " + asked.error().message};
+  if (!asked) return with_code("malformed"_code, Refused{"invalid sale query: " + asked.error().message});
   if (const Currency currency = book.terms().limit.currency; currency.since() > reader.level)
-    return Refused{"sale " + book.terms().sale + " is in " + std::string(currency.code()) +
-                   ", which this client does not know. Upgrade the client"};
+    return with_code("client_too_old"_code,
+                     Refused{"sale " + book.terms().sale + " is in " + std::string(currency.code()) +
+                             ", which this client does not know. Upgrade the client"});
   return std::visit(
       [&](auto& ask) {
         // A namesake is answered as somebody who is not registered: no name is a space.

@@ -11,6 +11,7 @@
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "common/wire/sale/bid_codec.hpp"
+#include "common/wire/services/refusals.hpp"
 #include "node/auction/auctioneer.hpp"
 #include "node/sale/legacy/released_words.hpp"
 #include "node/sale/parties.hpp"
@@ -65,6 +66,7 @@ bool is_far_above(const SaleBook& book, const Lot& lot, const Offer& offer) {
 struct Judged {
   Verdict verdict = Verdict::accepted;
   std::string message;
+  RefusalCode code = {};
 };
 
 Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& offer) {
@@ -73,7 +75,8 @@ Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& 
   if (bid.bidder.empty() && (!lot.record().live || bid.maximum))
     return {Verdict::not_registered,
             worded(released::kFloorBidNotLive,
-                   "the bid has no bidder; floor bids are allowed only on a live lot, and cannot be maximum bids")};
+                   "the bid has no bidder; floor bids are allowed only on a live lot, and cannot be maximum bids"),
+            "floor_bid_not_allowed"_code};
   if (!bid.bidder.empty() && offer.paddle == 0)
     return {Verdict::not_registered,
             worded(released::kNotRegistered, "you must register for the sale before you can bid")};
@@ -81,19 +84,24 @@ Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& 
   if (bid.amount.currency != book.terms().limit.currency)
     return {Verdict::wrong_currency, "the sale is in " + std::string(book.terms().limit.currency.code())};
   if (offer.amount > kMaxAmount)
-    return {Verdict::limit_exceeded, worded(released::kBidTooLarge, "a bid must not exceed {0}", {money(kMaxAmount)})};
+    return {Verdict::limit_exceeded, worded(released::kBidTooLarge, "a bid must not exceed {0}", {money(kMaxAmount)}),
+            "amount_invalid"_code};
   if (lot.record().offers >= kMaxOffers)
     return {Verdict::limit_exceeded,
             worded(released::kLotFull, "the lot has reached its limit of {0} bids; contact the auction house",
-                   {kMaxOffers})};
+                   {kMaxOffers}),
+            "too_many_bids"_code};
   if (book.offers() >= kMaxSaleOffers)
     return {Verdict::limit_exceeded,
             worded(released::kSaleFull, "the sale has reached its limit of {0} bids; contact the auction house",
-                   {kMaxSaleOffers})};
+                   {kMaxSaleOffers}),
+            "too_many_bids"_code};
   if (offer.amount < 1) return {Verdict::too_low, {}};
-  // The web pages, including those of 1.0.0, compare the text about a maximum.
-  if (const auto judgement = lot.judge(offer); judgement != Judgement::good)
-    return {verdict_of(judgement), judgement == Judgement::own_maximum ? "a maximum can only be raised" : ""};
+  const auto judgement = lot.judge(offer);
+  // The web pages of 1.0.0 and 1.1.0 compare this text.
+  if (judgement == Judgement::own_maximum)
+    return {verdict_of(judgement), "a maximum can only be raised", "maximum_not_raised"_code};
+  if (judgement != Judgement::good) return {verdict_of(judgement), {}};
   if (!bid.meant && is_far_above(book, lot, offer)) {
     const std::string least = money(lot.enough(offer.time));
     if (lot.is_sealed()) return {Verdict::far_above, least + " is the start price"};
@@ -105,7 +113,8 @@ Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& 
         Verdict::limit_exceeded,
         worded(
             released::kLimitInOtherCurrency,
-            "your account's bidding limit is in another currency; ask the auction house to set a limit for this sale")};
+            "your account's bidding limit is in another currency; ask the auction house to set a limit for this sale"),
+        "bidding_limit_currency"_code};
   const Amount limit = book.limit(offer.paddle);
   const Amount others = book.committed(offer.paddle) - lot.claim(offer.paddle);
   if (limit != 0 && others + claim_with(lot, offer) > limit)
@@ -113,7 +122,8 @@ Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& 
             worded(released::kBidOverLimit,
                    "the bid would exceed your bidding limit of {0}, which covers the lots that you won and your "
                    "maximum bids on the lots that you lead; ask the auction house to raise it",
-                   {money(limit)})};
+                   {money(limit)}),
+            "bidding_limit_exceeded"_code};
   return {};
 }
 
@@ -136,6 +146,7 @@ Bytes SaleService::apply(const Context& context, BytesView command, Events& even
   const auto notices = book_->notices().last();
   advance(context, context.time, events);
   Bytes reply = respond(context, command, events);
+  wire::fit_refusal_to_level(reply, context.level);
   announce_notices(context, notices, events);
   digest_ = fold(digest_, context, command, reply);
   return reply;
@@ -156,28 +167,30 @@ Bytes SaleService::respond(const Context& context, BytesView command, Events& ev
     return on_handover(context, command, events);
   if (!wire::claims_to_be<chat::Command>(command)) return wire::encode_any(execute(context, command, events));
   if (book_->record().archived == WallTime{}) return wire::encode_any(room_.execute(context, command, events));
-  return wire::encode_any(chat::Reply{chat::Refused{"the sale is archived"}});
+  return wire::encode_any(chat::Reply{with_code("sale_archived"_code, chat::Refused{"the sale is archived"})});
 }
 
 Reply SaleService::execute(const Context& context, BytesView bytes, Events& events) {
   const auto command = wire::decode_any<Command>(bytes, context.level);
   if (!command)
-    return Refused{worded(released::kMalformedSaleCommand, "invalid sale command: {0}", {command.error().message})};
+    return with_code("malformed"_code, Refused{worded(released::kMalformedSaleCommand, "invalid sale command: {0}",
+                                                      {command.error().message})});
   if (book_->record().archived != WallTime{} && !std::holds_alternative<Bid>(*command) &&
       !std::holds_alternative<MailQueued>(*command))
-    return refused("the sale is archived", Verdict::closed);
+    return refused("sale_archived"_code, "the sale is archived", Verdict::closed);
   return std::visit(
       [&](const auto& one) -> Reply {
         if constexpr (requires { one.vouched; })
           if (one.vouched && book_->has_no_account(one.bidder))
-            return refused(worded(released::kNamesakeHasPaddle,
+            return refused("holder_unconfirmed"_code,
+                           worded(released::kNamesakeHasPaddle,
                                   "a bidder with your name has a paddle but no account; if that is you, ask the "
                                   "auction house to link the paddle to your account"),
                            Verdict::not_registered);
         using Message = std::decay_t<decltype(one)>;
         if constexpr (std::same_as<Message, Intervene> || std::same_as<Message, VoidBid> ||
                       std::same_as<Message, SetPhotos>)
-          if (auto why = why_gone(*book_, one.lot); !why.empty()) return refused(std::move(why));
+          if (auto why = why_gone(*book_, one.lot); !why.empty()) return refused("lot_moved"_code, std::move(why));
         if constexpr (BillingCommand<Message>) {
           return on_billing(context, *command, events);
         } else {
@@ -246,6 +259,7 @@ bool SaleService::place_bid(const Context& context, const Bid& bid, Events& even
   reply.ordinal = 0;
   reply.lot.reset();
   reply.message.clear();
+  reply.code.clear();
   reply.chain.clear();
   const auto index = book_->find(bid.lot);
   if (!index) {
@@ -271,6 +285,7 @@ bool SaleService::place_bid(const Context& context, const Bid& bid, Events& even
   reply.verdict = judged.verdict;
   if (reply.verdict != Verdict::accepted) {
     reply.message = std::move(judged.message);
+    reply.code = judged.code;
     reply.lot = view_for_bidder(context, lot);
     return false;
   }

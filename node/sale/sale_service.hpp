@@ -93,7 +93,7 @@ class SaleService {
   Reply on(const Context& context, const VoidBid& voided, Events& events);
   Reply on(const Context& context, const Respond& response, Events& events);
   Reply intervene_in_sale(const Context& context, const Intervene& intervene, Events& events);
-  std::string act(const Context& context, LotIndex index, const Intervene& intervene);
+  Result<void> act(const Context& context, LotIndex index, const Intervene& intervene);
 
   // Who the bidders and sellers are (parties.cpp).
   Reply on(const Context& context, const ConfirmParty& confirm, Events& events);
@@ -112,10 +112,10 @@ class SaleService {
 
   // The clerk (desk.cpp).
   Reply on(const Context& context, const Desk& desk, Events& events);
-  std::string call(const Context& context, LotIndex index, const Desk& desk);
-  std::string check_floor(const Lot& lot, const Standing& standing, Paddle paddle) const;
+  Result<void> call(const Context& context, LotIndex index, const Desk& desk);
+  Result<void> check_floor(const Lot& lot, const Standing& standing, Paddle paddle) const;
   Result<LotIndex> open_next(const Context& context, const Desk& desk);
-  std::string undo(const Context& context, const DeskStep& step);
+  Result<void> undo(const Context& context, const DeskStep& step);
   void put_on_desk(WallTime now, LotIndex index);
   void remember(Call call, LotIndex lot);
 
@@ -140,8 +140,13 @@ class SaleService {
 
 static_assert(Service<SaleService>);
 
-inline Done refused(std::string why, Verdict verdict = Verdict::refused) { return {verdict, std::move(why), {}, 0}; }
-inline Done done_if(const Result<void>& result) { return result ? Done{} : refused(result.error().message); }
+/// A refusal whose verdict names the reason, and is therefore its code.
+inline Done refused(std::string why, Verdict verdict) { return {verdict, std::move(why), {}, 0}; }
+inline Done refused(RefusalCode code, std::string why, Verdict verdict = Verdict::refused) {
+  return with_code(code, refused(std::move(why), verdict));
+}
+inline Done refused(const Error& error) { return refused(error.refusal, error.message); }
+inline Done done_if(const Result<void>& result) { return result ? Done{} : refused(result.error()); }
 
 inline bool is_reason(const std::string& reason) { return is_plain_text(reason, 1, kMaxReason); }
 /// The refusal of a command whose reason fails is_reason().

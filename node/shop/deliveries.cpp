@@ -63,7 +63,9 @@ products::Reply DeliveryBook::mark_shipped(WallTime now, const products::MarkShi
         "there is no " + name +
             (as_admin && !mark.seller.empty() ? " with an item of that seller" : " with an item of yours")};
   if (!is_paid(*purchase))
-    return products::Refused{Refusal::conflict, "cannot ship " + name + ": it is not paid. Wait for the payment"};
+    return with_code(
+        "not_paid"_code,
+        products::Refused{Refusal::conflict, "cannot ship " + name + ": it is not paid. Wait for the payment"});
   if (!is_user_text(mark.tracking, 0, products::kMaxTrackingBytes))
     return products::Refused{Refusal::bad_field, "tracking: expected one line of at most " +
                                                      std::to_string(products::kMaxTrackingBytes) + " bytes"};
@@ -88,7 +90,8 @@ products::Reply DeliveryBook::forget(WallTime now, const std::string& buyer) {
   const auto rows = of_buyer_.all(buyer);
   for (const RecipientRow& row : rows)
     if (awaits_shipment(now, row.purchase))
-      return products::Refused{Refusal::conflict, "the shipment of purchase " + std::to_string(row.purchase)};
+      return with_code("shipment_pending"_code, products::Refused{Refusal::conflict, "the shipment of purchase " +
+                                                                                         std::to_string(row.purchase)});
   for (const RecipientRow& row : rows) recipients_.remove(row);
   if (!rows.empty()) counters_.set("erasures", erasures() + 1);
   return products::Done{!rows.empty()};

@@ -301,13 +301,16 @@ Objection ItemOwners::check_restock(const products::ShopItem& item, std::uint64_
   if (!row || row->lot.empty()) return {};
   const std::string subject = "cannot restock item " + std::to_string(item.id) + ": lot " + row->lot;
   if (row->custody == Custody::gone)
-    return Reason{Refusal::conflict, subject + " is back in its sale. List it again with gavel lot shop"};
+    return with_code("item_recalled"_code,
+                     Reason{Refusal::conflict, subject + " is back in its sale. List it again with gavel lot shop"});
   if (more == 0) return {};
   if (item.units + more > 1)
-    return Reason{Refusal::conflict, subject + " exists only once. List further units as another item"};
+    return with_code("item_unique"_code,
+                     Reason{Refusal::conflict, subject + " exists only once. List further units as another item"});
   if (const std::uint64_t purchase = state_->purchase_of(*row))
-    return Reason{Refusal::conflict, subject + " is sold or reserved in purchase " + std::to_string(purchase) +
-                                         ". If the buyer returns it, refund that purchase first"};
+    return with_code("item_sold"_code, Reason{Refusal::conflict,
+                                              subject + " is sold or reserved in purchase " + std::to_string(purchase) +
+                                                  ". If the buyer returns it, refund that purchase first"});
   return {};
 }
 

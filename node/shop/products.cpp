@@ -10,6 +10,7 @@
 #include "common/text/wording.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/messages.hpp"
+#include "common/wire/services/refusals.hpp"
 #include "node/shop/legacy/released_words.hpp"
 #include "node/shop/text.hpp"
 
@@ -24,7 +25,7 @@ using shop::check_text;
 using shop::check_word;
 using shop::Objection;
 
-Refused refused(const Objection& objection) { return {objection->refusal, objection->message}; }
+Refused refused(const Objection& objection) { return {objection->refusal, objection->message, objection->code}; }
 Refused unknown_item(std::uint64_t item) { return {Refusal::unknown_item, "there is no item " + std::to_string(item)}; }
 
 Objection check_words(const std::vector<std::string>& keywords, std::size_t most, std::size_t longest) {
@@ -131,6 +132,7 @@ Bytes ProductsService::apply(const Context& context, BytesView command, Events& 
   sum_.load();
   auto handed_over = owners_.apply(context, command);
   Bytes reply = handed_over ? *std::move(handed_over) : wire::encode_any(execute(context, command, events));
+  wire::fit_refusal_to_level(reply, context.level);
   sum_.store();
   return reply;
 }
@@ -213,8 +215,9 @@ Reply ProductsService::on(const Context& context, const ChangeUnits& change, Eve
   const auto [item, refusal] = owned(context, shelf_, owners_, change.by, change.item);
   if (!item) return refusal;
   if (shelf_.listing_of(item->id).delisted)
-    return Refused{Refusal::conflict, "cannot change the stock of item " + std::to_string(item->id) +
-                                          ": it is delisted. List it again first"};
+    return with_code("item_delisted"_code,
+                     Refused{Refusal::conflict, "cannot change the stock of item " + std::to_string(item->id) +
+                                                    ": it is delisted. List it again first"});
   constexpr auto kMost = std::int64_t{shop::kMaxUnits};
   const auto units = static_cast<std::int64_t>(item->units);
   if (change.difference < -units || (change.difference > 0 && change.difference > kMost - units))
@@ -237,11 +240,11 @@ Reply ProductsService::on(const Context& context, const SetItemPhotos& set, Even
   if (!item) return refusal;
   const Photos before = galleries_.of(set.item);
   const auto after = changed_photos(before, set.photos, set.append, context.level, set.order);
-  if (!after) return Refused{Refusal::bad_field, after.error().message};
+  if (!after) return with_code(after.error().refusal, Refused{Refusal::bad_field, after.error().message});
   // Knowing the hash of another file, such as a photograph of a draft sale, must not be enough to publish it.
   const auto in_use = [&before](const files::Hash& hash) { return has_file(before, hash); };
   if (const auto stored = check_stored(*after, set.receipts, context.time, in_use); !stored)
-    return Refused{Refusal::bad_field, stored.error().message};
+    return with_code(stored.error().refusal, Refused{Refusal::bad_field, stored.error().message});
   galleries_.set(set.item, *after);
   return Done{*after != before};
 }

@@ -22,7 +22,7 @@ constexpr std::size_t kExpiredAtOnce = 256;
 constexpr std::size_t kMaxAuctionId = 45;
 
 Refused refused(Refusal refusal, std::string message) { return {refusal, std::move(message)}; }
-Refused refused(const Objection& objection) { return {objection->refusal, objection->message}; }
+Refused refused(const Objection& objection) { return {objection->refusal, objection->message, objection->code}; }
 
 std::string the_item(std::uint64_t id) { return "item " + std::to_string(id); }
 
@@ -68,10 +68,12 @@ Objection Purchasing::add_line(Draft& draft, const products::Wanted& wanted) con
                                               {name, item->units, wanted.units})};
   if (draft.purchase.lines.empty()) draft.purchase.total.currency = wanted.price.currency;
   if (draft.purchase.total.currency != wanted.price.currency)
-    return Reason{Refusal::conflict,
-                  worded(released::kMixedPurchase,
-                         "{0} is priced in {1}, but other items of this purchase are in {2}; buy them separately",
-                         {name, wanted.price.currency.code(), draft.purchase.total.currency.code()})};
+    return with_code(
+        "wrong_currency"_code,
+        Reason{Refusal::conflict,
+               worded(released::kMixedPurchase,
+                      "{0} is priced in {1}, but other items of this purchase are in {2}; buy them separately",
+                      {name, wanted.price.currency.code(), draft.purchase.total.currency.code()})});
   if (!add_to(draft.purchase.total, wanted))
     return Reason{Refusal::limit_exceeded, worded(released::kPurchaseTooLarge,
                                                   "{1} would take the total above the limit of {0}; split the purchase",
@@ -106,9 +108,10 @@ products::Reply Purchasing::buy(const Context& context, const products::Buy& buy
   const auto known = book_.find_key(buy.key);
   if (known && !broken(Mistake::charges_again)) {
     if (known->buyer == buy.by.account && says_the_same(*known, buy)) return PurchaseNow{*known};
-    return refused(Refusal::conflict,
-                   worded(released::kPurchaseKeyTaken,
-                          "a different purchase already uses the key {0}; generate a new key", {buy.key}));
+    return with_code("idempotency_key_reused"_code,
+                     refused(Refusal::conflict,
+                             worded(released::kPurchaseKeyTaken,
+                                    "a different purchase already uses the key {0}; generate a new key", {buy.key})));
   }
   Draft draft = this->draft(buy);
   if (draft.objection) return refused(draft.objection);
@@ -219,8 +222,9 @@ products::Reply Purchasing::cancel_checkout(const products::CancelCheckout& canc
   if (!purchase || purchase->buyer != cancel.by.account)
     return refused(Refusal::unknown_purchase, "you have no purchase " + gavel::quoted(cancel.key));
   if (purchase->state == PurchaseState::paid || purchase->state == PurchaseState::done)
-    return refused(Refusal::conflict, "cannot cancel purchase " + std::to_string(purchase->number) +
-                                          ": it is already paid. Ask the auction house for a refund");
+    return with_code("already_paid"_code,
+                     refused(Refusal::conflict, "cannot cancel purchase " + std::to_string(purchase->number) +
+                                                    ": it is already paid. Ask the auction house for a refund"));
   if (purchase->state == PurchaseState::reserved) move(*purchase, PurchaseState::cancelling, {}, events);
   return PurchaseNow{*book_.find(purchase->number)};
 }

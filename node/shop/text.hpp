@@ -17,6 +17,7 @@ namespace gavel::shop {
 struct Reason {
   Refusal refusal = Refusal::bad_field;
   std::string message;
+  std::string code = {};  ///< Needed if `refusal` is as general as `conflict`.
 };
 /// A reason, or nothing if all is well.
 using Objection = std::optional<Reason>;

@@ -15,6 +15,7 @@
 #include "common/wire/services/chat.hpp"
 #include "common/wire/services/directory.hpp"
 #include "common/wire/services/likes.hpp"
+#include "common/wire/services/released_refusals.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "common/wire/shop/products.hpp"
 
@@ -92,7 +93,11 @@ std::string code_of_verdict(const files::FileRefused& reply) {
 
 std::string refusal_code_in(BytesView reply) {
   std::string code;
-  RepliesWithCode::visit(reply, [&](const auto& one) { code = one.code.empty() ? code_of_verdict(one) : one.code; });
+  RepliesWithCode::visit(reply, [&](const auto& one) {
+    code = one.code;
+    if constexpr (requires { one.message; }) code = code_or_released(one.code, one.message);
+    if (code.empty()) code = code_of_verdict(one);
+  });
   RepliesWithVerdict::visit(reply, [&](const auto& one) { code = code_of_verdict(one); });
   RepliesToMalformed::visit(reply, [&](const auto& /*one*/) { code = "malformed"_code; });
   return code;

@@ -153,7 +153,8 @@ bool Billing::awaits_credit(const SaleBook& book, const Invoice& invoice) const 
 }
 
 Result<Invoice*> Billing::payable(const SaleBook& book, std::uint32_t number) {
-  if (number == 0 || number > invoices_.size()) return fail("there is no invoice " + std::to_string(number));
+  if (number == 0 || number > invoices_.size())
+    return fail("unknown_document"_code, "there is no invoice " + std::to_string(number));
   Invoice& invoice = invoices_[number - 1];
   if (invoice.corrects != 0)
     return fail(worded(released::kCreditNote,
@@ -167,7 +168,7 @@ Result<Invoice*> Billing::payable(const SaleBook& book, std::uint32_t number) {
 
 Result<void> Billing::enter(const SaleBook& book, const EnterPayment& payment) {
   const auto found = payable(book, payment.invoice);
-  if (!found) return fail(found.error().message);
+  if (!found) return fail(found.error().refusal, found.error().message);
   Invoice& invoice = **found;
   if (payment.method >= Method::service)
     return fail(worded(released::kInvalidPaymentMethod, "you can record only payments by bank transfer or in cash"));
@@ -200,7 +201,7 @@ Result<void> Billing::enter(const SaleBook& book, const EnterPayment& payment) {
 
 Result<void> Billing::begin(const SaleBook& book, const Pay& pay) {
   const auto found = payable(book, pay.invoice);
-  if (!found) return fail(found.error().message);
+  if (!found) return fail(found.error().refusal, found.error().message);
   Invoice& invoice = **found;
   if (invoice.bidder != pay.bidder)
     return fail(worded(released::kNotOwnInvoice, "the invoice does not belong to {0}; check the invoice number",
