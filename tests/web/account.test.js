@@ -1,23 +1,14 @@
 // In the browser, a bidder manages details, e-mail, logins, the password and the second factor, and deletes the account.
 import assert from 'node:assert/strict';
-import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { Gavel } from '../../client/js/src/gavel.js';
 import { browserFor, logIn, look, phone, placeBid, press, shows } from './browser.js';
 import { eur, inHouse, password, until } from './house.js';
 import { linkIn, mailboxFor } from './mailbox.js';
+import { codeOf } from './totp.js';
 
 const email = 'lucja@example.org';
 const newPassword = 'seven green umbrellas';
-
-/** The current code of RFC 6238, as an authenticator app computes it. @param {string} secret in base32 */
-function codeOf(secret) {
-  const bits = [...secret.replaceAll(' ', '')].map(letter => 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'.indexOf(letter).toString(2).padStart(5, '0')).join('');
-  const step = Buffer.alloc(8);
-  step.writeBigUInt64BE(BigInt(Math.floor(Date.now() / 30000)));
-  const hash = createHmac('sha1', Buffer.from(bits.match(/.{8}/g).map(byte => parseInt(byte, 2)))).update(step).digest();
-  return String((hash.readUInt32BE(hash[19] % 16) & 0x7fffffff) % 1e6).padStart(6, '0');
-}
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
   await house.sale('winter', 3);
