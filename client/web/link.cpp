@@ -169,7 +169,8 @@ void Link::find_sale(const std::string& id, const Found<GroupId>& found, Duratio
       age);
 }
 
-void Link::find_standing(const std::string& name, bool opens, const Found<GroupId>& found) {
+void Link::find_standing(requests::Group which, bool opens, const Found<GroupId>& found) {
+  const std::string name(requests::standing_name(which));
   const Bytes question = wire::encode_as<directory::Question>(directory::AskStanding{});
   const auto decide = [this, name, opens, found, question](const client::Outcome& outcome) {
     const auto standing = answer_in<directory::Standing, directory::Answer>(outcome);

@@ -7,6 +7,7 @@
 #include "client/remote/connection.hpp"
 #include "client/web/http/exchange.hpp"
 #include "client/web/http/loop.hpp"
+#include "common/requests/row.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/services/directory.hpp"
 
@@ -57,7 +58,7 @@ class Link {
   void sales(const Found<std::vector<directory::Sale>>& found, Duration age = 1s);
   void find_sale(const std::string& id, const Found<GroupId>& found, Duration age = 1s);
   /// `opens` it if it is not there yet.
-  void find_standing(const std::string& name, bool opens, const Found<GroupId>& found);
+  void find_standing(requests::Group which, bool opens, const Found<GroupId>& found);
 
  private:
   static constexpr std::size_t kMostKeptBytes = std::size_t{256} << 20U;

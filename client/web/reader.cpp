@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "client/web/api/log_in.hpp"
-#include "client/web/api/operations.hpp"
 
 namespace gavel::web {
 namespace {
@@ -86,8 +85,7 @@ void find_session(Link& link, const Request& request, const Link::Found<customer
   if (!log_in) return found(tl::unexpected(without_log_in()));
   const Bytes who = wire::encode_as<customers::Question>(customers::AskSession{{log_in->account, {log_in->id}}});
   link.find_standing(
-      std::string(kAccountScope.standing), false,
-      [&link, found, who, visitor = log_in->visitor(request)](const auto& group) {
+      requests::Group::customers, false, [&link, found, who, visitor = log_in->visitor(request)](const auto& group) {
         if (!group) return found(tl::unexpected(group.error().status == 404 ? without_log_in() : group.error()));
         link.connection().begin_for(
             {visitor, {0, *group, wire::CallKind::local, {}, {}, who}}, Link::kTimeout,

@@ -2,14 +2,10 @@
 #pragma once
 
 #include "client/web/door.hpp"
-#include "client/web/feed/sales.hpp"
 #include "client/web/house/house.hpp"
-#include "client/web/sign_up_queue.hpp"
 #include "client/web/storefront/pages.hpp"
 
 namespace gavel::web {
-
-struct Operation;
 
 class Site {
  public:
@@ -21,17 +17,13 @@ class Site {
 
  private:
   std::vector<std::string> without_base(std::vector<std::string> path) const;
-  void add_cluster(const WebOptions& options, Loop& loop, Link& link);
-  void serve(Link& link, const Operation& operation, const Fields& named, const Visit& visit);
-  void add_house(House* house, Link* of_staff);
 
   Door& door_;
   const std::string base_;
   PageFiles files_;
   ProfileCache profile_;
   Pages pages_;
-  SignUpQueue sign_ups_;
-  std::optional<Sales> sales_;
+  Services services_;
   Routes routes_;
 };
 

@@ -10,7 +10,7 @@
 #include "client/office/import/catalogue.hpp"
 #include "client/print/times.hpp"
 #include "client/print/zones.hpp"
-#include "client/web/api/operations.hpp"
+#include "client/web/route.hpp"
 #include "common/base/check.hpp"
 #include "common/store/committed.hpp"
 #include "common/store/node_id.hpp"
@@ -66,14 +66,15 @@ void read_request(BytesView text) {
   if (!request.read_target(text.substr(0, end))) return;
   auto json = web::Json::parse(text.substr(end), nullptr, false);
   if (!json.is_object()) json = web::Json::object();
-  for (const web::Operation& operation : web::operations()) {
-    if (!web::match(operation.path, request.path)) continue;
-    for (const web::Shape& part : operation.request.parts)
+  static const web::Routes kRoutes = web::request_routes(nullptr);
+  for (const web::Route& route : kRoutes) {
+    if (!route.match(request.path)) continue;
+    for (const web::Shape& part : route.request.shape->parts)
       if (const auto given = request.query.find(part.field); given != request.query.end())
         json[given->first] = web::from_parameter(part, given->second);
     Bytes message;
     wire::Writer writer(message);
-    const auto written = web::write_as(operation.request, json, writer);
+    const auto written = web::write_as(*route.request.shape, json, writer);
     GAVEL_CHECK(written || !written.error().message.empty(), "a request is taken, or refused in words");
   }
 }

@@ -4,11 +4,16 @@
 
 #include "client/print/output.hpp"
 #include "client/web/api/log_in.hpp"
+#include "client/web/door.hpp"
 #include "client/web/reader.hpp"
+#include "client/web/sign_up_queue.hpp"
+#include "common/bus/clock.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
 #include "common/wire/people/mail.hpp"
 #include "common/wire/people/messages.hpp"
+#include "common/wire/services/likes.hpp"
+#include "common/wire/services/refusals.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "common/wire/shop/desk.hpp"
 #include "common/wire/shop/products.hpp"
@@ -16,19 +21,22 @@
 namespace gavel::web {
 namespace {
 
+using requests::Manner;
+
 /// What the visitor says, in the body or the query.
-Result<Json> fields_given(const Operation& operation, const Request& request) {
-  const bool in_body = operation.method() == "POST";
+Result<Json> fields_given(const Route& route, const Request& request) {
+  const bool in_body = route.method == "POST";
   if (in_body && !request.query.empty())
     return fail("a POST request cannot have query parameters; send the fields in the JSON body");
   auto json = in_body ? body_of(request) : Result<Json>(Json(request.query));
   if (!json) return json;
-  const Shape given = operation.given();
+  const Shape& given = *route.request.shape;
   for (auto one = json->begin(); one != json->end(); ++one) {
     const auto part = std::ranges::find(given.parts, one.key(), &Shape::field);
-    if (part == given.parts.end()) {
+    if (part == given.parts.end() || !route.accepts(part->field)) {
       std::vector<std::string> fields;
-      for (const Shape& known : given.parts) fields.emplace_back(known.field);
+      for (const Shape& known : given.parts)
+        if (route.accepts(known.field)) fields.emplace_back(known.field);
       return fail("unknown field '" + one.key().substr(0, 40) + "'; " +
                   (fields.empty() ? "this endpoint has no fields" : "valid fields: " + cli::joined(fields)));
     }
@@ -37,24 +45,26 @@ Result<Json> fields_given(const Operation& operation, const Request& request) {
   return json;
 }
 
-Result<Bytes> message_for(const Operation& operation, Fields named, const Request& request, const LogIn& log_in) {
-  auto json = fields_given(operation, request);
+Result<Bytes> message_for(const Route& route, Fields named, const Request& request, const LogIn& log_in) {
+  auto json = fields_given(route, request);
   if (!json) return tl::unexpected(json.error());
   const Json own{{"by", {{"account", log_in.account}, {"session", in_hex(log_in.id)}}},
                  {"session", in_hex(log_in.id)},
                  {"account", log_in.account},
                  {"bidder", log_in.account},
                  {"thing", named["sale"] + "/" + named["lot"]}};
-  for (const Shape& part : operation.request.parts) {
+  for (const Shape& part : route.request.shape->parts) {
     const std::string field(part.field);
-    if (operation.is_in_path(field)) (*json)[field] = from_parameter(part, named[field]);
-    if (own.contains(field) && (*json)[field].is_null()) (*json)[field] = own[field];
+    if (route.is_in_path(field)) (*json)[field] = from_parameter(part, named[field]);
+    // Staff may name another bidder, so the login is only the default for that field.
+    const bool is_own = own.contains(field) && (field == "bidder" || !route.accepts(field));
+    if (is_own && (*json)[field].is_null()) (*json)[field] = own[field];
   }
   Bytes message;
   wire::Writer writer(message);
   writer.array(2);
-  writer.number(operation.kind);
-  if (auto written = write_as(operation.request, *json, writer); !written) return tl::unexpected(written.error());
+  writer.number(route.row->kind);
+  if (auto written = write_as(*route.request.shape, *json, writer); !written) return tl::unexpected(written.error());
   return message;
 }
 
@@ -84,55 +94,62 @@ unsigned status_of(const std::string& verdict) {
 }
 
 /// In this API, the verdict `unknown` means that the outcome is unknown, so the mail queue's verdicts are renamed.
-Response refusal_of_mail(wire::Value body) {
+Response refusal_of_mail(wire::Value body, const std::string& code) {
   const Json done = read_as(shape_of(mail::MailDone{}), body);
   const auto message = done["message"].get<std::string>();
-  if (done["verdict"] == "unknown") return refusal(404, "not_found", message);
-  return done["verdict"] == "full" ? refusal(429, "busy", message) : refusal(400, "malformed", message);
+  if (done["verdict"] == "unknown") return refusal(404, "not_found", message, code);
+  return done["verdict"] == "full" ? refusal(429, "busy", message, code) : refusal(400, "malformed", message, code);
 }
 
 /// Also names the invalid field, so that a form can mark it.
-Response refusal_of_people(wire::Value body) {
+Response refusal_of_people(wire::Value body, const std::string& code) {
   const Json refused = read_as(shape_of(people::Refused{}), body);
   Json json;
   json["verdict"] = refused["refusal"];
   json["message"] = refused["message"];
+  json["code"] = code;
   json["field"] = refused["field"];
   return json_response(text_of(json), status_of(refused["refusal"].get<std::string>()));
 }
 
 /// A service's reply of another kind than the expected one.
-Response refusal_in(bool of_query, std::uint64_t kind, wire::Value body) {
-  if (kind == mail::MailDone::kKind) return refusal_of_mail(body);
-  if (kind == people::Refused::kKind) return refusal_of_people(body);
-  if (kind == directory::Refused::kKind) return refusal(409, "refused", body[1].bin().value_or(""));
+Response refusal_in(bool of_query, std::uint64_t kind, wire::Value body, const std::string& code) {
+  if (kind == mail::MailDone::kKind) return refusal_of_mail(body, code);
+  if (kind == people::Refused::kKind) return refusal_of_people(body, code);
+  if (kind == directory::Refused::kKind) return refusal(409, "refused", body[1].bin().value_or(""), code);
   if (kind == ledger::Refused::kKind || kind == ledger::OfficeRefused::kKind || kind == filing::FilingRefused::kKind) {
     const Json refused = read_as(shape_of(ledger::Refused{}), body);
     const bool not_found = refused["not_found"].get<bool>();
-    return refusal(not_found ? 404 : 409, not_found ? "not_found" : "refused", refused["message"].get<std::string>());
+    return refusal(not_found ? 404 : 409, not_found ? "not_found" : "refused", refused["message"].get<std::string>(),
+                   code);
   }
-  const auto fields = body.elements().value_or(0);
-  if (fields == 1) {
+  // Such a refusal begins with its message, and has no verdict.
+  if (body.elements().value_or(0) > 0 && body[0].bin()) {
     const auto message = body[0].bin().value_or("");
-    return of_query ? refusal(404, "not_found", message) : refusal(409, "refused", message);
+    return of_query ? refusal(404, "not_found", message, code) : refusal(409, "refused", message, code);
   }
   const Json said = read_as(kind == sale::Done::kKind ? shape_of(sale::Done{}) : shape_of(customers::Refused{}), body);
   const auto verdict = said.front().get<std::string>();
-  return refusal(status_of(verdict), verdict, said["message"].get<std::string>());
+  return refusal(status_of(verdict), verdict, said["message"].get<std::string>(), code);
 }
 
-Response response_to(const Operation& operation, const Request& request, LogIn log_in, const client::Outcome& outcome) {
+Response response_to(const Route& route, const Request& request, LogIn log_in, const client::Outcome& outcome) {
   const auto document = wire::Document::parse(outcome.body);
   const auto kind = wire::claimed_kind(outcome.body);
   if (!document || !kind) return refusal_for(outcome);
-  if (kind != operation.reply_kind) return refusal_in(operation.method() == "GET", *kind, document->root()[1]);
-  Json reply = read_as(operation.reply, document->root()[1]);
+  if (kind != route.row->reply_kind)
+    return refusal_in(route.method == "GET", *kind, document->root()[1], wire::refusal_code_in(outcome.body));
+  Json reply = read_as(*route.reply.shape, document->root()[1]);
   std::string verdict = reply.value("verdict", "done");
   const unsigned status = status_of(verdict);
+  if (status != 200) {
+    const std::string code = wire::refusal_code_in(outcome.body);
+    reply["code"] = code.empty() ? verdict : code;
+  }
   std::ranges::replace(verdict, '_', ' ');
   if (status != 200 && reply["message"] == "") reply["message"] = verdict;
   Fields headers;
-  if (operation.logs_in()) {
+  if (route.logs_in()) {
     log_in.account = reply["account"].get<std::string>();
     // No script of the site's own pages is to see it.
     if (request.header("gavel-token").empty())
@@ -140,19 +157,19 @@ Response response_to(const Operation& operation, const Request& request, LogIn l
     else
       reply["token"] = log_in.token();
   }
-  if (operation.kind == customers::LogOut::kKind) headers["Set-Cookie"] = cookie_with(request, {});
+  if (route.row->kind == customers::LogOut::kKind) headers["Set-Cookie"] = cookie_with(request, {});
   return {status, {kJson, share(text_of(reply))}, std::move(headers)};
 }
 
-void in_group(Link& link, const Scope& scope, const Fields& named, const Visit& visit,
+void in_group(Link& link, requests::Group group, const Fields& named, const Visit& visit,
               const std::function<void(const Reader&)>& go_on) {
-  if (scope.standing.empty()) return find_sale(link, visit, named.at("sale"), or_refuse(visit, go_on));
-  if (scope.path == kSettingsScope.path) return go_on({&link, kDirectoryGroup});
+  const std::string_view standing = requests::standing_name(group);
+  if (group != requests::Group::directory && standing.empty() && named.contains("sale"))
+    return find_sale(link, visit, named.at("sale"), or_refuse(visit, go_on));
+  if (standing.empty()) return go_on({&link, kDirectoryGroup});
   // A visitor without a login has no data in the people group, and so no reason to create it.
-  const bool opens = visit->request.method == "POST" && (scope.path != kPersonScope.path || LogIn::of(visit->request));
-  link.find_standing(std::string(scope.standing), opens, or_refuse(visit, [&link, go_on](GroupId group) {
-                       go_on({&link, group});
-                     }));
+  const bool opens = visit->request.method == "POST" && (group != requests::Group::people || LogIn::of(visit->request));
+  link.find_standing(group, opens, or_refuse(visit, [&link, go_on](GroupId found) { go_on({&link, found}); }));
 }
 
 void open_for(Link& link, const wire::Visitor& visitor, GroupId group, Link::Done done) {
@@ -173,6 +190,68 @@ bool take_request_name(const Request& request, wire::Call& call) {
   call.session = {number_in(parts[0]).value_or(0)};
   call.number = {number_in(parts[1]).value_or(0)};
   return call.session && call.number;
+}
+
+/// The likes group accepts any name, so this checks that the lot exists.
+void like_lot(Link& link, const Route& route, const Fields& named, const Visit& visit) {
+  // Likes are public, so even staff cannot like a lot of a draft.
+  link.find_sale(named.at("sale"), or_refuse(visit, [&link, &route, named, visit](GroupId group) {
+                   Reader{&link, group}.story(
+                       named.at("lot"), or_refuse(visit, [&link, &route, named, visit](const StoryAt& story) {
+                         carry_out(link, route, {{"sale", named.at("sale")}, {"lot", story.number}}, visit);
+                       }));
+                 }));
+}
+
+/// The watchlist accepts any name, too.
+void watch_lot(Link& link, const Route& route, const Fields& named, const Visit& visit) {
+  const auto body = fields_given(route, visit->request);
+  const auto has_text = [&](const char* field) { return body->contains(field) && body->at(field).is_string(); };
+  if (!LogIn::of(visit->request) || !body) return carry_out(link, route, named, visit);
+  if (!has_text("sale") || !has_text("lot"))
+    return visit->answer(refusal(400, "malformed", "invalid body: expected the strings sale and lot"));
+  in_group(link, requests::Group::sale, {{"sale", body->at("sale").get<std::string>()}}, visit,
+           [&link, &route, visit, lot = body->at("lot").get<std::string>()](const Reader& reader) {
+             reader.story(lot, or_refuse(visit, [&link, &route, visit, id = reader.sale](const StoryAt& story) {
+                            visit->request.body = text_of({{"sale", id}, {"lot", story.number}});
+                            carry_out(link, route, {}, visit);
+                          }));
+           });
+}
+
+void open_session(Link& link, requests::Group group, const Fields& named, const Visit& visit) {
+  const auto log_in = LogIn::of(visit->request);
+  if (!log_in) return visit->answer(without_log_in());
+  if (requests::standing_name(group).starts_with("house/") && !link.has_level(people::PutOwnDetails::kSince))
+    return visit->answer(needs_upgrade("this request"));
+  in_group(link, group, named, visit, [&link, visit, log_in](const Reader& reader) {
+    open_for(link, log_in->visitor(visit->request), reader.group, [visit](const client::Outcome& opened) {
+      visit->answer(opened.session ? json_response(text_of({{"session", std::to_string(opened.session.value)}}))
+                                   : refusal_for(opened));
+    });
+  });
+}
+
+/// The group in which each session path opens its sessions.
+const std::map<std::string, requests::Group>& session_groups() {
+  static const auto kGroups = [] {
+    std::map<std::string, requests::Group> groups;
+    for (const requests::Row& row : requests::all_rows())
+      if (row.route.manner == Manner::command) groups.emplace(session_path_of(row.route.path), row.group);
+    return groups;
+  }();
+  return kGroups;
+}
+
+void serve_session(const Call& call) {
+  open_session(call.link(), session_groups().at(std::string(call.route.path)), call.named, call.visit);
+}
+
+/// A setup token can be guessed, so a sign-up that has one is limited like a login.
+bool is_plain_sign_up(const requests::Row& row, const Request& request) {
+  if (row.kind != desk::SignUp::kKind && row.kind != desk::Enrol::kKind) return false;
+  const auto body = body_of(request);
+  return body && !body->contains("setup_token");
 }
 
 }  // namespace
@@ -199,7 +278,7 @@ std::optional<Response> refusal_of_command(const client::Outcome& outcome) {
   if (kind == products::Done::kKind || kind == directory::Done::kKind ||
       (done && done->verdict == sale::Verdict::accepted))
     return {};
-  return refusal_in(false, *kind, document->root()[1]);
+  return refusal_in(false, *kind, document->root()[1], wire::refusal_code_in(outcome.body));
 }
 
 Result<Json> body_of(const Request& request) {
@@ -212,76 +291,73 @@ Result<Json> body_of(const Request& request) {
   return Result<Json>(tl::in_place, std::move(json));
 }
 
-void carry_out(Link& link, const Operation& operation, const Fields& named, const Visit& visit) {
+void carry_out(Link& link, const Route& route, const Fields& named, const Visit& visit) {
   const Request& request = visit->request;
-  const auto log_in = operation.manner == Manner::password ? LogIn::draw()
-                      : operation.manner == Manner::look   ? LogIn()
-                                                           : LogIn::of(request);
+  const auto log_in = route.row->route.manner == Manner::password ? LogIn::draw()
+                      : route.row->route.manner == Manner::look   ? LogIn()
+                                                                  : LogIn::of(request);
   if (!log_in) return visit->answer(without_log_in());
-  if (const client::Client& cluster = link.connection().client();
-      cluster.welcomed() && !operation.exists_at(cluster.level()))
-    return visit->answer(needs_upgrade("this request"));
-  auto message = message_for(operation, named, request, *log_in);
+  if (!link.has_level(route.row->since)) return visit->answer(needs_upgrade("this request"));
+  auto message = message_for(route, named, request, *log_in);
   if (!message) return visit->answer(refusal(400, "malformed", message.error().message));
-  wire::Call made{0,  {}, operation.manner <= Manner::ask ? wire::CallKind::query : wire::CallKind::command,
+  wire::Call made{0,  {}, route.method == "GET" ? wire::CallKind::query : wire::CallKind::command,
                   {}, {}, *std::move(message)};
-  if (operation.manner == Manner::command && !take_request_name(request, made))
+  if (route.row->route.manner == Manner::command && !take_request_name(request, made))
     return visit->answer(
         refusal(400, "malformed", "invalid Gavel-Request header: expected SESSION/NUMBER, both 1 or greater"));
-  in_group(link, operation.scope, named, visit, [&link, &operation, visit, log_in, made](const Reader& reader) mutable {
-    const auto done = [&operation, visit, log_in](const client::Outcome& outcome) {
-      visit->answer(response_to(operation, visit->request, *log_in, outcome));
+  in_group(link, route.row->group, named, visit, [&link, &route, visit, log_in, made](const Reader& reader) mutable {
+    const auto done = [&route, visit, log_in](const client::Outcome& outcome) {
+      visit->answer(response_to(route, visit->request, *log_in, outcome));
     };
-    if (operation.manner == Manner::look) return reader.look(made.body, Reader::kFresh, done);
+    if (route.row->route.manner == Manner::look) return reader.look(made.body, Reader::kFresh, done);
     made.group = reader.group;
     call_for(link, {log_in->visitor(visit->request), std::move(made)}, done);
   });
 }
 
-void like_lot(Link& link, const Operation& operation, const Fields& named, const Visit& visit) {
-  // Likes are public, so even staff cannot like a lot of a draft.
-  link.find_sale(named.at("sale"), or_refuse(visit, [&link, &operation, named, visit](GroupId group) {
-                   Reader{&link, group}.story(
-                       named.at("lot"), or_refuse(visit, [&link, &operation, named, visit](const StoryAt& story) {
-                         carry_out(link, operation, {{"sale", named.at("sale")}, {"lot", story.number}}, visit);
-                       }));
-                 }));
+void forward_request(const Call& call) {
+  Link& link = call.link();
+  const Route& route = call.route;
+  const Visit& visit = call.visit;
+  if (is_plain_sign_up(*route.row, visit->request)) {
+    if (auto refused = call.services.door.charge_sign_up(bus::steady_now(), visit->request))
+      return visit->answer(*std::move(refused));
+    auto& queue = call.services.state<SignUpQueue>(call.services.loop);
+    return queue.add(visit, [&link, &route](const Visit& turn) { carry_out(link, route, {}, turn); });
+  }
+  if (route.row->route.manner == Manner::password || route.request.shape->has_field("password"))
+    if (auto refused = call.services.door.charge_password(bus::steady_now(), visit->request))
+      return visit->answer(*std::move(refused));
+  if (route.row->kind == likes::Like::kKind) return like_lot(link, route, call.named, visit);
+  if (route.row->kind == customers::WatchLot::kKind) return watch_lot(link, route, call.named, visit);
+  carry_out(link, route, call.named, visit);
 }
 
-void watch_lot(Link& link, const Operation& operation, const Fields& named, const Visit& visit) {
-  const auto body = fields_given(operation, visit->request);
-  const auto has_text = [&](const char* field) { return body->contains(field) && body->at(field).is_string(); };
-  if (!LogIn::of(visit->request) || !body) return carry_out(link, operation, named, visit);
-  if (!has_text("sale") || !has_text("lot"))
-    return visit->answer(refusal(400, "malformed", "invalid body: expected the strings sale and lot"));
-  in_group(link, kSaleScope, {{"sale", body->at("sale").get<std::string>()}}, visit,
-           [&link, &operation, visit, lot = body->at("lot").get<std::string>()](const Reader& reader) {
-             reader.story(lot, or_refuse(visit, [&link, &operation, visit, id = reader.sale](const StoryAt& story) {
-                            visit->request.body = text_of({{"sale", id}, {"lot", story.number}});
-                            carry_out(link, operation, {}, visit);
-                          }));
-           });
+std::string session_path_of(std::string_view command_path) {
+  if (command_path.starts_with("/api/sales/")) return "/api/sales/{sale}/sessions";
+  return std::string("/api/").append(split(command_path, '/').at(1)).append("/sessions");
 }
 
-void open_session(Link& link, const Scope& scope, const Fields& named, const Visit& visit) {
-  const auto log_in = LogIn::of(visit->request);
-  if (!log_in) return visit->answer(without_log_in());
-  if (scope.standing.starts_with("house/") && !link.has_level(people::PutOwnDetails::kSince))
-    return visit->answer(needs_upgrade("this request"));
-  in_group(link, scope, named, visit, [&link, visit, log_in](const Reader& reader) {
-    open_for(link, log_in->visitor(visit->request), reader.group, [visit](const client::Outcome& opened) {
-      visit->answer(opened.session ? json_response(text_of({{"session", std::to_string(opened.session.value)}}))
-                                   : refusal_for(opened));
-    });
-  });
+void add_session_routes(Routes& routes) {
+  for (const auto& [path, group] : session_groups())
+    routes.push_back({.method = "POST",
+                      .path = path,
+                      .access = Access::login,
+                      .summary = "Open a session to use in the Gavel-Request header",
+                      .handle = serve_session,
+                      .reply = json_body("Session"),
+                      .weight = kWeightOfBoard});
 }
 
-void if_of_house(Link& link, const Visit& visit, const Task& go_on) {
-  find_session(
-      link, visit->request, or_refuse(visit, [visit, go_on](const customers::SessionNow& session) {
-        if (session.profile.role == shop::AccountRole::house) return go_on();
-        visit->answer(refusal(403, "forbidden", "only admins can make this request; log in with an admin account"));
-      }));
+void require_staff(Link& link, const Visit& visit, Access access, const Task& go_on) {
+  const auto check = [visit, access, go_on](const customers::SessionNow& me) {
+    if (me.profile.role == shop::AccountRole::house || (me.profile.clerk && access == Access::clerk)) return go_on();
+    visit->answer(refusal(403, "forbidden",
+                          access == Access::clerk
+                              ? "only staff can make this request; log in with an admin or clerk account"
+                              : "only admins can make this request; log in with an admin account"));
+  };
+  find_session(link, visit->request, or_refuse(visit, check));
 }
 
 }  // namespace gavel::web

@@ -1,22 +1,21 @@
-// Carries operations out: a request becomes a message, goes to its group for the visitor, and the reply becomes a
-// response.
+// Forwards an HTTP request to its group as one message on behalf of the visitor, and turns the reply into a response.
 #pragma once
 
-#include "client/web/api/operations.hpp"
 #include "client/web/link.hpp"
+#include "client/web/route.hpp"
 
 namespace gavel::web {
 
-/// `named`: what stands in the path.
-void carry_out(Link& link, const Operation& operation, const Fields& named, const Visit& visit);
-/// The same, if there is such a lot: the likes take any name, and only so many.
-void like_lot(Link& link, const Operation& operation, const Fields& named, const Visit& visit);
-/// The same for adding to the watchlist, which accepts any name, too.
-void watch_lot(Link& link, const Operation& operation, const Fields& named, const Visit& visit);
-/// For commands that are to count once, through however many servers they are sent.
-void open_session(Link& link, const Scope& scope, const Fields& named, const Visit& visit);
-/// Goes on if the visitor has the role house, and answers otherwise.
-void if_of_house(Link& link, const Visit& visit, const Task& go_on);
+/// The handler of every route from the table of requests. The gateway decides whether the visitor may send the request.
+void forward_request(const Call& call);
+/// Sends the request of such a route, without the limits and lookups that forward_request() adds for some of them.
+void carry_out(Link& link, const Route& route, const Fields& named, const Visit& visit);
+/// Adds SCOPE/sessions for each scope that has commands. A command in a session is applied once, through any server.
+void add_session_routes(Routes& routes);
+/// Returns the path at which a client opens the session for a command, such as /api/ledger/sessions.
+std::string session_path_of(std::string_view command_path);
+/// Calls `go_on` if the visitor is an admin, or a clerk where `access` allows one. Otherwise it refuses the request.
+void require_staff(Link& link, const Visit& visit, Access access, const Task& go_on);
 
 /// Sends a visitor's request. A command without a session gets a session of its own.
 void call_for(Link& link, wire::VisitorCall visit, const Link::Done& done);

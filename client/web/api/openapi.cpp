@@ -1,19 +1,19 @@
 #include "client/web/api/openapi.hpp"
 
-#include "client/web/api/operations.hpp"
+#include <algorithm>
+#include <set>
+
 #include "client/web/files.hpp"
-#include "client/web/office/tasks.hpp"
-#include "common/base/check.hpp"
+#include "client/web/route.hpp"
 #include "common/base/version.hpp"
-#include "common/wire/ledger/records.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/chat.hpp"
+#include "common/wire/shop/listings.hpp"
 
 namespace gavel::web {
 namespace {
 
 Json reference(const std::string& to) { return {{"$ref", "#/components/" + to}}; }
-Json holding(const Json& schema) { return {{"application/json", {{"schema", schema}}}}; }
 
 std::string capitalized(std::string_view words) {
   std::string name;
@@ -29,6 +29,27 @@ std::string operation_id(std::string method, std::string_view path) {
     if (!segment.starts_with('{')) method += capitalized(segment);
   const auto last = segments.back();
   return last.starts_with('{') ? method + "By" + capitalized(last.substr(1, last.size() - 2)) : method;
+}
+
+std::string_view role_suffix(Access access) {
+  if (access == Access::admin) return " (admins only)";
+  return access == Access::clerk ? " (staff only)" : "";
+}
+
+Shape accepted_fields(const Route& route) {
+  Shape shape = *route.request.shape;
+  std::erase_if(shape.parts, [&](const Shape& part) { return !route.accepts(part.field); });
+  return shape;
+}
+
+Json parameter_json(const Parameter& parameter, bool in_path) {
+  Json json;
+  json["name"] = parameter.name;
+  json["in"] = in_path ? "path" : "query";
+  if (in_path || parameter.required) json["required"] = true;
+  if (!parameter.description.empty()) json["description"] = parameter.description;
+  json["schema"] = Json::parse(parameter.schema);
+  return json;
 }
 
 class OpenApi {
@@ -71,88 +92,103 @@ class OpenApi {
     Json& schemas = document_["components"]["schemas"];
     std::string name(shape.type);
     if (schemas.contains(name) && schemas[name] != record) name.insert(0, tag_);
-    GAVEL_CHECK(!schemas.contains(name) || schemas[name] == record, "a name in a scope stands for one shape");
+    const std::string stem = name;
+    for (int number = 2; schemas.contains(name) && schemas[name] != record; ++number)
+      name = stem + std::to_string(number);
     schemas[name] = record;
     return reference("schemas/" + name);
   }
 
-  void add(const Operation& operation) {
-    enter(operation.scope);
-    Json reply = schema_of(operation.reply);
-    if (operation.logs_in()) reply = reference("schemas/LoggedIn");
-    Json about = begin(operation.path, operation.summary, reply);
-    if (operation.manner == Manner::look || operation.manner == Manner::password) about["security"] = Json::array();
-    if (operation.manner == Manner::command) about["parameters"].push_back(reference("parameters/Request"));
-    if (operation.logs_in()) about["parameters"].push_back(reference("parameters/Token"));
-    const Shape given = operation.given();
-    const bool posts = operation.method() == "POST";
-    if (posts) about["requestBody"]["content"] = holding(object_of(given));
-    for (const Shape& part : given.parts)
-      if (!posts)
-        about["parameters"].push_back(
-            {{"name", part.field}, {"in", "query"}, {"explode", false}, {"schema", schema_of(part)}});
-    document_["paths"][operation.path][posts ? "post" : "get"] = about;
+  void add(const Route& route) {
+    tag_ = route.tag.empty() ? capitalized(split(route.path, '/')[1]) : std::string(route.tag);
+    const std::string method = route.method == "POST" ? "post" : "get";
+    Json about;
+    about["tags"].push_back(tag_);
+    about["summary"] = std::string(route.summary).append(role_suffix(route.access));
+    if (!route.description.empty()) about["description"] = route.description;
+    about["operationId"] =
+        route.operation_id.empty() ? operation_id(method, route.path) : std::string(route.operation_id);
+    if (route.access == Access::anyone) about["security"] = Json::array();
+    about["responses"] = responses_of(route);
+    if (Json parameters = parameters_of(route); !parameters.empty()) about["parameters"] = std::move(parameters);
+    if (method == "post" && !route.request.media_types.empty()) about["requestBody"] = request_body_of(route);
+    document_["paths"][std::string(route.path)][method] = std::move(about);
   }
 
-  void add(const OfficeTask& task) {
-    enter({task.path, {}});
-    const std::string summary =
-        std::string(task.summary) + (task.role == TaskRole::admin ? " (admins only)" : " (staff only)");
-    Json about = begin(task.path, summary, task.reply ? schema_of(*task.reply) : Json());
-    if (!task.reply)
-      about["responses"]["200"]["content"] = {
-          {"application/octet-stream", {{"schema", {{"type", "string"}, {"format", "binary"}}}}}};
-    if (task.method == "POST") about["requestBody"]["content"] = holding(object_of(task.request));
-    document_["paths"][std::string(task.path)][task.method == "POST" ? "post" : "get"] = about;
-  }
-
-  /// Adds a schema to which openapi.base.json refers.
-  void add_schema(const Scope& scope, const Shape& shape) {
-    enter(scope);
-    schema_of(shape);
-  }
-
-  void add_sessions(const Scope& scope) {
-    enter(scope);
-    const std::string path = std::string(scope.path) + "/sessions";
-    document_["paths"][path]["post"] =
-        begin(path, "Open a session to use in the Gavel-Request header", reference("schemas/Session"));
-  }
-
-  /// Adds what all operations have in common, and returns the document.
+  /// Sorts the schemas, so that generated types do not change with the order of the routes.
   std::string finish() {
-    Json& paths = document_["paths"];
-    for (auto path = paths.begin(); path != paths.end(); ++path)
-      for (auto operation = path->begin(); operation != path->end(); ++operation) {
-        if (!operation->contains("operationId"))
-          (*operation)["operationId"] = operation_id(operation.key(), path.key());
-        // Some generators cannot read a range such as 4XX, or parse a picture as JSON if the errors are JSON.
-        Json& responses = (*operation)["responses"];
-        const bool is_json = responses["200"]["content"].contains("application/json");
-        for (const char* status : {"400", "default"})
-          responses[status] = reference(is_json ? "responses/Refused" : "responses/FileRefused");
-      }
+    Json& schemas = document_["components"]["schemas"];
+    std::set<std::string> names;
+    for (auto schema = schemas.begin(); schema != schemas.end(); ++schema) names.insert(schema.key());
+    Json sorted;
+    for (const std::string& name : names) sorted[name] = std::move(schemas[name]);
+    schemas = std::move(sorted);
     return text_of(document_, 1);
   }
 
  private:
-  void enter(const Scope& scope) { tag_ = capitalized(split(scope.path, '/')[1]); }
+  Json content_of(const Payload& payload) {
+    Json content;
+    for (const std::string_view type : split(payload.media_types, ',')) {
+      Json& schema = content[std::string(type)]["schema"];
+      if (payload.shape) {
+        schema = schema_of(*payload.shape);
+      } else if (!payload.schema.empty()) {
+        schema = reference(std::string("schemas/").append(payload.schema));
+      } else {
+        schema["type"] = "string";
+        if (!type.starts_with("text/")) schema["format"] = "binary";
+      }
+    }
+    return content;
+  }
 
-  Json begin(std::string_view path, std::string_view summary, const Json& reply) const {
-    Json about{{"tags", Json::array({tag_})}, {"summary", summary}};
-    for (const auto segment : split(path, '/'))
-      if (segment.starts_with('{'))
-        about["parameters"].push_back({{"name", segment.substr(1, segment.size() - 2)},
-                                       {"in", "path"},
-                                       {"required", true},
-                                       {"schema", {{"type", "string"}}}});
-    about["responses"]["200"] = {{"description", "Success"}, {"content", holding(reply)}};
-    return about;
+  Json responses_of(const Route& route) {
+    Json responses;
+    responses["200"]["description"] = "Success";
+    responses["200"]["content"] = content_of(route.logs_in() ? json_body("LoggedIn") : route.reply);
+    // Some generators cannot read a range such as 4XX, or parse a picture as JSON if the errors are JSON.
+    for (const char* status : {"400", "default"})
+      responses[status] = reference(route.reply.media_types == kJson ? "responses/Refused" : "responses/FileRefused");
+    return responses;
+  }
+
+  Json request_body_of(const Route& route) {
+    Json body;
+    if (route.request.shape)
+      body["content"][std::string(kJson)]["schema"] = object_of(accepted_fields(route));
+    else
+      body["content"] = content_of(route.request);
+    if (route.request.media_types == kAnyFile.media_types) body["required"] = true;
+    return body;
+  }
+
+  Json parameters_of(const Route& route) {
+    Json all = Json::array();
+    for (const std::string_view segment : split(route.path, '/')) {
+      if (!segment.starts_with('{')) continue;
+      const std::string_view name = segment.substr(1, segment.size() - 2);
+      const auto declared = std::ranges::find(route.parameters, name, &Parameter::name);
+      all.push_back(parameter_json(declared == route.parameters.end() ? Parameter{name} : *declared, true));
+    }
+    for (const Parameter& parameter : route.parameters)
+      if (!route.is_in_path(parameter.name)) all.push_back(parameter_json(parameter, false));
+    if (route.row && route.row->route.manner == requests::Manner::command)
+      all.push_back(reference("parameters/Request"));
+    if (route.logs_in()) all.push_back(reference("parameters/Token"));
+    if (route.method != "GET" || !route.request.shape) return all;
+    for (const Shape& part : accepted_fields(route).parts) {
+      Json& parameter = all.emplace_back(parameter_json({part.field}, false));
+      parameter["explode"] = false;
+      parameter["schema"] = schema_of(part);
+    }
+    return all;
   }
 
   Json object_of(const Shape& record) {
     Json properties = Json::object();
     for (const Shape& part : record.parts) properties[std::string(part.field)] = schema_of(part);
+    for (const FieldNote& note : record.notes) properties.at(std::string(note.field))["description"] = note.text;
     return {{"type", "object"}, {"properties", properties}};
   }
 
@@ -164,14 +200,14 @@ class OpenApi {
 
 std::string openapi_document(const std::string& base_path) {
   OpenApi api(base_path);
-  for (const Shape& of_boards : {shape_of(sale::SaleView{}), shape_of(chat::Line{})}) api.schema_of(of_boards);
-  for (const Operation& operation : operations()) api.add(operation);
-  api.add_schema(kLedgerScope, shape_of(ledger::Statement{}));
-  api.add_schema(kLedgerScope, shape_of(ledger::RoyaltyScale{}));
-  // These come last, so that the schemas above keep their names.
-  for (const Operation& operation : office_operations()) api.add(operation);
-  for (const OfficeTask& task : office_tasks()) api.add(task);
-  for (const Scope& scope : kScopes) api.add_sessions(scope);
+  // If types share a name, the first one keeps it, and generated clients depend on that. So the owners of the shared
+  // names come first, and the requests of the newest feature level come last.
+  for (const auto shape : {default_shape<sale::SaleView>, default_shape<sale::Done>, default_shape<sale::Payment>,
+                           default_shape<chat::Line>, default_shape<products::Delivery>})
+    api.schema_of(shape());
+  for (const bool newest : {false, true})
+    for (const Route& route : all_routes())
+      if (!route.summary.empty() && newest == (route.row && route.row->since == kLevel)) api.add(route);
   return api.finish();
 }
 

@@ -1,4 +1,4 @@
-// The OpenAPI document: what openapi.base.json says, and the operations with their shapes.
+// The OpenAPI document. It describes all_routes(). openapi.base.json adds the schemas that have no C++ type.
 #pragma once
 
 #include <string>

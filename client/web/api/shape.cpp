@@ -55,9 +55,7 @@ bool has_initial_value(const Shape& part, const Json& record) {
 }
 
 Result<void> write_record(const Shape& shape, const Json& json, wire::Writer& out) {
-  const auto is_field = [&](const auto& given) {
-    return std::ranges::count(shape.parts, given.key(), &Shape::field) > 0;
-  };
+  const auto is_field = [&](const auto& given) { return shape.has_field(given.key()); };
   const auto given = json.items();
   if (!json.is_null() && !(json.is_object() && std::all_of(given.begin(), given.end(), is_field))) {
     std::vector<std::string> fields;
@@ -87,6 +85,8 @@ bool is_binary(std::string_view record, std::string_view field) {
 }
 
 }  // namespace
+
+bool Shape::has_field(std::string_view name) const { return std::ranges::count(parts, name, &Shape::field) > 0; }
 
 Shape shape_from(const cli::Schema& schema, std::string_view field, std::string_view owner) {
   using enum cli::FieldType;
@@ -201,6 +201,10 @@ Json read_as(const Shape& shape, std::optional<wire::Value> value) {
       break;
   }
   return json;
+}
+
+std::string json_from(const Shape& shape, const Bytes& encoded) {
+  return text_of(read_as(shape, wire::Document::parse(encoded, wire::kAtRest)->root()));
 }
 
 }  // namespace gavel::web

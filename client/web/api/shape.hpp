@@ -27,6 +27,12 @@ enum class Form : std::uint8_t {
   wrapper  ///< a record of one field, which stands for it
 };
 
+/// Describes a field in the OpenAPI document. A record lists its notes in `static constexpr FieldNote kNotes[]`.
+struct FieldNote {
+  std::string_view field;
+  std::string_view text;
+};
+
 struct Shape {
   Form form = Form::text;
   std::string_view field = {};  ///< in the record around it
@@ -39,6 +45,9 @@ struct Shape {
   std::string_view initial_text = {};
   /// How many fields at the end of a record the previous feature level does not have.
   std::size_t new_parts = 0;
+  std::span<const FieldNote> notes = {};
+
+  bool has_field(std::string_view name) const;
 
   static constexpr std::int64_t kMaxExact = (std::int64_t{1} << 53) - 1;
 };
@@ -51,6 +60,7 @@ template <class T>
 void set_initial(const T& value, Shape& shape) {
   constexpr cli::FieldType kType = cli::kSchema<T>.type;
   if constexpr (wire::Grown<T>) shape.new_parts = T::fields_at(kLevel) - T::fields_at(kLevel - 1);
+  if constexpr (requires { T::kNotes[0].text; }) shape.notes = T::kNotes;
   if constexpr (kType == cli::FieldType::record)
     value.visit_fields([next = shape.parts.data()](const auto&... part) mutable {
       static_cast<void>(next);
@@ -69,6 +79,12 @@ Shape shape_of(const T& initial, std::string_view field = {}) {
   return shape;
 }
 
+template <class T>
+const Shape& default_shape() {
+  static const Shape kShape = shape_of(T{});
+  return kShape;
+}
+
 /// Error: names the field, and what it takes. What is absent has its initial value.
 Result<void> write_as(const Shape& shape, const Json& json, wire::Writer& out);
 /// A parameter in an address, as the JSON that it stands for.
@@ -76,11 +92,12 @@ Json from_parameter(const Shape& shape, const std::string& text);
 /// What does not fit the shape has its initial value.
 Json read_as(const Shape& shape, std::optional<wire::Value> value);
 
+/// `encoded` must be a value of this shape.
+std::string json_from(const Shape& shape, const Bytes& encoded);
+
 template <wire::Fielded T>
 std::string json_of(const T& message) {
-  static const Shape kShape = shape_of(T{});
-  const Bytes bytes = wire::encode(message);
-  return text_of(read_as(kShape, wire::Document::parse(bytes, wire::kAtRest)->root()));
+  return json_from(default_shape<T>(), wire::encode(message));
 }
 
 }  // namespace gavel::web

@@ -2,7 +2,6 @@
 // for the visitor's login, so a hash alone never gives access to it.
 #include "client/documents/issued_files.hpp"
 #include "client/web/api/log_in.hpp"
-#include "client/web/api/operations.hpp"
 #include "client/web/customer/routes.hpp"
 #include "client/web/photos/store_access.hpp"
 #include "client/web/photos/workers.hpp"
@@ -18,6 +17,22 @@ constexpr std::size_t kMostPdfRequests = 64;
 /// A PDF that is not stored yet has to be rendered.
 constexpr std::size_t kWeightOfPdf = 50;
 
+struct OwnDocument {
+  std::int64_t total = 0;
+  std::int64_t paid = 0;
+  std::int64_t balance = 0;
+  ledger::Statement statement = {};
+  GAVEL_FIELDS(total, paid, balance, statement);
+  static constexpr FieldNote kNotes[]{{"balance", "What the buyer still owes, or the consignor is still owed"}};
+};
+
+struct OwnDocuments {
+  std::vector<OwnDocument> documents = {};
+  std::uint64_t next = 0;
+  GAVEL_FIELDS(documents, next);
+  static constexpr FieldNote kNotes[]{{"next", "0 on the last page"}};
+};
+
 void ask_ledger(Link& link, const Visit& visit, const Bytes& question, const Link::Found<ledger::Documents>& found) {
   if (!LogIn::of(visit->request)) return visit->answer(without_log_in());
   if (!link.has_level(ledger::AskOwnDocuments::kSince)) return visit->answer(needs_upgrade("this request"));
@@ -27,7 +42,7 @@ void ask_ledger(Link& link, const Visit& visit, const Bytes& question, const Lin
     const auto refused = answer_in<ledger::Refused, ledger::Answer>(outcome);
     found(tl::unexpected(refused ? refusal(404, "not_found", refused->message) : refusal_for(outcome)));
   };
-  link.find_standing(std::string(kLedgerScope.standing), false,
+  link.find_standing(requests::Group::ledger, false,
                      or_refuse(visit, [&link, visit, question, answered](GroupId group) {
                        Reader{&link, group, {}, visitor_of(visit->request)}.ask(question, answered);
                      }));
@@ -42,17 +57,11 @@ void serve_list(Link& link, const Visit& visit) {
   }
   ask_ledger(link, visit, wire::encode_as<ledger::Question>(question),
              or_refuse(visit, [visit](const ledger::Documents& page) {
-               Json json;
-               Json& documents = json["documents"] = Json::array();
-               for (const ledger::DocumentView& view : page.documents) {
-                 Json& one = documents.emplace_back();
-                 one["total"] = ledger::total_of(view.statement.document);
-                 one["paid"] = ledger::paid_of(view.statement);
-                 one["balance"] = ledger::balance_of(view.statement);
-                 one["statement"] = Json::parse(json_of(view.statement));
-               }
-               json["next"] = page.next;
-               visit->answer(json_response(text_of(json)));
+               OwnDocuments own{.next = page.next};
+               for (const ledger::DocumentView& view : page.documents)
+                 own.documents.push_back({ledger::total_of(view.statement.document), ledger::paid_of(view.statement),
+                                          ledger::balance_of(view.statement), view.statement});
+               visit->answer(json_response(json_of(own)));
              }));
 }
 
@@ -89,6 +98,12 @@ class PdfFiles {
   Workers workers_;
 };
 
+void serve_pdf(const Call& call) {
+  auto& files = call.services.state<PdfFiles>(call.services.loop, call.services.settings);
+  find_document(call.link(), call.visit, call.named.at("number"),
+                [&files, visit = call.visit](const ledger::DocumentView& view) { files.serve(view, visit); });
+}
+
 }  // namespace
 
 void find_document(Link& link, const Visit& visit, const std::string& number,
@@ -106,16 +121,23 @@ void find_document(Link& link, const Visit& visit, const std::string& number,
                }));
 }
 
-void add_document_routes(Routes& routes, Loop& loop, Link& link, const cli::Settings& settings) {
-  routes.push_back({"GET", "/api/ledger/documents",
-                    [&link](const Fields&, const Visit& visit) { serve_list(link, visit); }, kWeightOfBoard});
-  routes.push_back(
-      {"GET", "/api/ledger/documents/{number}/pdf",
-       [&link, files = std::make_shared<PdfFiles>(loop, settings)](const Fields& named, const Visit& visit) {
-         find_document(link, visit, named.at("number"),
-                       [files, visit](const ledger::DocumentView& view) { files->serve(view, visit); });
-       },
-       kWeightOfPdf});
+void add_document_routes(Routes& routes) {
+  static constexpr Parameter kAfter[]{{"after", kIntegerSchema, "The `next` of the previous page"}};
+  routes.push_back({.method = "GET",
+                    .path = "/api/ledger/documents",
+                    .access = Access::login,
+                    .summary = "List your invoices, credit notes and settlements",
+                    .handle = [](const Call& call) { serve_list(call.link(), call.visit); },
+                    .reply = json_body<OwnDocuments>(),
+                    .parameters = kAfter,
+                    .weight = kWeightOfBoard});
+  routes.push_back({.method = "GET",
+                    .path = "/api/ledger/documents/{number}/pdf",
+                    .access = Access::login,
+                    .summary = "Get one of your documents as a PDF; admins can get any",
+                    .handle = serve_pdf,
+                    .reply = {"application/pdf"},
+                    .weight = kWeightOfPdf});
 }
 
 }  // namespace gavel::web

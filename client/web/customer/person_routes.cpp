@@ -28,7 +28,7 @@ void send_registration_rules(Link& link, const Visit& visit, const customers::Re
 
 void serve_registration_rules(Link& link, const Visit& visit) {
   if (!link.has_level(customers::AskRegistrationRules::kSince)) return send_registration_rules(link, visit, {});
-  link.find_standing(std::string(kAccountScope.standing), false, [&link, visit](const auto& group) {
+  link.find_standing(requests::Group::customers, false, [&link, visit](const auto& group) {
     if (!group)
       return group.error().status == 404 ? send_registration_rules(link, visit, {}) : visit->answer(group.error());
     link.look(*group, wire::encode_as<customers::Question>(customers::AskRegistrationRules{}), Reader::kFresh,
@@ -51,30 +51,50 @@ Response new_totp(const std::string& issuer, const std::string& account) {
   return json_response(text_of(json));
 }
 
+void serve_new_totp(const Call& call) {
+  find_session(call.link(), call.visit->request, or_refuse(call.visit, [call](const customers::SessionNow& session) {
+                 call.visit->answer(new_totp(call.services.profile.profile().name, session.account));
+               }));
+}
+
 /// RFC 8058: a mail provider posts a fixed form to the address in the List-Unsubscribe header.
 void unsubscribe_with_one_click(Link& link, const Visit& visit) {
   Request& request = visit->request;
   request.body = text_of({{"token", request.query["token"]}});
   request.query.clear();
-  carry_out(link, *std::ranges::find(operations(), mail::Unsubscribe::kKind, &Operation::kind), {}, visit);
+  const auto unsubscribes = [](const Route& route) { return route.row && route.row->kind == mail::Unsubscribe::kKind; };
+  carry_out(link, *std::ranges::find_if(all_routes(), unsubscribes), {}, visit);
 }
 
 }  // namespace
 
-void add_person_routes(Routes& routes, Link& link, ProfileCache& profile) {
-  routes.push_back({"GET", "/api/registration",
-                    [&link](const Fields&, const Visit& visit) { serve_registration_rules(link, visit); }});
-  routes.push_back({"GET", "/api/account/totp/new",
-                    [&link, &profile](const Fields&, const Visit& visit) {
-                      find_session(link, visit->request,
-                                   or_refuse(visit, [&profile, visit](const customers::SessionNow& session) {
-                                     visit->answer(new_totp(profile.profile().name, session.account));
-                                   }));
-                    },
-                    kWeightOfBoard});
-  routes.push_back({"POST", "/unsubscribe",
-                    [&link](const Fields&, const Visit& visit) { unsubscribe_with_one_click(link, visit); },
-                    kWeightOfBoard});
+void add_person_routes(Routes& routes) {
+  static constexpr Parameter kToken[]{{.name = "token", .required = true}};
+  routes.push_back({.method = "GET",
+                    .path = "/api/registration",
+                    .access = Access::anyone,
+                    .summary = "Get what a bidder needs before registering for a sale",
+                    .handle = [](const Call& call) { serve_registration_rules(call.link(), call.visit); },
+                    .reply = json_body("RegistrationRules"),
+                    .tag = "Person"});
+  routes.push_back({.method = "GET",
+                    .path = "/api/account/totp/new",
+                    .access = Access::login,
+                    .summary = "Generate the secrets for /api/account/totp/enable; nothing is stored",
+                    .handle = serve_new_totp,
+                    .reply = json_body("NewTotp"),
+                    .weight = kWeightOfBoard});
+  routes.push_back({.method = "POST",
+                    .path = "/unsubscribe",
+                    .access = Access::anyone,
+                    .summary = "Turn off one kind of e-mail, as RFC 8058 specifies",
+                    .handle = [](const Call& call) { unsubscribe_with_one_click(call.link(), call.visit); },
+                    .request = {"application/x-www-form-urlencoded", nullptr, "OneClickForm"},
+                    .reply = json_body<mail::MailPreferences>(),
+                    .parameters = kToken,
+                    .weight = kWeightOfBoard,
+                    .tag = "Person",
+                    .operation_id = "unsubscribeWithOneClick"});
 }
 
 }  // namespace gavel::web

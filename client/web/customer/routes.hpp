@@ -10,14 +10,12 @@ struct DocumentView;
 
 namespace gavel::web {
 
-class ProfileCache;
-
 /// The registration rules, the secrets for a new second factor, and one-click unsubscribe.
-void add_person_routes(Routes& routes, Link& link, ProfileCache& profile);
+void add_person_routes(Routes& routes);
 /// The total that a bid would cost, and the rates that it comes from.
-void add_total_routes(Routes& routes, Link& link);
-/// A buyer's invoices and a consignor's settlements. `settings` are those of the worker threads' connections.
-void add_document_routes(Routes& routes, Loop& loop, Link& link, const cli::Settings& settings);
+void add_total_routes(Routes& routes);
+/// A buyer's invoices and a consignor's settlements.
+void add_document_routes(Routes& routes);
 
 /// Finds one of the visitor's own documents, or any document for an admin. If there is none, it responds itself.
 void find_document(Link& link, const Visit& visit, const std::string& number,

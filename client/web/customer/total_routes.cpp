@@ -1,5 +1,4 @@
 // What a buyer pays for a lot, under the lot's own premium and tax treatment.
-#include "client/web/api/operations.hpp"
 #include "client/web/customer/routes.hpp"
 #include "client/web/reader.hpp"
 #include "common/ledger/lines.hpp"
@@ -8,6 +7,41 @@
 
 namespace gavel::web {
 namespace {
+
+struct Total {
+  sale::Amount hammer = 0;
+  sale::Amount premium = 0;
+  sale::Amount tax = 0;
+  sale::Amount royalty = 0;
+  sale::Amount total = 0;
+  std::string currency = {};
+  sale::Rate tax_rate = 0;
+  sale::Taxed taxed = {};
+  GAVEL_FIELDS(hammer, premium, tax, royalty, total, currency, tax_rate, taxed);
+  static constexpr FieldNote kNotes[]{{"royalty", "The artist's resale right"},
+                                      {"tax_rate", "On the premium, in thousandths of a percent"}};
+};
+
+struct LotRates {
+  sale::Rate hammer_rate = 0;
+  sale::Rate premium_rate = 0;
+  std::uint8_t hammer_tenths = 0;
+  std::uint8_t premium_tenths = 0;
+  bool included = false;
+  bool gross_premium = false;
+  bool is_single_rate = false;
+  std::string wording = {};
+  ledger::RoyaltyScale royalty = {};
+  GAVEL_FIELDS(hammer_rate, premium_rate, hammer_tenths, premium_tenths, included, gross_premium, is_single_rate,
+               wording, royalty);
+  static constexpr FieldNote kNotes[]{{"hammer_rate", "Thousandths of a percent"},
+                                      {"premium_rate", "Thousandths of a percent"},
+                                      {"hammer_tenths", "The fourth decimal of hammer_rate"},
+                                      {"premium_tenths", "The fourth decimal of premium_rate"},
+                                      {"included", "An invoice includes the tax in its amounts and does not show it"},
+                                      {"gross_premium", "The quoted premium already contains its tax"},
+                                      {"is_single_rate", "The sale's tax rate applies"}};
+};
 
 struct PricedLot {
   sale::LotTerms lot;
@@ -18,8 +52,7 @@ using Priced = std::function<void(const PricedLot&)>;
 
 void add_tax_table(Link& link, const Visit& visit, PricedLot priced, const Priced& go_on) {
   if (!ledger::needs_tax_table(priced.lot, priced.terms)) return go_on(priced);
-  link.find_standing(std::string(kLedgerScope.standing), false,
-                     or_refuse(visit, [&link, visit, priced, go_on](GroupId group) {
+  link.find_standing(requests::Group::ledger, false, or_refuse(visit, [&link, visit, priced, go_on](GroupId group) {
                        link.look(group, wire::encode_as<ledger::OfficeQuestion>(ledger::AskTaxTable{}), 1s,
                                  [visit, priced, go_on](const client::Outcome& outcome) {
                                    auto now = answer_in<ledger::TaxTableNow, ledger::OfficeAnswer>(outcome);
@@ -46,16 +79,16 @@ Response total_for(sale::Amount hammer, const PricedLot& priced) {
   if (!line) return refusal(409, "refused", line.error().message);
   const bool pays_royalty = priced.lot.billing.resale_right == sale::ResaleRight::buyer;
   const sale::Amount royalty = pays_royalty ? ledger::royalty_on(hammer, priced.table.royalty) : 0;
-  Json json;
-  json["hammer"] = line->amount - royalty;
-  json["premium"] = line->premium;
-  json["tax"] = line->tax();
-  json["royalty"] = royalty;
-  json["total"] = line->total();
-  json["currency"] = priced.terms.limit.currency.code();
-  json["tax_rate"] = line->treatment.included ? 0 : line->treatment.premium_rate;
-  json["taxed"] = words_for(line->treatment.hammer_rate > 0 ? sale::Taxed::both : sale::Taxed::premium);
-  return json_response(text_of(json));
+  Total reply;
+  reply.hammer = line->amount - royalty;
+  reply.premium = line->premium;
+  reply.tax = line->tax();
+  reply.royalty = royalty;
+  reply.total = line->total();
+  reply.currency = priced.terms.limit.currency.code();
+  reply.tax_rate = line->treatment.included ? 0 : line->treatment.premium_rate;
+  reply.taxed = line->treatment.hammer_rate > 0 ? sale::Taxed::both : sale::Taxed::premium;
+  return json_response(json_of(reply));
 }
 
 Response rates_of(const PricedLot& priced, const std::string& language) {
@@ -63,17 +96,17 @@ Response rates_of(const PricedLot& priced, const std::string& language) {
   const auto line = ledger::Pricing(priced.table, terms, {}, language)
                         .purchase(ledger::result_of(priced.lot, sale::State::sold, 0, 0, {}));
   if (!line) return refusal(409, "refused", line.error().message);
-  Json json;
-  json["hammer_rate"] = line->treatment.hammer_rate;
-  json["premium_rate"] = line->treatment.premium_rate;
-  json["hammer_tenths"] = line->treatment.hammer_tenths;
-  json["premium_tenths"] = line->treatment.premium_tenths;
-  json["included"] = line->treatment.included;
-  json["gross_premium"] = line->treatment.gross_premium;
-  json["is_single_rate"] = line->treatment.name.empty();
-  json["wording"] = line->treatment.wording;
-  json["royalty"] = Json::parse(json_of(priced.table.royalty));
-  return json_response(text_of(json));
+  LotRates reply;
+  reply.hammer_rate = line->treatment.hammer_rate;
+  reply.premium_rate = line->treatment.premium_rate;
+  reply.hammer_tenths = line->treatment.hammer_tenths;
+  reply.premium_tenths = line->treatment.premium_tenths;
+  reply.included = line->treatment.included;
+  reply.gross_premium = line->treatment.gross_premium;
+  reply.is_single_rate = line->treatment.name.empty();
+  reply.wording = line->treatment.wording;
+  reply.royalty = priced.table.royalty;
+  return json_response(json_of(reply));
 }
 
 void serve_total(Link& link, const Fields& named, const Visit& visit) {
@@ -95,11 +128,23 @@ void serve_rates(Link& link, const Fields& named, const Visit& visit) {
 
 }  // namespace
 
-void add_total_routes(Routes& routes, Link& link) {
-  routes.push_back({"GET", "/api/sales/{sale}/lots/{lot}/total",
-                    [&link](const Fields& named, const Visit& visit) { serve_total(link, named, visit); }});
-  routes.push_back({"GET", "/api/sales/{sale}/lots/{lot}/rates",
-                    [&link](const Fields& named, const Visit& visit) { serve_rates(link, named, visit); }});
+void add_total_routes(Routes& routes) {
+  static constexpr Parameter kAmount[]{{.name = "amount", .schema = kIntegerSchema, .required = true}};
+  static constexpr Parameter kLanguage[]{{"language", kStringSchema, "The language of `wording`"}};
+  routes.push_back({.method = "GET",
+                    .path = "/api/sales/{sale}/lots/{lot}/total",
+                    .access = Access::anyone,
+                    .summary = "Calculate the premium and tax on a hammer price",
+                    .handle = [](const Call& call) { serve_total(call.link(), call.named, call.visit); },
+                    .reply = json_body<Total>(),
+                    .parameters = kAmount});
+  routes.push_back({.method = "GET",
+                    .path = "/api/sales/{sale}/lots/{lot}/rates",
+                    .access = Access::anyone,
+                    .summary = "Get the tax rates of a lot for a buyer without a tax status",
+                    .handle = [](const Call& call) { serve_rates(call.link(), call.named, call.visit); },
+                    .reply = json_body<LotRates>(),
+                    .parameters = kLanguage});
 }
 
 }  // namespace gavel::web

@@ -156,7 +156,7 @@ void SaleFeed::refresh() {
   put("visitors", {}, std::to_string(watchers()));
   check();
   if (is_draft()) return;
-  link_.find_standing("likes", false, [this, weak = weak_from_this()](const auto& group) {
+  link_.find_standing(requests::Group::likes, false, [this, weak = weak_from_this()](const auto& group) {
     if (group && !weak.expired()) read_likes(*group, reader_.sale + '/');
   });
 }

@@ -21,10 +21,9 @@ NodeCount count_nodes(TaskCall& call, const NoFields& /*none*/) {
 
 }  // namespace
 
-void add_cluster_tasks(OfficeTasks& tasks) {
-  using enum TaskRole;
-  tasks.insert(tasks.end(), {json_task("GET", "/api/settings/nodes", clerk,
-                                       "Count the cluster's nodes, and those that are up", count_nodes)});
+void add_cluster_tasks(Routes& routes) {
+  routes.push_back(task<count_nodes>("GET", "/api/settings/nodes", Access::clerk,
+                                     "Count the cluster's nodes, and those that are up"));
 }
 
 }  // namespace gavel::web

@@ -41,11 +41,9 @@ SaleChanged publish_draft(TaskCall& call, const NoFields& /*none*/) {
 
 }  // namespace
 
-void add_draft_tasks(OfficeTasks& tasks) {
-  using enum TaskRole;
-  tasks.insert(tasks.end(),
-               {json_task("POST", "/api/sales", admin, "Create a draft sale, or copy a sale", add_draft),
-                json_task("POST", "/api/sales/{sale}/publish", admin, "Make a draft public", publish_draft)});
+void add_draft_tasks(Routes& routes) {
+  routes.push_back(task<add_draft>("POST", "/api/sales", Access::admin, "Create a draft sale, or copy a sale"));
+  routes.push_back(task<publish_draft>("POST", "/api/sales/{sale}/publish", Access::admin, "Make a draft public"));
 }
 
 }  // namespace gavel::web

@@ -31,7 +31,7 @@ Bytes as_workbook(const office::Parts<office::Book>& book, Currency currency) {
   return *std::move(bytes);
 }
 
-Response export_file(TaskCall& call) {
+Response export_file(TaskCall& call, const NoFields& /*none*/) {
   const std::string& file = call.named.at("file");
   const std::string name = file.substr(0, file.rfind('.'));
   const std::string format = file.substr(name.size());
@@ -74,13 +74,13 @@ LotLabels lot_labels(TaskCall& call, const NoFields& /*none*/) {
 
 }  // namespace
 
-void add_export_tasks(OfficeTasks& tasks) {
-  tasks.push_back({"GET", "/api/sales/{sale}/exports/{file}", TaskRole::admin,
-                   "Export auctioneer, bidders, bids, catalogue, invoices, journal, liveauctioneers, payments, pickup, "
-                   "receipts, reminders, results, settlements or the-saleroom, with the ending .csv, .xlsx or .pdf",
-                   shape_of(NoFields{}), std::nullopt, export_file});
-  tasks.push_back(json_task("GET", "/api/sales/{sale}/labels", TaskRole::clerk,
-                            "Get a label with a QR code for each lot", lot_labels));
+void add_export_tasks(Routes& routes) {
+  routes.push_back(task<export_file>(
+      "GET", "/api/sales/{sale}/exports/{file}", Access::admin,
+      "Export auctioneer, bidders, bids, catalogue, invoices, journal, liveauctioneers, payments, pickup, "
+      "receipts, reminders, results, settlements or the-saleroom, with the ending .csv, .xlsx or .pdf"));
+  routes.push_back(
+      task<lot_labels>("GET", "/api/sales/{sale}/labels", Access::clerk, "Get a label with a QR code for each lot"));
 }
 
 }  // namespace gavel::web

@@ -179,15 +179,14 @@ IgnoredTaxValues list_ignored_tax_values(TaskCall& call, const NoFields& /*reque
 
 }  // namespace
 
-void add_import_tasks(OfficeTasks& tasks) {
-  tasks.push_back(json_task("POST", "/api/sales/{sale}/import", TaskRole::admin,
-                            "Preview an import of lots from a spreadsheet in base64, or `commit` it", import_lots));
-  tasks.push_back(json_task("POST", "/api/people/import", TaskRole::clerk,
-                            "Preview an import of people from a spreadsheet in base64, or `commit` it",
-                            import_persons));
-  tasks.push_back(json_task("GET", "/api/people/invalid-tax", TaskRole::clerk,
-                            "List the VAT numbers and tax exemptions that are only a word for none",
-                            list_ignored_tax_values));
+void add_import_tasks(Routes& routes) {
+  routes.push_back(task<import_lots>("POST", "/api/sales/{sale}/import", Access::admin,
+                                     "Preview an import of lots from a spreadsheet in base64, or `commit` it"));
+  routes.push_back(task<import_persons>("POST", "/api/people/import", Access::clerk,
+                                        "Preview an import of people from a spreadsheet in base64, or `commit` it"));
+  routes.push_back(
+      task<list_ignored_tax_values>("GET", "/api/people/invalid-tax", Access::clerk,
+                                    "List the VAT numbers and tax exemptions that are only a word for none"));
 }
 
 }  // namespace gavel::web

@@ -101,24 +101,23 @@ ledger::TaxTable tax_example(TaskCall& call, const NoFields& /*none*/) {
 
 }  // namespace
 
-void add_ledger_tasks(OfficeTasks& tasks) {
-  using enum TaskRole;
-  tasks.insert(tasks.end(),
-               {json_task("POST", "/api/sales/{sale}/bill", admin, "Issue the invoices and credit notes that are due",
-                          bill_sale),
-                json_task("POST", "/api/sales/{sale}/settle", admin, "Issue the settlements that are due", settle_sale),
-                json_task("GET", "/api/sales/{sale}/documents", admin,
-                          "List a sale's invoices, credit notes and settlements", documents_of_sale),
-                json_task("POST", "/api/ledger/shop/settle", admin, "Settle what the shop has sold for others",
-                          settle_shop_sales),
-                json_task("GET", "/api/ledger/shop/proceeds", admin, "List the shop's sales that are not settled yet",
-                          open_shop_proceeds),
-                json_task("GET", "/api/ledger/shop/documents", admin,
-                          "List the shop's invoices, credit notes and settlements", documents_of_shop),
-                json_task("GET", "/api/people/{person}/documents", admin, "List a person's invoices and settlements",
-                          documents_of_person),
-                json_task("GET", "/api/ledger/tax-examples/{country}", admin,
-                          "Get the example tax table for de, uk or us", tax_example)});
+void add_ledger_tasks(Routes& routes) {
+  routes.push_back(task<bill_sale>("POST", "/api/sales/{sale}/bill", Access::admin,
+                                   "Issue the invoices and credit notes that are due"));
+  routes.push_back(
+      task<settle_sale>("POST", "/api/sales/{sale}/settle", Access::admin, "Issue the settlements that are due"));
+  routes.push_back(task<documents_of_sale>("GET", "/api/sales/{sale}/documents", Access::admin,
+                                           "List a sale's invoices, credit notes and settlements"));
+  routes.push_back(task<settle_shop_sales>("POST", "/api/ledger/shop/settle", Access::admin,
+                                           "Settle what the shop has sold for others"));
+  routes.push_back(task<open_shop_proceeds>("GET", "/api/ledger/shop/proceeds", Access::admin,
+                                            "List the shop's sales that are not settled yet"));
+  routes.push_back(task<documents_of_shop>("GET", "/api/ledger/shop/documents", Access::admin,
+                                           "List the shop's invoices, credit notes and settlements"));
+  routes.push_back(task<documents_of_person>("GET", "/api/people/{person}/documents", Access::admin,
+                                             "List a person's invoices and settlements"));
+  routes.push_back(task<tax_example>("GET", "/api/ledger/tax-examples/{country}", Access::admin,
+                                     "Get the example tax table for de, uk or us"));
 }
 
 }  // namespace gavel::web

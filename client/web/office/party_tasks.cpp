@@ -76,17 +76,15 @@ LikelyDuplicates find_duplicates(TaskCall& call, const NoFields& /*none*/) {
 
 }  // namespace
 
-void add_party_tasks(OfficeTasks& tasks) {
-  using enum TaskRole;
-  tasks.insert(tasks.end(),
-               {json_task("GET", "/api/sales/{sale}/parties/review", admin,
-                          "List unmatched sellers, and bidders and sellers whose identity is in doubt", review_sale),
-                json_task("POST", "/api/sales/{sale}/parties/match", admin, "Match a sale's sellers to people",
-                          match_sale_sellers),
-                json_task("POST", "/api/sales/{sale}/parties/confirm", admin, "Confirm who a paddle or a seller is",
-                          confirm_choice),
-                json_task("GET", "/api/people/duplicates", clerk, "List records that are probably the same person",
-                          find_duplicates)});
+void add_party_tasks(Routes& routes) {
+  routes.push_back(task<review_sale>("GET", "/api/sales/{sale}/parties/review", Access::admin,
+                                     "List unmatched sellers, and bidders and sellers whose identity is in doubt"));
+  routes.push_back(task<match_sale_sellers>("POST", "/api/sales/{sale}/parties/match", Access::admin,
+                                            "Match a sale's sellers to people"));
+  routes.push_back(task<confirm_choice>("POST", "/api/sales/{sale}/parties/confirm", Access::admin,
+                                        "Confirm who a paddle or a seller is"));
+  routes.push_back(task<find_duplicates>("GET", "/api/people/duplicates", Access::clerk,
+                                         "List records that are probably the same person"));
 }
 
 }  // namespace gavel::web

@@ -80,20 +80,19 @@ MatchedPhotos match_photos(TaskCall& call, const PhotoNames& files) {
 
 }  // namespace
 
-void add_sale_tasks(OfficeTasks& tasks) {
-  using enum TaskRole;
-  tasks.insert(
-      tasks.end(),
-      {json_task("POST", "/api/sales/{sale}/lots/{lot}/shop", admin, "List an unsold lot in the shop", move_to_shop),
-       json_task("POST", "/api/sales/{sale}/lots/{lot}/move", admin, "Move an unsold lot to another sale",
-                 move_to_sale),
-       json_task("POST", "/api/sales/{sale}/lots/{lot}/recall", admin,
-                 "Bring a lot back from another sale or from the shop", recall_moved_lot),
-       json_task("GET", "/api/sales/{sale}/moves", admin, "List the lots that have left a sale", moves_of_sale),
-       json_task("POST", "/api/sales/{sale}/paddles", clerk, "Register a person, or change their paddle or limit",
-                 assign_paddle),
-       json_task("POST", "/api/sales/{sale}/photo-names", admin, "Match the names of picture files to lots",
-                 match_photos)});
+void add_sale_tasks(Routes& routes) {
+  routes.push_back(
+      task<move_to_shop>("POST", "/api/sales/{sale}/lots/{lot}/shop", Access::admin, "List an unsold lot in the shop"));
+  routes.push_back(task<move_to_sale>("POST", "/api/sales/{sale}/lots/{lot}/move", Access::admin,
+                                      "Move an unsold lot to another sale"));
+  routes.push_back(task<recall_moved_lot>("POST", "/api/sales/{sale}/lots/{lot}/recall", Access::admin,
+                                          "Bring a lot back from another sale or from the shop"));
+  routes.push_back(
+      task<moves_of_sale>("GET", "/api/sales/{sale}/moves", Access::admin, "List the lots that have left a sale"));
+  routes.push_back(task<assign_paddle>("POST", "/api/sales/{sale}/paddles", Access::clerk,
+                                       "Register a person, or change their paddle or limit"));
+  routes.push_back(task<match_photos>("POST", "/api/sales/{sale}/photo-names", Access::admin,
+                                      "Match the names of picture files to lots"));
 }
 
 }  // namespace gavel::web

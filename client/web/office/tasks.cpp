@@ -7,6 +7,7 @@
 #include "client/web/photos/store_access.hpp"
 #include "client/web/photos/workers.hpp"
 #include "client/web/reader.hpp"
+#include "common/base/check.hpp"
 
 namespace gavel::web {
 namespace {
@@ -22,9 +23,11 @@ constexpr std::size_t kMaxSpreadsheetBody = std::size_t{32} << 20U;
 constexpr std::ptrdiff_t kMostKeys = 20'000;
 
 struct PendingTask {
-  const OfficeTask& task;
+  const Route& route;
+  Response (*run)(TaskCall&);
   Seat seat;
   Fields named;
+  Fields query;
   std::string site;
   wire::Visitor visitor;
   std::string body = {};
@@ -35,19 +38,19 @@ Response response_for(const TaskFailure& failure) {
   using enum cli::ErrorKind;
   switch (failure.kind) {
     case misused:
-      return refusal(400, "malformed", failure.what());
+      return refusal(400, "malformed", failure.what(), failure.code);
     case not_allowed:
-      return refusal(403, "forbidden", failure.what());
+      return refusal(403, "forbidden", failure.what(), failure.code);
     case not_found:
-      return refusal(404, "not_found", failure.what());
+      return refusal(404, "not_found", failure.what(), failure.code);
     case rejected:
-      return refusal(409, "refused", failure.what());
+      return refusal(409, "refused", failure.what(), failure.code);
     case unknown:
-      return refusal(504, "unknown", failure.what());
+      return refusal(504, "unknown", failure.what(), failure.code);
     case internal:
-      return refusal(500, "refused", failure.what());
+      return refusal(500, "refused", failure.what(), failure.code);
     default:
-      return refusal(503, "unavailable", failure.what());
+      return refusal(503, "unavailable", failure.what(), failure.code);
   }
 }
 
@@ -70,8 +73,14 @@ Result<void> read_body(const PendingTask& pending, TaskCall& call) {
     call.file = must(from_base64(file->get_ref<const std::string&>()));
     *file = "";
   }
+  const Shape& shape = *pending.route.request.shape;
+  if (pending.route.method == "GET" && !shape.parts.empty())
+    for (const auto& [name, value] : pending.query) {
+      const auto part = std::ranges::find(shape.parts, name, &Shape::field);
+      json[name] = part == shape.parts.end() ? Json(value) : from_parameter(*part, value);
+    }
   wire::Writer writer(call.request);
-  return write_as(pending.task.request, json, writer);
+  return write_as(shape, json, writer);
 }
 
 /// Runs on a worker thread.
@@ -85,7 +94,7 @@ Response run_task(const PendingTask& pending, const cli::Settings& settings) {
                   pending.site,
                   {pending.visitor.credential.account, {pending.visitor.credential.log_in}}};
     must(read_body(pending, call));
-    return pending.task.run(call);
+    return pending.run(call);
   } catch (const TaskFailure& failure) {
     return response_for(failure);
   } catch (const std::exception& error) {
@@ -98,27 +107,15 @@ class TaskRunner {
   TaskRunner(Loop& loop, Link& link, cli::Settings settings)
       : link_(link), settings_(std::move(settings)), workers_(loop, kTaskThreads) {}
 
-  /// Checks the role first, so that only staff can make the server read a large body or occupy a worker.
-  void begin(const OfficeTask& task, const Fields& named, const Visit& visit) {
-    find_session(
-        link_, visit->request, or_refuse(visit, [this, &task, named, visit](const customers::SessionNow& me) {
-          if (me.profile.role == shop::AccountRole::house || (me.profile.clerk && task.role == TaskRole::clerk))
-            return receive(task, named, visit);
-          visit->answer(refusal(403, "forbidden",
-                                task.role == TaskRole::clerk ? "this request needs an admin or clerk account"
-                                                             : "this request needs an admin account"));
-        }));
-  }
-
- private:
-  void receive(const OfficeTask& task, const Fields& named, const Visit& visit) {
+  void start(const Call& call, Response (*respond)(TaskCall&)) {
+    const Visit& visit = call.visit;
     const Request& request = visit->request;
     if (!link_.has_level(3)) return visit->answer(needs_upgrade("the back office"));
     if (seats_.use_count() > kMostTasks)
       return visit->answer(
           refusal(429, "busy", "the back office has too many requests in progress; retry in a moment"));
-    const auto pending = std::make_shared<PendingTask>(
-        PendingTask{task, seats_, named, request.origin() + request.base, visitor_of(request)});
+    const auto pending = std::make_shared<PendingTask>(PendingTask{
+        call.route, respond, seats_, call.named, request.query, request.origin() + request.base, visitor_of(request)});
     const auto run = [this, pending, visit] {
       visit->allow(kLongestTask);
       workers_.run([this, pending] { pending->response = run_task(*pending, settings_); },
@@ -135,6 +132,7 @@ class TaskRunner {
         [pending](std::string_view piece) { pending->body += piece; }, run);
   }
 
+ private:
   Link& link_;
   const cli::Settings settings_;
   Seat seats_ = std::make_shared<int>();
@@ -143,23 +141,22 @@ class TaskRunner {
 
 }  // namespace
 
-const OfficeTasks& office_tasks() {
-  static const OfficeTasks kAll = [] {
-    OfficeTasks tasks;
-    for (const auto add : {add_draft_tasks, add_sale_tasks, add_party_tasks, add_ledger_tasks, add_cluster_tasks,
-                           add_import_tasks, add_export_tasks})
-      add(tasks);
-    return tasks;
-  }();
-  return kAll;
+void start_task(const Call& call, Response (*run)(TaskCall&)) {
+  Services& services = call.services;
+  services.state<TaskRunner>(services.loop, call.link(), services.settings).start(call, run);
 }
 
-void add_office_routes(Routes& routes, Loop& loop, Link& link, const cli::Settings& settings) {
-  const auto runner = std::make_shared<TaskRunner>(loop, link, settings);
-  for (const OfficeTask& task : office_tasks())
-    routes.push_back({task.method, std::string(task.path),
-                      [runner, &task](const Fields& named, const Visit& visit) { runner->begin(task, named, visit); },
-                      kWeightOfTask, std::ranges::count(task.request.parts, "file", &Shape::field) > 0});
+Route with_task_limits(Route route) {
+  GAVEL_CHECK(route.access >= Access::clerk, "only staff can make the server read a large body or occupy a worker");
+  route.weight = kWeightOfTask;
+  route.streams = route.method == "POST" && route.request.shape->has_field("file");
+  return route;
+}
+
+void add_office_routes(Routes& routes) {
+  for (const auto add : {add_draft_tasks, add_sale_tasks, add_party_tasks, add_ledger_tasks, add_cluster_tasks,
+                         add_import_tasks, add_export_tasks})
+    add(routes);
 }
 
 }  // namespace gavel::web

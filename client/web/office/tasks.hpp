@@ -17,20 +17,22 @@ namespace gavel::web {
 
 /// Ends a task. The worker catches it and responds with the error.
 struct TaskFailure : std::runtime_error {
-  TaskFailure(cli::ErrorKind its_kind, const std::string& message) : std::runtime_error(message), kind(its_kind) {}
+  TaskFailure(cli::ErrorKind its_kind, const std::string& message, std::string its_code = {})
+      : std::runtime_error(message), kind(its_kind), code(std::move(its_code)) {}
   cli::ErrorKind kind;
+  std::string code;
 };
 
 template <class T>
 T must(cli::ClusterResult<T> result) {
-  if (!result) throw TaskFailure(result.error().kind, result.error().message);
+  if (!result) throw TaskFailure(result.error().kind, result.error().message, result.error().code);
   if constexpr (!std::is_void_v<T>) return *std::move(result);
 }
 
 /// For what the visitor has sent.
 template <class T>
 T must(Result<T> result) {
-  if (!result) throw TaskFailure(cli::ErrorKind::misused, result.error().message);
+  if (!result) throw TaskFailure(cli::ErrorKind::misused, result.error().message, result.error().refusal.name);
   if constexpr (!std::is_void_v<T>) return *std::move(result);
 }
 
@@ -46,42 +48,52 @@ struct TaskCall {
   cli::SaleCalls open_sale() const { return must(cli::SaleCalls::open(cluster, named.at("sale"))); }
 };
 
-/// The request of a GET route.
+/// The request of a task that has only path parameters.
 struct NoFields {
   GAVEL_FIELDS();
 };
 
-enum class TaskRole : std::uint8_t { clerk, admin };
+/// Reads the body, and calls `run` on a worker thread.
+void start_task(const Call& call, Response (*run)(TaskCall&));
+/// Sets the limits that all tasks have.
+Route with_task_limits(Route route);
 
-struct OfficeTask {
-  std::string_view method;
-  std::string_view path;
-  TaskRole role;
-  std::string_view summary;
-  Shape request;
-  std::optional<Shape> reply;  ///< Absent if the response is a file.
-  std::function<Response(TaskCall&)> run;
+template <class Function>
+struct TaskTypes;
+template <class ItsReply, class ItsBody>
+struct TaskTypes<ItsReply (*)(TaskCall&, const ItsBody&)> {
+  using Reply = ItsReply;
+  using Body = ItsBody;
 };
-using OfficeTasks = std::vector<OfficeTask>;
 
-template <class Reply, class Body>
-OfficeTask json_task(std::string_view method, std::string_view path, TaskRole role, std::string_view summary,
-                     Reply (*run)(TaskCall&, const Body&)) {
-  return {method, path, role, summary, shape_of(Body{}), shape_of(Reply{}), [run](TaskCall& call) {
-            return json_response(json_of(run(call, must(wire::decode<Body>(call.request)))));
-          }};
+template <auto kRun>
+Response respond_with(TaskCall& call) {
+  auto reply = kRun(call, must(wire::decode<typename TaskTypes<decltype(kRun)>::Body>(call.request)));
+  if constexpr (std::same_as<decltype(reply), Response>)
+    return reply;
+  else
+    return json_response(json_of(reply));
 }
 
-void add_draft_tasks(OfficeTasks& tasks);
-void add_sale_tasks(OfficeTasks& tasks);
-void add_party_tasks(OfficeTasks& tasks);
-void add_ledger_tasks(OfficeTasks& tasks);
-void add_cluster_tasks(OfficeTasks& tasks);
-void add_import_tasks(OfficeTasks& tasks);
-void add_export_tasks(OfficeTasks& tasks);
-const OfficeTasks& office_tasks();
+/// Returns the route of a function `Reply run(TaskCall&, const Body&)`. Body is the JSON body of a POST or the query of
+/// a GET. Reply is sent as JSON, unless it is a Response with a file. `access` is clerk or admin.
+template <auto kRun>
+Route task(std::string_view method, std::string_view path, Access access, std::string_view summary) {
+  using Types = TaskTypes<decltype(kRun)>;
+  const Handler handle = [](const Call& call) { start_task(call, respond_with<kRun>); };
+  Route route{method, path, access, summary, handle, json_body<typename Types::Body>(), kAnyFile};
+  if constexpr (!std::same_as<typename Types::Reply, Response>) route.reply = json_body<typename Types::Reply>();
+  return with_task_limits(route);
+}
 
-/// `settings` are those of the worker threads' connections.
-void add_office_routes(Routes& routes, Loop& loop, Link& link, const cli::Settings& settings);
+void add_draft_tasks(Routes& routes);
+void add_sale_tasks(Routes& routes);
+void add_party_tasks(Routes& routes);
+void add_ledger_tasks(Routes& routes);
+void add_cluster_tasks(Routes& routes);
+void add_import_tasks(Routes& routes);
+void add_export_tasks(Routes& routes);
+/// Adds all of the above.
+void add_office_routes(Routes& routes);
 
 }  // namespace gavel::web

@@ -1,7 +1,7 @@
 // Serves photographs from the file store. An address names the photograph's owner, and the cache is consulted only
 // after the owner has confirmed the photograph. So a hash alone never gives access to a file.
 #include "client/web/api/json.hpp"
-#include "client/web/api/operations.hpp"
+#include "client/web/options.hpp"
 #include "client/web/photos/file_cache.hpp"
 #include "client/web/photos/photo_routes.hpp"
 #include "client/web/photos/store_access.hpp"
@@ -152,29 +152,56 @@ class Downloads {
   Workers workers_;
 };
 
+Downloads& downloads_of(const Call& call) {
+  const std::size_t cache_bytes = std::size_t{call.services.options.photo_cache} << 20U;
+  return call.services.state<Downloads>(call.services.loop, call.link(), call.services.settings, cache_bytes);
+}
+
+void serve_sale_photo(const Call& call) {
+  const auto serve = [call](const Reader& reader) { downloads_of(call).of_sale(reader, call.named, call.visit); };
+  find_sale(call.link(), call.visit, call.named.at("sale"), or_refuse(call.visit, serve));
+}
+
+void serve_item_photo(const Call& call) {
+  const auto serve = [call](GroupId shop) { downloads_of(call).of_item(shop, call.named, call.visit); };
+  call.link().find_standing(requests::Group::products, false, or_refuse(call.visit, serve));
+}
+
+void serve_logo(const Call& call) {
+  call.services.profile.when_read(
+      [call] { downloads_of(call).of_house(call.services.profile.profile().logo, call.named, call.visit); });
+}
+
 }  // namespace
 
-void add_download_routes(Routes& routes, Loop& loop, Link& link, ProfileCache& profile, const cli::Settings& settings,
-                         std::size_t cache_bytes) {
-  const auto downloads = std::make_shared<Downloads>(loop, link, settings, cache_bytes);
-  routes.push_back(
-      {"GET", "/api/sales/{sale}/photos/{hash}/{size}", [&link, downloads](const Fields& named, const Visit& visit) {
-         find_sale(link, visit, named.at("sale"), or_refuse(visit, [downloads, named, visit](const Reader& reader) {
-                     downloads->of_sale(reader, named, visit);
-                   }));
-       }});
-  routes.push_back({"GET", "/api/shop/items/{item}/photos/{hash}/{size}",
-                    [&link, downloads](const Fields& named, const Visit& visit) {
-                      link.find_standing(std::string(kShopScope.standing), false,
-                                         or_refuse(visit, [downloads, named, visit](GroupId shop) {
-                                           downloads->of_item(shop, named, visit);
-                                         }));
-                    }});
-  routes.push_back(
-      {"GET", "/api/profile/logo/{hash}/{size}", [&profile, downloads](const Fields& named, const Visit& visit) {
-         profile.when_read(
-             [&profile, downloads, named, visit] { downloads->of_house(profile.profile().logo, named, visit); });
-       }});
+void add_download_routes(Routes& routes) {
+  static constexpr Parameter kSize[]{{"size", R"({"type": "string", "enum": ["small", "medium", "large"]})"}};
+  constexpr Payload kPicture{"image/jpeg, image/png"};
+  routes.push_back({.method = "GET",
+                    .path = "/api/sales/{sale}/photos/{hash}/{size}",
+                    .access = Access::anyone,
+                    .summary = "Get a photograph of a lot, or the sale's cover",
+                    .handle = serve_sale_photo,
+                    .reply = kPicture,
+                    .parameters = kSize,
+                    .operation_id = "getSalesPhoto"});
+  routes.push_back({.method = "GET",
+                    .path = "/api/shop/items/{item}/photos/{hash}/{size}",
+                    .access = Access::anyone,
+                    .summary = "Get a photograph of an item",
+                    .handle = serve_item_photo,
+                    .reply = kPicture,
+                    .parameters = kSize,
+                    .operation_id = "getShopItemsPhoto"});
+  routes.push_back({.method = "GET",
+                    .path = "/api/profile/logo/{hash}/{size}",
+                    .access = Access::anyone,
+                    .summary = "Get the house's logo",
+                    .handle = serve_logo,
+                    .reply = kPicture,
+                    .parameters = kSize,
+                    .tag = "Site",
+                    .operation_id = "getProfileLogo"});
 }
 
 }  // namespace gavel::web

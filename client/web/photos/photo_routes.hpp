@@ -6,11 +6,7 @@
 
 namespace gavel::web {
 
-class ProfileCache;
-
-/// `settings` are those of the worker threads' connections to the cluster.
-void add_download_routes(Routes& routes, Loop& loop, Link& link, ProfileCache& profile, const cli::Settings& settings,
-                         std::size_t cache_bytes);
-void add_upload_routes(Routes& routes, Loop& loop, Link& link, const cli::Settings& settings);
+void add_download_routes(Routes& routes);
+void add_upload_routes(Routes& routes);
 
 }  // namespace gavel::web

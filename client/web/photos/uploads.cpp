@@ -21,6 +21,11 @@ namespace {
 constexpr long kMostUploads = 16;
 constexpr std::size_t kWeightOfUpload = 20;
 
+struct UploadedPhoto {
+  Photo photo = {};
+  GAVEL_FIELDS(photo);
+};
+
 struct Upload {
   using Command = std::function<Bytes(const Photo&, const std::vector<files::Receipt>&)>;
 
@@ -66,25 +71,21 @@ class Uploads {
         workers_(loop, std::clamp(std::thread::hardware_concurrency() / 2, 1U, 4U)) {}
 
   void to_sale(const Fields& named, const Visit& visit) {
-    if_of_house(link_, visit, [this, named, visit] {
-      find_sale(link_, visit, named.at("sale"), or_refuse(visit, [this, named, visit](const Reader& reader) {
-                  named.contains("lot") ? to_lot(reader, named.at("lot"), visit) : to_cover(reader, visit);
-                }));
-    });
+    find_sale(link_, visit, named.at("sale"), or_refuse(visit, [this, named, visit](const Reader& reader) {
+                named.contains("lot") ? to_lot(reader, named.at("lot"), visit) : to_cover(reader, visit);
+              }));
   }
 
   void to_logo(const Visit& visit) {
-    if_of_house(link_, visit, [this, visit] {
-      receive(kDirectoryGroup, visit, [](const Photo& photo, const std::vector<files::Receipt>& receipts) {
-        return wire::encode_as<directory::Command>(directory::SetHouseProfile{.logo = photo, .receipts = receipts});
-      });
+    receive(kDirectoryGroup, visit, [](const Photo& photo, const std::vector<files::Receipt>& receipts) {
+      return wire::encode_as<directory::Command>(directory::SetHouseProfile{.logo = photo, .receipts = receipts});
     });
   }
 
   void to_item(const Fields& named, const Visit& visit) {
     const std::uint64_t item = number_in(named.at("item")).value_or(0);
     find_session(link_, visit->request, or_refuse(visit, [this, item, visit](const customers::SessionNow& session) {
-                   link_.find_standing(std::string(kShopScope.standing), false,
+                   link_.find_standing(requests::Group::products, false,
                                        or_refuse(visit, [this, item, visit, session](GroupId shop) {
                                          to_own_item(shop, item, session, visit);
                                        }));
@@ -163,11 +164,11 @@ class Uploads {
 
   void attach(const Upload& upload, GroupId group, const Visit& visit, const Upload::Command& command) {
     if (upload.refused) return visit->answer(*upload.refused);
-    call_for(
-        link_, {upload.visitor, {0, group, wire::CallKind::command, {}, {}, command(upload.photo, upload.receipts)}},
-        [visit, photo = upload.photo](const client::Outcome& outcome) {
-          visit->answer(refusal_of_command(outcome).value_or(json_response(R"({"photo":)" + json_of(photo) + '}')));
-        });
+    call_for(link_,
+             {upload.visitor, {0, group, wire::CallKind::command, {}, {}, command(upload.photo, upload.receipts)}},
+             [visit, photo = upload.photo](const client::Outcome& outcome) {
+               visit->answer(refusal_of_command(outcome).value_or(json_response(json_of(UploadedPhoto{photo}))));
+             });
   }
 
   Link& link_;
@@ -176,19 +177,38 @@ class Uploads {
   Workers workers_;
 };
 
+Uploads& uploads_of(const Call& call) {
+  return call.services.state<Uploads>(call.services.loop, call.link(), call.services.settings);
+}
+
+Route upload_route(std::string_view path, Access access, std::string_view summary, Handler handle) {
+  static constexpr Parameter kName[]{{"name", kStringSchema, "The file's name"}};
+  return {
+      .method = "POST",
+      .path = path,
+      .access = access,
+      .summary = summary,
+      .handle = handle,
+      .request = kAnyFile,
+      .reply = json_body<UploadedPhoto>(),
+      .parameters = kName,
+      .weight = kWeightOfUpload,
+      .streams = true,
+      .description = "The body is a JPEG, PNG, GIF, WebP, TIFF, HEIC or AVIF file of up to 50 MB and 100 megapixels."};
+}
+
 }  // namespace
 
-void add_upload_routes(Routes& routes, Loop& loop, Link& link, const cli::Settings& settings) {
-  const auto uploads = std::make_shared<Uploads>(loop, link, settings);
-  for (const char* path : {"/api/sales/{sale}/lots/{lot}/photos", "/api/sales/{sale}/cover"})
-    routes.push_back({"POST", path,
-                      [uploads](const Fields& named, const Visit& visit) { uploads->to_sale(named, visit); },
-                      kWeightOfUpload, true});
-  routes.push_back({"POST", "/api/settings/logo",
-                    [uploads](const Fields&, const Visit& visit) { uploads->to_logo(visit); }, kWeightOfUpload, true});
-  routes.push_back({"POST", "/api/shop/items/{item}/photos",
-                    [uploads](const Fields& named, const Visit& visit) { uploads->to_item(named, visit); },
-                    kWeightOfUpload, true});
+void add_upload_routes(Routes& routes) {
+  const Handler to_sale = [](const Call& call) { uploads_of(call).to_sale(call.named, call.visit); };
+  const Handler to_logo = [](const Call& call) { uploads_of(call).to_logo(call.visit); };
+  const Handler to_item = [](const Call& call) { uploads_of(call).to_item(call.named, call.visit); };
+  routes.push_back(
+      upload_route("/api/sales/{sale}/lots/{lot}/photos", Access::admin, "Add a photograph to a lot", to_sale));
+  routes.push_back(upload_route("/api/sales/{sale}/cover", Access::admin, "Set the sale's cover", to_sale));
+  routes.push_back(upload_route("/api/settings/logo", Access::admin, "Set the house's logo", to_logo));
+  routes.push_back(upload_route("/api/shop/items/{item}/photos", Access::login,
+                                "Add a photograph to an item that you sell", to_item));
 }
 
 }  // namespace gavel::web

@@ -2,7 +2,6 @@
 #include <algorithm>
 
 #include "client/web/api/log_in.hpp"
-#include "client/web/api/operations.hpp"
 #include "client/web/feed/lot_json.hpp"
 #include "client/web/gather.hpp"
 #include "client/web/reader.hpp"
@@ -140,7 +139,7 @@ void serve_watchlist(Link& link, const Visit& visit, const wire::Visitor& bidder
   };
   const auto log_in = LogIn::of(visit->request).value_or(LogIn{});
   const Bytes question = wire::encode_as<customers::Question>(customers::AskWatchlist{{log_in.account, {log_in.id}}});
-  link.find_standing(std::string(kAccountScope.standing), false,
+  link.find_standing(requests::Group::customers, false,
                      or_refuse(visit, [&link, bidder, question, read_lots](GroupId group) {
                        Reader{&link, group, {}, bidder}.ask(question, read_lots);
                      }));
@@ -158,25 +157,45 @@ void serve_preview(Link& link, const Visit& visit, const Reader& reader) {
   reader.look(wire::encode_as<sale::Question>(sale::AskLots{"", kPreviewedLots}), 1s, send);
 }
 
+/// Checks the login, and passes the sales that the visitor may see to `serve`.
+void for_bidder(const Call& call, decltype(&serve_my_bids) serve) {
+  const auto with_sales = [call, serve](const std::vector<Reader>& sales) {
+    serve(call.link(), call.visit, visitor_of(call.visit->request), sales);
+  };
+  find_session(call.link(), call.visit->request,
+               or_refuse(call.visit, [call, with_sales](const customers::SessionNow&) {
+                 find_sales(call.link(), call.visit, or_refuse(call.visit, with_sales));
+               }));
+}
+
+void find_sale_for_preview(const Call& call) {
+  find_sale(call.link(), call.visit, call.named.at("sale"),
+            or_refuse(call.visit, [call](const Reader& reader) { serve_preview(call.link(), call.visit, reader); }));
+}
+
 }  // namespace
 
-void add_account_routes(Routes& routes, Link& link) {
-  const auto for_bidder = [&link](decltype(&serve_my_bids) serve) {
-    return [&link, serve](const Fields&, const Visit& visit) {
-      find_session(link, visit->request, or_refuse(visit, [&link, serve, visit](const customers::SessionNow&) {
-                     find_sales(link, visit, or_refuse(visit, [&link, serve, visit](const std::vector<Reader>& sales) {
-                                  serve(link, visit, visitor_of(visit->request), sales);
-                                }));
-                   }));
-    };
-  };
-  routes.push_back({"GET", "/api/account/bids", for_bidder(serve_my_bids), kWeightOfAccount});
-  routes.push_back({"GET", "/api/account/watchlist", for_bidder(serve_watchlist), kWeightOfAccount});
-  routes.push_back({"GET", "/api/sales/{sale}/preview", [&link](const Fields& named, const Visit& visit) {
-                      find_sale(link, visit, named.at("sale"), or_refuse(visit, [&link, visit](const Reader& reader) {
-                                  serve_preview(link, visit, reader);
-                                }));
-                    }});
+void add_account_routes(Routes& routes) {
+  routes.push_back({.method = "GET",
+                    .path = "/api/account/bids",
+                    .access = Access::login,
+                    .summary = "List your bids in all sales",
+                    .handle = [](const Call& call) { for_bidder(call, serve_my_bids); },
+                    .reply = json_body("AccountBids"),
+                    .weight = kWeightOfAccount});
+  routes.push_back({.method = "GET",
+                    .path = "/api/account/watchlist",
+                    .access = Access::login,
+                    .summary = "List the lots on your watchlist",
+                    .handle = [](const Call& call) { for_bidder(call, serve_watchlist); },
+                    .reply = json_body("Watchlist"),
+                    .weight = kWeightOfAccount});
+  routes.push_back({.method = "GET",
+                    .path = "/api/sales/{sale}/preview",
+                    .access = Access::anyone,
+                    .summary = "List the first eight lots of a sale",
+                    .handle = find_sale_for_preview,
+                    .reply = json_body("Watchlist")});
 }
 
 }  // namespace gavel::web

@@ -59,22 +59,27 @@ void serve_sitemap(Link& link, const Visit& visit, std::vector<directory::Sale> 
       });
 }
 
+void find_sales_for_sitemap(const Call& call) {
+  call.link().sales(or_refuse(call.visit, [call](const std::vector<directory::Sale>& sales) {
+    serve_sitemap(call.link(), call.visit, sales);
+  }));
+}
+
+void serve_robots(const Call& call) {
+  const Request& request = call.visit->request;
+  call.visit->answer(revalidated("text/plain; charset=utf-8", "User-agent: *\nAllow: /\nSitemap: " + request.origin() +
+                                                                  request.base + "/sitemap.xml\n"));
+}
+
 }  // namespace
 
-void add_crawler_routes(Routes& routes, Link& link) {
-  routes.push_back({"GET", "/sitemap.xml",
-                    [&link](const Fields&, const Visit& visit) {
-                      link.sales(or_refuse(visit, [&link, visit](const std::vector<directory::Sale>& sales) {
-                        serve_sitemap(link, visit, sales);
-                      }));
-                    },
-                    kWeightOfSitemap});
-  routes.push_back({"GET", "/robots.txt", [](const Fields&, const Visit& visit) {
-                      const Request& request = visit->request;
-                      visit->answer(revalidated(
-                          "text/plain; charset=utf-8",
-                          "User-agent: *\nAllow: /\nSitemap: " + request.origin() + request.base + "/sitemap.xml\n"));
-                    }});
+void add_crawler_routes(Routes& routes) {
+  routes.push_back({.method = "GET",
+                    .path = "/sitemap.xml",
+                    .access = Access::anyone,
+                    .handle = find_sales_for_sitemap,
+                    .weight = kWeightOfSitemap});
+  routes.push_back({.method = "GET", .path = "/robots.txt", .access = Access::anyone, .handle = serve_robots});
 }
 
 }  // namespace gavel::web

@@ -14,9 +14,29 @@ constexpr std::uint64_t kMostRows = 1'000;
 constexpr std::uint64_t kLongestWindow = 4'096;
 
 struct HistoryRow {
-  sale::Offer bid;
+  std::uint64_t ordinal = 0;
+  WallTime time = {};
+  sale::Paddle paddle = 0;
+  sale::Amount amount = 0;
+  sale::Via via = {};
   bool outbid = false;
   bool automatic = false;
+  GAVEL_FIELDS(ordinal, time, paddle, amount, via, outbid, automatic);
+  static constexpr FieldNote kNotes[]{
+      {"amount", "0 if it is private"},
+      {"outbid", "An earlier maximum bid beat this bid immediately"},
+      {"automatic", "A maximum bid placed this bid in response to the bid with the same ordinal"}};
+};
+
+struct BidHistory {
+  std::uint64_t bids = 0;
+  bool at_prices = false;
+  bool more = false;
+  std::vector<HistoryRow> rows = {};
+  GAVEL_FIELDS(bids, at_prices, more, rows);
+  static constexpr FieldNote kNotes[]{{"at_prices", "Each amount is the price that the bid produced"},
+                                      {"more", "There are older rows"},
+                                      {"rows", "The newest comes first"}};
 };
 
 /// The state of one request, which reads the last `window` bids in pages.
@@ -37,12 +57,11 @@ struct HistoryRequest {
     for (const sale::Offer& bid : page.bids) {
       if (std::ranges::binary_search(page.voided, bid.ordinal)) continue;
       const bool outbid = std::ranges::binary_search(page.outbid, bid.ordinal);
-      rows.push_back({bid, outbid, false});
+      rows.push_back({bid.ordinal, bid.time, bid.paddle, bid.amount, bid.via, outbid, false});
       if (!outbid) {
         leader = bid.paddle;
       } else if (leader) {
-        rows.push_back({bid, false, true});
-        rows.back().bid.paddle = *leader;
+        rows.push_back({bid.ordinal, bid.time, *leader, bid.amount, sale::Via::online, false, true});
       } else {
         rows_without_leader = rows.size();
       }
@@ -52,22 +71,10 @@ struct HistoryRequest {
 using PendingHistory = std::shared_ptr<HistoryRequest>;
 
 void send_history(const HistoryRequest& request, bool at_prices) {
-  Json json;
-  json["bids"] = request.bids;
-  json["at_prices"] = at_prices;
-  json["more"] = request.rows.size() > request.limit;
-  Json& rows = json["rows"] = Json::array();
-  for (auto row = request.rows.rbegin(); row != request.rows.rend() && rows.size() < request.limit; ++row) {
-    Json& one = rows.emplace_back();
-    one["ordinal"] = row->bid.ordinal;
-    one["time"] = millis_of(row->bid.time);
-    one["paddle"] = row->bid.paddle;
-    one["amount"] = row->bid.amount;
-    one["via"] = words_for(row->automatic ? sale::Via::online : row->bid.via);
-    one["outbid"] = row->outbid;
-    one["automatic"] = row->automatic;
-  }
-  request.visit->answer(json_response(text_of(json)));
+  BidHistory history{
+      request.bids, at_prices, request.rows.size() > request.limit, {request.rows.rbegin(), request.rows.rend()}};
+  if (history.more) history.rows.resize(request.limit);
+  request.visit->answer(json_response(json_of(history)));
 }
 
 /// `counted` is the log index at which the lot had `request->bids` bids. An older page could lack the last one.
@@ -120,9 +127,18 @@ void serve_history(Link& link, const Fields& named, const Visit& visit) {
 
 }  // namespace
 
-void add_lot_routes(Routes& routes, Link& link) {
-  routes.push_back({"GET", "/api/sales/{sale}/lots/{lot}/history",
-                    [&link](const Fields& named, const Visit& visit) { serve_history(link, named, visit); }});
+void add_lot_routes(Routes& routes) {
+  static constexpr Parameter kQuery[]{
+      {"bids", kIntegerSchema,
+       "The number of bids that you have seen in the lot's view. The response is at least that recent."},
+      {"limit", R"({"type": "integer", "minimum": 1, "maximum": 1000, "default": 10})"}};
+  routes.push_back({.method = "GET",
+                    .path = "/api/sales/{sale}/lots/{lot}/history",
+                    .access = Access::anyone,
+                    .summary = "List a lot's latest bids, including the automatic bids of maximum bids",
+                    .handle = [](const Call& call) { serve_history(call.link(), call.named, call.visit); },
+                    .reply = json_body<BidHistory>(),
+                    .parameters = kQuery});
 }
 
 }  // namespace gavel::web

@@ -40,6 +40,9 @@ std::string with_shared_parts(const PageFiles& files, std::string_view page) {
   return filled_in(files.html(std::string(page) + "/page"), parts);
 }
 
+/// The last segment of the route's path.
+std::string_view page_name(const Call& call) { return call.route.path.substr(call.route.path.rfind('/') + 1); }
+
 }  // namespace
 
 struct Pages::Page {
@@ -84,38 +87,43 @@ struct Pages::Page {
 };
 
 void Pages::add_routes(Routes& routes) {
-  constexpr std::pair<const char*, std::string_view> kPlain[]{
-      {"/", "home"},         {"/shop", "shop"},  {"/account", "account"}, {"/account/settings", "settings"},
-      {"/office", "office"}, {"/house", "house"}};
-  for (const auto& plain : kPlain)
-    routes.push_back({"GET", plain.first, [this, plain](const Fields&, const Visit& visit) {
-                        const auto page = std::make_shared<Page>(visit, plain.second);
-                        if (page->file == "home" || page->file == "shop") page->path = plain.first;
-                        if (page->file == "shop") page->heading = "Shop";
-                        if (page->file == "account" || page->file == "settings") page->heading = "Your account";
-                        if (page->file == "house") page->heading = "Cluster";
-                        if (page->file == "office") page->heading = "Back office";
-                        send(page);
-                      }});
-  for (const std::string name : {"legal", "privacy"})
-    routes.push_back({"GET", '/' + name, [this, name](const Fields&, const Visit& visit) {
-                        profile_.when_read([this, name, visit] { serve_text(name, visit); });
-                      }});
-  if (!link_) return;
-  for (const std::string path : {"/account/verify", "/account/reset", "/unsubscribe"})
-    routes.push_back({"GET", path, [this, path](const Fields&, const Visit& visit) {
-                        const auto page = std::make_shared<Page>(visit, "link");
-                        page->text_name = path.substr(path.rfind('/') + 1);
-                        // The address contains a secret token.
-                        visit->headers["Referrer-Policy"] = "strict-origin";
-                        send(page);
-                      }});
-  constexpr std::pair<const char*, std::string_view> kOfSale[]{
-      {"", "sale"}, {"/lots/{lot}", "sale"}, {"/results", "results"}, {"/desk", "desk"}, {"/hall", "hall"}};
-  for (const auto& of_sale : kOfSale)
+  const auto add = [&routes](const char* path, Handler handle, bool needs_cluster) {
     routes.push_back(
-        {"GET", std::string("/sales/{sale}") + of_sale.first,
-         [this, file = of_sale.second](const Fields& named, const Visit& visit) { serve_sale(file, named, visit); }});
+        {.method = "GET", .path = path, .access = Access::anyone, .handle = handle, .needs_cluster = needs_cluster});
+  };
+  for (const char* path : {"/", "/shop", "/account", "/account/settings", "/office", "/house"})
+    add(path, serve_plain, false);
+  for (const char* path : {"/legal", "/privacy"}) add(path, serve_legal, false);
+  for (const char* path : {"/account/verify", "/account/reset", "/unsubscribe"}) add(path, serve_link, true);
+  for (const char* path : {"/sales/{sale}", "/sales/{sale}/lots/{lot}", "/sales/{sale}/results", "/sales/{sale}/desk",
+                           "/sales/{sale}/hall"})
+    add(path, serve_of_sale, true);
+}
+
+void Pages::serve_plain(const Call& call) {
+  const auto page = std::make_shared<Page>(call.visit, call.route.path == "/" ? "home" : page_name(call));
+  if (page->file == "home" || page->file == "shop") page->path = call.route.path;
+  if (page->file == "shop") page->heading = "Shop";
+  if (page->file == "account" || page->file == "settings") page->heading = "Your account";
+  if (page->file == "house") page->heading = "Cluster";
+  if (page->file == "office") page->heading = "Back office";
+  call.services.pages.send(page);
+}
+
+void Pages::serve_legal(const Call& call) {
+  call.services.profile.when_read([call] { call.services.pages.serve_text(std::string(page_name(call)), call.visit); });
+}
+
+void Pages::serve_link(const Call& call) {
+  const auto page = std::make_shared<Page>(call.visit, "link");
+  page->text_name = page_name(call);
+  // The address contains a secret token.
+  call.visit->headers["Referrer-Policy"] = "strict-origin";
+  call.services.pages.send(page);
+}
+
+void Pages::serve_of_sale(const Call& call) {
+  call.services.pages.serve_sale(call.route.path.ends_with('}') ? "sale" : page_name(call), call.named, call.visit);
 }
 
 void Pages::not_found(const Visit& visit) { fail(std::make_shared<Page>(visit, ""), {404}, "page"); }

@@ -12,7 +12,7 @@ class Pages {
   Pages(Loop& loop, Link* link, const PageFiles& files, ProfileCache& profile)
       : loop_(loop), link_(link), files_(files), profile_(profile) {}
 
-  void add_routes(Routes& routes);
+  static void add_routes(Routes& routes);
   /// Responds with the "not found" page.
   void not_found(const Visit& visit);
 
@@ -20,6 +20,10 @@ class Pages {
   struct Page;
   using PendingPage = std::shared_ptr<Page>;
 
+  static void serve_plain(const Call& call);
+  static void serve_legal(const Call& call);
+  static void serve_link(const Call& call);
+  static void serve_of_sale(const Call& call);
   void serve_text(const std::string& name, const Visit& visit);
   void serve_sale(std::string_view file, const Fields& named, const Visit& visit);
   void fail(const PendingPage& page, const Response& refused, std::string_view what);

@@ -1,12 +1,25 @@
 #include "client/web/storefront/profile.hpp"
 
 #include "client/web/api/json.hpp"
-#include "client/web/api/operations.hpp"
 #include "client/web/files.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/shop/products.hpp"
 
 namespace gavel::web {
+namespace {
+
+void serve_profile(const Call& call) {
+  call.services.profile.when_read([call] { call.visit->answer(json_response(call.services.profile.json())); });
+}
+
+void serve_house_colour(const Call& call) {
+  call.services.profile.when_read([call] {
+    const std::string& colour = call.services.profile.profile().colour;
+    call.visit->answer(revalidated("text/css; charset=utf-8", colour.empty() ? "" : ":root{--house:" + colour + "}\n"));
+  });
+}
+
+}  // namespace
 
 ProfileCache::ProfileCache(Loop& loop, Link* link) : link_(link), patience_(loop, [this] { release(); }) {
   when_read([] {});
@@ -37,7 +50,7 @@ void ProfileCache::read_shop() {
     reading_shop_ = false;
     finish_read();
   };
-  link_->find_standing(std::string(kShopScope.standing), false, [this, finish](const auto& group) {
+  link_->find_standing(requests::Group::products, false, [this, finish](const auto& group) {
     if (!group) return finish(shop_);
     link_->look(*group, wire::encode_as<products::Question>(products::AskCategories{}), {},
                 [this, finish](const client::Outcome& outcome) {
@@ -75,16 +88,19 @@ std::string ProfileCache::json() const {
 }
 
 void ProfileCache::add_routes(Routes& routes) {
-  routes.push_back({"GET", "/api/profile", [this](const Fields&, const Visit& visit) {
-                      when_read([this, visit] { visit->answer(json_response(json())); });
-                    }});
-  routes.push_back({"GET", "/house.css", [this](const Fields&, const Visit& visit) {
-                      when_read([this, visit] {
-                        const std::string& colour = profile_.colour;
-                        visit->answer(revalidated("text/css; charset=utf-8",
-                                                  colour.empty() ? "" : ":root{--house:" + colour + "}\n"));
-                      });
-                    }});
+  routes.push_back({.method = "GET",
+                    .path = "/api/profile",
+                    .access = Access::anyone,
+                    .summary = "Get the house's name, logo, colour and contact details",
+                    .handle = serve_profile,
+                    .reply = json_body("HouseProfile"),
+                    .needs_cluster = false,
+                    .tag = "Site"});
+  routes.push_back({.method = "GET",
+                    .path = "/house.css",
+                    .access = Access::anyone,
+                    .handle = serve_house_colour,
+                    .needs_cluster = false});
 }
 
 }  // namespace gavel::web

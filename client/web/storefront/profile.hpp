@@ -23,7 +23,7 @@ class ProfileCache {
   /// "none" if the shop has never been used, "empty" if it has nothing for sale, and otherwise "open".
   std::string_view shop() const { return shop_; }
 
-  void add_routes(Routes& routes);
+  static void add_routes(Routes& routes);
 
  private:
   void read_shop();

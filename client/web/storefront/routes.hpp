@@ -7,13 +7,13 @@
 namespace gavel::web {
 
 /// The list of sales.
-void add_sale_list_route(Routes& routes, Link& link);
+void add_sale_list_route(Routes& routes);
 /// A lot's bid history.
-void add_lot_routes(Routes& routes, Link& link);
-void add_search_route(Routes& routes, Link& link);
+void add_lot_routes(Routes& routes);
+void add_search_route(Routes& routes);
 /// A bidder's bids and watchlist, across all sales.
-void add_account_routes(Routes& routes, Link& link);
+void add_account_routes(Routes& routes);
 /// sitemap.xml and robots.txt.
-void add_crawler_routes(Routes& routes, Link& link);
+void add_crawler_routes(Routes& routes);
 
 }  // namespace gavel::web

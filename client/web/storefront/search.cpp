@@ -12,6 +12,12 @@ namespace {
 constexpr std::size_t kLongestQuery = 200;
 constexpr std::size_t kMostIndexes = 16;
 
+struct SearchResult {
+  std::vector<std::string> lots = {};
+  GAVEL_FIELDS(lots);
+  static constexpr FieldNote kNotes[]{{"lots", "Lot numbers, with the best matches first"}};
+};
+
 /// Keeps an index for each of the sales that were searched most recently. An index is built again when the catalogue's
 /// edition changes.
 class SaleSearch {
@@ -42,9 +48,7 @@ class SaleSearch {
   };
 
   static void respond(const Index& index, const Visit& visit) {
-    Json json;
-    json["lots"] = index.lots.find(visit->request.query["q"]);
-    visit->answer(json_response(text_of(json)));
+    visit->answer(json_response(json_of(SearchResult{index.lots.find(visit->request.query["q"])})));
   }
 
   /// A cluster that has not been upgraded refuses to list descriptions. Its lots are then found by the other fields.
@@ -72,20 +76,31 @@ class SaleSearch {
   std::uint64_t uses_ = 0;
 };
 
+void serve_search(const Call& call) {
+  const Visit& visit = call.visit;
+  auto* const search = &call.services.state<SaleSearch>();
+  if (visit->request.query["q"].size() > kLongestQuery || visit->request.query.size() > 1)
+    return visit->answer(refusal(
+        400, "malformed", "invalid query: expected q=WORDS, of at most " + std::to_string(kLongestQuery) + " bytes"));
+  find_sale(call.link(), visit, call.named.at("sale"), or_refuse(visit, [search, visit](const Reader& reader) {
+              reader.view(or_refuse(visit, [search, visit, reader](const sale::SaleView& view) {
+                search->serve(reader, view.edition, visit);
+              }));
+            }));
+}
+
 }  // namespace
 
-void add_search_route(Routes& routes, Link& link) {
-  const auto serve = [&link, search = std::make_shared<SaleSearch>()](const Fields& named, const Visit& visit) {
-    if (visit->request.query["q"].size() > kLongestQuery || visit->request.query.size() > 1)
-      return visit->answer(refusal(
-          400, "malformed", "invalid query: expected q=WORDS, of at most " + std::to_string(kLongestQuery) + " bytes"));
-    find_sale(link, visit, named.at("sale"), or_refuse(visit, [search, visit](const Reader& reader) {
-                reader.view(or_refuse(visit, [search, visit, reader](const sale::SaleView& view) {
-                  search->serve(reader, view.edition, visit);
-                }));
-              }));
-  };
-  routes.push_back({"GET", "/api/sales/{sale}/search", serve, kWeightOfBoard});
+void add_search_route(Routes& routes) {
+  static constexpr Parameter kQuery[]{{.name = "q", .required = true}};
+  routes.push_back({.method = "GET",
+                    .path = "/api/sales/{sale}/search",
+                    .access = Access::anyone,
+                    .summary = "Search the lots by number, title, maker, category and description",
+                    .handle = serve_search,
+                    .reply = json_body<SearchResult>(),
+                    .parameters = kQuery,
+                    .weight = kWeightOfBoard});
 }
 
 }  // namespace gavel::web

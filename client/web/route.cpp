@@ -1,0 +1,58 @@
+#include "client/web/route.hpp"
+
+#include <algorithm>
+
+#include "common/wire/shop/desk.hpp"
+
+namespace gavel::web {
+namespace {
+
+/// Removes the first segment from a path such as "/api/sales", and returns it. It is empty at the end of the path.
+std::string_view take_segment(std::string_view& path) {
+  if (path.empty()) return {};
+  const std::string_view segment = path.substr(1, path.find('/', 1) - 1);
+  path.remove_prefix(segment.size() + 1);
+  return segment;
+}
+
+/// Whether this server or the gateway sets the field, so that a visitor cannot.
+bool is_filled_in(const requests::Row& row, std::string_view field) {
+  if (field == "count" || field == "thing") return row.group == requests::Group::likes;
+  if (field == "room" || field == "who") return row.group == requests::Group::room;
+  if (field == "account") return row.subject.type == requests::Subject::Type::name;
+  constexpr std::array<std::string_view, 11> kFilled{
+      "by",   "cover",    "from_level_2",    "identified", "keeps_email", "keeps_emails",
+      "logo", "receipts", "seller_accounts", "session",    "vouched"};
+  return std::ranges::find(kFilled, field) != kFilled.end();
+}
+
+}  // namespace
+
+std::optional<Fields> Route::match(std::span<const std::string> segments) const {
+  // Each request is compared with many routes, so a mismatch allocates nothing.
+  std::string_view rest = path;
+  for (const std::string& given : segments) {
+    const std::string_view wanted = take_segment(rest);
+    if (wanted.empty() || (wanted.front() != '{' && wanted != given)) return {};
+  }
+  if (!take_segment(rest).empty()) return {};
+  Fields named;
+  rest = path;
+  for (const std::string& given : segments)
+    if (const std::string_view wanted = take_segment(rest); wanted.starts_with('{'))
+      named.emplace(wanted.substr(1, wanted.size() - 2), given);
+  return named;
+}
+
+bool Route::is_in_path(std::string_view field) const {
+  return path.find(std::string("{").append(field).append("}")) != std::string_view::npos;
+}
+
+bool Route::accepts(std::string_view field) const { return !row || !(is_in_path(field) || is_filled_in(*row, field)); }
+
+bool Route::logs_in() const {
+  return row && (row->kind == desk::Enter::kKind || row->kind == desk::SignIn::kKind ||
+                 row->kind == desk::SignUp::kKind || row->kind == desk::SignInByLink::kKind);
+}
+
+}  // namespace gavel::web
