@@ -19,6 +19,7 @@ enum class Feature : Level {
   sale_day = 4,            ///< A hammer that can be undone, results that staff enter, and the cashier's desk.
   blocked_bidders = 4,     ///< Staff can stop a bidder's further bids.
   bidder_messages = 4,     ///< Payment links, and one summary for a live sale.
+  deployments = 4,         ///< The cluster records how its machines are set up, and where payment runs.
   restore_holds = 4,       ///< Overdue lots and old mail wait for staff after a restore.
   stored_archives = 4,     ///< Archived sales live in the file store, which protects them.
   named_calls = 4,         ///< The tap says which request a client's call contains.

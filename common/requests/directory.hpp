@@ -48,6 +48,10 @@ GAVEL_REQUEST(directory::SetHouseProfile, directory::Done, Group::directory,
               secret_except("name"), post("/api/settings/profile", "Change the house's profile (admins only)"));
 GAVEL_REQUEST(directory::PublishSale, directory::Done, Group::directory, needs(Role::house, "running a sale"),
               kNoSubject, log_as("publish_sale", {}, request.sale), secret_except("sale"), kNoRoute);
+GAVEL_REQUEST(directory::ReportMachine, directory::Done, Group::directory,
+              needs(Role::owners, "reporting a machine's setup"), kNoSubject, kNotLogged, kAllSecret, kNoRoute);
+GAVEL_REQUEST(directory::SetPaymentHost, directory::Done, Group::directory,
+              needs(Role::owners, "moving the payment service"), kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 
 // Queries.
 
@@ -71,6 +75,8 @@ GAVEL_REQUEST(directory::AskFileStore, directory::FileStoreNow, Group::directory
               needs(Role::operators, "managing the file store"), kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(directory::AskHouseProfile, directory::HouseProfileNow, Group::directory, kPublic, kNoSubject, kNotLogged,
               kAllSecret, get("/api/settings/profile", "Get the house's profile with its legal texts"));
+GAVEL_REQUEST(directory::AskDeployment, directory::DeploymentNow, Group::directory,
+              needs(Role::managers, "checking readiness for production"), kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 
 // Requests that only nodes send.
 

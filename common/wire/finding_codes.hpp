@@ -75,4 +75,11 @@ inline constexpr const char* kPaymentDisputed = "payment_disputed";
 inline constexpr const char* kPaymentFlagged = "payment_flagged";
 inline constexpr const char* kDocumentUnbalanced = "document_unbalanced";
 
+// Readiness for production
+inline constexpr const char* kAccountsOptional = "accounts_optional";
+inline constexpr const char* kPaymentsSimulated = "payments_simulated";
+inline constexpr const char* kMailNotSent = "mail_not_sent";
+inline constexpr const char* kBackupOld = "backup_old";
+inline constexpr const char* kOneUser = "one_user";
+
 }  // namespace gavel::wire::finding

@@ -25,7 +25,8 @@ void Node::Parts::found_cluster(Now now, NodeEffects& effects) {
   if (!from_backup) {
     if (setup.level >= directory::IdentifyCluster::kSince) identity = drawn_cluster(setup);
     const wire::Config alone{{setup.self.uid}, {}};
-    replicas.found(now, kDirectoryGroup, alone, setup.level, directory_machine(identity, setup.setup_token), effects);
+    replicas.found(now, kDirectoryGroup, alone, setup.level,
+                   directory_machine(identity, setup.setup_token, setup.require_accounts), effects);
   }
   if (identity) belong_to(now, identity, effects);
 }

@@ -8,6 +8,7 @@
 #include "common/text/photo_rules.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
+#include "node/directory/deployment.hpp"
 #include "node/directory/directory_checks.hpp"
 #include "node/directory/directory_staff.hpp"
 #include "node/directory/legacy/released_words.hpp"
@@ -398,6 +399,14 @@ Reply DirectoryService::on(const Context& /*context*/, const directory::SetFileS
   return files::change(state_.file_store, set);
 }
 
+Reply DirectoryService::on(const Context& /*context*/, const directory::ReportMachine& report, Events& /*events*/) {
+  return record_machine(state_, report.machine);
+}
+
+Reply DirectoryService::on(const Context& /*context*/, const directory::SetPaymentHost& set, Events& /*events*/) {
+  return set_payment_host(state_, set.host);
+}
+
 // ---- questions --------------------------------------------------------------------------------------------------
 
 namespace {
@@ -484,6 +493,10 @@ Answer answer(const DirectoryState& state, const directory::AskFileStore& /*ask*
   return files::shown(state.file_store);
 }
 
+Answer answer(const DirectoryState& state, const directory::AskDeployment& /*ask*/) {
+  return directory::DeploymentNow{current_deployment(state), state.last_backup};
+}
+
 Answer answer(const DirectoryState& state, const directory::AskStanding& /*ask*/) {
   directory::Standing standing;
   for (const auto& [name, group] : state.standing) standing.groups.push_back(group);
@@ -516,6 +529,7 @@ std::vector<std::string> DirectoryService::found_anew(Uid self, const std::set<G
   state_.cluster = cluster;
   state_.seats = 0;
   skip_group_numbers();
+  state_.deployment = {};
   state_.file_store = {};  // The original cluster may still use its store, and a clean-up here would remove its files.
   const auto running = state_.running;
   for (const auto& id : running) {

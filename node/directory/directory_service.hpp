@@ -17,9 +17,10 @@ class DirectoryService {
  public:
   DirectoryService() = default;
   /// Of a new cluster with this identity.
-  explicit DirectoryService(ClusterId cluster, const Bytes& setup_token = {}) {
+  explicit DirectoryService(ClusterId cluster, const Bytes& setup_token = {}, bool accounts_required = false) {
     state_.cluster = cluster;
     state_.setup_token = setup_token;
+    state_.rules.accounts_required = accounts_required;
   }
 
   Bytes apply(const Context& context, BytesView command, Events& events);
@@ -84,6 +85,8 @@ class DirectoryService {
   directory::Reply on(const Context&, const directory::SetSaleReplicas& set, Events& events);
   directory::Reply on(const Context& context, const directory::RecordBackup& backup, Events& events);
   directory::Reply on(const Context&, const directory::SetFileStore& set, Events& events);
+  directory::Reply on(const Context&, const directory::ReportMachine& report, Events& events);
+  directory::Reply on(const Context&, const directory::SetPaymentHost& set, Events& events);
   directory::Reply on(const Context&, const directory::PublishSale& publish, Events& events);
   directory::Reply on(const Context& context, const directory::SetHouseProfile& set, Events& events);
   std::string next_lot();

@@ -36,9 +36,12 @@ struct StateHeader {
   directory::HouseProfile profile = {};
   std::vector<std::string> drafts = {};
   Bytes setup_token = {};
+  directory::Deployment deployment = {};
   GAVEL_FIELDS(nodes, items, auctions, standing, joined, lots, groups, rises, cluster, seats, rules, sales, placement,
-               last_backup, file_store, profile, drafts, setup_token);
-  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 7 : level < 3 ? 12 : 18; }
+               last_backup, file_store, profile, drafts, setup_token, deployment);
+  static constexpr std::size_t fields_at(Level level) {
+    return level < 2 ? 7 : level < 3 ? 12 : !has(level, Feature::deployments) ? 18 : 19;
+  }
 };
 
 template <class Key, class T>
@@ -175,10 +178,11 @@ void append_auctions(Bytes& snapshot, const std::map<std::string, directory::Auc
 void DirectoryState::append_to(Bytes& snapshot) const {
   // A backup for a client of release 1.0.0 does without the token, because that client could not read it.
   const Bytes token = RecordLevelScope::level() < 3 ? Bytes() : setup_token;
-  append_record(snapshot,
-                wire::encode(StateHeader{nodes.size(), items.size(), auctions.size(), standing.size(), joined, lots,
-                                         groups, rises, cluster, seats, rules, sales.size(), placement, last_backup,
-                                         file_store, profile, std::vector(drafts.begin(), drafts.end()), token}));
+  const auto machines = has(RecordLevelScope::level(), Feature::deployments) ? deployment : directory::Deployment{};
+  append_record(snapshot, wire::encode(StateHeader{nodes.size(), items.size(), auctions.size(), standing.size(), joined,
+                                                   lots, groups, rises, cluster, seats, rules, sales.size(), placement,
+                                                   last_backup, file_store, profile,
+                                                   std::vector(drafts.begin(), drafts.end()), token, machines}));
   append_all(snapshot, nodes);
   append_all(snapshot, items);
   append_auctions(snapshot, auctions);
@@ -205,6 +209,7 @@ Result<DirectoryState> DirectoryState::read_from(RecordReader& reader) {
   state->last_backup = header->last_backup;
   state->file_store = header->file_store;
   state->profile = header->profile;
+  state->deployment = header->deployment;
   state->drafts = {header->drafts.begin(), header->drafts.end()};
   state->setup_token = header->setup_token;
   auto read = read_all(reader, header->nodes, &directory::NodeRecord::uid, state->nodes);

@@ -50,6 +50,7 @@ struct DirectoryState {
   WallTime last_backup;  ///< When the last complete backup finished, or 0 if there has been none.
   files::Setting file_store;
   directory::HouseProfile profile;
+  directory::Deployment deployment;
   std::set<std::string> drafts;  ///< The IDs of the sales that only staff see.
   Bytes setup_token;             ///< The hash of the token for the first admin account. Empty in an upgraded cluster.
 

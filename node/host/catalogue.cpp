@@ -100,8 +100,9 @@ void Catalogue::clear_away(const MachineSetup& setup) const {
     if (entry.clear_away) entry.clear_away(setup);
 }
 
-std::unique_ptr<ServiceMachine> directory_machine(ClusterId cluster, const Bytes& setup_token) {
-  return std::make_unique<MachineOf<DirectoryService>>(ServiceKind::directory, DirectoryService(cluster, setup_token));
+std::unique_ptr<ServiceMachine> directory_machine(ClusterId cluster, const Bytes& setup_token, bool accounts_required) {
+  return std::make_unique<MachineOf<DirectoryService>>(ServiceKind::directory,
+                                                       DirectoryService(cluster, setup_token, accounts_required));
 }
 
 }  // namespace gavel::host

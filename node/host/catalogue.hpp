@@ -63,6 +63,7 @@ class Catalogue {
 };
 
 /// The directory of a new cluster.
-std::unique_ptr<ServiceMachine> directory_machine(ClusterId cluster, const Bytes& setup_token = {});
+std::unique_ptr<ServiceMachine> directory_machine(ClusterId cluster, const Bytes& setup_token = {},
+                                                  bool accounts_required = false);
 
 }  // namespace gavel::host

@@ -41,6 +41,7 @@ struct NodeSetup {
   bool bootstrap = false;
   /// With `bootstrap`: the hash of the token for the first admin account. It needs feature level 3.
   Bytes setup_token;
+  bool require_accounts = false;  ///< A new cluster requires accounts from its first entry.
   /// With `bootstrap`: founds it from this backup.
   std::optional<wire::Archive> restore;
   /// A founder looks round so long for a cluster of the same name, and refuses to found a second one. 0: not at all.

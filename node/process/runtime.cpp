@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <fstream>
 #include <iterator>
 #include <utility>
 
@@ -126,6 +127,13 @@ Result<void> Runtime::start(const Whereabouts& place) {
     log_.info("bootstrapping from a backup of cluster " + backup->cluster + ", " +
               std::to_string(backup->groups.size()) + " groups");
     node_setup.restore = *std::move(backup);
+  } else if (!settings_.setup_token_file.empty()) {
+    std::string token;
+    std::ifstream(settings_.setup_token_file) >> token;
+    if (token.size() < kSetupTokenDigits || token.find_first_not_of("0123456789abcdef") != std::string::npos)
+      return fail("--setup-token: " + settings_.setup_token_file + " must be a readable file with at least " +
+                  std::to_string(kSetupTokenDigits) + " lowercase hexadecimal digits");
+    node_setup.setup_token = people::token_hash(token);
   } else if (settings_.bootstrap) {
     for (const char byte : bus::random_bytes(kSetupTokenDigits))
       setup_token_ += hex(static_cast<unsigned char>(byte) % 16U);
@@ -186,6 +194,7 @@ host::NodeSetup Runtime::setup() const {
   out.replace_after = settings_.replace_after;
   out.seeds = seeds_.names();
   out.bootstrap = settings_.bootstrap;
+  out.require_accounts = settings_.require_accounts;
   // Names need a moment until it is known where they are.
   out.found_wait = !settings_.seeds.empty() ? Duration(2s) : settings_.beacon ? Duration(300ms) : Duration(0);
   out.retired = directory_.retired;
@@ -206,6 +215,7 @@ host::NodeSetup Runtime::setup() const {
     counters.push_back({"disk_syncs_direct", direct_syncs_});
     counters.push_back({std::string(wire::kOpenCounter), is_open_to_all() ? 1U : 0U});
     files_.add_counters(counters);
+    payments_.add_counters(counters);
   };
   out.client_address = [this] { return bus_->client_address(); };
   out.client_is_local = [this] { return is_of_this_machine(bus_->client_address(), bus_->bound().client); };
@@ -290,6 +300,7 @@ void Runtime::look_around() {
   const Now now = bus::now();
   lookout_.look(now, *node_, *bus_);
   if (disk_watch_ && !storage_failed_) look_at_disk(now);
+  if (const auto* known = node_->directory()) payments_.follow(known->state().deployment.payment.address);
   if (const auto* known = node_->directory())
     if (const auto news = files_.watch(now.at, known->state().file_store))
       files_.problem().empty() ? log_.info(*news)

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "common/wire/file_setting.hpp"
+#include "common/wire/services/deployment.hpp"
 #include "common/wire/services/directory_records.hpp"
 #include "common/wire/services/house_profile.hpp"
 #include "common/wire/services/placement.hpp"
@@ -160,10 +161,10 @@ struct RecordBackup {
   static constexpr Level kSince = 3;
   GAVEL_FIELDS();
 };
-using Command =
-    std::variant<RegisterNode, NodeState, LeaveNode, AddItem, StartAuction, AuctionClosed, AuctionLed, DrainNode,
-                 RemoveNode, RestoreAuction, OpenStanding, IdentifyCluster, SetHouseRules, AddSale, SaleArchived,
-                 SetReplicas, SetSaleReplicas, RecordBackup, SetFileStore, SetHouseProfile, PublishSale>;
+using Command = std::variant<RegisterNode, NodeState, LeaveNode, AddItem, StartAuction, AuctionClosed, AuctionLed,
+                             DrainNode, RemoveNode, RestoreAuction, OpenStanding, IdentifyCluster, SetHouseRules,
+                             AddSale, SaleArchived, SetReplicas, SetSaleReplicas, RecordBackup, SetFileStore,
+                             SetHouseProfile, PublishSale, ReportMachine, SetPaymentHost>;
 
 /// What a client may ask for; everything else is for the nodes of the cluster to say.
 inline bool clients_may(const Command& command) {
@@ -173,7 +174,8 @@ inline bool clients_may(const Command& command) {
          std::holds_alternative<AddSale>(command) || std::holds_alternative<SetReplicas>(command) ||
          std::holds_alternative<SetSaleReplicas>(command) || std::holds_alternative<RecordBackup>(command) ||
          std::holds_alternative<SetFileStore>(command) || std::holds_alternative<SetHouseProfile>(command) ||
-         std::holds_alternative<PublishSale>(command);
+         std::holds_alternative<PublishSale>(command) || std::holds_alternative<ReportMachine>(command) ||
+         std::holds_alternative<SetPaymentHost>(command);
 }
 
 // Replies to commands.
@@ -308,7 +310,7 @@ struct AskSales {
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 1 : 2; }
 };
 using Question = std::variant<AskNodes, AskItems, AskAuctions, AskAuction, AskStanding, AskHouseRules, AskSales,
-                              AskPlacement, AskFileStore, AskHouseProfile>;
+                              AskPlacement, AskFileStore, AskHouseProfile, AskDeployment>;
 
 /// Items or auctions in one answer.
 inline constexpr std::size_t kPage = 256;
@@ -347,7 +349,7 @@ struct Standing {
   GAVEL_FIELDS(groups);
 };
 using Answer = std::variant<Refused, Nodes, Items, Auctions, AuctionAnswer, Standing, HouseRulesNow, Sales,
-                            PlacementNow, FileStoreNow, HouseProfileNow>;
+                            PlacementNow, FileStoreNow, HouseProfileNow, DeploymentNow>;
 
 // Events, pushed to those who watch, in the order in which they came about.
 

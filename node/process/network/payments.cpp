@@ -6,6 +6,8 @@
 #include "common/bus/clock.hpp"
 #include "common/bus/endpoint.hpp"
 #include "common/wire/finding_codes.hpp"
+#include "common/wire/services/directory.hpp"
+#include "node/process/settings/settings.hpp"
 
 namespace gavel::node {
 
@@ -13,14 +15,27 @@ Payments::Payments(std::string place, std::string cluster, std::vector<std::opti
     : place_(std::move(place)), cluster_(std::move(cluster)), ways_(std::move(ways)), log_(log) {}
 
 void Payments::begin(bus::Bus& bus, Uid self) {
-  if (place_.empty()) return;
-  const auto place = bus::parse_host(place_);
-  if (!place) return;  // it was checked where it was typed
   bus_ = &bus;
   self_ = self;
+  if (place_.empty() || place_ == kPaymentFromCluster) return;
+  const auto place = bus::parse_host(place_);
+  if (!place) return;  // it was checked where it was typed
   port_ = place->port;
   resolver_.emplace(std::vector{place->host});
   bus.watch_fd(resolver_->fd());
+}
+
+void Payments::follow(const std::string& address) {
+  if (place_ != kPaymentFromCluster) return;
+  const auto wanted = bus::parse_address(address);
+  if (!wanted || *wanted == bus::Address{address_, port_}) return;
+  address_ = wanted->host;
+  port_ = wanted->port;
+  connect();
+}
+
+void Payments::add_counters(std::vector<wire::Counter>& counters) const {
+  if (client_) counters.push_back({std::string(directory::kTestPaymentsCounter), is_test_ ? 1U : 0U});
 }
 
 bool Payments::on_fd(int fd) {
@@ -42,7 +57,7 @@ void Payments::ask(TimePoint now, std::vector<PaymentClient::Call> calls) {
 }
 
 void Payments::turn(Now now, host::Node& node, host::NodeEffects& effects) {
-  if (std::exchange(came_, false)) find();
+  if (std::exchange(came_, false) && resolver_) find();
   if (!client_) return;
   for (const auto& outcome : client_->turn(now.at)) {
     const auto* charged = std::get_if<payment::Charged>(&outcome);
@@ -53,6 +68,7 @@ void Payments::turn(Now now, host::Node& node, host::NodeEffects& effects) {
                 outbox::plain_reason(charged->message) + "). Check that charge at your payment provider");
     if (refunded && logged_refunds_.erase(refunded->key) > 0)
       log_.info("refund of payment " + refunded->key + " succeeded");
+    if (const auto* provider = std::get_if<payment::Provider>(&outcome)) is_test_ = provider->info.test;
     node.on_payment(now, outcome, effects);
   }
   log_refunds(node);
@@ -90,12 +106,16 @@ void Payments::find() {
     }
     if (std::find(news.addresses.begin(), news.addresses.end(), address_) != news.addresses.end()) continue;
     address_ = news.addresses.front();
-    if (client_) bus_->unwatch_fd(client_->fd());
-    client_.emplace(PaymentService{bus::to_endpoint({address_, port_}), cluster_, self_, ways_}, bus::random_seed());
-    logged_refunds_.clear();
-    bus_->watch_fd(client_->fd());
-    log_.info("using the payment service at " + bus::to_text({address_, port_}));
+    connect();
   }
+}
+
+void Payments::connect() {
+  if (client_) bus_->unwatch_fd(client_->fd());
+  client_.emplace(PaymentService{bus::to_endpoint({address_, port_}), cluster_, self_, ways_}, bus::random_seed());
+  logged_refunds_.clear();
+  bus_->watch_fd(client_->fd());
+  log_.info("using the payment service at " + bus::to_text({address_, port_}));
 }
 
 }  // namespace gavel::node

@@ -23,6 +23,9 @@ class Payments {
 
   /// Watches on the node's loop what it waits for.
   void begin(bus::Bus& bus, Uid self);
+  /// With --payment auto, uses this numeric HOST:PORT from now on. An empty one keeps the present address.
+  void follow(const std::string& address);
+  void add_counters(std::vector<wire::Counter>& counters) const;
   /// False: that descriptor is somebody else's.
   bool on_fd(int fd);
   /// When turn() is due at the latest.
@@ -36,6 +39,7 @@ class Payments {
 
  private:
   void find();
+  void connect();
   void log_refunds(const host::Node& node);
 
   const std::string place_;
@@ -49,6 +53,7 @@ class Payments {
   std::string address_;                   ///< where the service is; empty: not known yet
   std::optional<PaymentClient> client_;   ///< to that address
   std::set<std::string> logged_refunds_;  ///< The keys of the failed refunds that the log has reported.
+  bool is_test_ = false;                  ///< The service last reported that it moves no money.
   bool was_out_ = false;                  ///< as the log has it
   bool came_ = false;                     ///< something, since the last turn
 };

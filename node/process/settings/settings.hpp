@@ -14,6 +14,9 @@
 
 namespace gavel::node {
 
+/// The value of --payment that uses the address in the cluster's metadata.
+inline constexpr const char* kPaymentFromCluster = "auto";
+
 inline constexpr std::uint32_t kUsualClientRate = 200;
 
 struct Settings {
@@ -53,6 +56,8 @@ struct Settings {
   bool log_json = false;
   bool allow_faults = false;
   bool allow_restore = false;
+  bool require_accounts = false;
+  std::string setup_token_file;
   Duration sync_delay{};  ///< a fault to inject: a slow disk
   Duration retain_closed = 1h;
   Duration scrub_interval = 60s;

@@ -56,6 +56,7 @@ std::string check_seed(const std::string& text) {
 }
 
 std::string check_payment(const std::string& text) {
+  if (text == kPaymentFromCluster) return {};
   const auto place = bus::parse_host(text);
   if (place && bus::is_any(place->host)) return "'" + text + "' is not an address that a node can connect to";
   if (!place && text.starts_with('[')) return place.error().message;
@@ -165,6 +166,14 @@ void declare_node(Declaration& on, Typed& typed) {
   on.unset("the environment variables of those names");
   auto* bootstrap = on.flag("--bootstrap", s.bootstrap, "Create a new cluster with this node as its first member");
   on.not_in_file("it would apply at every start; pass --bootstrap once, on the command line");
+  on.flag("--require-accounts", s.require_accounts, "With --bootstrap, require accounts from the start")
+      ->needs(bootstrap);
+  on.not_in_file("it applies only with --bootstrap; pass it on the command line");
+  on.option("--setup-token", s.setup_token_file,
+            "With --bootstrap, read the office's setup token from this file instead of generating one", text)
+      ->needs(bootstrap)
+      ->type_name("FILE");
+  on.not_in_file("it applies only with --bootstrap; pass it on the command line");
   on.option("--restore", s.restore, "With --bootstrap, restore the cluster from this file (see gavel cluster backup)",
             text)
       ->needs(bootstrap)
@@ -250,7 +259,8 @@ void declare_node(Declaration& on, Typed& typed) {
       ->type_name("HOST:PORT");
   on.unset("nodes are discovered by UDP beacon");
   on.option("--payment", s.payment,
-            "Use this payment service (gavel-payment), the same on all nodes. Without one, purchases stay pending",
+            "Use this payment service (gavel-payment), the same on all nodes. Without one, purchases stay pending. "
+            "With auto, use the one that gavel serve runs",
             text, "GAVEL_PAYMENT")
       ->check(check_payment)
       ->type_name("HOST:PORT");
