@@ -51,7 +51,7 @@ std::string of_room(Bytes& body, const Author& author, const directory::HouseRul
         }
         if constexpr (std::same_as<One, chat::Appoint> || std::same_as<One, chat::SetRules>) {
           if (!one.room.starts_with(chat::kPrivateMark))
-            objection = objection_to({Least::house, "managing a public room"},
+            objection = objection_to({Role::house, "managing a public room"},
                                      {.log_in = author.log_in, .needs_account = author.log_in != nullptr}, rules);
         }
       },
@@ -87,7 +87,7 @@ bool Attribution::depends_on_log_in(BytesView body) { return wire::claims_to_be<
 
 std::string Attribution::attribute(std::uint64_t kind, Bytes& body, GroupId group, const Author& author,
                                    const DirectoryState& directory) {
-  const bool has_name = permission_for(kind).name != nullptr;
+  const bool has_name = requests::row_of(kind).subject.name != nullptr;
   if (is_own_person_message(kind)) return attribute_to_account(kind, body, author.log_in);
   if (kind == sale::Enrol::kKind)
     if (auto lacking = check_enrolment(body, author.log_in); !lacking.empty()) return lacking;

@@ -21,7 +21,8 @@ struct AccountAndPerson {
 }  // namespace
 
 bool is_own_person_message(std::uint64_t kind) {
-  if (kind < people::PutPeople::kKind || permission_for(kind).name == nullptr) return false;  // Bids leave here.
+  if (kind < people::PutPeople::kKind || requests::row_of(kind).subject.name == nullptr)
+    return false;  // Bids leave here.
   const std::string_view service = wire::service_of_kind(kind);
   return service == "people" || service == "ledger";
 }
@@ -32,7 +33,7 @@ std::string attribute_to_account(std::uint64_t kind, Bytes& body, const customer
   wire::Cursor cursor(body);
   std::size_t elements = 0;
   std::uint64_t claimed = 0;
-  const bool names_person = permission_for(kind).names_person;
+  const bool names_person = requests::row_of(kind).subject.names_person;
   const bool has_fields =
       cursor.array(elements) && cursor.number(claimed) && cursor.array(elements) && elements > (names_person ? 1U : 0U);
   const std::size_t begin = body.size() - cursor.left();

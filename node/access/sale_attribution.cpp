@@ -30,7 +30,7 @@ std::string attribute_to_bidder(Message& message, const std::string& bidder, con
     return "only " + gavel::quoted(bidder) + " can do that, but you are logged in as " + log_in->account;
   constexpr bool kAtDesk =
       std::same_as<Message, sale::Bid> || std::same_as<Message, sale::Register> || std::same_as<Message, sale::AskMine>;
-  return objection_to({kAtDesk ? Least::clerk : Least::house, "acting for other bidders"},
+  return objection_to({kAtDesk ? Role::clerk : Role::house, "acting for other bidders"},
                       {.log_in = log_in, .needs_account = true}, rules);
 }
 

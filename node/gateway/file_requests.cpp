@@ -248,6 +248,10 @@ void FileRequests::take(Now now, BytesView routing_id, const Client& client, wir
   if (tasks_.size() >= kMaxTasks || of_client >= kMaxTasksOfClient)
     return retry("too many file requests are queued on this node");
   tasks_[++last_task_] = {client.id, digest, now.at, Bytes(routing_id), call.id, std::move(decision.on_success)};
+  // One entry stands for all the files that a client removes.
+  if (guard_.actor())
+    tasks_[last_task_].log_entry =
+        staff_log_.entry_for(now, *guard_.actor(), requests::log_entry_for(call.body), client.id, 0, effects);
   effects.file_tasks.push_back({last_task_, host::FileTask::Kind::request, placement_.directory()->cluster(),
                                 std::move(call.body), *std::move(decision.store)});
 }
@@ -257,6 +261,9 @@ void FileRequests::on_result(Now now, host::FileResult result) {
   const auto found = tasks_.find(result.id);
   if (found == tasks_.end()) return;
   Task& task = found->second;
+  if (auto entry = std::exchange(task.log_entry, std::nullopt);
+      entry && wire::claimed_kind(result.response) == files::Done::kKind)
+    staff_log_.record(*std::move(entry));
   if (!task.call) {
     task.result = std::move(result.response);
     task.since = now.at;

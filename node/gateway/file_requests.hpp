@@ -21,11 +21,12 @@ class FileRequests {
   static constexpr std::size_t kMaxTasksOfClient = 8;
 
   FileRequests(const host::NodeSetup& setup, const host::Replicas& replicas, host::Placement& placement, Guard& guard,
-               Gathered& gathered)
+               Gathered& gathered, StaffLog& staff_log)
       : replicas_(replicas),
         placement_(placement),
         guard_(guard),
         gathered_(gathered),
+        staff_log_(staff_log),
         default_store_(setup, placement, gathered) {}
 
   static bool is_request(const wire::Call& call);
@@ -46,6 +47,7 @@ class FileRequests {
     std::optional<std::uint64_t> call = {};  ///< The call that waits for a response.
     Bytes on_success = {};                   ///< Replaces a response of Done.
     std::optional<Bytes> result = {};
+    std::optional<StaffLog::Entry> log_entry = {};
   };
 
   /// Null while the cluster's feature level is too low.
@@ -56,6 +58,7 @@ class FileRequests {
   host::Placement& placement_;
   Guard& guard_;
   Gathered& gathered_;
+  StaffLog& staff_log_;
   std::map<std::uint64_t, Task> tasks_;
   std::uint64_t last_task_ = 0;
   DefaultStore default_store_;

@@ -104,6 +104,20 @@ Gateway::Gateway(const host::NodeSetup& setup, host::Replicas& replicas, host::P
 
 // ---- frames -----------------------------------------------------------------------------------------------------
 
+template <class Message>
+wire::Operated Gateway::operate(Now now, BytesView routing_id, ClientId client, const Message& request,
+                                host::NodeEffects& effects) {
+  // A client repeats these requests to follow their progress.
+  constexpr bool kIsPolled = std::same_as<Message, wire::RestorePiece> || std::same_as<Message, wire::RecoverGroup>;
+  std::optional<StaffLog::Entry> entry;
+  if (guard_.actor())
+    entry = staff_log_.entry_for(now, *guard_.actor(), requests::row_of(Message::kKind).log(&request), client,
+                                 kIsPolled ? 0 : request.id, effects);
+  wire::Operated outcome = operations_.on(now, routing_id, request, effects);
+  if (entry && outcome.done) staff_log_.record(*std::move(entry));
+  return outcome;
+}
+
 void Gateway::on_frame(Now now, BytesView routing_id, BytesView frame, host::NodeEffects& effects) {
   if (node_named(routing_id)) {  // a client can choose its routing id, and is not to be taken for a node by it
     ++counters_.clients_refused;
@@ -142,7 +156,7 @@ void Gateway::on_frame(Now now, BytesView routing_id, BytesView frame, host::Nod
         if constexpr (std::same_as<Message, wire::BackupQuery>)
           send(routing_id, operations_.backup(now, routing_id, client->level, m), effects, client->level);
         else if constexpr (requires { operations_.on(now, routing_id, m, effects); })
-          send(routing_id, operations_.on(now, routing_id, m, effects), effects, client->level);
+          send(routing_id, operate(now, routing_id, client->id, m, effects), effects, client->level);
         else if constexpr (!std::same_as<Message, wire::Hello>)
           on(now, routing_id, m, effects);
       },
@@ -386,8 +400,9 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
   }
   ++client.calls;
   const auto id = calls_.begin(now.at, std::move(waiter), call);
-  if (const std::string* staff = guard_.acting_staff(); staff && !node_named(routing_id))
-    if (auto entry = staff_log_.entry_for(*staff, call)) staff_log_.expect(id, *std::move(entry));
+  if (guard_.actor() && !node_named(routing_id))
+    if (auto entry = staff_log_.entry_for(now, *guard_.actor(), call, effects))
+      staff_log_.expect(id, *std::move(entry));
   if (request) {
     if (auto refusal = passwords_.begin(
             now, id, {Bytes(routing_id), guard_.address_of(client), client.owner, client.visitor.has_value()}, call,

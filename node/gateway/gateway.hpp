@@ -107,6 +107,10 @@ class Gateway {
   void send_on(std::size_t most, const std::function<std::optional<wire::Redirect>(const Client& client)>& elsewhere,
                host::NodeEffects& effects, std::uint32_t redirected_less = UINT32_MAX);
 
+  /// Carries out an operator's request to this node, and logs it.
+  template <class Message>
+  wire::Operated operate(Now now, BytesView routing_id, ClientId client, const Message& request,
+                         host::NodeEffects& effects);
   void take(Now now, BytesView routing_id, Client& client, wire::Call& call, host::NodeEffects& effects);
   /// `request`: what the call says, if it has a password in it. `elsewhere`: it is passed on.
   void submit(Now now, BytesView routing_id, Client& client, wire::Call& call, desk::Request* request, bool elsewhere,
@@ -172,9 +176,9 @@ class Gateway {
   Guard guard_;
   Desk desk_;
   PasswordRequests passwords_{replicas_, placement_, passing_, gathered_};
-  FileRequests files_{setup_, replicas_, placement_, guard_, gathered_};
+  StaffLog staff_log_{replicas_, placement_, passing_, gathered_, log_ins_};
+  FileRequests files_{setup_, replicas_, placement_, guard_, gathered_, staff_log_};
   LedgerRelay ledger_{replicas_, placement_, passing_, gathered_};
-  StaffLog staff_log_{replicas_, placement_, passing_, gathered_};
   bool hashing_fails_ = false;  ///< The last password failed, and the log says so already.
   bool ends_ = false;           ///< the node does
   TimePoint led_ = kLongAgo;    ///< when it last heard the directory's leader

@@ -211,12 +211,14 @@ std::optional<wire::Answer> Guard::check(TimePoint at, Client& client, std::uint
   wire::Call call;
   call.id = id;
   if (auto refusal = charge(at, client, call)) return refusal;
-  const Error denial = access::denial_of(access::permission_for(kind), sender_of(client), {});
+  const requests::Row& row = requests::row_of(kind);
+  actor_ = actor_of(row, sender_of(client), client.log_in);
+  const Error denial = access::denial_of(row.permission, sender_of(client), {});
   return forbid(client, call, denial.refusal, denial.message);
 }
 
 std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& call, host::NodeEffects& effects) {
-  acting_staff_.reset();
+  actor_.reset();
   if (auto refusal = charge(now.at, client, call)) return refusal;
   if (auto refusal = check_draft(now, client, call, effects)) return refusal;
 
@@ -233,25 +235,26 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   if (const auto* metadata = call.group == kDirectoryGroup ? placement_.directory() : nullptr)
     if (auto known = standing_for(metadata->state(), replicas_.find(call.group)->replica->commit(), client.level, call))
       return known;
-  const auto& permission = access::permission_for(kind);
+  const requests::Row& row = requests::row_of(kind);
+  const auto& permission = row.permission;
   const bool asks_sale = wire::claims_to_be<sale::Question>(call.body);
   const bool is_shared_read = client.for_visitors && !client.visitor;
   const bool by_rules = permission.depends_on_rules() || access::Attribution::depends_on_log_in(call.body) ||
                         (asks_sale && !is_shared_read);
   if (by_rules && !knows_rules(now.at)) return wait(call, "this node has not received the cluster settings yet");
   // The desk asks the table about that account, but by the house rules alone.
-  if (permission.names_caller && permission.least != access::Least::house &&
-      (!client.visitor || permission.least == access::Least::guest))
+  if (row.subject.type == requests::Subject::Type::caller && permission.role != access::Role::house &&
+      (!client.visitor || permission.role == access::Role::guest))
     return {};
 
   static const DirectoryState kNoDirectory;
   const auto* directory = placement_.directory();
   const DirectoryState& state = directory ? directory->state() : kNoDirectory;
-  const bool for_managers = permission.least == access::Least::managers || permission.least == access::Least::staff;
+  const bool for_managers = permission.role == access::Role::managers || permission.role == access::Role::staff;
   auto sender = sender_of(client);
   sender.needs_account = sender.needs_account || access::is_own_person_message(kind);
   if (!sender.owns && !setup_.key_required && !client.visitor &&
-      (for_managers || permission.least == access::Least::owners))
+      (for_managers || permission.role == access::Role::owners))
     sender.owns = setup_.client_is_local && setup_.client_is_local();
   if (client.log_in &&
       ((by_rules && (state.rules.accounts_required || sender.needs_account)) || (for_managers && !sender.owns))) {
@@ -264,10 +267,7 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   if (auto refusal = forbid(client, call, denial.refusal, denial.message, lacks_log_in)) return refusal;
   if (sender.log_in && sender.log_in->profile.clerk)
     if (auto refusal = forbid(client, call, "admin_required"_code, access::limit_clerk(call.body))) return refusal;
-  if (sender.log_in && (sender.log_in->profile.role == shop::AccountRole::house || sender.log_in->profile.clerk))
-    acting_staff_ = sender.log_in->account;
-  else if (client.is_operator && permission.least >= access::Least::house)
-    acting_staff_.emplace();
+  actor_ = actor_of(row, sender, client.log_in);
   if (deletes_person(kind))
     if (auto refusal = refuse_deleting_last_admin(replicas_, state, call, sender.log_in ? sender.log_in->account : ""))
       return refusal;
@@ -312,7 +312,7 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
     return forbid(client, call, "recent_login_required"_code, access::limit_old_login(call.body));
   if (asks_sale)
     wrap_sale_question(client, kind, call.body,
-                       access::objection_to({access::Least::house, {}}, sender, state.rules).empty(),
+                       access::objection_to({access::Role::house, {}}, sender, state.rules).empty(),
                        sender.log_in && sender.log_in->profile.clerk);
   return {};
 }

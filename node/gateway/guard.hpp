@@ -11,6 +11,7 @@
 #include "node/gateway/clients.hpp"
 #include "node/gateway/log_ins.hpp"
 #include "node/gateway/party_lookups.hpp"
+#include "node/gateway/staff_log.hpp"
 
 namespace gavel::gateway {
 
@@ -47,9 +48,8 @@ class Guard {
   /// Of a call to a group, which may be rewritten.
   std::optional<wire::Answer> check(Now now, Client& client, wire::Call& call, host::NodeEffects& effects);
 
-  /// Of the call that was checked last: the account of the admin or clerk who sent it, or an empty name for the
-  /// operator key. Null for everyone else.
-  const std::string* acting_staff() const { return acting_staff_ ? &*acting_staff_ : nullptr; }
+  /// Who sent the request that was checked last, if the staff log may record it.
+  const std::optional<Actor>& actor() const { return actor_; }
 
   struct Staff {
     bool yes = false;
@@ -97,7 +97,7 @@ class Guard {
   host::Counters& counters_;
   access::Attribution attribution_;
   std::map<Bytes, Allowance> keys_;  ///< and visitors, and their addresses: those of the last round
-  std::optional<std::string> acting_staff_;
+  std::optional<Actor> actor_;
   bool knows_rules_ = false;
   TimePoint round_at_ = kLongAgo;
 };

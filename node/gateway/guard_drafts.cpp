@@ -22,7 +22,7 @@ Guard::Staff Guard::is_staff(Now now, const Client& client, host::NodeEffects& e
     if (!doubt.empty()) return {false, doubt};
     sender.log_in = session;
   }
-  return {access::objection_to({access::Least::house, {}}, sender, rules).empty()};
+  return {access::objection_to({access::Role::house, {}}, sender, rules).empty()};
 }
 
 bool Guard::is_unlisted_sale(GroupId group) const {

@@ -1,39 +1,45 @@
 #include "node/gateway/staff_log.hpp"
 
 #include <utility>
-#include <variant>
 
 #include "common/base/digest.hpp"
+#include "common/text/text.hpp"
 #include "common/wire/family.hpp"
-#include "common/wire/ledger/cards.hpp"
-#include "common/wire/ledger/messages.hpp"
-#include "common/wire/ledger/office.hpp"
-#include "common/wire/people/mail.hpp"
-#include "common/wire/people/messages.hpp"
 #include "common/wire/sale/messages.hpp"
-#include "common/wire/shop/products.hpp"
+#include "common/wire/services/refusals.hpp"
 #include "node/directory/directory_service.hpp"
 
 namespace gavel::gateway {
 namespace {
 
-using AnyRefusal =
-    std::variant<sale::Refused, directory::Refused, customers::Refused, products::Refused, people::Refused,
-                 mail::Refused, ledger::Refused, ledger::OfficeRefused, cards::CardRefused, filing::FilingRefused>;
-
 /// Above the IDs of calls, and apart from those of LogIns.
 constexpr std::uint64_t kEntryIds = std::uint64_t{3} << 61U;
 
-bool is_success(const wire::Answer& response) {
-  if (response.status != wire::AnswerStatus::ok || wire::claims_to_be<AnyRefusal>(response.body)) return false;
-  if (!wire::claims_to_be<sale::Reply>(response.body)) return true;
+bool is_success(const wire::Answer& response, std::uint64_t reply_kind) {
+  if (response.status != wire::AnswerStatus::ok || wire::claimed_kind(response.body) != reply_kind) return false;
+  if (reply_kind != sale::BidReply::kKind) return wire::refusal_code_in(response.body).empty();
   const wire::Decoded<sale::Reply> reply(response.body);
-  if (const auto* bid = reply.get_if<sale::BidReply>()) return bid->ordinal != 0;
-  const auto* done = reply.get_if<sale::Done>();
-  return done != nullptr && done->verdict == sale::Verdict::accepted;
+  return reply && reply.get_if<sale::BidReply>()->ordinal != 0;
 }
 
+bool is_staff_login(const customers::SessionNow* session) {
+  return session != nullptr && (session->profile.role == shop::AccountRole::house || session->profile.clerk);
+}
+
+/// Some commands ignore a field that is invalid, so it is checked here as well.
+std::string if_plain(const std::string& text) { return is_plain_text(text, 0, 64) ? text : std::string(); }
+
 }  // namespace
+
+std::optional<Actor> actor_of(const requests::Row& row, const access::Sender& sender,
+                              const std::optional<shop::Caller>& log_in) {
+  if (row.log == nullptr) return {};
+  if (is_staff_login(sender.log_in)) return Actor{sender.log_in->account};
+  if (row.permission.role < access::Role::house) return {};
+  const bool operates = row.permission.role == access::Role::operators ? sender.operates : sender.owns;
+  if (!operates && !log_in) return {};
+  return Actor{{}, operates, log_in};
+}
 
 std::optional<GroupId> StaffLog::accounts_group() const {
   const auto* directory = placement_.directory();
@@ -43,22 +49,75 @@ std::optional<GroupId> StaffLog::accounts_group() const {
   return listed == directory->state().standing.end() ? std::nullopt : std::optional(listed->second.group);
 }
 
-std::optional<customers::RecordChange> StaffLog::entry_for(const std::string& account, const wire::Call& call) const {
-  if (call.kind != wire::CallKind::command || !accounts_group()) return {};
-  auto change = change_made_by(call.body);
-  if (!change) return {};
-  change->account = account;
-  if (const auto* listed = sale_of(placement_.directory()->state(), call.group)) change->sale = listed->id;
+void StaffLog::check_login(Now now, Actor& actor, host::NodeEffects& effects) {
+  if (!actor.unchecked) return;
+  const auto [session, doubt] = log_ins_.find(now, *actor.unchecked, effects);
+  if (!doubt.empty()) return;
+  if (is_staff_login(session)) actor.account = session->account;
+  actor.unchecked.reset();
+}
+
+std::optional<StaffLog::Entry> StaffLog::describe(Now now, Actor actor, const requests::LogEntry& logged,
+                                                  host::NodeEffects& effects) {
+  if (logged.action.empty() || !accounts_group()) return {};
+  // The request may end this login or remove this node, so both are looked up before it runs.
+  check_login(now, actor, effects);
+  const auto& metadata = *placement_.directory();
+  customers::Change change{
+      .action = std::string(logged.action), .sale = if_plain(logged.sale), .subject = if_plain(logged.subject)};
+  if (const auto found = metadata.nodes().find(logged.node); found != metadata.nodes().end())
+    change.subject = found->second.name;
+  if (logged.group == kDirectoryGroup)
+    change.subject = "directory";
+  else if (const auto* of_sale = logged.group ? sale_of(metadata.state(), logged.group) : nullptr)
+    change.sale = of_sale->id;
+  else if (const auto listed = logged.group ? host::listed_group(metadata, logged.group) : std::nullopt)
+    change.subject = listed->title;
+  return Entry{std::move(actor), {0, std::move(change)}};
+}
+
+std::optional<StaffLog::Entry> StaffLog::entry_for(Now now, const Actor& actor, const wire::Call& call,
+                                                   host::NodeEffects& effects) {
+  if (call.kind != wire::CallKind::command) return {};
+  auto entry = describe(now, actor, requests::log_entry_for(call.body), effects);
+  if (!entry) return {};
+  entry->reply_kind = requests::row_of(wire::claimed_kind(call.body).value_or(0)).reply_kind;
+  customers::Change& change = entry->command.change;
+  change.account = actor.account;
+  if (const auto* listed = sale_of(placement_.directory()->state(), call.group)) change.sale = listed->id;
   // A restored group counts its sessions from an earlier point again, so the change itself is part of the key.
-  const std::string request = std::to_string(call.group.value) + '/' + std::to_string(call.session.value) + '/' +
-                              std::to_string(call.number.value) + wire::encode(*change);
-  return customers::RecordChange{digest_of(request).value, *std::move(change)};
+  const std::string key = std::to_string(call.group.value) + '/' + std::to_string(call.session.value) + '/' +
+                          std::to_string(call.number.value) + wire::encode(change);
+  entry->command.request = digest_of(key).value;
+  return entry;
+}
+
+std::optional<StaffLog::Entry> StaffLog::entry_for(Now now, const Actor& actor, const requests::LogEntry& logged,
+                                                   ClientId client, std::uint64_t id, host::NodeEffects& effects) {
+  auto entry = describe(now, actor, logged, effects);
+  if (!entry) return {};
+  const std::string key = std::string(logged.action) + '/' + logged.subject + '/' + std::to_string(logged.group.value) +
+                          '/' + std::to_string(client.value) + '/' + std::to_string(id);
+  entry->command.request = digest_of(key).value;
+  return entry;
+}
+
+void StaffLog::record(Entry entry) {
+  if (entry.actor.unchecked) {
+    if (unchecked_.size() < kMostUnconfirmed) unchecked_.push_back(std::move(entry));
+    return;
+  }
+  if (entry.actor.account.empty() && !entry.actor.operates) return;
+  // The accounts ignore a duplicate too, but only after it has entered their log.
+  if (std::exchange(last_request_, entry.command.request) == entry.command.request) return;
+  entry.command.change.account = std::move(entry.actor.account);
+  add(wire::encode_as<customers::Command>(entry.command));
 }
 
 void StaffLog::settle(order::SubmitId id, const wire::Answer& response) {
-  if (const auto entry = expected_.extract(id); entry && is_success(response))
-    add(wire::encode_as<customers::Command>(entry.mapped()));
-  else if (unconfirmed_.contains(id) && is_success(response))
+  if (auto entry = expected_.extract(id); entry && is_success(response, entry.mapped().reply_kind))
+    record(std::move(entry.mapped()));
+  else if (response.status == wire::AnswerStatus::ok && wire::claimed_kind(response.body) != customers::Refused::kKind)
     unconfirmed_.erase(id);
 }
 
@@ -73,6 +132,10 @@ bool StaffLog::is_passed_entry(const wire::Call& call) {
 void StaffLog::take_passed(const wire::Call& call) { add(call.body); }
 
 void StaffLog::run(Now now, host::NodeEffects& effects) {
+  for (Entry& entry : std::exchange(unchecked_, {})) {
+    check_login(now, entry.actor, effects);
+    record(std::move(entry));
+  }
   const auto group = unconfirmed_.empty() ? std::nullopt : accounts_group();
   if (!group) return;
   const auto reach = placement_.reach(now, *group, effects);

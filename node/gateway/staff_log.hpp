@@ -1,29 +1,53 @@
-// Records the successful commands of staff in the accounts' group. The client's response does not wait for the entry,
-// so an entry is lost if this node dies right after it has responded. A client that retries restores it.
+// Records the successful commands of staff and operators in the accounts' group, as their rows say (common/requests).
+// No command waits for its entry, so an entry is lost if this node dies right after it has responded. A client that
+// retries restores it.
 #pragma once
 
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "common/wire/shop/customers.hpp"
+#include "node/access/permissions.hpp"
 #include "node/gateway/gathered.hpp"
+#include "node/gateway/log_ins.hpp"
 #include "node/gateway/passing.hpp"
 
 namespace gavel::gateway {
 
-/// Describes a command for the log. Returns nothing for one that is not worth an entry.
-std::optional<customers::Change> change_made_by(BytesView command);
+/// The sender of a request that may be logged.
+struct Actor {
+  std::string account = {};  ///< An admin or a clerk. Empty for an operator without such a login.
+  bool operates = false;
+  /// A login that the request did not need. The log checks it, so that the request does not wait for that.
+  std::optional<shop::Caller> unchecked = {};
+};
+/// Returns nothing if the request is never logged, or its sender can be neither staff nor an operator.
+std::optional<Actor> actor_of(const requests::Row& row, const access::Sender& sender,
+                              const std::optional<shop::Caller>& log_in);
 
 class StaffLog {
  public:
-  StaffLog(const host::Replicas& replicas, host::Placement& placement, Passing& passing, Gathered& gathered)
-      : replicas_(replicas), placement_(placement), passing_(passing), gathered_(gathered) {}
+  struct Entry {
+    Actor actor;
+    customers::RecordChange command;
+    std::uint64_t reply_kind = 0;  ///< The reply to a call that succeeds.
+  };
 
-  /// The entry for a call, if it needs one. `account` is empty for the operator key.
-  std::optional<customers::RecordChange> entry_for(const std::string& account, const wire::Call& call) const;
+  StaffLog(const host::Replicas& replicas, host::Placement& placement, Passing& passing, Gathered& gathered,
+           LogIns& log_ins)
+      : replicas_(replicas), placement_(placement), passing_(passing), gathered_(gathered), log_ins_(log_ins) {}
+
+  /// The entry for a call to a group, if it needs one.
+  std::optional<Entry> entry_for(Now now, const Actor& actor, const wire::Call& call, host::NodeEffects& effects);
+  /// The entry for a request without a session. A client's equal requests with one `id` share an entry.
+  std::optional<Entry> entry_for(Now now, const Actor& actor, const requests::LogEntry& logged, ClientId client,
+                                 std::uint64_t id, host::NodeEffects& effects);
+  /// Adds the entry of a request that has succeeded.
+  void record(Entry entry);
   /// Keeps the entry until its call has a response.
-  void expect(order::SubmitId call, customers::RecordChange entry) { expected_.emplace(call, std::move(entry)); }
+  void expect(order::SubmitId call, Entry entry) { expected_.emplace(call, std::move(entry)); }
   /// Call it with each final response.
   void on_response(order::SubmitId id, const wire::Answer& response) {
     if (!expected_.empty() || !unconfirmed_.empty()) settle(id, response);
@@ -43,6 +67,8 @@ class StaffLog {
     TimePoint sent = kLongAgo;
   };
 
+  std::optional<Entry> describe(Now now, Actor actor, const requests::LogEntry& logged, host::NodeEffects& effects);
+  void check_login(Now now, Actor& actor, host::NodeEffects& effects);
   void settle(order::SubmitId id, const wire::Answer& response);
   void add(Bytes command);
   std::optional<GroupId> accounts_group() const;
@@ -51,7 +77,10 @@ class StaffLog {
   host::Placement& placement_;
   Passing& passing_;
   Gathered& gathered_;
-  std::map<order::SubmitId, customers::RecordChange> expected_;  ///< `Calls` bounds their number.
+  LogIns& log_ins_;
+  std::vector<Entry> unchecked_;  ///< These wait for the check of a login.
+  std::uint64_t last_request_ = 0;
+  std::map<order::SubmitId, Entry> expected_;  ///< `Calls` bounds their number.
   std::map<order::SubmitId, Unconfirmed> unconfirmed_;
   std::uint64_t last_id_ = 0;
 };

@@ -19,26 +19,7 @@ bool alike(const char* one, const char* other) { return look_alike(likeness_of(o
 
 }  // namespace
 
-TEST_CASE("the table of permissions knows each message that a client can send") {
-  wire::for_each_message([]<class Message>(std::string_view family, wire::Form, std::type_identity<Message>) {
-    if constexpr (wire::Kinded<Message>) {
-      const bool sent = family == "from-client" || family == "desk-request" || family == "files-request" ||
-                        family.ends_with("-command") || family.ends_with("-question");
-      if (sent == permission_for(Message::kKind).deed.empty()) FAIL_CHECK(Message::kKind);
-    }
-  });
-  CHECK(permission_for(4711).least == Least::operators);
-}
-
-TEST_CASE("each message that an ordinary account sends names its subject, but for a like and an upload") {
-  wire::for_each_message([]<class Message>(std::string_view, wire::Form, std::type_identity<Message>) {
-    if constexpr (wire::Kinded<Message> && !wire::kIsOneOf<Message, likes::Like, files::PutPiece, files::FinishPut>) {
-      const Permission& permission = permission_for(Message::kKind);
-      const bool is_ordinary = permission.least >= Least::guest && permission.least <= Least::seller;
-      if (is_ordinary && !permission.names_caller && !permission.name && !permission.speaker)
-        FAIL_CHECK(Message::kKind);
-    }
-  });
+TEST_CASE("the gateway finds the subject field of a request") {
   sale::Bid bid;
   CHECK(name_in(bid) == &bid.bidder);
 }

@@ -41,13 +41,16 @@ class Format2(unittest.TestCase):
         self.assertEqual(done.returncode, 0, done.stderr)
         return json.loads(done.stdout)
 
+    def answer_to(self, command: str) -> Any:
+        return self.gavel(*command.split())
+
     def assert_holds_what_it_held(self) -> None:
         for account in ("ann", "sue", "office"):
             self.gavel("login", account)
         answers = json.loads((self.samples / "answers.json").read_text())
         self.assertGreater(len(answers), 5)
         for command, answer in answers.items():
-            self.assertEqual(released.lost(answer, self.gavel(*command.split())), [], command)
+            self.assertEqual(released.lost(answer, self.answer_to(command)), [], command)
         self.gavel("audit", "winter/1", "--receipt", self.samples / "receipt.json")
         self.gavel("receipt", "verify", self.samples / "receipt.json")
 

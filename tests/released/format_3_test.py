@@ -4,6 +4,7 @@
 import lzma
 import pathlib
 import unittest
+from typing import Any
 
 import format_2_test
 import released
@@ -32,6 +33,11 @@ class Format3(format_2_test.Format2):
         super().start_on_the_data()
         # The data names the store by the absolute path that it had when it was written.
         self.gavel("files", "use", self.file_store(), "--yes")
+
+    def answer_to(self, command: str) -> Any:
+        answer = super().answer_to(command)
+        # The test's own `gavel files use` adds an entry to the log.
+        return [row for row in answer if row["action"] != "change_file_store"] if command == "account log" else answer
 
     def assert_holds_what_it_held(self) -> None:
         issued = {file.read_bytes() for file in self.file_store().glob("files/*/*")}

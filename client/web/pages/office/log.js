@@ -6,6 +6,9 @@ import { action, h, heading, screen, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
+/** Turns an action without a label, such as "void_bid", into "Void bid". @param {string} code */
+const inWords = code => code.charAt(0).toUpperCase() + code.slice(1).replaceAll('_', ' ');
+
 /** @returns {Record<string, string>} */
 const actionNames = () => ({
   create_sale: t('Created the sale'),
@@ -65,6 +68,19 @@ const actionNames = () => ({
   list_in_shop: t('Listed a lot in the shop'),
   move_lots: t('Moved lots to another sale'),
   recall_lot: t('Recalled a lot'),
+  drain_node: t('Drained a node'),
+  undrain_node: t('Returned a node to service'),
+  remove_node: t('Removed a node'),
+  transfer_leadership: t('Transferred leadership'),
+  back_up: t('Took a backup'),
+  start_restore: t('Started a restore'),
+  start_recovery: t('Started the recovery of a group'),
+  change_file_store: t('Changed the file store'),
+  remove_files: t('Removed unused files'),
+  change_log_level: t('Changed the log level'),
+  correct_time: t('Corrected the cluster time'),
+  retry_mail: t('Retried e-mail'),
+  discard_mail: t('Discarded e-mail'),
 });
 
 /** @param {string} [sale] shows only the changes to this sale @returns {Promise<Draw>} */
@@ -101,7 +117,7 @@ export async function logScreen(sale = '') {
     table(t('Staff log'), log.changes, [
       [t('Time'), change => date(change.time)],
       [t('Staff member'), change => change.account || t('Operator key')],
-      [t('Change'), change => names[change.action] ?? change.action],
+      [t('Change'), change => names[change.action] ?? inWords(change.action)],
       [t('Sale'), change => change.sale],
       [t('Lot, document or person'), subjectOf],
     ]),

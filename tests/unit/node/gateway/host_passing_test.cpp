@@ -97,9 +97,32 @@ TEST_CASE("a node without the accounts logs an admin's change once, even if it i
   market.world.run(1s);
   const auto log = std::get<customers::Changes>(
       market.ask<customers::Answer>(kFront, "ann", market.people, asked(customers::AskChanges{})));
-  REQUIRE(log.changes.size() == 1);
+  REQUIRE(log.changes.size() == 2);
+  CHECK(log.changes.back().account.empty());  // The local operator made Ann an admin.
   CHECK(log.changes.front().account == "ann");
   CHECK(log.changes.front().action == "change_rights");
+}
+
+TEST_CASE("an operator's commands do not wait for the check of a login, but the log names the admin") {
+  Front front;
+  auto& market = front.market;
+  front.is_local = true;
+  market.tell_customers(kFront, "ann", said(customers::SetRights{"ann", shop::AccountRole::house}));
+  market.enter(kFront, "ann", 's');
+  const wire::Call drain = host::command(kDirectoryGroup, market.world.open_session(kFront, "ann", kDirectoryGroup), 1,
+                                         wire::encode_any(directory::Command(directory::DrainNode{Uid{2}, false})));
+  market.world.client_sends(kFront, "ann",
+                            wire::Credential{Bytes(wire::kLeastSecret, 'a'), "ann", front.by.session.bytes});
+  market.world.client_sends(kFront, "ann", wire::SetLogLevel{901, "info"});
+  market.world.client_sends(kFront, "ann", wire::SetLogLevel{902, "no such level"});
+  CHECK(market.world.call(kFront, "ann", drain).status == wire::AnswerStatus::ok);
+  market.world.run(1s);
+  const auto log = std::get<customers::Changes>(
+      market.ask<customers::Answer>(kFront, "ann", market.people, asked(customers::AskChanges{})));
+  std::vector<std::string> lines;
+  for (const auto& change : log.changes) lines.push_back(change.account + ": " + change.action + " " + change.subject);
+  CHECK_THAT(lines, Catch::UnorderedEquals<std::string>(
+                        {": change_rights ann", "ann: change_log_level info", "ann: undrain_node n2"}));
 }
 
 TEST_CASE("a session that another client opened is not taken by way of a node without the marketplace either") {
