@@ -13,6 +13,8 @@ Account account_of(const Line& line) {
   switch (line.kind) {
     case LineKind::lot:
     case LineKind::unsold:
+      // Only the shop numbers its lot lines. Its invoice booked this lot as income before staff entered the seller.
+      if (line.extra != 0 && line.ownership != Ownership::consigned) return Account::shop;
       return line.ownership == Ownership::consigned ? Account::unsettled
              : line.ownership == Ownership::own     ? Account::own_lots
                                                     : Account::donated_lots;

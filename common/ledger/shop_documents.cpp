@@ -22,6 +22,7 @@ Result<std::vector<Line>> shop_settlement_lines(const consigned::ShopProceeds& s
   const Pricing pricing(table, single_rate, {}, language_of(lot.consignor, settings));
   auto proceeds = pricing.proceeds(lot, lot.billing.commission.value_or(terms.commission));
   if (!proceeds) return fail(proceeds.error().refusal, proceeds.error().message);
+  proceeds->ownership = lot.billing.ownership;
   std::vector<Line> lines{*std::move(proceeds)};
   // The shop adds nothing to its price, so a royalty comes out of the proceeds even if the buyer was to pay it.
   if (lot.billing.resale_right != ResaleRight::none) {
@@ -40,7 +41,7 @@ Result<std::vector<Line>> shop_settlement_lines(const consigned::ShopProceeds& s
 
 void tax_as_lot(Line& line, const handover::Consignment& goods, const Settings& settings, const Party& buyer) {
   const auto in_sale = Pricing(settings.tax, goods.terms, {}, language_of(buyer, settings)).purchase(goods.lot);
-  if (!in_sale || (in_sale->treatment.name.empty() && goods.terms.tax == 0)) return;
+  if (!in_sale || (in_sale->treatment.name.empty() && goods.terms.tax_rate() == TaxRate())) return;
   const Amount price = line.total();
   line.treatment = in_sale->treatment;
   line.amount_tax = sale::tax_within(price, line.treatment.hammer_tax());

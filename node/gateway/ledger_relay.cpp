@@ -21,6 +21,13 @@ void LedgerRelay::take(TimePoint at, order::SubmitId id, GroupId group, const wi
   const wire::Decoded<sale::Answer> answer(response.body);
   if (const auto* deferred = reply.get_if<sale::Deferred>()) waiting.ticket = deferred->ticket;
   if (auto* referral = answer.get_if<sale::InLedger>()) waiting.question = std::move(referral->question);
+  // During an upgrade, the ledger's node may not know the newest fields.
+  const auto* hosted = replicas_.find(group);
+  if (const wire::Decoded<ledger::Question> ask(waiting.question); ask && hosted != nullptr) {
+    const auto* metadata = replicas_.find(kDirectoryGroup);
+    waiting.question =
+        wire::encode_any_at(*ask, std::max(hosted->replica->level(), (metadata ? metadata : hosted)->replica->level()));
+  }
   waiting_[id] = std::move(waiting);
   is_due_ = true;
 }

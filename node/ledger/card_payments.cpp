@@ -286,7 +286,7 @@ class Cards::State {
     CardPayments mine;
     under_way_.each([&](const PaymentRow& row) {
       if (row.payer != ask.account || mine.payments.size() == kPage) return;
-      mine.payments.push_back(bare(row));
+      if (!invoices_.is_withheld_from(row.document, ask.account)) mine.payments.push_back(bare(row));
     });
     return mine;
   }

@@ -118,6 +118,18 @@ std::vector<DocumentRow> DocumentTable::invoices(const std::string& sale, const 
   return invoices_.all(sale, account, from, person);
 }
 
+std::vector<DocumentRow> DocumentTable::own_invoices(const std::string& sale, const std::string& account,
+                                                     std::uint64_t person, std::uint32_t from) const {
+  std::vector<DocumentRow> page;
+  for (DocumentRow& one : rows_of(sale)) {
+    if (one.position < std::max(from, 1U) || page.size() == kPage) continue;
+    const bool has_name = one.account == account || (person != 0 && one.person == person);
+    if (has_name ? !parties_.is_withheld_from(one, account) : parties_.belongs_to(one, account, 0))
+      page.push_back(std::move(one));
+  }
+  return page;
+}
+
 std::vector<Statement> DocumentTable::of_sale(const std::string& sale, Paddle only) const {
   std::vector<Statement> all;
   for (const DocumentRow& one : rows_of(sale, only)) all.push_back(statement(one));

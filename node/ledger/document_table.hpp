@@ -51,6 +51,9 @@ class DocumentTable {
                                     std::uint32_t from) const;
   /// The same for one party.
   std::vector<DocumentRow> invoices(const std::string& sale, const SaleParty& party, std::uint32_t from) const;
+  /// An account's invoices in a sale that has no keys. A name counts only where the ledger has no key either.
+  std::vector<DocumentRow> own_invoices(const std::string& sale, const std::string& account, std::uint64_t person,
+                                        std::uint32_t from) const;
   std::vector<DocumentRow> rows_of(const std::string& sale, Paddle only = 0) const;
   /// The shop's settlements and their corrections.
   std::vector<DocumentRow> shop_settlements() const { return shop_settlements_.all(); }

@@ -27,10 +27,10 @@ LedgerService::LedgerService(SQLite::Database& database)
       store_(database, sum_),
       office_(database, sum_, store_),
       sales_(store_, [this](Books& books) { office_.complete(books); }),
-      proceeds_(database, sum_, store_, [this](Books& books) { office_.complete(books); }),
+      moves_(database, sum_),
+      proceeds_(database, sum_, store_, moves_, [this](Books& books) { office_.complete(books); }),
       shop_(database, sum_, store_, proceeds_),
-      credits_(database, sum_, store_, proceeds_),
-      moves_(database, sum_) {
+      credits_(database, sum_, store_, proceeds_) {
   store_.listen_to_refunds([this](const Context& context, const std::string& document, Amount amount) {
     credits_.on_refund(context, document, amount);
   });
@@ -68,7 +68,14 @@ Bytes LedgerService::execute_consigned(const Context& context, BytesView bytes) 
   if (context.session)
     return wire::encode_as<Reply>(
         with_code("nodes_only"_code, Refused{"only a node can send this command to the ledger"}));
-  if (const auto* record = command.get_if<consigned::RecordMoves>()) return moves_.on(*record);
+  if (const auto* record = command.get_if<consigned::RecordMoves>()) {
+    Bytes reply = moves_.on(*record);
+    for (const handover::LotMove& move : record->moves) {
+      proceeds_.on_corrected(move.key);
+      shop_.on_corrected(context, move.key);
+    }
+    return reply;
+  }
   if (const auto* read = command.get_if<consigned::ReadMoves>()) return moves_.on(*read);
   if (const auto* sold = command.get_if<consigned::RecordShopSales>())
     return wire::encode_any(shop_.on(context, sold->record, office_.settings(), sold->owners));
@@ -151,6 +158,9 @@ Bytes LedgerService::query(BytesView question) const {
   const std::uint64_t kind = wire::claimed_kind(question).value_or(0);
   if (cards::is_card_kind(kind)) return store_.cards().query(question);
   if (filing::is_filing_kind(kind)) return store_.files().query(question);
+  if (kind == consigned::AskUninvoiced::kKind)
+    if (const wire::Decoded<consigned::Question> ask(question); ask)
+      return wire::encode_as<consigned::Answer>(shop_.on(std::get<consigned::AskUninvoiced>(*ask)));
   if (wire::claims_to_be<consigned::Question>(question)) return proceeds_.query(question);
   if (kOfficeKinds.contains(kind)) return office_.query(question);
   const wire::Decoded<Question> asked(question);

@@ -58,10 +58,10 @@ class LedgerService {
   Store store_;
   Office office_;
   SaleRequests sales_;
+  MoveTable moves_;
   ProceedsBook proceeds_;
   ShopInvoices shop_;
   ShopCredits credits_;
-  MoveTable moves_;
 };
 
 /// The ledger's outbox jobs: card payments and e-mail.

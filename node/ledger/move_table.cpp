@@ -13,6 +13,15 @@ MoveTable::MoveTable(SQLite::Database& database, shop::RowSum& sum)
       of_sale_(database, "WHERE ? IN (source, target) AND key > ? ORDER BY key LIMIT ?"),
       latest_epoch_(database, "WHERE sale = ? ORDER BY ordinal DESC LIMIT 1") {}
 
+handover::Consignment MoveTable::corrected(const handover::Consignment& delivered) const {
+  const auto row = moves_.find(delivered.move);
+  if (!row || row->version <= delivered.version) return delivered;
+  auto latest = decoded<handover::LotMove>(row->move).consignment.value_or(delivered);
+  latest.move = row->key;
+  latest.version = row->version;
+  return latest;
+}
+
 bool MoveTable::has_ended(const std::string& sale, const std::string& epoch) const {
   const auto latest = latest_epoch_.first(sale);
   return latest && latest->epoch != epoch && (epoch.empty() || epochs_.find(sale, epoch));
@@ -38,7 +47,7 @@ Bytes MoveTable::on(const consigned::RecordMoves& record) {
 Bytes MoveTable::on(const consigned::ReadMoves& read) {
   if (!enter_epoch(read.sale, read.epoch, read.group)) return wire::encode_as<Reply>(Stale{});
   handover::LotMoves page;
-  for (const MoveRow& row : of_sale_.all(read.sale, read.after, handover::kMovesPerMessage))
+  for (const MoveRow& row : of_sale_.all(read.sale, read.after, handover::kRecordsPerMessage))
     page.moves.push_back(decoded<handover::LotMove>(row.move));
   return wire::encode_as<handover::Answer>(page);
 }

@@ -18,6 +18,8 @@ class MoveTable {
   /// Both return the encoded reply.
   Bytes on(const consigned::RecordMoves& record);
   Bytes on(const consigned::ReadMoves& read);
+  /// The consignment with all corrections that its sale has recorded since.
+  handover::Consignment corrected(const handover::Consignment& delivered) const;
   /// Whether the sale is known to have been restored since this epoch.
   bool has_ended(const std::string& sale, const std::string& epoch) const;
 

@@ -111,6 +111,10 @@ bool PartyTable::belongs_to(const DocumentRow& row, const std::string& account, 
   return (row.for_account || row.person != 0) && is_reader(PartyKey::of_account(row.account, row.person));
 }
 
+bool PartyTable::is_withheld_from(const DocumentRow& row, const std::string& account) const {
+  return owners_.find(row.id) && !belongs_to(row, account, 0);
+}
+
 void PartyTable::assign(DocumentId document, const PartyKey& key, bool unconfirmed) {
   const OwnerRow row{document, key.kind, key.person, key.name, unconfirmed};
   if (const auto before = owners_.find(document); key.is_set() && before != row) put_row(owners_, before, row);

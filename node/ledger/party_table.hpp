@@ -33,6 +33,8 @@ class PartyTable {
   SaleParty recipient(const DocumentRow& row) const;
   /// Whether a login may read the document. Either `account` or `person` may be empty.
   bool belongs_to(const DocumentRow& row, const std::string& account, std::uint64_t person) const;
+  /// Whether the document is known to belong to another party than this account. Always false below feature level 4.
+  bool is_withheld_from(const DocumentRow& row, const std::string& account) const;
 
   void assign(DocumentId document, const PartyKey& key, bool unconfirmed = false);
   /// A correction belongs to the owner of the document that it corrects.

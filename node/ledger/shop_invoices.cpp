@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/ledger/shop_documents.hpp"
+#include "node/ledger/stored.hpp"
 
 namespace gavel::ledger {
 namespace {
@@ -23,6 +24,17 @@ Document invoice_for(const shop::Purchase& purchase, const Party& buyer, const S
 }
 
 }  // namespace
+
+ShopInvoices::ShopInvoices(SQLite::Database& database, shop::RowSum& sum, Store& store, ProceedsBook& proceeds)
+    : store_(store),
+      proceeds_(proceeds),
+      start_(database, sum),
+      recorded_(database, sum),
+      uninvoiced_(database, sum,
+                  "CREATE INDEX IF NOT EXISTS uninvoiced_by_position ON uninvoiced_purchases (position)"),
+      queued_(database, "WHERE position > ? ORDER BY position LIMIT 1"),
+      mentioning_(database, "WHERE position = 0 AND instr(sale, CAST(? AS BLOB)) > 0 ORDER BY payment_key"),
+      last_position_(database, "SELECT max(position) FROM uninvoiced_purchases") {}
 
 void ShopInvoices::on_settings(const Context& context, const Settings& settings) {
   const Party& issuer = settings.issuer.party;
@@ -56,14 +68,17 @@ Reply ShopInvoices::on(const Context& context, const RecordPurchases& record, co
   PartiesNeeded needed;
   for (const shop::Purchase& purchase : record.purchases) {
     const std::string key = shop::charge_key(purchase);
-    if (recorded_.find(key)) continue;
+    const auto recorded = recorded_.find(key);
+    const auto waiting = recorded ? uninvoiced_.find(key) : std::nullopt;
+    if (recorded && !waiting) continue;
     Document invoice;
     const auto is_consigned_lot = [&](const consigned::GoodsOwner& one) {
       return one.purchase == purchase.number && one.consignment && one.line < purchase.lines.size() &&
              proceeds_.goods_of(purchase.lines[one.line], one).lot.billing.ownership == Ownership::consigned;
     };
-    if (((start && purchase.made >= start->time) || std::ranges::any_of(owners, is_consigned_lot)) &&
-        !purchase.lines.empty()) {
+    const bool needs_invoice = !purchase.lines.empty() && ((start && purchase.made >= start->time) ||
+                                                           std::ranges::any_of(owners, is_consigned_lot));
+    if (needs_invoice) {
       const auto buyer = std::ranges::find(record.parties, purchase.buyer, &Party::account);
       if (buyer == record.parties.end()) {
         needed.parties.push_back({0, purchase.buyer});
@@ -80,7 +95,12 @@ Reply ShopInvoices::on(const Context& context, const RecordPurchases& record, co
                             .method = Method::service,
                             .reference = key});
     }
-    recorded_.insert({key, invoice.id});
+    put_row(recorded_, recorded, RecordedRow{key, invoice.id});
+    if (invoice.id == 0 && has(context.level, Feature::lot_handover))
+      keep_uninvoiced(context, {{{purchase}, record.zone}, owners}, needs_invoice);
+    else if (waiting)
+      uninvoiced_.remove(*waiting);
+    if (recorded && invoice.id == 0) continue;
     Events unused;
     store_.cards().adopt(context,
                          {.key = key,
@@ -94,6 +114,35 @@ Reply ShopInvoices::on(const Context& context, const RecordPurchases& record, co
   }
   if (needed.parties.empty()) return Done{};
   return needed;
+}
+
+// Purchases without an invoice.
+
+/// Positions follow the clock, so that they still rise after the queue was empty.
+std::uint64_t ShopInvoices::next_position(const Context& context) const {
+  return std::max(last_position_.value_or(std::uint64_t{0}), static_cast<std::uint64_t>(context.time.micros)) + 1;
+}
+
+void ShopInvoices::keep_uninvoiced(const Context& context, consigned::RecordShopSales sold, bool needs_invoice) {
+  const shop::Purchase& purchase = sold.record.purchases.front();
+  std::erase_if(sold.owners, [&purchase](const auto& one) { return one.purchase != purchase.number; });
+  const bool has_lot = std::ranges::any_of(sold.owners, [](const auto& one) { return one.consignment.has_value(); });
+  if (!needs_invoice && !has_lot) return;
+  const auto before = uninvoiced_.find(shop::charge_key(purchase));
+  UninvoicedRow row = before.value_or(UninvoicedRow{shop::charge_key(purchase), {wire::encode(sold)}});
+  if (!needs_invoice || row.position == 0) row.position = needs_invoice ? next_position(context) : 0;
+  put_row(uninvoiced_, before, row);
+}
+
+void ShopInvoices::on_corrected(const Context& context, const std::string& move) {
+  // A purchase that is queued needlessly leaves the queue when the job records it.
+  for (const UninvoicedRow& row : mentioning_.all(move))
+    uninvoiced_.update(row, {row.payment_key, row.sale, next_position(context)});
+}
+
+consigned::Uninvoiced ShopInvoices::on(const consigned::AskUninvoiced& ask) const {
+  const UninvoicedRow row = queued_.first(ask.after).value_or(UninvoicedRow{});
+  return {row.position, row.sale.bytes};
 }
 
 }  // namespace gavel::ledger

@@ -22,14 +22,21 @@ using consigned::ProceedsState;
 constexpr std::size_t kProceedsAtOnce = 500;
 constexpr std::size_t kShopOwnersAtOnce = 50;
 
+bool is_owed_to_seller(const LotResult& lot) {
+  return lot.billing.ownership == Ownership::consigned && !lot.consignor.account.empty() &&
+         !sale::broken(sale::Mistake::shop_keeps_proceeds);
+}
+
 }  // namespace
 
-ProceedsBook::ProceedsBook(SQLite::Database& database, shop::RowSum& sum, Store& store,
+ProceedsBook::ProceedsBook(SQLite::Database& database, shop::RowSum& sum, Store& store, const MoveTable& moves,
                            std::function<void(Books&)> complete)
     : store_(store),
+      moves_(moves),
       complete_(std::move(complete)),
       rows_(database, sum,
             "CREATE INDEX IF NOT EXISTS proceeds_by_invoice ON shop_proceeds (invoice, line);"
+            "CREATE INDEX IF NOT EXISTS proceeds_by_move ON shop_proceeds (move);"
             "CREATE INDEX IF NOT EXISTS proceeds_by_state ON shop_proceeds (state, settlement);"
             "CREATE INDEX IF NOT EXISTS unreported_proceeds ON shop_proceeds (id) WHERE unreported = 1"),
       page_(database, "WHERE id > ? ORDER BY id LIMIT ?"),
@@ -37,34 +44,37 @@ ProceedsBook::ProceedsBook(SQLite::Database& database, shop::RowSum& sum, Store&
       settling_(database, "WHERE state = 1 AND settlement = 0 ORDER BY id LIMIT ?"),
       unreported_(database, "WHERE unreported = 1 ORDER BY id LIMIT 1"),
       of_line_(database, "WHERE invoice = ? AND line = ?"),
+      of_move_(database, "WHERE move = ? ORDER BY id"),
       of_settlement_(database, "WHERE state = 2 AND settlement = ? ORDER BY id"),
       settlements_(database, "WHERE sale = '' AND number GLOB '*-S[0-9]*' ORDER BY id"),
       last_id_(database, "SELECT max(id) FROM shop_proceeds") {}
 
 // Owners.
 
-/// Staff can correct a lot or agree on a commission after the lot has moved. Its invoice fixes its tax and ownership.
+/// Staff can correct a lot or agree on a commission after the lot has moved. Its invoice fixes its tax.
 void ProceedsBook::follow_sale(handover::Consignment& goods, bool is_invoiced, SaleBooks& cache) const {
   const std::string id = goods.terms.sale;
-  const auto state = store_.results().sale(id);
   const auto [entry, is_new] = cache.try_emplace(id);
-  Books& books = entry->second;
-  if (is_new && state) complete_(books = store_.books_of(id, handover::kHandoverLevel).value());
-  const auto result = std::ranges::find(books.results, goods.lot.lot, &LotResult::lot);
-  const bool was_handed_over = goods.lot.state != sale::State::planned;
-  if (state && result != books.results.end() &&
-      (!was_handed_over || (state->complete && state->epoch == goods.epoch && state->version > goods.version))) {
-    if (!is_invoiced) goods = {books.terms, *result, state->epoch, state->version};
-    if (!result->consignor.account.empty()) goods.lot.consignor = result->consignor;
-    goods.lot.billing.commission = result->billing.commission;
+  Books& books = entry->second.books;
+  if (is_new && store_.results().sale(id)) {
+    complete_(books = store_.books_of(id, handover::kHandoverLevel).value());
+    entry->second.roster = store_.results().roster_of(id);
+  }
+  handover::Consignment latest = moves_.corrected(goods);
+  // A sale that was archived before the upgrade never handed its lot over.
+  if (const auto result = std::ranges::find(books.results, goods.lot.lot, &LotResult::lot);
+      goods.move.empty() && result != books.results.end())
+    latest = {books.terms, *result};
+  if (is_invoiced) {
+    goods.lot.consignor = latest.lot.consignor;
+    goods.lot.billing = latest.lot.billing;
+    goods.terms.commission = latest.terms.commission;
+  } else {
+    goods = std::move(latest);
   }
   Party& owner = goods.lot.consignor;
-  // A restored sale's result may be older than the consignment, but its match of this seller still counts.
-  if (state && state->epoch != goods.epoch && owner.key.kind == PartyKind::name) {
-    const sale::Roster roster = store_.results().roster_of(id);
-    if (const SaleParty* seller = roster.seller(owner.account); seller && sale::has_had(*seller, owner.key))
-      owner.key = seller->key;
-  }
+  if (const SaleParty* seller = entry->second.roster.seller(owner.account); seller && sale::has_had(*seller, owner.key))
+    owner.key = seller->key;
   owner.key = store_.parties().resolve(owner.key.is_set() ? owner.key : sale::typed_seller(owner.account));
   for (const Agreement& one : books.agreements)
     if (is_invoiced && !goods.lot.billing.commission && one.paddle == 0 && is_same_consignor(one.party, owner))
@@ -104,9 +114,21 @@ void ProceedsBook::add(const shop::Purchase& purchase, const Document& invoice, 
   rows_.insert({sold.id,
                 invoice.id,
                 line,
+                sold.goods.move,
                 {wire::encode(sold)},
                 billed.amount,
                 billed.ownership == Ownership::consigned ? ProceedsState::due : ProceedsState::own});
+}
+
+void ProceedsBook::on_corrected(const std::string& move) {
+  for (const Row& row : of_move_.all(move))
+    if (row.state == ProceedsState::due || row.state == ProceedsState::own) reopen(row);
+}
+
+/// Makes the proceeds due, unless the goods are now known to be the house's.
+void ProceedsBook::reopen(const Row& row) {
+  const handover::Consignment goods = moves_.corrected(decoded<consigned::ShopProceeds>(row.record).goods);
+  set_state(row.id, is_owed_to_seller(goods.lot) ? ProceedsState::due : ProceedsState::own);
 }
 
 /// Whether the buyer's bank has taken the payment back, or may do so.
@@ -158,8 +180,13 @@ Reply ProceedsBook::on(const Context& context, const consigned::IssueShopSettlem
   for (const Row& row : settling_.all(kProceedsAtOnce)) {
     consigned::ShopProceeds sold = current(row, cache);
     Party& owner = sold.goods.lot.consignor;
-    if (const auto known = std::ranges::find(issue.parties, owner.key, &Party::key); known != issue.parties.end()) {
+    if (!is_owed_to_seller(sold.goods.lot)) {
+      reopen(row);
+    } else if (const auto known = std::ranges::find(issue.parties, owner.key, &Party::key);
+               known != issue.parties.end()) {
       owner = *known;
+      // The settlement takes the proceeds from the account that the invoice has booked them to.
+      sold.goods.lot.billing.ownership = decoded<consigned::ShopProceeds>(row.record).goods.lot.billing.ownership;
       ready.push_back(std::move(sold));
       set_state(row.id, ProceedsState::due);  // It stays due if its settlement is refused.
     } else if (needed.parties.size() < kShopOwnersAtOnce &&
@@ -200,7 +227,7 @@ Result<Document> ProceedsBook::cancel_rows(const Context& context, const std::ve
     if (std::ranges::count(rows, line.extra, &Row::id) > 0) draft.lines.push_back(negated(line));
   auto issued = store_.issue(context, std::move(draft));
   if (!issued) return issued;
-  for (const Row& row : rows) set_state(row.id, ProceedsState::due);
+  for (const Row& row : rows) reopen(row);
   offset_settlements(context);
   return issued;
 }
@@ -255,6 +282,15 @@ Bytes ProceedsBook::query(BytesView question) const {
 }
 
 std::string ProceedsBook::hold_on_payout(const Document& settlement) const {
+  SaleBooks cache;
+  for (const Row& row : of_settlement_.all(settlement.id)) {
+    const LotResult lot = current(row, cache).goods.lot;
+    // Staff can confirm the recipient of an archived sale's settlement, which changes its key but not its name.
+    if (!is_owed_to_seller(lot) ||
+        (lot.consignor.key != settlement.party.key && lot.consignor.account != settlement.party.account))
+      return "cannot pay out " + settlement.number + ": the owner of lot " + lot.lot +
+             " was corrected. Cancel the settlement with gavel ledger credit and settle again, or use --force";
+  }
   for (const Row& row : of_settlement_.all(settlement.id))
     if (const std::string invoice = store_.documents().row(row.invoice).value().number; is_contested(invoice))
       return "cannot pay out " + settlement.number + ": the payment of invoice " + invoice +

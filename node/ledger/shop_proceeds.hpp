@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "common/wire/ledger/consigned.hpp"
+#include "node/ledger/move_table.hpp"
 #include "node/ledger/store.hpp"
 
 namespace gavel::ledger {
@@ -17,12 +18,15 @@ namespace gavel::ledger {
 class ProceedsBook {
  public:
   /// `complete` adds the settings, extras and agreements to a sale's books.
-  ProceedsBook(SQLite::Database& database, shop::RowSum& sum, Store& store, std::function<void(Books&)> complete);
+  ProceedsBook(SQLite::Database& database, shop::RowSum& sum, Store& store, const MoveTable& moves,
+               std::function<void(Books&)> complete);
 
   /// The owner and the terms of a line that is being invoiced.
   handover::Consignment goods_of(const shop::Line& line, const consigned::GoodsOwner& owner) const;
   /// Call it for each such line once the invoice is issued.
   void add(const shop::Purchase& purchase, const Document& invoice, std::uint32_t line, handover::Consignment goods);
+  /// Staff may have corrected whether the lot of this move is the house's own.
+  void on_corrected(const std::string& move);
   /// A credit note has left only `rest` of this line. If the line was settled, that settlement is corrected.
   void on_credited(const Context& context, DocumentId invoice, std::uint32_t line, const Line& rest,
                    const std::string& reason);
@@ -45,28 +49,35 @@ class ProceedsBook {
   struct Row {
     static constexpr std::string_view kTable = "shop_proceeds";
     static constexpr std::size_t kKeys = 1;
-    static constexpr std::size_t kFixed = 4;
+    static constexpr std::size_t kFixed = 5;
     std::uint64_t id = 0;
     DocumentId invoice = 0;
     std::uint32_t line = 0;
+    std::string move = {};   ///< The key of the move that brought the lot into the shop.
     shop::Blob record = {};  ///< A consigned::ShopProceeds, as it was invoiced.
     Amount amount = 0;       ///< Before tax, less credit notes.
     consigned::ProceedsState state = consigned::ProceedsState::due;
     DocumentId settlement = 0;
     bool unreported = false;  ///< The lot was refunded, and the shop does not know that yet.
-    GAVEL_FIELDS(id, invoice, line, record, amount, state, settlement, unreported);
+    GAVEL_FIELDS(id, invoice, line, move, record, amount, state, settlement, unreported);
+  };
+  struct SourceSale {
+    Books books = {};
+    sale::Roster roster{std::vector<SaleParty>()};
   };
   /// The books of the lots' sales, which are read once for each command.
-  using SaleBooks = std::map<std::string, Books>;
+  using SaleBooks = std::map<std::string, SourceSale>;
 
   void follow_sale(handover::Consignment& goods, bool is_invoiced, SaleBooks& cache) const;
   consigned::ShopProceeds current(const Row& row, SaleBooks& cache) const;
   bool is_contested(const std::string& invoice) const;
+  void reopen(const Row& row);
   void set_state(std::uint64_t id, consigned::ProceedsState state, DocumentId settlement = 0);
   Result<Document> cancel_rows(const Context& context, const std::vector<Row>& rows, const std::string& reason);
   void offset_settlements(const Context& context);
 
   Store& store_;
+  const MoveTable& moves_;
   std::function<void(Books&)> complete_;
   shop::Table<Row> rows_;
   shop::Selection<Row> page_;
@@ -74,6 +85,7 @@ class ProceedsBook {
   shop::Selection<Row> settling_;
   shop::Selection<Row> unreported_;
   shop::Selection<Row> of_line_;
+  shop::Selection<Row> of_move_;
   shop::Selection<Row> of_settlement_;
   shop::Selection<DocumentRow> settlements_;
   shop::Statement last_id_;

@@ -204,6 +204,11 @@ std::string Store::invoice_for(const payment::Status& payment) const {
   return invoice_of_lost_payment(documents_, results_, payment);
 }
 
+bool Store::is_withheld_from(const std::string& document, const std::string& account) const {
+  const auto row = documents_.row(document);
+  return row && parties().is_withheld_from(*row, account);
+}
+
 void Store::on_card_changed(const Context& context, const cards::CardPayment& payment, Events& /*events*/) {
   // Money that comes back, such as a reversed chargeback, must not turn a write-off into a refund.
   reverse_write_off(context, payment.document);

@@ -76,6 +76,7 @@ class Store final : private cards::Invoices {
   std::int64_t balance_of(const std::string& document) const override;
   std::vector<cards::InvoiceFunds> linked_to(const std::string& document) const override;
   std::string invoice_for(const payment::Status& payment) const override;
+  bool is_withheld_from(const std::string& document, const std::string& account) const override;
   void on_card_changed(const Context& context, const cards::CardPayment& payment, Events& events) override;
   void cancel_card_payment(DocumentId document);
 

@@ -7,6 +7,7 @@
 
 #include "common/sale/charges.hpp"
 #include "common/text/wording.hpp"
+#include "node/sale/consignments.hpp"
 #include "node/sale/legacy/released_words.hpp"
 #include "node/sale/parties.hpp"
 #include "node/sale/sale_service.hpp"
@@ -26,20 +27,6 @@ std::string too_many_lots() {
 /// Somebody may rely on its terms.
 bool is_on_offer(const Lot& lot) { return lot.state() != State::planned || lot.size() > 0; }
 
-/// The ledger ignores this sale's results for such a lot, because the backup may be older than the move.
-bool entered_shop_before_restore(const SaleBook& book, const std::string& number) {
-  if (book.record().restores.empty()) return false;
-  const std::string& sale = book.terms().sale;
-  return std::ranges::any_of(book.record().moves.departures, [&](const Departure& one) {
-    const handover::LotMove& move = one.move;
-    if (!move.to.sale.empty() || !is_away(move.state) || compare_lot_numbers(move.lot, number) != 0) return false;
-    // The key of a move that the shop requested has no epoch.
-    if (move.key.starts_with(sale + '/' + move.lot + "/item/"))
-      return move.started <= book.record().restores.back().time;
-    return !move.key.starts_with(sale + '/' + epoch_of(book) + '/');
-  });
-}
-
 Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::string& reason, bool imported) {
   if (auto sound = check_lot(after, book.terms()); !sound) return sound;
   if (!after.picture_hash.empty() && book.pictures().find(after.picture_hash).empty())
@@ -54,13 +41,6 @@ Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::s
   if (auto fits = (imported ? check_imported : check_correction)(lot.terms(), lot.state(), lot.size() > 0, after);
       !fits)
     return fits;
-  if (const LotTerms& before = lot.terms();
-      (after.seller != before.seller || after.billing.commission != before.billing.commission ||
-       after.billing.ownership != before.billing.ownership) &&
-      entered_shop_before_restore(book, after.number))
-    return fail("lot_moved"_code, "cannot change the seller, commission or ownership of lot " + after.number +
-                                      ": it moved to the shop before this sale was restored. Run gavel lot recall " +
-                                      book.terms().sale + '/' + after.number + ", correct the lot, and list it again");
   const Bands& usual = book.terms().premium;
   if (lot.size() > 0 && is_dearer(after.billing.premium.value_or(usual), lot.terms().billing.premium.value_or(usual)))
     return fail("lot_has_bids"_code, "cannot raise the buyer's premium of lot " + after.number +
@@ -168,6 +148,7 @@ Reply SaleService::on(const Context& context, const SetTerms& set, Events& event
     return refused("reason_required"_code, reason_required());
   if (context.level >= 3) book_->billing().freeze(record.terms);
   const bool discloses = after.full_disclosure && !record.terms.full_disclosure;
+  update_consignments(*book_, after);
   record.terms = std::move(after);
   ++record.revision;
   push_note(context, discloses ? "terms changed to full disclosure" : "terms changed", set.reason, events);
@@ -203,7 +184,15 @@ Reply SaleService::on(const Context& context, const Import& part, Events& events
   if (!part.last) return Done{};
   Import whole = std::exchange(import, {});
   if (part.edition != book_->record().edition) return refused("edit_conflict"_code, catalogue_changed());
-  return put_lots(context, std::move(whole.lots), part.reason, true, events, whole.seller_accounts);
+  const auto first_new = static_cast<LotIndex>(book_->size());
+  Reply reply = put_lots(context, std::move(whole.lots), part.reason, true, events, whole.seller_accounts);
+  auto& imported = book_->record().moves.imported;
+  // Without a seller, equal lots are usually the house's stock and not one object.
+  for (LotIndex i = first_new; i < book_->size() && has(context.level, Feature::lot_handover); ++i)
+    if (const LotTerms& lot = book_->lot(i).terms();
+        (part.copies_sale || !lot.seller.empty()) && imported.size() < Moves::kMost)
+      imported.push_back({lot.number, part.copies_sale});
+  return reply;
 }
 
 Reply SaleService::on(const Context& /*context*/, const PutPicture& put, Events& /*events*/) {
@@ -220,6 +209,9 @@ Reply SaleService::put_lots(const Context& context, std::vector<LotTerms> lots, 
     else
       ++added;
     if (auto fits = check_put(*book_, lot, reason, imported); !fits) return done_if(fits);
+    if (const auto known = book_->find(lot.number); known && has(context.level, Feature::lot_handover))
+      if (auto reaches = check_consignment_change(*book_, book_->lot(*known).terms(), lot); !reaches)
+        return done_if(reaches);
     if (!seen.insert(lot_key(lot.number)).second)
       return refused(
           "lot_number_repeated"_code,
@@ -234,6 +226,7 @@ Reply SaleService::put_lots(const Context& context, std::vector<LotTerms> lots, 
     if (!known || book_->lot(*known).terms() == lot) continue;
     Note note{context.slot, context.time, words_for_correction(book_->lot(*known).terms(), lot), reason};
     book_->change(*known, [&](Lot& one) { one.correct(lot); });
+    update_consignment(*book_, lot);
     if (is_on_offer(book_->lot(*known))) tell(context, *known, events, std::move(note));
     changed = true;
   }

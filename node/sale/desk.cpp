@@ -7,6 +7,7 @@
 #include "common/text/wording.hpp"
 #include "node/sale/legacy/released_words.hpp"
 #include "node/sale/parties.hpp"
+#include "node/sale/privacy.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {
@@ -142,7 +143,7 @@ Result<void> SaleService::call(const Context& context, LotIndex index, const Des
         return fail("no_bids"_code, worded(released::kNoBids, "the lot has no bids; pass it instead"));
       if (!standing.met)
         return fail("reserve_not_met"_code, "the reserve is not met: pass the lot, or lower its reserve");
-      if (auto checked = check_floor(lot, standing, desk.paddle); !checked) return checked;
+      if (auto checked = check_floor(lot, standing, desk); !checked) return checked;
       book_->change(index, [&](Lot& one) { one.close(context.time, desk.paddle); });
       break;
     }
@@ -159,7 +160,8 @@ Result<void> SaleService::call(const Context& context, LotIndex index, const Des
 }
 
 /// Whether this is the paddle of who leads, if that is somebody on the floor.
-Result<void> SaleService::check_floor(const Lot& lot, const Standing& standing, Paddle paddle) const {
+Result<void> SaleService::check_floor(const Lot& lot, const Standing& standing, const Desk& desk) const {
+  const Paddle paddle = desk.paddle;
   if (standing.leader != 0) {
     if (paddle == 0 || paddle == standing.leader) return {};
     return fail("wrong_paddle"_code,
@@ -174,7 +176,8 @@ Result<void> SaleService::check_floor(const Lot& lot, const Standing& standing, 
                 worded(released::kPaddleRequired, "the high bid came from the floor; enter the buyer's paddle number"));
   if (is_own_lot(*book_, paddle, lot.terms())) return fail("own_item"_code, "the seller cannot buy the lot");
   const Amount limit = book_->limit(paddle);
-  if (limit != 0 && book_->committed(paddle) + standing.price > limit)
+  const Amount others = desk.by_clerk ? committed_for_clerk(*book_, paddle, lot) : book_->committed(paddle);
+  if (limit != 0 && others + standing.price > limit)
     return fail("bidding_limit_exceeded"_code,
                 worded(released::kHammerOverLimit,
                        "the price would exceed the buyer's bidding limit; raise the limit or undo the bid"));

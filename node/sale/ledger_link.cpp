@@ -213,10 +213,11 @@ Answer invoices_in_ledger(const SaleBook& book, const AskInvoices& ask, Level le
   const Paddle paddle = book.paddle_of(ask.bidder);
   ledger::AskSaleInvoices question{book.terms().sale, ask.bidder, paddle == 0 ? 0 : book.bidder(paddle).person,
                                    ask.from, level};
+  question.vouched = ask.vouched;
   // A backup from before the sale's first key can be restored beside documents that have keys.
   if (book.record().parties.keyed || !book.record().moves.epoch.empty()) {
-    // An archived sale learns of no further links, so the ledger decides what belongs to an account.
-    if (ask.vouched && (paddle == 0 || book.record().archived != WallTime{}))
+    // An archived or restored sale may have outdated links, so the ledger decides what belongs to an account.
+    if (ask.vouched && (paddle == 0 || book.record().archived != WallTime{} || !book.record().restores.empty()))
       question.party.key = PartyKey::of_account(ask.bidder);
     else if (paddle != 0)
       question.party = holder_of(book, paddle);

@@ -10,11 +10,10 @@
 #include <utility>
 
 #include "common/base/digest.hpp"
-#include "common/ledger/released.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/consigned.hpp"
 #include "node/directory/directory_state.hpp"
-#include "node/sale/parties.hpp"
+#include "node/sale/consignments.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {
@@ -102,7 +101,7 @@ class MoveJobs final : public outbox::Source {
         if (target != nullptr && busy_targets.insert(move.to.sale).second)
           due.push_back({"refuse " + move.key, report(move, {"sale " + move.to.sale + " is archived"}, true)});
       } else if (recorded != move.version) {
-        if (unrecorded.size() < handover::kMovesPerMessage) unrecorded.push_back(move);
+        if (unrecorded.size() < handover::kRecordsPerMessage) unrecorded.push_back(move);
       } else if (move.state == handover::MoveState::recalling && !is_open) {
         due.push_back({"keep " + job_of(move),
                        report(move, {"sale " + move.to.sale + " is archived or lost, so it cannot return the lot"})});
@@ -152,17 +151,12 @@ class MoveJobs final : public outbox::Source {
 
   outbox::Command send_lot(const Delivery& delivery) const {
     const LotTerms& terms = book().lot(delivery.lot).terms();
-    handover::Consignment consignment{ledger::terms_of(book().terms()),
-                                      ledger::result_of(terms, State::passed, 0, 0, {}), moves().epoch,
-                                      book().billing().link().version};
-    consignment.lot.consignor.key = seller_key(book(), terms.seller);
-    // Each purchase passes the consignment on to the ledger, which does not need these.
-    for (std::string* text : {&consignment.terms.title, &consignment.terms.letterhead, &consignment.lot.title})
-      text->clear();
-    consignment.terms.premium.clear();
-    consignment.lot.billing.premium.reset();
+    Move move = delivery.move;
+    handover::Consignment consignment = std::exchange(move.consignment, {}).value_or(consignment_of(book(), terms));
+    consignment.move = move.key;
+    consignment.version = move.version;
     const auto photos = static_cast<std::uint32_t>(book().galleries().of(delivery.lot).size());
-    return to_peer(delivery.group, handover::TakeLot{delivery.move, terms, std::move(consignment), photos},
+    return to_peer(delivery.group, handover::TakeLot{std::move(move), terms, std::move(consignment), photos},
                    [this, delivery](const handover::MoveReply& reply, Jobs& next) {
                      next.push_back({delivery.job, send_photos(delivery, reply, 0)});
                    });

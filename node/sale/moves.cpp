@@ -6,11 +6,13 @@
 #include <set>
 #include <utility>
 
+#include "common/sale/fingerprint.hpp"
 #include "common/sale/mistakes.hpp"
 #include "common/text/photo_rules.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/shop/account.hpp"
+#include "node/sale/consignments.hpp"
 #include "node/sale/parties.hpp"
 #include "node/sale/sale_service.hpp"
 
@@ -22,30 +24,10 @@ using handover::MoveState;
 
 constexpr const char* kLotRecalled = "the lot was recalled";
 
-std::string place_of(const handover::Destination& to) { return to.sale.empty() ? "the shop" : "sale " + to.sale; }
-
 template <class Records>
 auto* with_move_key(Records& records, const std::string& key) {
   const auto found = std::ranges::find_if(records, [&key](const auto& one) { return one.move.key == key; });
   return found == records.end() ? nullptr : &*found;
-}
-
-/// The move that keeps this lot away, if there is one.
-template <class Departures>
-auto* departure_of(Departures& departures, const std::string& lot) {
-  const auto found = std::ranges::find_if(departures, [&lot](const Departure& one) {
-    return is_away(one.move.state) && compare_lot_numbers(one.move.lot, lot) == 0;
-  });
-  return found == departures.end() ? nullptr : &*found;
-}
-
-/// Empty if no bidder has the lot or can still get it.
-std::string why_in_demand(const Lot& lot) {
-  if (lot.state() == State::sold) return "is sold";
-  if (lot.record().offered_to != 0) return "is on offer to a bidder";
-  if (has_ended(lot.state())) return {};
-  if (lot.state() != State::planned) return "is open for bidding";
-  return lot.size() > 0 ? "has bids" : "";
 }
 
 Bytes to_staff(const Done& done) { return wire::encode_as<Reply>(done); }
@@ -72,7 +54,10 @@ class SaleService::Mover {
       if (!index) return to_staff(refused("there is no lot " + gavel::quoted(number), Verdict::unknown_lot));
       const Departure* earlier = departure_of(moves_.departures, number);
       const bool repeats =
-          earlier && earlier->move.to.sale == command.to.sale && earlier->move.state != MoveState::recalling;
+          earlier && earlier->move.to.sale == command.to.sale && earlier->move.state != MoveState::recalling &&
+          (command.to.number.empty() ||
+           compare_lot_numbers(command.to.number, earlier->move.to.number.empty() ? number : earlier->move.to.number) ==
+               0);
       if (auto why = repeats ? "" : why_fixed(*index); !why.empty())
         return to_staff(refused("lot_not_movable"_code, std::move(why)));
       lots.insert(*index);
@@ -147,7 +132,12 @@ class SaleService::Mover {
     if (moves_.arrivals.size() >= Moves::kMost)
       return decision("sale " + book_.terms().sale + " has reached its limit of moves");
     Arrival arrival{take.move, take.move.to.number.empty() ? take.terms.number : take.move.to.number};
-    arrival.refusal = admit(take, arrival.lot);
+    if (const auto imported = imported_as(take.terms, arrival.lot)) {
+      adopt(take, *imported);
+      if (!book_.galleries().of(*imported).empty()) arrival.photos = take.photos;
+    } else {
+      arrival.refusal = admit(take, arrival.lot);
+    }
     if (!arrival.refusal.empty()) arrival.lot.clear();
     return decision(moves_.arrivals.emplace_back(std::move(arrival)).refusal);
   }
@@ -173,6 +163,11 @@ class SaleService::Mover {
       if (const std::string why = why_in_demand(book_.lot(*index)); !why.empty())
         return decision("lot " + id + '/' + arrival->lot + ' ' + why + ". Withdraw that lot or cancel its sale first");
     surrender(give_up.key);
+    return decision();
+  }
+
+  Bytes on(const handover::ImportsChecked& checked) {
+    if (checked.count <= moves_.imported.size()) moves_.checked = std::max(moves_.checked, checked.count);
     return decision();
   }
 
@@ -213,6 +208,9 @@ class SaleService::Mover {
     const Lot& lot = book_.lot(index);
     const std::string subject = "cannot move lot " + lot.terms().number;
     if (auto why = why_gone(book_, lot.terms().number); !why.empty()) return why;
+    if (lot.state() == State::sold)
+      return subject + ": it is sold. If the buyer returns it or does not pay, run gavel lot cancel " +
+             book_.terms().sale + '/' + lot.terms().number;
     if (const auto why = why_in_demand(lot); !why.empty())
       return subject + ": it " + why + ". A lot can move before it has bids, or after it has ended unsold";
     if (lot.record().notes.size() >= kMaxNotes) return subject + ": its audit trail is full";
@@ -236,7 +234,7 @@ class SaleService::Mover {
   void hold(Departure& departure, LotIndex index) {
     const bool to_shop = departure.move.to.sale.empty();
     departure.was_planned = book_.lot(index).state() == State::planned;
-    // The ledger then learns of a later correction of the lot's seller.
+    // The ledger then learns of a later match of the lot's seller.
     if (to_shop && !is_archived()) book_.billing().link().started = true;
     take_off_sale(index, to_shop ? "moved to the shop" : "moved to another sale");
   }
@@ -258,6 +256,7 @@ class SaleService::Mover {
   void depart(LotIndex index, std::string key, const handover::Destination& to, std::uint64_t item) {
     LotMove move{std::move(key), book_.terms().sale, book_.lot(index).terms().number, to, context_.time};
     move.item = item;
+    if (to.sale.empty()) move.consignment = consignment_of(book_, book_.lot(index).terms());
     if (const auto arrival = std::ranges::find(moves_.arrivals, move.lot, &Arrival::lot);
         arrival != moves_.arrivals.end())
       move.follows = arrival->move.key;
@@ -282,10 +281,13 @@ class SaleService::Mover {
     if (known == nullptr) known = &moves_.departures.emplace_back(Departure{move});
     known->recorded = std::max(known->recorded, move.version);
     if (move.version < known->move.version) return;
+    const bool lacks_correction = !was_away || known->move.consignment != move.consignment;
     known->move = move;
     const auto index = book_.find(move.lot);
     if (was_away && !is_away(move.state)) release(*known);
     if (index && !was_away && is_away(move.state)) hold(*known, *index);
+    if (index && lacks_correction && is_away(move.state) && move.consignment && !is_archived())
+      correct(*index, with_consignment(book_, book_.lot(*index).terms(), *move.consignment));
     // The restore lost the lot itself, so there is nothing to deliver.
     if (!index && move.state == MoveState::moving) advance(*known, MoveState::recalling);
   }
@@ -295,6 +297,38 @@ class SaleService::Mover {
     for (const Departure& departure : moves_.departures)
       if (departure.move.follows == key && is_away(departure.move.state)) return &departure.move;
     return nullptr;
+  }
+
+  void correct(LotIndex index, const LotTerms& terms) {
+    if (terms == book_.lot(index).terms()) return;
+    book_.change(index, [&terms](Lot& lot) { lot.correct(terms); });
+    ++book_.record().edition;
+    book_.billing().link().touch();
+    if (book_.lot(index).state() != State::planned) note(index, "consignment terms corrected");
+  }
+
+  /// The lot with this number, if an import has already added the object that is arriving.
+  std::optional<LotIndex> imported_as(const LotTerms& arriving, const std::string& number) const {
+    const auto index = book_.find(number);
+    const bool matches = index && std::ranges::count(moves_.imported, number, &ImportedLot::lot) > 0 &&
+                         std::ranges::count(moves_.arrivals, number, &Arrival::lot) == 0 &&
+                         departure_of(moves_.departures, number) == nullptr &&
+                         fingerprint_of(book_.lot(*index).terms()) == fingerprint_of(arriving);
+    return matches ? index : std::nullopt;
+  }
+
+  /// The lot keeps its imported terms. Its seller is the original's, whoever has that name today.
+  void adopt(const handover::TakeLot& take, LotIndex index) {
+    LotTerms terms = book_.lot(index).terms();
+    const PartyKey& owner = take.consignment.lot.consignor.key;
+    const PartyKey entered = seller_key(book_, terms.seller);
+    if (entered != owner && (entered.kind != PartyKind::name || owner.kind != PartyKind::name))
+      terms.seller = adopt_seller(book_, terms.seller, owner, take.move.sale);
+    const std::string& own = take.terms.billing.tax_treatment;
+    const std::string& treatment = own.empty() ? take.consignment.terms.tax_treatment : own;
+    if (terms.billing.tax_treatment.empty() && treatment != book_.terms().tax_treatment)
+      terms.billing.tax_treatment = treatment;
+    correct(index, terms);
   }
 
   /// Adds the lot, or returns why it cannot.
@@ -344,45 +378,6 @@ Bytes SaleService::on_handover(const Context& context, BytesView bytes, Events& 
         refused("the sale was restored, and is asking the ledger which lots have moved; try again", Verdict::busy));
   ++book_->record().moves.changes;
   return std::visit([&](const auto& one) { return Mover(*this, context, events).on(one); }, *command);
-}
-
-std::string epoch_of(const SaleBook& book) {
-  return book.record().restores.empty() ? std::string() : book.record().restores.back().series;
-}
-
-bool knows_its_moves(const SaleBook& book) { return book.record().moves.epoch == epoch_of(book); }
-
-std::string why_gone(const SaleBook& book, const std::string& number) {
-  const Moves& moves = book.record().moves;
-  if (!is_lot_number(number) || broken(Mistake::moved_lot_stays)) return {};
-  if (const Departure* departure = departure_of(moves.departures, number))
-    return "lot " + number + " has moved to " + place_of(departure->move.to) +
-           ". To bring it back, run gavel lot recall " + book.terms().sale + '/' + number;
-  for (const Arrival& arrival : moves.arrivals)
-    if (!arrival.refusal.empty() && compare_lot_numbers(arrival.lot, number) == 0)
-      return "lot " + number + " has returned to its earlier sale. Use " + arrival.move.sale + '/' + arrival.move.lot;
-  return {};
-}
-
-std::string why_still_moving(const SaleBook& book) {
-  for (const Departure& departure : book.record().moves.departures)
-    if (awaits_target(departure.move.state))
-      return "cannot archive the sale: lot " + departure.move.lot + " is waiting for a response from " +
-             place_of(departure.move.to) + ". Check gavel health, then try again";
-  return {};
-}
-
-Bytes list_moves(const SaleBook& book, BytesView question) {
-  const wire::Decoded<handover::Question> asked(question);
-  if (!asked)
-    return wire::encode_as<Answer>(
-        with_code("malformed"_code, Refused{"invalid sale query: " + asked.error().message}));
-  const std::vector<Departure>& all = book.record().moves.departures;
-  handover::LotMoves page;
-  std::uint32_t next = asked.get_if<handover::AskMoves>()->from;
-  for (; next < all.size() && page.moves.size() < kMaxList; ++next) page.moves.push_back(all[next].move);
-  if (next < all.size()) page.next = next;
-  return wire::encode_as<handover::Answer>(page);
 }
 
 }  // namespace gavel::sale

@@ -1,14 +1,17 @@
 // What a sale keeps about lots that moved out of it or into it. All of it is empty below feature level 4.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <vector>
 
+#include "common/sale/lot_number.hpp"
 #include "common/wire/ledger/handover.hpp"
 
 namespace gavel::sale {
 
+class Lot;
 class SaleBook;
 
 struct Departure {
@@ -29,6 +32,14 @@ struct Arrival {
   bool operator==(const Arrival&) const = default;
 };
 
+/// A lot that an import added. Another sale may have the same object.
+struct ImportedLot {
+  std::string lot = {};
+  bool is_copy = false;  ///< As Import::copies_sale.
+  GAVEL_FIELDS(lot, is_copy);
+  bool operator==(const ImportedLot&) const = default;
+};
+
 struct Moves {
   static constexpr std::size_t kMost = 2 * kMaxLots;
 
@@ -36,10 +47,25 @@ struct Moves {
   std::vector<Arrival> arrivals = {};
   std::string epoch = {};     ///< The latest restore after which the sale has read its moves from the ledger.
   std::uint64_t changes = 0;  ///< Lets the leader see in constant time that no job has become due.
-  GAVEL_FIELDS(departures, arrivals, epoch, changes);
+  std::vector<ImportedLot> imported = {};
+  std::uint32_t checked = 0;  ///< For how many of them the leader has searched the other sales.
+  GAVEL_FIELDS(departures, arrivals, epoch, changes, imported, checked);
   bool operator==(const Moves&) const = default;
 };
 
+/// The move that keeps this lot away, if there is one.
+template <class Departures>
+auto* departure_of(Departures& departures, const std::string& lot) {
+  const auto found = std::ranges::find_if(departures, [&lot](const Departure& one) {
+    return is_away(one.move.state) && compare_lot_numbers(one.move.lot, lot) == 0;
+  });
+  return found == departures.end() ? nullptr : &*found;
+}
+
+/// Such as "the shop" or "sale spring".
+std::string place_of(const handover::Destination& to);
+/// Empty if no bidder has the lot or can still get it.
+std::string why_in_demand(const Lot& lot);
 /// Names the sale's latest restore. Empty if it was never restored.
 std::string epoch_of(const SaleBook& book);
 /// False after a restore, until the sale knows which lots have left it since the backup.

@@ -7,6 +7,7 @@
 
 #include "common/sale/parties.hpp"
 #include "common/text/text.hpp"
+#include "node/sale/consignments.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {
@@ -199,6 +200,7 @@ Result<void> confirm_seller(SaleBook& book, const std::string& name, const Party
     LotTerms terms = book.lot(index).terms();
     terms.seller = people::name_for(key.person);
     book.change(index, [&terms](Lot& lot) { lot.correct(std::move(terms)); });
+    update_consignment(book, book.lot(index).terms());
   }
   ++book.record().edition;
   return {};
@@ -260,6 +262,12 @@ std::vector<SaleParty> parties_of(const SaleBook& book) {
 
 Parties page_of_parties(const SaleBook& book, const AskParties& ask) {
   constexpr std::size_t kPartiesPerPage = 4'096;
+  if (ask.paddle != 0) return book.has_paddle(ask.paddle) ? Parties{{holder_of(book, ask.paddle)}} : Parties{};
+  if (!ask.seller.empty()) {
+    if (entered_seller(book, ask.seller) == nullptr && !sellers_of_lots(book).contains(folded_seller(ask.seller)))
+      return {};
+    return {{{0, ask.seller, seller_key(book, ask.seller)}}};
+  }
   // An empty list tells the client that names still decide, as they do below level 4.
   if (!book.record().parties.keyed) return {};
   std::vector<SaleParty> all = parties_of(book);

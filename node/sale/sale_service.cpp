@@ -116,7 +116,8 @@ Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& 
             "your account's bidding limit is in another currency; ask the auction house to set a limit for this sale"),
         "bidding_limit_currency"_code};
   const Amount limit = book.limit(offer.paddle);
-  const Amount others = book.committed(offer.paddle) - lot.claim(offer.paddle);
+  const Amount others = bid.by_clerk && !bid.vouched ? committed_for_clerk(book, offer.paddle, lot)
+                                                     : book.committed(offer.paddle) - lot.claim(offer.paddle);
   if (limit != 0 && others + claim_with(lot, offer) > limit)
     return {Verdict::limit_exceeded,
             worded(released::kBidOverLimit,

@@ -113,7 +113,7 @@ class SaleService {
   // The clerk (desk.cpp).
   Reply on(const Context& context, const Desk& desk, Events& events);
   Result<void> call(const Context& context, LotIndex index, const Desk& desk);
-  Result<void> check_floor(const Lot& lot, const Standing& standing, Paddle paddle) const;
+  Result<void> check_floor(const Lot& lot, const Standing& standing, const Desk& desk) const;
   Result<LotIndex> open_next(const Context& context, const Desk& desk);
   Result<void> undo(const Context& context, const DeskStep& step);
   void put_on_desk(WallTime now, LotIndex index);

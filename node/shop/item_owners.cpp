@@ -94,6 +94,10 @@ class ItemOwners::State : private Parts {
   handover::MoveReply on(const handover::TakeLot& take) {
     auto arrival = arrivals.find(take.move.key);
     if (!arrival) arrivals.insert(arrival.emplace(admit(take)));
+    // The sale delivers a lot again when staff have corrected its owner.
+    if (const auto row = owners.find(arrival->item);
+        row && consignment_in(*row).move == take.move.key && consignment_in(*row).version < take.consignment.version)
+      change(*row, [&take](OwnerRow& now) { now.consignment = {wire::encode(take.consignment)}; });
     return {arrival->refusal, arrival->item};
   }
 

@@ -117,7 +117,14 @@ struct AskProceedsWork {
   bool returns = false;
   GAVEL_FIELDS(returns);
 };
-using Question = std::variant<AskShopProceeds, AskProceedsWork>;
+/// For nodes: the next paid purchase that still needs its invoice.
+struct AskUninvoiced {
+  static constexpr std::uint64_t kKind = 7460;
+  static constexpr Level kSince = kHandoverLevel;
+  std::uint64_t after = 0;
+  GAVEL_FIELDS(after);
+};
+using Question = std::variant<AskShopProceeds, AskProceedsWork, AskUninvoiced>;
 
 struct ProceedsPage {
   static constexpr std::uint64_t kKind = 7375;
@@ -126,7 +133,14 @@ struct ProceedsPage {
   std::uint64_t next = 0;  ///< The `after` of the next page, or 0 if this is the last one.
   GAVEL_FIELDS(proceeds, next);
 };
-using Answer = std::variant<ProceedsPage>;
+struct Uninvoiced {
+  static constexpr std::uint64_t kKind = 7461;
+  static constexpr Level kSince = kHandoverLevel;
+  std::uint64_t position = 0;  ///< The next `after`, or 0 if there is no such purchase.
+  Bytes command = {};          ///< An encoded RecordShopSales without the buyer's details.
+  GAVEL_FIELDS(position, command);
+};
+using Answer = std::variant<ProceedsPage, Uninvoiced>;
 
 // Commands of nodes to the shop. The reply is products::Done.
 

@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -18,6 +19,9 @@ namespace gavel::handover {
 inline constexpr Level kHandoverLevel = level_of(Feature::lot_handover);
 /// The most lots or moves in one message.
 inline constexpr std::size_t kMovesPerMessage = 64;
+/// The same for moves that carry their consignments.
+inline constexpr std::size_t kRecordsPerMessage = 16;
+inline constexpr std::size_t kFingerprintsPerQuery = 1'000;
 
 enum class MoveState : std::uint8_t { moving = 0, moved = 1, recalling = 2, refused = 3, recalled = 4 };
 constexpr bool is_known(MoveState state) { return state <= MoveState::recalled; }
@@ -40,6 +44,17 @@ struct Destination {
   bool operator==(const Destination&) const = default;
 };
 
+/// What the ledger needs to invoice and settle a lot that the shop sells.
+struct Consignment {
+  ledger::SaleTerms terms = {};
+  ledger::LotResult lot = {};
+  // The move that delivered it. The ledger prefers a later version of that move, which may correct the seller.
+  std::string move = {};
+  std::uint64_t version = 0;
+  GAVEL_FIELDS(terms, lot, move, version);
+  bool operator==(const Consignment&) const = default;
+};
+
 struct LotMove {
   std::string key = {};  ///< Unique in the cluster.
   std::string sale = {};
@@ -48,22 +63,13 @@ struct LotMove {
   WallTime started = {};
   std::string follows = {};  ///< The key of the move that brought the lot into `sale`, if there was one.
   MoveState state = MoveState::moving;
-  std::uint32_t version = 1;  ///< Rises with each change of `state`.
+  std::uint32_t version = 1;  ///< Rises with each change of `state` or `consignment`.
   std::uint64_t item = 0;     ///< The shop's item.
   std::string reason = {};    ///< Why the target refused the lot or its recall.
-  GAVEL_FIELDS(key, sale, lot, to, started, follows, state, version, item, reason);
+  /// For a move to the shop: the lot's owner and terms, with all corrections. AskMoves omits it.
+  std::optional<Consignment> consignment = {};
+  GAVEL_FIELDS(key, sale, lot, to, started, follows, state, version, item, reason, consignment);
   bool operator==(const LotMove&) const = default;
-};
-
-/// What the ledger needs to invoice and settle a lot that the shop sells.
-struct Consignment {
-  ledger::SaleTerms terms = {};
-  ledger::LotResult lot = {};
-  // The state of the sale's results, as in ledger::Stamp. The ledger prefers later results, which may correct the
-  // seller.
-  std::string epoch = {};
-  std::uint64_t version = 0;
-  GAVEL_FIELDS(terms, lot, epoch, version);
 };
 
 // Commands of staff to the source. The reply is sale::Done, and AskMoves shows the outcome.
@@ -149,8 +155,15 @@ struct ClaimLot {
   std::uint64_t item = 0;
   GAVEL_FIELDS(lot, item);
 };
+/// The sale's leader has searched the other sales for the first `count` imported lots.
+struct ImportsChecked {
+  static constexpr std::uint64_t kKind = 6460;
+  static constexpr Level kSince = kHandoverLevel;
+  std::uint32_t count = 0;
+  GAVEL_FIELDS(count);
+};
 using Command = std::variant<MoveLots, RecallLot, TakeLot, TakePhotos, GiveUpLot, TargetReplied, MovesRecorded,
-                             RecoverMoves, ClaimLot>;
+                             RecoverMoves, ClaimLot, ImportsChecked>;
 
 /// A final decision. After any other reply, the sender tries again.
 struct MoveReply {
@@ -169,7 +182,14 @@ struct AskMoves {
   std::uint32_t from = 0;
   GAVEL_FIELDS(from);
 };
-using Question = std::variant<AskMoves>;
+/// For staff: the sale's lots that have one of these fingerprints (sale::fingerprint_of).
+struct AskMatchingLots {
+  static constexpr std::uint64_t kKind = 6461;
+  static constexpr Level kSince = kHandoverLevel;
+  std::vector<Digest> fingerprints = {};
+  GAVEL_FIELDS(fingerprints);
+};
+using Question = std::variant<AskMoves, AskMatchingLots>;
 
 struct LotMoves {
   static constexpr std::uint64_t kKind = 6385;
@@ -178,7 +198,22 @@ struct LotMoves {
   std::uint32_t next = 0;  ///< The `from` of the next page, or 0 if this is the last one.
   GAVEL_FIELDS(moves, next);
 };
-using Answer = std::variant<LotMoves>;
+struct MatchingLot {
+  Digest fingerprint = {};
+  std::string sale = {};
+  std::string lot = {};
+  sale::State state = sale::State::planned;
+  bool in_demand = false;                    ///< A bidder has the lot or can still get it.
+  std::optional<std::string> moved_to = {};  ///< The sale that it has moved to, or an empty ID for the shop.
+  GAVEL_FIELDS(fingerprint, sale, lot, state, in_demand, moved_to);
+};
+struct MatchingLots {
+  static constexpr std::uint64_t kKind = 6462;
+  static constexpr Level kSince = kHandoverLevel;
+  std::vector<MatchingLot> lots = {};
+  GAVEL_FIELDS(lots);
+};
+using Answer = std::variant<LotMoves, MatchingLots>;
 
 }  // namespace gavel::handover
 

@@ -133,7 +133,9 @@ struct Bid {
   Via via = Via::online;
   Money cover = {};  ///< the limit of the bidder's account, as the gateway says; 0: none
   bool vouched = false;
-  GAVEL_FIELDS(lot, bidder, amount, maximum, meant, via, cover, vouched);
+  bool by_clerk = false;  ///< The gateway sets it, so that the bidding limit reveals no sealed bid to a clerk.
+  GAVEL_FIELDS(lot, bidder, amount, maximum, meant, via, cover, vouched, by_clerk);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::party_ids) ? 9 : 8; }
 };
 enum class Action : std::uint8_t {
   pause = 0,
@@ -193,7 +195,9 @@ struct Desk {
   Paddle paddle = 0;
   /// The call is made only if the lot shows so many bids, and the price `amount`: the clerk has seen how it stands.
   std::optional<std::uint64_t> bids = {};
-  GAVEL_FIELDS(call, lot, amount, paddle, bids);
+  bool by_clerk = false;  ///< As in Bid.
+  GAVEL_FIELDS(call, lot, amount, paddle, bids, by_clerk);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::party_ids) ? 6 : 5; }
 };
 /// Proposed by the leader when something is due. What is due happens before any command, so this one only sweeps the
 /// room.
@@ -230,8 +234,9 @@ struct Import {
   std::string reason;         ///< for lots that are open or have bids
   bool from_level_2 = false;  ///< As in PutLot.
   SellerAccounts seller_accounts = {};
-  GAVEL_FIELDS(token, part, lots, last, edition, reason, from_level_2, seller_accounts);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 6 : has(level, Feature::party_ids) ? 8 : 7; }
+  bool copies_sale = false;  ///< The gateway sets it when a web server of level 3 copies another sale's unsold lots.
+  GAVEL_FIELDS(token, part, lots, last, edition, reason, from_level_2, seller_accounts, copies_sale);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 6 : has(level, Feature::party_ids) ? 9 : 7; }
 };
 /// A piece of a picture. It is kept as long as a lot shows it, or until the catalogue changes next.
 struct PutPicture {

@@ -66,8 +66,10 @@ struct PeopleFollowed {
 struct AskParties {
   static constexpr std::uint64_t kKind = 6315;
   static constexpr Level kSince = level_of(Feature::party_ids);
-  std::uint32_t from = 0;  ///< Skips this many.
-  GAVEL_FIELDS(from);
+  std::uint32_t from = 0;    ///< Skips this many.
+  std::uint32_t paddle = 0;  ///< Lists only the holder of this paddle.
+  std::string seller = {};   ///< Lists only this seller.
+  GAVEL_FIELDS(from, paddle, seller);
 };
 struct Parties {
   static constexpr std::uint64_t kKind = 6320;
