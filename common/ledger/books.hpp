@@ -62,6 +62,8 @@ std::vector<Payment> offsets_due(const std::vector<Statement>& statements, WallT
 /// Pairs of payments that pay consignors' own invoices out of their settlements.
 std::vector<Payment> nettings_due(const std::vector<Statement>& statements, const std::optional<Party>& only,
                                   WallTime now);
+/// Pairs of payments that undo a netting once corrections have left both its invoice and its settlement overpaid.
+std::vector<Payment> netting_reversals_due(const std::vector<Statement>& statements, WallTime now);
 
 struct PaymentEntry {
   Amount amount = 0;  ///< 0: the whole balance.

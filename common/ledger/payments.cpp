@@ -87,6 +87,34 @@ std::vector<Payment> nettings_due(const std::vector<Statement>& statements, cons
   return payments;
 }
 
+std::vector<Payment> netting_reversals_due(const std::vector<Statement>& statements, WallTime now) {
+  std::vector<Balance> balances = balances_of(statements);
+  std::vector<Payment> payments;
+  // An offset may have moved the netted amount to a reissued document, so all of the party's settlements count.
+  const auto netted_for = [&](const Party& party) {
+    Amount sum = 0;
+    for (const Statement& one : statements) {
+      if (one.document.kind != DocumentKind::settlement || !is_same_party(one.document.party, party)) continue;
+      for (const Payment& payment : one.payments) sum += payment.method == Method::netting ? payment.amount : 0;
+      for (const Payment& payment : payments) sum += payment.document == one.document.id ? payment.amount : 0;
+    }
+    return sum;
+  };
+  for (Balance& to : balances) {
+    if (to.document->kind != DocumentKind::settlement) continue;
+    for (auto from = balances.begin(); from != balances.end() && to.amount < 0; ++from) {
+      if (from->document->kind != DocumentKind::invoice || from->amount >= 0 || !can_transfer(*from, to) ||
+          !is_same_party(to.document->party, from->document->party))
+        continue;
+      const Amount amount = std::min({-to.amount, -from->amount, netted_for(to.document->party)});
+      if (amount <= 0) break;
+      payments.push_back(book(*from, -amount, Method::netting, "to " + name_of(to), now));
+      payments.push_back(book(to, -amount, Method::netting, "from " + name_of(*from), now));
+    }
+  }
+  return payments;
+}
+
 Result<Payment> payment_for(const Statement& statement, const PaymentEntry& entry, WallTime now) {
   const Document& document = statement.document;
   const std::string kind(words_for(document.kind));

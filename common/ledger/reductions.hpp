@@ -8,6 +8,10 @@
 
 namespace gavel::ledger {
 
+void add_amounts(Line& sum, const Line& one);
+/// A line's amount as this kind of reduction measures it.
+Amount size_for(LineKind reduction, const Line& line);
+
 /// The reductions on an invoice and its credit notes, or on one document.
 class Reductions {
  public:

@@ -7,6 +7,7 @@
 #include "common/ledger/reductions.hpp"
 #include "common/ledger/tax_rounding.hpp"
 #include "common/ledger/totals.hpp"
+#include "common/ledger/write_offs.hpp"
 
 namespace gavel::ledger {
 namespace {
@@ -144,7 +145,7 @@ class Settler {
     const auto& [invoice, line] = billed->second;
     return line->amount == lot.hammer && is_billed_to(invoice->document, lot.paddle, lot.buyer) &&
            (line->ownership == Ownership::consigned || has(books_.level, Feature::ledger_corrections)) &&
-           (!options_.paid_only || balance_of(*invoice) <= 0);
+           (!options_.paid_only || (balance_of(*invoice) <= 0 && !is_bad_debt(*invoice)));
   }
 
   Result<void> add(const Extra& extra) {

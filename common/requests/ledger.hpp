@@ -158,6 +158,8 @@ GAVEL_REQUEST(consigned::RecordMoves, ledger::Done, Group::ledger, kInternal, kN
               kNoRoute);
 GAVEL_REQUEST(consigned::ReadMoves, handover::LotMoves, Group::ledger, kInternal, kNoSubject, kNotLogged, kAllSecret,
               kNoRoute);
+GAVEL_REQUEST(consigned::AskUninvoiced, consigned::Uninvoiced, Group::ledger, kInternal, kNoSubject, kNotLogged,
+              kAllSecret, kNoRoute);
 GAVEL_REQUEST(consigned::AskProceedsWork, consigned::ProceedsPage, Group::ledger, kInternal, kNoSubject, kNotLogged,
               kAllSecret, kNoRoute);
 

@@ -136,6 +136,8 @@ GAVEL_REQUEST(sale::AskArchivedDocuments, sale::ArchivedDocuments, Group::sale, 
               kNoSubject, kNotLogged, secret_except("after"), kNoRoute);
 GAVEL_REQUEST(sale::AskParties, sale::Parties, Group::sale, needs(Role::house, "identifying bidders and sellers"),
               kNoSubject, kNotLogged, secret_except("from"), kNoRoute);
+GAVEL_REQUEST(handover::AskMatchingLots, handover::MatchingLots, Group::sale, needs(Role::house, "moving lots"),
+              kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(handover::AskMoves, handover::LotMoves, Group::sale, needs(Role::house, "moving lots"), kNoSubject,
               kNotLogged, secret_except("from"), kNoRoute);
 
@@ -171,6 +173,8 @@ GAVEL_REQUEST(handover::MovesRecorded, handover::MoveReply, Group::sale, kIntern
               kNoRoute);
 GAVEL_REQUEST(handover::RecoverMoves, handover::MoveReply, Group::sale, kInternal, kNoSubject, kNotLogged,
               secret_except("last"), kNoRoute);
+GAVEL_REQUEST(handover::ImportsChecked, handover::MoveReply, Group::sale, kInternal, kNoSubject, kNotLogged,
+              secret_except("count"), kNoRoute);
 GAVEL_REQUEST(handover::ClaimLot, handover::MoveReply, Group::sale, kInternal, kNoSubject, kNotLogged,
               secret_except("lot item"), kNoRoute);
 

@@ -34,6 +34,8 @@ std::optional<MoneyCommand> read_money_command(BytesView bytes, Level level) {
   if (message == nullptr) return {};
   std::string key = std::exchange(message->idempotency_key, {});
   if constexpr (std::is_same_v<Message, RecordPayment>) message->force = false;
+  // The gateway may fill in the party's key, and a merge may change it between two attempts.
+  if constexpr (std::is_same_v<Message, AddExtra>) message->extra.party.key = {};
   return MoneyCommand{
       std::move(key), std::to_string(digest_of(wire::encode_as<Family>(*message)).value), Refusal::kKind,
       [](RefusalCode code, const std::string& why) { return wire::encode_as<Replies>(with_code(code, Refusal{why})); }};

@@ -10,6 +10,7 @@
 #include "common/ledger/checks.hpp"
 #include "common/ledger/drafts.hpp"
 #include "common/ledger/pickup.hpp"
+#include "common/ledger/write_offs.hpp"
 #include "node/ledger/holds.hpp"
 
 namespace gavel::ledger {
@@ -270,6 +271,14 @@ OfficeReply Office::on(const Context& context, const MarkLots& mark) {
   if (!selected) return refusal(selected.error());
   if (auto valid = check_delivery({.lot = selected->front().lot, .note = mark.note}); !valid)
     return refusal(valid.error());
+  std::set<std::string> invoices;
+  for (const PickupRow& row : *selected)
+    if (mark.state != Handover::waiting && !mark.allow_unpaid && invoices.insert(row.invoice).second &&
+        is_bad_debt(store_.find(row.invoice).value()))
+      return with_code(
+          "not_paid"_code,
+          OfficeRefused{"lot " + row.lot + " is on invoice " + row.invoice +
+                        ", which was written off and not paid. Cancel its sale, or release it with --unpaid"});
   if (books && has(context.level, Feature::ledger_corrections) && mark.state != Handover::waiting && !mark.force) {
     complete(*books);
     if (auto why = hold_on_lots(*books, store_.cards(), *selected); !why.empty())

@@ -261,7 +261,7 @@ Reply SaleRequests::on(const Context& context, const MoveInvoices& move) {
 Bytes SaleRequests::on(const AskSaleInvoices& ask) const {
   const DocumentTable& documents = store_.documents();
   const auto rows = ask.party.key.is_set() ? documents.invoices(ask.sale, ask.party, ask.from)
-                    : ask.vouched          ? documents.own_invoices(ask.sale, ask.bidder, ask.person, ask.from)
+                    : ask.own_only         ? documents.own_invoices(ask.sale, ask.bidder, ask.person, ask.from)
                                            : documents.invoices(ask.sale, ask.bidder, ask.person, ask.from);
   sale::Invoices page;
   std::size_t lines = 0;

@@ -150,7 +150,18 @@ void Store::reverse_write_off(const Context& context, const std::string& number)
 }
 
 void Store::offset(const Context& context, const std::string& sale) {
-  for (const Payment& payment : offsets_due(documents_.of_sale(sale), context.time)) add_payment(payment);
+  std::vector<Statement> statements = documents_.of_sale(sale);
+  for (const Payment& payment : offsets_due(statements, context.time)) add_payment(payment);
+  if (!has(context.level, Feature::ledger_corrections) || netting_reversals_due(statements, context.time).empty())
+    return;
+  statements = documents_.of_sale(sale);
+  // An excess that is on its way back to a card is no longer available.
+  std::erase_if(statements, [this](const Statement& one) {
+    const Amount excess = -ledger::balance_of(one);
+    return one.document.kind == DocumentKind::invoice && excess > 0 &&
+           cards_.left_to_pay_back(one.document.number) < excess;
+  });
+  for (const Payment& payment : netting_reversals_due(statements, context.time)) add_payment(payment);
 }
 
 // Card payments. Each attempt also has a row among the document's payments, which follows its state.

@@ -213,7 +213,7 @@ Answer invoices_in_ledger(const SaleBook& book, const AskInvoices& ask, Level le
   const Paddle paddle = book.paddle_of(ask.bidder);
   ledger::AskSaleInvoices question{book.terms().sale, ask.bidder, paddle == 0 ? 0 : book.bidder(paddle).person,
                                    ask.from, level};
-  question.vouched = ask.vouched;
+  question.own_only = ask.vouched;
   // A backup from before the sale's first key can be restored beside documents that have keys.
   if (book.record().parties.keyed || !book.record().moves.epoch.empty()) {
     // An archived or restored sale may have outdated links, so the ledger decides what belongs to an account.

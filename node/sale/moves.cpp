@@ -277,16 +277,19 @@ class SaleService::Mover {
 
   void recover_departure(const LotMove& move) {
     Departure* known = with_move_key(moves_.departures, move.key);
+    const bool lacks_terms = known == nullptr || known->move.consignment != move.consignment;
     const bool was_away = known != nullptr && is_away(known->move.state);
     if (known == nullptr) known = &moves_.departures.emplace_back(Departure{move});
     known->recorded = std::max(known->recorded, move.version);
     if (move.version < known->move.version) return;
-    const bool lacks_correction = !was_away || known->move.consignment != move.consignment;
     known->move = move;
     const auto index = book_.find(move.lot);
     if (was_away && !is_away(move.state)) release(*known);
     if (index && !was_away && is_away(move.state)) hold(*known, *index);
-    if (index && lacks_correction && is_away(move.state) && move.consignment && !is_archived())
+    const auto is_later = [&move](const Departure& one) {
+      return one.move.lot == move.lot && one.move.consignment && one.move.started > move.started;
+    };
+    if (index && lacks_terms && move.consignment && !is_archived() && std::ranges::none_of(moves_.departures, is_later))
       correct(*index, with_consignment(book_, book_.lot(*index).terms(), *move.consignment));
     // The restore lost the lot itself, so there is nothing to deliver.
     if (!index && move.state == MoveState::moving) advance(*known, MoveState::recalling);

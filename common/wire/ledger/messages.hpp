@@ -267,8 +267,8 @@ struct AskSaleInvoices {
   std::uint32_t from = 1;
   Level level = kLevel;  ///< The feature level that the client can read.
   SaleParty party = {};  ///< If its key is set, it selects the invoices, and `bidder` and `person` do not.
-  bool vouched = false;  ///< `bidder` is the account that is logged in, so a namesake's invoices are omitted.
-  GAVEL_FIELDS(sale, bidder, person, from, level, party, vouched);
+  bool own_only = false;  ///< `bidder` is the account that is logged in, so a namesake's invoices are omitted.
+  GAVEL_FIELDS(sale, bidder, person, from, level, party, own_only);
   static constexpr std::size_t fields_at(Level level) { return has(level, Feature::party_ids) ? 7 : 5; }
 };
 /// For staff: when the ledger last booked this command. If the command has an idempotency key, only one with the same

@@ -1,0 +1,82 @@
+// Decides which party a registration gives a paddle to.
+#include <algorithm>
+#include <utility>
+
+#include "common/sale/parties.hpp"
+#include "common/text/text.hpp"
+#include "node/sale/parties.hpp"
+#include "node/sale/party_keys.hpp"
+#include "node/sale/sale_service.hpp"
+
+namespace gavel::sale {
+namespace {
+
+bool has_sealed_bid(const SaleBook& book, Paddle paddle) {
+  return std::ranges::any_of(book.lots_of(paddle), [&book](LotIndex index) { return book.lot(index).is_sealed(); });
+}
+
+}  // namespace
+
+Result<Admission> admission_for(SaleBook& book, const Register& registration) {
+  const auto& [entered, links, by_clerk] = registration.identified;
+  if (!entered.is_set()) return Admission{registration.bidder, registration.person};
+  follow_person(book, links);
+  const PartyKey key = current_key(book, entered);
+  const Paddle paddle = book.paddle_of(registration.bidder);
+  if (paddle == 0) return Admission{registration.bidder, key.person, key, book.paddle_of_person(key.person) == 0};
+
+  const Bidder& bidder = book.bidder(paddle);
+  const SaleParty holder = holder_of(book, paddle);
+  const std::string which = "paddle " + std::to_string(paddle);
+  // Refused bids would show how much of a chosen limit the sealed bids use.
+  if (by_clerk && registration.limit.value_or(bidder.limit) != bidder.limit && has_sealed_bid(book, paddle))
+    return fail("admin_required"_code,
+                "a clerk cannot change the limit of " + which + " while it has sealed bids. Ask an admin to change it");
+  const bool changes_login = registration.without_account.value_or(bidder.without_account) != bidder.without_account;
+  const bool names_party = registration.person != 0 || registration.without_account.has_value();
+  if (!changes_login && (!names_party || (holder.key == key && !holder.unconfirmed))) return Admission{bidder.name};
+  if (by_clerk)
+    return fail("admin_required"_code,
+                "a clerk cannot change who holds " + which + ". Ask an admin to confirm its holder");
+  if (holder.key.kind == PartyKind::person) {
+    if (key.kind != PartyKind::person || key == holder.key) return Admission{bidder.name};
+    return fail("party_already_identified"_code, which + " belongs to person " + std::to_string(holder.key.person) +
+                                                     ". If the two records are the same person, merge them");
+  }
+  if (holder.key.kind == PartyKind::name && !registration.without_account)
+    return fail("holder_unconfirmed"_code,
+                which + " has the typed name " + gavel::quoted(bidder.name) +
+                    ", which may be someone else. Confirm its holder first: gavel person confirm " + book.terms().sale +
+                    " --paddle " + std::to_string(paddle) + " --person ID");
+  return Admission{bidder.name, 0, key};
+}
+
+Result<Admission> admission_for(SaleBook& book, const Enrol& enrolment) {
+  const Paddle own = book.paddle_of(enrolment.bidder);
+  if (!enrolment.identified.key.is_set()) {
+    // After a merge a person can have two paddles. The account then keeps its own.
+    const bool has_two = own != 0 && book.paddle_of_person(enrolment.person) != 0;
+    return Admission{enrolment.bidder, has_two ? 0 : enrolment.person};
+  }
+  book.record().parties.keyed = true;
+  if (own != 0) return Admission{enrolment.bidder};
+  const PartyKey key = current_key(book, enrolment.identified.key);
+  const auto& recent = book.record().parties.recent;
+  const auto known = std::ranges::find(recent, key.person, &PersonLinks::person);
+  if (known != recent.end() && known->account != enrolment.bidder && people::id_in(enrolment.bidder) == 0)
+    return fail("person_changed"_code,
+                "the auction house has just changed your account's record; register again in a moment");
+  return Admission{enrolment.bidder, key.person, key, book.paddle_of_person(key.person) == 0};
+}
+
+void complete_admission(SaleBook& book, Paddle paddle, const Admission& admission) {
+  if (!admission.key.is_set()) return;
+  if (admission.is_new) {
+    Bidder bidder = book.bidder(paddle);
+    bidder.key = admission.key;
+    book.set_bidder(paddle, std::move(bidder));
+  }
+  assign_paddle(book, paddle, admission.key);
+}
+
+}  // namespace gavel::sale
