@@ -131,7 +131,8 @@ namespace {
 
 ClusterResult<files::Receipt> receipt_in(const FileReply& reply) {
   // Only a cluster that is not fully upgraded finds no store for an upload.
-  if (reply.error && reply.problem == files::Problem::not_found) return fail(ErrorKind::rejected, reply.error->message);
+  if (reply.error && reply.problem == files::Problem::not_found)
+    return fail("file_not_found"_code, ErrorKind::rejected, reply.error->message);
   const auto stored = reply.as<files::Stored>();
   if (!stored) return fail(stored.error());
   return stored->receipt;

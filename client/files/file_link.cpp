@@ -5,6 +5,7 @@
 
 #include "client/remote/expected_answer.hpp"
 #include "common/bus/clock.hpp"
+#include "common/wire/services/refusals.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -29,6 +30,7 @@ FileReply reply_from(client::Outcome& outcome) {
   if (!refused)
     return {{}, ClusterError{ErrorKind::internal, undecodable_response(outcome.gateway_name, response.error())}};
   ClusterError error{ErrorKind::unavailable, harmless(refused->message)};
+  error.code = wire::refusal_code_in(outcome.body);
   if (refused->problem == Problem::invalid)
     error.kind = ErrorKind::rejected;
   else if (refused->problem == Problem::not_found)

@@ -81,7 +81,8 @@ ClusterError refusal_of(const directory::Refused& refused) {
 
 std::optional<ClusterError> error_in(const client::Outcome& outcome, const Help& shows_in) {
   const auto error = [&](ErrorKind kind, Help help = {}) {
-    return ClusterError{kind, harmless(outcome.message), std::move(help), outcome.session, outcome.number};
+    return ClusterError{kind,        harmless(outcome.message), std::move(help), outcome.session, outcome.number,
+                        outcome.code};
   };
   switch (outcome.kind) {
     case client::OutcomeKind::ok:

@@ -14,6 +14,7 @@
 #include "common/wire/services/chat.hpp"
 #include "common/wire/services/directory.hpp"
 #include "common/wire/services/likes.hpp"
+#include "common/wire/services/refusals.hpp"
 #include "common/wire/shop/account.hpp"
 
 namespace gavel::cli {
@@ -44,8 +45,11 @@ ClusterResult<void> check_answer(const client::Outcome& outcome, const wire::Dec
                                  const Help& shows_in = {}) {
   if (auto error = error_in(outcome, shows_in)) return fail(*error);
   if (!answer) return fail(ErrorKind::internal, undecodable_response(outcome.gateway_name, answer.error()));
-  if (const auto* refused = answer.template get_if<std::variant_alternative_t<0, Answer>>())
-    return fail(refusal_of(*refused));
+  if (const auto* refused = answer.template get_if<std::variant_alternative_t<0, Answer>>()) {
+    ClusterError error = refusal_of(*refused);
+    error.code = wire::refusal_code_in(outcome.body);
+    return fail(error);
+  }
   return {};
 }
 

@@ -33,7 +33,7 @@ ClusterResult<std::uint32_t> issue_in_batches(cli::SaleCalls& sale, Request requ
 }
 
 ClusterResult<Statements> as_statements(const Result<std::vector<ledger::Document>>& drafts) {
-  if (!drafts) return fail(ErrorKind::rejected, cli::harmless(drafts.error().message));
+  if (!drafts) return fail(drafts.error().refusal, ErrorKind::rejected, cli::harmless(drafts.error().message));
   Statements statements;
   for (const ledger::Document& draft : *drafts) statements.push_back({draft});
   return statements;

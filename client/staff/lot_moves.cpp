@@ -10,10 +10,7 @@
 
 namespace gavel::staff {
 
-bool is_unknown_request(const client::Outcome& outcome) {
-  const auto error = cli::error_in(outcome);
-  return error && error->message.find("a message of an unknown kind") != std::string::npos;
-}
+bool is_unknown_request(const client::Outcome& outcome) { return outcome.code == "request_unknown"_code; }
 
 void pause_polling(cli::Cluster& cluster) { cluster.connection().turn(bus::now().at + 50ms); }
 

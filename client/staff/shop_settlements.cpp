@@ -115,7 +115,8 @@ cli::ClusterResult<std::vector<ledger::Statement>> preview_shop(cli::Cluster& cl
   const auto settings = cli::LedgerCalls(cluster).settings();
   if (!settings) return cli::fail(settings.error());
   const auto drafts = ledger::shop_settlements(*due, *settings, bus::now().wall);
-  if (!drafts) return cli::fail(cli::ErrorKind::rejected, cli::harmless(drafts.error().message));
+  if (!drafts)
+    return cli::fail(drafts.error().refusal, cli::ErrorKind::rejected, cli::harmless(drafts.error().message));
   std::vector<ledger::Statement> statements;
   for (const ledger::Document& draft : *drafts) statements.push_back({draft});
   return statements;

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "client/web/http/headers.hpp"
+#include "common/base/refusal_code.hpp"
 
 namespace gavel::web {
 namespace {
@@ -57,14 +58,16 @@ tl::expected<Seat, Response> Door::seat_for(TimePoint now, const std::string& ad
   if (seat.use_count() <= options_.per_address) return seat;
   return tl::unexpected(refusal(429, "busy",
                                 "too many connections from your address (limit: " +
-                                    std::to_string(options_.per_address) + "); close some and retry"));
+                                    std::to_string(options_.per_address) + "); close some and retry",
+                                "too_many_connections"_code));
 }
 
 tl::expected<Seat, Response> Door::admit(TimePoint now, const std::string& peer) {
   if (all_.use_count() > options_.connections)
     return tl::unexpected(refusal(503, "busy",
                                   "this server has reached its limit of " + std::to_string(options_.connections) +
-                                      " connections; retry in a moment"));
+                                      " connections; retry in a moment",
+                                  "too_many_connections"_code));
   if (is_proxy(peer)) return all_;
   return seat_for(now, counted_as(peer)).map([this](const Seat& own) -> Seat {
     return std::make_shared<std::pair<Seat, Seat>>(all_, own);
@@ -77,7 +80,8 @@ std::optional<Response> Door::charge(TimePoint now, const Request& request, std:
   if (allowance.is_spent(now))
     return refusal(429, "busy",
                    "rate limit exceeded: your address is limited to " + std::to_string(options_.rate) +
-                       " requests per second; retry in a moment");
+                       " requests per second; retry in a moment",
+                   "rate_limited"_code);
   allowance.spend(now, std::min<std::size_t>(weight, options_.rate), options_.rate);
   return {};
 }
@@ -87,7 +91,8 @@ std::optional<Response> Door::charge_password(TimePoint now, const Request& requ
   Allowance& allowance = place_of(now, request.address).passwords;
   if (allowance.is_spent(now))
     return refusal(429, "busy",
-                   "rate limit exceeded: your address has sent too many passwords or links; retry in a moment");
+                   "rate limit exceeded: your address has sent too many passwords or links; retry in a moment",
+                   "rate_limited"_code);
   allowance.spend(now, std::min(kWeightOfPassword, options_.rate), options_.rate);
   return {};
 }
@@ -96,7 +101,8 @@ std::optional<Response> Door::charge_sign_up(TimePoint now, const Request& reque
   if (bus::is_loopback(request.address)) return {};
   TimePoint& paid_until = place_of(now, request.address).sign_ups_paid_until;
   if (paid_until >= now + kSignUpBurst)
-    return refusal(429, "busy", "rate limit exceeded: your address has created too many accounts; retry in a minute");
+    return refusal(429, "busy", "rate limit exceeded: your address has created too many accounts; retry in a minute",
+                   "rate_limited"_code);
   paid_until = std::max(paid_until, now) + Duration(1s) * std::min(kWeightOfPassword, options_.rate) / options_.rate;
   return {};
 }
@@ -135,7 +141,8 @@ std::optional<Response> Door::check_origin(Exchange& exchange) const {
   if (for_this_machine && !host.empty() && host.substr(0, host.find(':')) != "localhost" && !bus::parse_address(host))
     return refusal(421, "forbidden",
                    "unexpected Host header: this server accepts only local requests; use localhost, or restart "
-                   "gavel-web with --proxy");
+                   "gavel-web with --proxy",
+                   "host_not_allowed"_code);
   // Mail providers post a form to this address. It uses no cookie, so another site gains nothing by forging it.
   if (request.path.size() == 1 && request.path.front() == "unsubscribe") return {};
   const std::string origin(request.header("origin"));
@@ -148,12 +155,14 @@ std::optional<Response> Door::check_origin(Exchange& exchange) const {
                        {"Access-Control-Max-Age", "3600"}}};
   } else if (const std::string own = request.origin(); !origin.empty() && origin != own) {
     return refusal(403, "forbidden",
-                   "cross-origin request refused: only " + own + " and sites listed with --origin are allowed");
+                   "cross-origin request refused: only " + own + " and sites listed with --origin are allowed",
+                   "origin_not_allowed"_code);
   }
   // No form of another site can send JSON, or a request without a content type.
   const std::string type = media_type(request.header("content-type"));
   if (request.method == "POST" && !request.streams && type != kJson && !(type.empty() && request.body.empty()))
-    return refusal(415, "malformed", "a POST request with a body must have Content-Type: application/json");
+    return refusal(415, "malformed", "a POST request with a body must have Content-Type: application/json",
+                   "content_type_invalid"_code);
   return {};
 }
 

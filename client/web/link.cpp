@@ -22,10 +22,10 @@ Response refusal_for(const client::Outcome& outcome) {
     case client::OutcomeKind::ok:
       return refusal(503, "unavailable", "the cluster cannot handle this request now; retry in a moment");
     case client::OutcomeKind::unknown:
-      return refusal(504, "unknown", outcome.message);
+      return refusal(504, "unknown", outcome.message, "outcome_unknown"_code);
     case client::OutcomeKind::forbidden:
       return outcome.needs_log_in ? refusal(401, "no_session", outcome.message)
-                                  : refusal(403, "forbidden", outcome.message);
+                                  : refusal(403, "forbidden", outcome.message, outcome.code);
     case client::OutcomeKind::malformed:
       return refusal(400, "malformed", outcome.message);
     case client::OutcomeKind::too_large:
@@ -178,8 +178,9 @@ void Link::find_standing(requests::Group which, bool opens, const Found<GroupId>
     const auto group = std::ranges::find(standing->groups, name, &directory::StandingGroup::name);
     if (group != standing->groups.end()) return found(group->group);
     if (!opens)
-      return found(tl::unexpected(
-          refusal(404, "not_open", "group " + name + " does not exist yet; the first write creates it")));
+      return found(
+          tl::unexpected(refusal(404, "not_open", "group " + name + " does not exist yet; the first write creates it",
+                                 "group_not_created"_code)));
     connection().begin_command(kDirectoryGroup, wire::encode_as<directory::Command>(directory::OpenStanding{name}),
                                kTimeout, [this, found, question](const client::Outcome& opening) {
                                  forget(kDirectoryGroup, question);

@@ -57,10 +57,11 @@ void Site::handle(const Visit& visit) {
     return refused ? visit->answer(*std::move(refused)) : pages_.not_found(visit);
   }
   if (allowed.empty())
-    return visit->answer(
-        refusal(404, "not_found", "path not found; the web UI is at /, and /api/openapi.json lists the API endpoints"));
+    return visit->answer(refusal(404, "not_found",
+                                 "path not found; the web UI is at /, and /api/openapi.json lists the API endpoints",
+                                 "unknown_path"_code));
   visit->headers["Allow"] = allowed;
-  visit->answer(refusal(405, "malformed", "method not allowed; use " + allowed));
+  visit->answer(refusal(405, "malformed", "method not allowed; use " + allowed, "method_not_allowed"_code));
 }
 
 }  // namespace gavel::web

@@ -197,7 +197,7 @@ Reply DirectoryService::on(const Context& context, const directory::StartAuction
   const auto end = check_end(context, start);
   if (end.objection) return *end.objection;
   const auto members = pick_members(state_);
-  // tools/cluster/trade.py, also that of 1.0.0, recognizes this refusal by the words "free slot".
+  // The trade.py of 1.0.0 and 1.1.0 recognizes this refusal by the words "free slot".
   if (members.empty())
     return Refused{
         Refusal::no_free_node,

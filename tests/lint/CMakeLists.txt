@@ -7,3 +7,6 @@ add_test(NAME "lint: what is run on new files fires on theirs, and on no other's
 set_tests_properties("lint: the tree keeps to the architecture"
                      "lint: each rule of the architecture fires on what breaks it" PROPERTIES LABELS lint)
 set_tests_properties("lint: what is run on new files fires on theirs, and on no other's, faults" PROPERTIES LABELS toolchain)
+add_test(NAME "lint: each refusal has a documented code"
+         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/refusal_codes_test.py)
+set_tests_properties("lint: each refusal has a documented code" PROPERTIES LABELS lint)

@@ -14,6 +14,11 @@ EXIT_REJECTED, EXIT_NOT_FOUND, EXIT_NO_QUORUM, EXIT_UNKNOWN = 3, 4, 5, 6
 
 class ClientError(Failure):
     def __init__(self, code, message):
+        # With -o json, the last line of a failure has its stable code. Programs before 1.2.0 print none.
+        text, _, last = message.rstrip().rpartition("\n")
+        self.refusal = None
+        if last.startswith('{"code":'):
+            self.refusal, message = json.loads(last)["code"], text
         super().__init__(message.strip() or f"gavel exited with code {code}")
         self.code = code
 

@@ -153,7 +153,7 @@ class Trade:
                 self.cluster.client().ask(*command)
                 return True
             except ClientError as error:
-                if error.code == EXIT_REJECTED and "free slot" in str(error):
+                if error.refusal == "no_free_node":
                     tried = False
                 elif error.code == EXIT_REJECTED and tried:
                     return True  # an earlier attempt, whose outcome we did not hear, did it

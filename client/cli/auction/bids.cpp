@@ -5,6 +5,7 @@
 #include "client/print/rows.hpp"
 #include "client/remote/follower.hpp"
 #include "client/remote/shop_calls.hpp"
+#include "common/wire/describe.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -91,16 +92,18 @@ void bid(Context& context, const BidOptions& options) {
                                      std::to_string(reply.ordinal) + ", log index " + std::to_string(reply.slot.value) +
                                      ")");
   if (!accepted)
-    fail_with(reply.verdict == auction::Verdict::unknown_auction ? Exit::not_found : Exit::rejected,
-              std::string(words_for(reply.verdict)) + ": " + harmless(reply.message) +
-                  (reply.verdict == auction::Verdict::own_item ? "; bid as another user, with --as NAME or gavel login"
-                                                               : ""));
+    fail_with(
+        reply.verdict == auction::Verdict::unknown_auction ? Exit::not_found : Exit::rejected,
+        std::string(words_for(reply.verdict)) + ": " + harmless(reply.message) +
+            (reply.verdict == auction::Verdict::own_item ? "; bid as another user, with --as NAME or gavel login" : ""),
+        wire::shown(reply.verdict));
   if (!asks) tell_leader(context, auction, bidder, reply.ordinal);
 }
 
 void tell_presence(Context& context, const directory::Auction& auction, const auction::Presence& presence) {
   if (presence.verdict != auction::Verdict::accepted)
-    fail_with(Exit::rejected, std::string(words_for(presence.verdict)) + ": " + harmless(presence.message));
+    fail_with(Exit::rejected, std::string(words_for(presence.verdict)) + ": " + harmless(presence.message),
+              wire::shown(presence.verdict));
   context.output().record({{"auction", auction.id},
                            {"name", presence.name},
                            {"present", presence.present},

@@ -5,6 +5,7 @@
 #include "client/remote/chat_rows.hpp"
 #include "client/remote/like_calls.hpp"
 #include "common/bus/clock.hpp"
+#include "common/wire/describe.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -23,10 +24,11 @@ void like(Context& context, const std::string& typed, std::uint64_t count) {
     const std::string so_far =
         done == 0 ? "" : "; " + std::to_string(done) + " of " + std::to_string(count) + " were counted before that";
     const auto answer = send_likes(cluster, group, thing, now);
-    if (!answer) fail_with(exit_for(answer.error().kind), with_advice(answer.error()) + so_far);
+    if (!answer) fail_with(exit_for(answer.error().kind), with_advice(answer.error()) + so_far, answer.error().code);
     liked = answer->value;
     if (liked.verdict != likes::Verdict::counted)
-      fail_with(Exit::rejected, std::string(likes::words_for(liked.verdict)) + ": " + harmless(liked.message) + so_far);
+      fail_with(Exit::rejected, std::string(likes::words_for(liked.verdict)) + ": " + harmless(liked.message) + so_far,
+                wire::shown(liked.verdict));
     done += now;
     if (done < count && bus::steady_now() >= told + kTellProgress) {
       told = bus::steady_now();

@@ -178,7 +178,9 @@ void carry_out(const Settings& settings, const Step& step) {
   const auto outcome = need(checked(connection.recover({0, step.group.id, step.replica.last_term, step.replica.last})));
   const auto operated = wire::decode<wire::Operated>(outcome.body);
   if (!operated) fail_with(Exit::internal, undecodable_response(outcome.gateway_name, operated.error()));
-  if (!operated->done) fail_with(Exit::rejected, "cannot recover " + what + ": " + harmless(operated->message));
+  if (!operated->done)
+    fail_with(with_code("recovery_refused"_code, ClusterError{ErrorKind::rejected, "cannot recover " + what + ": " +
+                                                                                       harmless(operated->message)}));
 
   const auto serves = [&](const wire::GroupStatus& status) {
     return status.group == step.group.id && status.leader && status.commit >= status.first &&

@@ -176,7 +176,10 @@ wire::Operated hand_over(Connection& connection, const wire::RestorePiece& piece
   const auto outcome = need(checked(connection.restore(piece)));
   auto operated = wire::decode<wire::Operated>(outcome.body);
   if (!operated) fail_with(Exit::internal, undecodable_response(outcome.gateway_name, operated.error()));
-  if (!operated->done) fail_with(Exit::rejected, harmless(outcome.gateway_name) + ": " + harmless(operated->message));
+  if (!operated->done)
+    fail_with(with_code(
+        "restore_refused"_code,
+        ClusterError{ErrorKind::rejected, harmless(outcome.gateway_name) + ": " + harmless(operated->message)}));
   return *std::move(operated);
 }
 
@@ -263,8 +266,10 @@ void restore_files_of(Context& context, const std::vector<Task>& tasks, const st
     const auto restored = restore_files(context.settings, file, wanted);
     context.output().text("restored " + std::to_string(restored) + " of " + plural(wanted.size(), "file"));
   } catch (const Failure& failure) {
-    fail_with(failure.code, "the sale is restored, but not all its photographs: " + failure.message +
-                                "\nTo finish, run: gavel cluster restore " + file + " --files");
+    fail_with(failure.code,
+              "the sale is restored, but not all its photographs: " + failure.message +
+                  "\nTo finish, run: gavel cluster restore " + file + " --files",
+              failure.refusal);
   }
 }
 

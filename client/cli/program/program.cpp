@@ -10,6 +10,7 @@
 #include "client/cli/program/first_contact.hpp"
 #include "client/cli/program/grammar.hpp"
 #include "client/cli/program/wrong_kind.hpp"
+#include "client/print/failure_report.hpp"
 #include "client/remote/pass.hpp"
 #include "common/base/version.hpp"
 #include "common/bus/standard_streams.hpp"
@@ -78,7 +79,7 @@ int run_program(int argc, char** argv) {
       run_action(app, context);
     }
   } catch (const Failure& failure) {
-    if (!failure.message.empty()) std::cerr << "gavel: " << failure.message << '\n';
+    report_failure(std::cerr, failure, context.settings.format);
     return static_cast<int>(failure.code);
   } catch (const std::exception& error) {
     std::cerr << "gavel: internal error: " << error.what() << '\n';

@@ -10,6 +10,8 @@
 #include "common/sale/charges.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/text/text.hpp"
+#include "common/wire/describe.hpp"
+#include "common/wire/services/refusals.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -229,8 +231,10 @@ void bid_for_lot(Context& context, const BidOptions& options) {
     reply = need(opened.calls.bid(bid));
   }
   if (!reply.lot)
-    fail_with(Exit::not_found, "there is no lot " + gavel::quoted(address.lot) + " in " + opened.id() +
-                                   "; to list its lots, run: gavel lot list " + opened.id());
+    fail_with(Exit::not_found,
+              "there is no lot " + gavel::quoted(address.lot) + " in " + opened.id() +
+                  "; to list its lots, run: gavel lot list " + opened.id(),
+              wire::shown(reply.verdict));
   take_part(context);
   SaleRow all = lot_row(opened.id(), *reply.lot);
   all.text("bidder", bid.bidder)
@@ -245,7 +249,7 @@ void bid_for_lot(Context& context, const BidOptions& options) {
   if (!is_recorded(reply.verdict)) {
     const std::string why = why_refused(opened, bid, reply);
     context.output().record(all.text("message", why).row, {});
-    fail_with(Exit::rejected, why);
+    fail_with(Exit::rejected, why, wire::refusal_code_in(wire::encode_as<sale::Reply>(reply)));
   }
   const std::string receipt = keep_receipt(opened.calls, {bid.lot, reply.ordinal, bid.bidder, reply.chain});
   context.output().record(all.text("receipt", receipt).row,

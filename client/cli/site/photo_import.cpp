@@ -279,7 +279,7 @@ class PhotoImport {
     try {
       fail_with(error);
     } catch (const Failure& failure) {
-      fail_with(failure.code, failure.message + "\n" + summary);
+      fail_with(failure.code, failure.message + "\n" + summary, failure.refusal);
     }
   }
 

@@ -8,6 +8,7 @@
 #include "client/cli/program/wrong_kind.hpp"
 #include "client/cli/sale/lots.hpp"
 #include "client/cli/terminal/piped_line.hpp"
+#include "client/print/failure_report.hpp"
 #include "client/remote/auction_ids.hpp"
 #include "client/remote/shop_calls.hpp"
 #include "client/remote/state_place.hpp"
@@ -157,7 +158,7 @@ Exit Shell::execute(const std::string& line) {
   try {
     return execute(*words);
   } catch (const Failure& failure) {
-    if (!failure.message.empty()) std::cerr << "gavel: " << failure.message << '\n';
+    report_failure(std::cerr, failure, context_.settings.format);
     return failure.code;
   }
 }

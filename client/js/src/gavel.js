@@ -6,11 +6,13 @@ export { Watch };
 
 /** Something was not done; with the verdict `unknown`, that is not known. */
 export class Refusal extends Error {
-  /** @param {number} status of HTTP; 0: no server answered @param {Api['Refusal'] & Record<string, any>} body */
+  /** @param {number} status of HTTP; 0: no server answered @param {{verdict: string, message: string} & Record<string, any>} body */
   constructor(status, body) {
     super(body.message);
     this.status = status;
     this.verdict = body.verdict;
+    /** The stable reason, such as `payment_exceeds_balance`. An older server sends only the verdict. @type {string} */
+    this.code = body.code || body.verdict;
     this.body = body;
   }
 }
@@ -216,7 +218,7 @@ export class Gavel {
         if (!passes || Date.now() > deadline) {
           // Only the service's own reply says what became of an earlier attempt.
           if (!uncertain || !(passes || [400, 401, 403, 404, 410].includes(error.status))) throw error;
-          throw new Refusal(504, { verdict: 'unknown', message: 'the request was sent, but its outcome is unknown; check its result before you retry' });
+          throw new Refusal(504, { verdict: 'unknown', code: 'outcome_unknown', message: 'the request was sent, but its outcome is unknown; check its result before you retry' });
         }
       }
       await new Promise(resolve => setTimeout(resolve, pause));

@@ -7,6 +7,8 @@ export class Refusal extends Error {
     constructor(status: number, body: Api["Refusal"] & Record<string, any>);
     status: number;
     verdict: string;
+    /** The stable reason, such as `payment_exceeds_balance`. An older server sends only the verdict. @type {string} */
+    code: string;
     body: {
         verdict: string;
         message: string;

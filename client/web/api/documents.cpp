@@ -47,8 +47,8 @@ void send_invoice(const InvoiceRequest& request, const client::Outcome& outcome)
   const auto page = answer_in<sale::Invoices, sale::Answer>(outcome);
   if (!page) return request.visit->answer(refusal_for(outcome));
   if (page->invoices.empty() || page->invoices.front().number != request.question.from)
-    return request.visit->answer(
-        refusal(404, "not_found", "invoice not found; use a number from the list of invoices"));
+    return request.visit->answer(refusal(404, "not_found", "invoice not found; use a number from the list of invoices",
+                                         "unknown_document"_code));
   const sale::Invoice& invoice = page->invoices.front();
   if (invoice.name.empty())
     return send_page(request.visit, office::statement_of(request.view, invoice, request.cluster_zone),

@@ -40,7 +40,7 @@ void ask_ledger(Link& link, const Visit& visit, const Bytes& question, const Lin
     auto page = answer_in<ledger::Documents, ledger::Answer>(outcome);
     if (page) return found(*std::move(page));
     const auto refused = answer_in<ledger::Refused, ledger::Answer>(outcome);
-    found(tl::unexpected(refused ? refusal(404, "not_found", refused->message) : refusal_for(outcome)));
+    found(tl::unexpected(refused ? refusal(404, "not_found", refused->message, refused->code) : refusal_for(outcome)));
   };
   link.find_standing(requests::Group::ledger, false,
                      or_refuse(visit, [&link, visit, question, answered](GroupId group) {
@@ -110,7 +110,8 @@ void find_document(Link& link, const Visit& visit, const std::string& number,
                    const std::function<void(const ledger::DocumentView&)>& found) {
   const auto deliver = [visit, found](const ledger::Documents& page) {
     if (!page.documents.empty()) return found(page.documents.front());
-    visit->answer(refusal(404, "not_found", "document not found; GET /api/ledger/documents lists your documents"));
+    visit->answer(refusal(404, "not_found", "document not found; GET /api/ledger/documents lists your documents",
+                          "unknown_document"_code));
   };
   find_session(link, visit->request, or_refuse(visit, [&link, visit, number, deliver](const customers::SessionNow& me) {
                  const Bytes question = me.profile.role == shop::AccountRole::house

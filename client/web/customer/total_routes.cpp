@@ -76,7 +76,7 @@ void read_lot(Link& link, const Fields& named, const Visit& visit, const Priced&
 
 Response total_for(sale::Amount hammer, const PricedLot& priced) {
   const auto line = ledger::quote_for(hammer, priced.lot, priced.terms, priced.table);
-  if (!line) return refusal(409, "refused", line.error().message);
+  if (!line) return refusal(409, "refused", line.error().message, line.error().refusal);
   const bool pays_royalty = priced.lot.billing.resale_right == sale::ResaleRight::buyer;
   const sale::Amount royalty = pays_royalty ? ledger::royalty_on(hammer, priced.table.royalty) : 0;
   Total reply;
@@ -95,7 +95,7 @@ Response rates_of(const PricedLot& priced, const std::string& language) {
   const ledger::SaleTerms terms = ledger::terms_of(priced.terms);
   const auto line = ledger::Pricing(priced.table, terms, {}, language)
                         .purchase(ledger::result_of(priced.lot, sale::State::sold, 0, 0, {}));
-  if (!line) return refusal(409, "refused", line.error().message);
+  if (!line) return refusal(409, "refused", line.error().message, line.error().refusal);
   LotRates reply;
   reply.hammer_rate = line->treatment.hammer_rate;
   reply.premium_rate = line->treatment.premium_rate;

@@ -55,7 +55,7 @@ void Sales::send_picture(const Reader& reader, const Bytes& question, const clie
          {type, bytes},
          {{"Cache-Control", reader.visitor ? "private, no-cache" : "public, max-age=31536000, immutable"}}});
   link_.forget(reader.group, question);
-  visit->answer(refusal(404, "not_found", "picture not found; use the picture_hash of a lot"));
+  visit->answer(refusal(404, "not_found", "picture not found; use the picture_hash of a lot", "unknown_photo"_code));
 }
 
 }  // namespace gavel::web

@@ -82,8 +82,8 @@ void House::read(const std::string& recording) {
 
 void House::fault(const Visit& visit) {
   if (!takes_faults_)
-    return visit->answer(
-        refusal(403, "forbidden", "fault injection is disabled; restart gavel-web with --allow-faults"));
+    return visit->answer(refusal(403, "forbidden", "fault injection is disabled; restart gavel-web with --allow-faults",
+                                 "feature_disabled"_code));
   if (striking_) return visit->answer(refusal(429, "busy", "another fault is being injected; retry in a moment"));
   auto body = body_of(visit->request);
   if (!body || !(*body)["node"].is_string() || !(*body)["fault"].is_string())
@@ -96,7 +96,8 @@ void House::fault(const Visit& visit) {
       if (now) lasting_ = *now;
       put("hurt", {}, text_of(lasting_));
       std::exchange(striking_, {})
-          ->answer(now ? json_response(text_of(lasting_)) : refusal(409, "refused", now.error().message));
+          ->answer(now ? json_response(text_of(lasting_))
+                       : refusal(409, "refused", now.error().message, "fault_not_injected"_code));
     });
   });
 }

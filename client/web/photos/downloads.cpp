@@ -22,7 +22,8 @@ constexpr Duration kOwnershipAge = 1min;
 constexpr Duration kLongestStall = 3s;
 
 Response photo_not_found() {
-  return refusal(404, "not_found", "photograph not found; use the hash of a photograph, and small, medium or large");
+  return refusal(404, "not_found", "photograph not found; use the hash of a photograph, and small, medium or large",
+                 "unknown_photo"_code);
 }
 
 class Downloads {

@@ -16,10 +16,10 @@ inline cli::FileClient& file_client(const cli::Settings& settings, const std::op
 /// `what` says what failed.
 inline Response store_refusal(const std::string& what, const cli::ClusterError& error) {
   const std::string message = what + ": " + error.message;
-  if (error.kind == cli::ErrorKind::not_found) return refusal(404, "not_found", message);
-  if (error.kind == cli::ErrorKind::not_allowed) return refusal(403, "forbidden", message);
-  if (error.kind == cli::ErrorKind::rejected) return refusal(409, "refused", message);
-  return refusal(503, "unavailable", message);
+  if (error.kind == cli::ErrorKind::not_found) return refusal(404, "not_found", message, error.code);
+  if (error.kind == cli::ErrorKind::not_allowed) return refusal(403, "forbidden", message, error.code);
+  if (error.kind == cli::ErrorKind::rejected) return refusal(409, "refused", message, error.code);
+  return refusal(503, "unavailable", message, error.code);
 }
 
 }  // namespace gavel::web

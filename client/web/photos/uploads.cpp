@@ -43,7 +43,8 @@ struct Upload {
 void scale_and_store(Upload& upload, const cli::Settings& settings) {
   if (!photo::can_scale()) {
     upload.refused =
-        refusal(501, "refused", "this web server cannot accept photographs: " + std::string(photo::kNeedsVips));
+        refusal(501, "refused", "this web server cannot accept photographs: " + std::string(photo::kNeedsVips),
+                "vips_missing"_code);
     return;
   }
   const auto scaled = photo::scale(upload.file.path(), upload.name);
@@ -135,8 +136,9 @@ class Uploads {
 
   void receive(GroupId group, const Visit& visit, const Upload::Command& command) {
     if (media_type(visit->request.header("content-type")).starts_with("multipart/"))
-      return visit->answer(
-          refusal(415, "malformed", "multipart uploads are not supported; send the file itself as the body"));
+      return visit->answer(refusal(415, "malformed",
+                                   "multipart uploads are not supported; send the file itself as the body",
+                                   "content_type_invalid"_code));
     if (seats_.use_count() > kMostUploads)
       return visit->answer(refusal(429, "busy", "too many uploads are in progress; retry in a moment"));
     const auto upload = std::make_shared<Upload>();
@@ -149,7 +151,8 @@ class Uploads {
       if (const int error = upload->file.error())
         visit->answer(refusal(507, "refused",
                               "cannot write " + upload->name + " to a temporary file: " +
-                                  std::generic_category().message(error) + "; check TMPDIR on the web server"));
+                                  std::generic_category().message(error) + "; check TMPDIR on the web server",
+                              "temporary_file_failed"_code));
     };
     const auto process = [this, upload, group, visit, command] {
       workers_.run([this, upload] { scale_and_store(*upload, settings_); },

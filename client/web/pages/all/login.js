@@ -104,7 +104,7 @@ export async function commandWithRecentLogin(path, fields) {
   try {
     await gavel.command(path, fields);
   } catch (error) {
-    if (!(error instanceof Refusal && error.message.includes('needs a recent login'))) throw error;
+    if (!(error instanceof Refusal && error.code === 'recent_login_required')) throw error;
     if (!(await renewLogin())) return false;
     await gavel.command(path, fields);
   }

@@ -219,15 +219,9 @@ export function wordsFor(error) {
     ...(error.body?.field === 'role' && {
       conflict: t('You are the last admin. Make another account an admin first.'),
     }),
-    ...(error.message?.includes('needs the role') && {
-      forbidden: t('Your account is not approved for this. Contact the auction house.'),
-    }),
-    ...(error.message?.includes('no payment service') && {
-      forbidden: t('Online payment is not available. Pay by bank transfer or in cash.'),
-    }),
-    ...(error.message?.includes('has corrected it') && {
-      refused: t('This invoice must be corrected before you can pay it. Contact the auction house.'),
-    }),
+    role_required: t('Your account is not approved for this. Contact the auction house.'),
+    no_payment_service: t('Online payment is not available. Pay by bank transfer or in cash.'),
+    invoice_outdated: t('This invoice must be corrected before you can pay it. Contact the auction house.'),
     name_taken: t('That name is already taken. Choose another one.'),
     no_session: t('Your login has ended.'),
     unavailable: t('The service is temporarily unavailable. Try again in a moment.'),
@@ -245,6 +239,7 @@ export function wordsFor(error) {
   };
   return (
     known[error.verdict] ??
+    known[error.code] ??
     String(error.message)
       .replace(/^./, first => first.toUpperCase())
       .replace(/[^.!?。]$/u, '$&.')

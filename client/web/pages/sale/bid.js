@@ -71,8 +71,7 @@ function problemWith(minor, now) {
 /** @param {any} error */
 function whyNot(error) {
   const verdict = verdictOf(error);
-  if (error.message === 'a maximum can only be raised')
-    return t('You can raise your maximum bid, but you cannot lower it.');
+  if (error.code === 'maximum_not_raised') return t('You can raise your maximum bid, but you cannot lower it.');
   if (verdict === 'unavailable')
     return t('Your bid was not placed because the service is unavailable. Try again in a moment.');
   if (['too_low', 'below_increment'].includes(verdict))
