@@ -9,6 +9,7 @@
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/messages.hpp"
+#include "common/wire/ledger/office.hpp"
 #include "common/wire/people/messages.hpp"
 #include "common/wire/sale/messages.hpp"
 
@@ -69,6 +70,22 @@ class PartyFinder {
       registration.without_account = true;
   }
 
+  /// Gives an extra line or an agreement the key of the party that it names now.
+  template <class Entry>
+  void complete_entry(Entry& entry, const SaleLookup& in_sale) {
+    ledger::Party& party = entry.party;
+    if (party.key.is_set() || party.person != 0 || people::id_in(party.account) != 0 || !in_sale) return;
+    if (entry.paddle == 0 && party.account.empty()) return;
+    const Bytes question = wire::encode_as<sale::Question>(sale::AskParties{0, entry.paddle, party.account});
+    const auto response = in_sale(entry.sale, wire::encode_as<sale::Question>(sale::Query{question, kLevel, true}));
+    if (response && response->empty()) return;
+    const auto found = read<sale::Parties, sale::Answer>(response).parties;
+    if (!found.empty() && (party.account.empty() || party.account == found.front().name))
+      party.key = found.front().key;
+    else if (!pending_ && !party.account.empty())
+      party.key = named(party.account).key;
+  }
+
   /// The key is not set if staff named neither a person nor an account.
   sale::Identified chosen(people::PersonId id, const std::string& account) {
     if (id != 0 && !account.empty()) objection_ = "specify a person or an account, but not both";
@@ -82,7 +99,11 @@ class PartyFinder {
  private:
   template <class Expected, class Family>
   Expected ask(ServiceKind service, const Bytes& question) {
-    const auto response = lookup_(service, question);
+    return read<Expected, Family>(lookup_(service, question));
+  }
+
+  template <class Expected, class Family>
+  Expected read(const std::optional<Bytes>& response) {
     if (response && response->empty()) return {};
     const wire::Decoded<Family> answer(response ? BytesView(*response) : BytesView());
     auto* expected = answer.template get_if<Expected>();
@@ -135,11 +156,20 @@ class PartyFinder {
 
 bool names_party(std::uint64_t kind) {
   return kind == sale::Register::kKind || kind == sale::Enrol::kKind || kind == sale::PutLot::kKind ||
-         kind == sale::Import::kKind || kind == sale::ConfirmParty::kKind || kind == ledger::ConfirmRecipient::kKind;
+         kind == sale::Import::kKind || kind == sale::ConfirmParty::kKind || kind == ledger::ConfirmRecipient::kKind ||
+         kind == ledger::AddExtra::kKind || kind == ledger::PutAgreement::kKind;
 }
 
-Identification identify_parties(Bytes& body, const customers::SessionNow* log_in, const PartyLookup& lookup) {
+Identification identify_parties(Bytes& body, const customers::SessionNow* log_in, const PartyLookup& lookup,
+                                const SaleLookup& in_sale) {
   PartyFinder finder(log_in, lookup);
+  if (wire::claims_to_be<ledger::OfficeCommand>(body)) {
+    const wire::Decoded<ledger::OfficeCommand> entry(body);
+    if (auto* add = entry.get_if<ledger::AddExtra>()) finder.complete_entry(add->extra, in_sale);
+    if (auto* put = entry.get_if<ledger::PutAgreement>()) finder.complete_entry(put->agreement, in_sale);
+    if (entry && !finder.result().pending) body = wire::encode_as<ledger::OfficeCommand>(*entry);
+    return finder.result();
+  }
   if (wire::claimed_kind(body) == ledger::ConfirmRecipient::kKind) {
     const wire::Decoded<ledger::Command> command(body);
     if (const auto* one = command.get_if<ledger::ConfirmRecipient>()) finder.chosen(one->person, one->account);

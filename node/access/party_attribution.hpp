@@ -16,6 +16,9 @@ namespace gavel::access {
 /// arrived yet.
 using PartyLookup = std::function<std::optional<Bytes>(ServiceKind service, const Bytes& question)>;
 
+/// The same for a sale. The response is empty if the sale does not exist or is archived.
+using SaleLookup = std::function<std::optional<Bytes>(const std::string& sale, const Bytes& question)>;
+
 struct Identification {
   bool pending = false;        ///< A response is missing. The command is unchanged, and must be tried again.
   std::string objection = {};  ///< Why the command is refused. Empty if it is not.
@@ -25,7 +28,8 @@ struct Identification {
 /// Whether commands of this kind enter a party.
 bool names_party(std::uint64_t kind);
 /// Writes the decision into a command for a group that has Feature::party_ids. `log_in` is null without a login.
-Identification identify_parties(Bytes& body, const customers::SessionNow* log_in, const PartyLookup& lookup);
+Identification identify_parties(Bytes& body, const customers::SessionNow* log_in, const PartyLookup& lookup,
+                                const SaleLookup& in_sale = {});
 /// Removes any decision that a client wrote into the command itself.
 void clear_parties(Bytes& body);
 

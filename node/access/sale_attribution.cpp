@@ -9,6 +9,7 @@
 #include "common/sale/receipt.hpp"
 #include "common/sale/terms.hpp"
 #include "common/text/text.hpp"
+#include "common/wire/family.hpp"
 #include "common/wire/services/directory.hpp"
 #include "node/access/likeness.hpp"
 
@@ -85,6 +86,19 @@ void complete_for_level_3(Bytes& body, Level client, const directory::HouseRules
       },
       *command);
   body = wire::encode_any(*command);
+}
+
+void mark_as_clerks(Bytes& body) {
+  const wire::Decoded<sale::Command> command(body);
+  if (auto* bid = command.get_if<sale::Bid>()) bid->by_clerk = true;
+  if (auto* call = command.get_if<sale::Desk>()) call->by_clerk = true;
+  if (command) body = wire::encode_as<sale::Command>(*command);
+}
+
+void mark_if_copy(Bytes& body) {
+  const wire::Decoded<sale::Command> command(body);
+  if (auto* part = command.get_if<sale::Import>()) part->copies_sale = part->reason.empty();
+  if (command) body = wire::encode_as<sale::Command>(*command);
 }
 
 void give_secret(Bytes& body, const Bytes& secret, const std::function<Bytes(BytesView)>& sign) {

@@ -24,4 +24,9 @@ void complete_for_level_3(Bytes& body, Level client, const directory::HouseRules
 /// Rewrites a directory::AddSale. `sign`: with the house key; empty if there is none.
 void give_secret(Bytes& body, const Bytes& secret, const std::function<Bytes(BytesView)>& sign);
 
+/// Both are for a sale at feature level 4. The first marks a Bid or a Desk call as a clerk's.
+void mark_as_clerks(Bytes& body);
+/// For an Import from a web server of level 3, which gives a reason unless it is copying a sale.
+void mark_if_copy(Bytes& body);
+
 }  // namespace gavel::access

@@ -301,6 +301,17 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   if (auto refusal = forbid(client, call, "sender_not_allowed"_code,
                             attribution_.attribute(kind, call.body, call.group, author, state)))
     return refusal;
+  const auto target_has = [&](Feature feature) {
+    const auto* hosted = replicas_.find(call.group);
+    if (hosted == nullptr) hosted = replicas_.find(kDirectoryGroup);
+    return hosted != nullptr && has(hosted->replica->level(), feature);
+  };
+  if (sender.log_in && sender.log_in->profile.clerk && (kind == sale::Bid::kKind || kind == sale::Desk::kKind) &&
+      target_has(Feature::party_ids))
+    access::mark_as_clerks(call.body);
+  if (kind == sale::Import::kKind && client.visitor && !has(client.level, Feature::lot_handover) &&
+      target_has(Feature::lot_handover))
+    access::mark_if_copy(call.body);
   if (access::names_party(kind)) {
     auto identified = parties_.identify(now, call, sender.log_in, effects);
     if (identified.pending) return wait(call, "this node is still looking up the accounts and people that you named");

@@ -4,6 +4,7 @@
 
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/messages.hpp"
+#include "common/wire/ledger/office.hpp"
 #include "common/wire/sale/messages.hpp"
 
 namespace gavel::gateway {
@@ -38,6 +39,8 @@ void fit_documents_to_level(Bytes& response, Level level) {
   const std::uint64_t kind = wire::claimed_kind(response).value_or(0);
   if (kind == ledger::Documents::kKind) {
     if (const wire::Decoded<ledger::Answer> page(response); page) response = wire::encode_any_at(*page, level);
+  } else if (kind == ledger::SaleEntries::kKind) {
+    if (const wire::Decoded<ledger::OfficeAnswer> page(response); page) response = wire::encode_any_at(*page, level);
   } else if (kind == filing::FoundDocument::kKind) {
     if (const wire::Decoded<filing::Answer> found(response); found) response = wire::encode_any_at(*found, level);
   } else if (kind == sale::ArchivedDocuments::kKind) {

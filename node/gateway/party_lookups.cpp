@@ -19,23 +19,36 @@ access::Identification PartyLookups::identify(Now now, wire::Call& call, const c
   }
   std::erase_if(waiting_, [&now](const auto& entry) { return now.at >= entry.second.since + kKept; });
   const auto entry = waiting_.try_emplace({call.group, call.session, call.number}, Waiting{now.at}).first;
-  auto result = access::identify_parties(call.body, log_in, [&](ServiceKind service, const Bytes& question) {
-    return read(now, service, question, entry->second, effects);
-  });
+  const auto look_up = [&](const auto& where, const Bytes& question) {
+    return read(now, where, question, entry->second, effects);
+  };
+  auto result = access::identify_parties(call.body, log_in, look_up, look_up);
   if (!result.pending || entry->second.queries.empty()) waiting_.erase(entry);
   return result;
 }
 
 std::optional<Bytes> PartyLookups::read(Now now, ServiceKind service, const Bytes& question, Waiting& waiting,
                                         host::NodeEffects& effects) {
-  if (const auto asked = waiting.queries.find(question); asked != waiting.queries.end()) return asked->second.response;
   const auto* directory = placement_.directory();
   if (directory == nullptr) return {};
   const auto& standing = directory->state().standing;
   const auto listed = std::ranges::find(standing, service, [](const auto& entry) { return entry.second.service; });
   if (listed == standing.end()) return placement_.current() ? std::optional(Bytes()) : std::nullopt;
+  return read(now, listed->second.group, question, waiting, effects);
+}
 
-  const GroupId group = listed->second.group;
+std::optional<Bytes> PartyLookups::read(Now now, const std::string& sale, const Bytes& question, Waiting& waiting,
+                                        host::NodeEffects& effects) {
+  const auto* directory = placement_.directory();
+  if (directory == nullptr) return {};
+  const auto listed = directory->state().sales.find(sale);
+  if (listed == directory->state().sales.end()) return placement_.current() ? std::optional(Bytes()) : std::nullopt;
+  return listed->second.archived ? Bytes() : read(now, listed->second.group, question, waiting, effects);
+}
+
+std::optional<Bytes> PartyLookups::read(Now now, GroupId group, const Bytes& question, Waiting& waiting,
+                                        host::NodeEffects& effects) {
+  if (const auto asked = waiting.queries.find(question); asked != waiting.queries.end()) return asked->second.response;
   const auto reach = placement_.reach(now, group, effects);
   const auto* hosted = reach == host::Placement::Reach::here ? replicas_.find(group) : nullptr;
   if (hosted != nullptr && hosted->serves() && hosted->replica->leader(now.at) &&

@@ -1,5 +1,5 @@
-// Reads the accounts and the people for the gateway's decision on a party. If this node has no current replica, it
-// queries the group, and keeps the response until the client repeats its command.
+// Reads the accounts, the people and sales for the gateway's decision on a party. If this node has no current replica,
+// it queries the group, and keeps the response until the client repeats its command.
 #pragma once
 
 #include <map>
@@ -39,6 +39,10 @@ class PartyLookups {
   };
 
   std::optional<Bytes> read(Now now, ServiceKind service, const Bytes& question, Waiting& waiting,
+                            host::NodeEffects& effects);
+  std::optional<Bytes> read(Now now, const std::string& sale, const Bytes& question, Waiting& waiting,
+                            host::NodeEffects& effects);
+  std::optional<Bytes> read(Now now, GroupId group, const Bytes& question, Waiting& waiting,
                             host::NodeEffects& effects);
 
   const host::Replicas& replicas_;
