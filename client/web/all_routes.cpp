@@ -112,8 +112,9 @@ void add_sale_routes(Routes& routes) {
 void serve_house(const Call& call, void (House::*answer)(const Visit&)) {
   House* const house = call.services.house;
   if (!house)
-    return call.visit->answer(
-        refusal(404, "not_found", "the cluster page is disabled; restart gavel-web with --house staff"));
+    return call.visit->answer(refusal(404, "not_found",
+                                      "the cluster page is disabled; restart gavel-web with --house staff",
+                                      "feature_disabled"_code));
   const Task go_on = [house, answer, visit = call.visit] { (house->*answer)(visit); };
   if (call.services.options.house != "staff" || !call.services.link) return go_on();
   require_staff(call.link(), call.visit, Access::admin, go_on);

@@ -12,7 +12,7 @@ namespace {
 /// Why, and not in which words.
 template <class Refused, class Reply>
 Reply without_words(Reply reply) {
-  if (auto* refused = std::get_if<Refused>(&reply)) refused->message.clear();
+  if (auto* refused = std::get_if<Refused>(&reply)) *refused = Refused{refused->refusal, {}};
   return reply;
 }
 

@@ -355,7 +355,8 @@ void require_staff(Link& link, const Visit& visit, Access access, const Task& go
     visit->answer(refusal(403, "forbidden",
                           access == Access::clerk
                               ? "only staff can make this request; log in with an admin or clerk account"
-                              : "only admins can make this request; log in with an admin account"));
+                              : "only admins can make this request; log in with an admin account",
+                          "staff_required"_code));
   };
   find_session(link, visit->request, or_refuse(visit, check));
 }

@@ -46,9 +46,9 @@ Response response_for(const TaskFailure& failure) {
     case rejected:
       return refusal(409, "refused", failure.what(), failure.code);
     case unknown:
-      return refusal(504, "unknown", failure.what(), failure.code);
+      return refusal(504, "unknown", failure.what(), "outcome_unknown"_code);
     case internal:
-      return refusal(500, "refused", failure.what(), failure.code);
+      return refusal(500, "refused", failure.what(), "internal"_code);
     default:
       return refusal(503, "unavailable", failure.what(), failure.code);
   }
@@ -98,7 +98,8 @@ Response run_task(const PendingTask& pending, const cli::Settings& settings) {
   } catch (const TaskFailure& failure) {
     return response_for(failure);
   } catch (const std::exception& error) {
-    return refusal(500, "refused", std::string("the web server could not complete the request: ") + error.what());
+    return refusal(500, "refused", std::string("the web server could not complete the request: ") + error.what(),
+                   "internal"_code);
   }
 }
 
