@@ -7,6 +7,7 @@
 #include "common/ledger/checks.hpp"
 #include "common/ledger/journal.hpp"
 #include "common/ledger/lines.hpp"
+#include "common/ledger/parties.hpp"
 #include "common/ledger/pickup.hpp"
 #include "common/ledger/released.hpp"
 #include "common/ledger/totals.hpp"
@@ -76,6 +77,22 @@ struct House : Books {
   Summary summary() const { return summaries_of(statements).at(0); }
 };
 using Amounts = std::vector<Amount>;
+
+TEST_CASE("a preview corrects no invoice while the ledger still has the buyer's former key") {
+  House house;
+  const PartyKey former = PartyKey::of_account("buyer1");
+  house.sell(10'000).buyer.key = former;
+  house.bill();
+  const auto preview_with = [&](const SaleParty& holder) {
+    const sale::Roster roster({holder});
+    Books books = static_cast<const Books&>(house);
+    follow_new_keys(books.statements, roster);
+    identify(books, roster, std::identity());
+    return invoices_due(books, 0, kToday).value();
+  };
+  CHECK(preview_with({1, "buyer1", PartyKey::of_name("buyer1"), {former}}).empty());
+  CHECK(preview_with({1, "buyer1", PartyKey::of_name("buyer1")}).size() == 2);  // A namesake is another buyer.
+}
 
 TEST_CASE("a standard lot at 19 % rounds the tax once, on the hammer price and the premium together") {
   House house;
