@@ -21,7 +21,12 @@ Actions shop_actions();
 Actions billing_actions();
 Actions payment_actions();
 Actions operator_actions();
+Actions correction_actions();
 
+/// Whom staff mean when they enter this party's name as a seller. A name that the sale has keeps its meaning, and a new
+/// one means the account that has it.
+Identity& seller_meant(World& world, Sale& in, Identity& party);
+void back_up(World& world, Sale& in);
 /// Issues all invoices and settlements that are due in a sale.
 void bill_and_settle(World& world, Sale& in);
 bool settle_shop(World& world);

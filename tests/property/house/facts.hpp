@@ -63,6 +63,13 @@ struct Object {
   bool invoice_may_change = false;
   bool settlement_may_change = false;
 
+  /// The owners that staff had entered by mistake, by the last document that was issued before the correction.
+  std::map<ledger::DocumentId, Identity*> mistaken_owners = {};
+
+  Identity* owner_on(ledger::DocumentId document) const {
+    const auto mistaken = mistaken_owners.lower_bound(document);
+    return mistaken != mistaken_owners.end() ? mistaken->second : owner;
+  }
   void result_changed() { invoice_may_change = settlement_may_change = true; }
 };
 

@@ -9,24 +9,6 @@ namespace {
 
 using sale::State;
 
-/// Whom staff mean when they enter this party's name as a seller. A name that the sale has keeps its meaning, and a new
-/// one means the account that has it.
-Identity& seller_meant(World& world, Sale& in, Identity& party) {
-  if (party.record != 0) return party;
-  const std::string name = sale::folded_seller(party.name);
-  if (const auto known = in.facts.sellers.find(name); known != in.facts.sellers.end()) return *known->second;
-  const bool came_with_a_move = std::ranges::any_of(parties_of(in.book()), [&name](const SaleParty& one) {
-    return one.paddle == 0 && sale::folded_seller(one.name) == name;
-  });
-  if (came_with_a_move || people::id_in(name) != 0) throw NoCandidate();
-  for (const Human& human : world.humans) {
-    if (human.account == nullptr || human.account->name != party.name) continue;
-    world.log_in(human);  // The account must still exist.
-    return *human.account;
-  }
-  return party;
-}
-
 bool consign(World& world) {
   Sale& in = world.pick_sale();
   Identity& owner = seller_meant(world, in, world.pick_party(in));
@@ -176,6 +158,22 @@ bool recall_lot(World& world) {
 }
 
 }  // namespace
+
+Identity& seller_meant(World& world, Sale& in, Identity& party) {
+  if (party.record != 0) return party;
+  const std::string name = sale::folded_seller(party.name);
+  if (const auto known = in.facts.sellers.find(name); known != in.facts.sellers.end()) return *known->second;
+  const bool came_with_a_move = std::ranges::any_of(parties_of(in.book()), [&name](const SaleParty& one) {
+    return one.paddle == 0 && sale::folded_seller(one.name) == name;
+  });
+  if (came_with_a_move || people::id_in(name) != 0) throw NoCandidate();
+  for (const Human& human : world.humans) {
+    if (human.account == nullptr || human.account->name != party.name) continue;
+    world.log_in(human);  // The account must still exist.
+    return *human.account;
+  }
+  return party;
+}
 
 Actions lot_actions() {
   return {{"consign", 6, consign},

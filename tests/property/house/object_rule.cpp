@@ -36,12 +36,15 @@ void check_single_buyer(World& world, const Papers& papers) {
 void check_proceeds(World& world, const Papers& papers) {
   std::map<std::string, Amount> fetched;
   std::map<std::string, Amount> settled;
+  std::map<std::string, Amount> misdirected;
   std::set<std::string> contested;  // The shop settles nothing while the buyer's payment is in doubt.
   for (const ListedLot& listed : world.lots())
     if (listed.is(sale::State::sold)) fetched[listed.object->title] += listed.lot->record().price;
   for (const Paper& paper : papers) {
     for (const ledger::Line& line : paper.lines) {
-      if (line.kind == ledger::LineKind::lot && is_for_consignor(paper.kind)) settled[line.description] += line.amount;
+      if (line.kind == ledger::LineKind::lot && is_for_consignor(paper.kind))
+        (&paper.human() == world.objects.at(line.description).owner->human ? settled : misdirected)[line.description] +=
+            line.amount;
       if (line.kind != ledger::LineKind::goods) continue;
       fetched[line.description] += line.amount;
       if (paper.balance > 0) contested.insert(line.description);
@@ -53,6 +56,7 @@ void check_proceeds(World& world, const Papers& papers) {
       contested.insert(world.orders.at(card.key).object->title);
 
   for (const auto& [title, object] : world.objects) {
+    if (misdirected[title] != 0) world.violated(Rule::object, title + " is still settled with its former seller");
     const Amount owed = object.owner == nullptr || object.donated ? 0 : fetched[title];
     if (settled[title] != owed && (settled[title] != 0 || !contested.contains(title)))
       world.violated(Rule::object, "the owner of " + title + " is owed " + euros(owed) +
@@ -63,19 +67,19 @@ void check_proceeds(World& world, const Papers& papers) {
 void check_commission(World& world, const Paper& settlement, const ledger::Line& line) {
   const Object& object = world.objects.at(line.description);
   if (object.first_sale.empty()) return;
+  const Identity* owner = object.owner_on(settlement.id);
   const std::string from = settlement.sale.empty() ? line.lot.substr(0, line.lot.find('/')) : settlement.sale;
   bool may_be_agreed = false;
   bool must_be_agreed = false;
   for (const AgreedTerm& term : world.terms) {
-    if (term.is_export || term.with->human != object.owner->human || term.since > settlement.issued) continue;
+    if (term.is_export || term.with->human != owner->human || term.since > settlement.issued) continue;
     may_be_agreed = true;
-    if (term.with == object.owner && term.sale == from && !term.may_lapse && !object.needs_new_match)
-      must_be_agreed = true;
+    if (term.with == owner && term.sale == from && !term.may_lapse && !object.needs_new_match) must_be_agreed = true;
   }
   const auto is_at = [&line](Amount rate) {
     return -line.premium == (line.amount * rate + sale::kWhole / 2) / sale::kWhole;
   };
-  if (is_at(object.owner->human->commission) ? !may_be_agreed : must_be_agreed || !is_at(kUsualCommission))
+  if (is_at(owner->human->commission) ? !may_be_agreed : must_be_agreed || !is_at(kUsualCommission))
     world.violated(Rule::object, settlement.number + " has the wrong commission for " + object.title);
 }
 

@@ -21,10 +21,7 @@ bool stall_jobs(World& world) {
 }
 
 bool back_up_sale(World& world) {
-  Sale& in = world.pick_sale();
-  in.backup = *in.group.machine->as_sale()->snapshot().joined();
-  in.backed_up = in.facts;
-  world.narrate("an operator backs up " + in.id());
+  back_up(world, world.pick_sale());
   return true;
 }
 
@@ -50,10 +47,18 @@ bool restore_sale(World& world) {
   for (AgreedTerm& term : world.terms)
     if (term.sale == in.id() && lost.confirmed.contains(term.with) && term.with->joined == nullptr)
       term.may_lapse = true;
+  // Staff would otherwise act on the former sellers and links, which the sale shows until its jobs have run.
+  if (in.lacks_corrections) world.come_to_rest();
   return true;
 }
 
 }  // namespace
+
+void back_up(World& world, Sale& in) {
+  in.backup = *in.group.machine->as_sale()->snapshot().joined();
+  in.backed_up = in.facts;
+  world.narrate("an operator backs up " + in.id());
+}
 
 Actions operator_actions() {
   return {{"change a leader", 4, replace_leader},

@@ -12,7 +12,7 @@ Identity* party_of(World& world, const Paper& paper, const ledger::Line& line) {
   if (line.kind == ledger::LineKind::fee) return world.fees.at(line.description).payer;
   if (line.kind == ledger::LineKind::goods) return world.orders.at(paper.payments.at(0).reference).buyer;
   if (line.kind != ledger::LineKind::lot && line.kind != ledger::LineKind::unsold) return nullptr;
-  return paper.is_invoice() ? world.bids.at(line.amount).bidder : world.objects.at(line.description).owner;
+  return paper.is_invoice() ? world.bids.at(line.amount).bidder : world.objects.at(line.description).owner_on(paper.id);
 }
 
 }  // namespace

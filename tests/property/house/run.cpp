@@ -13,17 +13,25 @@ constexpr int kActionsPerRound = 32;
 
 /// The actions that a seed favours, so that they often meet on one lot or payment.
 std::set<std::string> theme_of(std::uint64_t seed) {
-  if (seed % 8 == 0) return {"consign", "move to the shop", "buy", "take back an item", "restock", "settle the shop"};
+  if (seed % 8 == 0)
+    return {"consign",
+            "move to the shop",
+            "buy",
+            "take back an item",
+            "restock",
+            "settle the shop",
+            "correct a seller in the shop"};
   switch (seed % 6) {
     case 0:
-      return {"sign up",          "enter details",  "link",       "merge", "delete",
-              "confirm a bidder", "match a seller", "stall jobs", "credit"};
+      return {"sign up",          "enter details",  "link",       "merge",  "delete",
+              "confirm a bidder", "match a seller", "stall jobs", "credit", "unlink"};
     case 1:
       return {"pay by card",    "buy",           "list an item", "refund by bank", "refund to a card", "dispute",
               "lose a dispute", "fail a refund", "credit"};
     case 2:
-      return {"consign", "move to a sale", "move to the shop", "recall", "cancel a sale",
-              "buy",     "match a seller", "restore"};
+      return {"consign",        "move to a sale", "move to the shop",
+              "recall",         "cancel a sale",  "buy",
+              "match a seller", "restore",        "correct a seller in the shop"};
     case 3:
       return {"register at the desk", "sign up", "confirm a bidder", "match a seller", "bill",
               "pay by bank",          "restore"};
@@ -42,6 +50,8 @@ class Director {
     for (const auto list :
          {people_actions, lot_actions, shop_actions, billing_actions, payment_actions, operator_actions})
       for (Action& action : list()) actions_.push_back(std::move(action));
+    if (world.options.draws_corrections)
+      for (Action& action : correction_actions()) actions_.push_back(std::move(action));
     const std::set<std::string> theme = theme_of(world.options.seed);
     for (const Action& action : actions_) {
       world.saw(action.name, false);

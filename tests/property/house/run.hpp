@@ -24,6 +24,7 @@ struct Options {
   Level level = kLevel;
   std::optional<Rule> only = {};  ///< Ignores violations of the other rules.
   bool reloads = true;            ///< A new leader starts from a snapshot.
+  bool draws_corrections = true;  ///< Staff also unlink accounts and correct sellers.
 };
 
 struct Report {

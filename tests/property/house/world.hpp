@@ -20,7 +20,8 @@ struct Sale {
   std::map<std::string, Human*> typed_names = {};
   Bytes backup = {};
   SaleFacts backed_up = {};
-  int restored_in_round = 0;  ///< 0 if it was never restored.
+  int restored_in_round = 0;       ///< 0 if it was never restored.
+  bool lacks_corrections = false;  ///< Its backup may be older than a corrected seller or an unlinked account.
 
   const std::string& id() const { return group.name; }
   const sale::SaleBook& book() const { return group.book(); }

@@ -322,6 +322,104 @@ TEST_CASE("billing after the upgrade pays an invoice that a merge had reissued")
   for (const auto& one : room.statements()) CHECK(ledger::balance_of(one) == 0);
 }
 
+TEST_CASE("a bidding limit gives a clerk the same results whatever the sealed bid is") {
+  PartyRoom room;
+  room.consign("1", "", Kind::sealed);
+  room.consign("2", "");
+  room.must(Register{"ann", 1000'00});
+  REQUIRE(room.bid("1", "ann", GENERATE(200, 950)).verdict == Verdict::accepted);
+  CHECK(room.bid("2", "ann", 900).verdict == Verdict::limit_exceeded);
+  const auto bid_as_clerk = [&room](const char* lot, const char* bidder, Amount amount) {
+    const Bid bid{.lot = lot, .bidder = bidder, .amount = euros(amount), .meant = true, .by_clerk = true};
+    return wire::Decoded<Reply>(room.deliver({ServiceKind::sale, wire::encode_as<Command>(bid)}))
+        .get_if<BidReply>()
+        ->verdict;
+  };
+  SECTION("in a bid") {
+    CHECK(bid_as_clerk("2", "ann", 901) == Verdict::limit_exceeded);
+    CHECK(room.bid("2", "ann", 900).verdict == Verdict::limit_exceeded);
+    CHECK(bid_as_clerk("2", "ann", 900) == Verdict::accepted);
+  }
+  SECTION("at the hammer") {
+    room.must(PutLot{lot_from("3", 100), {}});
+    room.done(clerk(Call::next, "3"));
+    REQUIRE(bid_as_clerk("3", "", 900) == Verdict::accepted);
+    Desk hammer = clerk(Call::hammer, "3", 0, 1);
+    CHECK_THAT(room.ask(hammer).message, Catch::Contains("bidding limit"));
+    hammer.by_clerk = true;
+    CHECK(room.ask(hammer).verdict == Verdict::accepted);
+  }
+}
+
+TEST_CASE("a namesake sees no invoice or checkout, even just after a restore") {
+  PartyRoom room;
+  const Bytes backup = *room.sale.snapshot().joined();
+  room.sign_up("dora");
+  room.trade("1", "", "miller");
+  room.trade("2", "", "dora");
+  room.bill_and_settle();
+  room.done(Pay{.invoice = 1, .bidder = "miller"});
+  room.done(Pay{.invoice = 2, .bidder = "dora"});
+  room.sign_up("miller");
+  REQUIRE(room.sale.restore(backup));
+  room.sale.mark_restored(1, room.slot, room.now);
+  for (const auto& [account, count] : {std::pair("miller", 0U), std::pair("dora", 1U)}) {
+    CHECK(room.invoices_seen_by(account) == count);
+    const wire::Decoded<cards::Answer> open(
+        room.ledger->query(wire::encode_as<cards::Question>(cards::AskMyCheckouts{account})));
+    CHECK(open.get_if<cards::CardPayments>()->payments.size() == count);
+  }
+}
+
+TEST_CASE("an extra line and an agreement without a key do not pass to a namesake after a restore") {
+  PartyRoom room;
+  const Bytes backup = *room.sale.snapshot().joined();
+  room.consign("1", "miller");
+  const Paddle paddle = room.must(Register{"smith"});
+  for (const ledger::OfficeCommand& entry :
+       std::vector<ledger::OfficeCommand>{commission_for("miller", 50'000), fee_for(paddle, "smith")}) {
+    Bytes body = wire::encode_any(entry);
+    access::identify_parties(body, nullptr, {},
+                             [&room](const std::string& /*sale*/, const Bytes& ask) { return room.sale.query(ask); });
+    room.in_office(wire::decode_any<ledger::OfficeCommand>(body).value());
+  }
+  room.restore_sale(backup, 1);
+  const bool are_namesakes = GENERATE(false, true);
+  if (are_namesakes)
+    for (const char* account : {"miller", "smith"}) room.sign_up(account);
+  room.trade("1", "miller", "smith");
+  CHECK(room.bill_and_settle() == (are_namesakes ? Totals{100, 100} : Totals{107, 50}));
+
+  Bytes entries = room.ledger->query(wire::encode_as<ledger::OfficeQuestion>(ledger::AskSaleEntries{"winter"}));
+  gateway::fit_documents_to_level(entries, 3);
+  CHECK(wire::decode_any<ledger::OfficeAnswer>(entries, 3).has_value());
+}
+
+TEST_CASE("cancelling both sides of a netting leaves nothing to refund or reclaim") {
+  PartyRoom room;
+  room.add_person("Dora");
+  room.trade("1", "", "person:1");
+  room.trade("2", "person:1", "bob");
+  room.bill_and_settle();
+  const bool purchase_first = GENERATE(false, true);
+  room.done(CancelSale{purchase_first ? "1" : "2", "returned"});
+  room.done(CancelSale{purchase_first ? "2" : "1", "returned"});
+  for (const ledger::Statement& one : room.statements()) CHECK(ledger::balance_of(one) == 0);
+}
+
+TEST_CASE("a lot whose invoice was written off as a bad debt counts as unpaid") {
+  PartyRoom room;
+  room.trade("1", "miller", "bob");
+  room.done(IssueInvoices{});
+  room.to_ledger(wire::encode_as<ledger::Command>(ledger::WriteOff{"winter-0001", 100'00, "bad debt"}));
+  room.done(IssueSettlements{.paid_only = true});
+  CHECK(room.statements().size() == 1);
+  ledger::MarkLots release{.sale = "winter", .lots = {"1"}, .state = ledger::Handover::collected};
+  CHECK_THAT(room.to_ledger(wire::encode_as<ledger::OfficeCommand>(release)), Catch::Contains("was written off"));
+  release.allow_unpaid = true;
+  room.in_office(release);
+}
+
 TEST_CASE("the documents of a sale that was archived before the upgrade follow merges and confirmations") {
   PartyRoom room;
   room.level = 3;
@@ -339,6 +437,8 @@ TEST_CASE("the documents of a sale that was archived before the upgrade follow m
   CHECK(room.documents_of("dora") == Numbers{"winter-0001"});
   room.sign_up("late");
   CHECK(room.documents_of("late").empty());
+  CHECK(room.invoices_seen_by("late") == 0);
+  CHECK(room.invoices_seen_by("dora") == 1);
   const wire::Decoded<ledger::Answer> answer(
       room.ledger->query(wire::encode_as<ledger::Question>(ledger::AskRecipients{"winter"})));
   CHECK(unconfirmed_in(answer.get_if<ledger::Recipients>()->parties) == Numbers{"miller"});

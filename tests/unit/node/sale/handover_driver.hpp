@@ -9,6 +9,7 @@
 #include "node/directory/directory_state.hpp"
 #include "node/ledger/ledger_service.hpp"
 #include "node/ledger/shop_jobs.hpp"
+#include "node/sale/import_jobs.hpp"
 #include "node/sale/ledger_jobs.hpp"
 #include "node/sale/move_jobs.hpp"
 #include "node/shop/ledger_jobs.hpp"
@@ -31,7 +32,7 @@ struct MovingHouse {
   }
   static shop::Caller admin(const std::string& name = "office") { return {name, {Bytes(products::kAdminSession)}}; }
 
-  MovingHouse() {
+  explicit MovingHouse(const std::string& issuer = "The house") {
     metadata.sales["winter"].group = kWinter;
     metadata.sales["spring"].group = kSpring;
     metadata.standing["house/ledger"].service = ServiceKind::ledger;
@@ -43,7 +44,7 @@ struct MovingHouse {
       room->ask_ledger = [this](BytesView question) { return books.query(question); };
     }
     ledger::Settings settings;
-    settings.issuer.party.name = "The house";
+    settings.issuer.party.name = issuer;
     settings.tax.treatments = {{.name = "standard", .hammer_rate = 19'000, .premium_rate = 19'000},
                                {.name = "margin", .included = true, .wording = "Margin scheme"}};
     settings.tax.shop = "standard";
@@ -66,6 +67,7 @@ struct MovingHouse {
     if (step.to == ServiceKind::ledger) return books.apply(context, step.body, unused);
     if (step.to == ServiceKind::products) return market.machine.apply(context, step.body, unused);
     Saleroom& room = step.group == kWinter ? winter : spring;
+    if (step.question) return room.sale.query(step.body);
     return room.sale.apply({++room.slot, room.now, session, {}, room.level}, step.body, unused);
   }
 
@@ -84,7 +86,7 @@ struct MovingHouse {
       for (std::size_t i = 0; i < due.size() && steps > 0; ++i, --steps) {
         auto step = std::get<outbox::Command>(due[i].step);
         if (!step.group) step.group = own;
-        sent.push_back({step.to, step.body, {}, step.group});
+        sent.push_back({step.to, step.body, {}, step.group, step.question});
         if (spring_is_down && step.group == kSpring) continue;
         const Bytes reply = deliver(step);
         if (step.then) step.then(view, reply, due);
@@ -93,6 +95,7 @@ struct MovingHouse {
     for (int round = 0; round < 6; ++round) {
       for (const GroupId group : {kWinter, kSpring}) {
         const SaleService& service = (group == kWinter ? winter : spring).sale;
+        run(*import_jobs(service), group);
         run(*move_jobs(service), group);
         run(*ledger_jobs(service), group);
       }

@@ -17,8 +17,13 @@ TEST_CASE("a consignor's deletion waits while their lot is moving or in the shop
   house.run_jobs();
   CHECK(items_of(7) == 1);
   CHECK(items_of(8) == 0);
-  house.complete(handover::RecallLot{"1"});
+  lot.seller = "person:8";
+  house.winter.done(PutLot{lot, "wrong consignor"});
+  house.run_jobs();
   CHECK(items_of(7) == 0);
+  CHECK(items_of(8) == 1);
+  house.complete(handover::RecallLot{"1"});
+  CHECK(items_of(8) == 0);
 }
 
 }  // namespace gavel::sale

@@ -43,6 +43,7 @@ TEST_CASE("a lot arrives once with its consignor, tax treatment and pictures, wh
   CHECK(target.galleries().of(0) == photos);
   CHECK(target.pictures().find(lot.picture_hash) == picture);
   CHECK_THAT(house.tell(kToShop), Catch::Contains("has moved to sale spring"));
+  CHECK_THAT(house.tell(handover::MoveLots{{"1"}, {"spring", "7"}}), Catch::Contains("gavel lot recall"));
   house.complete(kToShop, MovingHouse::kSpring);
   CHECK(house.market.ask<products::ItemPhotos>(products::AskItemPhotos{{1}}).items.at(0).photos == photos);
   CHECK(house.market.ask<products::Listings>(products::AskListings{{1}}).listings.at(0).description == lot.description);
@@ -230,29 +231,6 @@ TEST_CASE("a corrected consignor and an agreed commission follow a lot into the 
   house.settle_shop();
   CHECK(house.document("SHOP-S0001").document.party.key == PartyKey::of_person(7));
   CHECK(ledger::balance_of(house.document("SHOP-S0001")) == 950'00);
-}
-
-TEST_CASE("a restored sale refuses a new seller for a shop lot until the lot is recalled", "[handover]") {
-  MovingHouse house;
-  house.leave_unsold();
-  const Bytes earlier = *house.winter.sale.snapshot().joined();
-  house.complete(kToShop);
-  SECTION("from a backup before the move") { house.restore(house.winter, earlier); }
-  SECTION("from a backup after the move") { house.restore(house.winter, *house.winter.sale.snapshot().joined()); }
-  house.run_jobs();
-  LotTerms lot = lot_from("1", 100);
-  lot.title = "A brass lamp";
-  house.winter.done(PutLot{lot, "wrong title"});
-  lot.seller = "person:7";
-  CHECK_THAT(house.winter.ask(PutLot{lot, "wrong consignor"}).message, Catch::Contains("gavel lot recall winter/1"));
-  house.complete(RecallLot{"1"});
-  house.winter.done(PutLot{lot, "wrong consignor"});
-  house.complete(kToShop);
-  lot.seller = "person:8";
-  house.winter.done(PutLot{lot, "wrong again"});
-  house.buy({2});
-  house.settle_shop();
-  CHECK(house.document("SHOP-S0001").document.party.key == PartyKey::of_person(8));
 }
 
 TEST_CASE("a seller is owed their sales since the upgrade, and the house keeps its own", "[handover]") {
