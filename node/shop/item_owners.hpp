@@ -32,7 +32,7 @@ class ItemOwners {
   std::optional<Bytes> apply(const Context& context, BytesView command);
   std::optional<Bytes> query(BytesView question) const;
 
-  /// Records a new item. If it has a `lot` ("SALE/LOT"), nobody can buy it until that sale has handed the lot over.
+  /// Records a new item. If it has a `lot` ("SALE/LOT"), it is not for sale until that sale has handed the lot over.
   void add(std::uint64_t item, bool of_house, const std::string& lot);
   bool is_of_house(std::uint64_t item) const;
   /// Whether the account sells the item in its own right.

@@ -151,7 +151,7 @@ TEST_CASE("a verified address stays in use until its replacement is verified") {
   CHECK(house.owner_of("new@example.org").empty());
   CHECK(house.person("ann").details.email == "ann@example.org");
 
-  SECTION("the change survives other edits and a merge, and the old address is told") {
+  SECTION("the change survives other edits and a merge, and the old address is notified") {
     house.enter("ann", "ann@example.org");
     house.records.expect<people::Saved>(people::PutPeople{{{.details = {.name = "Ann", .email = "card@example.org"}}}});
     house.records.expect<people::Saved>(people::MergePeople{1, 2});
@@ -182,11 +182,11 @@ TEST_CASE("a verified address stays in use until its replacement is verified") {
     CHECK(house.verify("ann", "ben@example.org") == address_taken);
     CHECK(house.owner_of("ann@example.org") == "ann");
   }
-  SECTION("the old address is told of a removal") {
+  SECTION("the old address is notified of a removal") {
     house.enter("ann", "");
     CHECK(house.deliver() == Mails{"address_changed to ann@example.org"});
   }
-  SECTION("the old address is told of a change by staff") {
+  SECTION("the old address is notified of a change by staff") {
     house.records.expect<people::Saved>(people::PutPeople{{{.id = 1, .details = {.email = "office@example.org"}}}});
     CHECK(house.deliver() == Mails{"address_changed to ann@example.org"});
     CHECK(house.verify("ann", "new@example.org") == link_invalid);

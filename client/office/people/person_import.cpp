@@ -46,7 +46,7 @@ void record_changes(const people::Person& person, PersonLine& line) {
   compare("notes", person.staff.notes, line.put.staff.notes);
 }
 
-/// Whether a row with a stored person's reference is somebody else, as when two lists both count from 1. The other
+/// Whether a row with a stored person's reference is another person, as when two lists both count from 1. The other
 /// person would get the bids, the invoices and the account.
 bool is_another_person(const people::Details& stored, const people::Details& given) {
   bool shares_contact = false;
@@ -132,7 +132,7 @@ class PeoplePlanner {
                       is_another_person(person->details, given);
       if (line.replaces && !may_replace_)
         return fail("the row would turn person " + std::to_string(person->id) +
-                    " into somebody else with the same reference; to add a new person, change the reference or " +
+                    " into another person with the same reference; to add a new person, change the reference or " +
                     columns_.how_to_choose(*columns_.column_for("reference")) + ", or to overwrite the record, " +
                     advice_for(columns_.audience, "use --replace", "allow this in the import options"));
     } else if (line.put.details.name.empty() && line.put.details.company.empty()) {

@@ -69,7 +69,7 @@ std::vector<std::string> emails_in(std::string text) {
     if (const auto open = email.find('<'); open != std::string::npos && email.ends_with('>'))
       email = email.substr(open + 1, email.size() - open - 2);
   }
-  // "ann,lee@example.org" is a typing error, and its second half is somebody else's address.
+  // "ann,lee@example.org" is a typing error, and its second half is another person's address.
   return std::ranges::all_of(emails, people::is_email) ? emails : std::vector{tidied(text, ' ')};
 }
 

@@ -102,7 +102,8 @@ struct PartyRoom : BilledRoom {
     Bytes body = wire::encode_any(command);
     const auto result = access::identify_parties(
         body, &login, [this](ServiceKind service, const Bytes& bytes) { return read(service, bytes); });
-    return result.objection.empty() ? ask(wire::decode_any<Command>(body).value()) : refused(result.objection);
+    return result.objection.empty() ? ask(wire::decode_any<Command>(body).value())
+                                    : refused(result.objection, Verdict::refused);
   }
   Paddle must(const Command& command, const std::string& account = "office") {
     const Done reply = enter(command, account);
