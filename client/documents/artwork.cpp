@@ -1,6 +1,6 @@
 #include "client/documents/artwork.hpp"
 
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::documents {
@@ -35,9 +35,9 @@ void Artwork::list_photographs(const std::string& sale) {
   if (sale == sale_ && bus::steady_now() < photographs_expire_) return;
   sale_ = sale;
   photographs_.clear();
-  if (auto calls = cli::SaleCalls::open(cluster_, sale); calls && !calls->listed().archived) {
-    sale_group_ = calls->listed().group;
-    for (const sale::LotEntry& lot : calls->lots().value_or({}))
+  if (auto remote = cli::RemoteSale::open(cluster_, sale); remote && !remote->listed().archived) {
+    sale_group_ = remote->listed().group;
+    for (const sale::LotEntry& lot : remote->lots().value_or({}))
       if (!lot.photos.empty()) photographs_[lot.terms.number] = lot.photos.front().small.hash;
   }
   photographs_expire_ = bus::steady_now() + kKeepArtwork;

@@ -85,6 +85,10 @@ std::string advice_of(const ClusterError& error) {
       return "gavel sale show " + about;
     case Remedy::see_mine:
       return "gavel sale mine " + about;
+    case Remedy::see_document:
+      return "gavel ledger show " + about;
+    case Remedy::see_extras:
+      return "gavel ledger extra list " + about;
     case Remedy::see_invoices:
       return "gavel sale invoices " + about;
     case Remedy::fill_shop:

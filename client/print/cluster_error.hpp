@@ -64,6 +64,8 @@ enum class Remedy : std::uint8_t {
   see_sales,
   see_sale,
   see_mine,
+  see_document,
+  see_extras,
   see_invoices
 };
 

@@ -2,5 +2,5 @@
 find_package(Threads REQUIRED)
 
 gavel_library(gavel_remote .)
-gavel_units(gavel_remote "(shop|card|ledger|mail|people|sale|sign_in)_[a-z]+")
-target_link_libraries(gavel_remote PUBLIC gavel_print gavel_client gavel_text gavel_sale gavel_accounting gavel_bus gavel_keys Threads::Threads)
+gavel_units(gavel_remote "(shop|card|ledger|mail|people|sale|account)_[a-z]+|call|remote_sale|sign_in")
+target_link_libraries(gavel_remote PUBLIC gavel_requests gavel_print gavel_client gavel_text gavel_sale gavel_accounting gavel_bus gavel_keys Threads::Threads)

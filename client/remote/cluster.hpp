@@ -10,6 +10,7 @@
 
 #include "client/print/cluster_error.hpp"
 #include "client/print/names.hpp"
+#include "client/remote/call.hpp"
 #include "client/remote/connection.hpp"
 #include "client/remote/expected_answer.hpp"
 #include "common/wire/services/auction.hpp"
@@ -45,6 +46,32 @@ class Cluster {
   void set_name(std::string name) { settings_.as = std::move(name); }
   /// Calls from now on are by that caller; an empty one: by nobody.
   void set_log_in(const shop::Caller& caller);
+
+  /// Sends a request to the group that its row in common/requests names, and returns the row's reply. A refusal is an
+  /// error. `shows_in` says where the user can check a command whose outcome stays unknown.
+  /// A query does not create the ledger or the people group. Until they exist, its reply is empty.
+  template <class Request>
+  ClusterResult<requests::ReplyTo<Request>> call(const Request& request, const Help& shows_in = {}) {
+    static_assert(is_built_in(requests::Declared<Request>::kGroup),
+                  "this request is not for a built-in group. For a sale, use RemoteSale::call()");
+    return call(RequestFor<requests::ReplyTo<Request>>(request), shows_in);
+  }
+  template <class Reply>
+  ClusterResult<Reply> call(RequestFor<Reply> request, const Help& shows_in = {}) {
+    ClusterResult<Reply> reply;
+    if (const auto sent = send(request, shows_in, &*reply); !sent) return fail(sent.error());
+    return reply;
+  }
+  /// The raw response to the last call().
+  const client::Outcome& last_outcome() const { return outcome_; }
+
+  /// The feature level at which the cluster runs. During an upgrade it is below client().level(), which only says
+  /// what the gateway's program supports.
+  ClusterResult<Level> level();
+  /// Fails with upgrade_required() below this level. call() needs no such check.
+  ClusterResult<void> require_level(Level needed);
+  /// Returns upgrade_required() if the cluster is too old for the encoded request, and `error` otherwise.
+  Failed explain_refusal(BytesView request, const ClusterError& error);
 
   // Directory.
   ClusterResult<directory::HouseRules> house_rules();
@@ -133,8 +160,12 @@ class Cluster {
   std::optional<ClusterError> log_gone(const directory::Auction& auction);
   ClusterError archived(const directory::Auction& auction);
 
+  ClusterResult<void> send(AnyRequest request, const Help& shows_in, void* reply);
+
   Settings settings_;
   std::unique_ptr<Connection> connection_;
+  client::Outcome outcome_;
+  Level known_level_ = kFirstLevel;
 };
 
 /// The node's own history of accepted bids, page by page; the outcome's slot is that of the last page.

@@ -11,7 +11,7 @@
 #include <string>
 
 #include "client/remote/connection.hpp"
-#include "client/remote/room_calls.hpp"
+#include "client/remote/rooms.hpp"
 
 namespace gavel::cli {
 

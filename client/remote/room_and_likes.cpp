@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "client/remote/room_calls.hpp"
+#include "client/remote/rooms.hpp"
 
 namespace gavel::cli {
 namespace {

@@ -7,7 +7,7 @@
 #include <optional>
 
 #include "client/remote/chat_rows.hpp"
-#include "client/remote/like_calls.hpp"
+#include "client/remote/like_counts.hpp"
 
 namespace gavel::cli {
 

@@ -32,14 +32,14 @@ WallTime SaleBoard::now() const {
 ClusterResult<void> SaleBoard::catch_up() {
   if (!std::exchange(stale_, false)) return {};
   meanwhile_.emplace();
-  auto view = calls_.view();
-  if (view && std::exchange(watched_, calls_.listed().group) != calls_.listed().group) {
+  auto view = remote_.view();
+  if (view && std::exchange(watched_, remote_.listed().group) != remote_.listed().group) {
     if (watch_) cluster_.connection().unwatch(*watch_);
-    watch_ = cluster_.connection().watch(watched_, calls_.outcome().slot, client::kWholeSlot, {},
+    watch_ = cluster_.connection().watch(watched_, remote_.outcome().slot, client::kWholeSlot, {},
                                          {[this](const client::Event& event) { on_event(event); },
                                           [this](const client::Resync& /*resync*/) { stale_ = true; }});
   }
-  auto lots = view ? calls_.lots() : fail(view.error());
+  auto lots = view ? remote_.lots() : fail(view.error());
   const auto time = lots ? cluster_.now() : fail(lots.error());
   const auto meanwhile = *std::exchange(meanwhile_, std::nullopt);
   if (!time) {

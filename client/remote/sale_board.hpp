@@ -6,13 +6,13 @@
 #include <string>
 #include <vector>
 
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 
 namespace gavel::cli {
 
 class SaleBoard {
  public:
-  SaleBoard(Cluster& cluster, SaleCalls& calls) : cluster_(cluster), calls_(calls) {}
+  SaleBoard(Cluster& cluster, RemoteSale& remote) : cluster_(cluster), remote_(remote) {}
   ~SaleBoard();
   SaleBoard(const SaleBoard&) = delete;
   SaleBoard& operator=(const SaleBoard&) = delete;
@@ -38,7 +38,7 @@ class SaleBoard {
   void on_event(const client::Event& event);
 
   Cluster& cluster_;
-  SaleCalls& calls_;
+  RemoteSale& remote_;
   sale::SaleView view_;
   std::vector<sale::LotEntry> lots_;
   WallTime read_time_;

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "client/remote/ledger_calls.hpp"
+#include "client/remote/ledger_queries.hpp"
 #include "client/staff/shop_settlements.hpp"
 #include "common/ledger/released.hpp"
 #include "common/ledger/totals.hpp"
@@ -20,11 +20,11 @@ constexpr std::uint32_t kDocumentsPerBatch = 100;
 
 /// Returns the position of the first new invoice or the ID of the first new settlement, or 0 if nothing was due.
 template <class Request>
-ClusterResult<std::uint32_t> issue_in_batches(cli::SaleCalls& sale, Request request, const Progress& progress) {
+ClusterResult<std::uint32_t> issue_in_batches(cli::RemoteSale& sale, Request request, const Progress& progress) {
   request.limit = kDocumentsPerBatch;
   std::uint32_t first = 0;
   for (std::size_t issued = kDocumentsPerBatch;; issued += kDocumentsPerBatch) {
-    const auto done = sale.tell(request, cli::Remedy::see_invoices);
+    const auto done = sale.call(request, cli::Remedy::see_invoices);
     if (!done) return fail(done.error());
     if (first == 0) first = done->invoice;
     if (done->remaining == 0) return first;
@@ -39,7 +39,7 @@ ClusterResult<Statements> as_statements(const Result<std::vector<ledger::Documen
   return statements;
 }
 
-ClusterResult<Statements> preview_invoices(cli::Cluster& cluster, cli::SaleCalls& sale, const BillRequest& request) {
+ClusterResult<Statements> preview_invoices(cli::Cluster& cluster, cli::RemoteSale& sale, const BillRequest& request) {
   sale::Paddle paddle = 0;
   if (!request.buyer.empty()) {
     const auto mine = sale.mine(request.buyer);
@@ -48,24 +48,24 @@ ClusterResult<Statements> preview_invoices(cli::Cluster& cluster, cli::SaleCalls
     if (paddle == 0)
       return fail(ErrorKind::not_found, cli::harmless(request.buyer) + " is not registered in " + sale.id());
   }
-  const auto books = cli::LedgerCalls(cluster).books_of(sale);
+  const auto books = cli::read_books(cluster, sale);
   if (!books) return fail(books.error());
   const auto now = cluster.now();
   if (!now) return fail(now.error());
   return as_statements(ledger::invoices_due(*books, paddle, *now, request.reissue));
 }
 
-ClusterResult<std::uint32_t> issue_invoices(cli::SaleCalls& sale, const BillRequest& request,
+ClusterResult<std::uint32_t> issue_invoices(cli::RemoteSale& sale, const BillRequest& request,
                                             const Progress& progress) {
   const sale::IssueInvoices issue{request.buyer, 0, request.reissue};
   auto first = issue_in_batches(sale, issue, progress);
   // Below feature level 3, a sale cannot decode a limit, and issues all invoices in one step.
-  if (first || wire::claimed_kind(sale.outcome().body) != sale::Refused::kKind) return first;
-  return sale.tell(issue, cli::Remedy::see_invoices).map([](const sale::Done& done) { return done.invoice; });
+  if (first || !cli::needs_upgrade(first.error())) return first;
+  return sale.call(issue, cli::Remedy::see_invoices).map([](const sale::Done& done) { return done.invoice; });
 }
 
-ClusterResult<Settled> preview_settlements(cli::Cluster& cluster, cli::SaleCalls& sale, const SettleRequest& request) {
-  const auto books = cli::LedgerCalls(cluster).books_of(sale);
+ClusterResult<Settled> preview_settlements(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request) {
+  const auto books = cli::read_books(cluster, sale);
   if (!books) return fail(books.error());
   ledger::SettleOptions options{.paid_only = request.paid_only};
   if (!request.consignor.empty()) {
@@ -83,7 +83,7 @@ ClusterResult<Settled> preview_settlements(cli::Cluster& cluster, cli::SaleCalls
 
 /// Adds what settlements have paid of each invoice so far, multiplied by `sign`.
 ClusterResult<void> add_netted(cli::Cluster& cluster, const std::string& id, sale::Amount sign, Settled& settled) {
-  const auto all = cli::LedgerCalls(cluster).statements({.sale = id});
+  const auto all = cli::read_statements(cluster, {.sale = id});
   if (!all) return fail(all.error());
   for (const ledger::Statement& one : *all)
     for (const ledger::Payment& payment : one.payments)
@@ -93,7 +93,7 @@ ClusterResult<void> add_netted(cli::Cluster& cluster, const std::string& id, sal
   return {};
 }
 
-ClusterResult<Settled> issue_settlements(cli::Cluster& cluster, cli::SaleCalls& sale, const SettleRequest& request,
+ClusterResult<Settled> issue_settlements(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,
                                          const Progress& progress) {
   Settled settled;
   if (request.net)
@@ -105,7 +105,7 @@ ClusterResult<Settled> issue_settlements(cli::Cluster& cluster, cli::SaleCalls& 
     if (const auto read = add_netted(cluster, sale.id(), 1, settled); !read) return fail(read.error());
   std::erase_if(settled.netted, [](const auto& invoice) { return invoice.second <= 0; });
   if (*first == 0) return settled;
-  auto issued = cli::LedgerCalls(cluster).statements({.sale = sale.id(), .after = *first - 1});
+  auto issued = cli::read_statements(cluster, {.sale = sale.id(), .after = *first - 1});
   if (!issued) return fail(issued.error());
   for (ledger::Statement& one : *issued)
     if (is_for_consignor(one.document.kind)) settled.settlements.push_back(std::move(one));
@@ -114,7 +114,7 @@ ClusterResult<Settled> issue_settlements(cli::Cluster& cluster, cli::SaleCalls& 
 
 }  // namespace
 
-ClusterResult<Statements> bill_sale(cli::Cluster& cluster, cli::SaleCalls& sale, const BillRequest& request,
+ClusterResult<Statements> bill_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const BillRequest& request,
                                     const StepProgress& progress) {
   if (request.preview) return preview_invoices(cluster, sale, request);
   const auto view = sale.view();
@@ -129,7 +129,7 @@ ClusterResult<Statements> bill_sale(cli::Cluster& cluster, cli::SaleCalls& sale,
   return issued;
 }
 
-ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::SaleCalls& sale, const SettleRequest& request,
+ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,
                                    const StepProgress& progress) {
   auto settled = request.preview
                      ? preview_settlements(cluster, sale, request)
@@ -143,7 +143,7 @@ ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::SaleCalls& sale, 
   return settled;
 }
 
-ClusterResult<std::vector<sale::Invoice>> visible_invoices(cli::SaleCalls& sale, const std::string& buyer,
+ClusterResult<std::vector<sale::Invoice>> visible_invoices(cli::RemoteSale& sale, const std::string& buyer,
                                                            const std::function<std::string()>& own_name) {
   auto all = sale.invoices(buyer);
   if (all && all->empty() && !buyer.empty())
@@ -158,7 +158,7 @@ void add_ledger_details(cli::Cluster& cluster, const std::string& sale, Statemen
   const sale::Paddle first = statements.front().document.paddle;
   if (std::ranges::all_of(statements, [first](const ledger::Statement& one) { return one.document.paddle == first; }))
     filter.paddle = first;
-  auto stored = cli::LedgerCalls(cluster).statements(filter);
+  auto stored = cli::read_statements(cluster, filter);
   if (!stored) return;
   std::map<std::string, ledger::Statement*> by_number;
   for (ledger::Statement& one : *stored) by_number[one.document.number] = &one;

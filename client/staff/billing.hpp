@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 #include "client/staff/progress.hpp"
 #include "common/wire/ledger/records.hpp"
 
@@ -19,7 +19,7 @@ struct BillRequest {
   bool preview = false;    ///< Returns drafts and issues nothing.
 };
 /// Issues the invoices and credit notes that are due, and returns them.
-cli::ClusterResult<Statements> bill_sale(cli::Cluster& cluster, cli::SaleCalls& sale, const BillRequest& request,
+cli::ClusterResult<Statements> bill_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const BillRequest& request,
                                          const StepProgress& progress = {});
 
 struct SettleRequest {
@@ -34,11 +34,11 @@ struct Settled {
   std::map<std::string, sale::Amount> netted = {};
 };
 /// Issues the settlements that are due, including those for the sale's lots that the shop has sold.
-cli::ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::SaleCalls& sale, const SettleRequest& request,
+cli::ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,
                                         const StepProgress& progress = {});
 
 /// The invoices of `buyer`, or else all. A user who may not read all gets those of `own_name()`, if that is set.
-cli::ClusterResult<std::vector<sale::Invoice>> visible_invoices(cli::SaleCalls& sale, const std::string& buyer,
+cli::ClusterResult<std::vector<sale::Invoice>> visible_invoices(cli::RemoteSale& sale, const std::string& buyer,
                                                                 const std::function<std::string()>& own_name);
 /// Staff can read the ledger's own records, which also have the buyers' names. Other users keep what they have.
 void add_ledger_details(cli::Cluster& cluster, const std::string& sale, Statements& statements);

@@ -1,6 +1,6 @@
 #include "client/staff/document_source.hpp"
 
-#include "client/remote/ledger_calls.hpp"
+#include "client/remote/ledger_queries.hpp"
 
 namespace gavel::staff {
 namespace {
@@ -16,16 +16,16 @@ cli::ClusterResult<T> empty_unless_staff(cli::ClusterResult<T> result) {
 DocumentSource::DocumentSource(cli::Cluster& cluster, cli::FileClient& files)
     : cluster_(&cluster), files_(&files), artwork_(std::in_place, cluster, files) {}
 
-cli::ClusterResult<office::Statements> DocumentSource::statements(cli::SaleCalls& sale, bool or_own) {
+cli::ClusterResult<office::Statements> DocumentSource::statements(cli::RemoteSale& sale, bool or_own) {
   if (cluster_ == nullptr) return cli::archived_statements(sale);
-  auto all = cli::LedgerCalls(*cluster_).statements({.sale = sale.id()});
+  auto all = cli::read_statements(*cluster_, {.sale = sale.id()});
   if (all || !or_own || all.error().kind != cli::ErrorKind::not_allowed) return all;
-  auto own = cli::LedgerCalls(*cluster_).own_statements();
+  auto own = cli::own_statements(*cluster_);
   if (own) std::erase_if(*own, [&sale](const ledger::Statement& one) { return one.document.sale != sale.id(); });
   return own;
 }
 
-cli::ClusterResult<ledger::Books> DocumentSource::books(cli::SaleCalls& sale) {
+cli::ClusterResult<ledger::Books> DocumentSource::books(cli::RemoteSale& sale) {
   // A sale that issued its invoices without the ledger rounded the tax of each line, as the first level does.
   if (cluster_ == nullptr) {
     auto archived = cli::archived_statements(sale);
@@ -35,22 +35,26 @@ cli::ClusterResult<ledger::Books> DocumentSource::books(cli::SaleCalls& sale) {
   const auto open = cluster_->standing(std::string(ledger::kGroupName));
   if (!open) return cli::fail(open.error());
   if (!*open) return ledger::Books{.level = kFirstLevel};
-  return empty_unless_staff(cli::LedgerCalls(*cluster_).books_of(sale));
+  return empty_unless_staff(cli::read_books(*cluster_, sale));
 }
 
 cli::ClusterResult<ledger::SaleEntries> DocumentSource::entries(const std::string& sale) {
   if (cluster_ == nullptr) return {};
-  return cli::LedgerCalls(*cluster_).entries(sale);
+  return cli::read_entries(*cluster_, sale);
 }
 
 cli::ClusterResult<ledger::Settings> DocumentSource::settings() {
   if (cluster_ == nullptr) return {};
-  return empty_unless_staff(cli::LedgerCalls(*cluster_).settings()).map([](auto now) { return std::move(now); });
+  return empty_unless_staff(cluster_->call(ledger::AskSettings{})).map([](auto now) {
+    return std::move(now.settings);
+  });
 }
 
 cli::ClusterResult<std::vector<ledger::AccountNumber>> DocumentSource::account_numbers() {
   if (cluster_ == nullptr) return {};
-  return empty_unless_staff(cli::LedgerCalls(*cluster_).account_numbers());
+  return empty_unless_staff(cli::empty_before_upgrade(cluster_->call(ledger::AskAccountNumbers{})).map([](auto reply) {
+    return std::move(reply.numbers);
+  }));
 }
 
 cli::ClusterResult<office::Brand> DocumentSource::brand() {

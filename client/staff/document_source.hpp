@@ -8,7 +8,7 @@
 #include "client/documents/artwork.hpp"
 #include "client/office/books/book_parts.hpp"
 #include "client/office/books/ledger_books.hpp"
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 
 namespace gavel::staff {
 
@@ -24,8 +24,8 @@ class DocumentSource {
   cli::FileClient* files() const { return files_; }
 
   /// With `or_own`, a user who is not staff gets their own documents.
-  cli::ClusterResult<office::Statements> statements(cli::SaleCalls& sale, bool or_own);
-  cli::ClusterResult<ledger::Books> books(cli::SaleCalls& sale);
+  cli::ClusterResult<office::Statements> statements(cli::RemoteSale& sale, bool or_own);
+  cli::ClusterResult<ledger::Books> books(cli::RemoteSale& sale);
   cli::ClusterResult<ledger::SaleEntries> entries(const std::string& sale);
   cli::ClusterResult<ledger::Settings> settings();
   cli::ClusterResult<std::vector<ledger::AccountNumber>> account_numbers();

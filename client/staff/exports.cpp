@@ -5,7 +5,7 @@
 #include <set>
 
 #include "client/office/books/printed_books.hpp"
-#include "client/remote/ledger_calls.hpp"
+#include "client/remote/ledger_queries.hpp"
 #include "client/staff/billing.hpp"
 #include "client/staff/sale_records.hpp"
 #include "common/bus/clock.hpp"
@@ -47,7 +47,7 @@ ClusterResult<void> make_journal(DocumentSource& source, const office::Statement
 /// Fills in the book and the printed documents of one export.
 class SaleExporter {
  public:
-  SaleExporter(DocumentSource& source, cli::SaleCalls& sale, const ExportRequest& request, Export& made)
+  SaleExporter(DocumentSource& source, cli::RemoteSale& sale, const ExportRequest& request, Export& made)
       : source_(source), sale_(sale), request_(request), made_(made), records_(*made.records) {}
 
   ClusterResult<void> run() {
@@ -218,7 +218,7 @@ class SaleExporter {
   }
 
   DocumentSource& source_;
-  cli::SaleCalls& sale_;
+  cli::RemoteSale& sale_;
   const ExportRequest& request_;
   Export& made_;
   office::SaleRecords& records_;
@@ -234,7 +234,7 @@ std::vector<std::string> export_names() {
   return names;
 }
 
-ClusterResult<Export> export_sale(DocumentSource& source, cli::SaleCalls& sale, const ExportRequest& request) {
+ClusterResult<Export> export_sale(DocumentSource& source, cli::RemoteSale& sale, const ExportRequest& request) {
   if (const auto names = export_names(); std::ranges::count(names, request.name) == 0)
     return fail(ErrorKind::not_found, "there is no such export. Use one of these: " + cli::joined(names));
   const auto view = sale.view();
@@ -247,7 +247,7 @@ ClusterResult<Export> export_sale(DocumentSource& source, cli::SaleCalls& sale, 
 
 ClusterResult<Export> export_journal(cli::Cluster& cluster, cli::FileClient& files, const office::Period& period,
                                      bool printed) {
-  const auto statements = cli::LedgerCalls(cluster).statements({});
+  const auto statements = cli::read_statements(cluster, {});
   if (!statements) return fail(statements.error());
   DocumentSource source(cluster, files);
   Export made{"Journal"};

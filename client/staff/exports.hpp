@@ -31,7 +31,7 @@ struct Export {
 
 std::vector<std::string> export_names();
 
-cli::ClusterResult<Export> export_sale(DocumentSource& source, cli::SaleCalls& sale, const ExportRequest& request);
+cli::ClusterResult<Export> export_sale(DocumentSource& source, cli::RemoteSale& sale, const ExportRequest& request);
 /// The journal of all sales and the shop.
 cli::ClusterResult<Export> export_journal(cli::Cluster& cluster, cli::FileClient& files, const office::Period& period,
                                           bool printed);

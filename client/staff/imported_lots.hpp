@@ -4,7 +4,7 @@
 #include <string>
 
 #include "client/office/import/catalogue.hpp"
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 
 namespace gavel::staff {
 

@@ -24,7 +24,7 @@ ClusterResult<void> save_people(cli::Cluster& cluster, std::vector<office::Perso
       bytes += wire::encode(lines[next].put).size();
     }
     if (sent.empty()) break;
-    const auto saved = cli::PeopleCalls(cluster).tell(batch);
+    const auto saved = cluster.call(batch);
     if (!saved) return fail(saved.error());
     for (std::size_t i = 0; i < sent.size(); ++i) sent[i]->put.id = saved->ids.at(i);
     if (progress) progress(next, lines.size());
@@ -38,7 +38,7 @@ std::string import_reason(const std::string& given) {
   return given.empty() ? "the catalogue was imported again" : given;
 }
 
-ClusterResult<void> import_lots(cli::SaleCalls& sale, const office::Comparison& plan, std::uint64_t edition,
+ClusterResult<void> import_lots(cli::RemoteSale& sale, const office::Comparison& plan, std::uint64_t edition,
                                 const std::string& reason, const Progress& progress) {
   if (!plan.can_be_imported()) return not_ready_to_import();
   sale::Import whole;

@@ -12,7 +12,7 @@ namespace gavel::staff {
 std::string import_reason(const std::string& given);
 
 /// Fails if the catalogue is no longer at `edition`.
-ClusterResult<void> import_lots(cli::SaleCalls& sale, const office::Comparison& plan, std::uint64_t edition,
+ClusterResult<void> import_lots(cli::RemoteSale& sale, const office::Comparison& plan, std::uint64_t edition,
                                 const std::string& reason, const Progress& progress = {});
 
 /// With a `registrar`, this also registers the people for its sale.

@@ -4,30 +4,18 @@
 #include <map>
 #include <set>
 
+#include "client/remote/pages.hpp"
 #include "client/staff/unsold_lot.hpp"
 #include "common/bus/clock.hpp"
 #include "common/sale/lot_number.hpp"
 
 namespace gavel::staff {
 
-bool is_unknown_request(const client::Outcome& outcome) { return outcome.code == "request_unknown"_code; }
-
 void pause_polling(cli::Cluster& cluster) { cluster.connection().turn(bus::now().at + 50ms); }
 
 cli::ClusterResult<LotMoves> LotMover::list() {
-  LotMoves all;
-  handover::AskMoves ask;
-  do {
-    const auto outcome = cluster_.connection().query(sale_.listed().group, wire::encode_as<handover::Question>(ask));
-    if (is_unknown_request(outcome) || wire::claimed_kind(outcome.body) == sale::Refused::kKind) break;
-    if (auto error = cli::error_in(outcome)) return cli::fail(*error);
-    const wire::Decoded<handover::Answer> answer(outcome.body);
-    const auto* page = answer.get_if<handover::LotMoves>();
-    if (page == nullptr) return cli::fail(cli::ErrorKind::internal, cli::unexpected_response(outcome.gateway_name));
-    all.insert(all.end(), page->moves.begin(), page->moves.end());
-    ask.from = page->next;
-  } while (ask.from != 0);
-  return all;
+  return cli::empty_before_upgrade(
+      cli::read_pages(sale_, handover::AskMoves{}, &handover::AskMoves::from, &handover::LotMoves::moves));
 }
 
 cli::ClusterResult<std::vector<sale::LotEntry>> LotMover::unsold(bool with_planned) {
@@ -45,20 +33,14 @@ cli::ClusterResult<std::vector<sale::LotEntry>> LotMover::unsold(bool with_plann
   return lots;
 }
 
-cli::ClusterResult<void> LotMover::tell(wire::MessageRef<handover::Command> command) {
-  const auto outcome = cluster_.connection().command(sale_.listed().group, wire::encode_as(command));
-  needs_upgrade_ = is_unknown_request(outcome) || wire::claimed_kind(outcome.body) == sale::Refused::kKind;
-  if (needs_upgrade_)
-    return cli::fail(
-        cli::ErrorKind::rejected,
-        "the cluster cannot move lots until every node is upgraded. Check the versions with gavel cluster nodes");
-  const auto done = cli::expect<sale::Done, sale::Reply>(outcome);
-  if (!done) return cli::fail(done.error());
-  if (done->verdict == sale::Verdict::accepted) return {};
-  return cli::fail(done->verdict == sale::Verdict::unknown_lot ? cli::ErrorKind::not_found
-                   : done->verdict == sale::Verdict::busy      ? cli::ErrorKind::unavailable
-                                                               : cli::ErrorKind::rejected,
-                   cli::harmless(done->message));
+cli::ClusterResult<void> LotMover::tell(cli::RequestFor<sale::Done> command) {
+  auto done = sale_.call(command, cli::Remedy::none);
+  needs_upgrade_ = !done && cli::needs_upgrade(done.error());
+  if (done) return {};
+  const wire::Decoded<sale::Reply> reply(sale_.outcome().body);
+  if (const auto* refused = reply.get_if<sale::Done>(); refused != nullptr && refused->verdict == sale::Verdict::busy)
+    done.error().kind = cli::ErrorKind::unavailable;
+  return cli::fail(done.error());
 }
 
 cli::ClusterResult<LotMoves> LotMover::await(const std::vector<std::string>& lots) {
@@ -85,9 +67,9 @@ cli::ClusterResult<LotMoves> LotMover::await(const std::vector<std::string>& lot
 }
 
 cli::ClusterResult<LotMoves> LotMover::move(const std::vector<sale::LotEntry>& lots, const handover::Destination& to,
-                                            cli::FileClient& files, const cli::SaleCalls::Progress& progress) {
+                                            cli::FileClient& files, const cli::RemoteSale::Progress& progress) {
   if (!to.sale.empty()) {
-    const auto target = cli::SaleCalls::open(cluster_, to.sale);
+    const auto target = cli::RemoteSale::open(cluster_, to.sale);
     if (!target) return cli::fail(target.error());
     if (target->listed().archived)
       return cli::fail(cli::ErrorKind::rejected,

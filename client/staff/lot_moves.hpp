@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "client/files/file_client.hpp"
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 #include "common/wire/ledger/handover.hpp"
 
 namespace gavel::staff {
@@ -15,7 +15,7 @@ using LotMoves = std::vector<handover::LotMove>;
 
 class LotMover {
  public:
-  LotMover(cli::Cluster& cluster, cli::SaleCalls& sale) : cluster_(cluster), sale_(sale) {}
+  LotMover(cli::Cluster& cluster, cli::RemoteSale& sale) : cluster_(cluster), sale_(sale) {}
 
   /// All moves out of the sale, oldest first.
   cli::ClusterResult<LotMoves> list();
@@ -23,24 +23,22 @@ class LotMover {
   cli::ClusterResult<std::vector<sale::LotEntry>> unsold(bool with_planned);
   /// Fails if the target refuses a lot. The other lots move all the same.
   cli::ClusterResult<LotMoves> move(const std::vector<sale::LotEntry>& lots, const handover::Destination& to,
-                                    cli::FileClient& files, const cli::SaleCalls::Progress& progress = {});
+                                    cli::FileClient& files, const cli::RemoteSale::Progress& progress = {});
   cli::ClusterResult<handover::LotMove> recall(const std::string& lot);
 
   /// Whether a command failed because the cluster is below feature level 4.
   bool needs_upgrade() const { return needs_upgrade_; }
 
  private:
-  cli::ClusterResult<void> tell(wire::MessageRef<handover::Command> command);
+  cli::ClusterResult<void> tell(cli::RequestFor<sale::Done> command);
   /// The latest move of each lot, once none of them waits for its target.
   cli::ClusterResult<LotMoves> await(const std::vector<std::string>& lots);
 
   cli::Cluster& cluster_;
-  cli::SaleCalls& sale_;
+  cli::RemoteSale& sale_;
   bool needs_upgrade_ = false;
 };
 
-/// Whether a node of an earlier release refused the request because it does not know it.
-bool is_unknown_request(const client::Outcome& outcome);
 /// Waits briefly before the next query of a poll.
 void pause_polling(cli::Cluster& cluster);
 

@@ -13,7 +13,7 @@ namespace {
 using cli::ClusterResult;
 using cli::fail;
 
-ClusterResult<void> copy_lots(cli::SaleCalls& from, const std::vector<sale::LotTerms>& lots, cli::SaleCalls& to) {
+ClusterResult<void> copy_lots(cli::RemoteSale& from, const std::vector<sale::LotTerms>& lots, cli::RemoteSale& to) {
   if (lots.empty()) return {};
   const auto view = to.view();
   if (!view) return fail(view.error());
@@ -23,7 +23,7 @@ ClusterResult<void> copy_lots(cli::SaleCalls& from, const std::vector<sale::LotT
   std::map<Bytes, Bytes> pictures;
   for (const sale::LotTerms& lot : lots) {
     if (lot.picture_hash.empty()) continue;
-    auto picture = from.ask<sale::Picture>(sale::AskPicture{lot.picture_hash});
+    auto picture = from.call(sale::AskPicture{lot.picture_hash});
     if (!picture) return fail(picture.error());
     pictures[lot.picture_hash] = std::move(picture->bytes);
   }
@@ -31,7 +31,7 @@ ClusterResult<void> copy_lots(cli::SaleCalls& from, const std::vector<sale::LotT
 }
 
 /// For a cluster at feature level 3. Adds only what `to` lacks, so that repeating an interrupted copy completes it.
-ClusterResult<void> copy_unsold_lots(cli::FileClient& files, cli::SaleCalls& from, cli::SaleCalls& to) {
+ClusterResult<void> copy_unsold_lots(cli::FileClient& files, cli::RemoteSale& from, cli::RemoteSale& to) {
   auto lots = from.catalogue();
   if (!lots) return fail(lots.error());
   std::erase_if(*lots, [](const sale::LotEntry& lot) {
@@ -49,14 +49,14 @@ ClusterResult<void> copy_unsold_lots(cli::FileClient& files, cli::SaleCalls& fro
     if (lot.photos.empty() || has_photos[lot.terms.number]) continue;
     const auto receipts = receipts_for(files, from.listed().group, lot.photos);
     if (!receipts) return fail(receipts.error());
-    const auto set = to.tell(sale::SetPhotos{.lot = lot.terms.number, .photos = lot.photos, .receipts = *receipts});
+    const auto set = to.call(sale::SetPhotos{.lot = lot.terms.number, .photos = lot.photos, .receipts = *receipts});
     if (!set) return fail(set.error());
   }
   return {};
 }
 
-ClusterResult<void> move_unsold_lots(cli::Cluster& cluster, cli::FileClient& files, cli::SaleCalls& from,
-                                     cli::SaleCalls& to) {
+ClusterResult<void> move_unsold_lots(cli::Cluster& cluster, cli::FileClient& files, cli::RemoteSale& from,
+                                     cli::RemoteSale& to) {
   LotMover mover(cluster, from);
   const auto unsold = mover.unsold(true);
   if (!unsold) return fail(unsold.error());
@@ -67,8 +67,8 @@ ClusterResult<void> move_unsold_lots(cli::Cluster& cluster, cli::FileClient& fil
 }
 
 /// An earlier attempt may have created the sale already.
-ClusterResult<cli::SaleCalls> add_or_resume(cli::Cluster& cluster, const sale::Terms& terms) {
-  if (auto earlier = cli::SaleCalls::open(cluster, terms.sale)) {
+ClusterResult<cli::RemoteSale> add_or_resume(cli::Cluster& cluster, const sale::Terms& terms) {
+  if (auto earlier = cli::RemoteSale::open(cluster, terms.sale)) {
     const auto view = earlier->view();
     if (!view) return fail(view.error());
     const auto lots = earlier->lots();
@@ -81,7 +81,7 @@ ClusterResult<cli::SaleCalls> add_or_resume(cli::Cluster& cluster, const sale::T
 
 }  // namespace
 
-ClusterResult<cli::SaleCalls> add_sale(cli::Cluster& cluster, sale::Terms terms, bool draft, std::uint32_t replicas) {
+ClusterResult<cli::RemoteSale> add_sale(cli::Cluster& cluster, sale::Terms terms, bool draft, std::uint32_t replicas) {
   terms.endorsement.clear();
   terms.secret.resize(sale::kHashBytes);
   if (terms.zone.empty()) {
@@ -90,11 +90,11 @@ ClusterResult<cli::SaleCalls> add_sale(cli::Cluster& cluster, sale::Terms terms,
     terms.zone = rules->zone;
   }
   if (const auto valid = sale::check_terms(terms); !valid) return fail(cli::ErrorKind::misused, valid.error().message);
-  return cli::SaleCalls::add(cluster, std::move(terms), draft, replicas);
+  return cli::RemoteSale::add(cluster, std::move(terms), draft, replicas);
 }
 
-ClusterResult<cli::SaleCalls> copy_sale(cli::Cluster& cluster, cli::FileClient& files, const SaleCopy& copy) {
-  auto original = cli::SaleCalls::open(cluster, copy.original);
+ClusterResult<cli::RemoteSale> copy_sale(cli::Cluster& cluster, cli::FileClient& files, const SaleCopy& copy) {
+  auto original = cli::RemoteSale::open(cluster, copy.original);
   if (!original) return original;
   auto view = original->view();
   if (!view) return fail(view.error());

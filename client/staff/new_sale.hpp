@@ -4,13 +4,13 @@
 #include <string>
 
 #include "client/files/file_client.hpp"
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 
 namespace gavel::staff {
 
 /// Checks the terms and adds the sale. Terms without a time zone get the cluster's.
-cli::ClusterResult<cli::SaleCalls> add_sale(cli::Cluster& cluster, sale::Terms terms, bool draft,
-                                            std::uint32_t replicas = 0);
+cli::ClusterResult<cli::RemoteSale> add_sale(cli::Cluster& cluster, sale::Terms terms, bool draft,
+                                             std::uint32_t replicas = 0);
 
 struct SaleCopy {
   std::string original = {};
@@ -19,6 +19,6 @@ struct SaleCopy {
   bool with_unsold = false;  ///< Also moves the unsold lots. Repeating an interrupted copy then completes it.
 };
 /// Adds a draft with the terms of the original.
-cli::ClusterResult<cli::SaleCalls> copy_sale(cli::Cluster& cluster, cli::FileClient& files, const SaleCopy& copy);
+cli::ClusterResult<cli::RemoteSale> copy_sale(cli::Cluster& cluster, cli::FileClient& files, const SaleCopy& copy);
 
 }  // namespace gavel::staff

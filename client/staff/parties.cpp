@@ -3,17 +3,17 @@
 #include <algorithm>
 #include <utility>
 
-#include "client/remote/ledger_calls.hpp"
-#include "client/remote/party_calls.hpp"
-#include "client/remote/people_calls.hpp"
-#include "client/remote/shop_calls.hpp"
+#include "client/remote/account_queries.hpp"
+#include "client/remote/ledger_queries.hpp"
+#include "client/remote/people_queries.hpp"
+#include "client/remote/remote_sale.hpp"
 #include "common/sale/parties.hpp"
 
 namespace gavel::staff {
 namespace {
 
 /// Below feature level 4, only the lots change.
-cli::ClusterResult<void> replace_sellers(cli::SaleCalls& sale, const std::vector<office::SellerMatch>& matches) {
+cli::ClusterResult<void> replace_sellers(cli::RemoteSale& sale, const std::vector<office::SellerMatch>& matches) {
   const auto view = sale.view();
   if (!view) return cli::fail(view.error());
   auto lots = sale.catalogue();
@@ -33,21 +33,25 @@ cli::ClusterResult<void> replace_sellers(cli::SaleCalls& sale, const std::vector
 }  // namespace
 
 cli::ClusterResult<office::SalePeople> read_people(cli::Cluster& cluster) {
-  auto everyone = cli::PeopleCalls(cluster).all();
+  auto everyone = cli::all_people(cluster);
   if (!everyone) return cli::fail(everyone.error());
   office::SalePeople known{.people = *std::move(everyone)};
   const auto open = cluster.standing("shop/customers");
   if (!open) return cli::fail(open.error());
   if (!*open) return known;
-  const auto accounts = cli::ShopCalls(cluster).accounts();
+  const auto accounts = cli::all_accounts(cluster);
   if (!accounts) return cli::fail(accounts.error());
   for (const customers::Account& account : *accounts) known.accounts.push_back(account.name);
   return known;
 }
 
-cli::ClusterResult<void> read_parties(cli::Cluster& cluster, cli::SaleCalls& sale, office::SalePeople& known) {
+cli::ClusterResult<void> read_parties(cli::Cluster& cluster, cli::RemoteSale& sale, office::SalePeople& known) {
   const bool is_archived = sale.listed().archived.has_value();
-  auto parties = is_archived ? cli::LedgerCalls(cluster).recipients(sale.id()) : cli::parties_in(cluster, sale);
+  auto parties = is_archived
+                     ? cli::empty_before_upgrade(cluster.call(ledger::AskRecipients{sale.id()})).map([](auto reply) {
+                         return std::move(reply.parties);
+                       })
+                     : sale.parties();
   if (!parties) return cli::fail(parties.error());
   known.parties = *std::move(parties);
   known.lots.clear();
@@ -55,16 +59,15 @@ cli::ClusterResult<void> read_parties(cli::Cluster& cluster, cli::SaleCalls& sal
   return sale.catalogue().map([&known](auto lots) { known.lots = std::move(lots); });
 }
 
-cli::ClusterResult<void> confirm_party(cli::Cluster& cluster, cli::SaleCalls& sale, const sale::ConfirmParty& confirm) {
-  if (!has(cluster.connection().client().level(), Feature::party_ids))
-    return cli::fail(cli::ErrorKind::rejected,
-                     "cannot confirm a bidder or a seller: this needs feature level 4. Finish the upgrade first");
+cli::ClusterResult<void> confirm_party(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                       const sale::ConfirmParty& confirm) {
   if (sale.listed().archived)
-    return cli::LedgerCalls(cluster).record(
-        ledger::ConfirmRecipient{sale.id(), confirm.paddle, confirm.seller, confirm.person, confirm.account});
-  if (const auto done = sale.tell(confirm); !done) return cli::fail(done.error());
+    return cluster
+        .call(ledger::ConfirmRecipient{sale.id(), confirm.paddle, confirm.seller, confirm.person, confirm.account})
+        .map([](const ledger::Done& /*done*/) {});
+  if (const auto done = sale.call(confirm); !done) return cli::fail(done.error());
   // Returns only once the documents have followed.
-  return sale.tell(sale::PassResults{}).map([](const sale::Done& /*done*/) {});
+  return sale.call(sale::PassResults{}).map([](const sale::Done& /*done*/) {});
 }
 
 cli::ClusterResult<void> add_missing_sellers(cli::Cluster& cluster, std::vector<office::SellerMatch>& matches) {
@@ -74,7 +77,7 @@ cli::ClusterResult<void> add_missing_sellers(cli::Cluster& cluster, std::vector<
     people::PersonId& id = added[sale::folded_seller(match.seller)];
     if (id == 0) {
       const people::Put put{.details = {.name = match.seller}};
-      const auto saved = cli::PeopleCalls(cluster).tell(people::PutPeople{{put}});
+      const auto saved = cluster.call(people::PutPeople{{put}});
       if (!saved) return cli::fail(saved.error());
       id = saved->ids.at(0);
     }
@@ -83,19 +86,18 @@ cli::ClusterResult<void> add_missing_sellers(cli::Cluster& cluster, std::vector<
   return {};
 }
 
-cli::ClusterResult<void> link_sellers(cli::Cluster& cluster, cli::SaleCalls& sale,
-                                      const std::vector<office::SellerMatch>& matches,
-                                      const cli::SaleCalls::Progress& progress) {
-  const auto parties = cli::parties_in(cluster, sale);
+cli::ClusterResult<void> link_sellers(cli::RemoteSale& sale, const std::vector<office::SellerMatch>& matches,
+                                      const cli::RemoteSale::Progress& progress) {
+  const auto parties = sale.parties();
   if (!parties) return cli::fail(parties.error());
   if (parties->empty()) return replace_sellers(sale, matches);
   for (std::size_t i = 0; i < matches.size(); ++i) {
     if (matches[i].person == 0) continue;
-    const auto done = sale.tell(sale::ConfirmParty{.seller = matches[i].seller, .person = matches[i].person});
+    const auto done = sale.call(sale::ConfirmParty{.seller = matches[i].seller, .person = matches[i].person});
     if (!done) return cli::fail(done.error());
     if (progress) progress(i + 1, matches.size());
   }
-  return sale.tell(sale::PassResults{}).map([](const sale::Done& /*done*/) {});
+  return sale.call(sale::PassResults{}).map([](const sale::Done& /*done*/) {});
 }
 
 }  // namespace gavel::staff

@@ -4,22 +4,21 @@
 #include <vector>
 
 #include "client/office/people/party_review.hpp"
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 
 namespace gavel::staff {
 
 /// Reads the people and the accounts. They can serve for several sales.
 cli::ClusterResult<office::SalePeople> read_people(cli::Cluster& cluster);
 /// Replaces the parties and lots. For an archived sale, the parties are the recipients of its documents.
-cli::ClusterResult<void> read_parties(cli::Cluster& cluster, cli::SaleCalls& sale, office::SalePeople& known);
+cli::ClusterResult<void> read_parties(cli::Cluster& cluster, cli::RemoteSale& sale, office::SalePeople& known);
 
 /// Also works for the documents of an archived sale.
-cli::ClusterResult<void> confirm_party(cli::Cluster& cluster, cli::SaleCalls& sale, const sale::ConfirmParty& confirm);
+cli::ClusterResult<void> confirm_party(cli::Cluster& cluster, cli::RemoteSale& sale, const sale::ConfirmParty& confirm);
 /// Adds a person for each typed name that resembles no record, and makes that person the match.
 cli::ClusterResult<void> add_missing_sellers(cli::Cluster& cluster, std::vector<office::SellerMatch>& matches);
 /// Makes each matched person the seller. Their agreements, extra lines and settlements follow.
-cli::ClusterResult<void> link_sellers(cli::Cluster& cluster, cli::SaleCalls& sale,
-                                      const std::vector<office::SellerMatch>& matches,
-                                      const cli::SaleCalls::Progress& progress = {});
+cli::ClusterResult<void> link_sellers(cli::RemoteSale& sale, const std::vector<office::SellerMatch>& matches,
+                                      const cli::RemoteSale::Progress& progress = {});
 
 }  // namespace gavel::staff

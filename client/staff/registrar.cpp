@@ -2,14 +2,15 @@
 
 #include <algorithm>
 
-#include "client/remote/shop_calls.hpp"
+#include "client/remote/account_queries.hpp"
+#include "client/remote/people_queries.hpp"
 
 namespace gavel::staff {
 
 using cli::ErrorKind;
 using cli::fail;
 
-ClusterResult<Registrar> Registrar::open(cli::Cluster& cluster, cli::SaleCalls& sale) {
+ClusterResult<Registrar> Registrar::open(cli::Cluster& cluster, cli::RemoteSale& sale) {
   Registrar registrar(cluster, sale);
   const auto rules = cluster.house_rules();
   if (!rules) return fail(rules.error());
@@ -27,7 +28,7 @@ ClusterResult<void> Registrar::check_free(sale::Paddle paddle) const {
 Money Registrar::account_limit(const std::string& account) {
   if (!rules_.accounts_required) return {};
   if (account.empty()) return rules_.limit;
-  if (!accounts_) accounts_ = cli::ShopCalls(*cluster_).accounts().value_or(std::vector<customers::Account>());
+  if (!accounts_) accounts_ = cli::all_accounts(*cluster_).value_or(std::vector<customers::Account>());
   const auto found = std::ranges::find(*accounts_, account, &customers::Account::name);
   return found == accounts_->end() ? rules_.limit : shop::in_effect(found->profile, rules_).limit;
 }
@@ -49,10 +50,10 @@ ClusterResult<sale::BidderEntry> Registrar::add(const people::Person& person, sa
   const sale::BidderEntry* entry = office::registration_of(person, bidders_);
   if (entry != nullptr && !entry->party.is_set() && entry->person != 0 && entry->person != person.id) {
     const auto passed =
-        sale_->tell(sale::Register{.bidder = entry->name, .cover = registration.cover, .person = person.id});
+        sale_->call(sale::Register{.bidder = entry->name, .cover = registration.cover, .person = person.id});
     if (!passed) return fail(passed.error());
   }
-  const auto done = sale_->tell(registration);
+  const auto done = sale_->call(registration);
   if (!done) return fail(done.error());
   return sale::BidderEntry{done->paddle, registration.bidder, 0, {}, person.id};
 }
@@ -63,7 +64,7 @@ ClusterResult<void> Registrar::add_all(std::vector<office::PersonLine> lines, co
   std::stable_partition(lines.begin(), lines.end(), [](const office::PersonLine& line) { return line.paddle != 0; });
   std::vector<people::PersonRef> refs;
   for (const office::PersonLine& line : lines) refs.push_back({line.put.id});
-  const auto found = cli::PeopleCalls(*cluster_).listed(refs);
+  const auto found = cli::find_people(*cluster_, refs);
   if (!found) return fail(found.error());
   for (std::size_t i = 0; i < lines.size(); ++i) {
     if (const auto added = add(found->at(i), lines[i].paddle); !added) return fail(added.error());

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "client/office/people/person_import.hpp"
-#include "client/remote/people_calls.hpp"
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/people_queries.hpp"
+#include "client/remote/remote_sale.hpp"
 #include "client/staff/progress.hpp"
 #include "common/wire/shop/customers.hpp"
 
@@ -17,7 +17,7 @@ using cli::ClusterResult;
 
 class Registrar {
  public:
-  static ClusterResult<Registrar> open(cli::Cluster& cluster, cli::SaleCalls& sale);
+  static ClusterResult<Registrar> open(cli::Cluster& cluster, cli::RemoteSale& sale);
 
   /// The sale's bidders when this object was created, by paddle.
   const std::vector<sale::BidderEntry>& bidders() const { return bidders_; }
@@ -29,11 +29,11 @@ class Registrar {
   ClusterResult<void> add_all(std::vector<office::PersonLine> lines, const Progress& progress = {});
 
  private:
-  Registrar(cli::Cluster& cluster, cli::SaleCalls& sale) : cluster_(&cluster), sale_(&sale) {}
+  Registrar(cli::Cluster& cluster, cli::RemoteSale& sale) : cluster_(&cluster), sale_(&sale) {}
   Money account_limit(const std::string& account);
 
   cli::Cluster* cluster_;
-  cli::SaleCalls* sale_;
+  cli::RemoteSale* sale_;
   directory::HouseRules rules_;
   std::vector<sale::BidderEntry> bidders_;
   std::optional<std::vector<customers::Account>> accounts_;

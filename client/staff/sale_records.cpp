@@ -3,12 +3,12 @@
 #include <map>
 #include <utility>
 
-#include "client/remote/people_calls.hpp"
+#include "client/remote/people_queries.hpp"
 
 namespace gavel::staff {
 
-cli::ClusterResult<void> fetch_records(cli::SaleCalls& sale, unsigned needs, office::SaleRecords& records,
-                                       const cli::SaleCalls::Progress& progress) {
+cli::ClusterResult<void> fetch_records(cli::RemoteSale& sale, unsigned needs, office::SaleRecords& records,
+                                       const cli::RemoteSale::Progress& progress) {
   if ((needs & office::kNeedsLots) != 0) {
     auto lots = sale.catalogue();
     if (!lots) return cli::fail(lots.error());
@@ -28,13 +28,13 @@ cli::ClusterResult<void> fetch_records(cli::SaleCalls& sale, unsigned needs, off
   return (needs & office::kNeedsBidders) != 0 ? sale.more_bidders(records.bidders) : cli::ClusterResult<void>();
 }
 
-cli::ClusterResult<void> fetch_pictures(cli::SaleCalls& sale, cli::FileClient* files, office::SaleRecords& records,
-                                        const cli::SaleCalls::Progress& progress) {
+cli::ClusterResult<void> fetch_pictures(cli::RemoteSale& sale, cli::FileClient* files, office::SaleRecords& records,
+                                        const cli::RemoteSale::Progress& progress) {
   std::size_t done = 0;
   for (sale::LotEntry& lot : records.lots) {
     Bytes& hash = lot.terms.picture_hash;
     if (!hash.empty()) {
-      const auto picture = sale.ask<sale::Picture>(sale::AskPicture{hash});
+      const auto picture = sale.call(sale::AskPicture{hash});
       if (!picture) return cli::fail(picture.error());
       records.pictures[hash] = picture->bytes;
     } else if (lot.terms.picture.empty() && !lot.photos.empty() && files != nullptr) {
@@ -59,7 +59,7 @@ void name_people(cli::Cluster& cluster, office::Book& book) {
   refs.reserve(cells.size());
   for (const auto& [id, of_person] : cells) refs.push_back({id});
   if (refs.empty()) return;
-  const auto found = cli::PeopleCalls(cluster).listed(refs);
+  const auto found = cli::find_people(cluster, refs);
   for (std::size_t i = 0; found && i < refs.size(); ++i) {
     const people::Details& details = found->at(i).details;
     if (details.name.empty() && details.company.empty()) continue;

@@ -3,17 +3,17 @@
 
 #include "client/files/file_client.hpp"
 #include "client/office/books/books.hpp"
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 
 namespace gavel::staff {
 
 /// Reads the lots, bids and bidders if `needs` lists them. The caller reads invoices and the ledger.
-cli::ClusterResult<void> fetch_records(cli::SaleCalls& sale, unsigned needs, office::SaleRecords& records,
-                                       const cli::SaleCalls::Progress& progress = {});
+cli::ClusterResult<void> fetch_records(cli::RemoteSale& sale, unsigned needs, office::SaleRecords& records,
+                                       const cli::RemoteSale::Progress& progress = {});
 
 /// Reads one picture of each lot for the printed catalogue. Without `files`, photographs are left out.
-cli::ClusterResult<void> fetch_pictures(cli::SaleCalls& sale, cli::FileClient* files, office::SaleRecords& records,
-                                        const cli::SaleCalls::Progress& progress = {});
+cli::ClusterResult<void> fetch_pictures(cli::RemoteSale& sale, cli::FileClient* files, office::SaleRecords& records,
+                                        const cli::RemoteSale::Progress& progress = {});
 
 /// A sale knows a person without an account as "person:17". This puts their real names into a book's rows, except into
 /// a catalogue, which must import again unchanged. The IDs stay if the caller may not read people's records.

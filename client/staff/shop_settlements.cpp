@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <set>
 
-#include "client/remote/ledger_calls.hpp"
-#include "client/remote/people_calls.hpp"
+#include "client/remote/ledger_queries.hpp"
+#include "client/remote/pages.hpp"
+#include "client/remote/people_queries.hpp"
 #include "client/staff/lot_moves.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/shop_documents.hpp"
@@ -23,21 +24,9 @@ bool is_owner(const std::string& typed, const ledger::Party& owner) {
   return sale::folded_seller(typed) == sale::folded_seller(owner.account);
 }
 
-cli::ClusterResult<ShopProceeds> read_proceeds(cli::Cluster& cluster, consigned::AskShopProceeds ask) {
-  const auto open = cluster.standing(std::string(ledger::kGroupName));
-  if (!open) return cli::fail(open.error());
-  ShopProceeds all;
-  for (bool more = open->has_value(); more; more = ask.after != 0) {
-    const auto outcome = cluster.connection().query((*open)->group, wire::encode_as<consigned::Question>(ask));
-    if (is_unknown_request(outcome) || wire::claimed_kind(outcome.body) == ledger::OfficeRefused::kKind) break;
-    if (auto error = cli::error_in(outcome)) return cli::fail(*error);
-    const wire::Decoded<consigned::Answer> answer(outcome.body);
-    const auto* page = answer.get_if<consigned::ProceedsPage>();
-    if (page == nullptr) return cli::fail(cli::ErrorKind::internal, cli::unexpected_response(outcome.gateway_name));
-    all.insert(all.end(), page->proceeds.begin(), page->proceeds.end());
-    ask.after = page->next;
-  }
-  return all;
+cli::ClusterResult<ShopProceeds> read_proceeds(cli::Cluster& cluster, const consigned::AskShopProceeds& ask) {
+  return cli::empty_before_upgrade(
+      cli::read_pages(cluster, ask, &consigned::AskShopProceeds::after, &consigned::ProceedsPage::proceeds));
 }
 
 /// The proceeds of each owner follow each other, so that they end up on one settlement.
@@ -52,14 +41,8 @@ cli::ClusterResult<ShopProceeds> proceeds_to_settle(cli::Cluster& cluster, const
 /// Adds the numbers of the new settlements to `numbers`.
 cli::ClusterResult<void> settle_batch(cli::Cluster& cluster, const std::set<std::uint64_t>& ids,
                                       std::set<std::string>& numbers) {
-  const auto group = cluster.open_standing(std::string(ledger::kGroupName));
-  if (!group) return cli::fail(group.error());
-  const auto outcome = cluster.connection().command(
-      group->group, wire::encode_as<consigned::Command>(consigned::SettleShop{{ids.begin(), ids.end()}}));
-  if (auto done = cli::expect<ledger::Done, ledger::Reply>(outcome); !done) {
-    if (wire::claimed_kind(outcome.body) == ledger::Refused::kKind) done.error().kind = cli::ErrorKind::rejected;
+  if (const auto done = cluster.call(consigned::SettleShop{{ids.begin(), ids.end()}}); !done)
     return cli::fail(done.error());
-  }
   for (const TimePoint until = bus::now().at + cluster.settings().timeout; bus::now().at < until;
        pause_polling(cluster)) {
     auto now = read_proceeds(cluster, {false, *ids.begin() - 1});
@@ -97,7 +80,7 @@ cli::ClusterResult<void> name_owners(cli::Cluster& cluster, ShopProceeds& procee
   for (consigned::ShopProceeds& one : proceeds)
     if (one.goods.lot.consignor.person != 0) refs.push_back({owners.emplace_back(&one.goods.lot.consignor)->person});
   if (refs.empty()) return {};
-  const auto found = cli::PeopleCalls(cluster).listed(refs);
+  const auto found = cli::find_people(cluster, refs);
   if (!found) return cli::fail(found.error());
   for (std::size_t i = 0; i < std::min(found->size(), owners.size()); ++i) {
     const people::Details& details = (*found)[i].details;
@@ -112,9 +95,9 @@ cli::ClusterResult<std::vector<ledger::Statement>> preview_shop(cli::Cluster& cl
   auto due = proceeds_to_settle(cluster, filter);
   if (!due) return cli::fail(due.error());
   if (const auto named = name_owners(cluster, *due); !named) return cli::fail(named.error());
-  const auto settings = cli::LedgerCalls(cluster).settings();
+  const auto settings = cluster.call(ledger::AskSettings{});
   if (!settings) return cli::fail(settings.error());
-  const auto drafts = ledger::shop_settlements(*due, *settings, bus::now().wall);
+  const auto drafts = ledger::shop_settlements(*due, settings->settings, bus::now().wall);
   if (!drafts)
     return cli::fail(drafts.error().refusal, cli::ErrorKind::rejected, cli::harmless(drafts.error().message));
   std::vector<ledger::Statement> statements;
@@ -123,7 +106,7 @@ cli::ClusterResult<std::vector<ledger::Statement>> preview_shop(cli::Cluster& cl
 }
 
 cli::ClusterResult<std::vector<ledger::Statement>> settle_shop(cli::Cluster& cluster, const ProceedsFilter& filter,
-                                                               const cli::SaleCalls::Progress& progress) {
+                                                               const cli::RemoteSale::Progress& progress) {
   const auto due = proceeds_to_settle(cluster, filter);
   if (!due) return cli::fail(due.error());
   std::set<std::string> numbers;
@@ -135,7 +118,7 @@ cli::ClusterResult<std::vector<ledger::Statement>> settle_shop(cli::Cluster& clu
   }
   std::vector<ledger::Statement> issued;
   for (const std::string& number : numbers) {
-    auto statement = cli::LedgerCalls(cluster).statement(number);
+    auto statement = cli::find_statement(cluster, number);
     if (!statement) return cli::fail(statement.error());
     issued.push_back(*std::move(statement));
   }

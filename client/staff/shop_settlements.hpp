@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 #include "common/wire/ledger/consigned.hpp"
 
 namespace gavel::staff {
@@ -27,6 +27,6 @@ cli::ClusterResult<void> name_owners(cli::Cluster& cluster, ShopProceeds& procee
 cli::ClusterResult<std::vector<ledger::Statement>> preview_shop(cli::Cluster& cluster, const ProceedsFilter& filter);
 /// Issues the settlements that are due, and returns them.
 cli::ClusterResult<std::vector<ledger::Statement>> settle_shop(cli::Cluster& cluster, const ProceedsFilter& filter,
-                                                               const cli::SaleCalls::Progress& progress = {});
+                                                               const cli::RemoteSale::Progress& progress = {});
 
 }  // namespace gavel::staff

@@ -1,26 +1,31 @@
 #include "client/staff/unsold_lot.hpp"
 
-#include "client/remote/shop_calls.hpp"
+#include "client/remote/shop_items.hpp"
 #include "client/staff/lot_moves.hpp"
+#include "common/requests/accounts.hpp"
 #include "common/wire/shop/lot_category.hpp"
 
 namespace gavel::staff {
 namespace {
 
 /// For a cluster at feature level 3. The shop claims the lot from its sale after the upgrade.
-cli::ClusterResult<products::ShopItem> copy_to_shop(cli::ShopCalls& shop, const cli::SaleCalls& sale,
+cli::ClusterResult<products::ShopItem> copy_to_shop(cli::Cluster& cluster, const cli::RemoteSale& sale,
                                                     cli::FileClient& files, const shop::Caller& seller,
                                                     const sale::LotEntry& entry, const Money& amount) {
   const sale::LotTerms& terms = entry.terms;
-  auto item = shop.list_lot({seller, sale.id(), terms.number, terms.title, terms.description,
-                             products::category_for_lot(terms.category), amount});
+  auto item = cluster
+                  .call(products::ListLot{seller, sale.id(), terms.number, terms.title, terms.description,
+                                          products::category_for_lot(terms.category), amount},
+                        {cli::Remedy::see_own_items})
+                  .map([](auto reply) { return std::move(reply.item); });
   if (!item || entry.photos.empty() || item->seller != seller.account) return item;
-  const auto shown = shop.photos_of(item->id);
+  const auto shown = cli::photos_of(cluster, item->id);
   if (!shown) return cli::fail(shown.error());
   if (!shown->empty()) return item;
   const auto receipts = receipts_for(files, sale.listed().group, entry.photos);
   if (!receipts) return cli::fail(receipts.error());
-  const auto copied = shop.set_photos({seller, item->id, entry.photos, false, *receipts});
+  const auto copied = cluster.call(products::SetItemPhotos{seller, item->id, entry.photos, false, *receipts},
+                                   {cli::Remedy::see_own_items});
   if (!copied) return cli::fail(copied.error());
   return item;
 }
@@ -41,10 +46,10 @@ cli::ClusterResult<std::vector<files::Receipt>> receipts_for(cli::FileClient& fi
   return receipts;
 }
 
-cli::ClusterResult<products::ShopItem> list_in_shop(cli::Cluster& cluster, cli::SaleCalls& sale, cli::FileClient& files,
-                                                    const shop::Caller& seller, const std::string& lot,
-                                                    sale::Amount price) {
-  const auto found = sale.ask<sale::Catalogue>(sale::AskCatalogue{lot, true});
+cli::ClusterResult<products::ShopItem> list_in_shop(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                                    cli::FileClient& files, const shop::Caller& seller,
+                                                    const std::string& lot, sale::Amount price) {
+  const auto found = sale.call(sale::AskCatalogue{lot, true});
   if (!found) return cli::fail(found.error());
   if (found->lots.empty()) return cli::fail(cli::ErrorKind::not_found, "there is no such lot in sale " + sale.id());
   const sale::LotEntry& entry = found->lots.front();
@@ -60,8 +65,7 @@ cli::ClusterResult<products::ShopItem> list_in_shop(cli::Cluster& cluster, cli::
   const Money amount{price != 0 ? price : terms.start_price.minor, terms.start_price.currency};
   if (amount.minor <= 0)
     return cli::fail(cli::ErrorKind::misused, "cannot list lot " + terms.number + ": specify a price above 0");
-  cli::ShopCalls shop(cluster);
-  const auto login = shop.stay(seller);
+  const auto login = cluster.call(customers::Stay{seller}, {cli::Remedy::see_cart});
   if (!login) return cli::fail(login.error());
   LotMover mover(cluster, sale);
   const auto moved = mover.move({entry},
@@ -69,9 +73,9 @@ cli::ClusterResult<products::ShopItem> list_in_shop(cli::Cluster& cluster, cli::
                                  .lister = seller.account,
                                  .lister_manages = login->profile.role != shop::AccountRole::house},
                                 files);
-  if (mover.needs_upgrade()) return copy_to_shop(shop, sale, files, seller, entry, amount);
+  if (mover.needs_upgrade()) return copy_to_shop(cluster, sale, files, seller, entry, amount);
   if (!moved) return cli::fail(moved.error());
-  return shop.item(moved->front().item);
+  return cluster.call(products::AskItem{moved->front().item}).map([](auto reply) { return std::move(reply.item); });
 }
 
 }  // namespace gavel::staff

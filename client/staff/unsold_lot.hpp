@@ -4,16 +4,16 @@
 #include <string>
 
 #include "client/files/file_client.hpp"
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 #include "common/wire/shop/products.hpp"
 
 namespace gavel::staff {
 
 /// Hands the lot over, and shows `seller` as its seller. A `price` of 0 means the start price, unless the lot has a
 /// reserve. Calling this again returns the same item.
-cli::ClusterResult<products::ShopItem> list_in_shop(cli::Cluster& cluster, cli::SaleCalls& sale, cli::FileClient& files,
-                                                    const shop::Caller& seller, const std::string& lot,
-                                                    sale::Amount price);
+cli::ClusterResult<products::ShopItem> list_in_shop(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                                    cli::FileClient& files, const shop::Caller& seller,
+                                                    const std::string& lot, sale::Amount price);
 
 /// Another owner accepts a photograph only with receipts of the file store, so this stores its files again.
 cli::ClusterResult<std::vector<files::Receipt>> receipts_for(cli::FileClient& files, GroupId owner,

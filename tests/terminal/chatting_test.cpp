@@ -10,7 +10,7 @@
 #include "client/print/advice.hpp"
 #include "client/remote/chat_rows.hpp"
 #include "client/remote/chat_secret.hpp"
-#include "client/remote/room_calls.hpp"
+#include "client/remote/rooms.hpp"
 
 namespace gavel::cli {
 namespace {

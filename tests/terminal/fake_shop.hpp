@@ -77,6 +77,12 @@ class FakeShop final : private bus::Sink {
     };
     if (std::holds_alternative<wire::Hello>(*message)) say(wire::Welcome{Uid{1}, "n1", {endpoint()}, kLevel, {5}});
     if (const auto* ping = std::get_if<wire::Ping>(&*message)) say(wire::Pong{ping->id});
+    if (const auto* query = std::get_if<wire::StatusQuery>(&*message)) {
+      wire::StatusReport report;
+      report.id = query->id;
+      report.groups.emplace_back().level = kLevel;
+      say(report);
+    }
     if (const auto* call = std::get_if<wire::Call>(&*message)) answer(*call, say);
     if (const auto* calls = std::get_if<wire::Calls>(&*message))
       for (const auto& one : calls->calls) answer(one, say);

@@ -13,7 +13,7 @@
 #include "client/remote/chat_secret.hpp"
 #include "client/remote/pass.hpp"
 #include "client/remote/private_file.hpp"
-#include "client/remote/room_calls.hpp"
+#include "client/remote/rooms.hpp"
 #include "client/remote/state_place.hpp"
 #include "common/keys/key_file.hpp"
 #include "tests/terminal/scripted_gateway.hpp"

@@ -8,6 +8,7 @@
 
 #include "client/documents/background_filer.hpp"
 #include "client/print/advice.hpp"
+#include "client/remote/people_queries.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/people/notices.hpp"
@@ -72,29 +73,30 @@ void Adapter::pause() {
 
 cli::ClusterResult<bool> Adapter::send_next() {
   if (!queue_) {
-    const auto found = cli::MailCalls::find(cluster_);
+    const auto found = cli::find_mail_queue(cluster_);
     if (!found) return cli::fail(found.error());
     if (!found->has_value()) return false;
     queue_ = *found;
     next_due_ = {};
     can_pause_ = false;
   }
-  cli::MailCalls& queue = queue_.value();
   if (!was_busy_) {
-    const auto status = queue.status_near();
+    // One replica responds, so that an idle sender adds nothing to the log.
+    const auto status = cli::expect<MailStatus, Answer>(
+        cluster_.connection().local(queue_.value(), wire::encode_as<Question>(AskMailStatus{})));
     if (!status) return cli::fail(status.error());
     const bool is_known = std::exchange(next_due_, status->next_due) == status->next_due;
     if (status->waiting == 0 || (is_known && bus::steady_now() < take_at_)) return false;
   }
   if (!can_pause_ && has(cluster_.connection().client().level(), Feature::mail_pauses)) {
     // The group's level may be below the node's. Only an upgraded group accepts this command, which changes nothing.
-    const auto accepted = queue.tell<MailDone>(RenewMailLease{});
+    const auto accepted = cluster_.call(RenewMailLease{});
     if (!accepted &&
         (accepted.error().kind == cli::ErrorKind::unavailable || accepted.error().kind == cli::ErrorKind::unknown))
       return cli::fail(accepted.error());
     can_pause_ = static_cast<bool>(accepted);
   }
-  const auto taken = queue.tell<MailTaken>(TakeMail{lease()});
+  const auto taken = cluster_.call(TakeMail{lease()});
   if (!taken) return cli::fail(taken.error());
   const TimePoint now = bus::steady_now();
   take_at_ = now + std::clamp(next_due_ - taken->now, Duration{}, kLongestWait);
@@ -108,7 +110,7 @@ cli::ClusterResult<bool> Adapter::send_next() {
 }
 
 cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {
-  const auto found = queue_.value().ask<MailRecipient>(AskMailRecipient{job.id});
+  const auto found = cluster_.call(AskMailRecipient{job.id});
   if (!found) return cli::fail(found.error());
   if (!found->recipient) return Delivery{Outcome::obsolete};
   const Recipient& to = found->recipient.value();
@@ -157,7 +159,7 @@ Delivery Adapter::transmit(const Job& job, const Message& message) {
     const TimePoint now = bus::steady_now();
     if (cli::interrupted()) return now < began + kUsualAttempt;
     if (can_pause_ && now >= renew_at) {
-      if (queue_.value().tell<MailDone>(RenewMailLease{job.id, job.attempts, lease()})) lease_end_ = now + lease();
+      if (cluster_.call(RenewMailLease{job.id, job.attempts, lease()})) lease_end_ = now + lease();
       renew_at = bus::steady_now() + kRenewalInterval;
     }
     return true;
@@ -175,10 +177,10 @@ void Adapter::report(const Job& job, const Delivery& delivery) {
   const std::string reason =
       reason_for_staff(delivery, can_pause_ ? level_of(Feature::mail_pauses) : ReportMail::kSince);
   for (;;) {
-    const auto done = can_pause_ && delivery.scope != Scope::message
-                          ? queue_.value().tell<MailDone>(
-                                ReportMailTrouble{job.id, job.attempts, delivery.scope == Scope::account, reason})
-                          : queue_.value().tell<MailDone>(ReportMail{job.id, job.attempts, delivery.outcome, reason});
+    const auto done =
+        can_pause_ && delivery.scope != Scope::message
+            ? cluster_.call(ReportMailTrouble{job.id, job.attempts, delivery.scope == Scope::account, reason})
+            : cluster_.call(ReportMail{job.id, job.attempts, delivery.outcome, reason});
     if (done || done.error().kind == cli::ErrorKind::not_found) break;
     if (stops || cli::interrupted() || bus::steady_now() >= lease_end_) {
       log_line("cannot record the result of message " + std::to_string(job.id) +

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "client/documents/issued_files.hpp"
-#include "client/remote/mail_calls.hpp"
+#include "client/remote/people_queries.hpp"
 #include "tools/mail/options.hpp"
 #include "tools/mail/templates.hpp"
 #include "tools/mail/transport.hpp"
@@ -36,7 +36,7 @@ class Adapter {
   const Templates& templates_;
   Transport& transport_;
   documents::IssuedFiles files_{options_.settings, documents::Access::operator_key};
-  std::optional<cli::MailCalls> queue_;
+  std::optional<GroupId> queue_;
   bool can_pause_ = false;  ///< The queue has Feature::mail_pauses.
   TimePoint lease_end_;
   bool was_busy_ = false;

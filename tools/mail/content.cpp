@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "client/print/zones.hpp"
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
 #include "common/sale/proof.hpp"
@@ -49,18 +49,19 @@ Fields lot_id_fields(const Gathering& from, const std::string& sale_id, const st
 /// Adds those of a bidder's lots in one sale that the message is still true of.
 ClusterResult<void> add_sale(const Gathering& from, const std::string& sale_id, const sale::AskMailLots& ask,
                              Content& content) {
-  auto calls = cli::SaleCalls::open(from.cluster, sale_id);
-  const bool is_gone = calls ? calls->listed().archived.has_value() : calls.error().kind == cli::ErrorKind::not_found;
+  auto remote = cli::RemoteSale::open(from.cluster, sale_id);
+  const bool is_gone =
+      remote ? remote->listed().archived.has_value() : remote.error().kind == cli::ErrorKind::not_found;
   if (is_gone) {
     // The result of an archived sale is final, and its titles and prices can no longer be read.
     if (from.job.kind == Kind::won || from.job.kind == Kind::withdrawn)
       for (const std::string& number : ask.lots) content.values.lots.push_back(lot_id_fields(from, sale_id, number));
     return {};
   }
-  if (!calls) return cli::fail(calls.error());
-  const auto view = calls->view();
+  if (!remote) return cli::fail(remote.error());
+  const auto view = remote->view();
   if (!view) return cli::fail(view.error());
-  const auto mine = calls->ask<sale::Mine>(ask);
+  const auto mine = remote->call(ask);
   if (!mine) return cli::fail(mine.error());
   std::string zone = view->terms.zone;
   if (zone.empty()) zone = from.cluster.house_rules_near().value_or({}).zone;
@@ -111,8 +112,7 @@ ClusterResult<void> add_account_link(const Gathering& from, Content& content) {
                                 from.recipient.person,
                                 {from.recipient.email},
                                 {token}};
-  const auto outcome =
-      from.cluster.connection().command(from.queue.group(), wire::encode_as<people::LinkCommand>(issue));
+  const auto outcome = from.cluster.connection().command(from.queue, wire::encode_as<people::LinkCommand>(issue));
   if (const auto error = cli::error_in(outcome)) return cli::fail(*error);
   const wire::Decoded<people::LinkReply> reply(outcome.body);
   const auto* issued = reply.get_if<people::LinkOutcome>();
@@ -128,7 +128,7 @@ ClusterResult<void> add_account_link(const Gathering& from, Content& content) {
 
 ClusterResult<void> add_unsubscribe_link(const Gathering& from, Content& content) {
   const std::string token = new_token();
-  const auto added = from.queue.tell<MailDone>(AddUnsubscribeLink{from.job.id, sale::hash_of(token)});
+  const auto added = from.cluster.call(AddUnsubscribeLink{from.job.id, sale::hash_of(token)});
   if (!added) return cli::fail(added.error());
   content.values.fields["unsubscribe_url"] = from.site + "/unsubscribe?token=" + token;
   if (!from.recipient.account.empty())

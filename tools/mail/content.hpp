@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "client/documents/issued_files.hpp"
-#include "client/remote/mail_calls.hpp"
+#include "client/remote/people_queries.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/house_profile.hpp"
 #include "tools/mail/message.hpp"
@@ -24,7 +24,7 @@ struct Content {
 /// What the functions that gather a message's content share.
 struct Gathering {
   cli::Cluster& cluster;
-  cli::MailCalls& queue;
+  GroupId queue;
   const Job& job;
   const Recipient& recipient;
   std::string site;      ///< The site's address, without a final slash.

@@ -9,7 +9,7 @@
 #include "client/cli/terminal/question.hpp"
 #include "client/print/times.hpp"
 #include "client/remote/shop_rows.hpp"
-#include "client/remote/sign_in_calls.hpp"
+#include "client/remote/sign_in.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli {
@@ -42,7 +42,7 @@ void Shopping::confirm_order(const std::vector<products::Wanted>& order) {
   std::vector<CartRow> rows;
   std::string text;
   for (const auto& line : order) {
-    auto item = need(calls_.item(line.item));
+    auto item = need(cluster_.call(products::AskItem{line.item})).item;
     item.price = line.price;  // the purchase is made at this price or not at all
     item.units = line.units;  // so that the total includes every line
     text += "  " + describe_units(line.units, item) + "\n";
@@ -100,7 +100,7 @@ void go_on_as(Context& context, const shop::Caller& caller) {
 
 void keep_log_in(Context& context, Shopping& shopping, const shop::Caller& session) {
   if (const auto kept = shopping.memory().keep(session, bus::wall_now()); !kept) {
-    need(shopping.calls().log_out(session, false));
+    need(shopping.cluster().call(customers::LogOut{session, false}, {Remedy::see_cart}));
     fail_with(kept.error());
   }
   if (session.account != context.settings.account) leave_rooms_of_account(context);
@@ -111,7 +111,8 @@ namespace {
 
 void create_account(Context& context, const std::string& name) {
   Shopping shopping(context);
-  need(shopping.calls().create(name, ask_new_password(context, name)));
+  need(
+      shopping.cluster().call(desk::Enrol{name, ask_new_password(context, name)}, {Remedy::see_login, harmless(name)}));
   context.output().record({{"account", name}},
                           "created account " + harmless(name) + "; log in with: gavel login " + harmless(name));
 }
@@ -121,7 +122,7 @@ void log_in(Context& context, const std::string& typed, bool remember) {
   Shopping shopping(context);
   const auto password = ask_password(context, "password for " + harmless(name) + ": ");
   const auto [session, until] =
-      need(SignInCalls(context.cluster()).log_in(name, password, remember, [&context] { return ask_code(context); }));
+      need(sign_in(context.cluster(), name, password, remember, [&context] { return ask_code(context); }));
   keep_log_in(context, shopping, session);
   Row row{{"account", session.account}};
   if (remember) row["until"] = iso(until);
@@ -133,7 +134,7 @@ void log_out(Context& context, bool everywhere) {
   Shopping shopping(context);
   const auto by = shopping.by();
   leave_rooms_of_account(context);
-  const auto ended = shopping.done(shopping.calls().log_out(by, everywhere));
+  const auto ended = shopping.call(customers::LogOut{by, everywhere}, {Remedy::see_cart}).sessions;
   shopping.memory().forget(by);
   go_on_as(context, {});
   if (const auto other = shopping.memory().logged_in(); other && *other)
@@ -147,8 +148,8 @@ void log_out(Context& context, bool everywhere) {
 
 void show_account(Context& context) {
   Shopping shopping(context);
-  const auto now = shopping.done(shopping.calls().stay(shopping.by()));
-  const auto rating = need(shopping.calls().rating(now.account));
+  const auto now = shopping.call(customers::Stay{shopping.by()}, {Remedy::see_cart});
+  const auto rating = need(shopping.cluster().call(customers::AskRating{now.account}));
   const auto rules = need(context.cluster().house_rules_near());
   const auto profile = shop::in_effect(now.profile, rules);
   Row all{{"account", now.account},
@@ -165,7 +166,7 @@ void show_account(Context& context) {
 
 void take_alias(Context& context, const std::string& alias) {
   Shopping shopping(context);
-  const auto now = shopping.done(shopping.calls().take_alias(shopping.by(), alias));
+  const auto now = shopping.call(customers::TakeAlias{shopping.by(), alias}, {Remedy::see_account});
   go_on_as(context, shopping.by());  // under new sessions
   const bool counts = need(context.cluster().house_rules_near()).accounts_required;
   context.output().record({{"account", now.account}, {"alias", alias.empty() ? Row() : Row(alias)}},
@@ -178,11 +179,11 @@ void change_password(Context& context) {
   const std::string name = shopping.by().account;
   const auto present = ask_password(context, "current password for " + harmless(name) + ": ");
   // The current password is enough for a change, so an expired login is no error here.
-  const auto login = shopping.calls().stay(shopping.by());
+  const auto login = shopping.cluster().call(customers::Stay{shopping.by()}, {Remedy::see_cart});
   shop::Profile profile = login ? login->profile : shop::Profile{};
   profile.clerk = profile.clerk || (login && login->totp_missing);  // The profile hides the staff role then.
   const auto next = ask_new_password(context, name, profile);
-  keep_log_in(context, shopping, need(SignInCalls(context.cluster()).change_password(shopping.by(), present, next)));
+  keep_log_in(context, shopping, need(replace_password(context.cluster(), shopping.by(), present, next)));
   context.output().record({{"account", name}},
                           "changed the password of " + harmless(name) + " and ended the account's other sessions");
 }

@@ -3,9 +3,10 @@
 #include "client/cli/terminal/password.hpp"
 #include "client/print/times.hpp"
 #include "client/print/zones.hpp"
+#include "client/remote/account_queries.hpp"
 #include "client/remote/placement.hpp"
 #include "client/remote/shop_rows.hpp"
-#include "client/remote/sign_in_calls.hpp"
+#include "client/remote/sign_in.hpp"
 #include "common/unicode/unicode.hpp"
 
 namespace gavel::cli {
@@ -33,7 +34,7 @@ std::optional<shop::AccountRole> typed_role(const std::string& text) {
 }
 
 bool is_clerk(Context& context, const HouseOptions& options) {
-  if (options.role == "clerk") need(SignInCalls(context.cluster()).check_upgraded());
+  if (options.role == "clerk") need(context.cluster().require_level(desk::SignIn::kSince));
   return options.role == "clerk";
 }
 
@@ -92,7 +93,7 @@ void add_account(Context& context, const HouseOptions& options) {
   const auto role = typed_role(options.role).value();
   const bool clerk = is_clerk(context, options);
   const auto password = ask_new_password(context, options.name, {.role = role, .clerk = clerk});
-  need(ShopCalls(context.cluster()).add(desk::AddAccount{options.name, password, role, clerk}));
+  need(context.cluster().call(desk::AddAccount{options.name, password, role, clerk}, {Remedy::see_accounts}));
   const std::string name = harmless(options.name);
   context.output().record(
       {{"account", options.name}, {"role", options.role}},
@@ -104,7 +105,7 @@ void set_rights(Context& context, const HouseOptions& options) {
                                     is_clerk(context, options)};
   if (!rights.role && !rights.limit) fail_with(Exit::usage, "nothing to change; give --role, --limit or both");
   const auto rules = need(context.cluster().house_rules());
-  const auto account = need(ShopCalls(context.cluster()).set(rights));
+  const auto account = need(context.cluster().call(rights, {Remedy::see_accounts})).account;
   context.output().record(account_row(account, rules),
                           harmless(account.name) + ": " + describe_profile(shop::in_effect(account.profile, rules)));
   if (!rules.accounts_required)
@@ -120,7 +121,7 @@ void list_accounts(Context& context, const HouseOptions& options) {
                   {},
                   options.role.empty() ? "no accounts yet" : "no account has that role"};
   const std::string& wanted = options.role;
-  for (const auto& account : need(ShopCalls(context.cluster()).accounts()))
+  for (const auto& account : need(all_accounts(context.cluster())))
     if (wanted.empty() || wanted == role_name(account.profile) ||
         wanted == role_name(shop::in_effect(account.profile, rules)))
       section.rows.push_back(account_row(account, rules));
@@ -128,8 +129,8 @@ void list_accounts(Context& context, const HouseOptions& options) {
 }
 
 /// If the account does not exist or the user lacks the right, the reset itself reports that.
-shop::Profile profile_of_account(ShopCalls& calls, const std::string& name) {
-  auto accounts = calls.accounts();
+shop::Profile profile_of_account(Cluster& cluster, const std::string& name) {
+  auto accounts = all_accounts(cluster);
   if (!accounts && accounts.error().kind == ErrorKind::not_allowed) return {};
   for (const customers::Account& account : need(std::move(accounts)))
     if (unicode::folded(account.name) == unicode::folded(name)) return account.profile;
@@ -137,9 +138,10 @@ shop::Profile profile_of_account(ShopCalls& calls, const std::string& name) {
 }
 
 void reset_password(Context& context, const HouseOptions& options) {
-  ShopCalls calls(context.cluster());
-  const auto password = ask_new_password(context, options.name, profile_of_account(calls, options.name));
-  const auto ended = need(calls.reset({options.name, password}));
+  const auto password = ask_new_password(context, options.name, profile_of_account(context.cluster(), options.name));
+  const auto ended = need(context.cluster().call(desk::ResetPassword{options.name, password},
+                                                 {Remedy::see_login, harmless(options.name)}))
+                         .sessions;
   context.output().record({{"account", options.name}, {"sessions", ended}},
                           "reset the password of " + harmless(options.name) + " and ended the account's sessions");
 }

@@ -1,4 +1,6 @@
 // The commands for logins, links, the second factor and the sign-in policy.
+#include "client/remote/sign_in.hpp"
+
 #include <unistd.h>
 
 #include <iostream>
@@ -6,7 +8,6 @@
 #include "client/cli/account/accounts.hpp"
 #include "client/cli/terminal/password.hpp"
 #include "client/print/times.hpp"
-#include "client/remote/sign_in_calls.hpp"
 #include "common/totp/totp.hpp"
 
 namespace gavel::cli {
@@ -25,7 +26,7 @@ void list_logins(Context& context) {
                    {"until", "EXPIRES", moment_in}},
                   {},
                   "no logins"};
-  for (const auto& login : shopping.done(SignInCalls(context.cluster()).logins(shopping.by())).logins)
+  for (const auto& login : shopping.call(customers::AskLogins{shopping.by()}).logins)
     section.rows.push_back({{"login", login.id},
                             {"current", login.current},
                             {"remembered", login.remembered},
@@ -39,19 +40,19 @@ void list_logins(Context& context) {
 
 void revoke_login(Context& context, const std::string& login) {
   Shopping shopping(context);
-  shopping.done(SignInCalls(context.cluster()).end_logins(customers::RevokeLogin{shopping.by(), login}));
+  shopping.call(customers::RevokeLogin{shopping.by(), login});
   context.output().record({{"login", login}}, "revoked login " + harmless(login));
 }
 
 void redeem_verification_link(Context& context, const std::string& token) {
-  SignInCalls calls(context.cluster());
   Shopping shopping(context);
-  const auto verify = [&] { return calls.send(people::VerifyAddress{context.settings.account, {token}}); };
+  const auto verify = [&] { return context.cluster().call(people::VerifyAddress{context.settings.account, {token}}); };
   auto verified = verify();
-  if (!verified && verified.error().kind == ErrorKind::not_allowed && need(calls.has_safeguards())) {
+  if (!verified && verified.error().kind == ErrorKind::not_allowed &&
+      has(need(context.cluster().level()), Feature::account_safeguards)) {
     const auto password = ask_password(context, "password of the account that requested the link: ");
     keep_log_in(context, shopping,
-                need(calls.log_in_by_link(token, password, [&context] { return ask_code(context); })));
+                need(sign_in_by_link(context.cluster(), token, password, [&context] { return ask_code(context); })));
     verified = verify();
   }
   need(std::move(verified));
@@ -61,10 +62,9 @@ void redeem_verification_link(Context& context, const std::string& token) {
 }
 
 void cancel_address_change(Context& context) {
-  SignInCalls calls(context.cluster());
   const std::string account = Shopping(context).by().account;
-  const std::string email = need(calls.new_address());
-  if (!email.empty()) need(calls.send(people::CancelAddressChange{account}));
+  const std::string email = need(empty_before_upgrade(context.cluster().call(people::AskAddressChange{}))).email;
+  if (!email.empty()) need(context.cluster().call(people::CancelAddressChange{account}));
   context.output().record({{"cancelled", !email.empty()}},
                           email.empty() ? "no new e-mail address waits for its verification"
                                         : "cancelled the change of your e-mail address to " + harmless(email));
@@ -72,27 +72,27 @@ void cancel_address_change(Context& context) {
 
 void verify_address(Context& context, const std::string& link) {
   if (!link.empty()) return redeem_verification_link(context, token_in(link));
-  SignInCalls calls(context.cluster());
   const bool verified =
-      need(calls.send(people::RequestVerification{Shopping(context).by().account})) != people::LinkVerdict::ok;
+      need(context.cluster().call(people::RequestVerification{Shopping(context).by().account})).verdict !=
+      people::LinkVerdict::ok;
   context.output().record({{"verified", verified}},
                           verified ? "your e-mail address is already verified"
                                    : "a link is on its way to your e-mail address; it works for 3 days");
 }
 
 void recover_account(Context& context, const std::string& email) {
-  SignInCalls calls(context.cluster());
   if (!email.empty()) {
     if (email.find('@') == std::string::npos)
       fail_with(Exit::usage, "'" + harmless(email) + "' is not an e-mail address; give the address that you verified");
-    need(calls.send(people::RequestReset{{email}}));
+    need(context.cluster().call(people::RequestReset{{email}}));
     return context.output().record(
         {{"email", email}}, "if an account has verified " + harmless(email) +
                                 ", a link is on its way. Within an hour, open it or run: gavel account recover --link");
   }
   const auto link = ask_password(context, "link from the e-mail: ", "link");
-  const auto account =
-      need(calls.finish_reset({{token_in(link.bytes)}, ask_repeated_password(context, "your account")}));
+  const auto account = need(context.cluster().call(desk::FinishReset{{token_in(link.bytes)},
+                                                                     ask_repeated_password(context, "your account")}))
+                           .account.name;
   context.output().record({{"account", account}}, "changed the password of " + harmless(account) +
                                                       " and ended its logins; log in with: gavel login " +
                                                       harmless(account));
@@ -100,7 +100,7 @@ void recover_account(Context& context, const std::string& email) {
 
 void show_totp(Context& context) {
   Shopping shopping(context);
-  const auto state = shopping.done(SignInCalls(context.cluster()).logins(shopping.by()));
+  const auto state = shopping.call(customers::AskLogins{shopping.by()});
   context.output().record(
       {{"totp", state.totp}, {"required", state.totp_required}, {"recovery_codes_left", state.recovery_codes_left}},
       state.totp
@@ -111,9 +111,8 @@ void show_totp(Context& context) {
 
 void enable_totp(Context& context) {
   Shopping shopping(context);
-  SignInCalls calls(context.cluster());
   desk::EnableTotp enable{shopping.by()};
-  if (shopping.done(calls.logins(enable.by)).totp)
+  if (shopping.call(customers::AskLogins{enable.by}).totp)
     fail_with(Exit::rejected, "the second factor is already on; to replace it, first run: gavel account totp disable");
   enable.password = ask_password(context, "password for " + harmless(enable.by.account) + ": ");
   enable.secret = {totp::new_secret()};
@@ -124,7 +123,7 @@ void enable_totp(Context& context) {
   // At a terminal, a typing error does not cost the key that is already in the app.
   for (int retries = ::isatty(STDIN_FILENO) != 0 ? 2 : 0;; --retries) {
     enable.code = ask_password(context, "code from the app: ", "code");
-    auto enabled = calls.set_totp(enable);
+    auto enabled = call_with_password(context.cluster(), enable);
     if (enabled || retries == 0 || enabled.error().kind != ErrorKind::not_allowed) {
       shopping.done(std::move(enabled));
       break;
@@ -143,12 +142,12 @@ void disable_totp(Context& context) {
   desk::DisableTotp disable{shopping.by()};
   disable.password = ask_password(context, "password for " + harmless(disable.by.account) + ": ");
   disable.code = ask_code(context);
-  shopping.done(SignInCalls(context.cluster()).set_totp(disable));
+  shopping.done(call_with_password(context.cluster(), disable));
   context.output().record({{"account", disable.by.account}}, "turned off the second factor");
 }
 
 void reset_totp(Context& context, const std::string& name) {
-  const auto ended = need(SignInCalls(context.cluster()).end_logins(customers::ResetTotp{name}));
+  const auto ended = need(context.cluster().call(customers::ResetTotp{name})).sessions;
   context.output().record({{"account", name}, {"sessions", ended}},
                           "removed the second factor of " + harmless(name) + " and ended the account's logins");
 }
@@ -163,9 +162,9 @@ void sign_in_policy(Context& context, const PolicyOptions& options) {
   if (!options.passwords.empty()) change.strong_passwords = options.passwords == "everywhere";
   if (!options.staff_totp.empty()) change.staff_totp = options.staff_totp == "required";
   if (options.minimum_length != 0) change.minimum_length = options.minimum_length;
-  SignInCalls calls(context.cluster());
   const bool changes = change.strong_passwords || change.staff_totp || change.minimum_length;
-  const auto policy = need(changes ? calls.set(change) : calls.policy());
+  const auto policy =
+      need(changes ? context.cluster().call(change) : context.cluster().call(customers::AskSignInPolicy{}));
   context.output().record(
       {{"password_rules", policy.strong_passwords ? "everywhere" : "web"},
        {"min_length", policy.minimum_length},

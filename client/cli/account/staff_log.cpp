@@ -1,6 +1,6 @@
 // gavel account log: which staff member changed what.
 #include "client/cli/sale/command.hpp"
-#include "client/remote/shop_calls.hpp"
+#include "client/remote/account_queries.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -15,7 +15,7 @@ void list_changes(Context& context, const TypedWords& typed) {
                    {"subject", "SUBJECT"}},
                   {},
                   "no changes by staff are recorded"};
-  for (const customers::Change& change : need(ShopCalls(context.cluster()).changes(typed["--sale"], most)))
+  for (const customers::Change& change : need(read_staff_log(context.cluster(), typed["--sale"], most)))
     section.rows.push_back({{"time", iso(change.time)},
                             {"account", change.account.empty() ? "(operator key)" : change.account},
                             {"action", change.action},

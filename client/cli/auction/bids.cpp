@@ -3,8 +3,8 @@
 #include "client/cli/sale/lots.hpp"
 #include "client/cli/terminal/question.hpp"
 #include "client/print/rows.hpp"
+#include "client/remote/account_queries.hpp"
 #include "client/remote/follower.hpp"
-#include "client/remote/shop_calls.hpp"
 #include "common/wire/describe.hpp"
 
 namespace gavel::cli {

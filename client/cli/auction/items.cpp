@@ -3,7 +3,7 @@
 
 #include "client/cli/commands.hpp"
 #include "client/print/rows.hpp"
-#include "client/remote/shop_calls.hpp"
+#include "client/remote/account_queries.hpp"
 
 namespace gavel::cli {
 namespace {

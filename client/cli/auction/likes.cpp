@@ -3,7 +3,7 @@
 
 #include "client/cli/commands.hpp"
 #include "client/remote/chat_rows.hpp"
-#include "client/remote/like_calls.hpp"
+#include "client/remote/like_counts.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/describe.hpp"
 
@@ -16,16 +16,15 @@ constexpr Duration kTellProgress = 1s;
 void like(Context& context, const std::string& typed, std::uint64_t count) {
   Cluster& cluster = context.cluster();
   const std::string thing = need(find_thing(cluster, typed));
-  const auto group = need(cluster.open_standing("likes")).group;
   likes::Liked liked;
   TimePoint told = bus::steady_now();
   for (std::uint64_t done = 0; done < count;) {
     const auto now = static_cast<std::uint32_t>(std::min<std::uint64_t>(count - done, likes::kMostAtOnce));
     const std::string so_far =
         done == 0 ? "" : "; " + std::to_string(done) + " of " + std::to_string(count) + " were counted before that";
-    const auto answer = send_likes(cluster, group, thing, now);
+    const auto answer = cluster.call(likes::Like{thing, now}, {Remedy::see_likes, thing});
     if (!answer) fail_with(exit_for(answer.error().kind), with_advice(answer.error()) + so_far, answer.error().code);
-    liked = answer->value;
+    liked = *answer;
     if (liked.verdict != likes::Verdict::counted)
       fail_with(Exit::rejected, std::string(likes::words_for(liked.verdict)) + ": " + harmless(liked.message) + so_far,
                 wire::shown(liked.verdict));
@@ -47,8 +46,8 @@ void show_counts(Context& context, const std::string& typed) {
                     {},
                     "nothing has been liked yet; be the first: "
                     "gavel auction like lot-7"};
-    if (const auto group = need(likes_group(cluster)))
-      for (const auto& count : need(all_counts(cluster, *group)))
+    if (need(likes_group(cluster)))
+      for (const auto& count : need(all_counts(cluster)))
         section.rows.push_back({{"thing", count.thing}, {"total", count.total}});
     return context.output().list(section);
   }

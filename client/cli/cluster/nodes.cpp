@@ -4,9 +4,9 @@
 
 #include "client/cli/commands.hpp"
 #include "client/print/rows.hpp"
+#include "client/remote/account_queries.hpp"
 #include "client/remote/node_answers.hpp"
 #include "client/remote/placement.hpp"
-#include "client/remote/shop_calls.hpp"
 #include "client/remote/shop_rows.hpp"
 #include "common/base/print.hpp"
 

@@ -36,14 +36,8 @@ ledger::AccountNumber typed_account_number(const std::string& word) {
 void edit_account_numbers(Context& context, const TypedWords& typed) {
   ledger::SetAccountNumbers set;
   for (const std::string& word : typed_list(typed, "NUMBERS")) set.numbers.push_back(typed_account_number(word));
-  LedgerCalls calls(context.cluster());
-  auto numbers = need(calls.account_numbers());
-  if (!set.numbers.empty() && !has(context.cluster().connection().client().level(), Feature::journal_accounts))
-    fail_with(Exit::rejected, "account numbers require feature level 4. Upgrade every node first");
-  if (!set.numbers.empty()) {
-    need(calls.tell(set));
-    numbers = need(calls.account_numbers());
-  }
+  if (!set.numbers.empty()) need(context.cluster().call(set));
+  const auto numbers = need(empty_before_upgrade(context.cluster().call(ledger::AskAccountNumbers{}))).numbers;
   Section section = sale_section("accounts", "account tax_code number", "");
   for (std::size_t i = 0; i < ledger::kAccounts; ++i) {
     const std::string account = journal_account_name(i);

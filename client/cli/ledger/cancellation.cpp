@@ -12,22 +12,23 @@ void cancel_lot_sale(Context& context, const TypedWords& typed) {
   const LotAddress address = lot_named(typed["LOT"]);
   const sale::CancelSale cancel{address.lot, typed["--reason"], typed_paddle(typed, "--paddle")};
   auto opened = open_sale(context, address.sale);
-  LedgerCalls calls(context.cluster());
-  const std::size_t known = need(calls.statements({.sale = opened.id()})).size();
-  if (need(opened.calls.tell(cancel, Remedy::see_invoices)).invoice != 0) store_issued_files(context, opened.id());
+  const std::size_t known = need(read_statements(context.cluster(), {.sale = opened.id()})).size();
+  if (need(opened.sale.call(cancel, Remedy::see_invoices)).invoice != 0) store_issued_files(context, opened.id());
 
-  const sale::LotView lot = need(opened.calls.ask<sale::Story>(sale::AskStory{address.lot})).lot.view;
+  const sale::LotView lot = need(opened.sale.call(sale::AskStory{address.lot})).lot.view;
   Row row = lot_row(opened.id(), lot).row;
   row["documents"] = Row::array();
   std::string text = "cancelled the sale of " + opened.id() + "/" + lot.number;
-  const auto statements = need(calls.statements({.sale = opened.id()}));
+  const auto statements = need(read_statements(context.cluster(), {.sale = opened.id()}));
   for (std::size_t i = known; i < statements.size(); ++i) {
     const ledger::Document& document = statements[i].document;
     if (document.corrects == 0 || document.reason != cancel.reason) continue;
     row["documents"].push_back(office::document_row(statements[i]));
     text += "\n" + std::string(words_for(document.kind)) + " " + document.number + " takes " +
             opened.money(-ledger::total_of(document)) + " off " + document.corrects_number;
-    if (const sale::Amount balance = ledger::balance_of(need(calls.statement(document.corrects_number))); balance < 0)
+    if (const sale::Amount balance =
+            ledger::balance_of(need(find_statement(context.cluster(), document.corrects_number)));
+        balance < 0)
       text +=
           (is_for_consignor(document.kind) ? "; the consignor owes " : "; the buyer is owed ") + opened.money(-balance);
   }

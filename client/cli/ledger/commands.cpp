@@ -6,7 +6,7 @@
 #include "client/cli/sale/export.hpp"
 #include "client/office/books/books.hpp"
 #include "client/print/zones.hpp"
-#include "client/remote/people_calls.hpp"
+#include "client/remote/people_queries.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/people/person.hpp"
@@ -24,7 +24,7 @@ sale::Paddle typed_paddle(const TypedWords& typed, const char* name) {
 }
 
 ledger::Party buyer_with(OpenedSale& opened, sale::Paddle paddle) {
-  const auto page = need(opened.calls.ask<sale::Bidders>(sale::AskBidders{paddle})).bidders;
+  const auto page = need(opened.sale.call(sale::AskBidders{paddle})).bidders;
   if (page.empty() || page.front().paddle != paddle)
     fail_with(Exit::not_found, opened.id() + " has no paddle " + std::to_string(paddle) +
                                    ". List the paddles with gavel sale bidders " + opened.id());
@@ -32,7 +32,7 @@ ledger::Party buyer_with(OpenedSale& opened, sale::Paddle paddle) {
 }
 
 ledger::Party consignor_named(Context& context, OpenedSale& opened, const std::string& name) {
-  const auto lots = need(opened.calls.catalogue());
+  const auto lots = need(opened.sale.catalogue());
   for (const std::string& wanted : {name, std::string(people::kPersonPrefix) + name})
     for (const sale::LotEntry& lot : lots)
       if (office::seller_key(lot.terms.seller) == office::seller_key(wanted))
@@ -40,7 +40,7 @@ ledger::Party consignor_named(Context& context, OpenedSale& opened, const std::s
   // The lots may name an ID that was merged.
   if (const auto id = std::max(people::id_in(name), people::id_in(std::string(people::kPersonPrefix) + name));
       id != 0) {
-    people::Person person = PeopleCalls(context.cluster()).find({id}).value_or(people::Person{id});
+    people::Person person = find_person(context.cluster(), {id}).value_or(people::Person{id});
     person.merged_ids.push_back(person.id);
     for (const sale::LotEntry& lot : lots)
       if (std::ranges::count(person.merged_ids, people::id_in(lot.terms.seller)) > 0)
@@ -59,7 +59,7 @@ WallTime typed_date(const TypedWords& typed, const ledger::Document& document) {
 
 void pass_latest_results(Context& context, const std::string& sale) {
   if (sale.empty()) return;
-  if (auto calls = SaleCalls::open(context.cluster(), sale)) std::ignore = calls->tell(sale::PassResults{});
+  if (auto remote = RemoteSale::open(context.cluster(), sale)) std::ignore = remote->call(sale::PassResults{});
 }
 
 SaleCommand& takes_payment(SaleCommand& command, const char* about_refund) {
@@ -75,7 +75,6 @@ SaleCommand& takes_payment(SaleCommand& command, const char* about_refund) {
 std::optional<ledger::Statement> record_typed_payment(Context& context, const TypedWords& typed,
                                                       const ledger::Document& document, bool allow_excess) {
   const auto method = std::ranges::find(ledger::kMethodNames, typed["--by"]) - ledger::kMethodNames.begin();
-  LedgerCalls calls(context.cluster());
   const bool is_payout = is_for_consignor(document.kind) && !typed.has("--refund");
   const ledger::RecordPayment payment{document.number,
                                       typed.amount("AMOUNT", document.currency),
@@ -89,8 +88,8 @@ std::optional<ledger::Statement> record_typed_payment(Context& context, const Ty
   check_for_repeat(context, typed, wire::encode_as<ledger::Command>(payment),
                    payment.amount == 0 || !payment.reference.empty());
   if (is_payout && !payment.force) pass_latest_results(context, document.sale);
-  need(calls.record(payment));
-  auto now = calls.statement(document.number);
+  need(context.cluster().call(payment, {Remedy::see_document, document.number}));
+  auto now = find_statement(context.cluster(), document.number);
   if (now) return std::move(*now);
   std::cerr << "gavel: the payment is recorded. See the balance with gavel ledger show " << document.number << '\n';
   return std::nullopt;
@@ -122,7 +121,7 @@ void warn_about_drafts(Context& context, const std::vector<ledger::Statement>& i
   if (!without_vat_id.empty())
     std::cerr << "gavel: an exempt intra-EU supply requires the buyer's VAT ID, which is missing for paddle "
               << without_vat_id << '\n';
-  if (const auto table = LedgerCalls(context.cluster()).tax_table(); table && table->example)
+  if (const auto table = context.cluster().call(ledger::AskTaxTable{}); table && table->table.example)
     std::cerr << "gavel: the tax table is an example. After your accountant has checked it, run gavel ledger tax set "
                  "--checked\n";
 }

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "client/cli/sale/command.hpp"
-#include "client/remote/ledger_calls.hpp"
+#include "client/remote/ledger_queries.hpp"
 
 namespace gavel::cli {
 

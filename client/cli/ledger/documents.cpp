@@ -25,7 +25,7 @@ void list_documents(Context& context, const TypedWords& typed) {
   filter.paddle = typed_paddle(typed, "--paddle");
   filter.person = typed.number("--person");
   Section section = sale_section("documents", kDocumentColumns, "no documents match");
-  for (const ledger::Statement& statement : need(LedgerCalls(context.cluster()).statements(filter)))
+  for (const ledger::Statement& statement : need(read_statements(context.cluster(), filter)))
     if (!typed.has("--open") || ledger::balance_of(statement) != 0)
       section.rows.push_back(office::document_row(statement));
   context.output().list(section);
@@ -55,23 +55,22 @@ void print_statement(Context& context, const ledger::Statement& statement) {
 }
 
 void show_document(Context& context, const TypedWords& typed) {
-  print_statement(context, need(LedgerCalls(context.cluster()).statement(typed["DOCUMENT"])));
+  print_statement(context, need(find_statement(context.cluster(), typed["DOCUMENT"])));
 }
 
 void credit_document(Context& context, const TypedWords& typed) {
-  LedgerCalls calls(context.cluster());
-  const ledger::Document original = need(calls.statement(typed["DOCUMENT"])).document;
+  const ledger::Document original = need(find_statement(context.cluster(), typed["DOCUMENT"])).document;
   const ledger::CorrectDocument correct{original.number, typed_list(typed, "LOT"),
                                         typed.amount("--amount", original.currency), typed["--reason"],
                                         typed[kIdempotencyKey]};
   if (typed.has("--amount") && correct.amount == 0) fail_with(Exit::usage, "--amount: the amount must be above 0");
   check_for_repeat(context, typed, wire::encode_as<ledger::OfficeCommand>(correct), correct.amount == 0);
-  const std::string number = need(calls.tell(correct)).document;
+  const std::string number = need(context.cluster().call(correct, {Remedy::see_document, original.number})).document;
   store_issued_files(context, original.sale);
-  print_statement(context, need(calls.statement(number)));
+  print_statement(context, need(find_statement(context.cluster(), number)));
   if (original.sale.empty() && is_for_consignor(original.kind))
     std::cerr << "gavel: the next gavel ledger settle --shop issues the cancelled lines again\n";
-  else if (original.sale.empty() && ledger::balance_of(need(calls.statement(original.number))) < 0)
+  else if (original.sale.empty() && ledger::balance_of(need(find_statement(context.cluster(), original.number))) < 0)
     std::cerr << "gavel: to pay the buyer back, run gavel ledger card refund " << original.number << '\n';
   else if (!original.sale.empty() && correct.amount == 0)
     std::cerr << "gavel: the next " << (is_for_consignor(original.kind) ? "gavel ledger settle " : "gavel sale bill ")
@@ -80,15 +79,14 @@ void credit_document(Context& context, const TypedWords& typed) {
 }
 
 void write_off_balance(Context& context, const TypedWords& typed) {
-  LedgerCalls calls(context.cluster());
-  const ledger::Document document = need(calls.statement(typed["DOCUMENT"])).document;
+  const ledger::Document document = need(find_statement(context.cluster(), typed["DOCUMENT"])).document;
   const ledger::WriteOff command{document.number,        typed.amount("AMOUNT", document.currency),
                                  typed["--reason"],      typed.has("--undo"),
                                  typed[kIdempotencyKey], typed_date(typed, document)};
   if (typed.has("AMOUNT") && command.amount == 0) fail_with(Exit::usage, "the amount must be above 0");
   check_for_repeat(context, typed, wire::encode_as<ledger::Command>(command), command.amount == 0);
-  need(calls.record(command));
-  const Row row = office::document_row(need(calls.statement(document.number)));
+  need(context.cluster().call(command, {Remedy::see_document, document.number}));
+  const Row row = office::document_row(need(find_statement(context.cluster(), document.number)));
   context.output().record(row, cell(row["type"]) + " " + document.number + ": " + cell(row["written_off"]) +
                                    " is written off; the balance is " + cell(row["open"]));
 }
@@ -97,7 +95,7 @@ void show_summary(Context& context, const TypedWords& typed) {
   Section section =
       sale_section("summary", "invoiced settled unsettled income tax royalties buyers_owe to_pay_out written_off",
                    "there are no documents yet");
-  const auto statements = need(LedgerCalls(context.cluster()).statements(typed_scope(context, typed)));
+  const auto statements = need(read_statements(context.cluster(), typed_scope(context, typed)));
   for (const ledger::Summary& summary : ledger::summaries_of(statements))
     section.rows.push_back(office::summary_row(summary));
   context.output().list(section);

@@ -6,7 +6,7 @@
 #include "client/cli/sale/rows.hpp"
 #include "client/office/books/ledger_rows.hpp"
 #include "client/office/import/cell_values.hpp"
-#include "client/remote/party_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 #include "common/ledger/standing_lines.hpp"
 #include "common/sale/parties.hpp"
 
@@ -16,7 +16,7 @@ namespace {
 /// The key keeps an entry with its consignor, even if a restore gives the name to someone else.
 ledger::Party consignor_with_key(Context& context, OpenedSale& opened, const std::string& name) {
   ledger::Party party = consignor_named(context, opened, name);
-  const sale::Roster roster(need(parties_in(context.cluster(), opened.calls)));
+  const sale::Roster roster(need(opened.sale.parties()));
   if (const SaleParty* seller = roster.seller(party.account)) party.key = seller->key;
   return party;
 }
@@ -26,7 +26,7 @@ void set_buyer(Context& context, const TypedWords& typed) {
   const sale::Paddle paddle = typed_paddle(typed, "PADDLE");
   const std::string status = typed["--tax-status"] == "none" ? "" : typed["--tax-status"];
   const ledger::Agreement agreement{opened.id(), paddle, buyer_with(opened, paddle), status};
-  need(LedgerCalls(context.cluster()).tell(ledger::PutAgreement{agreement}));
+  need(context.cluster().call(ledger::PutAgreement{agreement}));
   context.output().record(office::agreement_row(agreement, opened.currency()),
                           "paddle " + std::to_string(paddle) +
                               (status.empty() ? " has no tax status" : " has the tax status " + status) +
@@ -38,7 +38,7 @@ void set_consignor(Context& context, const TypedWords& typed) {
   ledger::Agreement agreement{.sale = opened.id(), .party = consignor_with_key(context, opened, typed["NAME"])};
   if (typed["--commission"] != "none")
     agreement.commission = typed_right("--commission", office::parse_bands(typed["--commission"], opened.currency()));
-  need(LedgerCalls(context.cluster()).tell(ledger::PutAgreement{agreement}));
+  need(context.cluster().call(ledger::PutAgreement{agreement}));
   const Row row = office::agreement_row(agreement, opened.currency());
   context.output().record(row, harmless(agreement.party.account) +
                                    (agreement.commission ? " pays a commission of " + cell(row["commission"])
@@ -50,7 +50,7 @@ void list_agreements(Context& context, const TypedWords& typed) {
   const auto opened = open_sale(context, typed["SALE"]);
   Section section = sale_section("agreements", "paddle name tax_status commission",
                                  "all buyers and consignors have the sale's terms");
-  for (const auto& one : need(LedgerCalls(context.cluster()).entries(opened.id())).agreements)
+  for (const auto& one : need(read_entries(context.cluster(), opened.id())).agreements)
     section.rows.push_back(office::agreement_row(one, opened.currency()));
   context.output().list(section);
 }
@@ -71,7 +71,7 @@ void add_extra(Context& context, const TypedWords& typed) {
       .treatment = typed["--tax-treatment"]};
   const ledger::AddExtra add{extra, typed[kIdempotencyKey]};
   check_for_repeat(context, typed, wire::encode_as<ledger::OfficeCommand>(add));
-  extra.id = need(LedgerCalls(context.cluster()).tell(add)).extra;
+  extra.id = need(context.cluster().call(add, {Remedy::see_extras, opened.id()})).extra;
   context.output().record(office::extra_row(extra, opened.currency()),
                           "added extra line " + std::to_string(extra.id) + ": " + typed["TYPE"] + " of " +
                               opened.money(extra.amount) + " on the next " +
@@ -81,8 +81,7 @@ void add_extra(Context& context, const TypedWords& typed) {
 
 void list_extras(Context& context, const TypedWords& typed) {
   const auto opened = open_sale(context, typed["SALE"]);
-  LedgerCalls calls(context.cluster());
-  const auto statements = need(calls.statements({.sale = opened.id()}));
+  const auto statements = need(read_statements(context.cluster(), {.sale = opened.id()}));
   auto standing = ledger::standing_lines(statements, ledger::DocumentKind::invoice);
   standing.merge(ledger::standing_lines(statements, ledger::DocumentKind::settlement));
   // A discount on lots has a line for each lot. The first document that has one granted it.
@@ -91,7 +90,7 @@ void list_extras(Context& context, const TypedWords& typed) {
       if (ledger::is_reduction(line)) standing.insert({{line.kind, "", line.extra}, {&one, &line}});
   Section section =
       sale_section("extras", "id type paddle consignor text amount treatment document", "there are no extra lines");
-  for (const ledger::Extra& extra : need(calls.entries(opened.id())).extras) {
+  for (const ledger::Extra& extra : need(read_entries(context.cluster(), opened.id())).extras) {
     const auto billed = standing.find({extra.kind, "", extra.id});
     section.rows.push_back(office::extra_row(extra, opened.currency()));
     section.rows.back()["document"] = billed == standing.end() ? Row() : Row(billed->second.statement->document.number);
@@ -102,7 +101,7 @@ void list_extras(Context& context, const TypedWords& typed) {
 void remove_extra(Context& context, const TypedWords& typed) {
   const auto opened = open_sale(context, typed["SALE"]);
   const std::uint64_t id = typed.number("ID");
-  need(LedgerCalls(context.cluster()).tell(ledger::RemoveExtra{opened.id(), id}));
+  need(context.cluster().call(ledger::RemoveExtra{opened.id(), id}));
   context.output().record(
       SaleRow().text("sale", opened.id()).count("id", id).row,
       "removed extra line " + std::to_string(id) + ". If it is on a document, bill or settle again to correct that");

@@ -11,11 +11,11 @@ namespace {
 /// Works for an archived sale too, because lots can wait longer than a sale stays open.
 template <class Filter>
 void print_pickups(Context& context, const std::string& sale, const char* if_empty, Filter is_listed) {
-  LedgerCalls calls(context.cluster());
-  const auto statements = need(calls.statements({.sale = sale}));
+  const auto statements = need(read_statements(context.cluster(), {.sale = sale}));
   if (statements.empty()) open_sale(context, sale);
   Section section = sale_section("lots", "paddle name lot title invoice open state note", if_empty);
-  for (const ledger::PickupRow& row : ledger::pickup_list(statements, need(calls.entries(sale)).deliveries))
+  for (const ledger::PickupRow& row :
+       ledger::pickup_list(statements, need(read_entries(context.cluster(), sale)).deliveries))
     if (is_listed(row)) section.rows.push_back(office::pickup_row(row, statements.front().document.currency));
   context.output().list(section);
 }
@@ -39,7 +39,7 @@ void mark_lots(Context& context, const TypedWords& typed) {
                               typed.has("--unpaid"),
                               typed.has("--force")};
   if (!mark.force && !typed.has("--undo")) pass_latest_results(context, mark.sale);
-  const auto marked = need(LedgerCalls(context.cluster()).tell(mark)).lots;
+  const auto marked = need(context.cluster().call(mark)).lots;
   print_pickups(context, mark.sale, "",
                 [&](const ledger::PickupRow& row) { return std::ranges::count(marked, row.lot) > 0; });
 }

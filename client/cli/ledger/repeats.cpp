@@ -4,7 +4,7 @@
 
 #include "client/cli/terminal/question.hpp"
 #include "client/print/times.hpp"
-#include "client/remote/ledger_calls.hpp"
+#include "client/remote/ledger_queries.hpp"
 
 namespace gavel::cli {
 
@@ -14,7 +14,7 @@ SaleCommand& takes_idempotency_key(SaleCommand& command) {
 
 void check_for_repeat(Context& context, const TypedWords& typed, const Bytes& command, bool is_self_checking) {
   if (is_self_checking && !typed.has(kIdempotencyKey)) return;
-  const WallTime booked = need(LedgerCalls(context.cluster()).last_booked(command));
+  const WallTime booked = need(empty_before_upgrade(context.cluster().call(ledger::AskLastBooked{command}))).time;
   if (booked == WallTime{}) return;
   const std::string earlier = "an identical command was booked at " + moment(booked);
   if (typed.has(kIdempotencyKey))

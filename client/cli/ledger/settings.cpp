@@ -15,13 +15,12 @@ namespace {
 /// Applies `edit` to the current settings, and stores them if it changed them.
 template <class Edit>
 ledger::Settings edit_settings(Context& context, Edit edit) {
-  LedgerCalls calls(context.cluster());
-  const ledger::Settings before = need(calls.settings());
+  const ledger::Settings before = need(context.cluster().call(ledger::AskSettings{})).settings;
   ledger::Settings after = before;
   edit(after);
   if (after == before) return after;
   typed_right({}, ledger::check_settings(after));
-  need(calls.tell(ledger::PutSettings{after}));
+  need(context.cluster().call(ledger::PutSettings{after}));
   return after;
 }
 
@@ -108,7 +107,7 @@ void edit_table(Context& context, Edit edit) {
 }
 
 void show_tax(Context& context, const TypedWords& /*typed*/) {
-  print_table(context, need(LedgerCalls(context.cluster()).tax_table()));
+  print_table(context, need(context.cluster().call(ledger::AskTaxTable{})).table);
 }
 
 void use_example(Context& context, const TypedWords& typed) {

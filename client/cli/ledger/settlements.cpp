@@ -7,7 +7,7 @@
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/sale/step_line.hpp"
 #include "client/office/books/ledger_rows.hpp"
-#include "client/remote/party_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 #include "client/staff/billing.hpp"
 #include "client/staff/shop_settlements.hpp"
 #include "common/ledger/totals.hpp"
@@ -40,20 +40,20 @@ void print_settlements(Context& context, const std::vector<ledger::Statement>& s
 void settle_sale(Context& context, const TypedWords& typed) {
   if (typed.has("--shop")) {
     if (typed.has("--net")) fail_with(Exit::usage, "--net applies to a sale's invoices, so omit it with --shop");
-    if (typed.has("SALE")) need(SaleCalls::open(context.cluster(), typed["SALE"]));
+    if (typed.has("SALE")) need(RemoteSale::open(context.cluster(), typed["SALE"]));
     return print_settlements(context, settle_in_shop(context, typed, {typed["SALE"], typed["--consignor"]}),
                              "List the shop's sales with gavel ledger shop");
   }
   if (!typed.has("SALE")) fail_with(Exit::usage, "SALE is required, unless you settle the shop with --shop");
   auto opened = open_sale(context, typed["SALE"]);
-  for (const SaleParty& party : need(parties_in(context.cluster(), opened.calls)))
+  for (const SaleParty& party : need(opened.sale.parties()))
     if (party.paddle == 0 && party.unconfirmed)
       std::cerr << "gavel: the seller " << harmless(party.name)
                 << " counts as a typed name until you confirm its account. See gavel person review " << opened.id()
                 << '\n';
   staff::SettleRequest request{{}, typed.has("--paid-only"), typed.has("--net"), typed.has("--preview")};
   if (typed.has("--consignor")) request.consignor = consignor_named(context, opened, typed["--consignor"]).account;
-  const auto [statements, netted] = need(staff::settle_sale(context.cluster(), opened.calls, request, step_line()));
+  const auto [statements, netted] = need(staff::settle_sale(context.cluster(), opened.sale, request, step_line()));
   // The shop's settlements belong to no sale.
   for (const std::string& id : {opened.id(), std::string()})
     if (!request.preview && std::ranges::any_of(statements, [&id](const auto& one) { return one.document.sale == id; }))
@@ -61,7 +61,7 @@ void settle_sale(Context& context, const TypedWords& typed) {
   for (const auto& [invoice, amount] : netted)
     std::cerr << "gavel: netted " << opened.money(amount) << " against invoice " << harmless(invoice) << '\n';
   print_settlements(context, statements, "A lot is settled only after gavel sale bill has invoiced it");
-  for (const sale::LotEntry& lot : need(opened.calls.catalogue()))
+  for (const sale::LotEntry& lot : need(opened.sale.catalogue()))
     if (request.consignor.empty() && lot.view.state == sale::State::sold && lot.terms.seller.empty() &&
         lot.terms.billing.ownership == sale::Ownership::consigned) {
       std::cerr << "gavel: sold lots without a seller, such as lot " << lot.terms.number
@@ -71,7 +71,7 @@ void settle_sale(Context& context, const TypedWords& typed) {
 }
 
 void record_payout(Context& context, const TypedWords& typed) {
-  const ledger::Document document = need(LedgerCalls(context.cluster()).statement(typed["SETTLEMENT"])).document;
+  const ledger::Document document = need(find_statement(context.cluster(), typed["SETTLEMENT"])).document;
   if (!is_for_consignor(document.kind))
     fail_with(Exit::rejected, document.number + " is not a settlement. Record a buyer's payment with gavel sale paid");
   const auto now = record_typed_payment(context, typed, document, false);

@@ -4,7 +4,7 @@
 
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/rows.hpp"
-#include "client/remote/shop_calls.hpp"
+#include "client/remote/shop_purchases.hpp"
 #include "client/staff/shop_settlements.hpp"
 #include "common/ledger/totals.hpp"
 
@@ -15,7 +15,7 @@ Section earlier_shop_sales(Context& context, const staff::ShopProceeds& booked) 
   std::set<std::uint64_t> known;
   for (const consigned::ShopProceeds& one : booked) known.insert(one.purchase);
   Section section = sale_section("sales", "purchase time item title seller total", "there are no such sales");
-  for (const shop::Purchase& purchase : need(ShopCalls(context.cluster()).sales_for_others())) {
+  for (const shop::Purchase& purchase : need(read_purchases(context.cluster(), products::AskSalesForOthers{}))) {
     if (known.contains(purchase.number)) continue;
     for (const shop::Line& line : purchase.lines)
       section.rows.push_back(SaleRow(line.price.currency)

@@ -88,10 +88,10 @@ class Bidder {
 void bid_in_sale(const Settings& settings, const BiddersOptions& options, std::size_t index) {
   Cluster cluster = need(Cluster::at(settings));
   const LotAddress address(options.auction);
-  auto calls = need(SaleCalls::open(cluster, address.sale));
-  need(calls.tell(sale::Enrol{settings.as, need(calls.view()).revision}));
-  auto lots = address.lot.empty() ? need(calls.lots())
-                                  : std::vector{need(calls.ask<sale::Story>(sale::AskStory{address.lot})).lot};
+  auto remote = need(RemoteSale::open(cluster, address.sale));
+  need(remote.call(sale::Enrol{settings.as, need(remote.view()).revision}));
+  auto lots =
+      address.lot.empty() ? need(remote.lots()) : std::vector{need(remote.call(sale::AskStory{address.lot})).lot};
   Random random(options.seed * 1000 + index);
   for (const TimePoint end = bus::steady_now() + *parse_duration(options.duration);
        bus::steady_now() < end && !lots.empty() && !interrupted();) {
@@ -100,10 +100,10 @@ void bid_in_sale(const Settings& settings, const BiddersOptions& options, std::s
     const sale::Amount more = random.between(0, lot->view.enough / currency.scale() / 2 + 1) * currency.scale();
     const sale::Bid bid{lot->terms.number, settings.as, {lot->view.enough + more, currency}, random.chance(0.3)};
     const TimePoint sent = bus::steady_now();
-    const auto reply = calls.bid(bid);
-    const std::string verdict(reply ? words_for(reply->verdict) : client::print(calls.outcome().kind));
+    const auto reply = remote.call(bid);
+    const std::string verdict(reply ? words_for(reply->verdict) : client::print(remote.outcome().kind));
     Row line = SaleRow(currency)
-                   .text("sale", calls.id())
+                   .text("sale", remote.id())
                    .text("lot", bid.lot)
                    .text("bidder", bid.bidder)
                    .money("amount", bid.amount.minor)
@@ -112,7 +112,7 @@ void bid_in_sale(const Settings& settings, const BiddersOptions& options, std::s
                    .flag("acknowledged", static_cast<bool>(reply))
                    .number("ordinal", reply ? reply->ordinal : 0)
                    .row;
-    line.update(audit_row(calls.outcome(), sent, bus::steady_now()));
+    line.update(audit_row(remote.outcome(), sent, bus::steady_now()));
     print_line(settings.format == Format::table
                    ? joined({bid.bidder, "lot", bid.lot, format(bid.amount) + ":", verdict}, " ")
                    : on_one_line(line));

@@ -6,7 +6,7 @@
 
 #include "client/cli/commands.hpp"
 #include "client/cli/load/load_users.hpp"
-#include "client/remote/like_calls.hpp"
+#include "client/remote/like_counts.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli {

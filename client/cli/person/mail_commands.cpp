@@ -4,19 +4,18 @@
 
 #include "client/cli/commands.hpp"
 #include "client/print/times.hpp"
-#include "client/remote/mail_calls.hpp"
+#include "client/remote/people_queries.hpp"
 #include "common/wire/people/notices.hpp"
 
 namespace gavel::cli {
 namespace {
 
-std::optional<MailCalls> mail_queue(Context& context) { return need(MailCalls::find(context.cluster())); }
+bool has_mail_queue(Context& context) { return need(find_mail_queue(context.cluster())).has_value(); }
 
 Row time_or_null(WallTime time) { return time == WallTime{} ? Row() : Row(iso(time)); }
 
 void show_mail_status(Context& context) {
-  auto queue = mail_queue(context);
-  const auto status = queue ? need(queue->ask<mail::MailStatus>(mail::AskMailStatus{})) : mail::MailStatus{};
+  const auto status = need(context.cluster().call(mail::AskMailStatus{}));
   std::string text = std::to_string(status.waiting) + " waiting, " + std::to_string(status.failed) + " failed, " +
                      std::to_string(status.sent) + " sent, " + std::to_string(status.obsolete) + " no longer needed";
   if (status.waiting != 0) {
@@ -26,7 +25,7 @@ void show_mail_status(Context& context) {
   }
   // A cluster that is not upgraded does not know the question, and never pauses.
   mail::MailPause pause;
-  if (queue && status.waiting != 0) pause = queue->ask<mail::MailPause>(mail::AskMailPause{}).value_or(pause);
+  if (status.waiting != 0) pause = context.cluster().call(mail::AskMailPause{}).value_or(pause);
   if (pause.paused)
     text += "\npaused since " + moment(pause.since) + ": " + harmless(pause.reason) + "\nthe next attempt is at " +
             moment(pause.next_attempt);
@@ -43,8 +42,7 @@ void show_mail_status(Context& context) {
 }
 
 void list_mail(Context& context, bool only_failed, std::uint32_t limit) {
-  auto queue = mail_queue(context);
-  const auto page = queue ? need(queue->jobs(only_failed, limit)) : mail::MailJobs{};
+  const auto page = need(read_mail_jobs(context.cluster(), only_failed, limit));
   Section section{"messages",
                   {{"id", "ID"},
                    {"kind", "KIND"},
@@ -85,9 +83,9 @@ std::uint64_t mail_job_named(const std::string& typed, const std::string& many) 
 
 template <class Command>
 void change_mail(Context& context, std::uint64_t job, const char* key, const char* result) {
-  auto queue = mail_queue(context);
-  if (!queue && job != 0) fail_with(Exit::not_found, "the mail queue is empty");
-  const std::uint64_t jobs = queue ? need(queue->tell<mail::MailDone>(Command{job})).jobs : 0;
+  const bool has_queue = has_mail_queue(context);
+  if (!has_queue && job != 0) fail_with(Exit::not_found, "the mail queue is empty");
+  const std::uint64_t jobs = has_queue ? need(context.cluster().call(Command{job})).jobs : 0;
   context.output().record({{key, jobs}}, plural(jobs, "message") + result);
 }
 
@@ -102,15 +100,14 @@ std::vector<mail::Kind> mail_kinds_named(const args::Words& words) {
 }
 
 void choose_mail(Context& context, const args::Words& on, const args::Words& off) {
-  auto queue = mail_queue(context);
-  if (!queue) fail_with(Exit::not_found, "the account has no contact details; add an e-mail address first");
+  if (!has_mail_queue(context))
+    fail_with(Exit::not_found, "the account has no contact details; add an e-mail address first");
   mail::SetMailPreferences set{context.settings.account, mail_kinds_named(on), mail_kinds_named(off)};
   // With "--off all --on won", the named kind is the exception.
   if (std::ranges::count(off, "all") != 0)
     std::erase_if(set.off, [&set](mail::Kind kind) { return std::ranges::count(set.on, kind) != 0; });
-  const auto now =
-      need(on.empty() && off.empty() ? queue->ask<mail::MailPreferences>(mail::AskMailPreferences{set.account})
-                                     : queue->tell<mail::MailPreferences>(set));
+  const auto now = need(on.empty() && off.empty() ? context.cluster().call(mail::AskMailPreferences{set.account})
+                                                  : context.cluster().call(set));
   Section section{"settings",
                   {{"kind", "KIND"}, {"sent", "SENT", [](const Row& sent) { return sent == true ? "yes" : "no"; }}},
                   {},

@@ -3,41 +3,42 @@
 #include "client/cli/shop/shopping.hpp"
 #include "client/cli/terminal/question.hpp"
 #include "client/office/people/person_json.hpp"
-#include "client/remote/sign_in_calls.hpp"
+#include "client/remote/people_queries.hpp"
+#include "client/remote/sign_in.hpp"
 #include "common/text/person_details.hpp"
 
 namespace gavel::cli {
 namespace {
 
 /// Without a login, this fails with the advice to log in.
-PeopleCalls logged_in_calls(Context& context) {
+Cluster& logged_in(Context& context) {
   Shopping(context).by();
-  return PeopleCalls(context.cluster());
+  return context.cluster();
 }
 
 void own_details(Context& context, const TypedWords& typed) {
-  PeopleCalls calls = logged_in_calls(context);
-  people::Person person = need(calls.own());
+  Cluster& cluster = logged_in(context);
+  people::Person person = need(own_person(cluster));
   people::Put put{.details = person.details};
   if (read_details(typed, false, put)) {
-    need(calls.tell(people::PutOwnDetails{{}, put.details}));
+    need(cluster.call(people::PutOwnDetails{{}, put.details}));
     if (!put.details.email.empty() && people::email_key(put.details.email) != people::email_key(person.details.email))
       std::cerr << "gavel: to verify the address, follow the link that is being sent to it\n";
-    person = need(calls.own());
+    person = need(own_person(cluster));
   }
-  show_person(context, person, need(SignInCalls(context.cluster()).new_address()));
+  show_person(context, person, need(empty_before_upgrade(context.cluster().call(people::AskAddressChange{}))).email);
 }
 
 void export_own(Context& context, const TypedWords& typed) {
-  export_person(context, need(logged_in_calls(context).own(true)), true, typed["FILE"]);
+  export_person(context, need(own_person(logged_in(context), true)), true, typed["FILE"]);
 }
 
 void delete_own(Context& context, const TypedWords& typed) {
-  PeopleCalls calls = logged_in_calls(context);
+  Cluster& cluster = logged_in(context);
   const bool cancels = typed.has("--cancel");
-  const std::string account = need(calls.own()).account;
+  const std::string account = need(own_person(cluster)).account;
   if (!cancels) confirm(context, "delete the account " + harmless(account) + " and your personal details permanently?");
-  need(calls.tell(people::DeleteOwnAccount{{}, cancels}));
+  need(cluster.call(people::DeleteOwnAccount{{}, cancels}));
   context.output().record({{"account", account}, {"state", cancels ? "active" : "deleting"}},
                           cancels ? "your account will not be deleted"
                                   : "your account will be deleted as soon as you have no open bids and no unpaid "

@@ -2,6 +2,7 @@
 #include "client/cli/person/person_commands.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
+#include "client/remote/people_queries.hpp"
 #include "client/staff/parties.hpp"
 #include "common/text/text.hpp"
 
@@ -11,7 +12,7 @@ namespace {
 void match_sellers(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   office::SalePeople known = need(staff::read_people(context.cluster()));
-  need(staff::read_parties(context.cluster(), opened.calls, known));
+  need(staff::read_parties(context.cluster(), opened.sale, known));
   const std::vector<office::SellerMatch> matches = office::match_sellers(known);
   Section section = sale_section("sellers", "seller lots person name what", "every seller is already a person");
   std::size_t matched = 0;
@@ -32,7 +33,7 @@ void match_sellers(Context& context, const TypedWords& typed) {
     fail_with(Exit::rejected, "no lot was changed");
   {
     ProgressLine progress("matching");
-    need(staff::link_sellers(context.cluster(), opened.calls, matches,
+    need(staff::link_sellers(opened.sale, matches,
                              [&progress](std::size_t done, std::size_t all) { progress.show(done, all); }));
   }
   context.output().text("changed the seller of " + lots);
@@ -43,22 +44,20 @@ std::vector<directory::Sale> sales_to_review(Context& context, const TypedWords&
   std::vector<directory::Sale> sales = need(context.cluster().sales());
   if (!typed.has("SALE")) return sales;
   std::erase_if(sales, [&typed](const directory::Sale& one) { return one.id != typed["SALE"]; });
-  if (sales.empty()) sales.push_back(open_sale(context, typed["SALE"]).calls.listed());
+  if (sales.empty()) sales.push_back(open_sale(context, typed["SALE"]).sale.listed());
   return sales;
 }
 
 void review_parties(Context& context, const TypedWords& typed) {
   const std::vector<directory::Sale> sales = sales_to_review(context, typed);
-  if (!has(context.cluster().connection().client().level(), Feature::party_ids))
-    fail_with(Exit::rejected,
-              "cannot review bidders and sellers: this needs feature level 4. Finish the upgrade first");
+  need(context.cluster().require_level(level_of(Feature::party_ids)));
   office::SalePeople known = need(staff::read_people(context.cluster()));
   Section section = sale_section("findings", "sale paddle name finding what", "no bidder or seller needs a review");
   {
     ProgressLine progress("reviewing");
     for (std::size_t i = 0; i < sales.size(); ++i) {
-      SaleCalls calls(context.cluster(), sales[i]);
-      need(staff::read_parties(context.cluster(), calls, known));
+      RemoteSale remote(context.cluster(), sales[i]);
+      need(staff::read_parties(context.cluster(), remote, known));
       for (const office::PartyFinding& one : office::review_parties(known))
         section.rows.push_back(SaleRow()
                                    .text("sale", sales[i].id)
@@ -81,25 +80,25 @@ void confirm_party(Context& context, const TypedWords& typed) {
                          true) != 1)
     fail_with(Exit::usage, "give exactly one of --person, --account and --no-account");
   sale::ConfirmParty request{typed_paddle(typed), typed["--seller"], 0, typed["--account"]};
-  SaleCalls calls(context.cluster(), sales_to_review(context, typed).front());
+  RemoteSale remote(context.cluster(), sales_to_review(context, typed).front());
   std::string who = request.account.empty() ? "a name without an account" : "the account " + harmless(request.account);
   if (!request.account.empty()) require_account(context, request.account);
   if (typed.has("--person")) {
-    const people::Person person = need(PeopleCalls(context.cluster()).find(person_named(typed["--person"])));
+    const people::Person person = need(find_person(context.cluster(), person_named(typed["--person"])));
     request.person = person.id;
     who = describe_person(person);
   }
-  need(staff::confirm_party(context.cluster(), calls, request));
+  need(staff::confirm_party(context.cluster(), remote, request));
   context.output().record(
       SaleRow()
-          .text("sale", calls.id())
+          .text("sale", remote.id())
           .number("paddle", request.paddle)
           .text("seller", request.seller)
           .number("person", request.person)
           .text("account", request.account)
           .row,
       (request.paddle != 0 ? "paddle " + std::to_string(request.paddle) : "the seller " + harmless(request.seller)) +
-          " in " + calls.id() + " is " + who);
+          " in " + remote.id() + " is " + who);
 }
 
 }  // namespace

@@ -7,7 +7,8 @@
 #include "client/office/people/person_json.hpp"
 #include "client/office/people/person_search.hpp"
 #include "client/office/people/tax_warnings.hpp"
-#include "client/remote/shop_calls.hpp"
+#include "client/remote/account_queries.hpp"
+#include "client/remote/people_queries.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/ledger/person_ref.hpp"
@@ -16,13 +17,12 @@ namespace gavel::cli {
 namespace {
 
 people::Person typed_person(Context& context, const TypedWords& typed, const char* argument = "PERSON") {
-  return need(PeopleCalls(context.cluster()).find(person_named(typed[argument])));
+  return need(find_person(context.cluster(), person_named(typed[argument])));
 }
 
 /// Sends a command about one person, and prints the record as JSON, or the sentence with the person in place of {}.
-people::Person change_person(Context& context, wire::MessageRef<people::Command> command, std::string sentence) {
-  PeopleCalls calls(context.cluster());
-  people::Person person = need(calls.find({need(calls.tell(command)).ids.at(0)}));
+people::Person change_person(Context& context, RequestFor<people::Saved> command, std::string sentence) {
+  people::Person person = need(find_person(context.cluster(), {need(context.cluster().call(command)).ids.at(0)}));
   context.output().record(office::person_json(person),
                           sentence.replace(sentence.find("{}"), 2, describe_person(person)));
   return person;
@@ -51,9 +51,9 @@ void add_person(Context& context, const TypedWords& typed) {
   if (typed.has("--sale"))
     need(registrar.emplace(registrar_for(context, opened.emplace(open_sale(context, typed["--sale"]))))
              .check_free(paddle));
-  PeopleCalls calls(context.cluster());
-  const auto others = need(calls.all());
-  const people::Person person = need(calls.find({need(calls.tell(people::PutPeople{{put}})).ids.at(0)}));
+  const auto others = need(all_people(context.cluster()));
+  const people::Person person =
+      need(find_person(context.cluster(), {need(context.cluster().call(people::PutPeople{{put}})).ids.at(0)}));
   warn_of_duplicates(person, others);
   Row row = office::person_json(person);
   std::string sentence = "added " + describe_person(person);
@@ -103,21 +103,20 @@ void list_people(Context& context, const TypedWords& typed) {
     if (wanted && has_invalid_tax) with_invalid_tax.push_back(person);
     return wanted;
   };
-  PeopleCalls calls(context.cluster());
   if (typed.has("--sale")) {
     std::vector<sale::BidderEntry> bidders;
-    need(open_sale(context, typed["--sale"]).calls.more_bidders(bidders));
+    need(open_sale(context, typed["--sale"]).sale.more_bidders(bidders));
     std::erase_if(bidders, [](const sale::BidderEntry& entry) { return entry.name.empty(); });
     std::vector<people::PersonRef> refs;
     for (const sale::BidderEntry& entry : bidders)
       refs.push_back(ledger::person_ref({.person = entry.person, .account = entry.name, .key = entry.party}));
-    auto found = need(calls.listed(refs));
+    auto found = need(find_people(context.cluster(), refs));
     for (std::size_t i = 0; i < bidders.size(); ++i) {
       if (found[i].id == 0) found[i].details.name = bidders[i].name;
       if (list(found[i])) section.rows.back()["paddle"] = bidders[i].paddle;
     }
   } else {
-    std::ranges::for_each(need(calls.all()), list);
+    std::ranges::for_each(need(all_people(context.cluster())), list);
   }
   context.output().list(section);
   for (const std::string& warning : office::tax_warnings(with_invalid_tax))
@@ -125,7 +124,7 @@ void list_people(Context& context, const TypedWords& typed) {
 }
 
 void list_duplicates(Context& context, const TypedWords& /*typed*/) {
-  const auto everyone = need(PeopleCalls(context.cluster()).all());
+  const auto everyone = need(all_people(context.cluster()));
   Section section = sale_section("duplicates", "id name other_id other_name reason", "no likely duplicates");
   for (const office::DuplicatePair& pair : office::likely_duplicates(everyone))
     section.rows.push_back(SaleRow()
@@ -170,7 +169,7 @@ void delete_person(Context& context, const TypedWords& typed) {
     change_person(context, people::DeletePerson{ref, true}, "{} will not be deleted");
     return;
   }
-  const auto person = PeopleCalls(context.cluster()).find(ref);
+  const auto person = find_person(context.cluster(), ref);
   const bool only_account = !person && person.error().kind == ErrorKind::not_found && ref.id == 0;
   if (only_account) require_account(context, ref.name);
   confirm(context, "delete " + (only_account ? harmless(ref.name) : describe_person(need(person))) +
@@ -185,7 +184,14 @@ void show_requirements(Context& context, const TypedWords& typed) {
     return typed.has(option) ? std::optional(typed[option] == "required") : std::nullopt;
   };
   Cluster& cluster = context.cluster();
-  const auto rules = need(PeopleCalls(cluster).rules({choice("--email"), choice("--address")}));
+  const customers::SetRegistrationRules change{choice("--email"), choice("--address")};
+  customers::RegistrationRules rules;
+  if (change.email_required || change.address_required) {
+    need(open_people(cluster));
+    rules = need(cluster.call(change));
+  } else if (need(cluster.standing(std::string(people::kGroupName)))) {
+    rules = need(cluster.call(customers::AskRegistrationRules{}));
+  }
   const auto settings =
       need(typed.has("--approval") ? cluster.set(directory::SetHouseRules{.bidders_approved = choice("--approval")})
                                    : cluster.house_rules());
@@ -204,7 +210,7 @@ SaleCommand of_person(SaleCommand command) { return command.needs("PERSON", "A p
 }  // namespace
 
 void require_account(Context& context, const std::string& name) {
-  const auto accounts = need(ShopCalls(context.cluster()).accounts());
+  const auto accounts = need(all_accounts(context.cluster()));
   if (std::ranges::count(accounts, name, &customers::Account::name) == 0)
     fail_with(Exit::not_found,
               "there is no account " + gavel::quoted(name) + ". To list them, run: gavel account list");

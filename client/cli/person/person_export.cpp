@@ -6,10 +6,12 @@
 #include "client/cli/shop/shopping.hpp"
 #include "client/office/books/ledger_rows.hpp"
 #include "client/office/people/person_json.hpp"
-#include "client/remote/ledger_calls.hpp"
-#include "client/remote/mail_calls.hpp"
+#include "client/remote/account_queries.hpp"
+#include "client/remote/ledger_queries.hpp"
+#include "client/remote/people_queries.hpp"
+#include "client/remote/shop_purchases.hpp"
 #include "client/remote/shop_rows.hpp"
-#include "client/remote/sign_in_calls.hpp"
+#include "client/remote/sign_in.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -18,7 +20,7 @@ namespace {
 std::vector<std::string> names_in_sale(OpenedSale& opened, const people::Person& person, bool own) {
   if (own) return {person.account};
   std::vector<sale::BidderEntry> bidders;
-  need(opened.calls.more_bidders(bidders));
+  need(opened.sale.more_bidders(bidders));
   std::vector<std::string> names;
   for (const sale::BidderEntry& entry : bidders)
     if (office::is_registration_of(person, entry)) names.push_back(entry.name);
@@ -32,7 +34,7 @@ void add_sales(Context& context, const people::Person& person, bool own, Row& da
     auto opened = open_sale(context, listed.id);
     std::set<sale::Paddle> paddles{0};
     for (const std::string& name : names_in_sale(opened, person, own)) {
-      const sale::Mine mine = need(opened.calls.mine(name));
+      const sale::Mine mine = need(opened.sale.mine(name));
       if (!paddles.insert(mine.paddle).second) continue;
       Row entry = SaleRow(opened.currency())
                       .text("sale", listed.id)
@@ -52,20 +54,6 @@ void add_sales(Context& context, const people::Person& person, bool own, Row& da
   }
 }
 
-std::vector<ledger::Statement> own_documents(Cluster& cluster) {
-  std::vector<ledger::Statement> all;
-  const auto open = need(cluster.standing(std::string(ledger::kGroupName)));
-  if (!open) return all;
-  ledger::AskOwnDocuments ask;
-  do {
-    const auto page = need(expect<ledger::Documents, ledger::Answer>(
-        cluster.connection().query(open->group, wire::encode_as<ledger::Question>(ask))));
-    for (const ledger::DocumentView& view : page.documents) all.push_back(view.statement);
-    ask.after = page.next;
-  } while (ask.after != 0);
-  return all;
-}
-
 std::vector<ledger::Statement> documents_of(Cluster& cluster, const people::Person& person) {
   std::vector<ledger::AskDocuments> filters{{.person = person.id}};
   for (const people::PersonId id : person.merged_ids) filters.push_back({.person = id});
@@ -79,7 +67,7 @@ std::vector<ledger::Statement> documents_of(Cluster& cluster, const people::Pers
     return key == PartyKey::of_account(person.account);
   };
   for (const ledger::AskDocuments& filter : filters)
-    for (ledger::Statement& statement : need(LedgerCalls(cluster).statements(filter)))
+    for (ledger::Statement& statement : need(read_statements(cluster, filter)))
       if ((filter.account.empty() || is_own(statement.document)) && numbers.insert(statement.document.number).second)
         all.push_back(std::move(statement));
   return all;
@@ -114,21 +102,19 @@ void add_account(Context& context, const people::Person& person, Row& data) {
   const shop::Caller& by = shopping.by();
   data["account"] = profile_row(need(own_session(cluster)).profile);
   for (const char* list : {"logins", "watchlist", "purchases"}) data[list] = Row::array();
-  for (const customers::Login& login : need(SignInCalls(cluster).logins(by)).logins)
+  for (const customers::Login& login : need(cluster.call(customers::AskLogins{by})).logins)
     data["logins"].push_back(SaleRow()
                                  .text("device", login.device)
                                  .text("address", login.address)
                                  .time("began", login.began)
                                  .time("last_used", login.last_used)
                                  .row);
-  const auto watched = need(expect<customers::Watchlist, customers::Answer>(
-      cluster.connection().query(need(cluster.open_standing("shop/customers")).group,
-                                 wire::encode_as<customers::Question>(customers::AskWatchlist{by}))));
+  const auto watched = need(cluster.call(customers::AskWatchlist{by}));
   for (const customers::WatchedLot& lot : watched.lots)
     data["watchlist"].push_back(SaleRow().text("sale", lot.sale).text("lot", lot.lot).time("added", lot.added).row);
   if (need(cluster.standing("shop/products"))) {
-    const auto purchases = need(shopping.calls().purchases(by));
-    auto deliveries = need(shopping.calls().deliveries(by, purchases));
+    const auto purchases = need(read_purchases(shopping.cluster(), products::AskPurchases{by, 0}));
+    auto deliveries = need(deliveries_of(shopping.cluster(), by, purchases));
     for (const shop::Purchase& purchase : purchases) {
       data["purchases"].push_back(row(purchase));
       data["purchases"].back().update(row(deliveries[purchase.number]));
@@ -136,10 +122,10 @@ void add_account(Context& context, const people::Person& person, Row& data) {
   }
   data["notifications"] = Row::object();
   if (person.id == 0) return;  // An account without details has nothing in the people group.
-  if (const std::string email = need(SignInCalls(cluster).new_address()); !email.empty())
+  if (const std::string email = need(empty_before_upgrade(cluster.call(people::AskAddressChange{}))).email;
+      !email.empty())
     data["person"]["new_email"] = email;
-  const auto choices = need(
-      MailCalls(cluster, need(PeopleCalls(cluster).group())).ask<mail::MailPreferences>(mail::AskMailPreferences{}));
+  const auto choices = need(cluster.call(mail::AskMailPreferences{}));
   for (const mail::Kind kind : choices.on) data["notifications"][std::string(words_for(kind))] = true;
   for (const mail::Kind kind : choices.off) data["notifications"][std::string(words_for(kind))] = false;
 }
@@ -150,7 +136,7 @@ void export_person(Context& context, const people::Person& person, bool own, con
   Row data = Row::object();
   data["person"] = office::person_json(person);
   add_sales(context, person, own, data);
-  add_documents(own ? own_documents(context.cluster()) : documents_of(context.cluster(), person), data);
+  add_documents(own ? need(own_statements(context.cluster())) : documents_of(context.cluster(), person), data);
   if (own) add_account(context, person, data);
   const std::string json = data.dump(2, ' ', false, Row::error_handler_t::replace) + '\n';
   if (file.empty()) {

@@ -11,6 +11,7 @@
 #include "client/office/import/questions.hpp"
 #include "client/office/people/person_columns.hpp"
 #include "client/office/people/person_json.hpp"
+#include "client/remote/people_queries.hpp"
 #include "client/staff/imports.hpp"
 
 namespace gavel::cli {
@@ -21,7 +22,7 @@ using office::Finding;
 /// At a terminal, asks the open questions, and plans again after every answer.
 office::PeoplePlan plan_people(Context& context, const TypedWords& typed, office::CatalogueFile file,
                                const std::vector<sale::BidderEntry>* bidders) {
-  const auto present = need(PeopleCalls(context.cluster()).all());
+  const auto present = need(all_people(context.cluster()));
   const auto compare = [&] {
     auto plan = office::compare_people(file, present, bidders);
     if (!plan)

@@ -14,7 +14,7 @@ people::PersonRef person_named(const std::string& typed);
 sale::Paddle typed_paddle(const TypedWords& typed);
 
 inline staff::Registrar registrar_for(Context& context, OpenedSale& opened) {
-  return need(staff::Registrar::open(context.cluster(), opened.calls));
+  return need(staff::Registrar::open(context.cluster(), opened.sale));
 }
 
 /// After a merge or a link, gives the person's paddle in each open sale their present ID and account.

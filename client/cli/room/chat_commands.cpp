@@ -5,7 +5,7 @@
 
 #include "client/cli/terminal/shell.hpp"
 #include "client/print/rows.hpp"
-#include "client/remote/room_calls.hpp"
+#include "client/remote/rooms.hpp"
 #include "common/base/nearest.hpp"
 
 namespace gavel::cli {

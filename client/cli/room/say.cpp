@@ -1,7 +1,7 @@
 // say, who, rooms: what is said and looked up in rooms by a program that does not stay.
 #include "client/cli/commands.hpp"
 #include "client/remote/chat_rows.hpp"
-#include "client/remote/room_calls.hpp"
+#include "client/remote/rooms.hpp"
 
 namespace gavel::cli {
 namespace {

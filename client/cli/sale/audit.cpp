@@ -30,8 +30,8 @@ struct AuditedLot {
 }
 
 AuditedLot audit_lot(OpenedSale& opened, const std::string& number) {
-  const auto story = [&] { return need(opened.calls.ask<sale::Story>(sale::AskStory{number})); };
-  AuditedLot lot{story(), need(opened.calls.bids(number, false)), {}};
+  const auto story = [&] { return need(opened.sale.call(sale::AskStory{number})); };
+  AuditedLot lot{story(), need(opened.sale.bids(number, false)), {}};
   if (!lot.has_proof() || lot.is_withheld()) return lot;
   const sale::LotView& view = lot.story.lot.view;
   if (const auto held = sale::verify_lot(lot.story, lot.bids.bids, opened.view.terms.steps); !held)
@@ -52,7 +52,7 @@ std::string fault_with_receipt(OpenedSale& opened, const AuditedLot& lot, const 
   if (!lot.has_proof()) fail_with(Exit::rejected, "cannot compare the receipt with the record until the lot has ended");
   constexpr const char* kMissing = "the receipt's bid is missing from the record, or an earlier entry was changed";
   if (lot.is_withheld()) {
-    const auto chain = opened.calls.ask<sale::Chain>(sale::AskChain{receipt.lot, receipt.bid.ordinal});
+    const auto chain = opened.sale.call(sale::AskChain{receipt.lot, receipt.bid.ordinal});
     const bool has_no_such_bid =
         !chain && !lot.story.notes.empty() && receipt.bid.ordinal > lot.story.notes.back().bids;
     return !has_no_such_bid && need(chain).value == receipt.chain ? "" : kMissing;
@@ -100,8 +100,8 @@ void tell_audit(Context& context, const OpenedSale& opened, Row all, const Secti
 
 void audit_whole_sale(Context& context, OpenedSale& opened, const std::string& export_to) {
   Section section = sale_section("lots", "lot state price leader bids proof");
-  opened.calls.read_in_bulk();
-  const auto lots = need(opened.calls.lots());
+  opened.sale.read_in_bulk();
+  const auto lots = need(opened.sale.lots());
   Bytes seal = opened.view.signer;
   std::size_t proven = 0;
   std::vector<std::string> broken;

@@ -5,8 +5,9 @@
 #include "client/cli/sale/receipts.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
-#include "client/remote/ledger_calls.hpp"
-#include "client/remote/shop_calls.hpp"
+#include "client/remote/account_queries.hpp"
+#include "client/remote/ledger_queries.hpp"
+#include "client/remote/people_queries.hpp"
 #include "common/sale/charges.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/text/text.hpp"
@@ -44,7 +45,7 @@ void register_by_house(Context& context, OpenedSale& opened, const TypedWords& t
   registration.paddle = typed_paddle(typed);
   if (typed.has("--link")) registration.without_account = false;
   if (const auto rules = need(context.cluster().house_rules()); rules.accounts_required) {
-    const auto accounts = need(ShopCalls(context.cluster()).accounts());
+    const auto accounts = need(all_accounts(context.cluster()));
     const auto account = std::ranges::find(accounts, registration.bidder, &customers::Account::name);
     const bool has_none = account == accounts.end();
     if (has_none && typed.has("--link"))
@@ -55,7 +56,7 @@ void register_by_house(Context& context, OpenedSale& opened, const TypedWords& t
     if (has_none) registration.without_account = true;
     registration.cover = has_none ? rules.limit : shop::in_effect(account->profile, rules).limit;
   }
-  need(opened.calls.tell(registration));
+  need(opened.sale.call(registration));
 }
 
 void register_bidder(Context& context, const TypedWords& typed) {
@@ -67,17 +68,16 @@ void register_bidder(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   std::string name = by_staff ? typed["--for"] : own_bidder(context);
   if (typed.has("--person") || people::id_in(typed["--for"]) != 0) {
-    const auto person =
-        need(PeopleCalls(context.cluster()).find(person_named(name.empty() ? typed["--person"] : name)));
+    const auto person = need(find_person(context.cluster(), person_named(name.empty() ? typed["--person"] : name)));
     name = need(registrar_for(context, opened).add(person, typed_paddle(typed), limit_in(typed, opened))).name;
   } else if (!by_staff) {
     if (!typed.has("--accept")) accept_terms(context, opened);
-    need(opened.calls.tell(sale::Enrol{name, opened.view.revision}, Remedy::see_mine));
+    need(opened.sale.call(sale::Enrol{name, opened.view.revision}, Remedy::see_mine));
   } else {
     register_by_house(context, opened, typed);
   }
   take_part(context);
-  const auto mine = need(opened.calls.mine(name));
+  const auto mine = need(opened.sale.mine(name));
   context.output().record(
       SaleRow(opened.currency())
           .text("sale", opened.id())
@@ -91,7 +91,7 @@ void register_bidder(Context& context, const TypedWords& typed) {
 
 /// An exact bid of who leads raises the own price.
 void ask_who_leads(Context& context, OpenedSale& opened, const sale::Bid& bid) {
-  for (const auto& lot : need(opened.calls.mine(bid.bidder)).lots)
+  for (const auto& lot : need(opened.sale.mine(bid.bidder)).lots)
     if (lot.fate == sale::Fate::leads && sale::lot_key(lot.view.number) == sale::lot_key(bid.lot) &&
         bid.amount.minor >= lot.view.enough &&
         !agrees(context, "you are already the high bidder, at " + format(lot.view.price) + "; bid " +
@@ -101,7 +101,7 @@ void ask_who_leads(Context& context, OpenedSale& opened, const sale::Bid& bid) {
 
 /// At or above the buy-now price, any bid buys the lot, also a maximum bid.
 void confirm_buy_now(Context& context, OpenedSale& opened, const sale::Bid& bid) {
-  const auto story = opened.calls.ask<sale::Story>(sale::AskStory{bid.lot});
+  const auto story = opened.sale.call(sale::AskStory{bid.lot});
   if (!story && story.error().kind == ErrorKind::not_found) return;  // the bid reports it
   const auto lot = need(story).lot;
   if (lot.terms.buy_now == 0 || bid.amount.currency != opened.currency() || bid.amount.minor < lot.terms.buy_now ||
@@ -155,8 +155,8 @@ void add_standing(Context& context, OpenedSale& opened, const std::string& bidde
                   Section& sums) {
   std::ranges::sort(mine.lots, sale::LotNumberLess(),
                     [](const sale::MyLot& lot) { return std::string_view(lot.view.number); });
-  const auto invoices = need(opened.calls.invoices(bidder));
-  auto totals = need(LedgerCalls(context.cluster()).totals_won(opened.calls, opened.view.terms, mine, invoices));
+  const auto invoices = need(opened.sale.invoices(bidder));
+  auto totals = need(totals_won(context.cluster(), opened.sale, opened.view.terms, mine, invoices));
   sale::Amount won = totals[""];
   for (const auto& lot : mine.lots) {
     const sale::Amount total = totals[lot.view.number];
@@ -200,7 +200,7 @@ void show_mine(Context& context, const TypedWords& typed) {
                               harmless(bidder) + " is not registered. To register, run: gavel sale register SALE");
   for (const std::string& id : ids) {
     auto opened = open_sale(context, id);
-    if (auto mine = need(opened.calls.mine(bidder)); mine.paddle != 0)
+    if (auto mine = need(opened.sale.mine(bidder)); mine.paddle != 0)
       add_standing(context, opened, bidder, std::move(mine), lots, sums);
   }
   context.output().lists({lots, sums});
@@ -223,12 +223,12 @@ void bid_for_lot(Context& context, const BidOptions& options) {
   const bool asks = !options.meant && somebody_is_there(context);
   if (asks && is_own && !bid.maximum) ask_who_leads(context, opened, bid);
   if (asks) confirm_buy_now(context, opened, bid);
-  auto reply = need(opened.calls.bid(bid));
+  auto reply = need(opened.sale.call(bid));
   if (asks && reply.verdict == sale::Verdict::far_above) {
     if (!agrees(context, harmless(reply.message) + "; bid " + format(bid.amount) + " anyway?"))
       fail_with(Exit::rejected, "no bid was placed");
     bid.meant = true;
-    reply = need(opened.calls.bid(bid));
+    reply = need(opened.sale.call(bid));
   }
   if (!reply.lot)
     fail_with(Exit::not_found,
@@ -243,15 +243,15 @@ void bid_for_lot(Context& context, const BidOptions& options) {
       .text("verdict", words_for(reply.verdict))
       .number("ordinal", reply.ordinal)
       .count("slot", reply.slot.value)
-      .count("session", opened.calls.outcome().session.value)
-      .count("number", opened.calls.outcome().number.value);
+      .count("session", opened.sale.outcome().session.value)
+      .count("number", opened.sale.outcome().number.value);
   if (bid.amount.currency == opened.currency()) all.money("amount", bid.amount.minor);
   if (!is_recorded(reply.verdict)) {
     const std::string why = why_refused(opened, bid, reply);
     context.output().record(all.text("message", why).row, {});
     fail_with(Exit::rejected, why, wire::refusal_code_in(wire::encode_as<sale::Reply>(reply)));
   }
-  const std::string receipt = keep_receipt(opened.calls, {bid.lot, reply.ordinal, bid.bidder, reply.chain});
+  const std::string receipt = keep_receipt(opened.sale, {bid.lot, reply.ordinal, bid.bidder, reply.chain});
   context.output().record(all.text("receipt", receipt).row,
                           what_bid_did(opened, bid, reply) + " (bid " + std::to_string(reply.ordinal) + ")");
 }

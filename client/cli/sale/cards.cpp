@@ -5,37 +5,35 @@
 #include "client/cli/ledger/repeats.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/office/books/card_rows.hpp"
-#include "client/remote/card_calls.hpp"
+#include "client/remote/card_payments.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli {
 namespace {
 
-std::vector<cards::CardPayment> card_payments_named(CardCalls& calls, const std::string& name, bool flagged) {
-  auto payments = need(calls.payments({name, flagged}));
+std::vector<cards::CardPayment> card_payments_named(Cluster& cluster, const std::string& name, bool flagged) {
+  auto payments = need(read_card_payments(cluster, {name, flagged}));
   if (payments.empty() && !name.empty() && !flagged) fail_with(Exit::not_found, "there are no card payments yet");
   return payments;
 }
 
 void list_card_payments(Context& context, const TypedWords& typed) {
-  CardCalls calls(context.cluster());
   const bool flagged = typed.has("--flagged");
   Section section = sale_section("card_payments", "invoice payer amount refunded state flag key details",
                                  flagged ? "no card payment is flagged" : "there are no card payments yet");
-  for (const auto& payment : card_payments_named(calls, typed["PAYMENT"], flagged))
+  for (const auto& payment : card_payments_named(context.cluster(), typed["PAYMENT"], flagged))
     section.rows.push_back(office::card_row(payment));
   context.output().list(section);
 }
 
 void refund_card_payment(Context& context, const TypedWords& typed) {
-  CardCalls calls(context.cluster());
   const std::string& name = typed["PAYMENT"];
-  const Currency currency = card_payments_named(calls, name, false).front().amount.currency;
+  const Currency currency = card_payments_named(context.cluster(), name, false).front().amount.currency;
   const sale::Amount amount = typed.amount("AMOUNT", currency);
   const std::string check = "gavel ledger card list " + harmless(name);
   const cards::RefundCard command{name, amount, typed[kIdempotencyKey]};
   check_for_repeat(context, typed, wire::encode_as<cards::Command>(command), amount == 0);
-  auto told = calls.refund(command);
+  auto told = context.cluster().call(command);
   if (!told && told.error().kind == ErrorKind::unknown)
     told.error().message += ". Before you refund again, run " + check;
   cards::CardNow now = need(std::move(told));
@@ -52,7 +50,7 @@ void refund_card_payment(Context& context, const TypedWords& typed) {
           what + (refund->state == payment::RefundState::pending ? " is pending at the provider" : " has succeeded"));
     if (bus::steady_now() >= give_up) break;
     context.cluster().connection().turn(bus::steady_now() + 100ms);
-    if (auto again = calls.payments({now.payment.key}); again && !again->empty())
+    if (auto again = read_card_payments(context.cluster(), {now.payment.key}); again && !again->empty())
       now.payment = std::move(again->front());
   }
   fail_with(interrupted() ? Exit::interrupted : Exit::unknown,
@@ -62,19 +60,18 @@ void refund_card_payment(Context& context, const TypedWords& typed) {
 }
 
 void assign_card_payment(Context& context, const TypedWords& typed) {
-  CardCalls calls(context.cluster());
-  card_payments_named(calls, typed["KEY"], false);
-  const std::string invoice = need(LedgerCalls(context.cluster()).statement(typed["INVOICE"])).document.number;
-  const cards::CardPayment payment = need(calls.assign({typed["KEY"], invoice})).payment;
+  card_payments_named(context.cluster(), typed["KEY"], false);
+  const std::string invoice = need(find_statement(context.cluster(), typed["INVOICE"])).document.number;
+  const cards::CardPayment payment =
+      need(context.cluster().call(cards::AssignCardPayment{typed["KEY"], invoice})).payment;
   context.output().record(office::card_row(payment),
                           "the payment of " + format(payment.amount) + " is booked on " + harmless(invoice) +
                               (cards::is_excess(payment) ? ", but " + harmless(payment.reason) : ""));
 }
 
 void resolve_card_payment(Context& context, const TypedWords& typed) {
-  CardCalls calls(context.cluster());
-  card_payments_named(calls, typed["PAYMENT"], false);
-  const auto now = need(calls.clear_flag({typed["PAYMENT"], typed["--note"]}));
+  card_payments_named(context.cluster(), typed["PAYMENT"], false);
+  const auto now = need(context.cluster().call(cards::ClearCardFlag{typed["PAYMENT"], typed["--note"]}));
   context.output().record(office::card_row(now.payment),
                           "payment " + harmless(now.payment.key) + " is no longer flagged");
 }

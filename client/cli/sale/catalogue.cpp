@@ -156,7 +156,7 @@ office::CatalogueFile catalogue_file_of(const TypedWords& typed) {
 /// At a terminal, asks each open question once, and plans again after every answer.
 office::Comparison plan_import(Context& context, const TypedWords& typed, OpenedSale& opened,
                                office::CatalogueFile file) {
-  const auto present = need(opened.calls.catalogue());
+  const auto present = need(opened.sale.catalogue());
   const auto compare = [&] {
     auto plan = office::compare_catalogue(file, opened.view.terms, present);
     if (!plan)
@@ -234,7 +234,7 @@ void import_catalogue(Context& context, const TypedWords& typed) {
     fail_with(Exit::rejected, "nothing was imported");
   if (changes_lots) {
     ProgressLine progress("importing");
-    need(staff::import_lots(opened.calls, plan, opened.view.edition, typed["--reason"],
+    need(staff::import_lots(opened.sale, plan, opened.view.edition, typed["--reason"],
                             [&](std::size_t done, std::size_t all) { progress.show(done, all); }));
   }
   const PhotoCounts counts = import_photos(context, opened, photos, staff::import_reason(typed["--reason"]));
@@ -291,7 +291,7 @@ std::optional<sale::SetPhotos> picture_as_photo(Context& context, const TypedWor
 void put_lot(Context& context, const TypedWords& typed, bool adds) {
   const LotAddress address = lot_named(typed["LOT"]);
   auto opened = open_sale(context, address.sale);
-  const auto known = opened.calls.ask<sale::Catalogue>(sale::AskCatalogue{address.lot, true});
+  const auto known = opened.sale.call(sale::AskCatalogue{address.lot, true});
   if (adds && known)
     fail_with(Exit::rejected, "lot " + typed["LOT"] + " already exists; to change it, use gavel lot correct");
   sale::LotTerms lot;
@@ -315,9 +315,9 @@ void put_lot(Context& context, const TypedWords& typed, bool adds) {
   if (!adds && !typed.has("--reason") && (known->lots[0].has_bids || known->lots[0].view.state != sale::State::planned))
     fail_with(Exit::usage, "the lot has opened or has bids, so a change requires --reason; the reason is public");
   typed_right({}, sale::check_lot(lot, opened.view.terms));
-  for (const auto& [hash, picture] : reading.pictures) need(opened.calls.put_picture(hash, picture));
-  const auto now = need(opened.calls.tell(sale::PutLot{lot, adds ? "" : typed["--reason"],
-                                                       adds ? std::nullopt : std::optional(opened.view.edition)}))
+  for (const auto& [hash, picture] : reading.pictures) need(opened.sale.put_picture(hash, picture));
+  const auto now = need(opened.sale.call(sale::PutLot{lot, adds ? "" : typed["--reason"],
+                                                      adds ? std::nullopt : std::optional(opened.view.edition)}))
                        .lot.value();
   if (typed.has("--picture")) {
     // The option replaces the picture that the lot shows first, which may be a photograph.
@@ -328,7 +328,7 @@ void put_lot(Context& context, const TypedWords& typed, bool adds) {
       Photos wanted = photos->photos;
       for (auto kept = present.begin() + (drops_first ? 1 : 0); kept != present.end(); ++kept)
         if (photos->photos.empty() || !is_same_original(kept->hash, wanted.front().hash)) wanted.push_back(*kept);
-      need(save_lot_photos(opened.calls, lot.number, photo_changes(present, wanted, photos->receipts),
+      need(save_lot_photos(opened.sale, lot.number, photo_changes(present, wanted, photos->receipts),
                            adds ? "" : typed["--reason"]));
     }
   }
@@ -341,7 +341,7 @@ Bytes read_picture(OpenedSale& opened, const sale::LotTerms& lot) {
     fail_with(Exit::not_found, lot.picture.empty()
                                    ? "the lot has no picture"
                                    : "the sale does not store this picture; download it from " + harmless(lot.picture));
-  return need(opened.calls.ask<sale::Picture>(sale::AskPicture{lot.picture_hash})).bytes;
+  return need(opened.sale.call(sale::AskPicture{lot.picture_hash})).bytes;
 }
 
 Bytes read_photo(Context& context, const OpenedSale& opened, const sale::LotEntry& lot, const TypedWords& typed) {
@@ -351,13 +351,13 @@ Bytes read_photo(Context& context, const OpenedSale& opened, const sale::LotEntr
                                    ". To list them, run: gavel lot photos " + harmless(typed["LOT"]));
   if (typed.has("--file"))
     fail_with(Exit::not_found, "photographs are in the cluster's file store. Leave out --file to read them");
-  return need(FileClient(context.settings).get({opened.calls.listed().group}, lot.photos[number - 1].large.hash));
+  return need(FileClient(context.settings).get({opened.sale.listed().group}, lot.photos[number - 1].large.hash));
 }
 
 void save_picture(Context& context, const TypedWords& typed) {
   const LotAddress address = lot_named(typed["LOT"]);
   auto opened = open_sale(context, address.sale, typed["--file"]);
-  const auto lot = need(opened.calls.ask<sale::Story>(sale::AskStory{address.lot})).lot;
+  const auto lot = need(opened.sale.call(sale::AskStory{address.lot})).lot;
   const bool wants_photo = typed.has("--photo") || (lot.terms.picture.empty() && !lot.photos.empty());
   const Bytes picture = wants_photo ? read_photo(context, opened, lot, typed) : read_picture(opened, lot.terms);
   save_file(typed["TO"], picture);

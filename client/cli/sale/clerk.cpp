@@ -49,8 +49,8 @@ std::string big_figures(const std::string& amount, std::size_t columns) {
 class ClerksDesk {
  public:
   ClerksDesk(Context& context, OpenedSale& opened)
-      : context_(context), opened_(opened), board_(context.cluster(), opened.calls) {
-    need(opened.calls.tell(sale::Desk{}));
+      : context_(context), opened_(opened), board_(context.cluster(), opened.sale) {
+    need(opened.sale.call(sale::Desk{}));
     need(board_.catch_up());
     if (has_full_screen() && context.output().for_people()) screen_.emplace();
     if (!screen_) context.output().text(kDeskKeys);
@@ -81,7 +81,7 @@ class ClerksDesk {
     sign_at_ = bus::steady_now() + (patience == Duration{} ? 5s : std::clamp<Duration>(patience / 4, 50ms, 5s));
     Connection& connection = context_.cluster().connection();
     connection.forget(sign_);
-    sign_ = connection.begin_command(opened_.calls.listed().group, wire::encode_as<sale::Command>(sale::Desk{}), 5s,
+    sign_ = connection.begin_command(opened_.sale.listed().group, wire::encode_as<sale::Command>(sale::Desk{}), 5s,
                                      [this](const client::Outcome& outcome) {
                                        if (const auto error = error_in(outcome)) message_ = error->message;
                                      });
@@ -92,12 +92,12 @@ class ClerksDesk {
     if (auto read = board_.catch_up(); !read) return read;
     const auto changes = board_.changes();
     if (seen_ == changes) return {};
-    const auto view = opened_.calls.view();
+    const auto view = opened_.sale.view();
     if (!view) return fail(view.error());
     opened_.view = *view;
     if (!view->live.empty()) number_ = view->live;
     if (!number_.empty()) {
-      const auto found = opened_.calls.ask<sale::Catalogue>(sale::AskCatalogue{number_, true});
+      const auto found = opened_.sale.call(sale::AskCatalogue{number_, true});
       if (!found) return fail(found.error());
       lot_ = found->lots.at(0);
     }
@@ -179,8 +179,8 @@ class ClerksDesk {
     enter_bid({lot.number, {}, amount, false, false, key == 't' ? sale::Via::telephone : sale::Via::floor});
   }
 
-  void call(wire::MessageRef<sale::Command> command) {
-    if (const auto lot = need(opened_.calls.tell(command)).lot) number_ = lot->number;
+  void call(RequestFor<sale::Done> command) {
+    if (const auto lot = need(opened_.sale.call(command)).lot) number_ = lot->number;
   }
 
   void strike(sale::Desk hammer, const std::string& paddle) {
@@ -195,7 +195,7 @@ class ClerksDesk {
   }
 
   void enter_bid(sale::Bid bid) {
-    const auto reply = need(opened_.calls.bid(bid));
+    const auto reply = need(opened_.sale.call(bid));
     if (reply.verdict == sale::Verdict::accepted) {
       if (reply.lot && reply.lot->price == bid.amount) own_bid_ = reply.lot;
       return;

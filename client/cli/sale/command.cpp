@@ -9,8 +9,8 @@
 #include "client/cli/backup/archive_file.hpp"
 #include "client/cli/sale/lots.hpp"
 #include "client/cli/sale/saved_sale.hpp"
+#include "client/remote/account_queries.hpp"
 #include "client/remote/private_file.hpp"
-#include "client/remote/shop_calls.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::cli {
@@ -114,8 +114,8 @@ bool is_of_sale(Context& context, const std::string& typed) {
 OpenedSale open_sale(Context& context, const std::string& id, const std::string& file) {
   if (names_lot(id))
     fail_with(Exit::usage, gavel::quoted(id) + " is a lot, but this command needs a whole sale; see gavel lot --help");
-  OpenedSale opened{file.empty() ? need(SaleCalls::open(context.cluster(), id)) : sale_in_file(file, id), {}};
-  opened.view = need(opened.calls.view());
+  OpenedSale opened{file.empty() ? need(RemoteSale::open(context.cluster(), id)) : sale_in_file(file, id), {}};
+  opened.view = need(opened.sale.view());
   return opened;
 }
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "client/cli/commands.hpp"
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 
 namespace gavel::cli {
 
@@ -72,10 +72,10 @@ LotAddress lot_named(const std::string& typed);
 
 /// A sale, and how it stood when it was opened.
 struct OpenedSale {
-  SaleCalls calls;
+  RemoteSale sale;
   sale::SaleView view;
 
-  const std::string& id() const { return calls.id(); }
+  const std::string& id() const { return sale.id(); }
   Currency currency() const { return view.terms.limit.currency; }
   std::string money(sale::Amount amount) const { return format({amount, currency()}); }
 };

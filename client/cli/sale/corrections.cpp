@@ -8,13 +8,13 @@ namespace {
 
 bool is_billed(OpenedSale& opened, const std::string& lot) {
   int times = 0;
-  for (const auto& invoice : opened.calls.invoices({}).value_or(std::vector<sale::Invoice>{}))
+  for (const auto& invoice : opened.sale.invoices({}).value_or(std::vector<sale::Invoice>{}))
     if (std::ranges::count(invoice.lines, lot, &sale::InvoiceLine::lot) > 0) times += invoice.corrects == 0 ? 1 : -1;
   return times > 0;
 }
 
-void tell_of_lot(Context& context, OpenedSale& opened, wire::MessageRef<sale::Command> command) {
-  const auto lot = need(opened.calls.tell(command)).lot.value();
+void tell_of_lot(Context& context, OpenedSale& opened, RequestFor<sale::Done> command) {
+  const auto lot = need(opened.sale.call(command)).lot.value();
   context.output().record(lot_row(opened.id(), lot).row, describe_lot(opened.id(), lot));
   if (command.kind != sale::Respond::kKind && is_billed(opened, lot.number))
     std::cerr << "gavel: the lot is already invoiced; to correct the invoice, run: gavel sale bill " << opened.id()
@@ -40,8 +40,8 @@ void with_lot(Context& context, const TypedWords& typed) {
 template <sale::Action Action>
 void with_sale(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
-  need(opened.calls.tell(sale::Intervene{{}, Action, {}, typed["--reason"]}));
-  const Row all = sale_row(need(opened.calls.view())).row;
+  need(opened.sale.call(sale::Intervene{{}, Action, {}, typed["--reason"]}));
+  const Row all = sale_row(need(opened.sale.view())).row;
   context.output().record(all, opened.id() + ": " + cell(all["state"]));
 }
 
@@ -57,7 +57,7 @@ void respond_to_offer(Context& context, const TypedWords& typed) {
   const LotAddress address = lot_named(typed["LOT"]);
   auto opened = open_sale(context, address.sale);
   if (Takes && needs_confirmation(context)) {
-    const sale::LotView lot = need(opened.calls.ask<sale::Story>(sale::AskStory{address.lot})).lot.view;
+    const sale::LotView lot = need(opened.sale.call(sale::AskStory{address.lot})).lot.view;
     if (lot.offered_to != 0)
       confirm(context, "buy " + opened.id() + "/" + lot.number + " at a hammer price of " + format(lot.price) + "?");
   }

@@ -9,7 +9,7 @@
 #include "client/cli/sale/rows.hpp"
 #include "client/documents/issued_files.hpp"
 #include "client/print/zones.hpp"
-#include "client/remote/ledger_calls.hpp"
+#include "client/remote/ledger_queries.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/bus/clock.hpp"
 #include "common/text/text.hpp"
@@ -55,11 +55,6 @@ void write_pdf(Context& context, const TypedWords& typed) {
                           harmless(number) + " written to " + file);
 }
 
-filing::DocumentsSent tell_ledger(Context& context, GroupId group, wire::MessageRef<filing::Command> command) {
-  return need(expect<filing::DocumentsSent, filing::Reply>(
-      context.cluster().connection().command(group, wire::encode_as(command))));
-}
-
 std::vector<std::string> numbers_to_send(Context& context, const TypedWords& typed, bool reminders) {
   if (typed.has("--sale") == typed.has("NUMBERS"))
     fail_with(Exit::usage, "name one or more documents, such as winter-0001, or use --sale");
@@ -70,7 +65,7 @@ std::vector<std::string> numbers_to_send(Context& context, const TypedWords& typ
       numbers.push_back(need(files.find(number)).statement.document.number);
     return numbers;
   }
-  const office::Statements all = need(LedgerCalls(context.cluster()).statements({.sale = typed["--sale"]}));
+  const office::Statements all = need(read_statements(context.cluster(), {.sale = typed["--sale"]}));
   if (all.empty()) fail_with(Exit::not_found, "the ledger has no documents of the sale " + harmless(typed["--sale"]));
   const WallTime now = need(context.cluster().now());
   for (const ledger::Statement& one : all)
@@ -80,7 +75,6 @@ std::vector<std::string> numbers_to_send(Context& context, const TypedWords& typ
 
 void send_messages(Context& context, const TypedWords& typed, bool reminders) {
   const std::vector<std::string> numbers = numbers_to_send(context, typed, reminders);
-  const GroupId group = need(context.cluster().open_standing(std::string(ledger::kGroupName))).group;
   const bool is_whole_sale = typed.has("--sale");
   Section section = sale_section("messages", "document state", "no invoice is overdue");
   const auto add_rows = [&section](const std::vector<std::string>& some, const char* state) {
@@ -90,8 +84,8 @@ void send_messages(Context& context, const TypedWords& typed, bool reminders) {
   for (auto next = numbers.begin(); next != numbers.end();) {
     const auto first = next;
     next += std::min<std::ptrdiff_t>(numbers.end() - next, filing::kMaxNumbers);
-    const auto sent = tell_ledger(
-        context, group, filing::SendDocuments{{first, next}, reminders, is_whole_sale ? kResendAfter : Duration()});
+    const auto sent = need(context.cluster().call(
+        filing::SendDocuments{{first, next}, reminders, is_whole_sale ? kResendAfter : Duration()}));
     add_rows(sent.queued, "queued");
     add_rows(sent.without_address, "queued if the person has added an e-mail address");
     add_rows(sent.skipped,
@@ -105,8 +99,7 @@ void send_documents(Context& context, const TypedWords& typed) {
   if (typed.has("NUMBERS") || typed.has("--sale"))
     fail_with(Exit::usage, "--automatic applies to all future documents; use it without a document or --sale");
   const bool on = typed["--automatic"] == "on";
-  tell_ledger(context, need(context.cluster().open_standing(std::string(ledger::kGroupName))).group,
-              filing::SetAutomaticMail{on});
+  need(context.cluster().call(filing::SetAutomaticMail{on}));
   context.output().record(SaleRow().flag("automatic", on).row,
                           on ? "new documents are sent by e-mail when they are issued"
                              : "new documents are sent only by gavel ledger send");

@@ -19,7 +19,7 @@ void export_book(Context& context, const TypedWords& typed) {
   confirm_replacing(context, typed["TO"]);
   FileClient files(context.settings);
   auto source = typed.has("--file") ? staff::DocumentSource() : staff::DocumentSource(context.cluster(), files);
-  const staff::Export made = need(staff::export_sale(source, opened.calls,
+  const staff::Export made = need(staff::export_sale(source, opened.sale,
                                                      {.name = what,
                                                       .printed = file.is_printed(),
                                                       .party = typed["--for"],
@@ -33,7 +33,7 @@ void export_book(Context& context, const TypedWords& typed) {
 void list_bidders(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   office::SaleRecords records{opened.view};
-  need(opened.calls.more_bidders(records.bidders));
+  need(opened.sale.more_bidders(records.bidders));
   list_book(context.output(), office::book_type("bidders").make(records));
 }
 
@@ -41,8 +41,8 @@ void list_bids_of_lot(Context& context, const TypedWords& typed) {
   const LotAddress address = lot_named(typed["LOT"]);
   auto opened = open_sale(context, address.sale);
   office::SaleRecords records{opened.view};
-  records.bids.push_back({address.lot, need(opened.calls.bids(address.lot, true))});
-  need(opened.calls.more_bidders(records.bidders));
+  records.bids.push_back({address.lot, need(opened.sale.bids(address.lot, true))});
+  need(opened.sale.more_bidders(records.bidders));
   list_book(context.output(), office::book_type("bids").make(records));
 }
 

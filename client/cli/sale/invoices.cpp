@@ -9,7 +9,7 @@
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/sale/step_line.hpp"
 #include "client/office/books/ledger_rows.hpp"
-#include "client/remote/card_calls.hpp"
+#include "client/remote/card_payments.hpp"
 #include "client/staff/billing.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/reductions.hpp"
@@ -40,7 +40,7 @@ void print_invoices(Context& context, const Statements& statements, const char* 
 
 /// After a whole sale is billed, points out what the billing has left alone.
 void note_what_is_not_billed(Context& context, OpenedSale& opened) {
-  const auto books = LedgerCalls(context.cluster()).books_of(opened.calls);
+  const auto books = read_books(context.cluster(), opened.sale);
   if (!books) return;
   for (const ledger::Extra& discount : ledger::waiting_discounts(books->extras, books->statements))
     std::cerr << "gavel: extra line " << discount.id
@@ -58,7 +58,7 @@ void bill_sale(Context& context, const TypedWords& typed) {
   const std::string buyer =
       typed.has("--paddle") ? buyer_with(opened, typed_paddle(typed, "--paddle")).account : typed["--for"];
   const Statements statements = need(staff::bill_sale(
-      context.cluster(), opened.calls, {buyer, typed.has("--reissue"), typed.has("--preview")}, step_line()));
+      context.cluster(), opened.sale, {buyer, typed.has("--reissue"), typed.has("--preview")}, step_line()));
   if (!statements.empty() && !typed.has("--preview")) store_issued_files(context, opened.id());
   print_invoices(context, statements, "there are no sold lots left to bill");
   warn_about_drafts(context, statements);
@@ -68,7 +68,7 @@ void bill_sale(Context& context, const TypedWords& typed) {
 void list_invoices(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"], typed["--file"]);
   const auto own_name = [&context] { return own_bidder(context); };
-  Statements statements = statements_of(opened, need(staff::visible_invoices(opened.calls, typed["--for"], own_name)));
+  Statements statements = statements_of(opened, need(staff::visible_invoices(opened.sale, typed["--for"], own_name)));
   if (const sale::Paddle paddle = typed_paddle(typed, "--paddle"); paddle != 0) {
     std::erase_if(statements, [paddle](const ledger::Statement& one) { return one.document.paddle != paddle; });
     if (statements.empty())
@@ -103,7 +103,7 @@ std::pair<OpenedSale, std::uint32_t> open_invoice(Context& context, const std::s
   std::uint32_t number = sale::invoice_at(opened.view.restores, series, serial);
   // The ledger has its own series, so an invoice that it has named is found by that name.
   const std::string wanted = sale::invoice_name(opened.id() + (has_series ? "-" + series : ""), {}, serial);
-  for (const sale::Invoice& one : need(opened.calls.invoices(is_own ? own_bidder(context) : ""))) {
+  for (const sale::Invoice& one : need(opened.sale.invoices(is_own ? own_bidder(context) : ""))) {
     if (one.name == wanted) return {std::move(opened), one.number};
     if (!one.name.empty() && one.number == number) number = 0;
   }
@@ -117,7 +117,7 @@ std::pair<OpenedSale, std::uint32_t> open_invoice(Context& context, const std::s
 }
 
 ClusterResult<sale::Invoice> invoice_numbered(OpenedSale& opened, const std::string& bidder, std::uint32_t number) {
-  const auto page = opened.calls.ask<sale::Invoices>(sale::AskInvoices{bidder, number});
+  const auto page = opened.sale.call(sale::AskInvoices{bidder, number});
   if (!page) return fail(page.error());
   if (page->invoices.empty() || page->invoices.front().number != number)
     return fail(ErrorKind::not_found, (bidder.empty() ? "there is" : harmless(bidder) + " has") +
@@ -162,20 +162,20 @@ void enter_in_ledger(Context& context, const TypedWords& typed, const ledger::St
 }
 
 void enter_payment(Context& context, const TypedWords& typed) {
-  LedgerCalls calls(context.cluster());
-  if (const auto stored = calls.statement(typed["INVOICE"])) return enter_in_ledger(context, typed, *stored);
+  if (const auto stored = find_statement(context.cluster(), typed["INVOICE"]))
+    return enter_in_ledger(context, typed, *stored);
   // The invoice may still be in its sale, from before the upgrade to feature level 3.
   auto [opened, number] = open_invoice(context, typed["INVOICE"], false);
   const ledger::Statement before = statements_of(opened, {need(invoice_numbered(opened, {}, number))}).front();
   const bool is_cash = typed["--by"] == "cash";
   if (typed.has("--excess") || typed.has("--date") || typed.has(kIdempotencyKey) ||
       (!is_cash && typed["--by"] != "bank")) {
-    need(opened.calls.tell(sale::PassResults{}));
-    return enter_in_ledger(context, typed, need(calls.statement(before.document.number)));
+    need(opened.sale.call(sale::PassResults{}));
+    return enter_in_ledger(context, typed, need(find_statement(context.cluster(), before.document.number)));
   }
-  need(opened.calls.tell(sale::EnterPayment{number, typed.amount("AMOUNT", opened.currency()), typed.has("--refund"),
-                                            is_cash ? sale::Method::cash : sale::Method::bank, typed["--reference"]},
-                         Remedy::see_invoices));
+  need(opened.sale.call(sale::EnterPayment{number, typed.amount("AMOUNT", opened.currency()), typed.has("--refund"),
+                                           is_cash ? sale::Method::cash : sale::Method::bank, typed["--reference"]},
+                        Remedy::see_invoices));
   const auto now = invoice_numbered(opened, {}, number);
   tell_payment(context, typed, before, now ? std::optional(statements_of(opened, {*now}).front()) : std::nullopt);
   if (!now)
@@ -199,14 +199,14 @@ void pay_invoice(Context& context, const TypedWords& typed) {
   const std::string id = opened.id();
   const std::string bidder = own_bidder(context);
   need(invoice_numbered(opened, bidder, number));
-  need(opened.calls.tell(sale::Pay{number, bidder}, Remedy::see_invoices));
+  need(opened.sale.call(sale::Pay{number, bidder}, Remedy::see_invoices));
   std::optional<cards::CardPayment> checkout;
   for (TimePoint give_up = bus::steady_now() + context.settings.timeout;
        bus::steady_now() < give_up && !interrupted();) {
     context.cluster().connection().turn(bus::steady_now() + (checkout ? 500ms : 40ms));
     const auto invoice = invoice_numbered(opened, bidder, number);
     if (invoice && sale::is_being_paid(*invoice) && !checkout && !invoice->name.empty()) {
-      checkout = CardCalls(context.cluster()).checkout_of(invoice->name);
+      checkout = checkout_of(context.cluster(), invoice->name);
       if (checkout) show_checkout(checkout->url, checkout->amount, checkout->expires);
       if (checkout) give_up += checkout->expires - checkout->started + 1min;
     }

@@ -34,10 +34,9 @@ void move_typed_lots(Context& context, const TypedWords& typed) {
   if (typed.has("--unsold") && typed.has("--number"))
     fail_with(Exit::usage, "--number applies to one lot, so omit --unsold");
   OpenedSale opened = open_sale(context, address.sale);
-  staff::LotMover mover(context.cluster(), opened.calls);
-  const auto lots = typed.has("--unsold")
-                        ? need(mover.unsold(false))
-                        : need(opened.calls.ask<sale::Catalogue>(sale::AskCatalogue{address.lot, true})).lots;
+  staff::LotMover mover(context.cluster(), opened.sale);
+  const auto lots = typed.has("--unsold") ? need(mover.unsold(false))
+                                          : need(opened.sale.call(sale::AskCatalogue{address.lot, true})).lots;
   FileClient files(context.cluster().settings());
   staff::LotMoves moved;
   {
@@ -51,13 +50,13 @@ void move_typed_lots(Context& context, const TypedWords& typed) {
 void recall_typed_lot(Context& context, const TypedWords& typed) {
   const LotAddress address = lot_named(typed["LOT"]);
   OpenedSale opened = open_sale(context, address.sale);
-  const handover::LotMove move = need(staff::LotMover(context.cluster(), opened.calls).recall(address.lot));
+  const handover::LotMove move = need(staff::LotMover(context.cluster(), opened.sale).recall(address.lot));
   context.output().record(lot_move_row(move), "lot " + move.lot + " is back in sale " + opened.id());
 }
 
 void list_lot_moves(Context& context, const TypedWords& typed) {
   OpenedSale opened = open_sale(context, typed["SALE"]);
-  print_lot_moves(context, need(staff::LotMover(context.cluster(), opened.calls).list()),
+  print_lot_moves(context, need(staff::LotMover(context.cluster(), opened.sale).list()),
                   "no lot has left sale " + opened.id());
 }
 

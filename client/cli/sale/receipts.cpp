@@ -44,7 +44,7 @@ void get_receipt(Context& context, const TypedWords& typed) {
   const LotAddress address = lot_named(typed["LOT"]);
   const auto ordinal = typed.number("BID");
   auto opened = open_sale(context, address.sale);
-  const auto receipt = need(opened.calls.ask<sale::Receipt>(
+  const auto receipt = need(opened.sale.call(
       sale::AskReceipt{address.lot, ordinal, typed.has("--for") ? typed["--for"] : own_bidder(context), {}}));
   Output(std::cout, context.output().for_people() ? Format::json : context.settings.format)
       .record(receipt_row(receipt), {});
@@ -78,17 +78,17 @@ void verify_receipt(Context& context, const TypedWords& typed) {
 
 }  // namespace
 
-std::string keep_receipt(SaleCalls& calls, const sale::AskReceipt& ask) {
-  const auto receipt = calls.ask<sale::Receipt>(ask);
+std::string keep_receipt(RemoteSale& remote, const sale::AskReceipt& ask) {
+  const auto receipt = remote.call(ask);
   if (const std::filesystem::path folder = state_file("receipts"); receipt && !folder.empty()) {
     std::error_code shows_next;
     std::filesystem::create_directory(folder, shows_next);
-    const std::filesystem::path name = calls.id() + "-" + receipt->lot + "-" + std::to_string(ask.ordinal) + "-" +
+    const std::filesystem::path name = remote.id() + "-" + receipt->lot + "-" + std::to_string(ask.ordinal) + "-" +
                                        in_hex(ask.chain.substr(0, 4)) + ".json";
     if (const auto file = folder / name.filename(); write_private(file, receipt_text(*receipt))) return file;
   }
   std::cerr << "gavel: the bid is recorded, but its receipt could not be saved. Print it with: gavel lot receipt get "
-            << calls.id() << '/' << ask.lot << ' ' << ask.ordinal << "\n";
+            << remote.id() << '/' << ask.lot << ' ' << ask.ordinal << "\n";
   return {};
 }
 

@@ -3,13 +3,13 @@
 
 #include <string>
 
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 
 namespace gavel::cli {
 
 /// Asks for it, and keeps it with what else is remembered of the user. Returns the file; empty, and a word on stderr,
 /// if that fails: the bid counts all the same.
-std::string keep_receipt(SaleCalls& calls, const sale::AskReceipt& ask);
+std::string keep_receipt(RemoteSale& remote, const sale::AskReceipt& ask);
 /// Throws Failure unless it is a receipt that its signer has signed.
 sale::Receipt read_receipt(const std::string& file);
 

@@ -78,7 +78,7 @@ Bytes query_saved(const sale::SaleService& sale, SavedLedger& saved, BytesView q
 
 }  // namespace
 
-SaleCalls sale_in_file(const std::string& file, const std::string& id) {
+RemoteSale sale_in_file(const std::string& file, const std::string& id) {
   const auto saved = std::make_shared<SavedLedger>(file);
   const auto take = [&saved](const wire::ArchivedGroup& group, std::uint64_t offset, BytesView piece) {
     return saved->take(group, offset, piece);
@@ -89,7 +89,7 @@ SaleCalls sale_in_file(const std::string& file, const std::string& id) {
     if (!parts) fail_with(Exit::internal, file + ": " + parts.error().message);
     if (!parts->sale) continue;
     if (parts->title() == id)
-      return SaleCalls::in_backup(
+      return RemoteSale::in_backup(
           id, [state = parts->sale, saved](BytesView question) { return query_saved(*state, *saved, question); });
     others.push_back(harmless(parts->title()));
   }

@@ -3,11 +3,11 @@
 
 #include <string>
 
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 
 namespace gavel::cli {
 
 /// The sale's invoices come from the ledger in the same file, unless the sale has them itself. Throws Failure.
-SaleCalls sale_in_file(const std::string& file, const std::string& id);
+RemoteSale sale_in_file(const std::string& file, const std::string& id);
 
 }  // namespace gavel::cli

@@ -6,11 +6,12 @@
 #include "client/cli/site/site_commands.hpp"
 #include "client/office/new_sale.hpp"
 #include "client/print/zones.hpp"
-#include "client/remote/ledger_calls.hpp"
+#include "client/remote/ledger_queries.hpp"
 #include "client/remote/placement.hpp"
 #include "client/sheet/text_file.hpp"
 #include "client/staff/new_sale.hpp"
 #include "common/ledger/lines.hpp"
+#include "common/requests/directory.hpp"
 #include "common/sale/terms.hpp"
 
 namespace gavel::cli {
@@ -112,11 +113,11 @@ void add_sale(Context& context, const TypedWords& typed) {
   const bool draft = typed.has("--draft");
   const auto presentation = typed_presentation(context, typed);
   if (presentation) require_upgraded_cluster(context);
-  auto calls = need(staff::add_sale(context.cluster(), terms, draft, typed_replicas(typed)));
-  if (presentation) need(calls.tell(*presentation));
-  Row all = sale_row(need(calls.view()), draft).row;
-  all["served_by"] = need(context.cluster().names()).of(calls.listed().members);
-  if (const std::size_t placed = calls.listed().members.size(); placed < typed_replicas(typed))
+  auto remote = need(staff::add_sale(context.cluster(), terms, draft, typed_replicas(typed)));
+  if (presentation) need(remote.call(*presentation));
+  Row all = sale_row(need(remote.view()), draft).row;
+  all["served_by"] = need(context.cluster().names()).of(remote.listed().members);
+  if (const std::size_t placed = remote.listed().members.size(); placed < typed_replicas(typed))
     std::cerr << "gavel: the sale has only " << placed << " of its " << typed_replicas(typed)
               << " replicas, because the cluster has too few suitable nodes. It gets the others when you add nodes\n";
   context.output().record(all,
@@ -136,11 +137,11 @@ void set_sale(Context& context, const TypedWords& typed) {
   if (typed.has("--title")) opened.view.terms.title = typed["--title"];
   const sale::Terms terms = with_typed_terms(opened.view.terms, typed);
   const auto presentation = typed_presentation(context, typed);
-  need(opened.calls.tell(
+  need(opened.sale.call(
       sale::SetTerms{terms, opened.view.revision, typed["--reason"], false, opened.view.terms.tax_tenths != 0}));
-  if (presentation) need(opened.calls.tell(*presentation));
+  if (presentation) need(opened.sale.call(*presentation));
   if (typed.has("--replicas")) need(set_replicas(context.cluster(), opened.id(), typed_replicas(typed)));
-  const Row all = sale_row(need(opened.calls.view()), !draft_sales(context, opened.id()).empty()).row;
+  const Row all = sale_row(need(opened.sale.view()), !draft_sales(context, opened.id()).empty()).row;
   context.output().record(all, as_lines(all,
                                         "title zone steps soft_close cap limit factor patience premium commission tax "
                                         "tax_treatment disclosure summary video cover"));
@@ -148,10 +149,7 @@ void set_sale(Context& context, const TypedWords& typed) {
 
 void publish_sale(Context& context, const TypedWords& typed) {
   const auto opened = open_sale(context, typed["SALE"]);
-  const auto outcome = context.cluster().connection().command(
-      kDirectoryGroup, wire::encode_as<directory::Command>(directory::PublishSale{opened.id()}));
-  require_level_3<directory::Reply, directory::Refused>(outcome);
-  const bool changed = need(expect<directory::Done, directory::Reply>(outcome, {Remedy::see_sales})).changed;
+  const bool changed = need(context.cluster().call(directory::PublishSale{opened.id()}, {Remedy::see_sales})).changed;
   context.output().record(sale_row(opened.view).row,
                           changed ? "published sale " + opened.id() : "sale " + opened.id() + " is already published");
 }
@@ -167,7 +165,7 @@ void list_sales(Context& context, const TypedWords& typed) {
         if (typed.has("--all")) section.rows.push_back(SaleRow().text("sale", listed.id).text("state", "archived").row);
         continue;
       }
-      const auto view = SaleCalls(context.cluster(), listed).view();
+      const auto view = RemoteSale(context.cluster(), listed).view();
       const bool silent = !view && view.error().kind == ErrorKind::unavailable;
       section.rows.push_back(silent ? SaleRow().text("sale", listed.id).text("state", "no answer").row
                                     : sale_row(need(view), std::ranges::count(drafts, listed.id) > 0).row);
@@ -181,10 +179,10 @@ void list_sales(Context& context, const TypedWords& typed) {
 /// Otherwise staff would find a misspelled treatment only when they bill, and bidders would see no total.
 void warn_about_tax(Context& context, OpenedSale& opened) {
   std::optional<ledger::TaxTable> table;
-  for (const sale::LotEntry& lot : opened.calls.lots().value_or(std::vector<sale::LotEntry>())) {
+  for (const sale::LotEntry& lot : opened.sale.lots().value_or(std::vector<sale::LotEntry>())) {
     if (!ledger::needs_tax_table(lot.terms, opened.view.terms)) continue;
     if (!table) {
-      auto read = LedgerCalls(context.cluster()).tax_table();
+      auto read = context.cluster().call(ledger::AskTaxTable{}).map([](auto reply) { return std::move(reply.table); });
       if (!read) return;
       table = std::move(*read);
     }
@@ -208,15 +206,15 @@ void start_sale(Context& context, const TypedWords& typed) {
   const std::string zone = zone_of(context, opened);
   if (typed.has("--at")) schedule.start = typed_right("--at", parse_time(typed["--at"], zone));
   if (typed.has("--until")) schedule.end = typed_right("--until", parse_time(typed["--until"], zone));
-  need(opened.calls.tell(schedule));
+  need(opened.sale.call(schedule));
   if (!draft_sales(context, opened.id()).empty())
     std::cerr << "gavel: the sale is a draft, so bidders cannot see it. Run: gavel sale publish " << opened.id()
               << '\n';
   warn_about_tax(context, opened);
-  const WallTime start = need(opened.calls.view()).start;
+  const WallTime start = need(opened.sale.view()).start;
   const auto lots = opened.view.lots.at(static_cast<std::size_t>(sale::State::planned));
   if (live)
-    for (const auto& lot : need(opened.calls.lots()))
+    for (const auto& lot : need(opened.sale.lots()))
       if (lot.view.state == sale::State::planned && lot.terms.kind != sale::Kind::english)
         std::cerr << "gavel: lot " << lot.terms.number << " is " << words_for(lot.terms.kind)
                   << ", so a clerk cannot sell it. Open it later with gavel sale start --duration\n";
@@ -240,7 +238,7 @@ void start_sale(Context& context, const TypedWords& typed) {
 void archive_sale(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   store_issued_files(context, opened.id());  // The archive names the files that exist now.
-  auto done = opened.calls.tell(sale::Archive{typed.has("--unsettled")});
+  auto done = opened.sale.call(sale::Archive{typed.has("--unsettled")});
   const auto unended = std::span(opened.view.lots).first(static_cast<std::size_t>(sale::State::sold));
   if (!done && done.error().kind == ErrorKind::rejected && !typed.has("--unsettled") &&
       opened.view.archived == WallTime{} && std::ranges::all_of(unended, [](auto lots) { return lots == 0; }))

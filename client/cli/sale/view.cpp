@@ -15,7 +15,7 @@ namespace {
 class SaleScreen {
  public:
   SaleScreen(Context& context, OpenedSale& opened)
-      : context_(context), opened_(opened), board_(context.cluster(), opened.calls), bidder_(own_bidder(context)) {
+      : context_(context), opened_(opened), board_(context.cluster(), opened.sale), bidder_(own_bidder(context)) {
     board_.on_sale = [this](const sale::Note& note) { news_ = describe_note(note); };
     board_.on_lot = [this](const sale::LotEntry& lot, const std::optional<sale::Note>& note) {
       if (note) news_ = "lot " + lot.terms.number + " " + describe_note(*note);
@@ -58,7 +58,7 @@ class SaleScreen {
 
   /// Bids that were made elsewhere and did not lead show in nothing that is pushed.
   void read_own() {
-    const auto mine = opened_.calls.mine(bidder_);
+    const auto mine = opened_.sale.mine(bidder_);
     read_own_at_ = bus::steady_now() + 3s;
     is_silent_ = !mine && mine.error().kind == ErrorKind::unavailable;
     if (!mine) return;
@@ -181,7 +181,7 @@ void list_lots(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   const WallTime now = opened.view.paused == WallTime{} ? need(context.cluster().now()) : opened.view.paused;
   Section lots = sale_section("lots", "lot title state price bids leader reserve ends", "the sale has no lots yet");
-  for (const auto& lot : need(opened.calls.lots())) lots.rows.push_back(lot_row(opened.id(), lot, now).row);
+  for (const auto& lot : need(opened.sale.lots())) lots.rows.push_back(lot_row(opened.id(), lot, now).row);
   context.output().list(lots);
 }
 

@@ -3,8 +3,8 @@
 #include "client/cli/sale/lots.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/site/site_commands.hpp"
+#include "client/remote/account_queries.hpp"
 #include "client/remote/sale_board.hpp"
-#include "client/remote/shop_calls.hpp"
 #include "common/sale/charges.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/text/text.hpp"
@@ -22,7 +22,7 @@ void add_notes(const std::vector<sale::Note>& notes, Row& all, std::string& text
 
 void show_whole_sale(Context& context, OpenedSale& opened, WallTime now, bool draft) {
   Section lots = sale_section("catalogue", "lot title state price bids leader reserve ends");
-  for (const auto& lot : need(opened.calls.lots())) lots.rows.push_back(lot_row(opened.id(), lot, now).row);
+  for (const auto& lot : need(opened.sale.lots())) lots.rows.push_back(lot_row(opened.id(), lot, now).row);
   Row all = sale_row(opened.view, draft).row;
   std::string text = as_lines(
       all,
@@ -98,7 +98,7 @@ void list_notices(Context& context, const TypedWords& typed) {
   std::vector<sale::BidderEntry> bidders;
   const auto name_of = [&](sale::Paddle paddle) {
     if (paddle <= bidders.size() && bidders[paddle - 1].name.empty()) bidders.clear();  // It was unused until now.
-    if (paddle > bidders.size()) need(opened.calls.more_bidders(bidders));
+    if (paddle > bidders.size()) need(opened.sale.more_bidders(bidders));
     return bidders.at(paddle - 1).name;
   };
   const auto tell = [&](const std::string& id, const sale::Notices& page) {
@@ -108,7 +108,7 @@ void list_notices(Context& context, const TypedWords& typed) {
                                      : sentence);
   };
   do {
-    read = need(opened.calls.ask<sale::Notices>(sale::AskNotices{{}, read.upto}));
+    read = need(opened.sale.call(sale::AskNotices{{}, read.upto}));
     tell(opened.id(), read);
   } while (read.more);
   if (!typed.has("--follow")) return;
@@ -126,7 +126,7 @@ void show_of_sale(Context& context, const std::string& typed, bool ended, const 
       file.empty() && opened.view.paused == WallTime{} ? need(context.cluster().now()) : opened.view.paused;
   if (address.lot.empty())
     return show_whole_sale(context, opened, now, file.empty() && !draft_sales(context, opened.id()).empty());
-  const auto story = need(opened.calls.ask<sale::Story>(sale::AskStory{address.lot}));
+  const auto story = need(opened.sale.call(sale::AskStory{address.lot}));
   const auto& terms = story.lot.terms;
   std::string text = describe_lot(opened.id(), view_at(story.lot, now));
   if (ended && !has_ended(story.lot.view.state)) fail_with(Exit::not_found, "no result yet for " + text);
@@ -141,8 +141,7 @@ void show_of_sale(Context& context, const std::string& typed, bool ended, const 
     text += "\n" + as_lines(all, office::field_keys(office::kShown, kOrder) + " bids enough reserve starts ends");
     if (file.empty() && need(context.cluster().house_rules_near()).accounts_required &&
         !context.settings.account.empty() && need(own_names(context.cluster())).may_name_sellers) {
-      const auto whole =
-          need(opened.calls.ask<sale::Catalogue>(sale::AskCatalogue{address.lot, true})).lots.at(0).terms;
+      const auto whole = need(opened.sale.call(sale::AskCatalogue{address.lot, true})).lots.at(0).terms;
       all.update(
           SaleRow(opened.currency()).money_if_any("reserve_price", whole.reserve).text("seller", whole.seller).row);
       if (const auto lines = as_lines(all, "reserve_price seller"); !lines.empty()) text += "\n" + lines;
@@ -162,7 +161,7 @@ Section history_of_lot(Context& context, const std::string& typed, const std::st
   auto opened = open_sale(context, address.sale, file);
   Section section =
       sale_section("bids", "ordinal time paddle amount maximum via voided", "the lot has no public bids yet");
-  const auto bids = need(opened.calls.bids(address.lot, false));
+  const auto bids = need(opened.sale.bids(address.lot, false));
   if (bids.at_prices) section.columns.push_back(sale_section("", "outbid").columns.front());
   if (bids.at_prices && !bids.bids.empty() && context.output().for_people())
     std::cerr << "gavel: each amount is the lot's price after that bid. Maximum bids are private\n";
@@ -173,7 +172,7 @@ Section history_of_lot(Context& context, const std::string& typed, const std::st
 void watch_sale(Context& context, const std::string& typed, bool go_on) {
   const LotAddress address(typed);
   auto opened = open_sale(context, address.sale);
-  SaleBoard board(context.cluster(), opened.calls);
+  SaleBoard board(context.cluster(), opened.sale);
   const auto is_meant = [&](const sale::LotEntry& lot) {
     return address.lot.empty() || sale::compare_lot_numbers(lot.terms.number, address.lot) == 0;
   };

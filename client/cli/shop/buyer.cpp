@@ -3,6 +3,7 @@
 
 #include "client/cli/sale/lots.hpp"
 #include "client/cli/shop/shopping.hpp"
+#include "client/remote/shop_items.hpp"
 #include "client/remote/shop_rows.hpp"
 #include "client/sheet/text_file.hpp"
 
@@ -16,16 +17,17 @@ struct SearchOptions {
 };
 
 void search(Context& context, const SearchOptions& options) {
-  ShopCalls calls(context.cluster());
   if (options.category.empty()) {
     Section section{"categories", {{"category", "CATEGORY"}}, {}, "nothing is for sale at the moment"};
-    for (const auto& category : need(calls.categories())) section.rows.push_back({{"category", category}});
+    for (const auto& category : need(all_categories(context.cluster())))
+      section.rows.push_back({{"category", category}});
     return context.output().list(section);
   }
-  auto found = need(calls.search({options.category, options.keywords, {}}, options.most));
+  auto found = need(search_items(context.cluster(), {options.category, options.keywords, {}}, options.most));
   // The first word may not be a category at all. A cluster that is not upgraded has no text search.
   if (found.hits.empty())
-    found = calls.find({options.category + ' ' + joined(options.keywords, " ")}, options.most).value_or(found);
+    found = find_items(context.cluster(), {options.category + ' ' + joined(options.keywords, " ")}, options.most)
+                .value_or(found);
   Section section = shop_items_section(
       options.keywords.empty() ? "nothing is for sale in that category; gavel shop search lists the categories"
                                : "no item has these words; try fewer, with: gavel shop find WORD");
@@ -39,10 +41,9 @@ void search(Context& context, const SearchOptions& options) {
 }
 
 void show_item(Context& context, std::uint64_t id) {
-  ShopCalls calls(context.cluster());
-  const auto item = need(calls.item(id));
+  const auto item = need(context.cluster().call(products::AskItem{id})).item;
   // During an upgrade, the node that holds the shop may not know listings yet.
-  const auto listing = calls.listing_of(id).value_or(products::Listing{});
+  const auto listing = listing_of(context.cluster(), id).value_or(products::Listing{});
   std::string words = describe(item) + "\nin " + harmless(item.category);
   if (!item.keywords.empty()) words += ": " + harmless(joined(item.keywords));
   words += "; feedback: " + std::to_string(item.thumbs_up) + " up, " + std::to_string(item.thumbs_down) + " down";
@@ -58,7 +59,7 @@ ClusterResult<std::vector<products::ShopItem>> items_in(Shopping& shopping,
                                                         const std::vector<customers::CartLine>& lines) {
   std::vector<std::uint64_t> ids;
   for (const auto& line : lines) ids.push_back(line.item);
-  return shopping.calls().items(ids);
+  return read_items(shopping.cluster(), ids);
 }
 
 void show_lines(Context& context, const std::vector<customers::CartLine>& lines,
@@ -71,20 +72,21 @@ void show_lines(Context& context, const std::vector<customers::CartLine>& lines,
 
 void show_cart(Context& context) {
   Shopping shopping(context);
-  const auto lines = shopping.done(shopping.calls().cart(shopping.by()));
+  const auto lines = shopping.call(customers::AskCart{shopping.by()}).lines;
   show_lines(context, lines, need(items_in(shopping, lines)));
 }
 
 /// Once the cart has changed, the command has succeeded, whether or not its items can be shown.
-void change_cart(Context& context, Shopping& shopping, wire::MessageRef<customers::Command> command) {
-  const auto lines = shopping.done(shopping.calls().change_cart(command));
+void change_cart(Context& context, Shopping& shopping, RequestFor<customers::CartNow> command) {
+  const auto lines = shopping.call(command, {Remedy::see_cart}).lines;
   const auto items = items_in(shopping, lines);
   if (items) return show_lines(context, lines, *items);
   std::cerr << "gavel: the cart was updated, but its items cannot be shown: " << with_advice(items.error()) << '\n';
   context.output().list(bare_cart_section(lines));
 }
 
-void change_cart(Context& context, const std::function<customers::Command(const shop::Caller&)>& command) {
+template <class MakeCommand>
+void change_cart(Context& context, const MakeCommand& command) {
   Shopping shopping(context);
   change_cart(context, shopping, command(shopping.by()));
 }
@@ -93,7 +95,7 @@ void change_cart(Context& context, const std::function<customers::Command(const 
 void add_to_cart(Context& context, const customers::CartLine& line) {
   Shopping shopping(context);
   const auto& by = shopping.by();
-  const auto item = need(shopping.calls().item(line.item));
+  const auto item = need(shopping.cluster().call(products::AskItem{line.item})).item;
   if (item.units < line.units)
     fail_with(Exit::rejected, "item " + std::to_string(item.id) + " (" + harmless(item.name) + ") has " +
                                   plural(item.units, "unit") + " left, not " + std::to_string(line.units));
@@ -103,7 +105,8 @@ void add_to_cart(Context& context, const customers::CartLine& line) {
 
 void give_feedback(Context& context, std::uint64_t item, bool up) {
   Shopping shopping(context);
-  shopping.done(shopping.calls().give_feedback({shopping.by(), item, up}));
+  shopping.call(customers::GiveFeedback{shopping.by(), item, up},
+                {Remedy::give_again, std::to_string(item) + (up ? " up" : " down")});
   context.output().record({{"item", item}, {"feedback", up ? "up" : "down"}},
                           "you gave a thumbs " + std::string(up ? "up" : "down") + " for item " + std::to_string(item));
 }

@@ -1,6 +1,8 @@
 // The commands for finding and editing items, for orders and their shipment, and for listing an unsold lot.
 #include "client/cli/sale/command.hpp"
 #include "client/cli/shop/shopping.hpp"
+#include "client/remote/shop_items.hpp"
+#include "client/remote/shop_purchases.hpp"
 #include "client/remote/shop_rows.hpp"
 #include "client/sheet/text_file.hpp"
 #include "client/staff/unsold_lot.hpp"
@@ -11,7 +13,7 @@ namespace {
 void find_items(Context& context, const TypedWords& typed) {
   const std::size_t most = typed.has("--most") ? typed.number("--most", 100'000) : products::kPage;
   const std::string words = joined(sheet::split_at(typed["WORD"], "\n"), " ");
-  const auto found = need(ShopCalls(context.cluster()).find({words, typed["--category"]}, most));
+  const auto found = need(find_items(context.cluster(), {words, typed["--category"]}, most));
   Section section = shop_items_section("no item in stock has all of these words");
   for (const auto& hit : found.hits) section.rows.push_back(row(hit.item));
   context.output().list(section);
@@ -22,7 +24,7 @@ void send_edit(Context& context, const TypedWords& typed, products::EditItem edi
   Shopping shopping(context);
   edit.by = shopping.by();
   edit.item = typed.number("ITEM", INT64_MAX);
-  const products::ShopItem item = shopping.done(shopping.calls().change(edit));
+  const products::ShopItem item = shopping.call(edit, {Remedy::see_own_items}).item;
   context.output().record(row(item),
                           edit.listed == false ? "delisted item " + std::to_string(item.id) : describe(item));
 }
@@ -43,11 +45,12 @@ void relist_item(Context& context, const TypedWords& typed) { send_edit(context,
 
 void list_orders(Context& context, const TypedWords& typed) {
   Shopping shopping(context);
-  std::vector<shop::Purchase> sales = shopping.done(shopping.calls().sales(shopping.by()));
+  std::vector<shop::Purchase> sales =
+      shopping.done(read_purchases(shopping.cluster(), products::AskSales{shopping.by(), 0}));
   std::erase_if(sales, [](const shop::Purchase& one) {
     return one.state != shop::PurchaseState::paid && one.state != shop::PurchaseState::done;
   });
-  auto deliveries = shopping.done(shopping.calls().deliveries(shopping.by(), sales));
+  auto deliveries = shopping.done(deliveries_of(shopping.cluster(), shopping.by(), sales));
   Section section{"orders",
                   {{"purchase", "PURCHASE"},
                    {"buyer", "BUYER"},
@@ -72,7 +75,7 @@ void list_orders(Context& context, const TypedWords& typed) {
 void ship_order(Context& context, const TypedWords& typed) {
   Shopping shopping(context);
   const std::uint64_t number = typed.number("PURCHASE", INT64_MAX);
-  shopping.done(shopping.calls().mark_shipped({shopping.by(), number, typed["--tracking"], typed["--seller"]}));
+  shopping.call(products::MarkShipped{shopping.by(), number, typed["--tracking"], typed["--seller"]});
   context.output().record({{"purchase", number}, {"tracking", typed["--tracking"]}},
                           "marked purchase " + std::to_string(number) + " as shipped");
 }
@@ -83,7 +86,7 @@ void list_unsold_lot(Context& context, const TypedWords& typed) {
   Shopping shopping(context);
   FileClient files(context.cluster().settings());
   const products::ShopItem item = shopping.done(staff::list_in_shop(
-      context.cluster(), opened.calls, files, shopping.by(), address.lot, typed.amount("--price", opened.currency())));
+      context.cluster(), opened.sale, files, shopping.by(), address.lot, typed.amount("--price", opened.currency())));
   context.output().record(row(item), describe(item));
 }
 

@@ -5,8 +5,10 @@
 
 #include "client/cli/shop/shopping.hpp"
 #include "client/remote/auction_ids.hpp"
-#include "client/remote/card_calls.hpp"
-#include "client/remote/people_calls.hpp"
+#include "client/remote/card_payments.hpp"
+#include "client/remote/people_queries.hpp"
+#include "client/remote/shop_items.hpp"
+#include "client/remote/shop_purchases.hpp"
 #include "client/remote/shop_rows.hpp"
 #include "common/bus/clock.hpp"
 
@@ -18,11 +20,11 @@ constexpr Duration kUntilItEnds = products::kReserved + 15s;
 
 /// What the cart has of these items, at the prices that they have now; what is not in it, once.
 std::vector<products::Wanted> wanted_now(Shopping& shopping, std::vector<std::uint64_t> items) {
-  const auto cart = shopping.done(shopping.calls().cart(shopping.by()));
+  const auto cart = shopping.call(customers::AskCart{shopping.by()}).lines;
   if (items.empty())
     for (const auto& line : cart) items.push_back(line.item);
   if (items.empty()) fail_with(Exit::not_found, "the cart is empty; add an item with: gavel shop cart add ITEM");
-  const auto there = need(shopping.calls().items(items));
+  const auto there = need(read_items(shopping.cluster(), items));
   std::vector<products::Wanted> wanted;
   for (const auto id : items) {
     const auto item = std::find_if(there.begin(), there.end(), [&](const auto& one) { return one.id == id; });
@@ -79,7 +81,9 @@ Beginning begin_anew(Shopping& shopping, const std::vector<std::uint64_t>& items
   std::vector<std::uint64_t> wanted;
   for (const auto& one : beginning.purchase.wanted) wanted.push_back(one.item);
   for (auto& other : need(shopping.memory().begun_with(by.account, wanted))) {
-    const auto made = shopping.calls().purchase(by, other.purchase.key);
+    const auto made = shopping.cluster().call(products::AskPurchase{by, other.purchase.key}).map([](auto reply) {
+      return std::move(reply.purchase);
+    });
     if (!made && made.error().kind != ErrorKind::not_found) shopping.done(made);
     if (!made && beginning.replaces) continue;  // its key is free for the next one
     if (made && (is_under_way(made->state) || made->state == shop::PurchaseState::done)) {
@@ -120,13 +124,15 @@ void forget(Shopping& shopping, const std::vector<std::uint64_t>& items, const B
 
 /// What was bought is no longer to be bought.
 void take_from_cart(Shopping& shopping, const shop::Purchase& purchase) {
-  const auto cart = shopping.calls().cart(shopping.by());
+  const auto cart =
+      shopping.cluster().call(customers::AskCart{shopping.by()}).map([](auto reply) { return std::move(reply.lines); });
   if (!cart) return;  // it was bought all the same
   for (const auto& line : purchase.lines) {
     const auto at = std::find_if(cart->begin(), cart->end(), [&](const auto& one) { return one.item == line.item; });
     if (at == cart->end()) continue;
     const auto units = std::min(at->units, line.units);
-    if (!shopping.calls().change_cart(customers::RemoveFromCart{shopping.by(), {line.item, units}})) return;
+    if (!shopping.cluster().call(customers::RemoveFromCart{shopping.by(), {line.item, units}}, {Remedy::see_cart}))
+      return;
   }
 }
 
@@ -139,8 +145,8 @@ Followed follow(Shopping& shopping, Told<shop::Purchase> begun) {
   const std::string number = std::to_string(begun.value.number);
   const Money total = begun.value.total;
   bool had_checkout = false;
-  auto ended = shopping.calls().follow(
-      shopping.by(), std::move(begun), bus::steady_now() + kUntilItEnds,
+  auto ended = follow_purchase(
+      shopping.cluster(), shopping.by(), std::move(begun), bus::steady_now() + kUntilItEnds,
       [&number] { std::cerr << "gavel: purchase " << number << " is waiting for the payment service\n"; },
       [&](const products::Checkout& checkout) {
         had_checkout = true;
@@ -157,7 +163,7 @@ using Reasons = std::map<std::string, std::string>;
 /// The reasons only add detail, so a failure to get them does not fail the command. During an upgrade the node that
 /// holds the shop's data may not know the query yet.
 Reasons reasons_for(Shopping& shopping, const std::vector<shop::Purchase>& purchases) {
-  return shopping.calls().decline_reasons(shopping.by(), purchases).value_or(Reasons{});
+  return read_declines(shopping.cluster(), shopping.by(), purchases).value_or(Reasons{});
 }
 
 Row row_with_reason(const shop::Purchase& purchase, const Reasons& reasons) {
@@ -202,7 +208,7 @@ void tell(Context& context, Shopping& shopping, const Followed& followed) {
 }
 
 products::Recipient own_address(Context& context) {
-  const people::Details details = need(PeopleCalls(context.cluster()).own()).details;
+  const people::Details details = need(own_person(context.cluster())).details;
   products::Recipient recipient{details.name.empty() ? details.company : details.name,
                                 details.delivery.is_complete() ? details.delivery : details.billing, details.phone};
   if (recipient.name.empty() || !recipient.address.is_complete())
@@ -216,9 +222,11 @@ void purchase(Context& context, const std::vector<std::uint64_t>& items, bool de
   const auto& by = shopping.by();
   const auto recipient = deliver ? std::optional(own_address(context)) : std::nullopt;
   const auto beginning = begin(shopping, items);
-  auto told = shopping.calls().buy({by, beginning.purchase.key, beginning.purchase.wanted, recipient});
+  auto told = change_purchase(shopping.cluster(),
+                              products::Buy{by, beginning.purchase.key, beginning.purchase.wanted, recipient});
   if (!told) {
-    const bool is_made = beginning.replaces && shopping.calls().purchase(by, beginning.purchase.key);
+    const bool is_made =
+        beginning.replaces && shopping.cluster().call(products::AskPurchase{by, beginning.purchase.key});
     if (is_made || !beginning.is_undone_by(told.error().kind)) fail_open(shopping, std::move(told.error()), kMaybe);
     forget(shopping, items, beginning);
   }
@@ -236,7 +244,7 @@ void purchase(Context& context, const std::vector<std::uint64_t>& items, bool de
 std::string key_meant(Shopping& shopping, const std::string& typed) {
   if (typed.starts_with(shop::kAuctionKey)) return typed;
   std::set<std::string> won;
-  for (const auto& one : shopping.done(shopping.calls().purchases(shopping.by())))
+  for (const auto& one : shopping.done(read_purchases(shopping.cluster(), products::AskPurchases{shopping.by(), 0})))
     if (one.key.starts_with(shop::kAuctionKey)) won.insert(one.key.substr(shop::kAuctionKey.size()));
   return std::string(shop::kAuctionKey) + auction_meant(typed, won).value_or(typed);
 }
@@ -264,7 +272,7 @@ void pay(Context& context, const std::string& auction) {
   if (const auto slash = auction.find('/'); slash != std::string::npos)
     refer_to_sale(auction, auction.substr(0, slash));
   Shopping shopping(context);
-  auto told = shopping.calls().pay({shopping.by(), key_meant(shopping, auction)});
+  auto told = change_purchase(shopping.cluster(), products::Pay{shopping.by(), key_meant(shopping, auction)});
   if (!told && leaves_open(told.error().kind))
     fail_open(shopping, std::move(told.error()), "the order may have been paid");
   if (!told && told.error().kind == ErrorKind::not_found) fail_without_order(context, shopping, auction);
@@ -274,13 +282,14 @@ void pay(Context& context, const std::string& auction) {
 void list_purchases(Context& context) {
   Shopping shopping(context);
   Section section = purchases_section();
-  const auto purchases = shopping.done(shopping.calls().purchases(shopping.by()));
+  const auto purchases = shopping.done(read_purchases(shopping.cluster(), products::AskPurchases{shopping.by(), 0}));
   const Reasons reasons = reasons_for(shopping, purchases);
   std::map<std::string, std::string> addresses;
-  for (auto& one : shopping.calls().checkouts(shopping.by(), purchases).value_or(std::vector<products::Checkout>()))
+  for (auto& one :
+       open_checkouts(shopping.cluster(), shopping.by(), purchases).value_or(std::vector<products::Checkout>()))
     addresses[one.key] = std::move(one.url);
-  auto deliveries =
-      shopping.calls().deliveries(shopping.by(), purchases).value_or(std::map<std::uint64_t, products::Delivery>());
+  auto deliveries = deliveries_of(shopping.cluster(), shopping.by(), purchases)
+                        .value_or(std::map<std::uint64_t, products::Delivery>());
   for (const auto& one : purchases) {
     Row& added = section.rows.emplace_back(row_with_reason(one, reasons));
     added.update(row(deliveries[one.number]));
@@ -306,10 +315,12 @@ void list_purchases(Context& context) {
 void cancel_purchase(Context& context, std::uint64_t number) {
   Shopping shopping(context);
   const std::string name = "purchase " + std::to_string(number);
-  const auto purchases = shopping.done(shopping.calls().purchases(shopping.by()));
+  const auto purchases = shopping.done(read_purchases(shopping.cluster(), products::AskPurchases{shopping.by(), 0}));
   const auto found = std::ranges::find(purchases, number, &shop::Purchase::number);
   if (found == purchases.end()) fail_with(Exit::not_found, "you have no " + name + "; see gavel shop purchases");
-  const auto ended = follow(shopping, shopping.done(shopping.calls().cancel({shopping.by(), found->key})));
+  const auto ended =
+      follow(shopping,
+             shopping.done(change_purchase(shopping.cluster(), products::CancelCheckout{shopping.by(), found->key})));
   if (is_under_way(ended.purchase.state)) return tell(context, shopping, ended);
   context.output().record(row(ended.purchase), "the payment for " + name + " is cancelled. Any charge is refunded");
 }

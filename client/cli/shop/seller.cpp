@@ -3,6 +3,8 @@
 
 #include "client/cli/shop/shopping.hpp"
 #include "client/cli/terminal/question.hpp"
+#include "client/remote/shop_items.hpp"
+#include "client/remote/shop_purchases.hpp"
 #include "client/remote/shop_rows.hpp"
 
 namespace gavel::cli {
@@ -24,21 +26,24 @@ void register_item(Context& context, const RegisterOptions& options) {
   Shopping shopping(context);
   const auto condition = options.used ? products::Condition::used : products::Condition::as_new;
   show_own_item(context,
-                shopping.done(shopping.calls().add({shopping.by(), options.name, options.category, options.keywords,
-                                                    condition, price, options.units, options.description})));
+                shopping
+                    .call(products::RegisterItem{shopping.by(), options.name, options.category, options.keywords,
+                                                 condition, price, options.units, options.description},
+                          {Remedy::see_own_items})
+                    .item);
 }
 
 void change_price(Context& context, std::uint64_t item, const std::string& typed) {
   check_amount(typed, {});
   Shopping shopping(context);
   const auto& by = shopping.by();
-  const auto now = need(shopping.calls().item(item));
+  const auto now = need(shopping.cluster().call(products::AskItem{item})).item;
   const Money price = read_amount(typed, {}, now.price.currency);
   // Buyers can take the item at once, so a misplaced decimal point cannot be corrected.
   if (price.currency == now.price.currency && price.minor <= now.price.minor / 10)
     confirm(context, "lower the price of item " + std::to_string(item) + " (" + harmless(now.name) + ") from " +
                          format(now.price) + " to " + format(price) + "?");
-  show_own_item(context, shopping.done(shopping.calls().change(products::ChangePrice{by, item, price})));
+  show_own_item(context, shopping.call(products::ChangePrice{by, item, price}, {Remedy::see_own_items}).item);
 }
 
 /// "+5", "-2", or "10": so many are there now.
@@ -64,22 +69,23 @@ void change_units(Context& context, std::uint64_t item, const std::string& typed
   Shopping shopping(context);
   const auto& by = shopping.by();
   std::int64_t difference = units.number;
-  if (!units.is_difference) difference -= static_cast<std::int64_t>(need(shopping.calls().item(item)).units);
-  show_own_item(context, shopping.done(shopping.calls().change(products::ChangeUnits{by, item, difference})));
+  if (!units.is_difference)
+    difference -= static_cast<std::int64_t>(need(shopping.cluster().call(products::AskItem{item})).item.units);
+  show_own_item(context, shopping.call(products::ChangeUnits{by, item, difference}, {Remedy::see_own_items}).item);
 }
 
 void list_offers(Context& context) {
   Shopping shopping(context);
   Section section = shop_items_section(
       "you have no items for sale; add one with: gavel shop add \"A lamp\" --category Lamps --price 25");
-  for (const auto& item : need(shopping.calls().managed_items(shopping.by()))) section.rows.push_back(row(item));
+  for (const auto& item : need(managed_items(shopping.cluster(), shopping.by()))) section.rows.push_back(row(item));
   context.output().list(section);
 }
 
 void list_sold(Context& context) {
   Shopping shopping(context);
   const auto& by = shopping.by();
-  const auto sales = shopping.done(shopping.calls().sales(by));
+  const auto sales = shopping.done(read_purchases(shopping.cluster(), products::AskSales{by, 0}));
   context.output().list(sales_section(sales));
   if (const auto payout = payout_of(sales, by.account); !payout.empty())
     context.output().text("buyers paid for your items: " + payout);
@@ -87,7 +93,8 @@ void list_sold(Context& context) {
 
 void show_rating(Context& context, const std::string& seller) {
   Shopping shopping(context);
-  const auto rating = need(shopping.calls().rating(seller.empty() ? shopping.by().account : seller));
+  const auto rating =
+      need(shopping.cluster().call(customers::AskRating{seller.empty() ? shopping.by().account : seller}));
   context.output().record(row(rating), describe(rating));
 }
 

@@ -1,21 +1,22 @@
-// One command in the marketplace: the calls, and as whom they are made.
+// One command in the marketplace: its cluster, and the login under which it sends requests.
 #pragma once
 
 #include <string>
 #include <utility>
 
 #include "client/cli/commands.hpp"
-#include "client/remote/shop_calls.hpp"
 #include "client/remote/shop_memory.hpp"
+#include "common/requests/accounts.hpp"
+#include "common/requests/shop.hpp"
 
 namespace gavel::cli {
 
 class Shopping {
  public:
   explicit Shopping(Context& context)
-      : context_(context), calls_(context.cluster()), memory_(ShopMemory::of_user(context.settings)) {}
+      : context_(context), cluster_(context.cluster()), memory_(ShopMemory::of_user(context.settings)) {}
 
-  ShopCalls& calls() { return calls_; }
+  Cluster& cluster() { return cluster_; }
   const ShopMemory& memory() const { return memory_; }
   /// Who is logged in: in a shell as whom that was, otherwise --as, otherwise whoever logged in last. Throws
   /// Failure{not_authorised} if nobody is.
@@ -27,6 +28,12 @@ class Shopping {
     if constexpr (!std::is_void_v<T>) return *std::move(result);
   }
 
+  /// Sends a request that names by(). A failure throws.
+  template <class Request>
+  auto call(const Request& request, const Help& shows_in = {}) {
+    return done(cluster_.call(request, shows_in));
+  }
+
   /// The error of a call made as by(), with whose log-in would help. A session that has ended is forgotten.
   ClusterError as_caller(ClusterError error);
 
@@ -35,7 +42,7 @@ class Shopping {
 
  private:
   Context& context_;
-  ShopCalls calls_;
+  Cluster& cluster_;
   ShopMemory memory_;
   std::optional<shop::Caller> by_;
 };

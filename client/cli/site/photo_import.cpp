@@ -242,7 +242,7 @@ class PhotoImport {
     }
     const bool removes = photos.size() - added < lot.photos.size();
     const auto changes = photo_changes(lot.photos, photos, receipts);
-    if (!went_through(save_lot_photos(opened_.calls, lot.terms.number, changes, removes ? reason_ : ""), added))
+    if (!went_through(save_lot_photos(opened_.sale, lot.terms.number, changes, removes ? reason_ : ""), added))
       return false;
     counts_.added += added;
     counts_.renewed += renewed;
@@ -250,11 +250,11 @@ class PhotoImport {
   }
 
   void remove_picture(const std::string& number) {
-    const std::uint64_t edition = need(opened_.calls.view()).edition;
-    auto terms = need(opened_.calls.ask<sale::Catalogue>(sale::AskCatalogue{number, true})).lots.at(0).terms;
+    const std::uint64_t edition = need(opened_.sale.view()).edition;
+    auto terms = need(opened_.sale.call(sale::AskCatalogue{number, true})).lots.at(0).terms;
     terms.picture.clear();
     terms.picture_hash.clear();
-    went_through(opened_.calls.tell(sale::PutLot{terms, reason_, edition}), 1);
+    went_through(opened_.sale.call(sale::PutLot{terms, reason_, edition}), 1);
   }
 
   /// A refusal concerns one lot, and counts as that many failed files. Any other error stops the import.
@@ -309,9 +309,8 @@ void PhotoCounts::require_success() const {
 PhotoCounts import_photos(Context& context, OpenedSale& opened, const std::vector<LotFiles>& wanted,
                           const std::string& reason) {
   if (wanted.empty()) return {};
-  const auto catalogue = wanted.size() > 1
-                             ? need(opened.calls.catalogue())
-                             : need(opened.calls.ask<sale::Catalogue>(sale::AskCatalogue{wanted[0].lot, true})).lots;
+  const auto catalogue = wanted.size() > 1 ? need(opened.sale.catalogue())
+                                           : need(opened.sale.call(sale::AskCatalogue{wanted[0].lot, true})).lots;
   std::map<std::string, const sale::LotEntry*> lots;
   for (const sale::LotEntry& lot : catalogue) lots[sale::lot_key(lot.terms.number)] = &lot;
   std::vector<FileTask> tasks;

@@ -44,7 +44,7 @@ std::size_t photo_limit(Context& context);
 
 /// Sends the changes in order, and stops at the first that fails. The reason goes with each that removes a photograph,
 /// and with the last.
-ClusterResult<sale::Done> save_lot_photos(SaleCalls& sale, const std::string& lot,
+ClusterResult<sale::Done> save_lot_photos(RemoteSale& sale, const std::string& lot,
                                           const std::vector<PhotoChange>& changes, const std::string& reason);
 
 /// Appends the files of `folder` that are named after one of `lots` to `wanted`, and warns about the other pictures.

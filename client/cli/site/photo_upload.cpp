@@ -4,41 +4,29 @@
 #include "client/cli/site/photo_import.hpp"
 #include "client/cli/site/site_commands.hpp"
 #include "client/photo/storing.hpp"
-#include "client/remote/node_answers.hpp"
 
 namespace gavel::cli {
-namespace {
 
-Level metadata_level(Context& context) {
-  const wire::StatusReport report = need(report_of(context.cluster().connection()));
-  const auto found = std::ranges::find(report.groups, kDirectoryGroup, &wire::GroupStatus::group);
-  return found == report.groups.end() ? kFirstLevel : found->level;
-}
+std::size_t photo_limit(Context& context) { return max_photos(need(context.cluster().level())); }
 
-bool is_upgraded(Context& context) { return metadata_level(context) >= sale::SetPhotos::kSince; }
-
-}  // namespace
-
-std::size_t photo_limit(Context& context) { return max_photos(metadata_level(context)); }
-
-ClusterResult<sale::Done> save_lot_photos(SaleCalls& sale, const std::string& lot,
+ClusterResult<sale::Done> save_lot_photos(RemoteSale& sale, const std::string& lot,
                                           const std::vector<PhotoChange>& changes, const std::string& reason) {
   ClusterResult<sale::Done> done;
   for (const PhotoChange& change : changes) {
     const bool has_reason = change.removes || &change == &changes.back();
-    done = sale.tell(
+    done = sale.call(
         sale::SetPhotos{lot, change.photos, change.append, has_reason ? reason : "", change.receipts, change.order});
     if (!done) break;
   }
   return done;
 }
 
-void require_upgraded_cluster(Context& context) {
-  if (!is_upgraded(context)) fail_with(Exit::rejected, std::string("the cluster cannot do this yet: ") + kNotUpgraded);
-}
+void require_upgraded_cluster(Context& context) { need(context.cluster().require_level(sale::SetPhotos::kSince)); }
 
 std::string obstacle_to_photos(Context& context) {
-  if (!is_upgraded(context)) return kNotUpgraded;
+  if (need(context.cluster().level()) < sale::SetPhotos::kSince)
+    return "not every node has been upgraded to feature level 3. Finish the upgrade (gavel cluster nodes shows the "
+           "versions)";
   return photo::can_scale() ? std::string() : std::string(photo::kNeedsVips);
 }
 

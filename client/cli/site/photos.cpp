@@ -6,6 +6,7 @@
 #include "client/cli/shop/shopping.hpp"
 #include "client/cli/site/photo_import.hpp"
 #include "client/cli/site/site_commands.hpp"
+#include "client/remote/shop_items.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/text/text.hpp"
 
@@ -47,13 +48,13 @@ void list_photos(Context& context, const Photos& photos) {
 void change_lot_photos(Context& context, const TypedWords& typed) {
   const LotAddress address = lot_named(typed["LOT"]);
   auto opened = open_sale(context, address.sale);
-  const auto read = [&] { return need(opened.calls.ask<sale::Story>(sale::AskStory{address.lot})).lot; };
+  const auto read = [&] { return need(opened.sale.call(sale::AskStory{address.lot})).lot; };
   const sale::LotEntry before = read();
   const Photos after = rearranged(before.photos, typed);
   if (typed.has("FILE")) require_photos(context);
   if (after.size() < before.photos.size() && !typed.has("--reason") && before.view.state != sale::State::planned)
     fail_with(Exit::usage, "the lot has opened, so removing a photograph requires --reason; the reason is public");
-  need(save_lot_photos(opened.calls, address.lot, photo_changes(before.photos, after, {}), typed["--reason"]));
+  need(save_lot_photos(opened.sale, address.lot, photo_changes(before.photos, after, {}), typed["--reason"]));
   PhotoCounts counts;
   if (const auto files = sheet::split_at(typed["FILE"], "\n"); !files.empty())
     counts = import_photos(context, opened,
@@ -72,7 +73,7 @@ void change_lot_photos(Context& context, const TypedWords& typed) {
 void import_folder(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   std::vector<std::string> lots;
-  for (const sale::LotEntry& lot : need(opened.calls.lots())) lots.push_back(lot.terms.number);
+  for (const sale::LotEntry& lot : need(opened.sale.lots())) lots.push_back(lot.terms.number);
   std::vector<LotFiles> wanted;
   add_files_by_name(typed["DIRECTORY"], lots, wanted);
   if (wanted.empty())
@@ -101,9 +102,10 @@ void import_folder(Context& context, const TypedWords& typed) {
 
 void change_item_photos(Context& context, const TypedWords& typed) {
   Shopping shopping(context);
-  const products::ShopItem item = need(shopping.calls().item(typed.number("ITEM", INT64_MAX)));
-  const auto read = [&] { return need(shopping.calls().photos_of(item.id)); };
-  const auto send = [&](const products::SetItemPhotos& set) { shopping.done(shopping.calls().set_photos(set)); };
+  const products::ShopItem item =
+      need(shopping.cluster().call(products::AskItem{typed.number("ITEM", INT64_MAX)})).item;
+  const auto read = [&] { return need(photos_of(shopping.cluster(), item.id)); };
+  const auto send = [&](const products::SetItemPhotos& set) { shopping.call(set, {Remedy::see_own_items}); };
   const Photos before = read();
   for (const PhotoChange& change : photo_changes(before, rearranged(before, typed), {}))
     send({shopping.by(), item.id, change.photos, change.append, {}, change.order});

@@ -5,6 +5,7 @@
 #include "client/cli/site/photo_import.hpp"
 #include "client/cli/site/site_commands.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/requests/directory.hpp"
 #include "common/text/photo_rules.hpp"
 
 namespace gavel::cli {
@@ -55,17 +56,9 @@ void show_profile(Context& context, const directory::HouseProfile& profile) {
 
 void run_profile(Context& context, const TypedWords& typed) {
   if (std::ranges::any_of(typed.words, [](const auto& word) { return !word.second.empty(); })) {
-    for (const auto& change : typed_changes(context, typed)) {
-      const auto outcome =
-          context.cluster().connection().command(kDirectoryGroup, wire::encode_as<directory::Command>(change));
-      require_level_3<directory::Reply, directory::Refused>(outcome);
-      need(expect<directory::Done, directory::Reply>(outcome));
-    }
+    for (const auto& change : typed_changes(context, typed)) need(context.cluster().call(change));
   }
-  const auto outcome = context.cluster().connection().query(
-      kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskHouseProfile{}));
-  require_level_3<directory::Answer, directory::Refused>(outcome);
-  show_profile(context, need(expect<directory::HouseProfileNow, directory::Answer>(outcome)).profile);
+  show_profile(context, need(context.cluster().call(directory::AskHouseProfile{})).profile);
 }
 
 }  // namespace

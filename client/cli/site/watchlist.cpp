@@ -9,36 +9,6 @@
 namespace gavel::cli {
 namespace {
 
-class WatchlistCalls {
- public:
-  explicit WatchlistCalls(Context& context)
-      : cluster_(context.cluster()),
-        shopping_(context),
-        by_(shopping_.by()),
-        group_(need(cluster_.open_standing("shop/customers")).group) {}
-
-  std::vector<customers::WatchedLot> read() {
-    const auto outcome =
-        cluster_.connection().query(group_, wire::encode_as<customers::Question>(customers::AskWatchlist{by_}));
-    require_level_3<customers::Answer, customers::Refused>(outcome);
-    return shopping_.done(expect<customers::Watchlist, customers::Answer>(outcome)).lots;
-  }
-  void add(const std::string& sale, const std::string& lot) { send(customers::WatchLot{by_, sale, lot}); }
-  void remove(const std::string& sale, const std::string& lot) { send(customers::UnwatchLot{by_, sale, lot}); }
-
- private:
-  void send(wire::MessageRef<customers::Command> command) {
-    const auto outcome = cluster_.connection().command(group_, wire::encode_as(command));
-    require_level_3<customers::Reply, customers::Refused>(outcome);
-    shopping_.done(expect<customers::Done, customers::Reply>(outcome));
-  }
-
-  Cluster& cluster_;
-  Shopping shopping_;
-  shop::Caller by_;
-  GroupId group_;
-};
-
 /// Lots of archived sales are left out.
 void list_watched(Context& context, const std::vector<customers::WatchedLot>& watched) {
   std::map<std::string, sale::AskListedLots> by_sale;
@@ -49,7 +19,7 @@ void list_watched(Context& context, const std::vector<customers::WatchedLot>& wa
   for (const directory::Sale& listed : need(context.cluster().sales())) {
     const auto wanted = by_sale.find(listed.id);
     if (wanted == by_sale.end() || listed.archived) continue;
-    for (const auto& lot : need(SaleCalls(context.cluster(), listed).ask<sale::Lots>(wanted->second)).lots)
+    for (const auto& lot : need(RemoteSale(context.cluster(), listed).call(wanted->second)).lots)
       section.rows.push_back(lot_row(listed.id, lot, now).row);
   }
   context.output().list(section);
@@ -61,16 +31,17 @@ void run_watchlist(Context& context, const TypedWords& typed) {
   };
   const auto added = address("--add");
   const auto removed = address("--remove");
-  WatchlistCalls calls(context);
+  Shopping shopping(context);
+  const shop::Caller by = shopping.by();
   if (added) {
     auto opened = open_sale(context, added->sale);
-    calls.add(opened.id(), need(opened.calls.ask<sale::Story>(sale::AskStory{added->lot})).number);
+    shopping.call(customers::WatchLot{by, opened.id(), need(opened.sale.call(sale::AskStory{added->lot})).number});
   }
   if (removed)
-    for (const auto& one : calls.read())
+    for (const auto& one : shopping.call(customers::AskWatchlist{by}).lots)
       if (one.sale == removed->sale && sale::lot_key(one.lot) == sale::lot_key(removed->lot))
-        calls.remove(one.sale, one.lot);
-  list_watched(context, calls.read());
+        shopping.call(customers::UnwatchLot{by, one.sale, one.lot});
+  list_watched(context, shopping.call(customers::AskWatchlist{by}).lots);
 }
 
 }  // namespace

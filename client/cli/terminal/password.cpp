@@ -6,8 +6,7 @@
 #include <iostream>
 
 #include "client/cli/terminal/piped_line.hpp"
-#include "client/remote/shop_calls.hpp"
-#include "client/remote/sign_in_calls.hpp"
+#include "client/remote/sign_in.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -75,8 +74,7 @@ namespace {
 bool types_passwords(const Context& context) { return !context.next_line && ::isatty(STDIN_FILENO) != 0; }
 
 void check_staff_password(Context& context, const std::string& name, const desk::Password& password) {
-  SignInCalls calls(context.cluster());
-  const std::string weakness = need(calls.has_safeguards()) ? need(calls.weakness_of(name, password)) : "";
+  const std::string weakness = need(weakness_of(context.cluster(), name, password));
   if (weakness.empty()) return;
   if (types_passwords(context)) fail_with(Exit::usage, weakness);
   std::cerr << "gavel: warning: weak password for a staff account: " << weakness << '\n';

@@ -98,7 +98,7 @@ std::vector<std::string> words_of_sales(Cluster& cluster, const std::string& com
     const std::string prefix = listed.id + "/";
     if (!word.starts_with(prefix))
       all.push_back(needs_lot ? prefix : listed.id);
-    else if (const auto lots = SaleCalls(cluster, listed).lots())
+    else if (const auto lots = RemoteSale(cluster, listed).lots())
       for (const auto& lot : *lots) all.push_back(prefix + lot.terms.number);
   }
   return all;

@@ -3,6 +3,7 @@
 #include "client/office/new_sale.hpp"
 #include "client/staff/new_sale.hpp"
 #include "client/web/office/tasks.hpp"
+#include "common/requests/directory.hpp"
 
 namespace gavel::web {
 namespace {
@@ -34,8 +35,7 @@ SaleChanged add_draft(TaskCall& call, const NewSale& wanted) {
 
 SaleChanged publish_draft(TaskCall& call, const NoFields& /*none*/) {
   const std::string id = call.open_sale().id();
-  must(cli::expect<directory::Done, directory::Reply>(call.cluster.connection().command(
-      kDirectoryGroup, wire::encode_as<directory::Command>(directory::PublishSale{id}))));
+  must(call.cluster.call(directory::PublishSale{id}));
   return {id};
 }
 

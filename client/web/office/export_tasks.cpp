@@ -37,7 +37,7 @@ Response export_file(TaskCall& call, const NoFields& /*none*/) {
   const std::string format = file.substr(name.size());
   if (!sheet::is_among(format, ".csv .xlsx .pdf"))
     throw TaskFailure(cli::ErrorKind::misused, "unknown file format; end the name with .csv, .xlsx or .pdf");
-  cli::SaleCalls sale = call.open_sale();
+  cli::RemoteSale sale = call.open_sale();
   staff::DocumentSource source(call.cluster, call.files);
   const staff::Export made =
       must(staff::export_sale(source, sale, {.name = name, .printed = format == ".pdf", .prints_empty_list = true}));
@@ -63,7 +63,7 @@ struct LotLabels {
 };
 
 LotLabels lot_labels(TaskCall& call, const NoFields& /*none*/) {
-  cli::SaleCalls sale = call.open_sale();
+  cli::RemoteSale sale = call.open_sale();
   LotLabels all;
   for (const sale::LotEntry& lot : must(sale.lots())) {
     const std::string url = call.site + "/sales/" + url_segment(sale.id()) + "/lots/" + url_segment(lot.terms.number);

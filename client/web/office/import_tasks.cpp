@@ -5,6 +5,7 @@
 #include "client/office/import/questions.hpp"
 #include "client/office/people/person_columns.hpp"
 #include "client/office/people/tax_warnings.hpp"
+#include "client/remote/people_queries.hpp"
 #include "client/staff/imports.hpp"
 #include "client/web/office/tasks.hpp"
 
@@ -124,7 +125,7 @@ void add_planned_row(ImportPlan& plan, const office::PlannedLine& line, const st
 }
 
 ImportPlan import_lots(TaskCall& call, const SheetImport& request) {
-  cli::SaleCalls sale = call.open_sale();
+  cli::RemoteSale sale = call.open_sale();
   const sale::SaleView view = must(sale.view());
   office::CatalogueFile file = spreadsheet_in(call, request, office::lot_vocabulary());
   // The client uploads the pictures afterwards, so any name of one picture file is accepted.
@@ -149,14 +150,14 @@ ImportPlan import_lots(TaskCall& call, const SheetImport& request) {
 }
 
 ImportPlan import_persons(TaskCall& call, const SheetImport& request) {
-  std::optional<cli::SaleCalls> sale;
+  std::optional<cli::RemoteSale> sale;
   std::optional<staff::Registrar> registrar;
   if (!request.sale.empty())
     registrar = must(
-        staff::Registrar::open(call.cluster, sale.emplace(must(cli::SaleCalls::open(call.cluster, request.sale)))));
-  office::PeoplePlan people = must(office::compare_people(spreadsheet_in(call, request, office::person_vocabulary()),
-                                                          must(cli::PeopleCalls(call.cluster).all()),
-                                                          registrar ? &registrar->bidders() : nullptr));
+        staff::Registrar::open(call.cluster, sale.emplace(must(cli::RemoteSale::open(call.cluster, request.sale)))));
+  office::PeoplePlan people =
+      must(office::compare_people(spreadsheet_in(call, request, office::person_vocabulary()),
+                                  must(cli::all_people(call.cluster)), registrar ? &registrar->bidders() : nullptr));
   ImportPlan plan = plan_of(people, office::person_vocabulary());
   std::size_t cells = 0;
   for (const office::PersonLine& line : people.lines)
@@ -174,7 +175,7 @@ struct IgnoredTaxValues {
 };
 
 IgnoredTaxValues list_ignored_tax_values(TaskCall& call, const NoFields& /*request*/) {
-  return {office::ignored_tax_values(must(cli::PeopleCalls(call.cluster).all()))};
+  return {office::ignored_tax_values(must(cli::all_people(call.cluster)))};
 }
 
 }  // namespace

@@ -1,6 +1,6 @@
 // Issues and lists invoices and settlements, and offers the example tax tables.
 #include "client/office/books/tax_tables.hpp"
-#include "client/remote/ledger_calls.hpp"
+#include "client/remote/ledger_queries.hpp"
 #include "client/staff/billing.hpp"
 #include "client/staff/shop_settlements.hpp"
 #include "client/web/office/tasks.hpp"
@@ -25,12 +25,12 @@ struct SettlementRequest {
 };
 
 DocumentsIssued bill_sale(TaskCall& call, const BillingRequest& request) {
-  cli::SaleCalls sale = call.open_sale();
+  cli::RemoteSale sale = call.open_sale();
   return {!must(staff::bill_sale(call.cluster, sale, {.reissue = request.reissue})).empty()};
 }
 
 DocumentsIssued settle_sale(TaskCall& call, const SettlementRequest& request) {
-  cli::SaleCalls sale = call.open_sale();
+  cli::RemoteSale sale = call.open_sale();
   const staff::SettleRequest settle{request.consignor, request.paid_only, request.net};
   return {!must(staff::settle_sale(call.cluster, sale, settle)).settlements.empty()};
 }
@@ -67,7 +67,7 @@ struct DocumentSummaries {
 
 DocumentSummaries summaries_of(TaskCall& call, const ledger::AskDocuments& filter) {
   DocumentSummaries all;
-  for (const ledger::Statement& one : must(cli::LedgerCalls(call.cluster).statements(filter))) {
+  for (const ledger::Statement& one : must(cli::read_statements(call.cluster, filter))) {
     const ledger::Document& document = one.document;
     all.documents.push_back({document.number, document.kind, document.sale, ledger::display_name(document.party),
                              document.paddle, document.issued, document.due,

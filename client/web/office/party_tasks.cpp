@@ -1,13 +1,13 @@
 // Tasks that decide who a bidder or a seller is.
 #include "client/office/people/person_search.hpp"
-#include "client/remote/people_calls.hpp"
+#include "client/remote/people_queries.hpp"
 #include "client/staff/parties.hpp"
 #include "client/web/office/tasks.hpp"
 
 namespace gavel::web {
 namespace {
 
-office::SalePeople people_of(TaskCall& call, cli::SaleCalls& sale) {
+office::SalePeople people_of(TaskCall& call, cli::RemoteSale& sale) {
   office::SalePeople known = must(staff::read_people(call.cluster));
   must(staff::read_parties(call.cluster, sale, known));
   return known;
@@ -20,7 +20,7 @@ struct PartyReview {
 };
 
 PartyReview review_sale(TaskCall& call, const NoFields& /*none*/) {
-  cli::SaleCalls sale = call.open_sale();
+  cli::RemoteSale sale = call.open_sale();
   const office::SalePeople known = people_of(call, sale);
   return {office::match_sellers(known), office::review_parties(known)};
 }
@@ -31,12 +31,12 @@ struct MatchRequest {
 };
 
 PartyReview match_sale_sellers(TaskCall& call, const MatchRequest& request) {
-  cli::SaleCalls sale = call.open_sale();
+  cli::RemoteSale sale = call.open_sale();
   std::vector<office::SellerMatch> matches = office::match_sellers(people_of(call, sale));
   for (office::SellerMatch& match : matches)
     if (match.is_account) match.person = 0;  // Without a preview, an account stays the seller.
   if (request.add_missing) must(staff::add_missing_sellers(call.cluster, matches));
-  must(staff::link_sellers(call.cluster, sale, matches));
+  must(staff::link_sellers(sale, matches));
   return review_sale(call, {});
 }
 
@@ -50,7 +50,7 @@ struct PartyChoice {
 };
 
 PartyReview confirm_choice(TaskCall& call, const PartyChoice& choice) {
-  cli::SaleCalls sale = call.open_sale();
+  cli::RemoteSale sale = call.open_sale();
   must(staff::confirm_party(call.cluster, sale, {choice.paddle, choice.seller, choice.person, choice.account}));
   return review_sale(call, {});
 }
@@ -67,7 +67,7 @@ struct LikelyDuplicates {
 };
 
 LikelyDuplicates find_duplicates(TaskCall& call, const NoFields& /*none*/) {
-  const auto everyone = must(cli::PeopleCalls(call.cluster).all());
+  const auto everyone = must(cli::all_people(call.cluster));
   LikelyDuplicates found;
   for (const office::DuplicatePair& pair : office::likely_duplicates(everyone))
     found.duplicates.push_back({pair.newer->id, pair.older->id, pair.reason});

@@ -1,5 +1,6 @@
 // Tasks on a sale's lots and paddles.
 #include "client/office/import/photo_names.hpp"
+#include "client/remote/people_queries.hpp"
 #include "client/staff/lot_moves.hpp"
 #include "client/staff/registrar.hpp"
 #include "client/staff/unsold_lot.hpp"
@@ -14,7 +15,7 @@ struct ShopRequest {
 };
 
 products::ItemNow move_to_shop(TaskCall& call, const ShopRequest& request) {
-  cli::SaleCalls sale = call.open_sale();
+  cli::RemoteSale sale = call.open_sale();
   return {must(staff::list_in_shop(call.cluster, sale, call.files, call.caller, call.named.at("lot"), request.price))};
 }
 
@@ -26,18 +27,18 @@ struct MoveRequest {
 
 handover::LotMove move_to_sale(TaskCall& call, const MoveRequest& request) {
   if (request.to.empty()) throw TaskFailure(cli::ErrorKind::misused, "set `to` to the sale that receives the lot");
-  cli::SaleCalls sale = call.open_sale();
-  const auto lots = must(sale.ask<sale::Catalogue>(sale::AskCatalogue{call.named.at("lot"), true})).lots;
+  cli::RemoteSale sale = call.open_sale();
+  const auto lots = must(sale.call(sale::AskCatalogue{call.named.at("lot"), true})).lots;
   return must(staff::LotMover(call.cluster, sale).move(lots, {request.to, request.number}, call.files)).at(0);
 }
 
 handover::LotMove recall_moved_lot(TaskCall& call, const NoFields& /*none*/) {
-  cli::SaleCalls sale = call.open_sale();
+  cli::RemoteSale sale = call.open_sale();
   return must(staff::LotMover(call.cluster, sale).recall(call.named.at("lot")));
 }
 
 handover::LotMoves moves_of_sale(TaskCall& call, const NoFields& /*none*/) {
-  cli::SaleCalls sale = call.open_sale();
+  cli::RemoteSale sale = call.open_sale();
   return {must(staff::LotMover(call.cluster, sale).list())};
 }
 
@@ -49,8 +50,8 @@ struct PaddleRequest {
 };
 
 sale::BidderEntry assign_paddle(TaskCall& call, const PaddleRequest& request) {
-  cli::SaleCalls sale = call.open_sale();
-  const people::Person person = must(cli::PeopleCalls(call.cluster).find({request.person}));
+  cli::RemoteSale sale = call.open_sale();
+  const people::Person person = must(cli::find_person(call.cluster, {request.person}));
   return must(must(staff::Registrar::open(call.cluster, sale)).add(person, request.paddle, request.limit));
 }
 

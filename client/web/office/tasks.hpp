@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "client/files/file_client.hpp"
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 #include "client/web/api/shape.hpp"
 #include "client/web/link.hpp"
 #include "client/web/route.hpp"
@@ -45,7 +45,7 @@ struct TaskCall {
   Bytes request = {};        ///< The body, encoded as a message. Its field `file` is empty.
   Bytes file = {};           ///< The decoded field `file`.
 
-  cli::SaleCalls open_sale() const { return must(cli::SaleCalls::open(cluster, named.at("sale"))); }
+  cli::RemoteSale open_sale() const { return must(cli::RemoteSale::open(cluster, named.at("sale"))); }
 };
 
 /// The request of a task that has only path parameters.

@@ -100,9 +100,9 @@ double first_sight(cli::Settings settings, const std::string& gateway, const std
   settings.nodes = {gateway.substr(gateway.rfind('/') + 1)};
   const TimePoint begun = bus::steady_now();
   auto cluster = cli::need(cli::Cluster::at(settings));
-  auto calls = cli::need(cli::SaleCalls::open(cluster, id));
-  cli::need(calls.view());
-  cli::need(calls.lots());
+  auto remote = cli::need(cli::RemoteSale::open(cluster, id));
+  cli::need(remote.view());
+  cli::need(remote.lots());
   return static_cast<double>((bus::steady_now() - begun).count()) / 1e3;
 }
 

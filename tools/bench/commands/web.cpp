@@ -30,7 +30,7 @@ class WatchedSale {
         web_(target.own()->launch_web()),
         visitors_(web_.port, sale_.id, [this](std::int64_t before, std::int64_t now) { on_told(before, now); }) {
     for (const char* bidder : {"ann", "ben"})
-      cli::need(cli::SaleCalls(target.cluster(), sale_).tell(sale::Register{bidder}));
+      cli::need(cli::RemoteSale(target.cluster(), sale_).call(sale::Register{bidder}));
   }
 
   cli::Row measure(std::size_t visitors, std::int64_t rate, Duration length) {

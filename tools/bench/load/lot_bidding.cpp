@@ -24,7 +24,7 @@ directory::Sale make_sale(cli::Cluster& cluster, std::size_t lots, std::size_t b
   terms.sale = "bench-" + hex(bus::random_seed());
   terms.title = "measured by gavel-bench";
   terms.steps = {{0, 1}};
-  auto calls = cli::need(cli::SaleCalls::add(cluster, terms));
+  auto remote = cli::need(cli::RemoteSale::add(cluster, terms));
   sale::Import catalogue;
   for (std::size_t i = 1; i <= lots; ++i) {
     auto& lot = catalogue.lots.emplace_back();
@@ -33,10 +33,10 @@ directory::Sale make_sale(cli::Cluster& cluster, std::size_t lots, std::size_t b
     lot.description.assign(300, 'x');
     lot.start_price = kLotsStartAt;
   }
-  cli::need(calls.import(catalogue));
-  for (std::size_t i = 0; i < bidders; ++i) cli::need(calls.tell(sale::Register{name_of_bidder(i, options)}));
-  cli::need(calls.tell(sale::Schedule{{}, {}, {}, length}));
-  return calls.listed();
+  cli::need(remote.import(catalogue));
+  for (std::size_t i = 0; i < bidders; ++i) cli::need(remote.call(sale::Register{name_of_bidder(i, options)}));
+  cli::need(remote.call(sale::Schedule{{}, {}, {}, length}));
+  return remote.listed();
 }
 
 LotBidding::LotBidding(const BiddingOptions& options, std::vector<GroupId> sales, std::size_t lots, std::size_t clients)

@@ -4,7 +4,7 @@
 // another bidder.
 #pragma once
 
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 #include "tools/bench/load/bidding.hpp"
 
 namespace gavel::bench {

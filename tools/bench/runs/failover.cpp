@@ -68,10 +68,10 @@ class Failovers {
     for (const auto& auction : bids_.auctions())
       record(groups.emplace_back(auction.group), cli::need(target_.cluster().history(auction)).value);
     for (const auto& listed : bids_.sales()) {
-      cli::SaleCalls calls(target_.cluster(), listed);
+      cli::RemoteSale remote(target_.cluster(), listed);
       groups.push_back(listed.group);
-      for (const auto& lot : cli::need(calls.lots()))
-        record(listed.group, cli::need(calls.bids(lot.terms.number, true)).bids);
+      for (const auto& lot : cli::need(remote.lots()))
+        record(listed.group, cli::need(remote.bids(lot.terms.number, true)).bids);
     }
     figures.acknowledged = acknowledged_.size();
     for (const Acknowledged& told : acknowledged_)

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "client/remote/shop_calls.hpp"
+#include "client/remote/shop_purchases.hpp"
 
 namespace gavel::bench {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "client/print/failure.hpp"
 #include "client/remote/connection.hpp"
-#include "client/remote/shop_calls.hpp"
+#include "client/remote/shop_purchases.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::bench {

@@ -5,7 +5,8 @@
 #include <future>
 #include <thread>
 
-#include "client/remote/shop_calls.hpp"
+#include "client/remote/shop_items.hpp"
+#include "client/remote/shop_purchases.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
 #include "tools/bench/shop/log_in.hpp"
@@ -50,7 +51,8 @@ void ShopPeople::offer_items(std::size_t sellers, const Offer& offer) {
   for_each(missing.size(), [&](cli::Cluster& cluster, std::size_t i) {
     const auto& [seller, number] = missing[i];
     Random random(i);
-    seller->items[number] = cli::need(cli::ShopCalls(cluster).add(some_item(seller->by, number, offer.units, random)));
+    seller->items[number] =
+        cli::need(cluster.call(some_item(seller->by, number, offer.units, random), {cli::Remedy::see_own_items})).item;
   });
   ledger_.offered += static_cast<std::int64_t>(missing.size() * offer.units);
 }
@@ -84,21 +86,20 @@ ShopPeople::Account ShopPeople::account() {
   std::atomic<std::int64_t> sold = 0;
   gather(sellers_.size(), 0, {});  // logged in again, if that is needed
   for_each(sellers_.size(), [&](cli::Cluster& cluster, std::size_t i) {
-    cli::ShopCalls calls(cluster);
     const auto under_way = [](const shop::Purchase& purchase) { return cli::is_under_way(purchase.state); };
     const TimePoint give_up = bus::steady_now() + kUntilCalm;
-    auto sales = cli::need(calls.sales(sellers_[i].by));
+    auto sales = cli::need(cli::read_purchases(cluster, products::AskSales{sellers_[i].by, 0}));
     while (std::any_of(sales.begin(), sales.end(), under_way)) {
       if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
       if (bus::steady_now() >= give_up)
         cli::fail_with(cli::Exit::no_quorum, "purchases are still pending; check that the payment service is running");
       std::this_thread::sleep_for(200ms);
-      sales = cli::need(calls.sales(sellers_[i].by));
+      sales = cli::need(cli::read_purchases(cluster, products::AskSales{sellers_[i].by, 0}));
     }
     for (const auto& purchase : sales)
       if (purchase.state == shop::PurchaseState::done)
         for (const auto& line : purchase.lines) sold += line.units;
-    for (const auto& item : cli::need(calls.items_of(sellers_[i].by.account)))
+    for (const auto& item : cli::need(cli::items_of(cluster, sellers_[i].by.account)))
       left += static_cast<std::int64_t>(item.units);
   });
   account.left = left;

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "client/remote/cluster.hpp"
-#include "common/wire/services/likes.hpp"
+#include "common/requests/likes.hpp"
 
 namespace gavel::cli {
 
@@ -17,11 +17,8 @@ ClusterResult<std::string> find_thing(Cluster& cluster, const std::string& typed
 /// Nothing if nothing was liked yet, so that nobody counts.
 ClusterResult<std::optional<GroupId>> likes_group(Cluster& cluster);
 
-/// Waits for the reply, whatever it says.
-ClusterResult<Told<likes::Liked>> send_likes(Cluster& cluster, GroupId group, const std::string& thing,
-                                             std::uint32_t count);
 ClusterResult<Told<likes::Count>> count_of(Cluster& cluster, GroupId group, const std::string& thing);
-ClusterResult<std::vector<likes::Count>> all_counts(Cluster& cluster, GroupId group);
+ClusterResult<std::vector<likes::Count>> all_counts(Cluster& cluster);
 
 /// Follows the count of one thing.
 class CountWatch {

@@ -1,8 +1,9 @@
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/remote_sale.hpp"
 
 #include <iterator>
 #include <utility>
 
+#include "client/remote/pages.hpp"
 #include "common/bus/clock.hpp"
 #include "common/text/text.hpp"
 
@@ -14,22 +15,15 @@ void append_page(std::vector<T>& all, std::vector<T>& page) {
   all.insert(all.end(), std::make_move_iterator(page.begin()), std::make_move_iterator(page.end()));
 }
 
-std::string needs_upgrade_for(BytesView command) {
-  Level needed = kLevel;
-  while (needed > kFirstLevel && wire::Decoded<sale::Command>(command, needed - 1)) --needed;
-  return "the cluster cannot store this yet, because not every node has been upgraded to feature level " +
-         std::to_string(needed) + ". Finish the upgrade (gavel cluster nodes shows the versions), then try again";
-}
-
 }  // namespace
 
-SaleCalls SaleCalls::in_backup(const std::string& id, Answerer query) {
+RemoteSale RemoteSale::in_backup(const std::string& id, Answerer query) {
   return {id, [query = std::move(query)](BytesView question) {
             return query(wire::encode_as<sale::Question>(sale::Query{Bytes(question), kLevel, true}));
           }};
 }
 
-ClusterResult<SaleCalls> SaleCalls::open(Cluster& cluster, const std::string& id) {
+ClusterResult<RemoteSale> RemoteSale::open(Cluster& cluster, const std::string& id) {
   const auto near =
       cluster.connection().local(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskSales{id}));
   if (auto error = error_in(near)) return fail(*error);
@@ -38,10 +32,10 @@ ClusterResult<SaleCalls> SaleCalls::open(Cluster& cluster, const std::string& id
   if (!found) return fail(found.error());
   if (found->empty() || id.empty())
     return fail(ErrorKind::not_found, "there is no sale " + gavel::quoted(id), {Remedy::list_sales});
-  return SaleCalls(cluster, found->front());
+  return RemoteSale(cluster, found->front());
 }
 
-ClusterResult<SaleCalls> SaleCalls::add(Cluster& cluster, sale::Terms terms, bool draft, std::uint32_t replicas) {
+ClusterResult<RemoteSale> RemoteSale::add(Cluster& cluster, sale::Terms terms, bool draft, std::uint32_t replicas) {
   terms.secret = bus::random_bytes(sale::kHashBytes);  // the gateway draws another
   directory::AddSale add{wire::encode(terms)};
   add.draft = draft;
@@ -55,14 +49,14 @@ ClusterResult<SaleCalls> SaleCalls::add(Cluster& cluster, sale::Terms terms, boo
         listed.error().message +
             ". If an upgrade is in progress, finish it first: this currency or disclosure needs feature level 3");
   if (!listed) return fail(listed.error());
-  SaleCalls calls(cluster, *listed);
-  if (const auto seen = calls.view(); !seen)
+  RemoteSale added(cluster, *listed);
+  if (const auto seen = added.view(); !seen)
     return fail(ErrorKind::unknown, "the sale was added, but it does not respond yet", {Remedy::see_sale, listed->id});
-  return calls;
+  return added;
 }
 
 /// Once more in the group that the directory names now, if the gateway does not know the one that it named before.
-ClusterResult<void> SaleCalls::call(const std::function<client::Outcome(GroupId)>& make) {
+ClusterResult<void> RemoteSale::in_its_group(const std::function<client::Outcome(GroupId)>& make) {
   outcome_ = make(listed_.group);
   if (outcome_.kind == client::OutcomeKind::unknown_group) {
     const auto now = cluster_->sales(id());
@@ -80,40 +74,40 @@ ClusterResult<void> SaleCalls::call(const std::function<client::Outcome(GroupId)
   return {};
 }
 
-ClusterResult<sale::Done> SaleCalls::tell(wire::MessageRef<sale::Command> command, Remedy shows_in) {
-  bulk_floor_.reset();
-  const Bytes encoded = wire::encode_as(command);
-  const auto made = call([&](GroupId group) { return cluster_->connection().command(group, encoded); });
-  if (!made) return fail(made.error());
-  if (wire::claimed_kind(outcome_.body) == sale::Refused::kKind && !wire::Decoded<sale::Command>(encoded, 2))
-    return fail(ErrorKind::rejected, needs_upgrade_for(encoded));
-  auto done = expect<sale::Done, sale::Reply>(outcome_, {shows_in, id()});
-  if (!done || done->verdict == sale::Verdict::accepted) return done;
-  return fail(done->verdict == sale::Verdict::unknown_lot ? ErrorKind::not_found : ErrorKind::rejected,
-              harmless(done->message));
-}
-
-ClusterResult<sale::BidReply> SaleCalls::bid(const sale::Bid& bid) {
-  const auto made = call([&](GroupId group) {
-    return cluster_->connection().command(group, wire::encode_as<sale::Command>(bid), "the bid was not placed");
+ClusterResult<void> RemoteSale::send(AnyRequest request, Remedy shows_in, void* reply) {
+  const requests::Row& row = requests::row_of(request.kind);
+  const Bytes encoded = encode_request(request);
+  if (answer_) {
+    outcome_.kind = client::OutcomeKind::ok;
+    outcome_.body = answer_(encoded);
+    return read_reply(row, outcome_, {}, reply);
+  }
+  const bool is_bid = request.kind == sale::Bid::kKind;
+  auto sent = in_its_group([&](GroupId group) {
+    if (row.mode == requests::Mode::query) return read(group, encoded);
+    bulk_floor_.reset();
+    return cluster_->connection().command(group, encoded, is_bid ? "the bid was not placed" : "nothing was done");
   });
-  if (!made) return fail(made.error());
-  if (const auto refusal = expect<sale::Done, sale::Reply>(outcome_))
-    return fail(ErrorKind::rejected, harmless(refusal->message));
-  return expect<sale::BidReply, sale::Reply>(outcome_, {Remedy::see_mine, id()});
+  if (!sent) return sent;
+  auto replied = read_reply(row, outcome_, {is_bid ? Remedy::see_mine : shows_in, id()}, reply);
+  if (replied || !may_be_unknown_request(outcome_)) return replied;
+  // A sale responds like this only to a command that it cannot decode. Its level rises just after the cluster's.
+  if (row.mode == requests::Mode::command && wire::claimed_kind(outcome_.body) == sale::Refused::kKind)
+    if (const Level needed = level_needed_by(encoded); needed > sale::Refused::kSince) return upgrade_required(needed);
+  return cluster_->explain_refusal(encoded, replied.error());
 }
 
-ClusterResult<void> SaleCalls::put_picture(const Bytes& hash, const Bytes& picture) {
+ClusterResult<void> RemoteSale::put_picture(const Bytes& hash, const Bytes& picture) {
   for (std::uint32_t at = 0; at < picture.size(); at += sale::kPicturePiece)
-    if (auto done = tell(sale::PutPicture{hash, static_cast<std::uint32_t>(picture.size()), at,
+    if (auto done = call(sale::PutPicture{hash, static_cast<std::uint32_t>(picture.size()), at,
                                           picture.substr(at, sale::kPicturePiece)});
         !done)
       return fail(done.error());
   return {};
 }
 
-ClusterResult<void> SaleCalls::import(const sale::Import& whole, const std::map<Bytes, Bytes>& pictures,
-                                      const Progress& progress) {
+ClusterResult<void> RemoteSale::import(const sale::Import& whole, const std::map<Bytes, Bytes>& pictures,
+                                       const Progress& progress) {
   std::size_t all = 0;
   for (const auto& lot : whole.lots) all += wire::encode(lot).size();
   for (const auto& [hash, picture] : pictures) all += picture.size();
@@ -132,7 +126,7 @@ ClusterResult<void> SaleCalls::import(const sale::Import& whole, const std::map<
       part.lots.push_back(*lot);
       bytes += size;
     }
-    if (auto done = tell(part); !done) return fail(done.error());
+    if (auto done = call(part); !done) return fail(done.error());
     count(bytes);
   }
   for (const auto& [hash, picture] : pictures) {
@@ -140,13 +134,13 @@ ClusterResult<void> SaleCalls::import(const sale::Import& whole, const std::map<
     count(picture.size());
   }
   part.last = true;
-  if (auto done = tell(part); !done) return fail(done.error());
+  if (auto done = call(part); !done) return fail(done.error());
   return {};
 }
 
 // ---- questions ------------------------------------------------------------------------------------------------------
 
-client::Outcome SaleCalls::read(GroupId group, const Bytes& question) {
+client::Outcome RemoteSale::read(GroupId group, const Bytes& question) {
   Connection& connection = cluster_->connection();
   if (!bulk_floor_) return connection.query(group, question);
   client::Outcome outcome = *bulk_floor_ ? connection.local(group, question) : client::Outcome{};
@@ -157,43 +151,30 @@ client::Outcome SaleCalls::read(GroupId group, const Bytes& question) {
   return outcome;
 }
 
-ClusterResult<void> SaleCalls::query(const Bytes& question) {
-  if (answer_) {
-    outcome_.kind = client::OutcomeKind::ok;
-    outcome_.body = answer_(question);
-  } else if (auto made = call([&](GroupId group) { return read(group, question); }); !made) {
-    return made;
-  }
-  if (wire::claimed_kind(outcome_.body) != sale::Refused::kKind) return {};
-  auto refused = check_answer(outcome_, wire::Decoded<sale::Answer>(outcome_.body));
-  refused.error().kind = ErrorKind::not_found;
-  return refused;
-}
+ClusterResult<sale::SaleView> RemoteSale::view() { return call(sale::AskSale{}); }
 
-ClusterResult<sale::SaleView> SaleCalls::view() { return ask<sale::SaleView>(sale::AskSale{}); }
-
-ClusterResult<std::vector<sale::LotEntry>> SaleCalls::lots() {
+ClusterResult<std::vector<sale::LotEntry>> RemoteSale::lots() {
   for (std::vector<sale::LotEntry> all;;) {
-    auto page = ask<sale::Lots>(sale::AskLots{all.empty() ? "" : all.back().terms.number});
+    auto page = call(sale::AskLots{all.empty() ? "" : all.back().terms.number});
     if (!page) return fail(page.error());
     append_page(all, page->lots);
     if (page->lots.size() < sale::kMaxList) return all;
   }
 }
 
-ClusterResult<std::vector<sale::LotEntry>> SaleCalls::catalogue() {
+ClusterResult<std::vector<sale::LotEntry>> RemoteSale::catalogue() {
   for (std::vector<sale::LotEntry> all;;) {
-    auto page = ask<sale::Catalogue>(sale::AskCatalogue{all.empty() ? "" : all.back().terms.number});
+    auto page = call(sale::AskCatalogue{all.empty() ? "" : all.back().terms.number});
     if (!page) return fail(page.error());
     if (page->lots.empty()) return all;  // A page of long descriptions has fewer than kMaxPage lots.
     append_page(all, page->lots);
   }
 }
 
-ClusterResult<sale::Mine> SaleCalls::mine(const std::string& bidder) {
-  auto all = ask<sale::Mine>(sale::AskMine{bidder});
+ClusterResult<sale::Mine> RemoteSale::mine(const std::string& bidder) {
+  auto all = call(sale::AskMine{bidder});
   while (all && all->next) {
-    auto page = ask<sale::Mine>(sale::AskMine{bidder, *all->next});
+    auto page = call(sale::AskMine{bidder, *all->next});
     if (!page) return page;
     append_page(all->lots, page->lots);
     all->next = page->next;
@@ -201,22 +182,19 @@ ClusterResult<sale::Mine> SaleCalls::mine(const std::string& bidder) {
   return all;
 }
 
-ClusterResult<std::vector<sale::Invoice>> SaleCalls::invoices(const std::string& bidder, std::uint32_t from) {
-  std::vector<sale::Invoice> all;
-  while (from != 0) {
-    auto page = ask<sale::Invoices>(sale::AskInvoices{bidder, from});
-    if (!page) return fail(page.error());
-    append_page(all, page->invoices);
-    from = page->next;
-  }
-  return all;
+ClusterResult<std::vector<sale::Invoice>> RemoteSale::invoices(const std::string& bidder, std::uint32_t from) {
+  if (from == 0) return {};
+  return read_pages(*this, sale::AskInvoices{bidder, from}, &sale::AskInvoices::from, &sale::Invoices::invoices);
 }
 
-ClusterResult<sale::Bids> SaleCalls::bids(const std::string& lot, bool of_house) {
+ClusterResult<std::vector<SaleParty>> RemoteSale::parties() {
+  return empty_before_upgrade(read_pages(*this, sale::AskParties{}, &sale::AskParties::from, &sale::Parties::parties));
+}
+
+ClusterResult<sale::Bids> RemoteSale::bids(const std::string& lot, bool of_house) {
   sale::Bids all{{}, {}, 1};
   while (all.next != 0) {
-    auto page =
-        of_house ? ask<sale::Bids>(sale::AskBook{lot, all.next}) : ask<sale::Bids>(sale::AskBids{lot, all.next});
+    auto page = of_house ? call(sale::AskBook{lot, all.next}) : call(sale::AskBids{lot, all.next});
     if (!page) return page;
     append_page(all.bids, page->bids);
     append_page(all.voided, page->voided);
@@ -227,9 +205,9 @@ ClusterResult<sale::Bids> SaleCalls::bids(const std::string& lot, bool of_house)
   return all;
 }
 
-ClusterResult<void> SaleCalls::more_bidders(std::vector<sale::BidderEntry>& known) {
+ClusterResult<void> RemoteSale::more_bidders(std::vector<sale::BidderEntry>& known) {
   for (;;) {
-    auto page = ask<sale::Bidders>(sale::AskBidders{static_cast<sale::Paddle>(known.size() + 1)});
+    auto page = call(sale::AskBidders{static_cast<sale::Paddle>(known.size() + 1)});
     if (!page) return fail(page.error());
     append_page(known, page->bidders);
     if (page->bidders.size() < sale::kMaxPage) return {};

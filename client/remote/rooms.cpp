@@ -1,7 +1,7 @@
-#include "client/remote/room_calls.hpp"
+#include "client/remote/rooms.hpp"
 
+#include "client/remote/account_queries.hpp"
 #include "client/remote/chat_secret.hpp"
-#include "client/remote/shop_calls.hpp"
 #include "common/text/room_rules.hpp"
 #include "common/text/text.hpp"
 

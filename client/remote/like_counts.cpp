@@ -1,9 +1,10 @@
-#include "client/remote/like_calls.hpp"
+#include "client/remote/like_counts.hpp"
 
 #include <utility>
 
 #include "client/remote/auction_ids.hpp"
-#include "client/remote/sale_calls.hpp"
+#include "client/remote/pages.hpp"
+#include "client/remote/remote_sale.hpp"
 #include "common/base/nearest.hpp"
 #include "common/text/text.hpp"
 
@@ -30,8 +31,8 @@ ClusterError no_such_thing(Cluster& cluster, const std::string& id) {
 
 ClusterResult<std::string> find_thing(Cluster& cluster, const std::string& typed) {
   if (const auto slash = typed.find('/'); slash != std::string::npos && is_item_id(typed.substr(0, slash)))
-    return SaleCalls::open(cluster, typed.substr(0, slash))
-        .and_then([&](SaleCalls sale) { return sale.ask<sale::Story>(sale::AskStory{typed.substr(slash + 1)}); })
+    return RemoteSale::open(cluster, typed.substr(0, slash))
+        .and_then([&](RemoteSale sale) { return sale.call(sale::AskStory{typed.substr(slash + 1)}); })
         .map([&](const sale::Story& story) { return typed.substr(0, slash + 1) + story.number; });
   const std::string id = without_first_run(typed);
   if (id.size() > likes::kMaxThing || !is_item_id(id.substr(0, id.find('.'))))
@@ -52,14 +53,6 @@ ClusterResult<std::optional<GroupId>> likes_group(Cluster& cluster) {
       [](const auto& open) { return open ? std::optional(open->group) : std::nullopt; });
 }
 
-ClusterResult<Told<likes::Liked>> send_likes(Cluster& cluster, GroupId group, const std::string& thing,
-                                             std::uint32_t count) {
-  auto outcome = cluster.connection().command(group, wire::encode_as<likes::Command>(likes::Like{thing, count}));
-  auto liked = expect<likes::Liked, likes::Reply>(outcome, {Remedy::see_likes, thing});
-  if (!liked) return fail(liked.error());
-  return Told<likes::Liked>{*std::move(liked), std::move(outcome)};
-}
-
 ClusterResult<Told<likes::Count>> count_of(Cluster& cluster, GroupId group, const std::string& thing) {
   auto outcome = cluster.connection().query(group, wire::encode_as<likes::Question>(likes::AskCount{thing}));
   const auto answer = expect<likes::Counts, likes::Answer>(outcome);
@@ -68,17 +61,8 @@ ClusterResult<Told<likes::Count>> count_of(Cluster& cluster, GroupId group, cons
                             std::move(outcome)};
 }
 
-ClusterResult<std::vector<likes::Count>> all_counts(Cluster& cluster, GroupId group) {
-  std::vector<likes::Count> all;
-  likes::AskCounts ask;
-  for (;;) {
-    auto page =
-        expect<likes::Counts, likes::Answer>(cluster.connection().query(group, wire::encode_as<likes::Question>(ask)));
-    if (!page) return fail(page.error());
-    for (auto& count : page->counts) all.push_back(std::move(count));
-    if (!page->next) return all;
-    ask.from = *page->next;
-  }
+ClusterResult<std::vector<likes::Count>> all_counts(Cluster& cluster) {
+  return read_pages(cluster, likes::AskCounts{}, &likes::AskCounts::from, &likes::Counts::counts);
 }
 
 // ---- CountWatch -----------------------------------------------------------------------------------------------------

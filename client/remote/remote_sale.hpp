@@ -9,32 +9,41 @@
 #include <vector>
 
 #include "client/remote/cluster.hpp"
-#include "common/wire/sale/messages.hpp"
+#include "common/requests/sale.hpp"
 
 namespace gavel::cli {
 
-class SaleCalls {
+class RemoteSale {
  public:
-  static ClusterResult<SaleCalls> open(Cluster& cluster, const std::string& id);
+  static ClusterResult<RemoteSale> open(Cluster& cluster, const std::string& id);
   /// Returns when it takes commands.
-  static ClusterResult<SaleCalls> add(Cluster& cluster, sale::Terms terms, bool draft = false,
-                                      std::uint32_t replicas = 0);
-  SaleCalls(Cluster& cluster, directory::Sale listed) : cluster_(&cluster), listed_(std::move(listed)) {}
+  static ClusterResult<RemoteSale> add(Cluster& cluster, sale::Terms terms, bool draft = false,
+                                       std::uint32_t replicas = 0);
+  RemoteSale(Cluster& cluster, directory::Sale listed) : cluster_(&cluster), listed_(std::move(listed)) {}
   /// One that takes no commands.
   using Answerer = std::function<Bytes(BytesView question)>;
-  SaleCalls(const std::string& id, Answerer answer) : answer_(std::move(answer)) { listed_.id = id; }
+  RemoteSale(const std::string& id, Answerer answer) : answer_(std::move(answer)) { listed_.id = id; }
   /// The same for the state in a backup. Its owner can read all of it, and is therefore answered as the house.
-  static SaleCalls in_backup(const std::string& id, Answerer query);
+  static RemoteSale in_backup(const std::string& id, Answerer query);
 
   const std::string& id() const { return listed_.id; }
   const directory::Sale& listed() const { return listed_; }
   /// Of the last call.
   const client::Outcome& outcome() const { return outcome_; }
 
-  /// A refusal is an error. `shows_in`: where it shows whether it was done, if that stays unknown.
-  ClusterResult<sale::Done> tell(wire::MessageRef<sale::Command> command, Remedy shows_in = Remedy::see_sale);
-  /// A refusal is a verdict.
-  ClusterResult<sale::BidReply> bid(const sale::Bid& bid);
+  /// As Cluster::call(). A bid that the sale does not accept is not an error: its reply has the verdict.
+  template <class Request>
+  ClusterResult<requests::ReplyTo<Request>> call(const Request& request, Remedy shows_in = Remedy::see_sale) {
+    static_assert(requests::Declared<Request>::kGroup == requests::Group::sale, "use Cluster::call() for this request");
+    return call(RequestFor<requests::ReplyTo<Request>>(request), shows_in);
+  }
+  template <class Reply>
+  ClusterResult<Reply> call(RequestFor<Reply> request, Remedy shows_in = Remedy::see_sale) {
+    ClusterResult<Reply> reply;
+    if (const auto sent = send(request, shows_in, &*reply); !sent) return fail(sent.error());
+    return reply;
+  }
+
   /// `progress` is told how many bytes have gone.
   using Progress = std::function<void(std::size_t done, std::size_t all)>;
   /// In as many parts as it takes, with the pictures by hash.
@@ -46,11 +55,6 @@ class SaleCalls {
   /// least as much, so they reflect every command that was acknowledged before this call.
   void read_in_bulk() { bulk_floor_ = Slot{}; }
 
-  template <class Wanted>
-  ClusterResult<Wanted> ask(wire::MessageRef<sale::Question> question) {
-    if (const auto asked = query(wire::encode_as(question)); !asked) return fail(asked.error());
-    return expect<Wanted, sale::Answer>(outcome_);
-  }
   ClusterResult<sale::SaleView> view();
   ClusterResult<std::vector<sale::LotEntry>> lots();
   ClusterResult<sale::Mine> mine(const std::string& bidder);
@@ -62,11 +66,12 @@ class SaleCalls {
   ClusterResult<std::vector<sale::LotEntry>> catalogue();
   /// Adds those that came after the ones that are known.
   ClusterResult<void> more_bidders(std::vector<sale::BidderEntry>& known);
+  /// Empty below feature level 4.
+  ClusterResult<std::vector<SaleParty>> parties();
 
  private:
-  /// Leaves the answer in outcome(). A refusal is an error.
-  ClusterResult<void> query(const Bytes& question);
-  ClusterResult<void> call(const std::function<client::Outcome(GroupId)>& make);
+  ClusterResult<void> send(AnyRequest request, Remedy shows_in, void* reply);
+  ClusterResult<void> in_its_group(const std::function<client::Outcome(GroupId)>& make);
   client::Outcome read(GroupId group, const Bytes& question);
 
   Cluster* cluster_ = nullptr;

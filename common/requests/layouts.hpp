@@ -1,0 +1,13 @@
+// Finds the codec of a message by its number, so that the caller does not compile that codec again.
+#pragma once
+
+#include <cstdint>
+
+#include "common/wire/layout.hpp"
+
+namespace gavel::requests {
+
+/// Null if no service has such a message.
+const wire::Layout* layout_of(std::uint64_t kind);
+
+}  // namespace gavel::requests
