@@ -76,8 +76,11 @@ void ProceedsBook::follow_sale(handover::Consignment& goods, bool is_invoiced, S
   if (const SaleParty* seller = entry->second.roster.seller(owner.account); seller && sale::has_had(*seller, owner.key))
     owner.key = seller->key;
   owner.key = store_.parties().resolve(owner.key.is_set() ? owner.key : sale::typed_seller(owner.account));
+  if (!is_invoiced || goods.lot.billing.commission) return;
+  // If both records of a merged consignor had an agreement, each lot keeps the one that was made for it.
   for (const Agreement& one : books.agreements)
-    if (is_invoiced && !goods.lot.billing.commission && one.paddle == 0 && is_same_consignor(one.party, owner))
+    if (one.paddle == 0 && is_same_consignor(one.party, owner) &&
+        (!goods.lot.billing.commission || have_same_name(one.party, owner)))
       goods.lot.billing.commission = one.commission;
 }
 

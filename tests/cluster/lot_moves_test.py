@@ -65,3 +65,14 @@ class LotMoves(people_test.PeopleTest):
         self.follow("office", "Refunds", "tools/docs/reference/shop.md")
         wait_until("only the payout is open", lambda: self.column("ledger list --open", "open") == ["-352.40 EUR"], 30, interval=0.2)
         self.wait_for_exit("office", "lot recall winter/1")
+
+    def test_import_again(self) -> None:
+        """an import takes an unsold lot from its earlier sale, and warns of one that is on offer"""
+        self.path("lots.csv").write_text("lot,title,start,seller\n1,Vase,10,Miller\n")
+        for line in ("sale import winter lots.csv", "sale end winter --reason over --yes",
+                     "sale add spring Spring", "sale add summer Summer"):
+            self.gavel("office", line)
+        self.assertIn("1 (from winter/1)", self.gavel("office", "sale import spring lots.csv"))
+        wait_until("the lot has moved", lambda: self.column("sale moves winter", "state") == ["moved"], 30, interval=0.2)
+        self.assertIn("has moved", self.gavel("office", "lot shop winter/1", REJECTED))
+        self.assertIn("could sell twice", self.gavel("office", "sale import summer lots.csv --dry-run"))

@@ -94,6 +94,15 @@ TEST_CASE("a shop settlement is not paid out after its seller was corrected", "[
   CHECK(house.payouts() == (is_own ? "" : "person:7 gets 900"));
 }
 
+TEST_CASE("a shop lot keeps its own agreed commission when its seller is merged", "[handover]") {
+  HouseWithShopLot house("person:8");
+  house.in_office(ledger::PutAgreement{{"winter", 0, {7, "person:7"}, {}, Bands{{0, 20'000}}}});
+  house.in_office(ledger::PutAgreement{{"winter", 0, {8, "person:8"}, {}, Bands{{0, 5'000}}}});
+  house.deliver({ServiceKind::ledger, wire::encode_as<ledger::Command>(ledger::FollowLinks{{0, 1, {{7, {}, {8}}}}})});
+  house.buy({1});
+  CHECK(house.payouts() == "person:7 gets 950");
+}
+
 TEST_CASE("a lot that has moved to another sale is corrected only there", "[handover]") {
   MovingHouse house;
   house.leave_unsold();
