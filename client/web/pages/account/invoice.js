@@ -63,7 +63,12 @@ export function summaryOfDocument({ total, paid, balance, statement: { document,
   };
 }
 
-/** For a cluster without a ledger, whose sales keep their own invoices. @param {Api['SaleView']} view @param {Api['Invoice']} invoice @returns {Summary} */
+/**
+ * For a cluster without a ledger, whose sales keep their own invoices.
+ * @param {Api['SaleView']} view
+ * @param {Api['Invoice']} invoice
+ * @returns {Summary}
+ */
 export function summaryOfInvoice(view, { number, corrects, time, lines, credited, payments }) {
   const { sale, title, limit } = view.terms;
   const total = sum(lines.flatMap(line => Object.values(line.charges)));

@@ -1,4 +1,5 @@
-// The visitor's invoices, credit notes and settlements, and paying an invoice. The account page and a sale's results page show them.
+// The visitor's invoices, credit notes and settlements, and paying an invoice. The account page and a sale's results
+// page show them.
 import { url } from '../all/config.js';
 import { $, button, el, fill, link } from '../all/dom.js';
 import { goToCheckout, hadNoCheckout, isBackFromCheckout, showProvider, testNotice } from '../all/payment.js';
@@ -47,7 +48,10 @@ async function readDocuments() {
   return (await Promise.all(knownSales.map(inSale))).flat();
 }
 
-/** Keeps reading while a payment is in progress. @param {Api['SaleView'][]} [sales] those in which the visitor has a paddle */
+/**
+ * Keeps reading while a payment is in progress.
+ * @param {Api['SaleView'][]} [sales] those in which the visitor has a paddle
+ */
 export async function readInvoices(sales = knownSales) {
   const reading = ++readings;
   knownSales = sales;
@@ -146,7 +150,11 @@ function actionFor(one, isFirstDue) {
   );
 }
 
-/** Shows the balance and its payment. The server renders the document itself. @param {Summary} one @param {boolean} isFirstDue */
+/**
+ * Shows the balance and its payment. The server renders the document itself.
+ * @param {Summary} one
+ * @param {boolean} isFirstDue
+ */
 function articleOf(one, isFirstDue) {
   const { corrects, credited, paid } = one;
   const last = one.payments.at(-1);
@@ -176,7 +184,10 @@ function articleOf(one, isFirstDue) {
   );
 }
 
-/** @param {boolean} awaitsInvoice whether the visitor has won a lot that is on no invoice yet @param {string} [sale] shows only this sale's documents */
+/**
+ * @param {boolean} awaitsInvoice whether the visitor has won a lot that is on no invoice yet
+ * @param {string} [sale] shows only this sale's documents
+ */
 export function drawInvoices(awaitsInvoice, sale) {
   const all = documents
     .filter(one => !sale || one.sale === sale)

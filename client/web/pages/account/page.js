@@ -25,7 +25,10 @@ let sales = [];
 /** The cluster's time minus this page's clock. */
 let clockOffset = 0;
 let readings = 0;
-/** Sections, rows and cards are updated in place, so that the focus survives the countdown. @type {Map<string, HTMLElement>} */
+/**
+ * Sections, rows and cards are updated in place, so that the focus survives the countdown.
+ * @type {Map<string, HTMLElement>}
+ */
 const parts = new Map();
 /** @type {Map<string, Card>} */
 const cards = new Map();

@@ -19,7 +19,11 @@ function countries() {
     .sort((a, b) => a[1].localeCompare(b[1], language));
 }
 
-/** A value that is not among the options is kept, because staff may have entered it. @param {string[][]} options @param {string} chosen */
+/**
+ * A value that is not among the options is kept, because staff may have entered it.
+ * @param {string[][]} options
+ * @param {string} chosen
+ */
 export function select(options, chosen) {
   const all = options.some(([value]) => value === chosen) ? options : [[chosen, chosen], ...options];
   return el(
@@ -28,7 +32,12 @@ export function select(options, chosen) {
   );
 }
 
-/** @param {string} label @param {string} name @param {string | undefined} value @param {Record<string, unknown>} attributes */
+/**
+ * @param {string} label
+ * @param {string} name
+ * @param {string | undefined} value
+ * @param {Record<string, unknown>} attributes
+ */
 export const optional = (label, name, value, attributes) =>
   field(label, { name, value, required: false, ...attributes });
 

@@ -1,7 +1,8 @@
 // What the server writes into every page: the site's sub-path, the auction house's profile and the available languages.
 
 /**
- * @type {{base: string, house: import('./words.js').Api['HouseProfile'], languages: string[], shop: 'none' | 'empty' | 'open',
+ * @type {{base: string, house: import('./words.js').Api['HouseProfile'], languages: string[], shop: 'none' | 'empty' |
+ * 'open',
  *   sale?: string, page?: string, missing?: string}}
  */
 export const config = JSON.parse(document.getElementById('data')?.textContent ?? '');

@@ -20,7 +20,10 @@ export class Display {
     if (shown !== this.shown) [this.shown, this.#since] = [shown, performance.now()];
   }
 
-  /** Call this when the person caused the latest change and got the expected result. Such a change needs no reading time. */
+  /**
+   * Call this when the person caused the latest change and got the expected result. Such a change needs no reading
+   * time.
+   */
   markExpected() {
     this.#since = -Infinity;
   }

@@ -1,4 +1,5 @@
-// The pages are made of elements and text nodes, never of markup in strings: what somebody typed cannot become a script.
+// The pages are made of elements and text nodes, never of markup in strings: what somebody typed cannot become a
+// script.
 
 /** @typedef {Node | string | number | false | null | undefined} Child */
 
@@ -11,7 +12,8 @@ const nodes = children =>
 
 /**
  * @template {HTMLElement | SVGElement} E
- * @param {E} element @param {Record<string, unknown>} attributes listeners as `onclick`, and variables of CSS as `--at`, too
+ * @param {E} element
+ * @param {Record<string, unknown>} attributes listeners as `onclick`, and variables of CSS as `--at`, too
  */
 export function set(element, attributes) {
   for (const [name, value] of Object.entries(attributes)) {

@@ -18,7 +18,10 @@ function luminanceOf(channels) {
   return 0.2126 * red + 0.7152 * green + 0.0722 * blue;
 }
 
-/** Text and status colours need AA contrast on the house's colour. A pale colour gets dark text, and a medium one is darkened. */
+/**
+ * Text and status colours need AA contrast on the house's colour. A pale colour gets dark text, and a medium one is
+ * darkened.
+ */
 export function applyColour() {
   let channels = house.colour.match(/[0-9a-f]{2}/gi)?.map(digits => parseInt(digits, 16));
   if (!channels) return;

@@ -24,7 +24,11 @@ export const passwordField = (label = t('Password')) =>
 export const codeField = (label = t('Code from your authenticator app, or a recovery code')) =>
   field(label, { name: 'code', autocomplete: 'one-time-code', ...verbatim });
 
-/** The cluster checks the length, because a browser does not count characters as it does. @param {string} label @param {string} name */
+/**
+ * The cluster checks the length, because a browser does not count characters as it does.
+ * @param {string} label
+ * @param {string} name
+ */
 export function newPasswordField(label, name) {
   const hint = el('span.cap', '\u00a0');
   const whole = field(label, { name, type: 'password', autocomplete: 'new-password' });
@@ -66,11 +70,17 @@ function device() {
     .join(', ');
 }
 
-/** Uses the older request if the cluster is not upgraded. @param {Promise<any>} request @param {() => Promise<any>} older */
+/**
+ * Uses the older request if the cluster is not upgraded.
+ * @param {Promise<any>} request
+ * @param {() => Promise<any>} older
+ */
 const orOlder = (request, older) =>
   request.catch(error => (verdictOf(error) === 'needs_upgrade' ? older() : Promise.reject(error)));
 
-/** Asks for the password, and replaces this browser's login with a new one. The page keeps what the visitor has typed. */
+/**
+ * Asks for the password, and replaces this browser's login with a new one. The page keeps what the visitor has typed.
+ */
 async function renewLogin() {
   /** @type {import('./words.js').Api['Logins']} */
   const { logins, totp } = await gavel.get('/api/account/logins');
@@ -280,7 +290,11 @@ export async function askForReset() {
     ]);
 }
 
-/** @param {boolean} [creates] an account first @param {string} [name] @returns {Promise<boolean>} whether the visitor is logged in then */
+/**
+ * @param {boolean} [creates] an account first
+ * @param {string} [name]
+ * @returns {Promise<boolean>} whether the visitor is logged in then
+ */
 export async function logIn(creates = false, name = '') {
   let next = '';
   const goTo = (/** @type {string} */ label, /** @type {Step} */ step) => {

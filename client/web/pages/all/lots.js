@@ -21,7 +21,12 @@ export const isCountingDown = (/** @type {Lot} */ lot) =>
 export const endsSoon = (/** @type {Lot} */ { view, now }) =>
   view.state === 'open' && (view.end ? view.end - now < 60000 : view.calls > 0);
 
-/** A Dutch price falls without an event, so it is computed from the time. @param {Api['LotTerms']} terms @param {Api['LotView']} view @param {number} now */
+/**
+ * A Dutch price falls without an event, so it is computed from the time.
+ * @param {Api['LotTerms']} terms
+ * @param {Api['LotView']} view
+ * @param {number} now
+ */
 export function currentPrice({ kind, start_price: start, fall, every, floor }, view, now) {
   if (kind !== 'dutch' || view.state !== 'open') return view.price.minor;
   return Math.max(floor, start.minor - fall * Math.max(0, Math.floor((now - view.start) / every)));
@@ -73,7 +78,11 @@ export const nameOf = terms => [
   terms.title,
 ];
 
-/** Returns a bidder's standing as a shape and a word. @param {Api['MyLot']['fate']} fate @param {number} [highest] the bidder's highest valid bid */
+/**
+ * Returns a bidder's standing as a shape and a word.
+ * @param {Api['MyLot']['fate']} fate
+ * @param {number} [highest] the bidder's highest valid bid
+ */
 export function standingOf(fate, highest) {
   if (fate === 'outbid' && highest === 0) return el('span.st.out', t('Bid voided'));
   const [shape, word] = {

@@ -5,7 +5,10 @@ import { t } from './words.js';
 
 /** @import { Api } from './words.js' */
 
-/** Returns the notice for a simulated or test payment, or nothing for a real one. @param {Api['ProviderInfo'] | undefined} provider */
+/**
+ * Returns the notice for a simulated or test payment, or nothing for a real one.
+ * @param {Api['ProviderInfo'] | undefined} provider
+ */
 export const testNotice = provider =>
   provider?.test &&
   el(
@@ -18,7 +21,8 @@ export const testNotice = provider =>
   );
 
 /**
- * Reads the payment provider, and shows its notice in the element `#test-mode`. A cluster that has not been upgraded cannot name it.
+ * Reads the payment provider, and shows its notice in the element `#test-mode`. A cluster that has not been upgraded
+ * cannot name it.
  * @param {string} path @returns {Promise<Api['ProviderInfo'] | undefined>}
  */
 export async function showProvider(path) {
@@ -36,5 +40,8 @@ export function goToCheckout(address) {
 export const isBackFromCheckout = new URLSearchParams(location.search).has('checkout');
 if (isBackFromCheckout) history.replaceState(null, '', location.pathname + location.hash);
 
-/** Whether a payment failed before the buyer's card was tried. The payment protocol fixes these words. @param {string} [reason] */
+/**
+ * Whether a payment failed before the buyer's card was tried. The payment protocol fixes these words.
+ * @param {string} [reason]
+ */
 export const hadNoCheckout = reason => Boolean(reason?.startsWith('the checkout could not be opened'));

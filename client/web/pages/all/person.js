@@ -6,7 +6,10 @@ import { t } from './words.js';
 
 /** @import { Api } from './words.js' */
 
-/** Resolves to null if the group that has the data does not exist yet, or if the cluster is not upgraded. @param {Promise<any>} request */
+/**
+ * Resolves to null if the group that has the data does not exist yet, or if the cluster is not upgraded.
+ * @param {Promise<any>} request
+ */
 export const ifThere = request =>
   request.catch(error =>
     ['not_open', 'needs_upgrade', 'not_found'].includes(verdictOf(error)) ? null : Promise.reject(error),

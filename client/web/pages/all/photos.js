@@ -3,7 +3,9 @@ import { url } from './config.js';
 import { set } from './dom.js';
 
 /** @import { Api } from './words.js' */
-/** @typedef {{small: string, medium: string, large: string}} Picture The longest edges are 400, 1,000 and 2,400 pixels. */
+/**
+ * @typedef {{small: string, medium: string, large: string}} Picture The longest edges are 400, 1,000 and 2,400 pixels.
+ */
 
 const inOneSize = (/** @type {string} */ address) => ({ small: address, medium: address, large: address });
 

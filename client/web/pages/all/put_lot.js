@@ -5,7 +5,8 @@ import { t } from './words.js';
 /** @import { Api } from './words.js' */
 
 /**
- * The cluster accepts a change only for the catalogue's current edition. If another change came first, this starts again.
+ * The cluster accepts a change only for the catalogue's current edition. If another change came first, this starts
+ * again.
  * @param {string} api the sale's path @param {string} number
  * @param {((current: Api['LotTerms']) => Api['LotTerms']) | null} change null adds the lot `added`
  * @param {string} reason @param {object} [added] @returns {Promise<Api['LotTerms']>}

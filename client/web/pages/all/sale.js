@@ -29,7 +29,10 @@ export const watch = await openBoard();
 export const { board } = watch;
 document.querySelector('main')?.removeAttribute('hidden');
 
-/** Has `draw` called now, with each change, and when the clock moves on. @param {(changes?: Api['SaleBoard']) => void} draw */
+/**
+ * Has `draw` called now, with each change, and when the clock moves on.
+ * @param {(changes?: Api['SaleBoard']) => void} draw
+ */
 export function follow(draw) {
   let available = true;
   // A web server can be back before the sale is.

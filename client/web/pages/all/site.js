@@ -13,7 +13,9 @@ export const verdictOf = (/** @type {unknown} */ error) => (error instanceof Ref
 export const account = {
   /** @type {Api['SessionNow'] | null} */
   me: null,
-  /** Whether this browser's login has expired or was revoked. The page then cannot show how the visitor's bids stand. */
+  /**
+   * Whether this browser's login has expired or was revoked. The page then cannot show how the visitor's bids stand.
+   */
   hasEnded: false,
   /** Whether the visitor is waiting for the account's deletion, which ends the login. */
   isLeaving: false,
@@ -41,7 +43,10 @@ export async function become(me, hasEnded = false) {
   await account.onchange();
 }
 
-/** Asks the cluster who is logged in, and keeps a five-minute login alive. An outage changes nothing, and is followed by another attempt. */
+/**
+ * Asks the cluster who is logged in, and keeps a five-minute login alive. An outage changes nothing, and is followed by
+ * another attempt.
+ */
 export async function checkLogin() {
   const before = changes;
   const summaryOf = (/** @type {Api['SessionNow'] | null} */ me) =>
@@ -81,7 +86,11 @@ export function explain(error) {
   return wordsFor(error);
 }
 
-/** Marks and focuses the field that a refusal names, and unmarks the others. @param {HTMLFormElement} form @param {unknown} error */
+/**
+ * Marks and focuses the field that a refusal names, and unmarks the others.
+ * @param {HTMLFormElement} form
+ * @param {unknown} error
+ */
 export function markField(form, error) {
   for (const control of /** @type {NodeListOf<HTMLInputElement>} */ (form.querySelectorAll('[name]'))) {
     const isWrong = error instanceof Refusal && error.body.field === control.name;
@@ -184,7 +193,9 @@ export function inform(title, content) {
 
 /**
  * Reads a list page by page, and returns the first response with the entries of all pages.
- * @param {string} path @param {string} list the field that continues on the next page @param {string} [cursor] the parameter for that page
+ * @param {string} path
+ * @param {string} list the field that continues on the next page
+ * @param {string} [cursor] the parameter for that page
  * @param {Record<string, unknown>} [query]
  */
 export async function whole(path, list, cursor = 'from', query = {}) {

@@ -29,7 +29,11 @@ export async function readWatchlist() {
   watchlist.onchange();
 }
 
-/** Shows the change immediately, and takes it back if the cluster refuses it. @param {string} sale @param {string} lot */
+/**
+ * Shows the change immediately, and takes it back if the cluster refuses it.
+ * @param {string} sale
+ * @param {string} lot
+ */
 export async function toggleWatched(sale, lot) {
   const adds = !isWatched(sale, lot);
   if (!(await loggedIn())) return;

@@ -38,7 +38,10 @@ export function translatePage() {
 /** @type {Map<string, Intl.NumberFormat>} */
 const formats = new Map();
 
-/** The ISO 4217 exponents other than 2. The cluster counts in these minor units. Intl's differ for IQD, IDR, MGA and others. */
+/**
+ * The ISO 4217 exponents other than 2. The cluster counts in these minor units. Intl's differ for IQD, IDR, MGA and
+ * others.
+ */
 const exponents = {
   0: 'BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF',
   3: 'BHD IQD JOD KWD LYD OMR TND',
@@ -78,7 +81,11 @@ export function bareAmount({ minor, currency }) {
   return major.toLocaleString(locale, { minimumFractionDigits: digits, maximumFractionDigits: digits });
 }
 
-/** Returns a range such as "€1,200–1,800", with the currency on the side where the locale puts it. @param {number} low @param {Api['Money']} high */
+/**
+ * Returns a range such as "€1,200–1,800", with the currency on the side where the locale puts it.
+ * @param {number} low
+ * @param {Api['Money']} high
+ */
 export function moneyRange(low, high) {
   const from = { ...high, minor: low };
   return /^\p{Nd}/u.test(money(high)) ? `${bareAmount(from)}–${money(high)}` : `${money(from)}–${bareAmount(high)}`;
@@ -89,7 +96,10 @@ export const signOf = (/** @type {string} */ currency) =>
     .formatToParts(1)
     .find(part => part.type === 'currency')?.value ?? currency;
 
-/** Replaces the locale's own digits and separators, such as Arabic ones, and removes marks of text direction. @param {string} text */
+/**
+ * Replaces the locale's own digits and separators, such as Arabic ones, and removes marks of text direction.
+ * @param {string} text
+ */
 function inLatinDigits(text) {
   const digits = Array.from({ length: 10 }, (_, digit) => number(digit));
   return text
@@ -117,7 +127,10 @@ const signs = {
   SEK: 'kr',
 };
 
-/** A pattern for the currency's code and signs, including those that money() prints, such as HK$. @param {string} currency */
+/**
+ * A pattern for the currency's code and signs, including those that money() prints, such as HK$.
+ * @param {string} currency
+ */
 function unitOf(currency) {
   const printed = /** @type {const} */ (['symbol', 'narrowSymbol']).map(
     currencyDisplay =>
@@ -128,7 +141,11 @@ function unitOf(currency) {
   return `(${[currency, signs[currency], ...printed].flatMap(sign => sign?.replace(/[$.]/g, '\\$&') ?? []).join('|')})`;
 }
 
-/** Minor units; NaN if it is no amount, is of another currency, or might mean two. @param {string} typed @param {string} currency */
+/**
+ * Minor units; NaN if it is no amount, is of another currency, or might mean two.
+ * @param {string} typed
+ * @param {string} currency
+ */
 export function readAmount(typed, currency) {
   const decimals = decimalsOf(currency);
   const [point, group] = number(0.5).includes(',') ? [',', '.'] : ['.', ','];

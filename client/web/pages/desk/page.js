@@ -1,4 +1,5 @@
-// The clerk's desk of a live sale. Each call names the bid that the clerk saw, so that a later one holds the hammer back.
+// The clerk's desk of a live sale. Each call names the bid that the clerk saw, so that a later one holds the hammer
+// back.
 import { saleUrl } from '../all/config.js';
 import { Display } from '../all/display.js';
 import { $, el, field, fill, set } from '../all/dom.js';
@@ -27,7 +28,10 @@ import { priceIn, t, time, translatePage } from '../all/words.js';
 /** @import { Api } from '../all/words.js' */
 
 const isClerk = () => isStaff() || Boolean(account.me?.profile.clerk);
-/** The house's book of a lot, and how the lot stood when it was read. @type {Map<string, {as: string, bids: Api['Offer'][]}>} */
+/**
+ * The house's book of a lot, and how the lot stood when it was read.
+ * @type {Map<string, {as: string, bids: Api['Offer'][]}>}
+ */
 const books = new Map();
 let queue = Promise.resolve();
 /** The lot on the desk, with its highest bid and its asking price. */
@@ -66,7 +70,11 @@ function bookOf(view) {
   return (isClerk() && books.get(view.number)?.bids) || [];
 }
 
-/** @param {string} path @param {object} fields @param {(result: Api['LotView']) => boolean} [isExpected] whether the clerk can foresee this result */
+/**
+ * @param {string} path
+ * @param {object} fields
+ * @param {(result: Api['LotView']) => boolean} [isExpected] whether the clerk can foresee this result
+ */
 async function tell(path, fields, isExpected) {
   const before = { ...board.views };
   const { lot, verdict } = await gavel.command(api + path, fields);
@@ -93,7 +101,10 @@ const bidFrom = (via, view) =>
 const reasonField = (/** @type {string} */ label, required = true) =>
   field(label, { name: 'reason', autocomplete: 'off', required: required && '' });
 
-/** An admin can open a lot below its start price. That is a correction of the lot, so it needs a reason. @param {Api['LotView']} view */
+/**
+ * An admin can open a lot below its start price. That is a correction of the lot, so it needs a reason.
+ * @param {Api['LotView']} view
+ */
 function askAnother(view) {
   const mayLower = isStaff() && view.bids === 0;
   return ask(
@@ -168,7 +179,10 @@ const jump = () =>
     tell('/desk', { call: 'next', lot: lot.trim() }),
   );
 
-/** What each key does now; nothing if it is of no use. @returns {Record<string, (() => Promise<unknown>) | undefined | false>} */
+/**
+ * What each key does now; nothing if it is of no use.
+ * @returns {Record<string, (() => Promise<unknown>) | undefined | false>}
+ */
 function actions() {
   const { live, next } = atTheDesk();
   const undo = () => tell('/desk', { call: 'undo' });
@@ -272,7 +286,8 @@ function draw() {
 }
 
 /**
- * Runs the keys in the order in which they were pressed. A key that had to wait is dropped, because it was probably pressed again
+ * Runs the keys in the order in which they were pressed. A key that had to wait is dropped, because it was probably
+ * pressed again
  * when nothing happened.
  * @param {string} action @param {UIEvent} event
  */

@@ -98,7 +98,11 @@ function drawPreview() {
   $('preview').hidden = !preview.length;
 }
 
-/** Shows lots of the featured sale when there are no other sales to show. @param {Sale | undefined} sale @param {number} reading */
+/**
+ * Shows lots of the featured sale when there are no other sales to show.
+ * @param {Sale | undefined} sale
+ * @param {number} reading
+ */
 async function readPreview(sale, reading) {
   const read = sale && (await gavel.get(`/api/sales/${sale.sale}/preview`).catch(() => null));
   if (reading !== readings) return;

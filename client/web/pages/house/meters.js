@@ -24,7 +24,12 @@ function axis(id, most, label = value => String(Number(value.toFixed(3)))) {
     set(el(name), { '--at': percent(from / steps / step), '--to': percent(to / steps / step) });
 }
 
-/** @param {[string, Api['Election']][]} elections @param {string} shown @param {Scene} scene @param {(key: string) => void} choose */
+/**
+ * @param {[string, Api['Election']][]} elections
+ * @param {string} shown
+ * @param {Scene} scene
+ * @param {(key: string) => void} choose
+ */
 export function drawFailovers(elections, shown, scene, choose) {
   const bar = axis('failovers-axis', Math.max(0, ...elections.map(([, election]) => phasesOf(election)[3])));
   fill(

@@ -35,7 +35,11 @@ function wordsForToken(step, { voters, gone, steps }) {
   ];
 }
 
-/** It came to a living node, which sent it nowhere. @param {Api['ElectionStep']} token @param {Api['Election']} election */
+/**
+ * It came to a living node, which sent it nowhere.
+ * @param {Api['ElectionStep']} token
+ * @param {Api['Election']} election
+ */
 const isSwallowed = (token, { steps, gone }) =>
   token.to !== token.candidate &&
   !gone.includes(token.to) &&
@@ -106,7 +110,10 @@ function committing({ steps, voters }) {
   return acks.at(Math.floor(voters.length / 2) - own);
 }
 
-/** When the leader was missed, the next elected, its log held by a majority, and a bid answered. @param {Api['Election']} election */
+/**
+ * When the leader was missed, the next elected, its log held by a majority, and a bid answered.
+ * @param {Api['Election']} election
+ */
 export function phasesOf(election) {
   const { steps, answered } = election;
   const votes = steps

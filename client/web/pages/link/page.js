@@ -1,4 +1,5 @@
-// The page behind a link in an e-mail: it verifies an address, resets a password or unsubscribes. Mail scanners open links, so
+// The page behind a link in an e-mail: it verifies an address, resets a password or unsubscribes. Mail scanners open
+// links, so
 // nothing happens until the visitor presses the button.
 import { config, houseName, url } from '../all/config.js';
 import { $, button, el, fill, link, set } from '../all/dom.js';

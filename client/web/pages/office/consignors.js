@@ -12,7 +12,11 @@ export async function unknownConsignors(sale) {
   return (await reviewParties(sale)).sellers.filter(one => !one.is_account).map(one => one.seller);
 }
 
-/** Uses the person who has that customer number, name or company, or else adds a person. @param {Sale} sale @param {string[]} names */
+/**
+ * Uses the person who has that customer number, name or company, or else adds a person.
+ * @param {Sale} sale
+ * @param {string[]} names
+ */
 export async function linkConsignors(sale, names) {
   if (
     !(await confirmed(

@@ -5,7 +5,12 @@ import { bareAmount, readAmount, t } from '../all/words.js';
 
 /** @template T @typedef {{element: HTMLElement, read: () => T}} Field */
 
-/** @param {string} label @param {string} value @param {Record<string, unknown>} [attributes] @returns {Field<string>} */
+/**
+ * @param {string} label
+ * @param {string} value
+ * @param {Record<string, unknown>} [attributes]
+ * @returns {Field<string>}
+ */
 export function text(label, value = '', attributes = {}) {
   const control = /** @type {HTMLInputElement} */ (
     set(el(attributes.rows ? 'textarea' : 'input'), { autocomplete: 'off', ...attributes })
@@ -86,7 +91,13 @@ export function tick(label, value = false) {
   return { element, read: () => Boolean(element.querySelector('input')?.checked) };
 }
 
-/** @template {string} T @param {string} label @param {[T, string][]} options @param {string} [value] @returns {Field<T>} */
+/**
+ * @template {string} T
+ * @param {string} label
+ * @param {[T, string][]} options
+ * @param {string} [value]
+ * @returns {Field<T>}
+ */
 export function choice(label, options, value) {
   const control = /** @type {HTMLSelectElement} */ (
     el(
@@ -100,7 +111,10 @@ export function choice(label, options, value) {
 /**
  * A table of bid increments, or of percentages, by price.
  * @template {'step' | 'rate'} Key
- * @param {string} label @param {Key} key @param {({from: number} & Record<Key, number>)[]} rows @param {string} currency
+ * @param {string} label
+ * @param {Key} key
+ * @param {({from: number} & Record<Key, number>)[]} rows
+ * @param {string} currency
  * @returns {Field<({from: number} & Record<Key, number>)[]>}
  */
 export function tiers(label, key, rows, currency) {
@@ -153,7 +167,8 @@ export const edit = (title, fields, save, { action = t('Save'), about } = {}) =>
           /** @type {any} */ (Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, field.read()]))),
         );
       } catch (error) {
-        // The change may have been made. The dialog closes and the screen reloads, so that the user sees the result before retrying.
+        // The change may have been made. The dialog closes and the screen reloads, so that the user sees the result
+        // before retrying.
         if (verdictOf(error) !== 'unknown') throw error;
         notice('out', t('Error'), explain(error));
       }
@@ -178,6 +193,10 @@ export function merged(seen, edited, current) {
   return result;
 }
 
-/** For a command that keeps the fields that it does not name, so that another admin's change stays. @param {Record<string, unknown>} seen @param {Record<string, unknown>} values */
+/**
+ * For a command that keeps the fields that it does not name, so that another admin's change stays.
+ * @param {Record<string, unknown>} seen
+ * @param {Record<string, unknown>} values
+ */
 export const onlyChanged = (seen, values) =>
   Object.fromEntries(Object.entries(values).filter(([key, value]) => value !== seen[key]));

@@ -86,7 +86,12 @@ class Import {
   isBusy = false;
   #plans = 0;
 
-  /** @param {string} path @param {object} fixed fields of every request @param {string} back @param {Sale} [sale] for an import of lots */
+  /**
+   * @param {string} path
+   * @param {object} fixed fields of every request
+   * @param {string} back
+   * @param {Sale} [sale] for an import of lots
+   */
   constructor(path, fixed, back, sale) {
     this.path = path;
     this.fixed = fixed;
@@ -94,7 +99,10 @@ class Import {
     this.sale = sale;
   }
 
-  /** Returns false, because the screen must not be loaded again. @param {Partial<ReturnType<typeof emptyRequest>>} change */
+  /**
+   * Returns false, because the screen must not be loaded again.
+   * @param {Partial<ReturnType<typeof emptyRequest>>} change
+   */
   async update(change) {
     const own = ++this.#plans;
     Object.assign(this.request, change);

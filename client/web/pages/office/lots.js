@@ -125,7 +125,11 @@ export async function lotsTab(sale) {
     const person = findPerson(terms.seller);
     return person ? nameOf(person) : terms.seller;
   };
-  /** @param {string} label @param {'estimate_low' | 'estimate_high' | 'reserve' | 'start_price'} key @returns {[string, (lot: Api['LotEntry']) => import('./view.js').View, string]} */
+  /**
+   * @param {string} label
+   * @param {'estimate_low' | 'estimate_high' | 'reserve' | 'start_price'} key
+   * @returns {[string, (lot: Api['LotEntry']) => import('./view.js').View, string]}
+   */
   const amountColumn = (label, key) => [
     label,
     lot =>

@@ -94,7 +94,10 @@ export const personLink = (person, otherwise = '') =>
     ? [h('a', { href: `#/people/${person.id}` }, nameOf(person)), h('span.cap', null, person.details.email)]
     : otherwise;
 
-/** Lists those of the people whose VAT number or tax exemption is a word such as "no". @param {Api['Person'][]} people */
+/**
+ * Lists those of the people whose VAT number or tax exemption is a word such as "no".
+ * @param {Api['Person'][]} people
+ */
 async function invalidTaxValues(people) {
   // The server reads every record, so it is asked only if some value has no number in it.
   if (!people.some(({ details }) => [details.vat_number, details.tax_exemption].some(value => /^[^1-9]+$/.test(value))))

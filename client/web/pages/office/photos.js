@@ -12,7 +12,11 @@ const pictureTypes = 'image/*,.heic,.heif,.avif,.tif,.tiff';
 /** More photographs do not fit into one command, so they are reordered by their hashes. */
 const mostInCommand = 50;
 
-/** @param {string} label @param {(files: File[]) => unknown} take @param {{multiple?: boolean, accept?: string}} [options] */
+/**
+ * @param {string} label
+ * @param {(files: File[]) => unknown} take
+ * @param {{multiple?: boolean, accept?: string}} [options]
+ */
 export const pickFiles = (label, take, { multiple = false, accept = pictureTypes } = {}) =>
   h(
     'label',

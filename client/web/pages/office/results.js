@@ -7,7 +7,11 @@ import { figures, h, section } from './view.js';
 /** @import { Sale } from './data.js' @import { Api } from '../all/words.js' */
 /** @typedef {Api['DocumentSummary']} Issued */
 
-/** Each category's hammer total against the estimate of its sold lots. @param {Sale} sale @param {Api['LotEntry'][]} sold */
+/**
+ * Each category's hammer total against the estimate of its sold lots.
+ * @param {Sale} sale
+ * @param {Api['LotEntry'][]} sold
+ */
 function chart(sale, sold) {
   const rows = [...new Set(sold.map(lot => lot.terms.category))]
     .map(category => {

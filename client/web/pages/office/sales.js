@@ -84,7 +84,10 @@ export async function salesScreen() {
 /** @param {string} id @param {string} [tab] @returns {Promise<Draw>} */
 export async function saleScreen(id, tab) {
   const sale = await Sale.load(id);
-  /** A screen without a label is reached from another one. @type {[string, string, (sale: Sale) => Draw | Promise<Draw>][]} */
+  /**
+   * A screen without a label is reached from another one.
+   * @type {[string, string, (sale: Sale) => Draw | Promise<Draw>][]}
+   */
   const screens = [
     ['overview', t('Overview'), overviewTab],
     ['lots', t('Lots'), lotsTab],

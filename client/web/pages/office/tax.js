@@ -12,11 +12,21 @@ export async function readLedgerSettings() {
   return ((await orEmpty(read(), null)) ?? (await gavel.post('/api/ledger/sessions', {}).then(read))).settings;
 }
 
-/** @param {Api['TaxTable']} tax @param {string} none @param {string} [current] is offered even if the table lacks it @returns {[string, string][]} */
+/**
+ * @param {Api['TaxTable']} tax
+ * @param {string} none
+ * @param {string} [current] is offered even if the table lacks it
+ * @returns {[string, string][]}
+ */
 export const treatmentOptions = (tax, none, current = '') =>
   [...new Set(['', ...tax.treatments.map(one => one.name), current])].map(name => [name, name || none]);
 
-/** @template {'issuer' | 'tax'} Part @param {Api['Settings']} seen @param {Part} part @param {Partial<Api['Settings'][Part]>} change */
+/**
+ * @template {'issuer' | 'tax'} Part
+ * @param {Api['Settings']} seen
+ * @param {Part} part
+ * @param {Partial<Api['Settings'][Part]>} change
+ */
 export async function saveLedgerSettings(seen, part, change) {
   const now = await readLedgerSettings();
   await gavel.command('/api/ledger/settings', { settings: { ...now, [part]: merged(seen[part], change, now[part]) } });

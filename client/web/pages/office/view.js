@@ -15,13 +15,21 @@ export const screen = {
   onLeave: [],
 };
 
-/** @param {string} name with classes, such as `span.fig.small` @param {Record<string, unknown> | null} [props] @param {View[]} children */
+/**
+ * @param {string} name with classes, such as `span.fig.small`
+ * @param {Record<string, unknown> | null} [props]
+ * @param {View[]} children
+ */
 export function h(name, props, ...children) {
   const [tag, ...classes] = name.split('.');
   return create(tag, { class: classes.join(' ') || undefined, ...props }, ...children);
 }
 
-/** Runs a task of several requests, such as an import, which can take minutes. @param {string} path @param {object} [fields] */
+/**
+ * Runs a task of several requests, such as an import, which can take minutes.
+ * @param {string} path
+ * @param {object} [fields]
+ */
 export const runTask = (path, fields = {}) => gavel.post(path, fields, 30 * 60000);
 
 export const report = (/** @type {unknown} */ error) => notice('out', t('Error'), explain(error));
@@ -40,7 +48,8 @@ export const action = (label, action, name = 'button') =>
   h(name, { type: 'button', onClick: () => act(action) }, label);
 
 /**
- * A button in a table row. Screen readers also hear which row. Its key keeps it from being reused for another row when rows move.
+ * A button in a table row. Screen readers also hear which row. Its key keeps it from being reused for another row when
+ * rows move.
  * @param {string} label @param {string} row @param {() => unknown} action
  */
 export const rowAction = (label, row, action, key = `${label}: ${row}`) =>

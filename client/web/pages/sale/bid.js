@@ -1,4 +1,5 @@
-// The bid form: one field and one button, then a confirmation with the total. On the lot that the auctioneer is selling, one tap
+// The bid form: one field and one button, then a confirmation with the total. On the lot that the auctioneer is
+// selling, one tap
 // bids the asking price.
 import { Display } from '../all/display.js';
 import { $, button, el, fill, input, set } from '../all/dom.js';
@@ -57,7 +58,11 @@ function situation() {
 
 /** @typedef {ReturnType<typeof situation>} Situation */
 
-/** Returns the price at which this amount would buy the lot immediately, or 0. @param {number} minor @param {Situation} now */
+/**
+ * Returns the price at which this amount would buy the lot immediately, or 0.
+ * @param {number} minor
+ * @param {Situation} now
+ */
 const buyNowPrice = (minor, { terms }) => (terms.buy_now > 0 && minor >= terms.buy_now ? terms.buy_now : 0);
 
 /** Explains why the amount cannot be bid, or returns nothing. @param {number} minor @param {Situation} now */
@@ -114,10 +119,18 @@ async function send(what, fields) {
   }
 }
 
-/** The confirmation has its own warning about a high amount, so the cluster need not ask again. @param {number} minor @param {boolean} maximum */
+/**
+ * The confirmation has its own warning about a high amount, so the cluster need not ask again.
+ * @param {number} minor
+ * @param {boolean} maximum
+ */
 const place = (minor, maximum) => send('bids', { amount: { minor, currency }, maximum, meant: true });
 
-/** Runs the action only if the visitor had time to read the button. @param {UIEvent} event @param {() => unknown} act */
+/**
+ * Runs the action only if the visitor had time to read the button.
+ * @param {UIEvent} event
+ * @param {() => unknown} act
+ */
 const ifSeen = (event, act) =>
   display.wasSeenBefore(event)
     ? act()
@@ -325,7 +338,9 @@ function drawConfirmation(now) {
 
 const isEditing = () => reviewed > 0 || (typed && field.value.trim() !== '');
 
-/** Whether the visitor is typing, confirming or sending a bid, or is in a dialog. The page must not change the lot then. */
+/**
+ * Whether the visitor is typing, confirming or sending a bid, or is in a dialog. The page must not change the lot then.
+ */
 export function isBidding() {
   if (!lot) return false;
   return (

@@ -55,7 +55,11 @@ function taxLabel(rates) {
     : t('Tax, {0} of the price', rate(hammer));
 }
 
-/** Returns the labelled amounts between a price and its total, or nothing if the rates are unknown. @param {string} lot @param {number} price */
+/**
+ * Returns the labelled amounts between a price and its total, or nothing if the rates are unknown.
+ * @param {string} lot
+ * @param {number} price
+ */
 export function additionsTo(lot, price) {
   const rates = ratesOf(lot);
   if (!rates) return undefined;

@@ -1,11 +1,16 @@
-// What a buyer pays for a hammer price. It repeats the invoice's arithmetic in common/ledger/lines.cpp, and does not use the DOM.
+// What a buyer pays for a hammer price. It repeats the invoice's arithmetic in common/ledger/lines.cpp, and does not
+// use the DOM.
 
 /** @import { Api } from '../all/words.js' */
 
 /** Rates are in thousandths of a percent. */
 const whole = 100000n;
 
-/** Applies each rate to its band of the amount, and rounds the sum half up. @param {Api['Band'][]} bands @param {number} amount */
+/**
+ * Applies each rate to its band of the amount, and rounds the sum half up.
+ * @param {Api['Band'][]} bands
+ * @param {number} amount
+ */
 function shareOf(bands, amount) {
   const parts = bands.map(
     (band, i) => BigInt(Math.max(0, Math.min(amount, bands[i + 1]?.from ?? amount) - band.from)) * BigInt(band.rate),
@@ -31,7 +36,11 @@ function taxWithin(gross, rate) {
 /** @param {Api['LotTerms']} lot @param {Api['Terms']} terms */
 export const premiumOf = (lot, terms) => lot.billing.premium ?? terms.premium;
 
-/** Returns the rates of a lot to which the sale's single tax rate applies, and nothing for any other lot. @param {Api['LotTerms']} lot @param {Api['Terms']} terms */
+/**
+ * Returns the rates of a lot to which the sale's single tax rate applies, and nothing for any other lot.
+ * @param {Api['LotTerms']} lot
+ * @param {Api['Terms']} terms
+ */
 export function singleRate(lot, terms) {
   if (terms.tax_treatment || lot.billing.tax_treatment || lot.billing.resale_right === 'buyer') return undefined;
   return /** @type {Api['LotRates']} */ ({
@@ -46,7 +55,13 @@ export function singleRate(lot, terms) {
   });
 }
 
-/** Tax that an invoice must not show is part of the other amounts. @param {number} price @param {Api['LotTerms']} lot @param {Api['Terms']} terms @param {Api['LotRates']} rates */
+/**
+ * Tax that an invoice must not show is part of the other amounts.
+ * @param {number} price
+ * @param {Api['LotTerms']} lot
+ * @param {Api['Terms']} terms
+ * @param {Api['LotRates']} rates
+ */
 export function costsOf(price, lot, terms, rates) {
   const quoted = shareOf(premiumOf(lot, terms), price);
   const [hammerRate, premiumRate] = taxRatesOf(rates);

@@ -22,7 +22,11 @@ function measure() {
   return { columns: style.gridTemplateColumns.split(' ').length, pitch: height + parseFloat(style.rowGap) };
 }
 
-/** @param {number} first @param {number} end @param {boolean} refresh whether to update the cards that are already there */
+/**
+ * @param {number} first
+ * @param {number} end
+ * @param {boolean} refresh whether to update the cards that are already there
+ */
 function drawCards(first, end, refresh) {
   const previous = cards;
   cards = new Map();

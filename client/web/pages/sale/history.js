@@ -1,4 +1,5 @@
-// A lot's bid history. Every row and every time comes from the cluster, and the rows are read again whenever the lot changes.
+// A lot's bid history. Every row and every time comes from the cluster, and the rows are read again whenever the lot
+// changes.
 import { $, el, fill } from '../all/dom.js';
 import { hasEnded, isSealed } from '../all/lots.js';
 import { amount, api, bidderOf, board, now } from '../all/sale.js';
@@ -46,7 +47,8 @@ async function read(history, state) {
 }
 
 /**
- * The row of a beaten bid has the price that beat it, and the bid may have been lower or equal. An amount of 0 is withheld, because it
+ * The row of a beaten bid has the price that beat it, and the bid may have been lower or equal. An amount of 0 is
+ * withheld, because it
  * would reveal a reserve or a sealed bid.
  * @param {Row} row
  */
@@ -71,7 +73,10 @@ function rowOf(row) {
   );
 }
 
-/** @param {string} lot @param {number} revision changes when the house has changed the lot, for example by voiding a bid */
+/**
+ * @param {string} lot
+ * @param {number} revision changes when the house has changed the lot, for example by voiding a bid
+ */
 export function drawHistory(lot, revision) {
   const view = board.views[lot];
   if (shown.lot !== lot)

@@ -8,7 +8,10 @@ import { t } from '../all/words.js';
 import { mine } from './mine.js';
 import { currentLot, goToLot } from './route.js';
 
-/** Following starts when the visitor's lot is the one being sold, and stops when the visitor goes to another page of the sale. */
+/**
+ * Following starts when the visitor's lot is the one being sold, and stops when the visitor goes to another page of the
+ * sale.
+ */
 let following = false;
 /** The visitor has cleared the checkbox, so following does not start by itself. */
 let declined = false;

@@ -1,4 +1,5 @@
-// One lot: its pictures, price, time, description and terms. The bid form, the history and the chat have their own files.
+// One lot: its pictures, price, time, description and terms. The bid form, the history and the chat have their own
+// files.
 import { config, lotUrl, saleUrl } from '../all/config.js';
 import { $, el, fill, percent, roundStep, set, svg } from '../all/dom.js';
 import {
@@ -32,14 +33,18 @@ export { isBidding } from './bid.js';
 
 /** The story has what the board leaves out: the description, the condition report, the notes and all photographs. */
 let read = { lot: '', state: '', revision: 0, story: /** @type {Api['Story'] | undefined} */ (undefined) };
-/** The server's table of lot fields defines the details. @type {{key: keyof Api['LotTerms'], money: boolean, label: Record<string, string>}[]} */
+/**
+ * The server's table of lot fields defines the details.
+ * @type {{key: keyof Api['LotTerms'], money: boolean, label: Record<string, string>}[]}
+ */
 let fields = [];
 
 /** @param {string} lot @param {string} state describes the lot, apart from its bids */
 async function readStory(lot, state) {
   const again = read.lot === lot;
   const reading = (read = again ? { ...read, state } : { lot, state, revision: 0, story: undefined });
-  // After a change, everyone who looks at the lot asks at once, and the server's cached response may predate the change.
+  // After a change, everyone who looks at the lot asks at once, and the server's cached response may predate the
+  // change.
   if (again) await new Promise(resolve => setTimeout(resolve, 300 + 700 * Math.random()));
   [reading.story, { fields }] = await Promise.all([
     gavel.get(`${api}/lots/${lot}`),

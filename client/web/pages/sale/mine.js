@@ -45,7 +45,10 @@ export function fateAt(view) {
   return view.state === 'planned' || isSealed(board.lots[view.number]) ? 'waits' : leads ? 'leads' : 'outbid';
 }
 
-/** The price of a second-chance offer to the visitor, once it is known. The shared view does not have it. @param {Api['LotView']} view */
+/**
+ * The price of a second-chance offer to the visitor, once it is known. The shared view does not have it.
+ * @param {Api['LotView']} view
+ */
 export function offeredPrice(view) {
   const own = mine.lots.get(view.number);
   return fateAt(view) === 'offered' && own?.fate === 'offered' ? own.view.price.minor : undefined;
@@ -101,7 +104,9 @@ function saleTerms() {
 
 export const showTerms = () => inform(t('Sale terms'), saleTerms());
 
-/** Shows what the auction house still requires. If that cannot be read, the cluster decides when the visitor registers. */
+/**
+ * Shows what the auction house still requires. If that cannot be read, the cluster decides when the visitor registers.
+ */
 async function meetsRequirements() {
   if (mine.paddle) return true;
   const missing = await missingFor().catch(() => []);
@@ -109,7 +114,9 @@ async function meetsRequirements() {
   return !missing.length;
 }
 
-/** Leads the visitor through the login and the terms if necessary, and returns whether the visitor has a paddle then. */
+/**
+ * Leads the visitor through the login and the terms if necessary, and returns whether the visitor has a paddle then.
+ */
 export async function register() {
   if (mine.paddle) return true;
   if (!(await loggedIn()) || !(await meetsRequirements())) return false;

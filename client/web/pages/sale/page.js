@@ -12,7 +12,10 @@ import { drawLive, followAuctioneer, stopFollowing } from './live.js';
 import { fateAt, mine, noticeChanges, readMine, register } from './mine.js';
 import { currentLot, noteAddress, route } from './route.js';
 
-/** The lot's code loads after the catalogue is on the screen, unless the address names a lot. @type {typeof import('./lot.js') | undefined} */
+/**
+ * The lot's code loads after the catalogue is on the screen, unless the address names a lot.
+ * @type {typeof import('./lot.js') | undefined}
+ */
 let lotPage;
 /** The lots on which the visitor was outbid and has not looked since. @type {Set<string>} */
 const unseen = new Set();

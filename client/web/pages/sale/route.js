@@ -1,4 +1,5 @@
-// The catalogue and its lots are one page with many addresses, so that the connection and the video survive a change of lot.
+// The catalogue and its lots are one page with many addresses, so that the connection and the video survive a change of
+// lot.
 import { lotUrl, saleUrl } from '../all/config.js';
 import { id } from '../all/sale.js';
 
@@ -21,7 +22,11 @@ function lotIn(path) {
 
 export const currentLot = () => lotIn(location.pathname) ?? '';
 
-/** Following the auctioneer replaces the history entry, so that Back does not walk through every sold lot. @param {string} lot @param {Cause} cause */
+/**
+ * Following the auctioneer replaces the history entry, so that Back does not walk through every sold lot.
+ * @param {string} lot
+ * @param {Cause} cause
+ */
 export function goToLot(lot, cause) {
   history[cause === 'auctioneer' ? 'replaceState' : 'pushState'](null, '', lotUrl(id, lot));
   route.onchange(cause);

@@ -9,7 +9,10 @@ import { rowOf } from './row.js';
 
 /** @import { Api } from '../all/words.js' */
 
-/** Reads everything that the cluster stores about the account. It fails if a part is unavailable, so that a download is never incomplete. */
+/**
+ * Reads everything that the cluster stores about the account. It fails if a part is unavailable, so that a download is
+ * never incomplete.
+ */
 async function allData() {
   const [person, new_email, notifications, logins, bids, watchlist, documents, cart, purchases, items] =
     await Promise.all([

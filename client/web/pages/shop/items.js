@@ -7,7 +7,13 @@ import { zoom } from '../all/zoom.js';
 
 /** @import { Api } from '../all/words.js' */
 
-/** The first ten pages; none in a house without a shop. @param {string} path @param {string} list @param {string} cursor @returns {Promise<any[]>} */
+/**
+ * The first ten pages; none in a house without a shop.
+ * @param {string} path
+ * @param {string} list
+ * @param {string} cursor
+ * @returns {Promise<any[]>}
+ */
 export async function listed(path, list, cursor) {
   const all = [];
   for (let next, pages = 0; pages === 0 || (next && pages < 10); ++pages) {
@@ -42,7 +48,10 @@ export const rowOf = (item, action) =>
     { 'data-item': item.id },
   );
 
-/** Returns at least the first photograph of each item. An older cluster returns all or none. @param {Api['ShopItem'][]} items */
+/**
+ * Returns at least the first photograph of each item. An older cluster returns all or none.
+ * @param {Api['ShopItem'][]} items
+ */
 export async function photosOf(items, firstOnly = true) {
   const ask = (options = {}) => gavel.get('/api/shop/photos', { items: items.map(item => item.id), ...options });
   /** @type {{items?: {item: number, photos: {hash: string}[]}[]}} */
@@ -68,7 +77,12 @@ export async function listingsOf(items) {
   return all;
 }
 
-/** @param {Api['ShopItem']} item @param {{hash: string}[] | undefined} photos @param {string | undefined} description @param {HTMLElement} action */
+/**
+ * @param {Api['ShopItem']} item
+ * @param {{hash: string}[] | undefined} photos
+ * @param {string | undefined} description
+ * @param {HTMLElement} action
+ */
 export function cardOf(item, photos, description, action) {
   const pictures = photosAt(`/api/shop/items/${item.id}`, photos);
   const image = show(set(el('img'), { alt: '', loading: 'lazy' }), pictures[0], '(min-width: 900px) 300px, 45vw');

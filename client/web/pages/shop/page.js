@@ -22,7 +22,10 @@ const returned = new Set();
 /** The key of the purchase whose checkout the page opens as soon as it exists. */
 let awaited = '';
 let searches = 0;
-/** It is kept until the login changes, so that a refused order does not lose what was typed. @type {ReturnType<typeof recipientForm> | undefined} */
+/**
+ * It is kept until the login changes, so that a refused order does not lose what was typed.
+ * @type {ReturnType<typeof recipientForm> | undefined}
+ */
 let addressForm;
 
 const attempt = (/** @type {() => Promise<unknown>} */ deed) => () => deed().catch(complain);
@@ -147,7 +150,12 @@ async function drawCart({ lines }) {
   $('buy').onclick = attempt(() => checkOut(items, wanted, totals.join(' + ')));
 }
 
-/** The purchase names these prices, so the shop refuses it if one has changed. @param {Api['ShopItem'][]} items @param {Api['Wanted'][]} wanted @param {string} total */
+/**
+ * The purchase names these prices, so the shop refuses it if one has changed.
+ * @param {Api['ShopItem'][]} items
+ * @param {Api['Wanted'][]} wanted
+ * @param {string} total
+ */
 async function checkOut(items, wanted, total) {
   const [provider, address] = await Promise.all([
     showProvider('/api/shop/provider'),
@@ -181,7 +189,11 @@ async function returnToCart({ key, lines }) {
   await gavel.command('/api/account/cart/save');
 }
 
-/** Its key is kept until the cart is empty: so it is bought once, also after a reload. @param {Api['Wanted'][]} wanted @param {object | null} recipient */
+/**
+ * Its key is kept until the cart is empty: so it is bought once, also after a reload.
+ * @param {Api['Wanted'][]} wanted
+ * @param {object | null} recipient
+ */
 async function buy(wanted, recipient) {
   const cart = `cart ${account.me?.account} ${JSON.stringify(wanted)}`;
   // Keys that start with the time are neighbours in the database's index.
@@ -222,7 +234,10 @@ async function checkoutsOf(purchases) {
   return new Map(checkouts.map(({ key, url }) => [key, url]));
 }
 
-/** Opens the checkout of the purchase that the visitor has just made, once it exists. @param {Api['Purchase']} purchase */
+/**
+ * Opens the checkout of the purchase that the visitor has just made, once it exists.
+ * @param {Api['Purchase']} purchase
+ */
 async function openCheckout(purchase) {
   const address = purchase.key === awaited && (await checkoutsOf([purchase])).get(purchase.key);
   if (!address) return;
@@ -253,7 +268,10 @@ async function settle({ purchase }) {
   return shape === 'lead';
 }
 
-/** Why the latest 50 unpaid purchases were declined, by key. A cluster below feature level 3 has no reasons. @param {Api['Purchase'][]} purchases */
+/**
+ * Why the latest 50 unpaid purchases were declined, by key. A cluster below feature level 3 has no reasons.
+ * @param {Api['Purchase'][]} purchases
+ */
 async function declinesOf(purchases) {
   const keys = purchases
     .filter(({ state }) => ['declined', 'due'].includes(state))
@@ -264,7 +282,12 @@ async function declinesOf(purchases) {
   return new Map(declines.map(({ key, reason }) => [key, reason]));
 }
 
-/** @param {Api['Purchase']} purchase @param {string} [reason] why its payment was declined @param {string} [checkout] where the buyer can pay @param {Api['Delivery']} [delivery] */
+/**
+ * @param {Api['Purchase']} purchase
+ * @param {string} [reason] why its payment was declined
+ * @param {string} [checkout] where the buyer can pay
+ * @param {Api['Delivery']} [delivery]
+ */
 function purchaseOf(purchase, reason, checkout, delivery) {
   const [shape, word] = stateOf(purchase, reason);
   const path = `/api/shop/purchases/${encodeURIComponent(purchase.key)}`;

@@ -10,7 +10,11 @@ import { listed, listingsOf, rowOf } from './items.js';
 const picturesField = () =>
   field(t('Add pictures'), { name: 'pictures', type: 'file', accept: 'image/*,.heic', multiple: '', required: false });
 
-/** Uploads the files that are chosen in the field. One bad file does not stop the others. @param {number} item @param {HTMLElement} chooser */
+/**
+ * Uploads the files that are chosen in the field. One bad file does not stop the others.
+ * @param {number} item
+ * @param {HTMLElement} chooser
+ */
 async function upload(item, chooser) {
   /** @type {string[]} */
   const failures = [];
