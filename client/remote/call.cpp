@@ -155,7 +155,8 @@ bool may_be_unknown_request(const client::Outcome& outcome) {
     return outcome.kind == client::OutcomeKind::forbidden || outcome.kind == client::OutcomeKind::malformed;
   // The refusals of older sales and ledgers have no more specific code.
   const std::string code = wire::refusal_code_in(outcome.body);
-  return code == "malformed" || (code == "refused" && wire::claimed_kind(outcome.body) != sale::Done::kKind);
+  return code == "malformed" || code == "request_unknown" ||
+         (code == "refused" && wire::claimed_kind(outcome.body) != sale::Done::kKind);
 }
 
 Failed upgrade_required(Level needed) {

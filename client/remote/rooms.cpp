@@ -4,6 +4,7 @@
 #include "client/remote/chat_secret.hpp"
 #include "common/text/room_rules.hpp"
 #include "common/text/text.hpp"
+#include "common/wire/describe.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -84,7 +85,10 @@ ErrorKind kind_of(chat::Verdict verdict) {
 ClusterError refusal_of(chat::Verdict verdict, const std::string& message) {
   const std::string words(chat::words_for(verdict));
   // Some messages begin with the verdict's words as it is.
-  return {kind_of(verdict), message.starts_with(words) ? harmless(message) : words + ": " + harmless(message)};
+  ClusterError error{kind_of(verdict),
+                     message.starts_with(words) ? harmless(message) : words + ": " + harmless(message)};
+  error.code = wire::shown(verdict);
+  return error;
 }
 
 chat::Command to_room(chat::Command command, const std::string& room) {

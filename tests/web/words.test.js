@@ -46,11 +46,15 @@ for (const locale of ['ar-EG', 'fa-IR', 'bn-BD', 'mr-IN', 'he-IL', 'de-CH', 'fr-
   for (const minor of [100, 130000, 123456789]) assert.equal(readAmount(bareAmount({ minor, currency: 'EUR' }), 'EUR'), minor, locale);
 }
 
-// Where the pages know a refusal by the cluster's words.
-const sources = ['node/access/permissions.cpp', 'node/gateway/guard.cpp', 'node/sale/legacy/billing.cpp', 'node/sale/sale_service.cpp'].map(file => readFileSync(root + file)).join();
-const known = [...['all/words.js', 'sale/bid.js'].map(file => readFileSync(`${pages}/${file}`)).join().matchAll(/error\.message(?:\?\.includes\(| === )'(?:needs )?([^']+)'/g)];
-assert.equal(known.length, 4);
-for (const [, words] of known) assert.ok(sources.includes(words), words);
+// The pages explain a refusal by its code, whatever its message is.
+const { wordsFor } = await wordsIn('en-GB');
+for (const [verdict, code, words] of [['forbidden', 'role_required', /not approved/], ['forbidden', 'no_payment_service', /bank transfer/],
+  ['refused', 'invoice_outdated', /must be corrected/], ['refused', 'a_later_code', /^Any text\.$/]])
+  assert.match(wordsFor({ verdict, code, message: 'any text' }), words);
+
+// The reason of a failed payment can begin with a marker that the payment protocol fixes.
+const [, marker] = read(`${root}common/wire/payment.hpp`).match(/kNoCheckout = "([^"]+)"/);
+assert.ok(read(`${pages}/all/payment.js`).includes(`'${marker}'`), marker);
 
 const amounts = {
   'en-GB': { '1,200': 120000, '1.200': NaN, '1,200.5': 120050, '€ 12,50': 1250, '1.200,50': NaN, '1,2,3': NaN, '-5': NaN, '1e3': NaN, '': NaN,
