@@ -229,7 +229,7 @@ class Adapter(unittest.TestCase):
         self.stripe.do("faults", faults=[{"route": CREATE, "name": "a", "kind": "403"}])
         self.assertRegex(self.charge("a"), "^unavailable")
         self.until(True, lambda: b"permissions" in trouble())
-        self.assertEqual(self.cancel("a"), "undone")
+        self.until("undone", self.cancel, "a")
         self.assertIn(b"cannot open a checkout", trouble())
         self.stripe.do("faults", faults=[])
         self.paid("b")

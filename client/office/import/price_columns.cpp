@@ -139,7 +139,7 @@ bool is_unrelated_to_prices(PricedValues values) {
   // A token amount can stand for "no reserve".
   std::erase_if(values, [](const PricedValue& one) { return one.highest == 0 || one.value <= 10; });
   const PriceSpread spread(values);
-  return values.size() >= kLeastRows && spread.of_prices > 0.25 && spread.of_ratios > 0.9 * spread.of_prices &&
+  return values.size() >= kLeastRows && spread.of_prices > 0.25 && spread.of_ratios > 0.6 * spread.of_prices &&
          share_of_values(values, [](const PricedValue& one) {
            return one.has_estimate ? one.value < one.lowest / 4 || one.value > one.highest * 2 : one.value < one.lowest;
          }) >= 0.25;
