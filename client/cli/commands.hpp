@@ -67,6 +67,7 @@ void add_replicas_command(args::Command& app, Context& context);
 void add_verify_command(args::Command& app, Context& context);
 void add_backup_commands(args::Command& app, Context& context);
 void add_restore_command(args::Command& app, Context& context);
+void add_machine_commands(args::Command& cluster, Context& context);
 void add_recover_command(args::Command& cluster, Context& context);
 void add_chat_command(args::Command& app, Context& context);
 void add_say_commands(args::Command& app, Context& context);
@@ -94,6 +95,7 @@ void add_person_commands(args::Command& app, Context& context);
 void add_commands(args::Command& app, Context& context);
 
 /// Those that make no sense within the shell.
+void add_serve_command(args::Command& app, Context& context);
 void add_shell_command(args::Command& app, Context& context);
 void add_completion_command(args::Command& app, Context& context);
 void add_help_command(args::Command& app, Context& context);

@@ -51,4 +51,13 @@ std::optional<std::string> store_on_one_machine(const std::vector<NodeAnswer>& n
          ", so the photographs depend on that one machine. Move them to an S3 service: gavel files move URL";
 }
 
+bool store_survives_a_machine(const std::vector<NodeAnswer>& nodes) {
+  std::set<std::string> with_store;
+  for (const NodeAnswer& node : nodes) {
+    if (store_flag(node, files::kDirectoryCounter) == false) return true;
+    if (store_flag(node, files::kReadableCounter) == true) with_store.insert(machine_of(node));
+  }
+  return with_store.size() > 1;
+}
+
 }  // namespace gavel::cli

@@ -148,7 +148,7 @@ const Routes& all_routes() {
          {add_session_routes, add_server_routes, add_sale_routes, add_house_routes, ProfileCache::add_routes,
           Pages::add_routes, add_sale_list_route, add_lot_routes, add_search_route, add_account_routes,
           add_crawler_routes, add_total_routes, add_download_routes, add_upload_routes, add_document_routes,
-          add_person_routes, add_office_routes})
+          add_person_routes, add_webhook_route, add_office_routes})
       add(routes);
     return routes;
   }();

@@ -61,13 +61,16 @@ void declare(args::Command& app, WebOptions& options, std::string& listen, std::
   option(where, "--listen", listen, "Listen on this address; port 0 picks a free port", "ADDRESS:PORT")
       ->check(is_address)
       ->capture_default_str();
-  option(where, "--certificate", options.certificate, "Enable TLS with this PEM certificate chain; SIGHUP reloads it",
-         "FILE");
+  option(where, "--certificate", options.certificate,
+         "Enable TLS with this PEM certificate chain, and reload it when it changes", "FILE");
   option(where, "--certificate-key", options.certificate_key,
          "Read the TLS private key from this file (default: the certificate file)", "FILE");
   option(where, "--proxy", proxies,
          "Trust X-Forwarded-For and X-Forwarded-Proto from this address or CIDR range (repeatable)", "ADDRESS")
       ->check(is_range);
+  option(where, "--webhooks", options.webhooks, "Forward /stripe/webhook to this --http address of gavel-payment",
+         "ADDRESS:PORT")
+      ->check(is_address);
   option(where, "--base-path", options.base_path, "Serve the site below this path, such as /auction", "PATH")
       ->check(is_base_path);
   option(where, "--origin", options.origins, "Allow cross-origin requests from this site (repeatable)", "URL")

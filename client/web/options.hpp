@@ -15,6 +15,7 @@ struct WebOptions {
   std::string certificate;
   std::string certificate_key;
   std::vector<AddressRange> proxies;
+  std::string webhooks;   ///< ADDRESS:PORT to which Stripe's webhooks are forwarded.
   std::string base_path;  ///< Empty, or a path such as "/auction".
   std::string pages;      ///< A directory that replaces the built-in pages.
   std::vector<std::string> origins;

@@ -11,6 +11,7 @@
 #include "client/remote/people_queries.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
+#include "common/requests/directory.hpp"
 #include "common/wire/people/notices.hpp"
 #include "tools/mail/content.hpp"
 #include "tools/mail/refusals.hpp"
@@ -61,9 +62,16 @@ void Adapter::run() {
       log_line(sent ? "the mail queue is reachable again" : "cannot reach the mail queue, retrying: " + now);
     trouble = now;
     if (!sent) queue_.reset();  // A restore gives the group a new number.
+    if (sent && bus::steady_now() >= report_setup_at_) report_setup();
     was_busy_ = sent.value_or(false);
     if (!was_busy_) pause();
   }
+}
+
+void Adapter::report_setup() {
+  const bool reported = cluster_.require_level(directory::ReportMachine::kSince) &&
+                        cluster_.call(directory::ReportMachine{{.mail_to_folder = options_.smtp.url.empty()}});
+  report_setup_at_ = reported ? kNever : bus::steady_now() + 1min;
 }
 
 void Adapter::pause() {

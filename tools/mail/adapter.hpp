@@ -30,6 +30,8 @@ class Adapter {
   void report(const Job& job, const Delivery& delivery);
   Duration lease() const;
   void pause();
+  /// Tells the cluster once whether messages are really sent, for gavel health --production.
+  void report_setup();
 
   const Options& options_;
   cli::Cluster& cluster_;
@@ -38,6 +40,7 @@ class Adapter {
   documents::IssuedFiles files_{options_.settings, documents::Access::operator_key};
   std::optional<GroupId> queue_;
   bool can_pause_ = false;  ///< The queue has Feature::mail_pauses.
+  TimePoint report_setup_at_ = kLongAgo;
   TimePoint lease_end_;
   bool was_busy_ = false;
   WallTime next_due_;  ///< As the queue last reported it.

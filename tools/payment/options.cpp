@@ -107,9 +107,12 @@ void add_time(args::Command& app, const std::string& name, Duration& time, const
 }
 
 void add_provider(args::Command& app, Settings& settings) {
-  app.add_option("--provider", settings.provider, "Take payments through this provider: simulator or stripe")
+  app.add_option("--provider", settings.provider,
+                 "Take payments through this provider: simulator or stripe. With none, decline every payment")
       ->check([](const std::string& name) -> std::string {
-        return name == "simulator" || name == "stripe" ? "" : "unknown provider; use simulator or stripe";
+        return name == "simulator" || name == "stripe" || name == "none"
+                   ? ""
+                   : "unknown provider; use simulator or stripe, or none";
       })
       ->capture_default_str()
       ->type_name("NAME");
@@ -139,6 +142,8 @@ void add_provider(args::Command& app, Settings& settings) {
 std::string conflict_in(const Settings& settings) {
   if (settings.checkout_time <= Duration{} || settings.poll <= Duration{})
     return "--checkout-time and --poll must be more than 0";
+  if (settings.provider == "none" && (settings.checkout || settings.allow_faults))
+    return "--checkout and --allow-faults require the simulator";
   if (settings.provider != "stripe") {
     const bool means_stripe = !settings.stripe_key.empty() || !settings.webhook_secret.empty();
     return means_stripe ? "the --stripe options require --provider stripe" : "";

@@ -43,6 +43,10 @@ std::pair<std::string, std::string> place_of(const Request& request) {
 Result<std::unique_ptr<Service>> Service::open(const Settings& settings) {
   Method method;
   method.provider.checkout = settings.checkout;
+  if (settings.provider == "none") {
+    method.provider = {"none", false, true};
+    method.objection = [](Money /*amount*/) { return "this auction house takes no card payments"; };
+  }
   std::optional<stripe::Secrets> secrets;
   if (settings.provider == "stripe") {
     auto read = stripe::read_secrets(settings);
@@ -118,6 +122,7 @@ std::string Service::description() const {
   if (stripe_)
     return "using " + name_of(provider_) +
            (http_ ? ", with webhooks at " + http_url() + "/stripe/webhook" : ", without webhooks");
+  if (provider_.name == "none") return "declining all payments";
   if (http_) return "simulating a checkout at " + http_url();
   return "approving " + std::to_string(settings_.chances.percent) + "% of charges";
 }

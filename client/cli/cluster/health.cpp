@@ -6,6 +6,7 @@
 #include "client/cli/commands.hpp"
 #include "client/print/rows.hpp"
 #include "client/remote/group_probes.hpp"
+#include "client/staff/readiness.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli {
@@ -16,6 +17,7 @@ struct HealthOptions {
   std::uint64_t most_lag = kUsualLag;
   std::size_t expected = 0;
   bool upgrading = false;
+  bool production = false;
 };
 
 struct Verdict {
@@ -44,6 +46,19 @@ ClusterResult<Sight> look_closely(Cluster& cluster) {
   return seen;
 }
 
+void add_production_findings(Cluster& cluster, const Sight& sight, bool production, std::vector<Finding>& findings) {
+  if (worst_of(findings) == Health::broken) return;  // The checks need a quorum.
+  if (!production) {
+    if (const auto gap = staff::open_despite_key(cluster))
+      findings.push_back({Health::healthy, "production", "", "", gap->message, gap->code});
+    return;
+  }
+  for (const staff::ProductionGap& gap : need(staff::production_gaps(cluster, sight.nodes))) {
+    std::erase_if(findings, [&gap](const Finding& finding) { return finding.code == gap.code; });
+    findings.push_back({Health::degraded, "production", "", "", gap.message, gap.code});
+  }
+}
+
 Verdict examine(Context& context, const HealthOptions& options) {
   const auto seen = look_closely(context.cluster());
   if (!seen && seen.error().kind != ErrorKind::unavailable) fail_with(seen.error());
@@ -53,6 +68,7 @@ Verdict examine(Context& context, const HealthOptions& options) {
   auto findings = findings_in(sight, groups, options.most_lag, options.expected);
   for (Finding& finding : findings)
     if (finding.kind == "versions" && options.upgrading) finding.health = Health::healthy;
+  add_production_findings(context.cluster(), sight, options.production, findings);
   std::ranges::stable_sort(findings, std::greater(), &Finding::health);
   Row summary = summary_row(sight, groups, findings);
   return {std::move(findings), std::move(summary)};
@@ -118,6 +134,7 @@ void add_health_command(args::Command& app, Context& context) {
                          "  gavel health && echo healthy\n"
                          "  gavel health --wait 30s              wait until the cluster is healthy\n"
                          "  gavel health --wait 30s --expect 3   also wait until three nodes have joined\n"
+                         "  gavel health --production            also list what is unfit for real money\n"
                          "  gavel health -o json\n\n"
                          "The check sends a test read through every voter of every group.\n"
                          "Each finding ends with a code, such as [no_quorum]. The manual's troubleshooting\n"
@@ -132,6 +149,8 @@ void add_health_command(args::Command& app, Context& context) {
   command->add_option("--expect", options->expected, "Report a problem if there are fewer than N nodes")
       ->check(args::Range(1, 10'000).description(""))
       ->type_name("N");
+  command->add_flag("--production", options->production,
+                    "Also report what is not ready for real money; needs the operator key or an admin's login");
   command->add_flag("--upgrading", options->upgrading, "Treat mixed node versions as healthy");
   command->add_option("--lag", options->most_lag, "Allow a replica to lag by up to N log entries")
       ->check(args::Range(0, 1'000'000'000).description(""))

@@ -22,6 +22,7 @@ struct OverviewLine {
   bool is_noun = false;
 };
 constexpr auto kOverview = std::to_array<OverviewLine>({
+    {"serve", "Run a complete auction house from one folder"},
     {"bid", "Bid in an auction, or on a lot of a sale"},
     {"watch", "Follow an auction, a sale or the cluster"},
     {"status", "Show nodes, groups and leaders"},
@@ -111,7 +112,7 @@ std::string option_entry(const args::Option& option) {
 /// The global options that change what the command at `path` does.
 std::set<std::string> relevant_global_options(const std::string& path) {
   if (path == "help" || path == "completion") return {};
-  if (path == "version" || path == "cluster keygen") return {"--output"};
+  if (path == "version" || path == "cluster keygen" || path == "serve" || path == "cluster invite") return {"--output"};
   if (path == "lot receipt verify") return {"--key", "--output"};
   if (path == "cluster find")
     return {"--cluster", "--key", "--output", "--beacon-port", "--beacon-address", "--beacon-interface"};

@@ -53,6 +53,7 @@ int run_program(int argc, char** argv) {
   app.fallthrough();
   add_global_options(app, context.settings);
   add_commands(app, context);
+  add_serve_command(app, context);
   add_shell_command(app, context);
   add_completion_command(app, context);
   add_help_command(app, context);
@@ -67,7 +68,7 @@ int run_program(int argc, char** argv) {
     const auto cluster = wire::checked_cluster_name(context.settings.cluster);
     if (!cluster) fail_with(Exit::usage, "--cluster: " + cluster.error().message);
     const std::string command = current_spelling(path_of(app.chosen()));
-    if (command == "cluster keygen" || command == "version")
+    if (command == "cluster keygen" || command == "version" || command == "serve" || command == "cluster invite")
       context.settings.key.clear();  // GAVEL_KEY may name what it is to make
     if (const auto checked = check_key(context.settings); !checked) fail_with(checked.error());
     recall_log_in(context.settings);

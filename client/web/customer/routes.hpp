@@ -16,6 +16,8 @@ void add_person_routes(Routes& routes);
 void add_total_routes(Routes& routes);
 /// A buyer's invoices and a consignor's settlements.
 void add_document_routes(Routes& routes);
+/// Stripe's webhooks, with --webhooks.
+void add_webhook_route(Routes& routes);
 
 /// Finds one of the visitor's own documents, or any document for an admin. If there is none, it responds itself.
 void find_document(Link& link, const Visit& visit, const std::string& number,

@@ -7,6 +7,7 @@
 #include <limits>
 #include <optional>
 
+#include "client/web/http/certificate.hpp"
 #include "client/web/http/headers.hpp"
 #include "client/web/http/websocket.hpp"
 
@@ -256,14 +257,12 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
 class Listener {
  public:
   Listener(Loop& loop, Serving serving)
-      : serving_(std::move(serving)), acceptor_(loop.asio().io), again_(loop, [this] { accept(); }) {}
+      : serving_(std::move(serving)),
+        acceptor_(loop.asio().io),
+        again_(loop, [this] { accept(); }),
+        certificate_(loop, serving_.certificate, serving_.certificate_key) {}
 
-  Result<void> take_certificate() {
-    if (serving_.certificate.empty()) return {};
-    return read_certificate(serving_.certificate, serving_.certificate_key).map([this](TlsContext tls) {
-      tls_ = std::move(tls);
-    });
-  }
+  Certificate& certificate() { return certificate_; }
 
   Result<bus::Address> listen() {
     IoError error;
@@ -291,8 +290,8 @@ class Listener {
   void take(Socket socket, const std::string& address) {
     auto seat = serving_.admit(address);
     if (!seat && aside_.use_count() > kMostTurnedAway) return;
-    std::make_shared<HttpConnection>(Transport(std::move(socket), tls_.get()), address, serving_, seat.value_or(aside_),
-                                     seat ? std::nullopt : std::optional(seat.error()))
+    std::make_shared<HttpConnection>(Transport(std::move(socket), certificate_.context()), address, serving_,
+                                     seat.value_or(aside_), seat ? std::nullopt : std::optional(seat.error()))
         ->read();
   }
 
@@ -300,7 +299,7 @@ class Listener {
   asio::basic_socket_acceptor<Tcp, Socket::executor_type> acceptor_;
   Tcp::endpoint peer_;
   Timer again_;
-  TlsContext tls_;
+  Certificate certificate_;
   Seat aside_ = std::make_shared<int>();
 };
 
@@ -308,12 +307,8 @@ class Listener {
 
 Result<bus::Address> serve(Loop& loop, Serving serving) {
   const auto listener = std::make_shared<Listener>(loop, std::move(serving));
-  loop.on_signal(SIGHUP, [listener] {
-    if (const auto taken = listener->take_certificate(); !taken)
-      std::cerr << "gavel-web: certificate reload failed, so the previous certificate stays in use: "
-                << taken.error().message << '\n';
-  });
-  return listener->take_certificate().and_then([&] { return listener->listen(); });
+  loop.on_signal(SIGHUP, [listener] { listener->certificate().reload(); });
+  return listener->certificate().load().and_then([&] { return listener->listen(); });
 }
 
 }  // namespace gavel::web

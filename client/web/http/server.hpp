@@ -10,7 +10,7 @@ namespace gavel::web {
 
 struct Serving {
   bus::Address address;
-  /// Files, which are read again at SIGHUP; empty: no TLS.
+  /// Files, which are read again when they change and at SIGHUP; empty: no TLS.
   std::string certificate;
   std::string certificate_key;
   /// A seat for a connection from that address, or what it is told instead.

@@ -143,6 +143,7 @@ const titleOf = ({ kind, number, corrects }) =>
 function actionFor(one, isFirstDue) {
   const name = isFirstDue ? 'button.main' : 'button';
   if (!isPayable(one) || !one.sale) return undefined;
+  if (provider?.name === 'none' && !isUnderWay(one)) return undefined;
   if (!isUnderWay(one)) return button(name, t('Pay {0}', amountIn(one, one.balance)), () => pay(one).catch(complain));
   return (
     checkouts.has(one.number) &&

@@ -6,19 +6,21 @@ import { t } from './words.js';
 /** @import { Api } from './words.js' */
 
 /**
- * Returns the notice for a simulated or test payment, or nothing for a real one.
+ * Returns the notice for a simulated, test or disabled payment, or nothing for a real one.
  * @param {Api['ProviderInfo'] | undefined} provider
  */
 export const testNotice = provider =>
-  provider?.test &&
-  el(
-    'p.note.small.simulated',
-    el('span.st.out', t('Test mode')),
-    ' ',
-    provider.name === 'simulator'
-      ? t('Payments on this site are simulated. No money is charged.')
-      : t('Only test cards work. No money is charged.'),
-  );
+  provider?.name === 'none'
+    ? el('p.note.small', t('This auction house takes no card payments.'))
+    : provider?.test &&
+      el(
+        'p.note.small.simulated',
+        el('span.st.out', t('Test mode')),
+        ' ',
+        provider.name === 'simulator'
+          ? t('Payments on this site are simulated. No money is charged.')
+          : t('Only test cards work. No money is charged.'),
+      );
 
 /**
  * Reads the payment provider, and shows its notice in the element `#test-mode`. A cluster that has not been upgraded

@@ -1081,6 +1081,20 @@ export default {
   'Welcome to Gavel': 'Willkommen bei Gavel',
   'This server has no admin yet. To create one, you need the setup token that the first node printed when it started.':
     'Dieser Server hat noch keinen Administrator. Um einen anzulegen, brauchen Sie den Einrichtungscode, den der erste Knoten beim Start ausgegeben hat.',
+  'This server has no admin yet.': 'Dieser Server hat noch keinen Administrator.',
+  'This auction house takes no card payments.': 'Dieses Auktionshaus nimmt keine Kartenzahlungen an.',
+  'Before you take real money': 'Vor dem Echtbetrieb',
+  'Traffic between the server’s programs is not encrypted.':
+    'Der Datenverkehr zwischen den Serverprogrammen ist unverschlüsselt.',
+  'Bidders do not need an account.': 'Bieter brauchen kein Konto.',
+  'Card payments mark invoices as paid, but move no money.':
+    'Kartenzahlungen markieren Rechnungen als bezahlt, ohne dass Geld fließt.',
+  'E-mail does not reach your customers.': 'E-Mails erreichen Ihre Kunden nicht.',
+  'The web server can read the cluster key.': 'Der Webserver kann den Cluster-Schlüssel lesen.',
+  'There is no backup from the last 26 hours.': 'Es gibt keine Sicherung aus den letzten 26 Stunden.',
+  'Photographs and documents are kept on only one machine.': 'Fotos und Dokumente liegen nur auf einem Rechner.',
+  'Your server’s operator sees how to fix these with {0}.':
+    'Der Betreiber Ihres Servers erfährt mit {0}, was zu tun ist.',
   'Enter the setup token': 'Einrichtungscode eingeben',
   'The sample file {0} could not be loaded. Try again.':
     'Die Beispieldatei {0} konnte nicht geladen werden. Versuchen Sie es erneut.',

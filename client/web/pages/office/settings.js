@@ -4,6 +4,7 @@ import { date, t } from '../all/words.js';
 import { listAccounts } from './data.js';
 import { choice, edit, lines, onlyChanged, required, text, tick } from './forms.js';
 import { pickFiles } from './photos.js';
+import { readGaps, readinessSection } from './readiness.js';
 import { issuerSection, readLedgerSettings, taxSection } from './tax.js';
 import { action, facts, h, heading, orEmpty, rowAction, section, status, table } from './view.js';
 
@@ -103,9 +104,11 @@ export async function settingsScreen() {
     gavel.get('/api/people/mail/pause').catch(() => ({})),
     gavel.get('/api/ledger/provider'),
   ]);
+  const gaps = await readGaps();
   const yesOrNo = (/** @type {boolean} */ value) => (value ? t('Yes') : t('No'));
   return () => [
     heading(t('Settings'), null, status(up === nodes ? 'lead' : 'out', t('{0} of {1} nodes are up', up, nodes))),
+    readinessSection(gaps),
     h(
       'div.columns',
       null,

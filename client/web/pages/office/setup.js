@@ -20,16 +20,20 @@ export const needsFirstAdmin = () =>
     () => false,
   );
 
+/** The link that gavel serve prints contains the token. */
+const linkedToken = () => /^#\/setup\/([0-9a-f]+)$/.exec(location.hash)?.[1];
+
 const createFirstAdmin = () =>
   ask(
     t('Create the first admin account'),
     [
-      field(t('Setup token'), { name: 'token', autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false' }),
+      !linkedToken() &&
+        field(t('Setup token'), { name: 'token', autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false' }),
       field(t('User name'), { name: 'name', autocomplete: 'username', autocapitalize: 'none', spellcheck: 'false' }),
       newPasswordField(t('Password'), 'password'),
     ],
     t('Create account'),
-    async ({ token, name, password }) => {
+    async ({ token = linkedToken() ?? '', name, password }) => {
       const request = { name: name.trim(), password, remember: true, setup_token: token.trim().toLowerCase() };
       const me = await gavel
         .signUp(request)
@@ -51,14 +55,20 @@ export const welcomeScreen = () => () => [
   h(
     'p',
     null,
-    t(
-      'This server has no admin yet. To create one, you need the setup token that the first node printed when it started.',
-    ),
+    linkedToken()
+      ? t('This server has no admin yet.')
+      : t(
+          'This server has no admin yet. To create one, you need the setup token that the first node printed when it started.',
+        ),
   ),
   h(
     'p.line',
     null,
-    action(t('Enter the setup token'), createFirstAdmin, 'button.main'),
+    action(
+      linkedToken() ? t('Create the first admin account') : t('Enter the setup token'),
+      createFirstAdmin,
+      'button.main',
+    ),
     action(t('Log in'), () => logIn()),
   ),
 ];

@@ -1,0 +1,191 @@
+// serve, cluster invite and cluster move-payment: a complete house from one folder on each machine.
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <csignal>
+
+#include "client/cli/commands.hpp"
+#include "client/serve/agent.hpp"
+#include "client/serve/backups.hpp"
+#include "client/serve/invitation.hpp"
+#include "client/serve/opening.hpp"
+#include "client/serve/payment_role.hpp"
+#include "client/serve/running.hpp"
+
+namespace gavel::cli {
+namespace {
+
+struct ServeOptions {
+  serve::Opening opening;
+  std::vector<std::string> assignments;
+  bool check = false;
+  bool back_up = false;
+  bool agent = false;
+};
+
+void explain_file_errors(const std::function<void()>& work) {
+  try {
+    work();
+  } catch (const std::filesystem::filesystem_error& error) {
+    fail_with(Exit::internal, "cannot use " + error.path1().string() + ": " + error.code().message());
+  }
+}
+
+void announce_house(const Context& context, const serve::House& house, const std::string& setup_link) {
+  const serve::Config& config = house.config;
+  const std::string mail = config.has("mail.smtp") ? config["mail.smtp"] : (house.root / "mail").string();
+  std::string text = "\nGavel is serving " + config.site_url() +
+                     "\n  Settings:      " + house.settings_file().string() + "\n  E-mail:        " + mail +
+                     "\n  Card payments: " + config.payment_mode() + "\n  Check it:      . " +
+                     (house.root / "env").string() + " && gavel health --production\n";
+  if (!setup_link.empty()) text += "\nTo set up your auction house, open this private link:\n  " + setup_link + "\n";
+  context.output().line({{"url", config.site_url()},
+                         {"setup_url", setup_link.empty() ? Row() : Row(setup_link)},
+                         {"node", config["machine.name"]},
+                         {"settings", house.settings_file().string()},
+                         {"mail", mail},
+                         {"payment", config.payment_mode()}},
+                        text);
+  std::cout.flush();
+}
+
+void back_up_house(const Context& context, const serve::House& house) {
+  // The backup must belong to the user who later removes it.
+  if (struct stat owner{}; ::geteuid() == 0 && ::stat(house.data().c_str(), &owner) == 0 && owner.st_uid != 0)
+    if (!serve::become({owner.st_uid, owner.st_gid})) serve::fail_with_errno("cannot switch to the node's user");
+  std::filesystem::current_path(house.root);
+  if (::isatty(STDERR_FILENO) != 0) std::cerr << "gavel: backing up to " << house.backups().string() << '\n';
+  const std::string backup = serve::take_backup(house);
+  context.output().record({{"backup", backup}}, "backup written to " + backup);
+}
+
+void serve_house(const Context& context, ServeOptions options) {
+  ::umask(077);
+  static_cast<void>(std::signal(SIGPIPE, SIG_IGN));
+  serve::Opening& opening = options.opening;
+  for (const std::string& assignment : options.assignments) {
+    const auto equals = assignment.find('=');
+    if (equals == std::string::npos) fail_with(Exit::usage, "--set expects SECTION.KEY=VALUE, such as backups.keep=30");
+    opening.settings.emplace_back(assignment.substr(0, equals), assignment.substr(equals + 1));
+  }
+  if (options.agent) return serve::run_agent(serve::started_house(opening.folder));
+  if (options.back_up) return back_up_house(context, serve::started_house(opening.folder));
+  const serve::OpenHouse open = serve::open_house(opening, options.check);
+  const std::string file = open.house.settings_file();
+  if (options.check)
+    return context.output().record({{"settings", file}, {"running", !open.lock}},
+                                   file + " is valid" + (open.lock ? "" : "; restart gavel serve to apply changes"));
+  serve::run_house(open.house, [&](const std::string& link) { announce_house(context, open.house, link); });
+}
+
+void invite_machine(const Context& context, const std::string& folder, const std::string& file) {
+  if (std::filesystem::exists(std::filesystem::symlink_status(file)))
+    fail_with(Exit::usage, file + " already exists; choose another name with --to");
+  const serve::Invitation invitation = serve::invite_to(serve::started_house(folder));
+  serve::write_invitation(file, invitation);
+  context.output().record({{"file", file}, {"nodes", invitation.nodes}},
+                          "wrote " + file +
+                              ". It contains the cluster key and your passwords, so delete it after use.\nCopy it to "
+                              "each new machine, and run there: gavel serve DIR --join " +
+                              std::filesystem::path(file).filename().string());
+}
+
+void move_payment_service(Context& context, const std::string& node, bool force) {
+  if (!node.empty() && ::isatty(STDERR_FILENO) != 0)
+    std::cerr << "gavel: moving the payment service to " << harmless(node) << '\n';
+  const auto host =
+      node.empty() ? serve::read_payment_host(context.cluster()) : serve::move_payment(context.cluster(), node, force);
+  if (host.node.empty()) fail_with(Exit::not_found, "gavel serve does not run this cluster's payment service");
+  context.output().record(
+      {{"node", host.node}, {"address", host.address}, {"moving", host.address.empty()}},
+      (host.address.empty() ? "the payment service is moving to " : "the payment service runs on ") +
+          harmless(host.node));
+}
+
+}  // namespace
+
+void add_serve_command(args::Command& app, Context& context) {
+  auto* command = app.add_subcommand(
+      "serve",
+      "Run a complete auction house from one folder\n\n"
+      "Examples:\n"
+      "  gavel serve house                            try it on this machine\n"
+      "  gavel serve house --domain bid.example.org   serve HTTPS to the public\n"
+      "  gavel serve house --join house.invite        add this machine to a house\n"
+      "  gavel serve house --restore /mnt/backups     restore the latest backup\n\n"
+      "The first run creates the keys, the cluster and DIR/house.toml, and prints a link to the set-up. Options that "
+      "change a setting are saved in that file. "
+      "The command runs the node, the web server, mail, payment and backups until SIGTERM or Ctrl-C.");
+  auto* options = app.keep<ServeOptions>();
+  serve::Opening& opening = options->opening;
+  command->add_option("DIR", opening.folder, "Keep the house in this folder")->required()->check(given);
+  auto* backup =
+      command->add_option("BACKUP", opening.backup,
+                          "With --restore, use this backup, or the latest in this folder (default: the house's own)");
+  const auto setting = [&](const char* option, const char* name, const char* type, const char* help) {
+    return command
+        ->add_option_function<std::string>(
+            option, [options, name](const std::string& value) { options->opening.settings.emplace_back(name, value); },
+            help)
+        ->check(given)
+        ->type_name(type);
+  };
+  auto* join =
+      command->add_option("--join", opening.invitation, "Join a house with this file from gavel cluster invite")
+          ->check(given)
+          ->type_name("FILE");
+  auto* restore =
+      command->add_flag("--restore", opening.restore, "Restore the house from a backup, and run it")->excludes(join);
+  backup->needs(restore)->check(given);
+  const std::array changes{
+      join,
+      restore,
+      setting("--domain", "site.domain", "NAME",
+              "Serve HTTPS at this name, with certificates from Let's Encrypt, whose terms you thereby accept"),
+      setting("--listen", "site.listen", "HOST:PORT",
+              "Run the web server on this IP address and port (default: 127.0.0.1:7480)"),
+      setting("--address", "machine.address", "IP", "Let other machines reach the node at this address"),
+      setting("--name", "machine.name", "NAME", "Name this machine's node"),
+      command->add_option("--set", options->assignments, "Change any setting, such as backups.keep=30; repeatable")
+          ->allow_extra_args(false)
+          ->type_name("KEY=VALUE"),
+      command->add_flag("--check", options->check, "Write and check the settings, but start nothing")};
+  auto* back_up = command->add_flag("--back-up", options->back_up, "Back up the running house now, and exit");
+  auto* agent = command->add_flag("--agent", options->agent, "Run only the agent (gavel serve starts it for you)")
+                    ->excludes(back_up);
+  for (args::Option* change : changes) change->excludes(back_up)->excludes(agent);
+  command->callback(
+      context.deferred([&context, options] { explain_file_errors([&] { serve_house(context, *options); }); }));
+}
+
+void add_machine_commands(args::Command& cluster, Context& context) {
+  auto* invite = cluster.add_subcommand("invite",
+                                        "Write a secret file with which other machines join\n\n"
+                                        "Examples:\n"
+                                        "  gavel cluster invite /var/lib/gavel-house --to house.invite\n\n"
+                                        "Run it on a machine where gavel serve is running. The file contains the "
+                                        "cluster key and the settings, and works until you rotate the key.");
+  auto* folder = cluster.keep<std::string>("/var/lib/gavel-house");
+  auto* file = cluster.keep<std::string>("house.invite");
+  invite->add_option("DIR", *folder, "Invite to the house in this folder")->check(given)->capture_default_str();
+  invite->add_option("--to", *file, "Write to this new file")->check(given)->capture_default_str()->type_name("FILE");
+  invite->callback(context.deferred(
+      [&context, folder, file] { explain_file_errors([&] { invite_machine(context, *folder, *file); }); }));
+
+  auto* move = cluster.add_subcommand("move-payment",
+                                      "Move the payment service to another machine\n\n"
+                                      "Examples:\n"
+                                      "  gavel cluster move-payment                 show where it runs\n"
+                                      "  gavel cluster move-payment south\n"
+                                      "  gavel cluster move-payment south --force   when its machine is lost\n\n"
+                                      "Both machines must use gavel serve. The journal moves with the service. "
+                                      "Payments wait for a moment, and bids are not affected.");
+  auto* node = cluster.keep<std::string>();
+  auto* force = cluster.keep<bool>();
+  auto* target = move->add_option("NODE", *node, "Move it to the machine of this node")->check(given);
+  move->add_flag("--force", *force, "Use the new machine's copy of the journal. Switch the old machine off first")
+      ->needs(target);
+  move->callback(context.deferred([&context, node, force] { move_payment_service(context, *node, *force); }));
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,6 @@
+# `gavel serve`: runs all the programs of an auction house from one folder.
+find_package(Threads REQUIRED)
+
+gavel_library(gavel_serve .)
+target_link_libraries(gavel_serve PUBLIC gavel_remote PRIVATE gavel_store sqlite3 tomlplusplus Threads::Threads)
+target_compile_definitions(gavel_serve PRIVATE TOML_HEADER_ONLY=0)

@@ -1,0 +1,22 @@
+// The backups of a house. Each is a folder with the cluster's backup, the payment journals, the settings and the key.
+#pragma once
+
+#include "client/serve/house.hpp"
+
+namespace gavel::serve {
+
+inline constexpr const char* kClusterBackup = "cluster.gavel";
+
+/// Backs up the running house, removes the oldest backups, and returns the new one. A partial backup is kept under
+/// another name, and is a failure.
+fs::path take_backup(const House& house);
+bool is_backup_due(const House& house, WallTime now);
+
+/// `place` is a backup, a folder of backups, or a file from `gavel cluster backup`. Of several, it returns the latest.
+fs::path find_backup(const fs::path& place);
+/// Fills the empty data folder from a backup, and returns the file that the node must restore.
+fs::path stage_backup(const House& house, const fs::path& backup);
+/// The copy that stage_backup() makes if the node runs as another user.
+inline fs::path staged_backup(const House& house) { return house.run() / kClusterBackup; }
+
+}  // namespace gavel::serve

@@ -1,0 +1,319 @@
+#include "client/serve/config.hpp"
+
+#include <toml++/toml.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <iomanip>
+#include <sstream>
+
+#include "client/print/output.hpp"
+#include "common/base/duration_text.hpp"
+#include "common/base/nearest.hpp"
+#include "common/wire/file_setting.hpp"
+
+namespace gavel::serve {
+namespace {
+
+enum class Type : std::uint8_t { text, list, number, host_name, ip, ip_and_port, url, duration };
+
+struct Setting {
+  std::string_view name;
+  Type type;
+  std::string_view comment;  ///< Empty if the previous comment covers it.
+  std::string_view example;
+  bool example_is_default = false;
+};
+
+constexpr auto kSettings = std::to_array<Setting>({
+    {"site.domain", Type::host_name, "Serve HTTPS at this name, with automatic certificates. This needs Caddy.",
+     "bid.example.org"},
+    {"site.authority", Type::text,
+     "The ACME directory that issues them, or \"internal\" for Caddy's private authority.",
+     "https://acme-v02.api.letsencrypt.org/directory", true},
+    {"site.certificates", Type::text,
+     "Where Caddy keeps them. Machines that share this folder share their certificates.", "caddy/storage", true},
+    {"site.https-port", Type::number, "Caddy's ports. HTTP only redirects.", "443", true},
+    {"site.http-port", Type::number, "", "80", true},
+    {"site.listen", Type::ip_and_port, "The web server's own address. With a domain, only Caddy connects to it.",
+     "127.0.0.1:7480", true},
+    {"site.certificate", Type::text,
+     "Instead of a domain: your own certificate files. A renewed certificate needs no restart.",
+     "/etc/gavel/chain.pem"},
+    {"site.certificate-key", Type::text, "", "/etc/gavel/key.pem"},
+    {"site.url", Type::url, "The address in links. Set it if you use your own certificate or proxy.",
+     "https://bid.example.org"},
+    {"site.options", Type::list, "More options for gavel-web.", "--proxy 10.0.0.0/8"},
+    {"mail.smtp", Type::text,
+     "Send e-mail through this server. Without one, messages are written to the folder \"mail\".",
+     "smtp://mail.example.org:587"},
+    {"mail.from", Type::text, "", "bids@example.org"},
+    {"mail.user", Type::text, "", "bids"},
+    {"mail.password", Type::text, "", "..."},
+    {"mail.options", Type::list, "More options for gavel-mail.", "--language de"},
+    {"payment.stripe-key", Type::text,
+     "Take card payments through Stripe. Send its webhooks to /stripe/webhook on your site.", "sk_live_..."},
+    {"payment.webhook-secret", Type::text, "", "whsec_..."},
+    {"payment.provider", Type::text,
+     "Without Stripe, a local site uses \"simulator\" and a public site uses \"none\".\n# The simulator marks invoices "
+     "as paid without moving money.",
+     "simulator"},
+    {"payment.options", Type::list, "More options for gavel-payment.", "--checkout-time 1h"},
+    {"files.store", Type::text,
+     "Move photographs and documents to this S3 bucket, or to a folder that all machines share.",
+     "https://s3.example.com/photos"},
+    {"files.region", Type::text, "", "us-east-1", true},
+    {"files.access-key", Type::text, "", "..."},
+    {"files.secret-key", Type::text, "", "..."},
+    {"backups.every", Type::duration, "Take a backup at this interval, or never with \"0\", and keep this many.", "24h",
+     true},
+    {"backups.keep", Type::number, "", "14", true},
+    {"backups.folder", Type::text, "", "backups", true},
+    {"machine.name", Type::host_name, "The name of this machine's node.", "north"},
+    {"machine.address", Type::ip,
+     "Where the other machines reach this one. Gavel uses 13 TCP ports, starting with this one.", "127.0.0.1", true},
+    {"machine.port", Type::number, "", "7400", true},
+    {"machine.alias", Type::host_name, "A second domain, which points only to this machine.", "north.example.org"},
+    {"machine.bind", Type::ip, "Let Caddy listen on this address only.", "192.0.2.5"},
+    {"machine.options", Type::list, "More options for gavel-node.", "--metrics 127.0.0.1:9420"},
+    {"users.node", Type::text,
+     "When root starts the packaged gavel, the programs run as these users. Elsewhere, set \"node\" to do so.", "gavel",
+     true},
+    {"users.web", Type::text, "", "gavel-web", true},
+    {"users.mail", Type::text, "", "gavel-mail", true},
+    {"users.caddy", Type::text, "", "caddy", true},
+});
+
+const Setting& setting_named(const std::string& name, const std::string& place = {}) {
+  Words names;
+  for (const Setting& setting : kSettings) {
+    if (setting.name == name) return setting;
+    names.emplace_back(setting.name);
+  }
+  const std::string meant = nearest(name, names);
+  fail_with(Exit::usage,
+            place + "unknown setting " + cli::harmless(name) + (meant.empty() ? "" : "; did you mean " + meant + "?"));
+}
+
+/// Returns what the type expects, or nothing if the value fits. Errors never repeat a value, which may be a secret.
+std::string expectation(Type type, const std::string& value) {
+  if (std::ranges::any_of(value, [](unsigned char c) { return c < ' ' || c == 0x7f; })) return "one line of text";
+  const auto address = bus::parse_address(type == Type::ip ? bus::to_text({value, 1}) : value);
+  switch (type) {
+    case Type::number: {
+      std::uint16_t number = 0;
+      const char* end = value.data() + value.size();
+      const bool fits = std::from_chars(value.data(), end, number).ptr == end && number > 0 && number <= 65'500;
+      return fits ? "" : "a number from 1 to 65500";
+    }
+    case Type::host_name: {
+      const bool fits = value.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-") == std::string::npos;
+      return fits && value.find_first_of(".-") != 0 ? "" : "a name of lowercase ASCII letters, digits, dots and dashes";
+    }
+    case Type::ip:
+      return address && !bus::is_any(value) ? "" : "one IP address of this machine, without a port";
+    case Type::ip_and_port:
+      return address && address->port != 0 ? "" : "an IP address and a port";
+    case Type::url:
+      return value.starts_with("https://") || value.starts_with("http://") ? "" : "an HTTP or HTTPS address";
+    case Type::duration:
+      return read_duration(value) ? "" : "a duration";
+    case Type::text:
+    case Type::list:
+      break;
+  }
+  return {};
+}
+
+std::string in_quotes(const std::string& value) {
+  std::ostringstream out;
+  out << std::quoted(value);
+  return out.str();
+}
+
+std::string line_for(const Setting& setting, std::string_view value) {
+  const std::string key = std::string(setting.name.substr(setting.name.find('.') + 1)) + " = ";
+  const std::string text(value);
+  if (setting.type != Type::list) return key + (setting.type == Type::number ? text : in_quotes(text));
+  Words words;
+  std::istringstream in(text);
+  for (std::string word; in >> word;) words.push_back(in_quotes(word));
+  return key + "[" + cli::joined(words) + "]";
+}
+
+[[noreturn]] void reject_value(const std::string& place, const Setting& setting, const std::string& expected) {
+  fail_with(Exit::usage, place + std::string(setting.name) + " must be " + expected +
+                             ", such as: " + line_for(setting, setting.example));
+}
+
+void check_value(const std::string& place, const Setting& setting, const std::string& value) {
+  if (const auto expected = expectation(setting.type, value); !expected.empty()) reject_value(place, setting, expected);
+}
+
+Words words_of(const std::string& place, const Setting& setting, const toml::node& node) {
+  if (setting.type == Type::number) return {std::to_string(node.is_integer() ? node.as_integer()->get() : 0)};
+  if (setting.type != Type::list) {
+    if (!node.is_string()) reject_value(place, setting, "text in quotes");
+    return node.as_string()->get().empty() ? Words() : Words{node.as_string()->get()};
+  }
+  if (!node.is_array()) reject_value(place, setting, "a list");
+  Words words;
+  for (const toml::node& item : *node.as_array()) {
+    if (!item.is_string()) reject_value(place, setting, "a list of texts in quotes");
+    words.push_back(item.as_string()->get());
+  }
+  return words;
+}
+
+std::string heading_of(std::string_view name) { return "[" + std::string(name.substr(0, name.find('.'))) + "]"; }
+
+}  // namespace
+
+Config::Config()
+    : text_(
+          "# The settings of this auction house. To change one, remove its \"#\", edit it and restart gavel serve.\n"
+          "# Keep this file private. Paths are relative to its folder.\n") {
+  std::string heading;
+  for (const Setting& setting : kSettings) {
+    if (!setting.comment.empty()) text_ += '\n';
+    if (heading != heading_of(setting.name)) {
+      heading = heading_of(setting.name);
+      text_.append(heading).append("\n");
+    }
+    if (!setting.comment.empty()) text_.append("# ").append(setting.comment).append("\n");
+    text_.append("#").append(line_for(setting, setting.example)).append("\n");
+  }
+}
+
+Config::Config(std::string text, std::string source) : text_(std::move(text)), source_(std::move(source)) {
+  const auto place_of = [this](const toml::source_region& at) {
+    return source_ + ":" + std::to_string(at.begin.line) + ": ";
+  };
+  try {
+    const toml::table file = toml::parse(text_);
+    for (const auto& [section, table] : file) {
+      if (!table.is_table())
+        fail_with(Exit::usage, place_of(table.source()) + "put this setting below its section, such as [site]");
+      for (const auto& [key, node] : *table.as_table()) {
+        const std::string name = std::string(section.str()).append(".").append(key.str());
+        const std::string place = place_of(node.source());
+        const Setting& setting = setting_named(name, place);
+        values_[name] = words_of(place, setting, node);
+        lines_[name] = {node.source().begin.line, node.source().end.line};
+        for (const std::string& word : values_[name]) check_value(place, setting, word);
+      }
+    }
+  } catch (const toml::parse_error& error) {
+    fail_with(Exit::usage, place_of(error.source()) + "invalid TOML: " + std::string(error.description()));
+  }
+}
+
+Words Config::list(const std::string& name) const { return values_.contains(name) ? values_.at(name) : Words(); }
+
+std::string Config::operator[](const std::string& name) const {
+  if (const Words words = list(name); !words.empty()) return words.front();
+  const Setting& setting = setting_named(name);
+  return std::string(setting.example_is_default ? setting.example : "");
+}
+
+std::uint16_t Config::number(const std::string& name) const {
+  return static_cast<std::uint16_t>(std::stoi((*this)[name]));
+}
+
+void Config::set(const std::string& name, const std::string& value) {
+  const Setting& setting = setting_named(name);
+  if (!value.empty()) check_value("", setting, value);
+  if (value.empty() ? !values_.contains(name) : list(name) == Words{value}) return;
+  write_line(name, value.empty() ? "#" + line_for(setting, setting.example) : line_for(setting, value));
+}
+
+void Config::write_line(const std::string& name, const std::string& line) {
+  Words lines;
+  std::istringstream in(text_);
+  for (std::string one; std::getline(in, one);) lines.push_back(one);
+  const auto starts_with = [](const std::string& start) {
+    return [start](const std::string& one) { return one.starts_with(start); };
+  };
+  auto place = std::ranges::find_if(lines, starts_with(heading_of(name)));
+  if (const auto known = lines_.find(name); known != lines_.end()) {
+    place = lines.erase(lines.begin() + static_cast<std::ptrdiff_t>(known->second.first - 1),
+                        lines.begin() + static_cast<std::ptrdiff_t>(std::min(known->second.second, lines.size())));
+  } else if (place == lines.end()) {
+    place = lines.insert(place, heading_of(name)) + 1;
+  } else {
+    const auto end = std::find_if(++place, lines.end(), starts_with("["));
+    const auto example = std::find_if(place, end, starts_with("#" + line.substr(0, line.find('='))));
+    if (example != end) place = lines.erase(example);
+  }
+  lines.insert(place, line);
+  *this = Config(cli::joined(lines, "\n") + "\n", source_);
+}
+
+void Config::validate() const {
+  const Config& self = *this;
+  const auto require = [this](bool holds, const std::string& rule) {
+    if (!holds) fail_with(Exit::usage, source_ + ": " + rule);
+  };
+  for (const auto& [one, other] : {std::pair("mail.smtp", "mail.from"),
+                                   {"mail.user", "mail.password"},
+                                   {"mail.password", "mail.user"},
+                                   {"mail.user", "mail.smtp"},
+                                   {"payment.webhook-secret", "payment.stripe-key"},
+                                   {"site.certificate-key", "site.certificate"},
+                                   {"site.certificate", "site.url"},
+                                   {"machine.alias", "site.domain"},
+                                   {"files.access-key", "files.secret-key"}})
+    require(!has(one) || has(other), std::string(one) + " also needs " + other);
+  require(!has("site.domain") || !has("site.certificate"),
+          "site.domain gets its own certificates; remove it or site.certificate");
+  require(!has("site.domain") || bus::is_loopback(web_address().host),
+          "with site.domain, site.listen must be a loopback address");
+  require(has("site.url") || !bus::is_any(web_address().host),
+          "site.listen covers all addresses, so links need site.url");
+  require(self["site.authority"] == "internal" || self["site.authority"].starts_with("https://"),
+          "site.authority must be \"internal\" or an HTTPS address");
+  const std::string key = self["payment.stripe-key"];
+  const std::string provider = self["payment.provider"];
+  require(key.empty() || key.starts_with("sk_") || key.starts_with("rk_"),
+          "payment.stripe-key must start with sk_ or rk_");
+  require(!has("payment.webhook-secret") || self["payment.webhook-secret"].starts_with("whsec_"),
+          "payment.webhook-secret must start with whsec_");
+  require(provider.empty() || (key.empty() ? provider == "simulator" || provider == "none" : provider == "stripe"),
+          R"(payment.provider must be "stripe" with payment.stripe-key, and "simulator" or "none" without it)");
+  if (!has("files.store")) return;
+  files::Location store{self["files.store"]};
+  if (store.is_s3()) store.region = self["files.region"];
+  require(problem_with(store).empty(), "files.store: " + problem_with(store));
+}
+
+Config Config::for_another_machine() const {
+  Config other = *this;
+  for (const char* name : {"machine.name", "machine.address", "machine.alias", "machine.bind", "machine.options"})
+    other.set(name, "");
+  return other;
+}
+
+bus::Address Config::address(Port port) const {
+  return {port < Port::webhook_relay ? (*this)["machine.address"] : "127.0.0.1",
+          static_cast<std::uint16_t>(number("machine.port") + static_cast<int>(port))};
+}
+
+bus::Address Config::web_address() const { return or_fail(bus::parse_address((*this)["site.listen"])); }
+
+std::string Config::site_url() const {
+  const Config& self = *this;
+  if (const std::string url = self["site.url"]; !url.empty()) return url.substr(0, url.find_last_not_of('/') + 1);
+  if (!has("site.domain")) return "http://" + self["site.listen"];
+  return "https://" + self["site.domain"] + (number("site.https-port") == 443 ? "" : ":" + self["site.https-port"]);
+}
+
+std::string Config::payment_mode() const {
+  if (has("payment.stripe-key"))
+    return (*this)["payment.stripe-key"].find("_test_") == 2 ? "stripe-test" : "stripe-live";
+  if (has("payment.provider")) return (*this)["payment.provider"];
+  const bool is_public = has("site.domain") || has("site.url") || !bus::is_loopback(web_address().host);
+  return is_public ? "none" : "simulator";
+}
+
+}  // namespace gavel::serve

@@ -1,0 +1,50 @@
+// The settings file of a house, house.toml.
+#pragma once
+
+#include <map>
+
+#include "client/serve/system.hpp"
+
+namespace gavel::serve {
+
+/// Offsets from `machine.port`. The node uses the first nine ports, and the last two are on loopback only.
+enum class Port : std::uint8_t { node = 0, agent = 9, payment = 10, webhook_relay = 11, payment_http = 12 };
+
+class Config {
+ public:
+  /// A file that explains every setting, and sets none.
+  Config();
+  /// Checks each value. `source` names the file in errors.
+  Config(std::string text, std::string source);
+
+  const std::string& text() const { return text_; }
+  /// The setting SECTION.KEY, or its default.
+  std::string operator[](const std::string& name) const;
+  bool has(const std::string& name) const { return !(*this)[name].empty(); }
+  Words list(const std::string& name) const;
+  std::uint16_t number(const std::string& name) const;
+
+  /// Changes one line, and keeps the comments. An empty value restores the default.
+  void set(const std::string& name, const std::string& value);
+  /// Checks that the settings fit together.
+  void validate() const;
+  /// Without the settings that describe only this machine.
+  Config for_another_machine() const;
+
+  bus::Address address(Port port) const;
+  bus::Address web_address() const;
+  /// The site's public address, without a slash at the end.
+  std::string site_url() const;
+  /// "none", "simulator", "stripe-test" or "stripe-live".
+  std::string payment_mode() const;
+
+ private:
+  void write_line(const std::string& name, const std::string& line);
+
+  std::string text_;
+  std::string source_ = "house.toml";
+  std::map<std::string, Words> values_;
+  std::map<std::string, std::pair<std::size_t, std::size_t>> lines_;  ///< The first and last line of each value.
+};
+
+}  // namespace gavel::serve

@@ -1,0 +1,45 @@
+#include "client/serve/invitation.hpp"
+
+#include "client/remote/cluster.hpp"
+#include "common/keys/key_text.hpp"
+
+namespace gavel::serve {
+
+Invitation invite_to(const House& house) {
+  if (house.config.list("machine.address").empty())
+    fail_with(Exit::rejected,
+              "other machines cannot reach this house, because its node listens on loopback. Set machine.address in " +
+                  house.settings_file().string() + " to this machine's IP address, and restart gavel serve");
+  Invitation invitation{keys::text_of(house.cluster_key()), {}, house.config.for_another_machine()};
+  cli::Cluster cluster = cli::need(cli::Cluster::at(house.operator_settings()));
+  invitation.nodes = cluster.settings().nodes;
+  for (const directory::NodeRecord& node : cli::need(cluster.nodes_now()))
+    if (const auto address = bus::parse_endpoint(node.endpoints.client);
+        address && node.name != house.config["machine.name"])
+      invitation.nodes.push_back(bus::to_text(*address));
+  return invitation;
+}
+
+void write_invitation(const fs::path& file, const Invitation& invitation) {
+  const cli::Row json{{"gavel_invitation", 1},
+                      {"nodes", invitation.nodes},
+                      {"cluster_key", invitation.cluster_key},
+                      {"settings", invitation.config.text()}};
+  write_file(file, json.dump(2) + "\n");
+}
+
+Invitation read_invitation(const fs::path& file) {
+  const std::string advice = file.string() + " is not a complete invitation; write one with: gavel cluster invite";
+  try {
+    const cli::Row json = cli::Row::parse(read_file(file));
+    Invitation invitation{json.at("cluster_key").get<std::string>(), json.at("nodes").get<Words>(),
+                          Config(json.at("settings").get<std::string>(), file)};
+    if (json.at("gavel_invitation") != 1 || invitation.nodes.empty() || !keys::parse_key(invitation.cluster_key))
+      fail_with(Exit::usage, advice);
+    return invitation;
+  } catch (const cli::Row::exception&) {
+    fail_with(Exit::usage, advice);
+  }
+}
+
+}  // namespace gavel::serve

@@ -1,0 +1,19 @@
+// The secret file with which another machine joins a house.
+#pragma once
+
+#include "client/serve/house.hpp"
+
+namespace gavel::serve {
+
+struct Invitation {
+  std::string cluster_key;  ///< The text of the key file.
+  Words nodes;              ///< HOST:PORT
+  Config config;
+};
+
+/// Reads the nodes from the running house.
+Invitation invite_to(const House& house);
+void write_invitation(const fs::path& file, const Invitation& invitation);
+Invitation read_invitation(const fs::path& file);
+
+}  // namespace gavel::serve

@@ -1,0 +1,167 @@
+#include "client/serve/opening.hpp"
+
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <array>
+#include <set>
+
+#include "client/remote/cluster.hpp"
+#include "client/serve/backups.hpp"
+#include "client/serve/invitation.hpp"
+#include "common/base/print.hpp"
+#include "common/bus/clock.hpp"
+#include "common/keys/key_text.hpp"
+
+namespace gavel::serve {
+namespace {
+
+/// The suffix keeps cloned machines and containers apart.
+std::string new_node_name() {
+  std::array<char, 256> host{};
+  ::gethostname(host.data(), host.size() - 1);
+  std::string name(host.data());
+  name.resize(
+      std::min({name.size(), name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-"), std::size_t{24}}));
+  return (name.empty() || name.front() == '-' ? "node" : name) + "-" + in_hex(bus::random_bytes(2));
+}
+
+void check_folder(const House& house) {
+  struct stat status {};
+  if (::stat(house.root.c_str(), &status) != 0) return;
+  const std::string root = house.root;
+  if (!S_ISDIR(status.st_mode)) fail_with(Exit::usage, root + " is not a folder; name a new or empty folder");
+  // The owner could replace the files that this process writes and trusts.
+  if (status.st_uid != ::geteuid())
+    fail_with(Exit::usage,
+              root + " belongs to another user; start gavel serve as that user, or take the folder over with chown -R");
+  if (fs::exists(house.settings_file())) return;
+  const std::set<std::string> harmless{"backups", "lost+found", ".lock", "keys"};
+  for (const auto& entry : fs::directory_iterator(house.root))
+    if (!harmless.contains(entry.path().filename()))
+      fail_with(
+          Exit::usage,
+          root + " is not empty and has no house.toml; name a new or empty folder, or copy house.toml from a backup");
+}
+
+/// A machine that cannot reach the cluster, or whose name is taken, must not start a node.
+void check_admission(const House& house, const Invitation& invitation) {
+  cli::Settings settings = house.operator_settings();
+  settings.nodes = invitation.nodes;
+  settings.key = house.keys() / "operator.key";
+  write_file(settings.key,
+             keys::text_of(keys::share_of(or_fail(keys::parse_key(invitation.cluster_key)), keys::Holder::operators)));
+  const auto nodes = cli::need(cli::Cluster::at(settings)).nodes_now();
+  fs::remove(settings.key);
+  if (!nodes)
+    fail_with(Exit::no_quorum,
+              "cannot join through " + cli::joined(invitation.nodes) + ": " + nodes.error().message +
+                  ". Check that the house is running, and that firewalls allow that TCP port and the next ten");
+  const std::string name = house.config["machine.name"];
+  if (std::ranges::count(*nodes, name, &directory::NodeRecord::name) > 0)
+    fail_with(Exit::rejected, "the cluster already has a node named " + name +
+                                  "; choose another --name. If that node is lost, run: gavel cluster remove " + name);
+}
+
+/// Applies the command line, and checks the result.
+void configure(House& house, const Opening& opening) {
+  house.config = Config(house.config.text(), house.settings_file());
+  for (const auto& [name, value] : opening.settings) house.config.set(name, value);
+  if (!house.config.has("machine.name")) house.config.set("machine.name", new_node_name());
+  house.config.validate();
+}
+
+void save_settings(const House& house) {
+  const fs::path file = house.settings_file();
+  if (!fs::exists(file) || read_file(file) != house.config.text()) write_file(file, house.config.text());
+  fs::permissions(file, fs::perms::owner_read | fs::perms::owner_write);
+}
+
+void join_house(House& house, const Opening& opening) {
+  const Invitation invitation = read_invitation(opening.invitation);
+  const fs::path key = house.keys() / "cluster.key";
+  if (fs::exists(house.node_data())) {
+    if (fs::exists(key) && read_file(key) == invitation.cluster_key) return configure(house, opening);
+    fail_with(Exit::rejected, house.root.string() + " contains another house; join with a new folder");
+  }
+  if (!fs::exists(house.settings_file())) house.config = invitation.config;
+  configure(house, opening);
+  if (house.config.list("machine.address").empty())
+    house.config.set("machine.address",
+                     address_towards(or_fail(bus::parse_address(invitation.nodes.front()), Exit::usage)));
+  check_admission(house, invitation);
+  save_settings(house);
+  fs::remove(house.bootstrap_file());
+  write_file(house.peers_file(), cli::joined(invitation.nodes, "\n") + "\n");
+  write_file(key, invitation.cluster_key);
+}
+
+/// `backup` is empty for a new house. The key is written last, so an interrupted first run starts over.
+void plan_bootstrap(const House& house, const fs::path& backup) {
+  save_settings(house);
+  fs::remove(house.peers_file());
+  write_file(house.bootstrap_file(), backup.string());
+  const auto provide = [&](const char* name, const std::string& fresh) {
+    if (!backup.empty() && fs::exists(backup / name) && !house.has_secret(name))
+      write_file(house.keys() / name, read_file(backup / name));
+    if (!fresh.empty() && !house.has_secret(name)) write_file(house.keys() / name, fresh);
+  };
+  provide("setup-token", backup.empty() ? in_hex(bus::random_bytes(16)) : "");
+  provide("cluster.key", keys::text_of(keys::key_from(bus::random_bytes(keys::kKeyBytes))));
+}
+
+bool has_data(const House& house) { return fs::exists(house.data()) && !fs::is_empty(house.data()); }
+
+void restore_house(House& house, const Opening& opening) {
+  const std::string data = house.data();
+  if (has_data(house) && !fs::exists(house.bootstrap_file()))
+    fail_with(Exit::rejected,
+              "this house has data, and a restore never replaces it. To continue with it, omit --restore. To go back "
+              "to the backup, first run: mv " +
+                  data + " " + data + ".old");
+  const fs::path backup = find_backup(opening.backup.empty() ? house.backups() : fs::path(opening.backup));
+  if (!fs::exists(house.settings_file()) && fs::exists(backup / "house.toml"))
+    house.config = Config(read_file(backup / "house.toml"), backup / "house.toml").for_another_machine();
+  configure(house, opening);
+  plan_bootstrap(house, backup);
+}
+
+void create_or_continue(House& house, const Opening& opening) {
+  configure(house, opening);
+  if (has_data(house) || fs::exists(house.peers_file())) return;
+  if (fs::exists(house.bootstrap_file())) return plan_bootstrap(house, read_file(house.bootstrap_file()));
+  // An empty house would replace the backups one by one.
+  if (house.has_secret("cluster.key") || failure_of([&] { find_backup(house.backups()); }).empty())
+    fail_with(Exit::usage, "this house has keys or backups, but " + house.data().string() +
+                               " is missing or empty. Mount it, or add --restore for the latest backup, or --join FILE "
+                               "if other machines still run");
+  plan_bootstrap(house, {});
+}
+
+}  // namespace
+
+OpenHouse open_house(const Opening& opening, bool may_be_running) {
+  House house{fs::weakly_canonical(fs::absolute(opening.folder))};
+  if (!house.root.has_filename()) house.root = house.root.parent_path();
+  check_folder(house);
+  // The programs' users must be able to pass through new parent folders.
+  const mode_t mask = ::umask(022);
+  fs::create_directories(house.root.parent_path());
+  ::umask(mask);
+  fs::create_directories(house.keys());
+  Descriptor lock = try_lock(house.root);
+  if (!lock && (!may_be_running || opening.restore || !opening.invitation.empty()))
+    fail_with(Exit::rejected, "another gavel serve is running in " + house.root.string() + "; stop it first");
+  if (fs::exists(house.settings_file())) house.config = Config(read_file(house.settings_file()), house.settings_file());
+  if (lock && house.node_has_started()) fs::remove(house.bootstrap_file());
+  if (opening.restore)
+    restore_house(house, opening);
+  else if (!opening.invitation.empty())
+    join_house(house, opening);
+  else
+    create_or_continue(house, opening);
+  save_settings(house);
+  return {std::move(house), std::move(lock)};
+}
+
+}  // namespace gavel::serve

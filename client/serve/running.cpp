@@ -1,0 +1,113 @@
+#include "client/serve/running.hpp"
+
+#include <cerrno>
+#include <iostream>
+
+#include "client/remote/interrupts.hpp"
+#include "client/serve/agent.hpp"
+#include "client/serve/backups.hpp"
+#include "client/serve/journals.hpp"
+#include "client/serve/programs.hpp"
+#include "common/bus/clock.hpp"
+#include "common/store/file.hpp"
+
+namespace gavel::serve {
+namespace {
+
+bus::Address caddy_address(const Config& config, const char* port) {
+  return {config.has("machine.bind") ? config["machine.bind"] : "0.0.0.0", config.number(port)};
+}
+
+/// Caddy shares a port with another Caddy without an error, so its own check is not enough.
+void check_ports(const Config& config) {
+  const auto check = [](const bus::Address& address, const std::string& advice) {
+    // A child may have the right to bind a low port although this process lacks it.
+    if (listen_on(address) || errno == EACCES) return;
+    const std::string why = std::generic_category().message(errno);
+    fail_with(Exit::internal, "cannot listen on " + bus::to_text(address) + ": " + why + ". " + advice);
+  };
+  check(config.web_address(), "Choose another address with --listen");
+  for (const Port port : {Port::agent, Port::payment, Port::webhook_relay, Port::payment_http})
+    check(config.address(port), "Change machine.address or machine.port in house.toml");
+  if (!config.has("site.domain")) return;
+  for (const char* port : {"site.http-port", "site.https-port"})
+    check(caddy_address(config, port),
+          "If Debian's own Caddy service uses the port, run: systemctl disable --now caddy");
+}
+
+/// Runs the node once with --bootstrap, so that no restart can ever create a second cluster.
+void bootstrap(const House& house) {
+  const fs::path backup = read_file(house.bootstrap_file());
+  // An earlier attempt has served no request. The folder itself stays, because it may be a mount point.
+  give_to(house.user("node") ? std::optional(User{}) : std::nullopt, house.data());
+  for (const fs::path& folder : {house.node_data(), house.data() / "node-files", live_journals(house)})
+    fs::remove_all(folder);
+  fs::create_directory(live_journals(house));
+  Program node = node_program(house);
+  log("serve", backup.empty() ? "creating a new house in " + house.root.string() : "restoring " + backup.string());
+  if (backup.empty())
+    node.add({"--bootstrap", "--require-accounts", "--setup-token", house.run() / "setup-token"});
+  else
+    node.add({"--bootstrap", "--restore", stage_backup(house, backup)});
+  give_to(node.user, house.data());
+  node.on_exit = [](int /*code*/) { return false; };
+  {
+    Supervisor supervisor;
+    supervisor.start(node);
+    while (supervisor.has("node") && !house.node_has_started() && !cli::interrupted()) supervisor.turn(20ms);
+  }
+  fs::remove(staged_backup(house));
+  if (!house.node_has_started())
+    fail_with(cli::interrupted() ? Exit::interrupted : Exit::internal,
+              "the cluster was not created; correct any error above, and run the command again");
+  fs::remove(house.bootstrap_file());
+  or_fail(store::sync_directory(house.root));
+}
+
+bool accepts_visitors(const Config& config) {
+  return connect_to(config.web_address()) &&
+         (!config.has("site.domain") || connect_to(caddy_address(config, "site.http-port")));
+}
+
+}  // namespace
+
+void run_house(const House& house, const std::function<void(const std::string&)>& on_ready) {
+  std::string agent_state;
+  Program agent = agent_program(house);
+  agent.on_line = [&agent_state](const std::string& line) {
+    if (line == kAgentReady || line == kAgentReadyForSetup)
+      agent_state = line;
+    else
+      std::cerr << line + "\n";  // The agent names the sources of its lines itself.
+  };
+  std::vector<Program> programs{node_program(house), agent, mail_program(house), web_program(house)};
+  if (house.config.has("site.domain")) programs.push_back(caddy_program(house));
+  check_ports(house.config);
+  prepare_programs(house);
+  fs::current_path(house.root);
+  if (fs::exists(house.bootstrap_file())) bootstrap(house);
+
+  bool is_ready = false;
+  Supervisor supervisor;
+  for (Program& program : programs) {
+    // An error during start-up needs the operator. Later, the rest of the house keeps serving.
+    program.on_exit = [&house, &is_ready, name = program.name](int code) {
+      if (is_ready || code <= 0) return true;
+      fail_with(code == static_cast<int>(Exit::usage) ? Exit::usage : Exit::internal,
+                "cannot start the house: " + name + " exited with code " + std::to_string(code) +
+                    ". See its error above, and check " + house.settings_file().string());
+    };
+    supervisor.start(std::move(program));
+  }
+  while (!cli::interrupted()) {
+    supervisor.turn(is_ready ? 250ms : 50ms);
+    if (is_ready || agent_state.empty() || !accepts_visitors(house.config)) continue;
+    is_ready = true;
+    // A browser sends the fragment to no server, so the token stays out of access logs.
+    const bool has_link = agent_state == kAgentReadyForSetup && house.has_secret("setup-token");
+    on_ready(has_link ? house.config.site_url() + "/office#/setup/" + read_file(house.keys() / "setup-token") : "");
+  }
+  log("serve", "stopping");
+}
+
+}  // namespace gavel::serve

@@ -1,0 +1,12 @@
+// The main process of gavel serve.
+#pragma once
+
+#include "client/serve/house.hpp"
+
+namespace gavel::serve {
+
+/// Runs the house's programs until SIGTERM or Ctrl-C. Calls `on_ready` once, with the link to the office's set-up,
+/// which is empty if the house has an admin.
+void run_house(const House& house, const std::function<void(const std::string& setup_link)>& on_ready);
+
+}  // namespace gavel::serve

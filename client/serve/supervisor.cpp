@@ -1,0 +1,169 @@
+#include "client/serve/supervisor.hpp"
+
+#include <fcntl.h>
+#include <linux/capability.h>
+#include <poll.h>
+#include <sys/prctl.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <cstdio>
+
+#include "client/print/times.hpp"
+#include "common/bus/clock.hpp"
+
+namespace gavel::serve {
+namespace {
+
+constexpr Duration kFirstRestartDelay = 250ms;
+constexpr Duration kLongestRestartDelay = 30s;
+/// A program that ran for this long restarts with the first delay again.
+constexpr Duration kStableRun = 10s;
+constexpr Duration kTimeToStop = 20s;
+constexpr std::size_t kLongestLine = 65'536;
+
+std::vector<char*> pointers_to(Words& words) {
+  std::vector<char*> pointers;
+  for (std::string& word : words) pointers.push_back(word.data());
+  pointers.push_back(nullptr);
+  return pointers;
+}
+
+/// The operator's own GAVEL_ variables and saved logins must not configure the children.
+Words environment_for(const Program& program) {
+  Words variables = program.environment;
+  for (char** entry = environ; *entry != nullptr; ++entry) {
+    const std::string_view variable(*entry);
+    if (!variable.starts_with("GAVEL_") && !variable.starts_with("XDG_") && !variable.starts_with("HOME="))
+      variables.emplace_back(variable);
+  }
+  return variables;
+}
+
+bool drop_privileges(const Program& program) {
+  if (!program.user) return true;
+  if (::prctl(PR_SET_KEEPCAPS, program.binds_low_ports ? 1L : 0L) != 0 || !become(*program.user)) return false;
+  if (!program.binds_low_ports) return true;
+  constexpr std::uint32_t kBind = 1U << static_cast<unsigned>(CAP_NET_BIND_SERVICE);
+  __user_cap_header_struct header{_LINUX_CAPABILITY_VERSION_3, 0};
+  std::array<__user_cap_data_struct, 2> sets{{{kBind, kBind, kBind}, {0, 0, 0}}};
+  return ::syscall(SYS_capset, &header, sets.data()) == 0 &&
+         ::prctl(PR_CAP_AMBIENT, long{PR_CAP_AMBIENT_RAISE}, long{CAP_NET_BIND_SERVICE}, 0L, 0L) == 0;
+}
+
+}  // namespace
+
+void log(const std::string& source, const std::string& text) {
+  static_cast<void>(std::fprintf(stderr, "%-7s | %s\n", source.c_str(), text.c_str()));
+}
+
+Supervisor::~Supervisor() {
+  for (; !children_.empty(); children_.pop_back()) terminate(children_.back());
+}
+
+void Supervisor::start(Program program) { spawn(children_.emplace_back(Child{std::move(program)})); }
+
+bool Supervisor::has(const std::string& name) const {
+  return std::ranges::any_of(children_, [&](const Child& child) { return child.program.name == name; });
+}
+
+void Supervisor::stop(const std::string& name) {
+  const auto child = std::ranges::find_if(children_, [&](const Child& one) { return one.program.name == name; });
+  if (child == children_.end()) return;
+  terminate(*child);
+  children_.erase(child);
+}
+
+void Supervisor::spawn(Child& child) {
+  Program& program = child.program;
+  Words variables = environment_for(program);
+  const auto arguments = pointers_to(program.command);
+  const auto environment = pointers_to(variables);
+  const std::string complaint = "cannot run " + program.command.front() + "; check that its user may run it\n";
+  const pid_t parent = ::getpid();
+  std::array<int, 2> ends{-1, -1};
+  const pid_t pid = ::pipe2(ends.data(), O_CLOEXEC) == 0 ? ::fork() : -1;
+  if (pid == 0) {
+    static_cast<void>(std::signal(SIGTERM, SIG_DFL));
+    ::setsid();  // Ctrl-C reaches only the supervisor, which stops the children in order.
+    ::dup2(::open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
+    ::dup2(ends[1], STDOUT_FILENO);
+    ::dup2(ends[1], STDERR_FILENO);
+    // A change of user clears the death signal, so it comes first.
+    if (drop_privileges(program) && ::prctl(PR_SET_PDEATHSIG, long{SIGTERM}) == 0 && ::getppid() == parent)
+      ::execve(arguments.front(), arguments.data(), environment.data());
+    ::_exit(::write(STDERR_FILENO, complaint.data(), complaint.size()) < 0 ? 126 : 127);
+  }
+  if (pid < 0) log("serve", "cannot start " + program.name + ", retrying: " + std::generic_category().message(errno));
+  const Descriptor write_end(ends[1]);
+  child.output = Descriptor(ends[0]);
+  ::fcntl(ends[0], F_SETFL, O_NONBLOCK);
+  child.pid = std::max(pid, 0);
+  child.started = bus::steady_now();
+  child.restart_at = child.started + kStableRun;
+}
+
+void Supervisor::read_output(Child& child) {
+  if (!child.output) return;
+  std::string buffer(kLongestLine, '\0');
+  const ssize_t count = ::read(child.output.get(), buffer.data(), buffer.size());
+  if (count < 0) return;
+  std::string& text = child.partial_line.append(buffer, 0, static_cast<std::size_t>(count));
+  if (count == 0) child.output = Descriptor();
+  if (count == 0 || text.size() > 2 * kLongestLine) text += '\n';
+  std::size_t begin = 0;
+  for (std::size_t end = 0; (end = text.find('\n', begin)) != std::string::npos; begin = end + 1) {
+    const std::string line = text.substr(begin, end - begin);
+    if (!line.empty()) child.program.on_line ? child.program.on_line(line) : log(child.program.name, line);
+  }
+  text.erase(0, begin);
+}
+
+void Supervisor::copy_output(Duration wait) {
+  std::vector<pollfd> pipes;
+  for (const Child& child : children_) pipes.push_back({child.output.get(), POLLIN, 0});
+  if (::poll(pipes.data(), pipes.size(), static_cast<int>(wait / 1ms)) > 0)
+    for (Child& child : children_) read_output(child);
+}
+
+std::optional<int> Supervisor::reap(Child& child) {
+  int status = 0;
+  if (child.pid == 0 || ::waitpid(child.pid, &status, WNOHANG) == 0) return {};
+  child.pid = 0;
+  read_output(child);
+  return WIFEXITED(status) ? WEXITSTATUS(status) : -WTERMSIG(status);
+}
+
+void Supervisor::turn(Duration wait) {
+  copy_output(wait);
+  const TimePoint now = bus::steady_now();
+  children_.remove_if([now](Child& child) {
+    if (child.pid == 0 && now >= child.restart_at) spawn(child);
+    const auto code = reap(child);
+    if (!code) return false;
+    if (child.program.on_exit && !child.program.on_exit(*code)) return true;
+    if (now >= child.started + kStableRun) child.delay = {};
+    child.delay = std::clamp(2 * child.delay, kFirstRestartDelay, kLongestRestartDelay);
+    child.restart_at = now + child.delay;
+    log("serve", child.program.name + (*code < 0 ? " was killed by signal " : " exited with code ") +
+                     std::to_string(std::abs(*code)) + "; restarting it in " + cli::print(child.delay));
+    return false;
+  });
+}
+
+void Supervisor::terminate(Child& child) {
+  if (child.pid == 0) return;
+  ::kill(child.pid, SIGTERM);
+  for (TimePoint deadline = bus::steady_now() + kTimeToStop; !reap(child); copy_output(10ms)) {
+    if (bus::steady_now() < deadline) continue;
+    log("serve", child.program.name + " did not stop within " + cli::print(kTimeToStop) + "; killing it");
+    ::kill(child.pid, SIGKILL);
+    deadline = kNever;
+  }
+}
+
+}  // namespace gavel::serve

@@ -1,0 +1,64 @@
+// Starts child processes, restarts those that end, and merges their output into this process's log.
+#pragma once
+
+#include <functional>
+#include <list>
+
+#include "client/serve/system.hpp"
+
+namespace gavel::serve {
+
+/// Writes one line to stderr, behind the name of its source.
+void log(const std::string& source, const std::string& text);
+
+struct Program {
+  std::string name;
+  Words command;
+  std::optional<User> user = {};
+  Words environment = {};  ///< NAME=VALUE, in addition to this process's variables.
+  bool binds_low_ports = false;
+  /// Receives each line of output in place of the log.
+  std::function<void(const std::string&)> on_line = {};
+  /// Receives the exit code, or the negated signal, and returns whether to restart. The default is to restart.
+  std::function<bool(int)> on_exit = {};
+
+  void add(const Words& words) { command.insert(command.end(), words.begin(), words.end()); }
+};
+
+/// Use it on the main thread, because children receive SIGTERM when the thread that started them ends.
+class Supervisor {
+ public:
+  Supervisor() = default;
+  Supervisor(const Supervisor&) = delete;
+  Supervisor& operator=(const Supervisor&) = delete;
+  /// Stops the children one at a time, the latest first.
+  ~Supervisor();
+
+  void start(Program program);
+  /// Whether the program runs, or waits for its restart.
+  bool has(const std::string& name) const;
+  /// Returns when the program has ended.
+  void stop(const std::string& name);
+  /// Waits for output for at most this long, and then handles exits and restarts.
+  void turn(Duration wait);
+
+ private:
+  struct Child {
+    Program program;
+    pid_t pid = 0;
+    Descriptor output = Descriptor();
+    std::string partial_line = {};
+    TimePoint started = kLongAgo;
+    TimePoint restart_at = kLongAgo;
+    Duration delay = {};
+  };
+  static void spawn(Child& child);
+  static void read_output(Child& child);
+  static std::optional<int> reap(Child& child);
+  void copy_output(Duration wait);
+  void terminate(Child& child);
+
+  std::list<Child> children_;
+};
+
+}  // namespace gavel::serve

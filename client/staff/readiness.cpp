@@ -1,0 +1,88 @@
+#include "client/staff/readiness.hpp"
+
+#include "client/files/store_findings.hpp"
+#include "client/remote/pass.hpp"
+#include "common/requests/directory.hpp"
+#include "common/wire/finding_codes.hpp"
+#include "common/wire/key_messages.hpp"
+
+namespace gavel::staff {
+namespace {
+
+constexpr Duration kRecentBackup = 26h;
+
+bool uses_key(const cli::Cluster& cluster) { return cli::key_for(cluster.settings()).value_or({}).has_value(); }
+
+bool any_node_reports(const std::vector<cli::NodeAnswer>& nodes, std::string_view flag) {
+  const auto is_set = [flag](const wire::Counter& counter) { return counter.name == flag && counter.value != 0; };
+  return std::ranges::any_of(
+      nodes, [&](const auto& node) { return node.report && std::ranges::any_of(node.report->counters, is_set); });
+}
+
+ProductionGap optional_accounts_gap() {
+  return {wire::finding::kAccountsOptional,
+          "accounts are not required, so any client can bid under any name and run sales. Run: gavel cluster settings "
+          "--accounts required"};
+}
+
+void add_machine_gaps(std::vector<directory::MachineSetup> machines, std::vector<ProductionGap>& gaps) {
+  // The reports of gavel serve cover every machine, and that of gavel-mail only the latest to start.
+  if (machines.size() > 1) std::erase_if(machines, [](const auto& machine) { return machine.node.empty(); });
+  std::vector<std::string> with_folder;
+  std::vector<std::string> with_one_user;
+  for (const directory::MachineSetup& machine : machines) {
+    if (machine.mail_to_folder)
+      with_folder.push_back(machine.node.empty() ? "the machine of gavel-mail" : machine.node);
+    if (machine.one_user) with_one_user.push_back(machine.node);
+  }
+  if (machines.empty())
+    gaps.push_back(
+        {wire::finding::kMailNotSent, "no gavel-mail has connected, so no e-mail is sent. Start it with --smtp"});
+  if (!with_folder.empty())
+    gaps.push_back({wire::finding::kMailNotSent, "e-mail is written to a folder on " + cli::joined(with_folder) +
+                                                     " and never sent. Set an SMTP server"});
+  if (!with_one_user.empty())
+    gaps.push_back({wire::finding::kOneUser,
+                    "the programs share one user on " + cli::joined(with_one_user) +
+                        ", so the web server can read the cluster key. Use the packaged service gavel-serve"});
+}
+
+}  // namespace
+
+cli::ClusterResult<std::vector<ProductionGap>> production_gaps(cli::Cluster& cluster,
+                                                               const std::vector<cli::NodeAnswer>& nodes) {
+  namespace finding = wire::finding;
+  const auto setup = cluster.call(directory::AskDeployment{});
+  if (!setup) return cli::fail(setup.error());
+  const auto rules = cluster.house_rules();
+  if (!rules) return cli::fail(rules.error());
+  const auto now = cluster.now();
+  if (!now) return cli::fail(now.error());
+
+  std::vector<ProductionGap> gaps;
+  if (!uses_key(cluster) || any_node_reports(nodes, wire::kOpenCounter))
+    gaps.push_back({finding::kNoKey,
+                    "no cluster key is required, so anyone who reaches a node can administer it. Generate one with: "
+                    "gavel cluster keygen"});
+  if (!rules->accounts_required) gaps.push_back(optional_accounts_gap());
+  if (any_node_reports(nodes, directory::kTestPaymentsCounter))
+    gaps.push_back(
+        {finding::kPaymentsSimulated,
+         "card payments mark invoices as paid, but move no money. Use a live Stripe key, or the provider none"});
+  add_machine_gaps(setup->deployment.machines, gaps);
+  if (*now - setup->last_backup > kRecentBackup)
+    gaps.push_back({finding::kBackupOld,
+                    "there is no complete backup from the last 26 hours. Schedule backups, or check their log"});
+  if (!cli::store_survives_a_machine(nodes))
+    gaps.push_back({finding::kFileStoreLocal,
+                    "photographs and documents are kept on one machine. Move them to S3 or a shared folder"});
+  return gaps;
+}
+
+std::optional<ProductionGap> open_despite_key(cli::Cluster& cluster) {
+  if (!uses_key(cluster)) return {};
+  const auto rules = cluster.house_rules_near();
+  return rules && !rules->accounts_required ? std::optional(optional_accounts_gap()) : std::nullopt;
+}
+
+}  // namespace gavel::staff

@@ -1,0 +1,30 @@
+// Lists what the operator should change before the house handles real money.
+import { gavel } from '../all/site.js';
+import { t } from '../all/words.js';
+import { h, section } from './view.js';
+
+/** @typedef {{ code: string, message: string }} Gap */
+
+/** @returns {Record<string, string>} */
+const explanations = () => ({
+  no_key: t('Traffic between the server’s programs is not encrypted.'),
+  accounts_optional: t('Bidders do not need an account.'),
+  payments_simulated: t('Card payments mark invoices as paid, but move no money.'),
+  mail_not_sent: t('E-mail does not reach your customers.'),
+  one_user: t('The web server can read the cluster key.'),
+  backup_old: t('There is no backup from the last 26 hours.'),
+  file_store_local: t('Photographs and documents are kept on only one machine.'),
+});
+
+/** A cluster that is not upgraded cannot report them. @returns {Promise<Gap[]>} */
+export const readGaps = async () => (await gavel.get('/api/settings/readiness').catch(() => null))?.gaps ?? [];
+
+/** @param {Gap[]} gaps */
+export const readinessSection = gaps =>
+  gaps.length > 0 &&
+  section(
+    t('Before you take real money'),
+    null,
+    h('ul', null, ...gaps.map(({ code, message }) => h('li', null, explanations()[code] ?? message))),
+    h('p.cap', null, t('Your server’s operator sees how to fix these with {0}.', 'gavel health --production')),
+  );
