@@ -13,6 +13,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/people/mail.hpp"
 #include "common/wire/shop/customers.hpp"
+#include "node/sale/live_session.hpp"
 #include "node/sale/parties.hpp"
 #include "node/sale/privacy.hpp"
 #include "node/sale/sale_service.hpp"
@@ -38,26 +39,38 @@ outbox::Command record_in_sale(const MailQueued& queued) {
   return {.to = ServiceKind::sale, .body = wire::encode_as<Command>(queued)};
 }
 
+bool has_queued_mail(BytesView reply) {
+  const wire::Decoded<mail::Reply> decoded(reply);
+  const auto* done = decoded.get_if<mail::MailDone>();
+  return done != nullptr && done->verdict == mail::Verdict::ok;
+}
+
 /// Continues with `after` once the mail queue has accepted the requests. Otherwise the job starts again.
 outbox::Job queue_mail(const std::string& key, mail::QueueMail requests, outbox::Command after) {
   if (requests.requests.empty()) return {key, std::move(after)};
   auto then = [key, after = std::move(after)](const outbox::View& /*view*/, BytesView reply, outbox::Jobs& next) {
-    const wire::Decoded<mail::Reply> decoded(reply);
-    if (const auto* done = decoded.get_if<mail::MailDone>(); done && done->verdict == mail::Verdict::ok)
-      next.push_back({key, after});
+    if (has_queued_mail(reply)) next.push_back({key, after});
   };
   return {key, outbox::Command{ServiceKind::people, wire::encode_as<mail::Command>(requests), std::move(then)}};
 }
 
-/// The requests for the next notices after the backlog's position.
+/// What a batch does with the `won` and `outbid` notices of lots that are sold live.
+struct LiveResults {
+  WallTime due = {};  ///< They all get this time, so that the mail queue joins them. 0: they are ordinary notices.
+  bool are_held = false;
+};
+
+/// The requests for the next notices after a position.
 class NoticeBatch {
  public:
-  explicit NoticeBatch(const SaleBook& book) : book_(book), prefix_(mail_key_prefix(book)) {
+  NoticeBatch(const SaleBook& book, std::pair<std::uint64_t, Paddle> from, LiveResults live)
+      : book_(book), prefix_(mail_key_prefix(book)), live_(live) {
     const NoticeBoard& board = book.notices();
-    std::tie(reached.notices, reached.paddle) = board.mail().position();
+    std::tie(reached.notices, reached.paddle) = from;
     std::size_t left = kMostNotices;
-    for (const auto& [number, item] : board.mail().dropped())
-      if (left-- == 0 || !add(item)) return;
+    const auto& dropped = board.mail().dropped();
+    for (auto next = dropped.upper_bound(from.first); next != dropped.end(); ++next)
+      if (left-- == 0 || !add(next->second)) return;
     if (reached.notices < board.gone()) reached = {board.gone()};
     while (left-- > 0 && reached.notices < board.last() && add(board.mail_item(reached.notices + 1))) continue;
   }
@@ -83,7 +96,20 @@ class NoticeBatch {
     return true;
   }
 
+  bool has_won_live(Paddle paddle) {
+    const auto [entry, is_new] = live_buyers_.try_emplace(paddle);
+    if (is_new)
+      entry->second = std::ranges::any_of(book_.lots_of(paddle), [&](LotIndex index) {
+        return book_.lot(index).record().live && book_.lot(index).record().buyer == paddle;
+      });
+    return entry->second;
+  }
+
   bool add(const MailBacklog::Item& item, mail::Kind kind, Paddle paddle) {
+    const bool is_live_result = live_.due != WallTime{} && book_.lot(item.lot).record().live &&
+                                (item.occasion == Occasion::won || item.occasion == Occasion::outbid);
+    // A buyer's summary lists what they have won. Any other bidder's lists where they were outbid.
+    if (is_live_result && (live_.are_held || (kind == mail::Kind::outbid && has_won_live(paddle)))) return true;
     const Bidder& bidder = book_.bidder(paddle);
     const PartyKey party = holder_of(book_, paddle).key;
     // An account with that name belongs to somebody else.
@@ -103,12 +129,14 @@ class NoticeBatch {
                               .account = party.name.empty() ? bidder.name : party.name,
                               .sale = book_.terms().sale,
                               .lot = book_.lot(item.lot).terms().number,
-                              .time = item.time});
+                              .time = is_live_result ? std::max(item.time, live_.due) : item.time});
     return true;
   }
 
   const SaleBook& book_;
   std::string prefix_;
+  LiveResults live_;
+  std::map<Paddle, bool> live_buyers_;
   std::map<std::pair<LotIndex, Paddle>, std::size_t> outbid_;  ///< Values are positions in `queue`.
 };
 
@@ -125,10 +153,15 @@ class NoticeMail final : public outbox::Source {
       return true;
     }
     if (!book.notices().owes_mail()) return true;
+    const WallTime session_end = has(view.level, Feature::bidder_messages) ? end_of_live_session(book) : WallTime{};
+    if (view.time < session_end) {
+      list_during_session(session_end, due);
+      return true;
+    }
     // A batch must not grow while it is pending, because the reply to its shorter form could confirm all of it.
     if (!job_ || from_ != backlog.position()) {
       from_ = backlog.position();
-      NoticeBatch batch(book);
+      NoticeBatch batch(book, from_, {session_end});
       if (cluster::broken(cluster::Mistake::mail_skips_a_notice) && !batch.queue.requests.empty())
         batch.queue.requests.pop_back();
       const std::string key = "notices " + std::to_string(from_.first) + " " + std::to_string(from_.second);
@@ -139,7 +172,26 @@ class NoticeMail final : public outbox::Source {
   }
 
  private:
+  /// Queues everything but the live results, and leaves the backlog's position where it is. All notices are therefore
+  /// read again after the session, also by a new leader, and the mail queue ignores the keys that it already has.
+  void list_during_session(WallTime session_end, outbox::Jobs& due) {
+    if (!early_job_) {
+      early_ = std::max(early_, sale_.book().notices().mail().position());
+      const NoticeBatch batch(sale_.book(), early_, {session_end, true});
+      early_ = {batch.reached.notices, batch.reached.paddle};
+      if (batch.queue.requests.empty()) return;
+      const auto then = [this](const outbox::View& /*view*/, BytesView reply, outbox::Jobs& /*next*/) {
+        if (has_queued_mail(reply)) early_job_.reset();
+      };
+      early_job_ = outbox::Job{"early notices " + std::to_string(early_.first) + " " + std::to_string(early_.second),
+                               outbox::Command{ServiceKind::people, wire::encode_as<mail::Command>(batch.queue), then}};
+    }
+    due.push_back(*early_job_);
+  }
+
   const SaleService& sale_;
+  std::pair<std::uint64_t, Paddle> early_;  ///< The position after `early_job_`.
+  std::optional<outbox::Job> early_job_;
   std::pair<std::uint64_t, Paddle> from_;
   std::optional<outbox::Job> job_;
 };

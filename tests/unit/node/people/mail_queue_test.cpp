@@ -8,6 +8,7 @@
 #include "common/wire/family.hpp"
 #include "node/outbox/outbox.hpp"
 #include "node/people/people_service.hpp"
+#include "node/sale/live_session.hpp"
 #include "node/sale/mail_jobs.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
@@ -151,6 +152,46 @@ TEST_CASE("temporary failures are retried less and less often, and become perman
   CHECK(office.status().waiting == 1);
   CHECK(office.status().failed == 0);
   CHECK(office.service.digest() == office.service.count_digest());
+}
+
+TEST_CASE_METHOD(MailingSale, "a live sale sends each bidder one summary, and other notices do not wait for it") {
+  using Sent = std::vector<std::string>;
+  const auto sent_after = [this](Duration time) {
+    pass(time);
+    office.now = now;
+    for (int turns = 0; turns < 3; ++turns) run_outbox();
+    Sent sent;
+    while (const auto job = office.take_after(kBurst)) {
+      sent.push_back(job->lots.at(0).bidder + ' ' + std::string(words_for(job->kind)));
+      for (const LotId& lot : job->lots) sent.back() += ' ' + lot.lot;
+      office.report(*job, Outcome::sent);
+    }
+    std::ranges::sort(sent);
+    return sent;
+  };
+  for (const char* lot : {"1", "2", "3", "4"}) done(sale::PutLot{sale::lot_from(lot, 100), {}});
+  for (const char* lot : {"1", "2"}) {
+    done(sale::clerk(sale::Call::next));
+    bid(lot, "ann", 100);
+    bid(lot, "bob", 150);
+    bid(lot, "ann", 200);
+    done(sale::clerk(sale::Call::hammer));
+    CHECK(sent_after(5min).empty());
+  }
+  maximum("3", "bob", 100);
+  done(sale::Intervene{"3", sale::Action::withdraw, {}, "broken"});
+  CHECK(sent_after(1min) == Sent{"bob withdrawn 3"});
+  lead_again();
+  CHECK(sent_after(1min).empty());
+
+  const Sent summaries{"ann won 1 2", "bob outbid 1 2"};
+  SECTION("after the last lot") {
+    done(sale::clerk(sale::Call::next));
+    done(sale::clerk(sale::Call::pass));
+    CHECK(sent_after(1s) == summaries);
+  }
+  SECTION("after a long break") { CHECK(sent_after(sale::kLongestSessionBreak) == summaries); }
+  CHECK_FALSE(sale.book().notices().owes_mail());
 }
 
 TEST_CASE("a password reset does not wait behind invoices") {
