@@ -223,7 +223,7 @@ class Adapter(unittest.TestCase):
     def test_key_without_permission(self) -> None:
         """a key that may not open checkouts is reported after the buyer has given up, until a checkout opens"""
         def trouble() -> bytes:
-            return bytes(self.ask(ASK_PROVIDER, [], level=4)[1][4])
+            return b"".join(self.ask(ASK_PROVIDER, [], level=4)[1][4:5])  # An empty last field is omitted.
 
         self.stripe.start_service("--poll", "1h")
         self.stripe.do("faults", faults=[{"route": CREATE, "name": "a", "kind": "403"}])

@@ -18,8 +18,6 @@ namespace {
 
 using cli::ClusterResult;
 
-std::string new_token() { return in_hex(bus::random_bytes(32)); }
-
 std::string url_segment(const std::string& text) {
   constexpr std::string_view kUnreserved = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.~";
   std::string out;
@@ -31,10 +29,7 @@ std::string url_segment(const std::string& text) {
 /// "2026-12-20 18:00 CET", or "20.12.2026 18:00 CET" in German.
 std::string time_text(WallTime time, const std::string& zone, const std::string& language) {
   const std::string full = cli::moment_at(time, zone);
-  const std::string day = language.starts_with("de")
-                              ? full.substr(8, 2) + "." + full.substr(5, 2) + "." + full.substr(0, 4)
-                              : full.substr(0, 10);
-  return day + full.substr(10, 6) + full.substr(19);
+  return day_text(time, zone, language) + full.substr(10, 6) + full.substr(19);
 }
 
 Fields lot_id_fields(const Gathering& from, const std::string& sale_id, const std::string& number) {
@@ -44,6 +39,18 @@ Fields lot_id_fields(const Gathering& from, const std::string& sale_id, const st
           {"sale_url", sale_url},
           {"number", number},
           {"lot_url", sale_url + "/lots/" + url_segment(number)}};
+}
+
+/// The lot's first picture on the site. Empty if it has none, or if it cannot be read: the message matters more.
+std::string picture_url_of(const Gathering& from, cli::RemoteSale& remote, const std::string& sale_id,
+                           const std::string& number) {
+  const auto story = remote.call(sale::AskStory{number});
+  if (!story) return {};
+  const sale::LotEntry& lot = story->lot;
+  const std::string api = from.site + "/api/sales/" + url_segment(sale_id);
+  if (!lot.photos.empty()) return api + "/photos/" + in_hex(lot.photos.front().hash) + "/small";
+  if (!lot.terms.picture_hash.empty()) return api + "/pictures/" + in_hex(lot.terms.picture_hash);
+  return lot.terms.picture.starts_with("https://") ? lot.terms.picture : "";
 }
 
 /// Adds those of a bidder's lots in one sale that the message is still true of.
@@ -71,6 +78,7 @@ ClusterResult<void> add_sale(const Gathering& from, const std::string& sale_id, 
     const bool is_over = sale::has_ended(lot.view.state) && lot.fate != sale::Fate::offered;
     fields["sale_title"] = view->terms.title;
     fields["title"] = lot.title;
+    fields["picture_url"] = picture_url_of(from, *remote, sale_id, lot.view.number);
     fields["closed"] = is_over ? "yes" : "";
     fields["price"] = lot.view.price.minor == 0 ? "" : money_text(lot.view.price, from.language);
     fields["minimum_bid"] =
@@ -144,6 +152,7 @@ Fields house_fields(const directory::HouseProfile& house, const std::string& sit
           {"house_email", house.email},
           {"house_phone", house.phone},
           {"house_colour", house.colour.empty() ? "#1f3a5f" : house.colour},
+          {"logo_url", house.logo ? site + "/api/profile/logo/" + in_hex(house.logo->hash) + "/small" : ""},
           {"site_url", site}};
 }
 
@@ -164,6 +173,14 @@ bool is_still_true(Kind kind, const sale::MyLot& lot) {
       return false;
   }
 }
+
+std::string day_text(WallTime time, const std::string& zone, const std::string& language) {
+  const std::string full = cli::moment_at(time, zone);
+  return language.starts_with("de") ? full.substr(8, 2) + "." + full.substr(5, 2) + "." + full.substr(0, 4)
+                                    : full.substr(0, 10);
+}
+
+std::string new_token() { return in_hex(bus::random_bytes(32)); }
 
 std::string money_text(Money money, const std::string& language) {
   const bool german = language.starts_with("de");

@@ -37,6 +37,12 @@ Fields house_fields(const directory::HouseProfile& house, const std::string& sit
 /// Whether a message of that kind is still true of the lot.
 bool is_still_true(Kind kind, const sale::MyLot& lot);
 
+/// "2026-12-20", or "20.12.2026" in German.
+std::string day_text(WallTime time, const std::string& zone, const std::string& language);
+
+/// A random secret for a link.
+std::string new_token();
+
 /// "1,234.50 EUR", or "1.234,50 EUR" in German.
 std::string money_text(Money money, const std::string& language);
 

@@ -5,6 +5,21 @@
 #include "common/ledger/totals.hpp"
 
 namespace gavel::mail {
+namespace {
+
+cli::ClusterResult<void> add_invoice_details(const Gathering& from, const ledger::Statement& invoice, Fields& fields) {
+  const ledger::Document& document = invoice.document;
+  const ledger::Amount balance = ledger::balance_of(invoice);
+  fields["total"] = money_text({ledger::total_of(document), document.currency}, from.language);
+  fields["bank"] = document.issuer.bank;
+  fields["note"] = document.issuer.note;
+  if (balance <= 0) return {};
+  fields["amount_due"] = money_text({balance, document.currency}, from.language);
+  if (document.due != WallTime{}) fields["due_date"] = day_text(document.due, document.zone, from.language);
+  return {};
+}
+
+}  // namespace
 
 cli::ClusterResult<void> add_document(const Gathering& from, Content& content) {
   content.values.fields["document"] = from.job.document;
@@ -22,7 +37,8 @@ cli::ClusterResult<void> add_document(const Gathering& from, Content& content) {
   auto issued = from.files.pdf_of(*view);
   if (!issued) return cli::fail(issued.error());
   content.attachments.push_back({name, *std::move(issued)});
-  return {};
+  if (view->statement.document.kind != ledger::DocumentKind::invoice) return {};
+  return add_invoice_details(from, view->statement, content.values.fields);
 }
 
 }  // namespace gavel::mail

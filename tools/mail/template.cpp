@@ -65,6 +65,27 @@ struct Filler {
   }
 };
 
+/// A table, because some mail programs ignore the padding of a link.
+std::string button_markup(const std::string& address, const std::string& label) {
+  return R"(<table role="presentation" style="margin:8px 0;border-spacing:0"><tr><td style="background:#222;padding:12px 24px">)"
+         R"(<a class="button" style="display:block;color:#fff;font-weight:bold;text-decoration:none" href=")" +
+         address + "\">" + label + "</a></td></tr></table>";
+}
+
+/// A message has one button. A link stays plain if a more important one follows or precedes it.
+std::string link_markup(const std::string& address, const std::string& label, bool is_body) {
+  std::string plain = "<a href=\"" + address + "\">" + label + "</a><br>";
+  if (!is_body) return plain;
+  const std::string rival = address == "{{lot_url}}" ? "several" : address == "{{documents_url}}" ? "pay_url" : "";
+  if (rival.empty()) return button_markup(address, label);
+  return "{{#" + rival + "}}" + plain + "{{/" + rival + "}}{{^" + rival + "}}" + button_markup(address, label) + "{{/" +
+         rival + "}}";
+}
+
+constexpr std::string_view kLotPicture =
+    R"({{#picture_url}}<img src="{{picture_url}}" alt="" width="{{#several}}120{{/several}}{{^several}}320{{/several}}" )"
+    R"(style="display:block;max-width:100%;margin-top:24px">{{/picture_url}})";
+
 }  // namespace
 
 Result<std::set<std::string>> names_in(std::string_view source) {
@@ -92,7 +113,7 @@ std::string fill(std::string_view source, const Values& values, Markup markup) {
   return out;
 }
 
-std::string html_template_from(std::string_view text_source) {
+std::string html_template_from(std::string_view text_source, bool is_body) {
   std::string out;
   while (!text_source.empty()) {
     const std::string_view line = text_source.substr(0, text_source.find('\n'));
@@ -100,11 +121,10 @@ std::string html_template_from(std::string_view text_source) {
     const auto first = next_tag(line, 0);
     const auto colon = line.rfind(": {{");
     if (first && first->mark != 0 && first->begin == 0 && first->end == line.size())
-      out.append(line).append("\n");
+      out.append(line).append("\n").append(line == "{{#lots}}" ? kLotPicture : "");
     else if (colon != kNone && line.ends_with("_url}}") && line.rfind("{{") == colon + 2)
-      out.append("<a href=\"")
-          .append(line.substr(colon + 2))
-          .append("\">" + html_escaped(line.substr(0, colon)) + "</a><br>\n");
+      out.append(link_markup(std::string(line.substr(colon + 2)), html_escaped(line.substr(0, colon)), is_body))
+          .append("\n");
     else
       out.append(html_escaped(line)).append("<br>\n");
   }

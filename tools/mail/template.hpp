@@ -30,6 +30,7 @@ Result<std::set<std::string>> names_in(std::string_view source);
 std::string fill(std::string_view source, const Values& values, Markup markup);
 
 /// Turns a text template into the body of an HTML template. A line such as "Label: {{lot_url}}" becomes a link.
-std::string html_template_from(std::string_view text_source);
+/// In the body of a message, the main link is a button, and each lot begins with its picture.
+std::string html_template_from(std::string_view text_source, bool is_body);
 
 }  // namespace gavel::mail

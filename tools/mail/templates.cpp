@@ -20,7 +20,7 @@ std::map<std::string, std::string> built_in_templates() {
 
 /// Every value appears in a built-in template, except for these.
 std::set<std::string> known_names() {
-  std::set<std::string> names{"site_url", "sale_url", "sale", "house_phone", "house_email", "account"};
+  std::set<std::string> names{"site_url", "sale_url", "sale", "house_phone", "house_email", "account", "picture_url"};
   for (const auto& [path, source] : built_in_templates()) names.merge(names_in(source).value());
   return names;
 }
@@ -120,15 +120,15 @@ void Templates::render(const std::string& name, const std::string& wanted_langua
   values.fields["subject"] = message.subject;
   message.text = fill(body + "\n" + footer, values, Markup::text);
 
-  const auto as_html = [this](const std::string& path, const std::string& text) {
+  const auto as_html = [this](const std::string& path, const std::string& text, bool is_body) {
     const std::string* own = find(path + ".html");
-    return own ? *own : html_template_from(text);
+    return own ? *own : html_template_from(text, is_body);
   };
   std::string page = files_.at(kLayout);
   constexpr std::string_view kFooter = "{{footer}}";
   if (const auto at = page.find(kFooter); at != std::string::npos)
-    page.replace(at, kFooter.size(), as_html(footer_path, footer));
-  page.replace(page.find(kContent), kContent.size(), as_html(language + "/" + name, body));
+    page.replace(at, kFooter.size(), as_html(footer_path, footer, false));
+  page.replace(page.find(kContent), kContent.size(), as_html(language + "/" + name, body, true));
   message.html = fill(page, values, Markup::html);
 }
 

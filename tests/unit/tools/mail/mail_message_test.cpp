@@ -60,7 +60,7 @@ TEST_CASE("a user's text is neither markup nor a template nor a link") {
   const Message message = rendered(Templates::load({}, "en").value(), "outbid", "en", one_lot(title));
   CHECK_THAT(message.text, Contains(title));
   CHECK_THAT(message.html, Contains("&lt;b&gt;&quot;{{house}}&quot; Pay here: {{lot_url}}") && !Contains("<b>"));
-  CHECK_THAT(message.html, Contains("<a href=\"https://bid.example.org/7\">See the lot</a>"));
+  CHECK_THAT(message.html, Contains(" href=\"https://bid.example.org/7\">See the lot</a>"));
 }
 
 TEST_CASE("a user's text cannot add a header, a recipient or a part") {
@@ -113,6 +113,30 @@ TEST_CASE("amounts are written as the reader's language writes them") {
   CHECK(money_text({123'450, {}}, "de") == "1.234,50 EUR");
   CHECK(money_text({-12'300, {}}, "en") == "-123.00 EUR");
   CHECK(money_text({1'000, Currency::parse("JPY").value()}, "de") == "1.000 JPY");
+}
+
+TEST_CASE("a message has the logo, each lot's picture and one button") {
+  const auto templates = Templates::load({}, "en").value();
+  const auto button_in = [&](const std::string& name, const Values& values) {
+    const std::string html = rendered(templates, name, "de", values).html;
+    const auto at = html.find("class=\"button\"");
+    REQUIRE(at != std::string::npos);
+    CHECK(at == html.rfind("class=\"button\""));
+    return html.substr(at, html.find('>', at) - at);
+  };
+  Values values = one_lot("A lamp");
+  CHECK_THAT(rendered(templates, "won", "en", values).html, !Contains("<img"));
+  for (const std::string name : {"logo", "sale", "documents"}) values.fields[name + "_url"] = "/" + name;
+  values.lots.front()["picture_url"] = "/lamp";
+  CHECK_THAT(rendered(templates, "won", "en", values).html, Contains("src=\"/logo\"") && Contains("src=\"/lamp\""));
+  CHECK_THAT(button_in("won", values), Contains("bid.example.org/7"));
+  values.lots.push_back({{"number", "8"}});
+  values.fields["several"] = "yes";
+  for (const char* name : {"won", "outbid", "closing", "withdrawn", "offered"})
+    CHECK_THAT(button_in(name, values), Contains("/sale"));
+  CHECK_THAT(button_in("invoice", values), Contains("/documents"));
+  values.fields.insert({{"amount_due", "5,00 EUR"}, {"pay_url", "/pay"}});
+  for (const char* name : {"invoice", "reminder"}) CHECK_THAT(button_in(name, values), Contains("/pay"));
 }
 
 TEST_CASE("a refusal is judged by its step and its words") {
