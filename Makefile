@@ -6,6 +6,7 @@ SEEDS   ?= 1..2000
 MINUTES ?= 10
 RUNS    ?= 2
 PREFIX  ?= /usr/local
+HOUSE   ?= $(HOME)/.local/share/gavel-house
 
 # The CPU time of a first `make demo` on a 2 GHz Xeon. The demo derives its estimate from it.
 DEMO_CPU_SECONDS = 540
@@ -13,6 +14,7 @@ DEMO_CPU_SECONDS = 540
 sources  = $(shell find common node client tools tests -name node_modules -prune -o -name '*.[ch]pp' -print)
 slow     = ^(sim|cluster|fuzz|toolchain)$$
 shipped  = gavel-node gavel gavel-web gavel-payment gavel-mail gavel-pdf gavel-sniff gavel-bench
+served   = $(filter-out gavel-sniff gavel-bench,$(shipped))
 cluster  = tools/cluster/cluster
 install  = tools/install-packages tools/packages.txt
 ctest    = ctest --test-dir $(1) -j $(or $(2),$(JOBS)) --output-on-failure --no-tests=error \
@@ -85,6 +87,11 @@ up: house ## start a local cluster of N nodes (default 5)
 shop: deps-quick ## start a local cluster with a payment service, and print example commands (WEB=4 adds four web servers)
 	@$(call targets,quick,gavel-node gavel gavel-payment $(if $(WEB),gavel-web))
 	@$(cluster) shop $(N) $(if $(WEB),--web $(WEB))
+
+serve: ## run a complete auction house in the folder HOUSE until Ctrl-C, with the optimized programs (ARGS="--listen ...")
+	@$(install) programs documents
+	@$(call targets,release,$(served))
+	@exec build/release/bin/gavel serve $(HOUSE) $(ARGS)
 
 sale: ## start a local cluster and the web server with the sample sale open
 	@$(install) programs $(quick_compiler) documents
@@ -167,9 +174,13 @@ sim-tests: deps build
 release-check: ## run the checks for a release: packages, lintian, large trials, fuzzing and sanitizers (hours; needs root)
 	@$(MAKE) --no-print-directory --keep-going -j1 lintian check-package trials fuzz asan tsan SECONDS=$(or $(SECONDS),120)
 
-trials: deps-tests ## run the model test of the whole house over SEEDS (default 1..2000: about ten minutes)
+trials: deps-tests serve-trials ## run serve-trials, and the model test of the whole house over SEEDS (default 1..2000: about ten minutes)
 	@$(call targets,quick,property_house,$(with_tests))
 	@GAVEL_HOUSE_SEEDS=$(SEEDS) build/quick/tests/property_house '[seeds]'
+
+serve-trials: deps modules ## test gavel serve on three machines, with separate users and with mocks of outside services (needs root)
+	@$(call targets,release,$(served))
+	@GAVEL_BIN=build/release/bin python3 tests/cluster/run.py serve_trial
 
 lintian: package
 	@lintian --allow-root --fail-on error,warning build/package/*.deb
@@ -223,4 +234,4 @@ check-package: package ## install, use, upgrade and remove the packages in Debia
 clean: ## remove all build output
 	@rm -rf build $(modules)
 
-.PHONY: help quick test-programs release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean
+.PHONY: help serve serve-trials quick test-programs release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean

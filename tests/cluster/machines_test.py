@@ -54,6 +54,9 @@ class OpenToAll(MachinesTest):
         client.ask("cluster", "keygen", "--from", key, "--operator", operator_key)
         self.machines.nodes[1].kill()
         self.machines.start(1, "--listen", self.at(1), "--key", key)
+        health = client.ask("--key", operator_key, "health", "--wait", "20s", timeout=40)
+        self.assertEqual((health["health"], [one["code"] for one in health["findings"]]), ("healthy", ["accounts_optional"]))
+        client.ask("--key", operator_key, "house", "--accounts", "required")
         self.assertEqual(client.ask("--key", operator_key, "health", "--wait", "20s", timeout=40)["findings"], [])
 
 

@@ -87,7 +87,8 @@ class Grammar(unittest.TestCase):
         self.assertLessEqual(len(lines), 60)
         self.assertLessEqual(max(map(len, lines)), 80)
         self.assertEqual(gavel("help").stdout.splitlines(), lines)
-        self.assertEqual(" ".join(next(helps(GAVEL)).commands()), "bid watch status health login logout shell version help completion "
+        self.assertEqual(" ".join(next(helps(GAVEL)).commands()),
+                         "serve bid watch status health login logout shell version help completion "
                          "auction sale lot ledger account person room shop cluster files mail load")
 
     def test_every_help_starts_with_examples_that_parse(self) -> None:

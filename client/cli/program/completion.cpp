@@ -106,7 +106,7 @@ constexpr const char* kWordsOfSales = R"bash(  case $whole in
         words+=" $values"
       fi ;;
   esac
-  case $command in sale|lot|ledger|receipt|audit) compopt -o default 2>/dev/null ;; esac
+  case $command in sale|lot|ledger|receipt|audit|serve|cluster) compopt -o default 2>/dev/null ;; esac
 )bash";
 
 /// Commands and options from their declarations; ids of items and auctions from the cluster, if one answers quickly.
@@ -172,8 +172,8 @@ std::string bash_completion(args::Command& app) {
          "      words+=\" $(gavel --timeout 1 room list -o jsonl 2>/dev/null | sed -n "
          "'s/^{\"room\":\"\\([^\"]*\\)\".*/\\1/p')\" ;;\n"
          "  esac\n"
-         "  case $command in\n"
-         "    drain|undrain|remove|clients|transfer-leader|log-level)\n"
+         "  case ${whole#cluster } in\n"
+         "    move-payment|drain|undrain|remove|clients|transfer-leader|log-level)\n"
          "      words+=\" $(gavel --timeout 1 cluster nodes -o jsonl 2>/dev/null | sed -n "
          "'s/^{\"node\":\"\\([^\"]*\\)\".*/\\1/p')\" ;;\n"
          "  esac\n"
