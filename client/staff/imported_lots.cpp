@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "common/sale/fingerprint.hpp"
+#include "common/ledger/fingerprint.hpp"
 
 namespace gavel::staff {
 namespace {

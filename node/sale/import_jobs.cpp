@@ -6,7 +6,7 @@
 #include <map>
 #include <utility>
 
-#include "common/sale/fingerprint.hpp"
+#include "common/ledger/fingerprint.hpp"
 #include "common/wire/family.hpp"
 #include "node/directory/directory_state.hpp"
 #include "node/sale/sale_service.hpp"

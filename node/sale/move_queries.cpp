@@ -1,7 +1,7 @@
 // Reports where a sale's lots are. Nothing here changes the sale.
 #include <set>
 
-#include "common/sale/fingerprint.hpp"
+#include "common/ledger/fingerprint.hpp"
 #include "common/sale/mistakes.hpp"
 #include "common/wire/family.hpp"
 #include "node/sale/moves.hpp"

@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-#include "common/sale/fingerprint.hpp"
+#include "common/ledger/fingerprint.hpp"
 #include "common/sale/mistakes.hpp"
 #include "common/text/photo_rules.hpp"
 #include "common/text/text.hpp"

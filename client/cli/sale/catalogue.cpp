@@ -11,6 +11,7 @@
 #include "client/cli/terminal/question.hpp"
 #include "client/files/file_client.hpp"
 #include "client/office/import/questions.hpp"
+#include "client/staff/imported_lots.hpp"
 #include "client/staff/imports.hpp"
 #include "common/sale/picture_type.hpp"
 #include "common/sale/terms.hpp"
@@ -213,7 +214,8 @@ void import_catalogue(Context& context, const TypedWords& typed) {
     file.find_photo = [folder = picture_folder(typed)](const std::string& name) {
       return find_file(folder.path_of(name));
     };
-  const office::Comparison plan = plan_import(context, typed, opened, std::move(file));
+  office::Comparison plan = plan_import(context, typed, opened, std::move(file));
+  staff::remark_on_known_lots(context.cluster(), opened.id(), plan);
   show_preview(context, plan, opened.currency());
   if (!obstacle.empty() && (typed.has("--pictures") || !plan.pictures.empty() ||
                             (plan.column_for("picture") && plan.count(office::Finding::bad) > 0)))

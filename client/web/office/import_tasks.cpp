@@ -6,6 +6,7 @@
 #include "client/office/people/person_columns.hpp"
 #include "client/office/people/tax_warnings.hpp"
 #include "client/remote/people_queries.hpp"
+#include "client/staff/imported_lots.hpp"
 #include "client/staff/imports.hpp"
 #include "client/web/office/tasks.hpp"
 
@@ -133,7 +134,8 @@ ImportPlan import_lots(TaskCall& call, const SheetImport& request) {
     if (name.find_first_of(",;|\n") == std::string::npos) return {};
     return fail(ErrorCode::not_found, "cannot use the picture " + name + ", because its name contains a separator");
   };
-  const office::Comparison comparison = must(office::compare_catalogue(file, view.terms, must(sale.catalogue())));
+  office::Comparison comparison = must(office::compare_catalogue(file, view.terms, must(sale.catalogue())));
+  staff::remark_on_known_lots(call.cluster, sale.id(), comparison);
   ImportPlan plan = plan_of(comparison, office::lot_vocabulary());
   std::size_t cells = 0;
   for (const office::CatalogueLine& line : comparison.lines) {

@@ -1,4 +1,4 @@
-#include "common/sale/fingerprint.hpp"
+#include "common/ledger/fingerprint.hpp"
 
 #include <algorithm>
 
