@@ -1,16 +1,18 @@
 // The visitor's account: bids, watchlist and invoices across all sales.
 import { Card } from '../all/card.js';
-import { lotUrl } from '../all/config.js';
+import { lotUrl, url } from '../all/config.js';
 import { $, arrange, el, fill, link, set } from '../all/dom.js';
 import { startPage } from '../all/frame.js';
 import { hasEnded, isCountingDown, nameOf, priceLabel, priceText, standingOf, timeOrState } from '../all/lots.js';
+import { isBackFromCheckout } from '../all/payment.js';
 import { picturesOf, show } from '../all/photos.js';
+import { swapPaymentLink } from '../all/resume.js';
 import { account, complain, gavel } from '../all/site.js';
 import { readWatchlist, watchlist } from '../all/watchlist.js';
 import { money, t } from '../all/words.js';
 import { drawHeading, scrollToSection } from './heading.js';
 import { isPayable } from './invoice.js';
-import { amountIn, drawInvoices, invoices, isBilled, readInvoices } from './invoices.js';
+import { drawInvoices, invoices, isBilled, readInvoices } from './invoices.js';
 
 /** @import { Api } from '../all/words.js' */
 /** @typedef {Api['AccountBids']['sales'][number]} Sale @typedef {Sale['lots'][number]} OwnLot */
@@ -132,11 +134,20 @@ function drawWatchlist() {
   $('no-watched').hidden = watchlist.lots.length > 0;
 }
 
+/** Returns the balance of all invoices, with one amount for each currency. It is empty if nothing is due. */
+function amountsDue() {
+  /** @type {Map<string, number>} */
+  const totals = new Map();
+  for (const { currency, balance } of invoices.all().filter(isPayable))
+    totals.set(currency, (totals.get(currency) ?? 0) + balance);
+  return [...totals].map(([currency, minor]) => money({ minor, currency }, true)).join(' + ');
+}
+
 function draw() {
   const rank = (/** @type {Sale} */ sale) =>
     Math.min(urgency.length, ...sale.lots.map(own => urgency.indexOf(own.fate)));
   const shown = sales.filter(sale => sale.lots.length > 0 || !sale.available).sort((a, b) => rank(a) - rank(b));
-  const due = invoices.all().find(isPayable);
+  const due = amountsDue();
   arrange($('sales'), shown.map(sectionOf));
   $('no-bids').hidden = shown.length > 0;
   drawWatchlist();
@@ -145,7 +156,7 @@ function draw() {
   if (due)
     fill(
       $('due'),
-      el('span', el('span.st.out', t('Payment due')), ' ', amountIn(due, due.balance)),
+      el('span', el('span.st.out', t('Payment due')), ' ', due),
       link('a.tap', t('View and pay'), '#invoices'),
     );
 }
@@ -168,6 +179,10 @@ async function read(all) {
 }
 
 const refresh = () => account.me && !document.hidden && read($('own').hidden).catch(complain);
+
+// Every checkout returns here, so that the payment provider never sees the token of a payment link.
+const token = swapPaymentLink();
+if (token && isBackFromCheckout) location.replace(url(`/pay?${new URLSearchParams({ token })}`));
 
 watchlist.onchange = invoices.onchange = draw;
 startPage(async () => {

@@ -2,7 +2,7 @@
 import { config, houseName, url } from './config.js';
 import { $, button, el, fill, link, set } from './dom.js';
 import { logIn } from './login.js';
-import { account, become, gavel, isStaff, recognise } from './site.js';
+import { account, become, gavel, inform, isStaff, recognise } from './site.js';
 import { t, translatePage } from './words.js';
 
 const { house } = config;
@@ -40,6 +40,14 @@ const brand = () =>
     href: url('/'),
   });
 
+/** A phone's masthead has no room for the links. */
+function showMenu() {
+  const entries = /** @type {NodeListOf<HTMLAnchorElement>} */ ($('mast').querySelectorAll('a.wide:not([hidden])'));
+  const list = el('ul', ...[...entries].map(entry => el('li', link('a.tap', entry.text, entry.href))));
+  list.onclick = () => list.closest('dialog')?.close();
+  inform(t('Menu'), [list]);
+}
+
 /** @param {string} current */
 function drawMasthead(current) {
   const entry = (/** @type {string} */ label, /** @type {string} */ path) =>
@@ -52,6 +60,7 @@ function drawMasthead(current) {
     (house.address || house.email || house.phone) && link('a.wide', t('Contact'), '#contact'),
     set(entry(t('Back office'), '/office'), { id: 'to-office', hidden: '' }),
     set(el('span'), { id: 'me' }),
+    button('button.link.narrow', t('Menu'), showMenu),
   );
   fill(
     $('mast'),

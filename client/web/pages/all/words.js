@@ -238,6 +238,7 @@ export function wordsFor(error) {
     }),
     role_required: t('Your account is not approved for this. Contact the auction house.'),
     no_payment_service: t('Online payment is not available. Pay by bank transfer or in cash.'),
+    balance_changed: t('The amount due has changed. Check the invoice and try again.'),
     invoice_outdated: t('This invoice must be corrected before you can pay it. Contact the auction house.'),
     name_taken: t('That name is already taken. Choose another one.'),
     no_session: t('Your login has ended.'),

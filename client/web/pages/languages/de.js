@@ -21,6 +21,7 @@ export default {
   'Account': 'Konto',
   'Actions': 'Aktionen',
   'Add your name': 'Geben Sie Ihren Namen an',
+  'Add your name and address for the invoice': 'Name und Anschrift für die Rechnung angeben',
   'Add': 'Hinzufügen',
   'Add a charge': 'Posten hinzufügen',
   'Add a lot': 'Los hinzufügen',
@@ -59,6 +60,7 @@ export default {
   'Artist’s resale right': 'Folgerecht',
   'As in the sale’s terms': 'Wie in den Konditionen der Auktion',
   'Ask a question': 'Frage stellen',
+  'Ask the auction house to send the invoice again.': 'Bitten Sie das Auktionshaus, die Rechnung erneut zu senden.',
   'Asking price': 'Aufrufpreis',
   'Asks for a code from an authenticator app when you log in.':
     'Fragt bei der Anmeldung nach einem Code aus einer Authenticator-App.',
@@ -178,6 +180,7 @@ export default {
   'Consignor': 'Einlieferer',
   'Contact': 'Kontakt',
   'Continue to payment': 'Weiter zur Zahlung',
+  'Continue with your bid on lot {0}': 'Weiter zu Ihrem Gebot auf Los {0}',
   'Copy the terms and the currency of': 'Konditionen und Währung übernehmen von',
   'Correct': 'Korrigieren',
   'Correct lot {0}': 'Los {0} korrigieren',
@@ -462,6 +465,7 @@ export default {
   'Note on every invoice': 'Hinweis auf jeder Rechnung',
   'Nothing due': 'Nichts offen',
   'Nothing here yet.': 'Noch keine Einträge.',
+  'Nothing is due. Thank you.': 'Es ist nichts mehr zu zahlen. Vielen Dank.',
   'Nothing is for sale at the moment.': 'Zurzeit wird nichts angeboten.',
   'Nothing is waiting for a settlement.': 'Es ist nichts abzurechnen.',
   'Nothing to issue': 'Es gibt nichts auszustellen',
@@ -787,6 +791,8 @@ export default {
   'The file has no header row': 'Die Datei hat keine Kopfzeile',
   'The invoice includes tax, but does not show it separately.':
     'Die Rechnung enthält die Steuer, weist sie aber nicht gesondert aus.',
+  'The last card payment was not completed. Try again, or pay by bank transfer.':
+    'Die letzte Kartenzahlung wurde nicht abgeschlossen. Versuchen Sie es erneut oder zahlen Sie per Überweisung.',
   'The lot has just changed. Check the amounts and press the key again.':
     'Das Los hat sich gerade geändert. Prüfen Sie die Beträge und drücken Sie die Taste erneut.',
   'The lot leaves this sale, with its consignor, tax treatment and photographs.':
@@ -824,6 +830,8 @@ export default {
     'Diese Rechnung muss vor der Zahlung berichtigt werden. Wenden Sie sich an das Auktionshaus.',
   'This link no longer works': 'Dieser Link gilt nicht mehr',
   'This lot has been withdrawn.': 'Dieses Los wurde zurückgezogen.',
+  'This page continues by itself. No bid is placed until you confirm it.':
+    'Danach geht es hier automatisch weiter. Ein Gebot wird erst abgegeben, wenn Sie es bestätigen.',
   'This person does not exist.': 'Diese Person gibt es nicht.',
   'This replaces your tax table. The examples are not tax advice, so ask your accountant to check them.':
     'Dies ersetzt Ihre Steuertabelle. Die Beispiele sind keine Steuerberatung. Lassen Sie sie von Ihrem Steuerberater prüfen.',
@@ -1150,6 +1158,7 @@ export default {
   'A name without an account': 'Name ohne Konto',
   'Only the name links it to the account {0}': 'Nur über den Namen mit dem Konto {0} verbunden',
   'May be {0}': 'Möglicherweise {0}',
+  'Menu': 'Menü',
   'Resembles the consignor {0}': 'Ähnelt dem Einlieferer {0}',
   'Has the highest bid on their own lot {0}': 'Hält das Höchstgebot auf das eigene Los {0}',
   'Identities to check: {0}': 'Zu prüfende Identitäten: {0}',

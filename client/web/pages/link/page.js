@@ -1,10 +1,11 @@
 // The page behind a link in an e-mail: it verifies an address, resets a password or unsubscribes. Mail scanners open
 // links, so
 // nothing happens until the visitor presses the button.
-import { config, houseName, url } from '../all/config.js';
+import { config, houseName, lotUrl, url } from '../all/config.js';
 import { $, button, el, fill, link, set } from '../all/dom.js';
 import { setTitle, startPage } from '../all/frame.js';
 import { askForReset, logIn, logInByLink, newPasswordField } from '../all/login.js';
+import { keptBid } from '../all/resume.js';
 import { account, become, explain, gavel, hasLogin, verdictOf } from '../all/site.js';
 import { t } from '../all/words.js';
 
@@ -61,10 +62,14 @@ async function verify() {
     if (!(await logInByLink(token))) return;
     await useLink();
   }
+  const bid = keptBid();
+  const onward = bid
+    ? link('a.button.main', t('Continue with your bid on lot {0}', bid.lot), `${lotUrl(bid.sale, bid.lot)}#register`)
+    : link('a.button.main', t('All sales'), url('/'));
   show(
     t('Your address is verified'),
     t('You can now log in with it, and we will use it to tell you about your bids.'),
-    el('p.line', link('a.button.main', t('All sales'), url('/')), settingsLink(t('Your details'), 'details')),
+    el('p.line', onward, settingsLink(t('Your details'), 'details')),
   );
 }
 

@@ -4,7 +4,8 @@
 import { Display } from '../all/display.js';
 import { $, button, el, fill, input, set } from '../all/dom.js';
 import { isPaused, isSealed, priceLabel } from '../all/lots.js';
-import { amount, api, board, currency, lotOf, priceOf } from '../all/sale.js';
+import { keepBid, keptBid } from '../all/resume.js';
+import { amount, api, board, currency, id, lotOf, priceOf } from '../all/sale.js';
 import { logIn } from '../all/login.js';
 import { account, explain, gavel, verdictOf } from '../all/site.js';
 import { bareAmount, number, readAmount, signOf, t } from '../all/words.js';
@@ -29,6 +30,8 @@ let submitted = false;
 /** The amount that waits for confirmation, or 0. */
 let reviewed = 0;
 let staysUntil = 0;
+/** The lot for which the page has looked for an amount from before the registration. */
+let resumed = '';
 
 const say = (/** @type {string} */ words) => void fill($('wrong'), words);
 
@@ -151,7 +154,8 @@ async function submit(event) {
   // The asking price moves on while a visitor registers, so the first tap only registers.
   if (now.isOneTap && !buyNowPrice(minor, now))
     return mine.paddle ? ifSeen(event, () => place(minor, false)) : register();
-  if (!(await register()) || at !== lot) return;
+  if (!(await register(() => keepBid({ sale: id, lot: at, minor }))) || at !== lot) return;
+  keepBid();
   reviewed = minor;
   mine.onchange();
   $('question').focus({ preventScroll: true });
@@ -355,10 +359,20 @@ export function leaveBid() {
   display.show();
 }
 
+/** Puts back the amount that the visitor typed before leaving to verify their address. */
+function resumeBid() {
+  resumed = lot;
+  const kept = keptBid();
+  if (typed || kept?.sale !== id || kept.lot !== lot) return;
+  field.value = bareAmount({ minor: kept.minor, currency });
+  typed = true;
+}
+
 /** @param {string} shown */
 export function drawBid(shown) {
   if (shown !== lot) reset();
   lot = shown;
+  if (account.me && resumed !== lot) resumeBid();
   const now = situation();
   const isOffered = now.offered !== undefined;
   const isOver = !now.takesBids && !isPaused(lotOf(lot));

@@ -147,7 +147,7 @@ function drawHeading(all) {
     count('won') > 0 && el('span.st.lead', t('Won {0}', number(count('won')))),
     mine.paddle
       ? link('a', t('My bids'), url('/account'))
-      : !all.every(hasEnded) && button('button.link', t('Register to bid'), register),
+      : !all.every(hasEnded) && button('button.link', t('Register to bid'), () => register()),
     all.some(hasEnded) && link('a', t('Results'), `${saleUrl(id)}/results`),
     isStaff() && link('a', t('Clerk’s desk'), `${saleUrl(id)}/desk`),
   );

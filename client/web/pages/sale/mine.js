@@ -1,10 +1,9 @@
 // The visitor's paddle and bids in this sale. They are read again only when the visitor's standing has changed.
 import { el } from '../all/dom.js';
 import { hasEnded, isSealed, standingOf } from '../all/lots.js';
-import { missingFor } from '../all/person.js';
 import { amount, api, board } from '../all/sale.js';
 import { loggedIn } from '../all/login.js';
-import { account, ask, complain, gavel, inform, notice, whole } from '../all/site.js';
+import { account, complain, inform, whole } from '../all/site.js';
 import { duration, rate, t } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -92,7 +91,7 @@ function charges() {
     .join(' ');
 }
 
-function saleTerms() {
+export function saleTerms() {
   const { conditions } = board.sale.terms;
   return [
     el('p', t('Every bid is binding. Other bidders see only your paddle number. The auction house sees your name.')),
@@ -105,28 +104,13 @@ function saleTerms() {
 export const showTerms = () => inform(t('Sale terms'), saleTerms());
 
 /**
- * Shows what the auction house still requires. If that cannot be read, the cluster decides when the visitor registers.
+ * Leads the visitor through the login, their details and the terms, and returns whether they have a paddle then.
+ * @param {() => void} [onlogin] runs before the steps that may take the visitor to another page
  */
-async function meetsRequirements() {
-  if (mine.paddle) return true;
-  const missing = await missingFor().catch(() => []);
-  if (missing.length) inform(t('Before you can register'), [el('ul.steps', ...missing)]);
-  return !missing.length;
-}
-
-/**
- * Leads the visitor through the login and the terms if necessary, and returns whether the visitor has a paddle then.
- */
-export async function register() {
-  if (mine.paddle) return true;
-  if (!(await loggedIn()) || !(await meetsRequirements())) return false;
-  const { terms, revision } = board.sale;
-  if (
-    !mine.paddle &&
-    (await ask(t('Register for {0}', terms.title), saleTerms(), t('Accept'), () =>
-      gavel.command(`${api}/register`, { revision }).then(readMine),
-    ))
-  )
-    notice('lead', t('Paddle {0}', mine.paddle), t('You are registered. Registering does not place a bid.'));
+export async function register(onlogin) {
+  if (!mine.paddle && (await loggedIn()) && !mine.paddle) {
+    onlogin?.();
+    await import('./registration.js').then(steps => steps.obtainPaddle(), complain);
+  }
   return mine.paddle > 0;
 }

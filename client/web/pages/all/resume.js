@@ -1,0 +1,29 @@
+// Remembers what a visitor was doing while they are away at their inbox or at the payment provider.
+import { config } from './config.js';
+import { account } from './site.js';
+
+/** @typedef {{sale: string, lot: string, minor: number}} UnplacedBid */
+
+const [bidKey, linkKey] = ['unplaced bid', 'payment link'].map(name => `${name} ${config.base}`);
+const week = 7 * 24 * 3600000;
+
+/** Without an argument, forgets the bid. @param {UnplacedBid} [bid] */
+export function keepBid(bid) {
+  if (!navigator.cookieEnabled) return;
+  if (bid) localStorage.setItem(bidKey, JSON.stringify({ ...bid, owner: account.me?.account, time: Date.now() }));
+  else localStorage.removeItem(bidKey);
+}
+
+/** A maximum bid is secret, so only the account that typed it gets it back. @returns {UnplacedBid | undefined} */
+export function keptBid() {
+  const kept = navigator.cookieEnabled && JSON.parse(localStorage.getItem(bidKey) ?? 'null');
+  return kept && account.me && kept.owner === account.me.account && Date.now() < kept.time + week ? kept : undefined;
+}
+
+/** Stores the token of the link with which this tab goes to a checkout, and returns the previous one. */
+export function swapPaymentLink(token = '') {
+  if (!navigator.cookieEnabled) return '';
+  const previous = sessionStorage.getItem(linkKey) ?? '';
+  sessionStorage.setItem(linkKey, token);
+  return previous;
+}
