@@ -79,7 +79,7 @@ MAY_INCLUDE = {
     SHOP: [DIRECTORY, OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, TEXT, SERVICES, PEOPLE_MESSAGES, LEDGER_MESSAGES],
     ACCOUNTS: [DIRECTORY, OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, TEXT, SERVICES, PEOPLE_MESSAGES, LEDGER_MESSAGES, TOTP, SHOP],
     SALE_RULES: [BASE, WIRE, SALE_MESSAGES, PEOPLE_MESSAGES, TEXT],
-    SALE: [OUTBOX, BASE, WIRE, SALE_MESSAGES, TEXT, SERVICES, ROOMS, AUCTION, SALE_RULES, SHOP_MESSAGES, PEOPLE_MESSAGES,
+    SALE: [OUTBOX, BASE, WIRE, MESSAGES, SALE_MESSAGES, TEXT, SERVICES, ROOMS, AUCTION, SALE_RULES, SHOP_MESSAGES, PEOPLE_MESSAGES,
            LEDGER_MESSAGES, ACCOUNTING, DIRECTORY],
     HOST: [THREADS, OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, STORE, DATABASE, HOSTING, TEXT, SERVICES, DIRECTORY, ACCESS],
     ACCESS: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_RULES, TEXT, SERVICES, DIRECTORY, SALE_MESSAGES, PEOPLE_MESSAGES,
@@ -148,7 +148,7 @@ BANNED_IN_PURE = {
 # directory alone is known everywhere, for by it the host places groups.
 SERVICE = re.compile(r"(node|common/wire)/services/|node/(auction|rooms|likes)/")
 REGISTRATION = ("node/core/services.hpp", "node/core/services.cpp")
-KNOWN_TO_HOSTS = re.compile(r".*/services/(directory\w*|catalogue|kinds|service|records|text|mistakes)\.hpp$")
+KNOWN_TO_HOSTS = re.compile(r".*/services/(directory\w*|catalogue|kinds|refusals|service|records|text|mistakes)\.hpp$")
 
 TOP_LEVEL = set("CMakeLists.txt CMakePresets.json Makefile README.md LICENSE common node client tools tests "
                 ".ci .gitignore .clang-format .clang-tidy .editorconfig".split())
