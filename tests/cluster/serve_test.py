@@ -1,0 +1,114 @@
+"""`gavel serve` on one machine. serve_trial.py has the longer tests."""
+
+import os
+import shutil
+import signal
+import ssl
+import subprocess
+
+from processes import Process, stat_of
+from served import DOMAIN, Served, ServeTest, until
+
+
+class OneMachine(ServeTest):
+    def test_life_of_a_house(self) -> None:
+        """gavel serve starts a secure house, restarts its programs, and survives a move and a restore"""
+        house = Served(self, "north").start("--set backups.every=0")
+        house.refuses("sale add may May", 7, "log", "stranger")
+        house.refuses(f"serve {house.folder}", 3, "another gavel serve is running")
+        house.refuses(f"cluster invite {house.folder}", 3, "machine.address")
+        self.assertEqual([path for path in (house.folder, *house.folder.glob("keys/*")) if path.stat().st_mode & 0o077], [])
+        admin = house.open_sale()
+        killed = house.children()
+        for name in ("gavel-web", "gavel"):
+            os.kill(killed[name], signal.SIGKILL)
+        until("the web server is back", lambda: "web was killed" in house.log.read_text() and house.http("/api/health")[0] == 200)
+        house.new_bidder("ann", 100)
+        until("the link is mailed", lambda: house.has_mail_for("ann"))
+        invoice = house.bill("ann")
+        house.ask(f"sale pay {invoice}", "ann")
+
+        gaps = {"payments_simulated", "mail_not_sent", "backup_old", "file_store_local", "one_user"}
+        until("health lists the gaps", lambda: house.gaps() == gaps)
+        self.assertEqual({gap["code"] for gap in house.api("settings/readiness", token=admin)["gaps"]}, gaps)
+        self.assertEqual([house.run("health --production", user).returncode for user in ("", "ann")], [1, 7])
+        children = house.children()
+        house.stop()
+        self.assertEqual([name for name, pid in children.items() if stat_of(pid)], [])
+
+        house.folder = house.folder.rename(self.directory / "moved")
+        self.assertIsNone(house.start("--set backups.every=24h").ready["setup_url"])
+        self.assertGreater(house.ask("files verify")["files"], 0)
+        until("the scheduled backup is written", lambda: "backup written" in house.log.read_text())
+        self.assertNotIn("backup_old", house.gaps())
+        house.stop()
+        house.refuses(f"serve {house.folder} --restore", 3, "never replaces")
+        shutil.rmtree(house.folder / "data")
+        house.refuses(f"serve {house.folder}", 2, "--restore")
+
+        restored = Served(self, "south").start(f"--restore {house.folder}/backups")
+        self.assertEqual((restored.folder / "keys/cluster.pub").read_text(), (house.folder / "keys/cluster.pub").read_text())
+        self.assertEqual(restored.still_open(), "0.00 EUR")
+        self.assertGreater(restored.ask("files verify")["files"], 0)
+        restored.ask(f"ledger card refund {invoice} 10", "office")
+        until("the restored journal allows the refund", lambda: restored.still_open() == "10.00 EUR")
+        restored.ask("cluster settings --accounts free")
+        self.assertIn("accounts_optional", restored.gaps())
+        self.assertIn("[accounts_optional]", restored.run("health").stdout)
+
+    def test_domain(self) -> None:
+        """with a domain, gavel serve has HTTPS, a redirect and HSTS, and the simulator pays no invoice"""
+        house = Served(self, "north").start(f"--domain {DOMAIN} --set backups.every=0")
+        site = f"https://{DOMAIN}:{house.https_port}"
+        self.assertIn(f"Location: {site}/shop?a=1", house.curl("-i", f"http://{DOMAIN}:{house.port + 14}/shop?a=1"))
+        self.assertIn("strict-transport-security: max-age=31536000", house.curl("-i", site).lower())
+        self.assertIn("admin endpoint disabled", house.log.read_text())
+        house.open_sale()
+        house.new_bidder("ann", 100)
+        house.refuses(f"sale pay {house.bill('ann')}", 3, "takes no card payments", "ann")
+        self.assertEqual(house.still_open(), "100.00 EUR")
+        self.assertEqual(house.http("/stripe/webhook", {})[0], 503)
+
+    def test_settings(self) -> None:
+        """gavel serve saves options beside the operator's comments, and names each mistake"""
+        house = Served(self, "north")
+        check, file = house.arguments("--check"), house.folder / "house.toml"
+        house.ask(check)
+        file.write_text(file.read_text().replace("#keep = 14", "# Ask Ann.\nkeep=3"))
+        house.ask(check + " --set backups.keep=30 --set 'mail.from=a\"b@example.org'")
+        saved = file.read_text()
+        self.assertIn("# Ask Ann.\nkeep = 30\n", saved)
+        self.assertIn('\nfrom = "a\\"b@example.org"\n', saved)
+        for wrong, words in (("--set backups.kep=1", "did you mean backups.keep?"), ("--set backups.keep=0", "a number"),
+                             ("--domain https://bid.example", "lowercase"), ("--set mail.user=bids", "also needs mail.password"),
+                             ("--set payment.stripe-key=pk_test_1", "sk_"), ("--address 0.0.0.0", "one IP address"),
+                             ("--set payment.provider=stripe", "stripe-key"), (f"--join {file}", "not a complete invitation")):
+            house.refuses(f"{check} {wrong}", 2, words)
+        self.assertEqual(file.read_text(), saved)
+        house.refuses(check + " --restore", 4, "no complete backup")
+        house.refuses(f"serve {self.directory} --check", 2, "not empty")
+        house.refuses(house.arguments("--set site.options=--no-such-option"), 2, "web exited with code 2")
+        for text, words in (("[site]\nlisten = 80", "house.toml:2: site.listen must be text"), ("[site", "house.toml:1: invalid TOML")):
+            file.write_text(text)
+            house.refuses(check, 2, words)
+
+    def test_own_certificate(self) -> None:
+        """gavel-web warns of an expired or expiring certificate, and serves a renewed one without a signal"""
+        chain, key, log = (self.directory / name for name in ("chain.pem", "key.pem", "web.log"))
+
+        def issue(days_ago: int) -> None:
+            clock = {"LD_PRELOAD": "/usr/$LIB/faketime/libfaketime.so.1", "FAKETIME": f"-{days_ago}d"}
+            subprocess.run([*"openssl req -x509 -newkey ed25519 -nodes -subj /CN=test -days 90".split(), "-keyout", key, "-out", chain],
+                           env={**os.environ, **clock}, check=True, capture_output=True)
+        issue(100)
+        web = Process.start([str(word) for word in (self.programs / "gavel-web", "--listen", f"127.0.0.1:{self.first_port}", "--node",
+                            f"127.0.0.1:{self.first_port + 1}", "--certificate", chain, "--certificate-key", key)], log, tied=True)
+        self.addCleanup(web.kill)
+        until("it warns and serves", lambda: "has expired" in log.read_text() and "serves" in log.read_text())
+        first = chain.read_text()
+        chain.write_text(first[:100])
+        until("it refuses half a file", lambda: "reload failed" in log.read_text())
+        self.assertEqual(ssl.get_server_certificate(("127.0.0.1", self.first_port)), first)
+        issue(80)
+        until("it warns again", lambda: "expires in" in log.read_text())
+        self.assertEqual(ssl.get_server_certificate(("127.0.0.1", self.first_port)), chain.read_text())

@@ -1,0 +1,161 @@
+"""Runs `gavel serve` for a test, and uses it as an operator and as a visitor."""
+
+import json
+import pathlib
+import re
+import shlex
+import shutil
+import signal
+import subprocess
+import tempfile
+import unittest
+from typing import Any, Callable, Sequence
+
+from fixed_ports import free_ports
+from local_cluster import programs_directory
+from processes import Process, plain_environment, wait_until
+
+PASSWORD = "seven green umbrellas"
+DOMAIN = "bid.example"
+PHOTO = pathlib.Path(__file__).resolve().parents[2] / "tools/docs/sample/clock.jpg"
+PATIENCE = 120
+
+
+def until(what: str, condition: Callable[[], Any]) -> Any:
+    return wait_until(what, condition, PATIENCE, interval=0.1)
+
+
+class Served:
+    """One machine of a house. `prefix` runs its commands in a network namespace."""
+
+    def __init__(self, test: "ServeTest", name: str, prefix: Sequence[str] = ()) -> None:
+        self.test, self.name, self.prefix = test, name, list(prefix)
+        self.folder = test.directory / name
+        self.log = test.directory / f"{name}.log"
+        self.port = test.first_port + 16 * len(test.houses)
+        self.https_port = self.port + 15
+        self.process: Any = None
+        self.ready: dict[str, Any] = {}
+        test.houses.append(self)
+
+    def arguments(self, options: str) -> str:
+        """Caddy always stays on loopback and uses its own authority."""
+        return (f"serve {self.folder} {options} --name {self.name} --listen 127.0.0.1:{self.port + 13} --set machine.port={self.port}"
+                f" --set site.authority=internal --set machine.bind=127.0.0.1 --set site.http-port={self.port + 14}"
+                f" --set site.https-port={self.https_port}")
+
+    def start(self, options: str = "") -> "Served":
+        self.log.unlink(missing_ok=True)
+        self.process = Process.start(self.command(self.arguments(options) + " -o jsonl"), self.log, tied=True)
+
+        def announcement() -> Any:
+            self.test.assertTrue(self.process.alive(), self.log.read_text())
+            return re.search(r"(?m)^\{.*\}$", self.log.read_text())
+        self.ready = json.loads(until(f"{self.name} is ready", announcement)[0])
+        until("the site responds", lambda: self.http("/api/health")[0] == 200)
+        return self
+
+    def stop(self) -> None:
+        self.process.send(signal.SIGTERM)
+        self.test.assertTrue(self.process.wait_gone(PATIENCE))
+        self.test.assertEqual(self.process.exit_code(), 0)
+
+    def children(self) -> dict[str, int]:
+        """The process IDs of all descendants, by program. The agent is "gavel"."""
+        table = [line.split()[:3] for line in subprocess.check_output(["ps", "-eo", "pid=,ppid=,comm="], text=True).splitlines()]
+        found: dict[str, int] = {}
+        for _ in range(2):
+            parents = {self.process.pid, *found.values()}
+            found = {**{name: int(pid) for pid, parent, name in table if int(parent) in parents}, **found}
+        return found
+
+    def command(self, line: str) -> list[str]:
+        return [*self.prefix, str(self.test.programs / "gavel"), *shlex.split(line)]
+
+    def run(self, line: str, user: str = "") -> "subprocess.CompletedProcess[str]":
+        """Runs the client as that user, or as the operator."""
+        env = self.folder / "env"
+        environment = {**plain_environment(), "XDG_STATE_HOME": str(self.test.directory / "state" / (user or "operator"))}
+        environment.update(word.partition("=")[::2] for word in (shlex.split(env.read_text())[1:] if env.exists() else []))
+        if user:
+            environment["GAVEL_KEY"] = str(self.folder / "keys/cluster.pub")
+        return subprocess.run(self.command("--timeout 30s " + line), input=PASSWORD + "\n", env=environment, cwd=self.test.directory,
+                              text=True, capture_output=True, timeout=PATIENCE, check=False)
+
+    def ask(self, line: str, user: str = "") -> Any:
+        run = self.run(line + " -o json", user)
+        self.test.assertEqual(run.returncode, 0, f"{line}: {run.stdout}{run.stderr}")
+        return json.loads(run.stdout or "null")
+
+    def refuses(self, line: str, code: int, words: str, user: str = "") -> None:
+        run = self.run(line, user)
+        self.test.assertIn(words, run.stderr)
+        self.test.assertEqual(run.returncode, code, run.stderr)
+
+    def gaps(self) -> set[str]:
+        return {one["code"] for one in json.loads(self.run("health --production -o json").stdout)["findings"]}
+
+    def curl(self, *arguments: str) -> str:
+        root = self.folder / "caddy/storage/pki/authorities/local/root.crt"
+        trust = ["--cacert", str(root)] if root.exists() else []
+        return subprocess.run([*self.prefix, "curl", "-s", "-m", "60", "--noproxy", "*", "--connect-to", "::127.0.0.1:", *trust,
+                               *arguments], text=True, errors="replace", capture_output=True, check=False).stdout
+
+    def http(self, path: str, body: Any = None, token: str = "") -> tuple[int, str]:
+        posted = [] if body is None else ["--json", json.dumps(body), "-H", "Gavel-Token: 1", "-H", f"Origin: {self.ready['url']}"]
+        login = ["-H", f"Authorization: Bearer {token}"] if token else []
+        text = self.curl("-w", "%{http_code}", *posted, *login, self.ready["url"] + path)
+        return int(text[-3:]), text[:-3]
+
+    def api(self, path: str, body: Any = None, token: str = "") -> Any:
+        status, text = self.http(f"/api/{path}", body, token)
+        self.test.assertEqual(status, 200, f"{path}: {text}")
+        return json.loads(text)
+
+    def open_sale(self) -> str:
+        """Creates the admin with the printed link, and opens a lot that has a photograph. Returns the admin's token."""
+        admin = self.api("account/sign-up", {"name": "office", "password": PASSWORD, "setup_token": self.ready["setup_url"][-32:]})
+        for line in ("login office", "sale add may May", "lot add may/1 --title Clock --start 100", f"lot photos may/1 {PHOTO}",
+                     "sale start may --duration 1h"):
+            self.ask(line, "office")
+        return str(admin["token"])
+
+    def new_bidder(self, name: str, amount: int) -> str:
+        """Signs up, enters an e-mail address and bids. Returns the login token."""
+        token = str(self.api("account/sign-up", {"name": name, "password": PASSWORD, "remember": True})["token"])
+        self.api("person", {"details": {"name": name.title(), "email": f"{name}@example.org"}}, token)
+        self.api("sales/may/register", {"revision": self.api("sales/may")["sale"]["revision"]}, token)
+        self.bid(token, amount)
+        return token
+
+    def bid(self, token: str, amount: int) -> None:
+        reply = self.api("sales/may/lots/1/bids", {"amount": {"minor": 100 * amount, "currency": "EUR"}}, token)
+        self.test.assertEqual(reply["verdict"], "accepted")
+
+    def bill(self, winner: str) -> str:
+        self.ask("sale end may --reason test", "office")
+        self.ask(f"login {winner}", winner)
+        return str(self.ask("sale bill may", "office")[0]["invoice"])
+
+    def still_open(self) -> str:
+        return str(self.ask("sale invoices may", "office")[0]["open"])
+
+    def has_mail_for(self, name: str) -> bool:
+        return any(f"{name}@example.org" in file.read_text() for file in (self.folder / "mail").glob("*.eml"))
+
+
+class ServeTest(unittest.TestCase):
+    LANE = "idle"
+
+    def setUp(self) -> None:
+        self.directory = pathlib.Path(tempfile.mkdtemp(prefix="gavel-serve-"))
+        self.addCleanup(shutil.rmtree, self.directory)
+        self.programs = programs_directory()
+        self.first_port = free_ports(80, "127.0.0.1")
+        self.houses: list[Served] = []
+
+    def tearDown(self) -> None:
+        for house in self.houses:
+            if house.process:
+                house.process.end(PATIENCE)
+                print(f"\n--- {house.name}\n{house.log.read_text()[-6000:]}")
