@@ -180,7 +180,9 @@ ClusterResult<void> IssuedFiles::store(const std::string& number) {
 }
 
 FilingReport store_missing_files(const cli::Settings& settings, Access access, const FilingOptions& options) {
-  const auto numbers = IssuedFiles(settings, access).unfiled(options.sale);
+  IssuedFiles listing(settings, access);
+  if (options.visitor) listing.act_for(options.visitor);
+  const auto numbers = listing.unfiled(options.sale);
   if (!numbers) return {0, 0, numbers.error()};
 
   // Each thread waits for the cluster's disks about as long as it renders.
@@ -194,6 +196,7 @@ FilingReport store_missing_files(const cli::Settings& settings, Access access, c
   std::size_t running = threads;
   const auto work = [&] {
     IssuedFiles files(settings, access);
+    if (options.visitor) files.act_for(options.visitor);
     std::unique_lock lock(mutex);
     while (next < numbers->size()) {
       const std::string& number = (*numbers)[next++];

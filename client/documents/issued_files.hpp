@@ -54,6 +54,7 @@ class IssuedFiles {
 struct FilingOptions {
   std::optional<std::string> sale = {};                                  ///< Only this sale's documents.
   std::function<void(std::size_t done, std::size_t all)> progress = {};  ///< Called on the caller's thread.
+  std::optional<wire::Visitor> visitor = {};                             ///< For whom a web server stores the files.
 };
 struct FilingReport {
   std::size_t stored = 0;

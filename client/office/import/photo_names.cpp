@@ -23,12 +23,30 @@ std::optional<NamedPlace> place_named(std::string stem, const std::map<std::stri
   if (const auto whole = lot_of(stem); whole != lots.end()) return NamedPlace{whole->second};
   if (stem.ends_with(')')) stem.pop_back();
   const std::size_t digits = stem.find_last_not_of("0123456789") + 1;
-  const std::size_t separator = stem.substr(0, digits).find_last_not_of("-_ (") + 1;
+  const std::size_t separator = stem.substr(0, digits).find_last_not_of("-_ (.") + 1;
   std::uint32_t position = 0;
   const auto parsed = std::from_chars(stem.data() + digits, stem.data() + stem.size(), position);
   const auto lot = lot_of(stem.substr(0, separator));
   if (separator == digits || parsed.ec != std::errc() || lot == lots.end()) return std::nullopt;
   return NamedPlace{lot->second, position};
+}
+
+/// Also accepts the prefix "Lot", and a word after the number, as in "Lot 4_front". Views other than the front come
+/// last.
+std::optional<NamedPlace> place_in_name(std::string stem, const std::map<std::string, std::string>& lots) {
+  if (auto exact = place_named(stem, lots)) return exact;
+  if (const std::string prefix = sheet::bare_word(stem.substr(0, 3)); prefix == "lot" || prefix == "los") {
+    stem.erase(0, stem.find_first_not_of("-_ #", 3));
+    if (auto exact = place_named(stem, lots)) return exact;
+  }
+  const std::size_t separator = stem.find_last_of("-_ ");
+  if (separator == std::string::npos) return std::nullopt;
+  // One or two letters may be the suffix of a lot that is missing, as in "4_b".
+  const std::string view = sheet::bare_word(stem.substr(separator));
+  if (view.size() < 3 || view.find_first_of("0123456789") != std::string::npos) return std::nullopt;
+  auto place = place_named(stem.substr(0, separator), lots);
+  if (place && place->position == 0 && view != "front") place->position = UINT32_MAX;
+  return place;
 }
 
 }  // namespace
@@ -42,7 +60,7 @@ MatchedFiles match_files(const std::vector<std::string>& names, const std::vecto
     const auto dot = name.rfind('.');
     if (name.starts_with('.') || dot == std::string::npos) continue;
     const std::string extension = sheet::bare_word(name.substr(dot));
-    const auto place = place_named(name.substr(0, dot), by_key);
+    const auto place = place_in_name(name.substr(0, dot), by_key);
     const bool is_picture = sheet::is_among(extension, "jpg jpeg jpe jfif png gif webp tif tiff heic heif avif");
     if (place && is_picture)
       placed.emplace_back(place->position, name, place->lot);

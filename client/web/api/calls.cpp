@@ -137,7 +137,8 @@ Response response_to(const Route& route, const Request& request, LogIn log_in, c
   const auto document = wire::Document::parse(outcome.body);
   const auto kind = wire::claimed_kind(outcome.body);
   if (!document || !kind) return refusal_for(outcome);
-  if (kind != route.row->reply_kind)
+  const bool is_mail_refusal = kind == mail::MailDone::kKind && !wire::refusal_code_in(outcome.body).empty();
+  if (kind != route.row->reply_kind || is_mail_refusal)
     return refusal_in(route.method == "GET", *kind, document->root()[1], wire::refusal_code_in(outcome.body));
   Json reply = read_as(*route.reply.shape, document->root()[1]);
   std::string verdict = reply.value("verdict", "done");

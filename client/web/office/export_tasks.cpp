@@ -1,6 +1,7 @@
 // A sale's books as spreadsheets and PDF files, and its lot labels.
 
 #include "client/documents/renderer.hpp"
+#include "client/print/zones.hpp"
 #include "client/sheet/text_file.hpp"
 #include "client/staff/exports.hpp"
 #include "client/web/customer/qr_code.hpp"
@@ -31,6 +32,36 @@ Bytes as_workbook(const office::Parts<office::Book>& book, Currency currency) {
   return *std::move(bytes);
 }
 
+Response export_response(const staff::Export& made, const std::string& name, const std::string& format) {
+  const Fields headers{{"Content-Disposition", "attachment; filename=\"" + name + format + '"'}};
+  if (format == ".pdf") return {200, {"application/pdf", share(as_pdf(made))}, headers};
+  if (format == ".xlsx") return {200, {kXlsx, share(as_workbook(made.book, made.currency))}, headers};
+  Bytes csv;
+  for (std::size_t index = 0; index < made.book.count; ++index)
+    csv += office::csv_part(made.book, index, made.currency, ',', '.');
+  return {200, {"text/csv; charset=utf-8", share(std::move(csv))}, headers};
+}
+
+struct JournalRequest {
+  std::string format = {};
+  std::string from = {};
+  std::string until = {};
+  GAVEL_FIELDS(format, from, until);
+};
+
+Response journal_file(TaskCall& call, const JournalRequest& request) {
+  if (request.format != "csv" && request.format != "xlsx" && request.format != "pdf")
+    throw TaskFailure(cli::ErrorKind::misused, "invalid format: expected csv, xlsx or pdf");
+  for (const std::string& date : {request.from, request.until})
+    if (!date.empty() && (date.size() != 10 || !cli::parse_time(date + " 12:00", "UTC")))
+      throw TaskFailure(cli::ErrorKind::misused, "invalid date: write it like 2027-01-31");
+  if (!request.until.empty() && request.until < request.from)
+    throw TaskFailure(cli::ErrorKind::misused, "the last day must not be before the first day");
+  const office::Period period{request.from, request.until};
+  return export_response(must(staff::export_journal(call.cluster, call.files, period, request.format == "pdf")),
+                         "journal", '.' + request.format);
+}
+
 Response export_file(TaskCall& call, const NoFields& /*none*/) {
   const std::string& file = call.named.at("file");
   const std::string name = file.substr(0, file.rfind('.'));
@@ -41,13 +72,7 @@ Response export_file(TaskCall& call, const NoFields& /*none*/) {
   staff::DocumentSource source(call.cluster, call.files);
   const staff::Export made =
       must(staff::export_sale(source, sale, {.name = name, .printed = format == ".pdf", .prints_empty_list = true}));
-  const Fields headers{{"Content-Disposition", "attachment; filename=\"" + url_segment(sale.id()) + '-' + file + '"'}};
-  if (format == ".pdf") return {200, {"application/pdf", share(as_pdf(made))}, headers};
-  if (format == ".xlsx") return {200, {kXlsx, share(as_workbook(made.book, made.currency))}, headers};
-  Bytes csv;
-  for (std::size_t index = 0; index < made.book.count; ++index)
-    csv += office::csv_part(made.book, index, made.currency, ',', '.');
-  return {200, {"text/csv; charset=utf-8", share(std::move(csv))}, headers};
+  return export_response(made, url_segment(sale.id()) + '-' + name, format);
 }
 
 struct LotLabel {
@@ -75,6 +100,9 @@ LotLabels lot_labels(TaskCall& call, const NoFields& /*none*/) {
 }  // namespace
 
 void add_export_tasks(Routes& routes) {
+  routes.push_back(task<journal_file>(
+      "GET", "/api/ledger/journal", Access::admin,
+      "Export the journal of all sales and the shop as csv, xlsx or pdf, between days such as 2027-01-31"));
   routes.push_back(task<export_file>(
       "GET", "/api/sales/{sale}/exports/{file}", Access::admin,
       "Export auctioneer, bidders, bids, catalogue, invoices, journal, liveauctioneers, payments, pickup, "

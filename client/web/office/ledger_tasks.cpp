@@ -87,6 +87,16 @@ DocumentSummaries documents_of_shop(TaskCall& call, const NoFields& /*none*/) {
   return summaries_of(call, {.sale = ""});
 }
 
+/// This includes archived sales, which have no screen of their own.
+DocumentSummaries open_documents(TaskCall& call, const NoFields& /*none*/) {
+  DocumentSummaries all = summaries_of(call, {});
+  std::erase_if(all.documents, [](const DocumentSummary& one) {
+    return one.balance.minor == 0 ||
+           (one.kind != ledger::DocumentKind::invoice && one.kind != ledger::DocumentKind::settlement);
+  });
+  return all;
+}
+
 DocumentSummaries documents_of_person(TaskCall& call, const NoFields& /*none*/) {
   const std::uint64_t person = number_in(call.named.at("person")).value_or(0);
   if (person == 0) throw TaskFailure(cli::ErrorKind::misused, "invalid person: expected a person's ID");
@@ -114,6 +124,8 @@ void add_ledger_tasks(Routes& routes) {
                                             "List the shop's sales that are not settled yet"));
   routes.push_back(task<documents_of_shop>("GET", "/api/ledger/shop/documents", Access::admin,
                                            "List the shop's invoices, credit notes and settlements"));
+  routes.push_back(task<open_documents>("GET", "/api/ledger/open-documents", Access::admin,
+                                        "List all invoices and settlements that have a balance"));
   routes.push_back(task<documents_of_person>("GET", "/api/people/{person}/documents", Access::admin,
                                              "List a person's invoices and settlements"));
   routes.push_back(task<tax_example>("GET", "/api/ledger/tax-examples/{country}", Access::admin,

@@ -90,6 +90,8 @@ Response run_task(const PendingTask& pending, const cli::Settings& settings) {
     cluster.connection().act_for(pending.visitor);
     TaskCall call{cluster,
                   file_client(settings, pending.visitor),
+                  settings,
+                  pending.visitor,
                   pending.named,
                   pending.site,
                   {pending.visitor.credential.account, {pending.visitor.credential.log_in}}};
@@ -156,7 +158,7 @@ Route with_task_limits(Route route) {
 
 void add_office_routes(Routes& routes) {
   for (const auto add : {add_draft_tasks, add_sale_tasks, add_party_tasks, add_ledger_tasks, add_cluster_tasks,
-                         add_import_tasks, add_export_tasks})
+                         add_import_tasks, add_export_tasks, add_books_tasks})
     add(routes);
 }
 

@@ -39,6 +39,8 @@ T must(Result<T> result) {
 struct TaskCall {
   cli::Cluster& cluster;
   cli::FileClient& files;
+  const cli::Settings& settings;  ///< For further connections, which must act for `visitor`.
+  const wire::Visitor& visitor;
   Fields named = {};         ///< The values in the path.
   std::string site = {};     ///< The site's address, without a slash at the end.
   shop::Caller caller = {};  ///< The visitor's login, for the shop's messages.
@@ -90,6 +92,7 @@ void add_draft_tasks(Routes& routes);
 void add_sale_tasks(Routes& routes);
 void add_party_tasks(Routes& routes);
 void add_ledger_tasks(Routes& routes);
+void add_books_tasks(Routes& routes);
 void add_cluster_tasks(Routes& routes);
 void add_import_tasks(Routes& routes);
 void add_export_tasks(Routes& routes);

@@ -34,6 +34,15 @@ TEST_CASE("files are matched to lots by name, in the order of their numbers") {
   CHECK(matched.unmatched == Names{"12-.jpg", "12-99999999999.jpg", "123.jpg", "12A.CR2", "IMG_0012.jpg"});
 }
 
+TEST_CASE("a picture's name may have the word Lot, a dot or a view") {
+  const auto matched = office::match_files(
+      {"4_back.jpg", "4.1.jpg", "4_front.jpg", "Lot 5.jpg", "lot_5-2.jpg", "4_b.jpg", "lot.jpg", "9_front.jpg"},
+      {"4", "5"});
+  CHECK(matched.by_lot.at("4") == Names{"4_front.jpg", "4.1.jpg", "4_back.jpg"});
+  CHECK(matched.by_lot.at("5") == Names{"Lot 5.jpg", "lot_5-2.jpg"});
+  CHECK(matched.unmatched == Names{"4_b.jpg", "9_front.jpg", "lot.jpg"});
+}
+
 TEST_CASE("an import keeps the photographs that it does not name, and replaces a file that has changed") {
   const auto merged = [](const Names& present, const Names& named) {
     return names_of(office::merged_photos(photos_named(present), photos_named(named)));

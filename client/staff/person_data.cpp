@@ -1,0 +1,122 @@
+#include "client/staff/person_data.hpp"
+
+#include <set>
+
+#include "client/office/books/ledger_rows.hpp"
+#include "client/office/books/sale_row.hpp"
+#include "client/office/people/person_import.hpp"
+#include "client/office/people/person_json.hpp"
+#include "client/remote/ledger_queries.hpp"
+#include "client/remote/remote_sale.hpp"
+
+namespace gavel::staff {
+namespace {
+
+using cli::ClusterResult;
+using cli::Row;
+using office::SaleRow;
+
+/// The names under which the sale knows the person. Only staff can list its bidders.
+ClusterResult<std::vector<std::string>> names_in_sale(cli::RemoteSale& remote, const people::Person& person, bool own) {
+  if (own) return std::vector{person.account};
+  std::vector<sale::BidderEntry> bidders;
+  if (auto read = remote.more_bidders(bidders); !read) return cli::fail(read.error());
+  std::vector<std::string> names;
+  for (const sale::BidderEntry& entry : bidders)
+    if (office::is_registration_of(person, entry)) names.push_back(entry.name);
+  return names;
+}
+
+ClusterResult<void> add_paddles_of(cli::RemoteSale& remote, const people::Person& person, bool own, Row& sales) {
+  const auto view = remote.call(sale::AskSale{});
+  if (!view) return cli::fail(view.error());
+  const auto names = names_in_sale(remote, person, own);
+  if (!names) return cli::fail(names.error());
+  std::set<sale::Paddle> paddles{0};
+  for (const std::string& name : *names) {
+    const auto mine = remote.mine(name);
+    if (!mine) return cli::fail(mine.error());
+    if (!paddles.insert(mine->paddle).second) continue;
+    Row entry = SaleRow(view->terms.limit.currency)
+                    .text("sale", remote.id())
+                    .number("paddle", mine->paddle)
+                    .money_if_any("limit", mine->limit)
+                    .row;
+    entry["lots"] = Row::array();
+    for (const sale::MyLot& lot : mine->lots)
+      entry["lots"].push_back(SaleRow(view->terms.limit.currency)
+                                  .text("lot", lot.view.number)
+                                  .text("title", lot.title)
+                                  .text("standing", words_for(lot.fate))
+                                  .money_if_any("highest_bid", lot.highest)
+                                  .row);
+    sales.push_back(std::move(entry));
+  }
+  return {};
+}
+
+ClusterResult<std::vector<ledger::Statement>> documents_of(cli::Cluster& cluster, const people::Person& person) {
+  std::vector<ledger::AskDocuments> filters{{.person = person.id}};
+  for (const people::PersonId id : person.merged_ids) filters.push_back({.person = id});
+  if (!person.account.empty()) filters.push_back({.account = person.account});
+  std::vector<ledger::Statement> all;
+  std::set<std::string> numbers;
+  // The search by name also finds the documents of a typed namesake.
+  const auto is_own = [&person](const ledger::Document& document) {
+    const PartyKey& key = document.party.key;
+    if (!key.is_set()) return document.party.person != 0 || !is_for_consignor(document.kind);
+    return key == PartyKey::of_account(person.account);
+  };
+  for (const ledger::AskDocuments& filter : filters) {
+    auto found = cli::read_statements(cluster, filter);
+    if (!found) return cli::fail(found.error());
+    for (ledger::Statement& statement : *found)
+      if ((filter.account.empty() || is_own(statement.document)) && numbers.insert(statement.document.number).second)
+        all.push_back(std::move(statement));
+  }
+  return all;
+}
+
+void add_documents(const std::vector<ledger::Statement>& statements, Row& data) {
+  data["documents"] = Row::array();
+  for (const ledger::Statement& statement : statements) {
+    const ledger::Document& document = statement.document;
+    Row entry = office::document_row(statement);
+    entry["recipient"] = SaleRow()
+                             .text("name", document.party.name)
+                             .text("company", document.party.company)
+                             .text("address", document.party.address)
+                             .text("delivery_address", document.party.delivery_address)
+                             .text("email", document.party.email)
+                             .text("phone", document.party.phone)
+                             .row;
+    entry["lines"] = Row::array();
+    entry["payments"] = Row::array();
+    for (const auto& line : document.lines) entry["lines"].push_back(office::line_row(line, document.currency));
+    for (const auto& payment : statement.payments)
+      entry["payments"].push_back(office::payment_row(payment, document.currency));
+    data["documents"].push_back(std::move(entry));
+  }
+}
+
+}  // namespace
+
+ClusterResult<Row> person_data(cli::Cluster& cluster, const people::Person& person, bool own) {
+  Row data = Row::object();
+  data["person"] = office::person_json(person);
+  data["sales"] = Row::array();
+  const auto sales = cluster.sales();
+  if (!sales) return cli::fail(sales.error());
+  for (const directory::Sale& listed : *sales) {
+    if (listed.archived) continue;
+    auto remote = cli::RemoteSale::open(cluster, listed.id);
+    if (!remote) return cli::fail(remote.error());
+    if (auto added = add_paddles_of(*remote, person, own, data["sales"]); !added) return cli::fail(added.error());
+  }
+  const auto statements = own ? cli::own_statements(cluster) : documents_of(cluster, person);
+  if (!statements) return cli::fail(statements.error());
+  add_documents(*statements, data);
+  return data;
+}
+
+}  // namespace gavel::staff

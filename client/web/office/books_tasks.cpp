@@ -1,0 +1,75 @@
+// The totals of the books, archiving a sale, and a person's data download.
+#include "client/documents/issued_files.hpp"
+#include "client/remote/ledger_queries.hpp"
+#include "client/remote/people_queries.hpp"
+#include "client/staff/person_data.hpp"
+#include "client/web/office/tasks.hpp"
+#include "common/ledger/journal.hpp"
+
+namespace gavel::web {
+namespace {
+
+struct TotalsRequest {
+  std::optional<std::string> sale = {};
+  GAVEL_FIELDS(sale);
+};
+/// As ledger::Summary.
+struct CurrencyTotals {
+  std::string currency = {};
+  sale::Amount invoiced = 0;
+  sale::Amount settled = 0;
+  sale::Amount unsettled = 0;
+  sale::Amount income = 0;
+  sale::Amount tax = 0;
+  sale::Amount royalties = 0;
+  sale::Amount buyers_owe = 0;
+  sale::Amount to_pay_out = 0;
+  sale::Amount written_off = 0;
+  GAVEL_FIELDS(currency, invoiced, settled, unsettled, income, tax, royalties, buyers_owe, to_pay_out, written_off);
+};
+struct BookTotals {
+  std::vector<CurrencyTotals> totals = {};
+  std::vector<std::string> accounts = {};
+  GAVEL_FIELDS(totals, accounts);
+  static constexpr FieldNote kNotes[]{{"accounts", "The names of the journal's accounts"}};
+};
+
+BookTotals book_totals(TaskCall& call, const TotalsRequest& request) {
+  BookTotals all;
+  for (const ledger::Summary& one :
+       ledger::summaries_of(must(cli::read_statements(call.cluster, {.sale = request.sale}))))
+    all.totals.push_back({std::string(one.currency.code()), one.invoiced, one.settled, one.unsettled, one.income,
+                          one.tax, one.royalties, one.buyers_owe, one.owed_to_consignors, one.written_off});
+  for (std::size_t i = 0; i < ledger::kAccounts; ++i)
+    all.accounts.emplace_back(words_for(static_cast<ledger::Account>(i)));
+  return all;
+}
+
+sale::Done archive_with_files(TaskCall& call, const sale::Archive& archive) {
+  cli::RemoteSale sale = call.open_sale();
+  // The archive names the files that exist now. A file that cannot be stored is rendered when it is read.
+  documents::store_missing_files(call.settings, documents::Access::staff, {.sale = sale.id(), .visitor = call.visitor});
+  return must(sale.call(archive));
+}
+
+Response download_person(TaskCall& call, const NoFields& /*none*/) {
+  const std::uint64_t id = number_in(call.named.at("person")).value_or(0);
+  if (id == 0) throw TaskFailure(cli::ErrorKind::misused, "invalid person: expected a person's ID");
+  const cli::Row data = must(staff::person_data(call.cluster, must(cli::find_person(call.cluster, {id})), false));
+  Response response = json_response(text_of(data, 2));
+  response.headers["Content-Disposition"] = "attachment; filename=\"person-" + std::to_string(id) + ".json\"";
+  return response;
+}
+
+}  // namespace
+
+void add_books_tasks(Routes& routes) {
+  routes.push_back(task<book_totals>("GET", "/api/ledger/summary", Access::admin,
+                                     "Add up all documents, or those of one `sale`; an empty `sale` is the shop"));
+  routes.push_back(
+      task<archive_with_files>("POST", "/api/sales/{sale}/archive", Access::admin, "Close a sale's books permanently"));
+  routes.push_back(
+      task<download_person>("GET", "/api/people/{person}/export", Access::admin, "Download all data about a person"));
+}
+
+}  // namespace gavel::web
