@@ -722,7 +722,8 @@ void Gateway::send(BytesView routing_id, const wire::ToClient& message, host::No
   if (!answers)
     gathered_.take_answers(routing_id, [&](BytesView id, const wire::ToClient& m) { send(id, m, effects); });
   const wire::Envelope envelope{setup_.cluster, {}, setup_.self.uid, setup_.self.incarnation};
-  effects.clients.push_back({Bytes(routing_id), wire::seal(envelope, message, level)});
+  // answer_at() has already fitted each answer to its client.
+  effects.clients.push_back({Bytes(routing_id), wire::seal(envelope, message, answers ? kLevel : level)});
   counters_.count_out(effects.clients.back().frame);
 }
 

@@ -189,7 +189,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await german.press('dialog [name=code]', 'Enter');
     await shows(german, '.mine li', 'Überboten');
     const token = new URL(link).searchParams.get('token');
-    await assert.rejects(elsewhere.post('/api/account/password/reset', { token, password: newPassword }), { verdict: 'link_invalid' });
+    await assert.rejects(elsewhere.post('/api/account/password/reset', { token, password: newPassword }), { verdict: 'link_invalid', code: 'link_invalid' });
   });
 
   await claim('the download has the visitor’s details and bids', async () => {

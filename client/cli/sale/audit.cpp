@@ -26,7 +26,8 @@ struct AuditedLot {
             "cannot audit " + harmless(opened.id() + "/" + lot.story.number) +
                 ": its bids and its reserve are private. Check your own bid with --receipt FILE, or "
                 "ask the auction house for an audit file (gavel sale audit " +
-                opened.id() + " --export FILE)");
+                opened.id() + " --export FILE)",
+            std::string("bids_private"_code));
 }
 
 AuditedLot audit_lot(OpenedSale& opened, const std::string& number) {
