@@ -29,7 +29,8 @@ PartyTable::PartyTable(SQLite::Database& database, shop::RowSum& sum)
               "CREATE INDEX IF NOT EXISTS document_owners_by_name ON document_owners (name);"),
       version_(database, sum),
       merged_into_(database, "WHERE person = ? ORDER BY id"),
-      accounts_of_(database, "WHERE person = ? ORDER BY account") {}
+      accounts_of_(database, "WHERE person = ? ORDER BY account"),
+      owned_by_(database, "WHERE name = ? AND kind = ? ORDER BY id") {}
 
 // People.
 
@@ -63,7 +64,13 @@ void PartyTable::merge(std::uint64_t duplicate, std::uint64_t into) {
 
 void PartyTable::link(std::uint64_t person, const std::string& account) {
   const std::uint64_t id = survivor(person);
-  for (const AccountRow& row : accounts_of_.all(id)) accounts_.remove(row);
+  for (const AccountRow& row : accounts_of_.all(id)) {
+    accounts_.remove(row);
+    if (row.account == account) continue;
+    // An archived sale has not learned of the link, so its documents still have the account's key.
+    for (const OwnerRow& owner : owned_by_.all(row.account, PartyKind::account))
+      if (!owner.unconfirmed) assign(owner.id, PartyKey::of_person(id));
+  }
   if (!account.empty()) put_row(accounts_, accounts_.find(account), AccountRow{account, id});
 }
 

@@ -93,6 +93,7 @@ class PartyTable {
   shop::Table<VersionRow> version_;
   shop::Selection<MergedRow> merged_into_;
   shop::Selection<AccountRow> accounts_of_;
+  shop::Selection<OwnerRow> owned_by_;
 };
 
 }  // namespace gavel::ledger

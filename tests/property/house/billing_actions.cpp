@@ -172,7 +172,8 @@ bool archive_sale(World& world) {
 }  // namespace
 
 void bill_and_settle(World& world, Sale& in) {
-  const bool nets = world.options.seed % 4 == 2;  // Some houses always do.
+  const bool nets = world.options.seed % 4 == 2 ||
+                    (world.options.draws_corrections && world.options.seed % 2 == 1);  // Some houses always do.
   if (!run_in_ledger(world, in, "bill", sale::IssueInvoices{}) ||
       !run_in_ledger(world, in, nets ? "settle and net" : "settle", sale::IssueSettlements{.net = nets}))
     world.violated(Rule::balance, "staff cannot issue the documents of " + in.id());

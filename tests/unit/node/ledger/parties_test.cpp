@@ -395,6 +395,38 @@ TEST_CASE("an extra line and an agreement without a key do not pass to a namesak
   CHECK(wire::decode_any<ledger::OfficeAnswer>(entries, 3).has_value());
 }
 
+TEST_CASE("an unlinked account's invoice stays with the person in a restored or archived sale") {
+  PartyRoom room;
+  room.add_person("Dora");
+  room.sign_up("dora");
+  room.trade("1", "", "dora");
+  room.bill_and_settle();
+  const Bytes backup = *room.sale.snapshot().joined();
+  const bool is_archived = GENERATE(false, true);
+  if (is_archived) {
+    room.done(Archive{true});
+    room.metadata.sales["winter"].archived = room.now;
+  }
+  for (const char* account : {"dora", ""}) {
+    room.change(people::LinkAccount{1, account});
+    room.catch_up();
+  }
+  if (!is_archived) {
+    room.restore_sale(backup, 1);
+    room.pass(2min);
+    room.catch_up();
+    CHECK(room.bill_and_settle().empty());
+    // A new leader repeats all changes, which must not take the account's next paddle.
+    const Paddle next = room.enrol("dora");
+    room.sign_up("eve", "Eve");
+    room.link_jobs = people::link_change_jobs();
+    room.catch_up();
+    CHECK(room.question<Mine>(AskMine{"dora", 0, true}).paddle == next);
+  }
+  CHECK(room.documents_of("dora").empty());
+  CHECK(room.listed_by(ledger::AskDocuments{.person = 1}) == Numbers{"winter-0001"});
+}
+
 TEST_CASE("cancelling both sides of a netting leaves nothing to refund or reclaim") {
   PartyRoom room;
   room.add_person("Dora");
