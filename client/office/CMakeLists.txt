@@ -2,7 +2,7 @@
 
 # Lot fields and printable documents. A program that needs only these links no spreadsheet library.
 gavel_library(gavel_office .)
-target_link_libraries(gavel_office PUBLIC gavel_sale gavel_accounting PRIVATE gavel_print sodium)
+target_link_libraries(gavel_office PUBLIC gavel_sale gavel_accounting PRIVATE gavel_print gavel_unicode sodium)
 file(GLOB languages CONFIGURE_DEPENDS languages/*.txt)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${languages})
 set(language_files "")

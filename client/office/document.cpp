@@ -44,6 +44,15 @@ td.number { white-space: nowrap; font-variant-numeric: lining-nums tabular-nums 
 .extra .title { font: inherit }
 .total td { border-top: 2px solid #15211f; border-bottom: 0 }
 footer { border-color: #cfd6d3; font-size: 8.5pt }
+td.blank { min-width: 24mm; height: 8mm; border-left: 1px solid #cfd6d3 }
+.signatures small { margin-top: 14mm; border-top: 1px solid #15211f; padding-top: .4em }
+.cover img { display: block; width: 100%; height: 120mm; object-fit: contain }
+.cover h2 { font-size: 34pt; font-weight: normal; line-height: 1.1; margin: 10mm 0 4mm }
+.entries { display: grid; grid-template-columns: repeat(auto-fill, minmax(75mm, 1fr)); gap: 9mm; break-before: page; margin-top: 9mm }
+.entries article { break-inside: avoid }
+.entries img { display: block; width: 100%; height: 70mm; object-fit: contain; object-position: left bottom; margin-bottom: 3mm }
+.entries h2 { font-size: 13pt; font-weight: normal; margin: 0 }
+.entries h2 b { display: block }
 @media screen and (max-width: 36em) {
   .lines tr { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); border-bottom: 1px solid #cfd6d3 }
   .lines tr > :nth-child(2) { grid-column: span 2 }
@@ -86,7 +95,8 @@ std::string cell_html(const TableCell& cell) {
 }
 
 std::string table_html(const std::string& tag, const PrintedTable& table) {
-  constexpr std::array kColumnClasses{">", " class=key>", " class=title>", " class=detail>", " class=number>"};
+  constexpr std::array kColumnClasses{
+      ">", " class=key>", " class=title>", " class=detail>", " class=number>", " class=blank>"};
   constexpr std::array kRowTags{"tr", "tr class=extra", "tr class=total"};
   const auto attributes = [&](std::size_t i) {
     return kColumnClasses.at(static_cast<std::size_t>(table.columns[i].style));
@@ -104,6 +114,21 @@ std::string table_html(const std::string& tag, const PrintedTable& table) {
   return element(tag, html);
 }
 
+std::string cover_html(const Cover& cover) {
+  return element("div class=cover", embedded_image(cover.picture) +
+                                        element("h2 class=title", html_escaped(cover.title)) +
+                                        element("p", html_escaped(cover.dates)));
+}
+
+std::string entry_html(const CatalogueEntry& entry) {
+  return element("article", (entry.picture_url.empty() ? embedded_image(entry.picture) : image(entry.picture_url)) +
+                                element("h2 class=title",
+                                        element("b", html_escaped(entry.number)) + ' ' + html_escaped(entry.title)) +
+                                element("i class=title", html_escaped(entry.maker)) +
+                                element("p", html_escaped(entry.text)) + element("dl", facts_html(entry.facts))) +
+         '\n';
+}
+
 std::string head_html(const Document& document) {
   const Brand& brand = document.brand;
   const std::string name = element("b", html_escaped(brand.name)) + element("small", html_escaped(brand.tagline));
@@ -113,7 +138,8 @@ std::string head_html(const Document& document) {
                                      element("b", html_escaped(block.name)) + '\n' + html_escaped(block.lines));
   return element("header", element("div", embedded_image(brand.logo) + element("span", name)) +
                                element("h1", html_escaped(document.title()))) +
-         '\n' + element("div class=columns", blocks + element("dl", facts_html(document.facts))) +
+         '\n' + cover_html(document.cover) +
+         element("div class=columns", blocks + element("dl", facts_html(document.facts))) +
          element("p", html_escaped(document.above));
 }
 
@@ -129,8 +155,13 @@ std::string closing_html(const Document& document) {
   for (const Panel& panel : document.panels)
     panels += element("div", element("h2", html_escaped(panel.heading)) + element("dl", facts_html(panel.facts)) +
                                  element("p", html_escaped(panel.text)));
+  std::string signatures;
+  for (const std::string& caption : document.signatures) signatures += element("small", html_escaped(caption));
+  std::string entries;
+  for (const CatalogueEntry& entry : document.entries) entries += entry_html(entry);
   return element("div class=columns", "<div>" + summary + "</div>" + element("dl", totals)) + '\n' +
-         element("div class=\"columns panels\"", panels) + element("footer", html_escaped(document.footer));
+         element("div class=\"columns panels\"", panels) + element("div class=\"columns signatures\"", signatures) +
+         element("div class=entries", entries) + element("footer", html_escaped(document.footer));
 }
 
 }  // namespace
@@ -138,6 +169,7 @@ std::string closing_html(const Document& document) {
 void PrintedTable::drop_empty_columns() {
   if (rows.empty()) return;
   for (std::size_t i = columns.size(); i-- > 0;) {
+    if (columns[i].style == ColumnStyle::blank) continue;
     if (!std::ranges::all_of(rows, [i](const TableRow& row) { return row.cells.at(i).empty(); })) continue;
     const auto offset = static_cast<std::ptrdiff_t>(i);
     columns.erase(columns.begin() + offset);

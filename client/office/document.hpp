@@ -34,8 +34,9 @@ enum class ColumnStyle : std::uint8_t {
   title,   ///< Gets the width that the other columns leave.
   detail,  ///< Short text that is aligned with numbers.
   number,
+  blank,  ///< Stays empty, to be filled in by hand.
 };
-constexpr bool is_known(ColumnStyle style) { return style <= ColumnStyle::number; }
+constexpr bool is_known(ColumnStyle style) { return style <= ColumnStyle::blank; }
 
 struct Column {
   std::string heading = {};
@@ -89,6 +90,26 @@ struct Brand {
   GAVEL_FIELDS(name, tagline, logo);
 };
 
+/// A catalogue's first page.
+struct Cover {
+  Bytes picture = {};
+  std::string title = {};
+  std::string dates = {};
+  GAVEL_FIELDS(picture, title, dates);
+};
+
+/// A lot in a catalogue, with a large picture.
+struct CatalogueEntry {
+  std::string number = {};
+  std::string title = {};
+  std::string maker = {};
+  std::string text = {};
+  std::vector<Fact> facts = {};
+  Bytes picture = {};
+  std::string picture_url = {};  ///< As in TableCell.
+  GAVEL_FIELDS(number, title, maker, text, facts, picture, picture_url);
+};
+
 /// The parts are listed from the top of the page down, and an empty part is left out. All strings are plain text.
 struct Document {
   std::string language = "en";
@@ -99,6 +120,7 @@ struct Document {
   Brand brand = {};
   std::string heading = {};
   std::string number = {};
+  Cover cover = {};
   std::vector<AddressBlock> addresses = {};  ///< At most two.
   std::vector<Fact> facts = {};
   std::string above = {};
@@ -109,10 +131,12 @@ struct Document {
   Fact result = {};  ///< The last total, in large type.
   std::string result_note = {};
   std::vector<Panel> panels = {};
+  std::vector<std::string> signatures = {};  ///< The captions of at most two lines to sign on.
+  std::vector<CatalogueEntry> entries = {};  ///< They start on a new page.
   std::string footer = {};
   std::string page_label = {};  ///< Contains {page} and {pages}.
-  GAVEL_FIELDS(language, is_letter, is_landscape, created, brand, heading, number, addresses, facts, above, table,
-               summary, notes, totals, result, result_note, panels, footer, page_label);
+  GAVEL_FIELDS(language, is_letter, is_landscape, created, brand, heading, number, cover, addresses, facts, above,
+               table, summary, notes, totals, result, result_note, panels, signatures, entries, footer, page_label);
 
   /// "Invoice 2027-0004".
   std::string title() const { return number.empty() ? heading : heading + ' ' + number; }

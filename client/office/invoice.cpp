@@ -11,6 +11,7 @@
 #include "common/ledger/standing_lines.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/sale/charges.hpp"
+#include "common/unicode/country.hpp"
 
 namespace gavel::office {
 namespace {
@@ -56,7 +57,7 @@ class Layout {
     if (is_invoice) add_payment_panels();
     if (source_.issuer.charity && !is_for_consignor_) add_charity_panel();
     if (is_invoice && source_.party.delivery_address != source_.party.address)
-      add_panel("deliver_to", source_.party.delivery_address);
+      add_panel("deliver_to", unicode::with_country_in(words_.code(), source_.party.delivery_address));
     return std::move(out_);
   }
 
@@ -108,7 +109,56 @@ class Layout {
     return std::move(out_);
   }
 
+  /// The statement of this layout only provides the addresses.
+  Document payments(std::span<const ledger::Statement> invoices, WallTime now) && {
+    add_head("payment_receipt", "payer", now);
+    out_.number.clear();
+    out_.page_label = say("page");
+    add_fact("issue_date", date(now));
+    add_sale_facts();
+    out_.table.columns = {{say("description"), ColumnStyle::title},
+                          {say("invoiced", {symbol_}), ColumnStyle::number},
+                          {say("receipt_paid", {symbol_}), ColumnStyle::number}};
+    Amount received = 0;
+    for (const ledger::Statement& invoice : invoices) {
+      if (invoice.document.kind != DocumentKind::invoice) continue;
+      received += add_payment_rows(invoice);
+      balance_ += ledger::balance_of(invoice);
+    }
+    if (balance_ != 0)
+      out_.totals = {{say(balance_ > 0 ? "amount_due" : "to_refund"), money(std::abs(balance_)), true}};
+    out_.result = {say("amount_received"), money(received)};
+    if (balance_ == 0 && received > 0) out_.result_note = say("paid_in_full");
+    out_.notes = {say("not_an_invoice")};
+    return std::move(out_);
+  }
+
  private:
+  /// Returns the money received. Credits, write-offs and offsets reduce what was invoiced, because no money moved.
+  Amount add_payment_rows(const ledger::Statement& invoice) {
+    const ledger::Document& document = invoice.document;
+    std::string items;
+    for (const ledger::Line& line : document.lines)
+      add_part(items, "\n", (line.kind == LineKind::lot ? say("lot") + ' ' + line.lot + ": " : "") + title_of(line));
+    auto& rows = out_.table.rows;
+    rows.push_back({{{say("reminder_line", {document.number, date(document.issued)}), items},
+                     amount(ledger::total_of(document)),
+                     {}}});
+    if (invoice.credited != 0) rows.push_back({{{say("credited")}, amount(-invoice.credited), {}}, RowStyle::extra});
+    Amount received = 0;
+    for (const ledger::Payment& payment : invoice.payments) {
+      if (payment.state != ledger::PaymentState::made) continue;
+      if (payment.method == ledger::Method::offset || payment.method == ledger::Method::netting) {
+        rows.push_back({{{label_of(payment)}, amount(-payment.amount), {}}, RowStyle::extra});
+        continue;
+      }
+      const std::string method = say("method_" + std::string(words_for(payment.method)));
+      rows.push_back({{{label_of(payment), method}, {}, amount(payment.amount)}, RowStyle::extra});
+      received += payment.amount;
+    }
+    return received;
+  }
+
   std::string say(std::string_view key, std::initializer_list<std::string_view> values = {}) const {
     return words_.say(key, values);
   }
@@ -127,19 +177,8 @@ class Layout {
     if (!text.empty()) out_.panels.push_back({say(key), {}, text});
   }
 
-  AddressBlock address_of(std::string_view caption, const ledger::Party& party, bool with_contacts) const {
-    AddressBlock block{say(caption), ledger::display_name(party)};
-    if (party.name != block.name) block.lines = party.name;
-    add_part(block.lines, "\n", party.address);
-    if (with_contacts) add_part(block.lines, "\n", party.email);
-    if (with_contacts) add_part(block.lines, "\n", party.phone);
-    if (!party.vat_id.empty()) add_part(block.lines, "\n", say("vat_id", {party.vat_id}));
-    if (!party.tax_exemption.empty()) add_part(block.lines, "\n", say("tax_exemption", {party.tax_exemption}));
-    return block;
-  }
-
   void add_head(std::string_view heading, std::string_view recipient, WallTime created) {
-    AddressBlock issuer = address_of("from", source_.issuer.party, true);
+    AddressBlock issuer = address_block(words_, "from", source_.issuer.party, true);
     if (issuer.name.empty()) {
       const std::string& letterhead = source_.letterhead;
       issuer.name = letterhead.substr(0, letterhead.find('\n'));
@@ -151,7 +190,7 @@ class Layout {
     if (out_.brand.name.empty()) out_.brand.name = issuer.name;
     if (issuer.name.empty()) issuer.name = out_.brand.name;
     if (issuer.name.empty() && issuer.lines.empty()) issuer.caption.clear();
-    out_.addresses = {address_of(recipient, source_.party, false), issuer};
+    out_.addresses = {address_block(words_, recipient, source_.party, false), issuer};
     out_.language = words_.code();
     out_.is_letter = source_.issuer.letter_paper;
     out_.created = created;
@@ -358,6 +397,18 @@ class Layout {
 
 }  // namespace
 
+AddressBlock address_block(const Language& words, std::string_view caption, const ledger::Party& party,
+                           bool with_contacts) {
+  AddressBlock block{words.say(caption), ledger::display_name(party)};
+  if (party.name != block.name) block.lines = party.name;
+  add_part(block.lines, "\n", unicode::with_country_in(words.code(), party.address));
+  if (with_contacts) add_part(block.lines, "\n", party.email);
+  if (with_contacts) add_part(block.lines, "\n", party.phone);
+  if (!party.vat_id.empty()) add_part(block.lines, "\n", words.say("vat_id", {party.vat_id}));
+  if (!party.tax_exemption.empty()) add_part(block.lines, "\n", words.say("tax_exemption", {party.tax_exemption}));
+  return block;
+}
+
 Language language_of(const ledger::Document& document) {
   return Language(document.party.language, document.issuer.party.language);
 }
@@ -368,6 +419,10 @@ Document ledger_document(const ledger::Statement& statement, const PrintOptions&
 
 Document reminder_document(const ledger::Statement& invoice, WallTime now, const PrintOptions& options) {
   return Layout(invoice, options).reminder(now);
+}
+
+Document payment_receipt(std::span<const ledger::Statement> invoices, WallTime now, const PrintOptions& options) {
+  return Layout(invoices.back(), options).payments(invoices, now);
 }
 
 Document receipt_document(const ledger::Statement& invoice, const PrintOptions& options) {

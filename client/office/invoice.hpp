@@ -23,6 +23,11 @@ Document ledger_document(const ledger::Statement& statement, const PrintOptions&
 Document reminder_document(const ledger::Statement& invoice, WallTime now, const PrintOptions& options = {});
 /// A charity's acknowledgment of a paid invoice.
 Document receipt_document(const ledger::Statement& invoice, const PrintOptions& options = {});
+/// Confirms the payments on one buyer's invoices in one sale. There must be at least one.
+Document payment_receipt(std::span<const ledger::Statement> invoices, WallTime now, const PrintOptions& options = {});
+/// `caption` is a key of the language files.
+AddressBlock address_block(const Language& words, std::string_view caption, const ledger::Party& party,
+                           bool with_contacts);
 Language language_of(const ledger::Document& document);
 
 // For invoices in the form of the released sale messages.

@@ -9,17 +9,17 @@ using sale::LotTerms;
 using enum FieldType;
 
 constexpr FieldMember kByType;
-constexpr unsigned kEverywhere = kExported | kPrinted | kShown | kListed;
+constexpr unsigned kEverywhere = kExported | kShown | kListed;
 
 /// Exports have their columns in this order, so append a new field. import/column_names.cpp recognizes further headers
 /// by their words.
 constexpr auto kLotFields = std::to_array<LotField>({
-    {"lot", line, &LotTerms::number, kExported | kPrinted, "",
+    {"lot", line, &LotTerms::number, kExported, "",
      "lot lotno lotnr lotnum lotnumber lotnummer no nr number nummer los losnr losnummer katnr katalognr katalognummer "
      "pos position"},
-    {"title", line, &LotTerms::title, kExported | kPrinted, "Set the title",
+    {"title", line, &LotTerms::title, kExported, "Set the title",
      "title lottitle name item object titel bezeichnung objekt gegenstand artikel kurzbeschreibung"},
-    {"description", paragraphs, &LotTerms::description, kExported | kPrinted | kShown, "Set the description",
+    {"description", paragraphs, &LotTerms::description, kExported | kShown, "Set the description",
      "description lotdescription desc details text beschreibung katalogtext langtext"},
     {"estimate", estimate, kByType, 0, "Set the estimate, such as 800-1200",
      "estimate est estimates schaetzpreis schaetzung schaetzwert taxe"},
@@ -31,7 +31,7 @@ constexpr auto kLotFields = std::to_array<LotField>({
      "estimatehigh highestimate highest esthigh high estimateto estimatemax maxestimate schaetzpreisbis "
      "schaetzpreisoben schaetzpreismax schaetzungbis schaetzungoben schaetzungmax obererschaetzpreis obereschaetzung "
      "taxebis oberetaxe"},
-    {"start", start, kByType, kExported | kPrinted, "Set the start price (default: the low estimate)",
+    {"start", start, kByType, kExported, "Set the start price (default: the low estimate)",
      "start startprice startingprice startbid startingbid openingbid opening startpreis startgebot ausruf ausrufpreis "
      "aufruf aufrufpreis rufpreis mindestgebot"},
     {"reserve", amount, &LotTerms::reserve, kExported, "Set the secret minimum price for a sale",
@@ -60,8 +60,8 @@ constexpr auto kLotFields = std::to_array<LotField>({
     {"maker", line, &LotTerms::maker, kEverywhere, "Set the artist, maker or brand", "", "Maker", "Hersteller"},
     {"category", line, &LotTerms::category, kExported | kShown | kListed, "Set the category", "", "Category",
      "Kategorie"},
-    {"condition", paragraphs, &LotTerms::condition, kExported | kPrinted | kShown, "Set the condition report", "",
-     "Condition", "Zustand"},
+    {"condition", paragraphs, &LotTerms::condition, kExported | kShown, "Set the condition report", "", "Condition",
+     "Zustand"},
     {"fair_value", amount, &LotTerms::fair_value, kEverywhere, "Set the fair market value", "", "Fair market value",
      "Marktwert"},
     {"marks", line, &LotTerms::marks, kEverywhere, "Set the symbols beside the lot number, such as \"*\""},

@@ -36,7 +36,6 @@ enum class FieldType : std::uint8_t {
 
 /// Where a field appears. Every field can be imported.
 inline constexpr unsigned kExported = 1;  ///< In `gavel sale export SALE catalogue`.
-inline constexpr unsigned kPrinted = 2;   ///< In the printed catalogue, which is handed out to bidders.
 inline constexpr unsigned kShown = 4;     ///< In `gavel lot show`.
 inline constexpr unsigned kListed = 8;    ///< In the JSON of lot lists and events.
 

@@ -15,6 +15,9 @@ constexpr double kBottomMargin = 12 * kMillimetre;
 constexpr double kSectionGap = 7 * kMillimetre;
 constexpr double kGutter = 9 * kMillimetre;
 constexpr double kLogoHeight = 13 * kMillimetre;
+constexpr double kCoverPictureHeight = 125 * kMillimetre;
+constexpr double kEntryPictureHeight = 70 * kMillimetre;
+constexpr double kSignatureHeight = 14 * kMillimetre;
 constexpr double kMaxFooterHeight = 35 * kMillimetre;
 
 constexpr TextStyle kBody{};
@@ -46,11 +49,14 @@ class PageSetter {
 
     bodies_.emplace_back();
     add(masthead(), 0);
+    add_cover();
     add(parties(), kSectionGap);
     add(typesetter_.text(document_.above, kBody, width_), kSectionGap);
     add_table();
     add(totals(), kSectionGap);
     add_panels();
+    add(signatures(), kSectionGap);
+    add_entries();
     if (is_footer_long) add(typesetter_.text(document_.footer, kSmall, width_), kSectionGap);
 
     for (Block& body : bodies_) {
@@ -181,6 +187,64 @@ class PageSetter {
         pair.place(std::move(one), i == first ? 0 : half_ + kGutter, 8);
       }
       add(std::move(pair), first == 0 ? kSectionGap : 0);
+    }
+  }
+
+  void add_cover() {
+    const office::Cover& cover = document_.cover;
+    if (cover.title.empty()) return;
+    Block picture = typesetter_.picture(cover.picture, width_, kCoverPictureHeight);
+    const double title_gap = picture.marks.empty() ? kCoverPictureHeight / 2 : 1.5 * kSectionGap;
+    const double left = (width_ - picture.width()) / 2;
+    Block centred;
+    centred.place(std::move(picture), left, 0);
+    add(std::move(centred), 1.5 * kSectionGap);
+    add(typesetter_.text(cover.title, {Face::serif, 34}, width_), title_gap);
+    add(typesetter_.text(cover.dates, {Face::sans, 11}, width_), 4);
+  }
+
+  Block signatures() {
+    Block all;
+    double x = 0;
+    for (const std::string& caption : document_.signatures) {
+      Block one;
+      one.append_rule(half_, kInk);
+      one.append(typesetter_.text(caption, kSmall, half_), 3);
+      all.place(std::move(one), x, kSignatureHeight);
+      x += half_ + kGutter;
+    }
+    return all;
+  }
+
+  Block caption_of(const office::CatalogueEntry& entry) {
+    Block text = typesetter_.text(entry.number, {Face::figures, 14}, half_);
+    text.append(typesetter_.text(entry.title, {Face::serif, 13}, half_));
+    text.append(typesetter_.text(entry.maker, {Face::serif_italic, 10.5}, half_));
+    text.append(typesetter_.text(entry.text, {Face::sans, 8.5, kQuietInk}, half_), 3);
+    text.append_rule(half_, kFaintInk, 5);
+    text.append(facts(entry.facts, half_), 3);
+    return text;
+  }
+
+  /// Two lots share a row. Their pictures end at the same height, so that their texts start on one line.
+  void add_entries() {
+    const std::vector<office::CatalogueEntry>& entries = document_.entries;
+    if (!entries.empty()) bodies_.emplace_back();
+    for (std::size_t first = 0; first < entries.size(); first += 2) {
+      std::vector<Block> pictures;
+      double bottom = 0;
+      for (std::size_t i = first; i < std::min(first + 2, entries.size()); ++i) {
+        pictures.push_back(typesetter_.picture(entries[i].picture, half_, kEntryPictureHeight));
+        bottom = std::max(bottom, pictures.back().height);
+      }
+      Block row;
+      for (std::size_t i = 0; i < pictures.size(); ++i) {
+        const double x = i == 0 ? 0 : half_ + kGutter;
+        const double top = bottom - pictures[i].height;
+        row.place(std::move(pictures[i]), x, top);
+        row.place(caption_of(entries[first + i]), x, bottom + 6);
+      }
+      add(std::move(row), kSectionGap);
     }
   }
 

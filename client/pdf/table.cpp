@@ -20,6 +20,10 @@ constexpr double kWidestWord = 130;
 constexpr double kNarrowestText = 70;
 constexpr double kNarrowestTitle = 150;
 
+/// The box in which a price or a paddle is written by hand.
+constexpr double kBlankWidth = 26 * kMillimetre;
+constexpr double kBlankHeight = 8 * kMillimetre;
+
 double sum_of(const std::vector<double>& widths) { return std::accumulate(widths.begin(), widths.end(), 0.0); }
 
 class TableSetter {
@@ -58,6 +62,7 @@ class TableSetter {
   }
 
   double natural_width(std::size_t column) {
+    if (table_.columns[column].style == ColumnStyle::blank) return kBlankWidth;
     double width = typesetter_.measure(table_.columns[column].heading, small_style());
     for (const office::TableRow& row : table_.rows) {
       const office::TableCell& cell = row.cells.at(column);
@@ -110,6 +115,8 @@ class TableSetter {
   }
 
   Block cell_block(const office::TableCell& cell, RowStyle row, std::size_t column) {
+    if (table_.columns[column].style == ColumnStyle::blank)
+      return {{{.width = 0.6, .height = kBlankHeight, .colour = kQuietInk}}, kBlankHeight};
     const double box = kThumbnail * scale_;
     Block picture = typesetter_.picture(cell.picture, box, box);
     const double indent = picture.marks.empty() ? 0 : box + kThumbnailGap * scale_;

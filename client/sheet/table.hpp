@@ -28,9 +28,17 @@ struct Line {
   std::vector<Cell> cells = {};
 };
 
+/// How a workbook stores the text of a column, so that people can sort it and calculate with it.
+enum class ColumnType {
+  text,
+  date,    ///< "2026-12-20", or a time such as "2026-12-20T18:00:00.000Z".
+  percent  ///< "7.7%".
+};
+
 struct Table {
   std::string name;  ///< of a workbook's sheet; empty: it is a text file
   std::vector<Line> lines = {};
+  std::vector<ColumnType> types = {};  ///< By column. Missing ones are text.
 };
 
 /// With a byte order mark, by which Excel knows UTF-8. Text that a spreadsheet would take for a formula gets an

@@ -10,6 +10,21 @@
 #include "client/sheet/table.hpp"
 
 namespace gavel::sheet {
+namespace {
+
+constexpr std::size_t kDateLength = 10;
+
+bool is_iso_date(const std::string& text) {
+  return (text.size() == kDateLength || (text.size() >= 20 && text.ends_with('Z'))) && text[4] == '-' && text[7] == '-';
+}
+
+lxw_datetime datetime_in(const std::string& text) {
+  const auto part = [&text](std::size_t at) { return at < text.size() ? std::strtod(&text[at], nullptr) : 0; };
+  const auto whole = [&part](std::size_t at) { return static_cast<int>(part(at)); };
+  return {whole(0), whole(5), whole(8), whole(11), whole(14), part(17)};
+}
+
+}  // namespace
 
 Result<void> write_xlsx(const Table& table, const std::string& file) {
   return write_xlsx(
@@ -34,6 +49,9 @@ Result<void> write_xlsx(std::size_t parts, const std::function<Table(std::size_t
   };
   const std::array by_decimals{format_of("0"), format_of("#,##0.0"), format_of("#,##0.00"), format_of("#,##0.000"),
                                format_of("#,##0.0000")};
+  lxw_format* date = format_of("yyyy-mm-dd");
+  lxw_format* moment = format_of("yyyy-mm-dd hh:mm:ss \"UTC\"");
+  lxw_format* percent = format_of("0.0###%");
   lxw_format* text = format_of("@");
   lxw_format* heading = format_of("@");
   format_set_bold(heading);
@@ -44,11 +62,18 @@ Result<void> write_xlsx(std::size_t parts, const std::function<Table(std::size_t
     lxw_col_t column = 0;
     for (const Cell& cell : line.cells) {
       const auto point = cell.text.find('.');
-      if (cell.is_number)
+      const ColumnType type = column < table.types.size() ? table.types[column] : ColumnType::text;
+      if (cell.is_number) {
         worksheet_write_number(sheet, row, column, std::strtod(cell.text.c_str(), nullptr),
                                by_decimals.at(point == std::string::npos ? 0 : cell.text.size() - point - 1));
-      else
+      } else if (type == ColumnType::date && is_iso_date(cell.text)) {
+        lxw_datetime value = datetime_in(cell.text);
+        worksheet_write_datetime(sheet, row, column, &value, cell.text.size() == kDateLength ? date : moment);
+      } else if (type == ColumnType::percent && cell.text.ends_with('%')) {
+        worksheet_write_number(sheet, row, column, std::strtod(cell.text.c_str(), nullptr) / 100, percent);
+      } else {
         worksheet_write_string(sheet, row, column, encode_xstring(cell.text).c_str(), row == 0 ? heading : text);
+      }
       widths[column] = std::max(widths[column], std::min<std::size_t>(cell.text.size() + 4, 50));
       ++column;
     }

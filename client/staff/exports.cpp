@@ -6,7 +6,9 @@
 
 #include "client/office/books/printed_books.hpp"
 #include "client/remote/ledger_queries.hpp"
+#include "client/sheet/text_file.hpp"
 #include "client/staff/billing.hpp"
+#include "client/staff/consignments.hpp"
 #include "client/staff/sale_records.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/released.hpp"
@@ -19,8 +21,10 @@ using cli::ErrorKind;
 using cli::fail;
 using PrintedDocuments = std::vector<office::Document>;
 
-/// These are made from the ledger's documents. office::book_types() lists the others.
+/// These are made from the ledger's documents.
 constexpr std::array<std::string_view, 4> kLedgerExports{"journal", "pickup", "receipts", "reminders"};
+
+constexpr std::array<std::string_view, 2> kConsignorExports{"consignments", "returns"};
 
 ClusterResult<void> print_lists(DocumentSource& source, const office::Parts<office::Document>& lists, Export& made) {
   auto printed = source.on_house_paper(lists);
@@ -59,7 +63,9 @@ class SaleExporter {
       if (!now) return fail(now.error());
       now_ = *now;
     }
-    auto done = std::ranges::count(kLedgerExports, request_.name) > 0 ? make_ledger_book() : make_sale_book();
+    auto done = std::ranges::count(kLedgerExports, request_.name) > 0      ? make_ledger_book()
+                : std::ranges::count(kConsignorExports, request_.name) > 0 ? make_consignor_receipts()
+                                                                           : make_sale_book();
     if (!done || !request_.printed || !request_.prints_empty_list || made_.printed.count > 0) return done;
     return print_list(source_, office::printed_list(made_.book.make(0), made_.currency, made_.title, now_), made_);
   }
@@ -109,8 +115,12 @@ class SaleExporter {
     if (book.name == "invoices") return print_invoices();
     if (book.name == "settlements") return print_settlements(book);
     if (book.name == "catalogue") {
-      auto read = fetch_pictures(sale_, source_.files(), records_, in_step(request_.progress, "reading the pictures"));
+      auto read =
+          fetch_pictures(sale_, source_.files(), records_, true, in_step(request_.progress, "reading the pictures"));
       if (!read) return read;
+      const auto settings = source_.settings();
+      if (!settings) return fail(settings.error());
+      records_.language = settings->issuer.party.language;
     }
     return print_lists(source_, office::parts_of(office::documents_of(book, records_, now_)), made_);
   }
@@ -160,6 +170,28 @@ class SaleExporter {
     for (std::size_t index = 0; index < previews->count; ++index) all.push_back(previews->make(index));
     made_.printed = office::parts_of(std::move(all));
     return {};
+  }
+
+  ClusterResult<void> make_consignor_receipts() {
+    const bool is_return = request_.name == "returns";
+    auto lots = consigned_lots(source_.cluster(), sale_, {is_return, request_.party, request_.lots});
+    if (!lots) return fail(lots.error());
+    records_.lots = *std::move(lots);
+    if (request_.printed) {
+      auto read =
+          fetch_pictures(sale_, source_.files(), records_, false, in_step(request_.progress, "reading the pictures"));
+      if (!read) return read;
+    }
+    const auto consignments = by_consignor(source_.cluster(), records_.lots);
+    if (!consignments) return fail(consignments.error());
+    made_.book = office::in_one_part(office::consignments_book(*consignments, made_.currency, is_return));
+    if (!request_.printed) return {};
+    const auto settings = source_.settings();
+    if (!settings) return fail(settings.error());
+    PrintedDocuments all;
+    for (const office::Consignment& one : *consignments)
+      all.push_back(office::consignor_receipt(one, is_return, records_, settings->issuer, now_));
+    return print_lists(source_, office::parts_of(std::move(all)), made_);
   }
 
   ClusterResult<office::Statements> selected_statements() {
@@ -231,12 +263,26 @@ std::vector<std::string> export_names() {
   std::vector<std::string> names;
   for (const office::BookType& type : office::book_types()) names.emplace_back(type.name);
   names.insert(names.end(), kLedgerExports.begin(), kLedgerExports.end());
+  names.insert(names.end(), kConsignorExports.begin(), kConsignorExports.end());
   return names;
 }
 
-ClusterResult<Export> export_sale(DocumentSource& source, cli::RemoteSale& sale, const ExportRequest& request) {
+ClusterResult<void> check_export(const ExportRequest& request) {
   if (const auto names = export_names(); std::ranges::count(names, request.name) == 0)
     return fail(ErrorKind::not_found, "there is no such export. Use one of these: " + cli::joined(names));
+  const bool is_for_consignors = std::ranges::count(kConsignorExports, request.name) > 0;
+  if (!request.lots.empty() && !is_for_consignors)
+    return fail(ErrorKind::misused, "a choice of lots applies only to consignments and returns");
+  if (!request.party.empty() && !is_for_consignors &&
+      !sheet::is_among(request.name, "invoices payments settlements pickup receipts reminders"))
+    return fail(ErrorKind::misused,
+                "a choice of one buyer or seller applies only to invoices, payments, settlements, pickup, receipts, "
+                "reminders, consignments and returns");
+  return {};
+}
+
+ClusterResult<Export> export_sale(DocumentSource& source, cli::RemoteSale& sale, const ExportRequest& request) {
+  if (const auto valid = check_export(request); !valid) return fail(valid.error());
   const auto view = sale.view();
   if (!view) return fail(view.error());
   Export made{view->terms.title + ": " + request.name, view->terms.limit.currency};

@@ -14,6 +14,7 @@ struct ExportRequest {
   std::string name = {};   ///< One of export_names().
   bool printed = false;    ///< Also lays out the documents, for PDF or HTML.
   std::string party = {};  ///< Selects one buyer or seller.
+  std::string lots = {};   ///< For consignors' receipts, selects these lots. Commas separate the numbers.
   /// Prints an empty list if there is no document, for example when no invoice is overdue.
   bool prints_empty_list = false;
   /// If set, a user who is not staff gets the invoices of this buyer.
@@ -30,6 +31,8 @@ struct Export {
 };
 
 std::vector<std::string> export_names();
+/// Checks the name and the filters, which needs no cluster. export_sale() checks them too.
+cli::ClusterResult<void> check_export(const ExportRequest& request);
 
 cli::ClusterResult<Export> export_sale(DocumentSource& source, cli::RemoteSale& sale, const ExportRequest& request);
 /// The journal of all sales and the shop.

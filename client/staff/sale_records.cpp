@@ -29,7 +29,17 @@ cli::ClusterResult<void> fetch_records(cli::RemoteSale& sale, unsigned needs, of
 }
 
 cli::ClusterResult<void> fetch_pictures(cli::RemoteSale& sale, cli::FileClient* files, office::SaleRecords& records,
-                                        const cli::RemoteSale::Progress& progress) {
+                                        bool for_catalogue, const cli::RemoteSale::Progress& progress) {
+  // All pictures are in memory at once, so a very large catalogue gets the small copies.
+  constexpr std::size_t kMostBytes = std::size_t{64} << 20U;
+  std::size_t bytes = 0;
+  for (const sale::LotEntry& lot : records.lots) bytes += lot.photos.empty() ? 0 : lot.photos.front().medium.bytes;
+  const bool is_large = for_catalogue && bytes <= kMostBytes;
+  if (const std::optional<Photo>& cover = records.view.presentation.cover; cover && for_catalogue && files != nullptr) {
+    auto photo = files->get({sale.listed().group}, cover->large.hash);
+    if (!photo) return cli::fail(photo.error());
+    records.pictures[cover->large.hash] = *std::move(photo);
+  }
   std::size_t done = 0;
   for (sale::LotEntry& lot : records.lots) {
     Bytes& hash = lot.terms.picture_hash;
@@ -38,7 +48,7 @@ cli::ClusterResult<void> fetch_pictures(cli::RemoteSale& sale, cli::FileClient* 
       if (!picture) return cli::fail(picture.error());
       records.pictures[hash] = picture->bytes;
     } else if (lot.terms.picture.empty() && !lot.photos.empty() && files != nullptr) {
-      hash = lot.photos.front().small.hash;
+      hash = (is_large ? lot.photos.front().medium : lot.photos.front().small).hash;
       auto photo = files->get({sale.listed().group}, hash);
       if (!photo) return cli::fail(photo.error());
       records.pictures[hash] = *std::move(photo);

@@ -11,9 +11,10 @@ namespace gavel::staff {
 cli::ClusterResult<void> fetch_records(cli::RemoteSale& sale, unsigned needs, office::SaleRecords& records,
                                        const cli::RemoteSale::Progress& progress = {});
 
-/// Reads one picture of each lot for the printed catalogue. Without `files`, photographs are left out.
+/// Reads one picture of each lot. A catalogue gets larger copies and the sale's cover. Without `files`, photographs are
+/// left out.
 cli::ClusterResult<void> fetch_pictures(cli::RemoteSale& sale, cli::FileClient* files, office::SaleRecords& records,
-                                        const cli::RemoteSale::Progress& progress = {});
+                                        bool for_catalogue, const cli::RemoteSale::Progress& progress = {});
 
 /// A sale knows a person without an account as "person:17". This puts their real names into a book's rows, except into
 /// a catalogue, which must import again unchanged. The IDs stay if the caller may not read people's records.

@@ -5,7 +5,12 @@
 
 namespace gavel::unicode {
 
-/// Turns "DE" into "Germany". It uses English, which postal services accept everywhere. An unknown code stays as it is.
-std::string country_name(const std::string& code);
+/// The lines of an address, in the order that its country uses. The last line is the country's English name, which
+/// postal services accept everywhere. An unknown country code stays as it is.
+std::string postal_address(const std::string& street, const std::string& postcode, const std::string& city,
+                           const std::string& region, const std::string& code);
+
+/// Translates the last line of an address if it is the English name of a country. `language` is a code such as "de".
+std::string with_country_in(const std::string& language, const std::string& address);
 
 }  // namespace gavel::unicode

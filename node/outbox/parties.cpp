@@ -14,21 +14,8 @@ namespace {
 
 constexpr std::size_t kMostPartyBytes = std::size_t{24} << 10U;
 
-std::string joined_words(std::initializer_list<std::string_view> parts, std::string_view between) {
-  std::string text;
-  for (const std::string_view part : parts)
-    if (!part.empty()) text.append(text.empty() ? "" : between).append(part);
-  return text;
-}
-
-/// The lines of a postal address, in the order that its country uses.
 std::string lines_of(const people::Address& address) {
-  const auto& [street, postcode, city, region, code] = address;
-  const std::string country = unicode::country_name(code);
-  if (code == "US" || code == "CA" || code == "AU")
-    return joined_words({street, joined_words({city, region, postcode}, " "), country}, "\n");
-  if (code == "GB" || code == "IE") return joined_words({street, city, region, postcode, country}, "\n");
-  return joined_words({street, joined_words({postcode, city}, " "), region, country}, "\n");
+  return unicode::postal_address(address.street, address.postcode, address.city, address.region, address.country);
 }
 
 ledger::Party with_details(const ledger::Party& party, const people::Person& person) {

@@ -76,7 +76,7 @@ class Photographs(PhotographTest):
         self.typed("sale export winter catalogue exported.csv")
         self.assertIn("0 new, 0 changed, 3 unchanged; nothing was imported", self.typed("sale import winter exported.csv"))
         self.typed("sale export winter catalogue printed.html")
-        self.assertEqual((self.directory / "printed.html").read_text().count("data:image"), 3)
+        self.assertEqual((self.directory / "printed.html").read_text().count("data:image"), 4)  # One is on the cover.
         self.edit_by_hand()
         self.import_inexact_names()
         self.kill(self.cluster.node(self.client.wait_for_leader("winter")))

@@ -13,8 +13,7 @@ namespace {
 void export_book(Context& context, const TypedWords& typed) {
   const std::string& what = typed["WHAT"];
   const BookFile file(typed["TO"], typed["--decimal"]);
-  if (typed.has("--for") && !sheet::is_among(what, "invoices payments settlements pickup receipts reminders"))
-    fail_with(Exit::usage, "--bidder applies only to invoices, payments, settlements, pickup, receipts and reminders");
+  need(staff::check_export({.name = what, .party = typed["--for"], .lots = typed["--lots"]}));
   auto opened = open_sale(context, typed["SALE"], typed["--file"]);
   confirm_replacing(context, typed["TO"]);
   FileClient files(context.settings);
@@ -23,6 +22,7 @@ void export_book(Context& context, const TypedWords& typed) {
                                                      {.name = what,
                                                       .printed = file.is_printed(),
                                                       .party = typed["--for"],
+                                                      .lots = typed["--lots"],
                                                       .own_name = [&context] { return own_bidder(context); },
                                                       .progress = step_line()}));
   file.write(context, made);
@@ -58,12 +58,13 @@ void add_sale_export(const SaleGroups& under, Context& context) {
   SaleCommand(under.sale, context, export_book, "export",
               "Export a sale's books to a file. Buyers can export their own invoices",
               "sale export winter results results.xlsx\nsale export winter invoices invoices.pdf\nsale export winter "
-              "settlements sue.csv --bidder sue --decimal comma")
+              "settlements sue.csv --bidder sue --decimal comma\nsale export winter consignments brought.pdf")
       .of_sale()
       .needs("WHAT", "What to export")
       .one_of(staff::export_names())
       .takes("TO", "The file to write: .csv, .tsv, .xlsx, .json, or .pdf or .html to print (default: show a table)")
       .takes("--for NAME", "Export only this buyer or seller")
+      .takes("--lots NUMBERS", "Put only these lots, such as 1,2,12A, on the receipts for consignments or returns")
       .takes("--decimal MARK", "Decimal mark for CSV. With a comma, semicolons separate the cells")
       .one_of({"comma", "point"})
       .or_of_file();

@@ -279,6 +279,12 @@ sheet::Table as_table(const Book& book, Currency currency) {
   const std::vector<std::string> keys = sheet::split_at(book.columns, " ");
   sheet::Table table{book.name, {{}}};
   for (const std::string& key : book.headers.empty() ? keys : book.headers) table.lines.back().cells.push_back({key});
+  // A catalogue must import again unchanged.
+  if (book.name != "catalogue" && book.headers.empty())
+    for (const std::string& key : keys)
+      table.types.push_back(sheet::is_among(key, "date due time accepted") ? sheet::ColumnType::date
+                            : key == "tax_rate"                            ? sheet::ColumnType::percent
+                                                                           : sheet::ColumnType::text);
   for (const cli::Row& one : book.rows) {
     auto& cells = table.lines.emplace_back().cells;
     for (const std::string& key : keys) {

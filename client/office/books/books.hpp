@@ -30,6 +30,7 @@ struct SaleRecords {
   std::string cluster_zone = {};         ///< Applies to a sale without a time zone.
   /// What the ledger has of the sale. Whatever is empty here comes from the fields above.
   ledger::Books ledger = {};
+  std::string language = {};  ///< Of the printed catalogue.
 
   Currency currency() const { return view.terms.limit.currency; }
   /// "2026-12-20", in the sale's time zone.

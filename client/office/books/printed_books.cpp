@@ -2,11 +2,10 @@
 
 #include <algorithm>
 #include <cctype>
-#include <set>
 #include <utility>
 
+#include "client/office/books/printed_catalogue.hpp"
 #include "client/office/invoice.hpp"
-#include "client/print/zones.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/ledger/totals.hpp"
 
@@ -45,6 +44,11 @@ Document list_with_all_columns(const Book& book, Currency currency, std::string 
   return document;
 }
 
+void add_blank_column(PrintedTable& table, const char* heading) {
+  table.columns.push_back({heading, ColumnStyle::blank});
+  for (TableRow& row : table.rows) row.cells.emplace_back();
+}
+
 void add_sums(Book& book) {
   cli::Row sums = SaleRow().text("title", "Total").row;
   for (const std::string& column : sheet::split_at(book.columns, " ")) {
@@ -66,54 +70,6 @@ Document printed(const SaleRecords& records, Book book, WallTime now, bool with_
   if (first_line < terms.letterhead.size())
     document.addresses = {{"", document.brand.name, terms.letterhead.substr(first_line + 1)}};
   document.above = terms.title + ". Amounts in " + std::string(records.currency().code()) + ".";
-  return document;
-}
-
-/// A line for each time that is fixed, such as "Starts: 20 Dec 2026, 18:00 CET".
-std::string sale_dates(const SaleRecords& records) {
-  const sale::SaleView& view = records.view;
-  const std::string& zone = view.terms.zone.empty() ? records.cluster_zone : view.terms.zone;
-  const auto line = [&](const std::string& label, WallTime time) {
-    if (time == WallTime{}) return std::string();
-    const std::string moment = cli::moment_at(time, zone);
-    return '\n' + label + ": " + Language().date(time, zone) + ',' + moment.substr(moment.find(' '), 6) +
-           moment.substr(moment.rfind(' '));
-  };
-  std::string start = line("Starts", view.start);
-  std::set<WallTime> ends;
-  for (const sale::LotEntry& lot : records.lots)
-    if (lot.view.state != sale::State::withdrawn) ends.insert(lot.view.end);
-  ends.erase(WallTime{});
-  if (ends.empty()) return start;
-  if (ends.size() == 1) return start + line("Closes", *ends.begin());
-  return start + line("First lot closes", *ends.begin()) + line("Last lot closes", *ends.rbegin());
-}
-
-/// The picture and the description share the title's column.
-Document printed_catalogue(const SaleRecords& records, const std::vector<cli::Row>& rows, WallTime now) {
-  constexpr const char* kOrder =
-      "lot marks picture title maker description condition quantity kind estimate_low estimate_high fair_value start";
-  const Book book{"Catalogue", field_keys(kPrinted, kOrder), {}, rows};
-  const std::vector<std::string> keys = sheet::split_at(book.columns, " ");
-  Document document = printed(records, book, now);
-  document.above += sale_dates(records);
-  for (std::size_t i = 0; i < rows.size(); ++i) {
-    const auto cell = [&](const char* key) -> TableCell& {
-      return document.table.rows[i].cells.at(static_cast<std::size_t>(std::ranges::find(keys, key) - keys.begin()));
-    };
-    TableCell& title = cell("title");
-    title.picture_url = std::exchange(cell("picture").text, {});
-    if (const Bytes& hash = records.lots[i].terms.picture_hash; !hash.empty()) {
-      title.picture = records.pictures.at(hash);
-      title.picture_url.clear();
-    }
-    if (cell("kind").text == words_for(sale::Kind::english)) cell("kind").text.clear();
-    if (records.lots[i].view.state == sale::State::withdrawn) title.text += " (withdrawn)";
-    if (!cell("condition").text.empty()) cell("condition").text.insert(0, "Condition: ");
-    for (const char* key : {"maker", "description", "condition"})
-      if (const std::string text = std::exchange(cell(key).text, {}); !text.empty())
-        title.note += (title.note.empty() ? "" : "\n") + text;
-  }
   return document;
 }
 
@@ -155,11 +111,13 @@ std::vector<Document> documents_of(const Book& book, const SaleRecords& records,
   const auto add = [&](const char* heading, const char* columns, bool with_sums = false) {
     documents.push_back(printed(records, {heading, columns, {}, book.rows}, now, with_sums));
   };
-  if (book.name == "catalogue") documents.push_back(printed_catalogue(records, book.rows, now));
+  if (book.name == "catalogue") documents.push_back(printed_catalogue(records, now));
   if (book.name == "results") add("Results", "lot title state paddle hammer", true);
   if (book.name == "bids") add("Bids", "lot ordinal time paddle bidder amount maximum via voided");
-  if (book.name == "auctioneer")
+  if (book.name == "auctioneer") {
     add("Auctioneer's book", "lot title estimate_low estimate_high start reserve absentee_bids");
+    for (const char* heading : {"Hammer price", "Buyer"}) add_blank_column(documents.back().table, heading);
+  }
   if (book.name == "bidders") add("Bidders", "paddle bidder limit");
   if (book.name == "payments") add("Payments", "invoice buyer date amount method state reference");
   for (Document& document : documents) finish(document);

@@ -62,7 +62,14 @@ Response journal_file(TaskCall& call, const JournalRequest& request) {
                          "journal", '.' + request.format);
 }
 
-Response export_file(TaskCall& call, const NoFields& /*none*/) {
+/// See staff::ExportRequest.
+struct ExportFilter {
+  std::string party = {};
+  std::string lots = {};
+  GAVEL_FIELDS(party, lots);
+};
+
+Response export_file(TaskCall& call, const ExportFilter& filter) {
   const std::string& file = call.named.at("file");
   const std::string name = file.substr(0, file.rfind('.'));
   const std::string format = file.substr(name.size());
@@ -70,8 +77,12 @@ Response export_file(TaskCall& call, const NoFields& /*none*/) {
     throw TaskFailure(cli::ErrorKind::misused, "unknown file format; end the name with .csv, .xlsx or .pdf");
   cli::RemoteSale sale = call.open_sale();
   staff::DocumentSource source(call.cluster, call.files);
-  const staff::Export made =
-      must(staff::export_sale(source, sale, {.name = name, .printed = format == ".pdf", .prints_empty_list = true}));
+  const staff::Export made = must(staff::export_sale(source, sale,
+                                                     {.name = name,
+                                                      .printed = format == ".pdf",
+                                                      .party = filter.party,
+                                                      .lots = filter.lots,
+                                                      .prints_empty_list = true}));
   return export_response(made, url_segment(sale.id()) + '-' + name, format);
 }
 
@@ -105,8 +116,9 @@ void add_export_tasks(Routes& routes) {
       "Export the journal of all sales and the shop as csv, xlsx or pdf, between days such as 2027-01-31"));
   routes.push_back(task<export_file>(
       "GET", "/api/sales/{sale}/exports/{file}", Access::admin,
-      "Export auctioneer, bidders, bids, catalogue, invoices, journal, liveauctioneers, payments, pickup, "
-      "receipts, reminders, results, settlements or the-saleroom, with the ending .csv, .xlsx or .pdf"));
+      "Export auctioneer, bidders, bids, catalogue, consignments, invoices, journal, liveauctioneers, payments, "
+      "pickup, "
+      "receipts, reminders, results, returns, settlements or the-saleroom, with the ending .csv, .xlsx or .pdf"));
   routes.push_back(
       task<lot_labels>("GET", "/api/sales/{sale}/labels", Access::clerk, "Get a label with a QR code for each lot"));
 }

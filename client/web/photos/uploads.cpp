@@ -40,14 +40,14 @@ struct Upload {
 };
 
 /// Runs on a worker thread.
-void scale_and_store(Upload& upload, const cli::Settings& settings) {
+void scale_and_store(Upload& upload, const cli::Settings& settings, bool is_logo) {
   if (!photo::can_scale()) {
     upload.refused =
         refusal(501, "refused", "this web server cannot accept photographs: " + std::string(photo::kNeedsVips),
                 "vips_missing"_code);
     return;
   }
-  const auto scaled = photo::scale(upload.file.path(), upload.name);
+  const auto scaled = photo::scale(upload.file.path(), upload.name, {.keep_transparency = is_logo});
   if (!scaled && scaled.error().code == ErrorCode::io) {
     upload.refused = refusal(503, "unavailable", scaled.error().message);
     return;
@@ -155,7 +155,7 @@ class Uploads {
                               "temporary_file_failed"_code));
     };
     const auto process = [this, upload, group, visit, command] {
-      workers_.run([this, upload] { scale_and_store(*upload, settings_); },
+      workers_.run([this, upload, group] { scale_and_store(*upload, settings_, group == kDirectoryGroup); },
                    [this, upload, group, visit, command] { attach(*upload, group, visit, command); });
     };
     visit->receive(
