@@ -262,8 +262,7 @@ await inHouse({}, async (house, claim) => {
     const documents = async () => (await admin.get(`${winter}/documents`)).documents;
     const { number, lots: [lot] } = (await documents()).find(one => one.recipient === 'Bo Berg');
     await page.goto(`${url}/office#/sales/winter/invoices`);
-    await fillIn(page, `Credit: ${number}`, { 'Only these lots': lot, Reason: 'Returned' });
-    await press(page, 'Issue invoices');
+    await fillIn(page, `Credit: ${number}`, { 'What happens': 'reissue', 'Only these lots': lot, Reason: 'Returned' });
     await shows(page, 'dialog .wrong', `take them back first: ${lot}`);
     await look(page, 'office-credited-lot');
     await page.keyboard.press('Escape');

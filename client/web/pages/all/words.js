@@ -236,6 +236,7 @@ export function wordsFor(error) {
     ...(error.body?.field === 'role' && {
       conflict: t('You are the last admin. Make another account an admin first.'),
     }),
+    bidder_blocked: t('This paddle is blocked. Contact the auction house.'),
     role_required: t('Your account is not approved for this. Contact the auction house.'),
     no_payment_service: t('Online payment is not available. Pay by bank transfer or in cash.'),
     balance_changed: t('The amount due has changed. Check the invoice and try again.'),
@@ -259,6 +260,8 @@ export function wordsFor(error) {
     known[error.verdict] ??
     known[error.code] ??
     String(error.message)
+      // Advice that names a command or an option is for the CLI.
+      .replace(/([.;] |, or )((?![.;] |, or ).)*( --[a-z]|\bgavel [a-z])((?![.;] ).)*/g, '')
       .replace(/^./, first => first.toUpperCase())
       .replace(/[^.!?。]$/u, '$&.')
   );

@@ -1,6 +1,6 @@
 // The home page: the current sale, the sales to come and the past ones.
 import { Card } from '../all/card.js';
-import { config, saleUrl } from '../all/config.js';
+import { config, saleUrl, url } from '../all/config.js';
 import { $, arrange, el, fill, link, set } from '../all/dom.js';
 import { offerClusterPage, startPage } from '../all/frame.js';
 import { photoAt, show } from '../all/photos.js';
@@ -190,6 +190,7 @@ async function drawSales() {
   $('upcoming').hidden = !others.length;
   drawPast();
   $('none').hidden = current.length > 0;
+  set($('to-office'), { href: url('/office') }).hidden = sales.length > 0;
   set($('estimate'), { href: `mailto:${config.house.email}` });
   $('sell').hidden = !config.house.email;
   clearTimeout(nextRead);

@@ -2,10 +2,11 @@
 import { gavel, isStaff, notice } from '../all/site.js';
 import { t } from '../all/words.js';
 import { listPeople, nameOf, personFinder } from './data.js';
-import { amount, choice, count, edit, onlyChanged, required } from './forms.js';
-import { doubts, identify, reviewParties } from './parties.js';
+import { amount, count, edit, onlyChanged, required, searchable } from './forms.js';
+import { doubts, identify, personOptions, reviewParties } from './parties.js';
 import { approvals, editPerson, personLink, waitingAccounts } from './people.js';
-import { ListState, action, h, rowAction, section, table } from './view.js';
+import { setBlocked } from './rights.js';
+import { ListState, action, h, rowAction, section, status, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
@@ -17,23 +18,23 @@ async function register(sale, request) {
   notice('lead', t('Registered'), t('Paddle {0}', paddle));
 }
 
+/** @param {Sale} sale */
+function registerWalkIn(sale) {
+  const paddle = count(t('Paddle (empty: the next free one)'), 0);
+  return editPerson(
+    t('Register a walk-in'),
+    undefined,
+    person => register(sale, { person, paddle: paddle.read() }),
+    paddle,
+  );
+}
+
 /** @param {Sale} sale @param {Api['Person'][]} people */
 const registerKnown = (sale, people) =>
   edit(
     t('Register a returning bidder'),
     {
-      person: choice(
-        t('Bidder'),
-        people
-          .map(
-            person =>
-              /** @type {[string, string]} */ ([
-                String(person.id),
-                [nameOf(person), person.details.billing.city, person.details.email].filter(Boolean).join(', '),
-              ]),
-          )
-          .sort((a, b) => a[1].localeCompare(b[1])),
-      ),
+      person: searchable(t('Bidder'), personOptions(people)),
       paddle: count(t('Paddle (empty: the next free one)'), 0),
       limit: amount(t('Bidding limit'), 0, sale.currency),
     },
@@ -90,11 +91,7 @@ export async function biddersTab(sale) {
         list.search(t('Search people')),
         h('a.button', { href: `#/people/import/${sale.id}` }, t('Import a spreadsheet')),
         others.length > 0 && action(t('Register a returning bidder'), () => registerKnown(sale, others)),
-        action(
-          t('Register a walk-in'),
-          () => editPerson(t('Register a walk-in'), undefined, person => register(sale, { person })),
-          'button.main',
-        ),
+        action(t('Register a walk-in'), () => registerWalkIn(sale), 'button.main'),
       ],
       list.paged(
         rows.filter(({ bidder, person }) =>
@@ -107,7 +104,11 @@ export async function biddersTab(sale) {
             [
               [t('Paddle'), row => h('span.paddle', null, row.bidder.paddle)],
               [t('Bidder'), row => personLink(row.person, row.bidder.name)],
-              [t('Registered'), row => (row.bidder.accepted ? t('Online') : t('By staff'))],
+              [
+                t('Registered'),
+                row =>
+                  row.bidder.blocked ? status('out', t('Blocked')) : row.bidder.accepted ? t('Online') : t('By staff'),
+              ],
               [t('Bidding limit'), row => row.bidder.limit > 0 && sale.money(row.bidder.limit), 'num fig'],
               [
                 '',
@@ -121,6 +122,10 @@ export async function biddersTab(sale) {
                       rowAction(t('Identify'), t('Paddle {0}', bidder.paddle), () => identify(sale, bidder, people)),
                     isStaff() &&
                       rowAction(t('Edit'), t('Paddle {0}', bidder.paddle), () => editPaddle(sale, bidder, person)),
+                    isStaff() &&
+                      rowAction(bidder.blocked ? t('Unblock') : t('Block'), t('Paddle {0}', bidder.paddle), () =>
+                        setBlocked([{ sale, bidder }], !bidder.blocked),
+                      ),
                   ),
               ],
             ],

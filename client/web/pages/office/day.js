@@ -3,6 +3,7 @@ import { saleUrl } from '../all/config.js';
 import { hasEnded } from '../all/lots.js';
 import { gavel, isStaff, tellConnection } from '../all/site.js';
 import { moment, t } from '../all/words.js';
+import { chatSection } from './chat.js';
 import { correctSale, corrections, stateOf } from './corrections.js';
 import { sum } from './data.js';
 import { ListState, action, figures, h, screen, section, table } from './view.js';
@@ -81,6 +82,7 @@ export async function dayTab(sale) {
             ),
         ),
       ),
+      isStaff() && chatSection(sale, watch.board.lines),
     ];
   };
 }

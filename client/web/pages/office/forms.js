@@ -1,6 +1,6 @@
 // Dialogs that edit a record. Each field shows a value and reads it back in the same type.
 import { button, checkbox, el, labelled, set } from '../all/dom.js';
-import { ask, explain, notice, verdictOf } from '../all/site.js';
+import { ask, confirmed, explain, notice, verdictOf } from '../all/site.js';
 import { bareAmount, readAmount, t } from '../all/words.js';
 
 /** @template T @typedef {{element: HTMLElement, read: () => T}} Field */
@@ -106,6 +106,28 @@ export function choice(label, options, value) {
     )
   );
   return { element: labelled(label, control), read: () => /** @type {T} */ (control.value) };
+}
+
+/**
+ * A choice among many, with a field that narrows the list.
+ * @param {string} label @param {[string, string][]} options @returns {Field<string>}
+ */
+export function searchable(label, options) {
+  const [search, list] = [text(t('Search'), '', { type: 'search' }), choice(label, options)];
+  const select = /** @type {HTMLSelectElement} */ (list.element.querySelector('select'));
+  const all = [...select.options];
+  search.element.oninput = () => {
+    const words = search.read().toLowerCase().split(/\s+/);
+    select.replaceChildren(...all.filter(option => words.every(word => option.text.toLowerCase().includes(word))));
+    select.selectedIndex = 0;
+    select.required = select.length === 0;
+  };
+  return { element: el('div.stack', search.element, list.element), read: list.read };
+}
+
+/** Asks about a value that is probably a slip. If the user declines, the form stays open. @param {string} doubt */
+export async function doubleCheck(doubt) {
+  if (!(await confirmed(t('Is this correct?'), [el('p', doubt)], t('Confirm')))) throw new Error(doubt);
 }
 
 /**

@@ -24,6 +24,8 @@ const actionNames = () => ({
   change_photos: t('Changed photographs'),
   schedule: t('Scheduled the lots'),
   register_bidder: t('Registered a bidder or set a limit'),
+  block_paddle: t('Blocked a paddle'),
+  unblock_paddle: t('Unblocked a paddle'),
   enter_bid: t('Entered a bid'),
   void_bid: t('Voided a bid'),
   answer_offer: t('Answered an offer'),

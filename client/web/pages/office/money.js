@@ -3,12 +3,14 @@ import { url } from '../all/config.js';
 import { el } from '../all/dom.js';
 import { confirmed, gavel, notice, whole } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
-import { listPeople, personFinder } from './data.js';
+import { cancelSettlement, credit, lotsIn, paymentMethods, reverse, reversible } from './adjustments.js';
+import { addExtra, consignorsSection, readAgreements, setTaxStatus, taxStatuses } from './agreements.js';
+import { Sale, listPeople, nameOf, personFinder } from './data.js';
 import { amount, calendarDay, choice, count, edit, reason, required, text, tick } from './forms.js';
 import { results } from './results.js';
 import { ListState, action, h, heading, orEmpty, rowAction, runTask, section, status, table } from './view.js';
 
-/** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+/** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 /** @typedef {Api['DocumentSummary']} Issued */
 
 const [invoiceList, settlementList, shopList] = [new ListState(), new ListState(), new ListState()];
@@ -38,18 +40,13 @@ async function isPaidByCard({ number, payments }) {
 /** @param {Issued} one @param {string} title @param {boolean} refund */
 async function recordPayment(one, title, refund) {
   const byCard = refund && (await isPaidByCard(one));
-  /** @type {[string, string][]} */
-  const methods = [
-    ['bank', t('Bank transfer')],
-    ['cash', t('Cash')],
-    ['terminal', t('Card terminal')],
-    ['cheque', t('Cheque')],
-  ];
+  const methods = paymentMethods();
   if (byCard) methods.unshift(['service', t('Back to the buyer’s card')]);
   /** @type {Record<string, ReturnType<typeof tick>>} */
   const exceptions = {};
   if (!refund && isSettlement(one)) exceptions.force = tick(t('Even if it is out of date or a payment is disputed'));
-  if (!refund && !isSettlement(one)) exceptions.allow_excess = tick(t('Use any excess for the buyer’s other invoices'));
+  if (!refund && !isSettlement(one))
+    exceptions.allow_excess = tick(t('Accept an overpayment. It pays other invoices, or is due as a refund'));
   return edit(
     `${title}: ${one.number}`,
     {
@@ -69,29 +66,6 @@ async function recordPayment(one, title, refund) {
     },
   );
 }
-
-/** @param {Issued} one */
-const credit = one =>
-  edit(
-    `${t('Credit note')}: ${one.number}`,
-    {
-      lots: text(
-        one.sale ? t('Only these lots, separated by spaces') : t('Only these line numbers, separated by spaces'),
-      ),
-      amount: amount(t('Only this amount, including tax'), 0, one.total.currency),
-      reason: required(t('Reason (the credit note prints it)')),
-    },
-    ({ lots, ...rest }) =>
-      gavel.command('/api/ledger/corrections', {
-        document: one.number,
-        lots: lots.split(/[\s,]+/).filter(Boolean),
-        ...rest,
-      }),
-    {
-      action: t('Issue'),
-      about: `${t('Without lots or an amount, this cancels the whole invoice.')} ${one.sale ? t('Credited lots are invoiced again. For a return, use “Take back a lot”.') : ''}`,
-    },
-  );
 
 /** @param {Issued} one */
 const writeOff = one =>
@@ -168,8 +142,11 @@ function actionsFor(one) {
     !isCorrection(one) &&
       (one.balance.minor < 0 || (!one.sale && !isSettlement(one))) &&
       rowAction(refund, one.number, () => recordPayment(one, refund, true)),
-    one.kind === 'invoice' && rowAction(t('Credit'), one.number, () => credit(one)),
-    one.balance.minor !== 0 && one.payments.length > 0 && rowAction(t('Write off'), one.number, () => writeOff(one)),
+    one.kind === 'invoice' &&
+      rowAction(t('Credit'), one.number, () => credit(one, async () => bill(await Sale.load(one.sale)))),
+    one.kind === 'settlement' && rowAction(t('Cancel settlement'), one.number, () => cancelSettlement(one)),
+    reversible(one).length > 0 && rowAction(t('Reverse'), one.number, () => reverse(one)),
+    !isCorrection(one) && one.balance.minor !== 0 && rowAction(t('Write off'), one.number, () => writeOff(one)),
     rowAction(t('Send'), one.number, () => sendAgain(one)),
   );
 }
@@ -206,37 +183,31 @@ async function issue(request) {
   notice(issued ? 'lead' : 'watch', issued ? t('Done') : t('Nothing to issue'));
 }
 
+/** @param {Sale} sale @returns {Promise<Api['Extra'][]>} */
+const readExtras = async sale =>
+  (await orEmpty(whole('/api/ledger/entries', 'extras', 'from', { sale: sale.id }), { extras: [] })).extras;
+
 /** @param {Sale} sale */
-const addExtra = sale =>
-  edit(
-    t('Add a charge'),
-    {
-      paddle: count(t('Paddle'), 0),
-      kind: choice(t('Kind'), [
-        ['shipping', t('Shipping')],
-        ['fee', t('Fee')],
-        ['discount', t('Discount')],
-        ['donation', t('Donation')],
-      ]),
-      description: required(t('Description')),
-      amount: amount(t('Amount before tax'), 0, sale.currency),
-    },
-    async extra => {
-      const bidder = (await sale.bidders()).find(one => one.paddle === extra.paddle);
-      if (!bidder) throw new Error(t('Paddle {0} is not registered for this sale.', extra.paddle));
-      await gavel.command('/api/ledger/extras', {
-        extra: { ...extra, sale: sale.id, party: { person: bidder.person, account: bidder.name, key: bidder.party } },
-      });
-    },
-    { about: t('The buyer’s next invoice includes this line.') },
+async function archive(sale) {
+  const unsettled = tick(t('Even if not everything is billed, paid and settled'));
+  const warning = el(
+    'p',
+    t(
+      'This cannot be undone. The sale leaves the site and the back office, so first download its lists. Its documents stay in the books.',
+    ),
   );
+  if (!(await confirmed(t('Archive the sale'), [warning, unsettled.element], t('Archive the sale')))) return false;
+  await runTask(`${sale.api}/archive`, { unsettled: unsettled.read() });
+  location.hash = '#/books';
+  return false;
+}
 
 /** @param {Sale} sale @param {Api['Extra'][]} extras */
-function extrasSection(sale, extras) {
+function extrasSection(sale, extras, findPerson = personFinder([])) {
   const remove = async (/** @type {Api['Extra']} */ { id, description }) =>
     (await confirmed(
       description,
-      [el('p', t('If this charge is on an invoice, issue invoices again to credit it.'))],
+      [el('p', t('If this charge is on a document, bill or settle again to credit it.'))],
       t('Remove'),
     )) && gavel.command('/api/ledger/extras/remove', { sale: sale.id, id });
   return (
@@ -245,7 +216,13 @@ function extrasSection(sale, extras) {
       t('Charges'),
       null,
       table(t('Charges'), extras, [
-        [t('Paddle'), one => one.paddle > 0 && one.paddle, 'fig'],
+        [
+          t('Name'),
+          ({ paddle, party }) => {
+            const person = findPerson(`person:${party.person}`);
+            return paddle ? t('Paddle {0}', paddle) : person ? nameOf(person) : party.account;
+          },
+        ],
         [t('Description'), one => one.description],
         [t('Amount before tax'), one => sale.money(one.kind === 'discount' ? -one.amount : one.amount), 'num fig'],
         ['', one => rowAction(t('Remove'), one.description, () => remove(one)), 'num'],
@@ -305,9 +282,11 @@ const handOver = sale =>
     t('Hand over lots'),
     {
       paddle: count(t('Paddle'), 0),
+      lots: text(t('Only these lots, separated by spaces')),
       state: choice(t('Status'), [
         ['collected', t('Collected')],
         ['shipped', t('Shipped')],
+        ['waiting', t('Still here (undo a handover)')],
       ]),
       note: text(t('Who collected them, or a tracking number')),
       allow_unpaid: tick(t('Even if the invoice is unpaid')),
@@ -317,7 +296,12 @@ const handOver = sale =>
       notice(
         'lead',
         t('Done'),
-        t('Lots: {0}', (await gavel.command('/api/ledger/deliveries', { ...values, sale: sale.id })).lots.join(', ')),
+        t(
+          'Lots: {0}',
+          (
+            await gavel.command('/api/ledger/deliveries', { ...values, lots: lotsIn(values.lots), sale: sale.id })
+          ).lots.join(', '),
+        ),
       ),
   );
 
@@ -341,13 +325,14 @@ function filteredTable(list, label, documents) {
 export async function invoicesTab(sale) {
   const invoices = (await sale.documents()).filter(one => !isSettlement(one));
   const unpaid = invoices.filter(one => one.kind === 'invoice' && one.balance.minor > 0);
-  const { extras } = await orEmpty(whole('/api/ledger/entries', 'extras', 'from', { sale: sale.id }), { extras: [] });
+  const [extras, agreements] = await Promise.all([readExtras(sale), readAgreements(sale)]);
   return () => [
     results(sale, invoices),
     section(
       t('Invoices'),
       [
         action(t('Add a charge'), () => addExtra(sale)),
+        action(t('Set a tax status'), () => setTaxStatus(sale)),
         invoices.length > 0 && action(t('Hand over lots'), () => handOver(sale)),
         unpaid.length > 0 && action(t('Send reminders'), () => remind(unpaid)),
         invoices.length > 0 && action(t('Take back a lot'), () => takeBack(sale)),
@@ -355,13 +340,18 @@ export async function invoicesTab(sale) {
       ],
       filteredTable(invoiceList, t('Invoices'), invoices),
     ),
-    extrasSection(sale, extras),
+    extrasSection(
+      sale,
+      extras.filter(one => one.paddle),
+    ),
+    taxStatuses(sale, agreements),
   ];
 }
 
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function settlementsTab(sale) {
   const settlements = (await sale.documents()).filter(isSettlement);
+  const [consignors, extras, people] = await Promise.all([consignorsSection(sale), readExtras(sale), listPeople()]);
   const settle = () =>
     edit(
       t('Issue settlements'),
@@ -375,12 +365,19 @@ export async function settlementsTab(sale) {
         about: t('Lots that the shop has sold get their own settlements, which you find under Shop.'),
       },
     );
-  return () =>
+  return () => [
     section(
       t('Settlements'),
-      action(t('Issue settlements'), settle, 'button.main'),
+      [action(t('Archive the sale'), () => archive(sale)), action(t('Issue settlements'), settle, 'button.main')],
       filteredTable(settlementList, t('Settlements'), settlements),
-    );
+    ),
+    consignors(),
+    extrasSection(
+      sale,
+      extras.filter(one => !one.paddle),
+      personFinder(people),
+    ),
+  ];
 }
 
 /** @returns {Promise<Draw>} */

@@ -1,12 +1,14 @@
 // The back office: its navigation, and which screen an address shows. The pages use only the documented HTTP API.
-import { houseName, url } from '../all/config.js';
+import { config, houseName, url } from '../all/config.js';
 import { $, fill } from '../all/dom.js';
 import { applyColour, setTitle } from '../all/frame.js';
 import { logIn, logOut } from '../all/login.js';
-import { account, explain, isStaff, recognise } from '../all/site.js';
+import { account, explain, gavel, isStaff, recognise } from '../all/site.js';
 import { t, translatePage } from '../all/words.js';
+import { booksScreen } from './books.js';
 import { peopleImport } from './import.js';
 import { logScreen } from './log.js';
+import { mailScreen } from './mail.js';
 import { shopScreen } from './money.js';
 import { peopleScreen, personScreen } from './people.js';
 import { render } from './preact.js';
@@ -41,7 +43,8 @@ async function load([area, id, tab]) {
   if (isStaff() && (!area || area === 'setup')) return (await setupScreen(Boolean(area))) || salesScreen();
   if (area === 'log') return logScreen(id);
   if (area === 'shop') return shopScreen();
-  if (area === 'settings') return settingsScreen();
+  if (area === 'settings') return id === 'mail' ? mailScreen() : settingsScreen();
+  if (area === 'books') return booksScreen();
   if (area === 'people') return id === 'import' ? peopleImport(tab) : id ? personScreen(Number(id)) : peopleScreen();
   return id ? saleScreen(id, tab) : salesScreen();
 }
@@ -54,6 +57,7 @@ function rail() {
     ...(isStaff()
       ? [
           ['shop', t('Shop')],
+          ['books', t('Books')],
           ['settings', t('Settings')],
           ['log', t('Staff log')],
         ]
@@ -62,7 +66,11 @@ function rail() {
   return h(
     'div',
     null,
-    h('a.brand', { href: '#/sales' }, h('span', null, houseName, h('small', null, t('Back office')))),
+    h(
+      'a.brand',
+      { href: '#/sales' },
+      h('span', null, config.house.name || houseName, h('small', null, t('Back office'))),
+    ),
     h(
       'nav',
       { 'aria-label': t('Back office') },
@@ -100,6 +108,8 @@ screen.reload = async () => {
   for (const leave of screen.onLeave.splice(0)) leave();
   try {
     next = await load(pathNow());
+    // The house gets its name during the setup, after this page has loaded.
+    if (isStaff()) config.house.name ||= (await gavel.get('/api/settings/profile')).profile.name;
   } catch (error) {
     next = () => [
       heading(t('Back office'), null),

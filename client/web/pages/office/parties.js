@@ -3,7 +3,7 @@ import { el } from '../all/dom.js';
 import { confirmed, gavel, isStaff } from '../all/site.js';
 import { t } from '../all/words.js';
 import { nameOf, personFinder } from './data.js';
-import { choice, edit } from './forms.js';
+import { edit, searchable } from './forms.js';
 import { h, rowAction, section, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Api } from '../all/words.js' */
@@ -14,11 +14,18 @@ const describe = (/** @type {Api['Person']} */ person) =>
   [
     nameOf(person),
     person.details.billing.city,
-    person.details.email,
+    person.details.email || person.details.phone,
+    person.staff.reference || t('Person {0}', person.id),
     person.account && `${t('Account')} ${person.account}`,
   ]
     .filter(Boolean)
     .join(', ');
+
+/** @param {Api['Person'][]} people */
+export const personOptions = people =>
+  people
+    .map(person => /** @type {[string, string]} */ ([String(person.id), describe(person)]))
+    .sort((a, b) => a[1].localeCompare(b[1]));
 
 /** Clerks may not see consignors. @param {Sale} sale @returns {Promise<Api['PartyReview']>} */
 export const reviewParties = async sale =>
@@ -32,12 +39,12 @@ export const identify = (sale, { paddle, name }, people, account) =>
   edit(
     t('Who is {0}?', name),
     {
-      who: choice(
+      who: searchable(
         t('Lots and documents belong to'),
         /** @type {[string, string][]} */ ([
           ['', t('A name without an account')],
           ...(account ? [['account', `${t('Account')} ${account}`]] : []),
-          ...people.map(person => [String(person.id), describe(person)]).sort((a, b) => a[1].localeCompare(b[1])),
+          ...personOptions(people),
         ]),
       ),
     },
@@ -96,7 +103,7 @@ export function doubts(sale, { sellers, findings }, people) {
 }
 
 /** @param {Api['Person']} duplicate @param {Api['Person']} into */
-async function merge(duplicate, into) {
+export async function merge(duplicate, into) {
   const warning = t(
     'A merge cannot be undone. An account gets the documents of both records, so first make sure that they are the same person.',
   );

@@ -1,10 +1,11 @@
 // Bidders and consignors: the list, and one person's record and history.
-import { gavel, isStaff } from '../all/site.js';
+import { gavel, isStaff, notice } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { Sale, listAccounts, listPeople, listSales, nameOf, personFinder, saleNameOf } from './data.js';
 import { edit, lines, merged, required, text } from './forms.js';
 import { documentTable } from './money.js';
 import { duplicates } from './parties.js';
+import { personActions } from './person_actions.js';
 import { ListState, action, facts, h, heading, rowAction, section, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -15,28 +16,32 @@ const taxList = new ListState();
 /**
  * @param {string} title @param {Api['Person']} [person] absent for a new one
  * @param {(id: number) => unknown} [then] runs in the same dialog, after the record is saved
+ * @param {import('./forms.js').Field<unknown>} [further] a field that `then` reads
  */
-export function editPerson(title, person, then) {
+export function editPerson(title, person, then, further) {
   const details = person?.details;
   let id = person?.id ?? 0;
   return edit(
     title,
     {
       name: (details?.company ? text : required)(t('Name'), details?.name),
+      ...(further && { further: { ...further, read: () => undefined } }),
       company: text(t('Company'), details?.company),
       email: text(t('E-mail address'), details?.email, { inputmode: 'email' }),
       phone: text(t('Phone'), details?.phone, { type: 'tel' }),
       street: text(t('Street'), details?.billing.street, { rows: 2 }),
       postcode: text(t('Postcode'), details?.billing.postcode),
       city: text(t('City'), details?.billing.city),
+      region: text(t('State or region'), details?.billing.region),
       country: text(t('Country code, such as DE'), details?.billing.country, { maxlength: 2 }),
+      language: text(t('Language code, such as de'), details?.language),
       vat_number: text(t('VAT number'), details?.vat_number),
       tax_exemption: text(t('Tax exemption'), details?.tax_exemption),
       reference: text(t('Customer number'), person?.staff.reference),
       notes: lines(t('Staff notes'), person?.staff.notes),
     },
-    async ({ street, postcode, city, country, reference, notes, ...rest }) => {
-      const billing = { street, postcode, city, region: details?.billing.region ?? '', country: country.toUpperCase() };
+    async ({ street, postcode, city, region, country, reference, notes, ...rest }) => {
+      const billing = { street, postcode, city, region, country: country.toUpperCase().replace('UK', 'GB') };
       const now = person && (await listPeople()).find(one => one.id === id);
       const put =
         person && now
@@ -176,11 +181,15 @@ async function historyOf(person) {
     offered: t('Offered'),
   };
   const rows = [];
+  const registrations = [];
   for (const listed of await listSales()) {
     const sale = await Sale.load(listed.sale);
-    const bidder = (await sale.bidders()).find(
-      one => one.person === person.id || (one.party.kind !== 'name' && isOwn(one.name)),
+    const paddles = (await sale.bidders()).filter(
+      one =>
+        one.person === person.id || one.party.person === person.id || (one.party.kind !== 'name' && isOwn(one.name)),
     );
+    registrations.push(...paddles.map(bidder => ({ sale, bidder })));
+    const [bidder] = paddles;
     /** @type {Api['MyLot'][]} */
     const bids = bidder ? (await gavel.get(`${sale.api}/mine`, { bidder: bidder.name })).lots : [];
     rows.push(
@@ -190,28 +199,33 @@ async function historyOf(person) {
         .map(({ terms, view }) => ({ sale, title: terms.title, view, role: t('Consigned') })),
     );
   }
-  return rows;
+  return { history: rows, registrations };
 }
 
 /** @param {number} id @returns {Promise<Draw>} */
 export async function personScreen(id) {
   const person = (await listPeople()).find(one => one.id === id || one.merged_ids.includes(id));
   if (!person) throw new Error(t('This person does not exist.'));
-  const [history, { documents }] = isStaff()
+  const [{ history, registrations }, { documents }] = isStaff()
     ? await Promise.all([historyOf(person), gavel.get(`/api/people/${person.id}/documents`)])
-    : [[], { documents: [] }];
+    : [{ history: [], registrations: [] }, { documents: [] }];
   const taxWarning = await invalidTaxValues([person]);
+  const actions = isStaff() && (await personActions(person, registrations));
+  const toggleApproval = async () => {
+    await approve(saleNameOf(person), !person.approved);
+    if (person.approved)
+      notice('watch', t('Done'), t('This may not stop their bids. To stop them, an admin selects Block.'));
+  };
   const { details, staff } = person;
   const { street, postcode, city, country } = details.billing;
   return () => [
     heading(
       nameOf(person),
       h('a', { href: '#/people' }, t('People')),
-      action(person.approved ? t('Withdraw approval') : t('Approve'), () =>
-        approve(saleNameOf(person), !person.approved),
-      ),
+      action(person.approved ? t('Withdraw approval') : t('Approve'), toggleApproval),
       action(t('Edit'), () => editPerson(nameOf(person), person), 'button.main'),
     ),
+    actions && actions(),
     taxWarning(),
     h(
       'div.columns',

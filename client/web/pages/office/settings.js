@@ -1,11 +1,14 @@
 // The house's settings: branding, rules, staff, tax, mail, payment and the state of the cluster.
+import { config } from '../all/config.js';
 import { account, gavel } from '../all/site.js';
 import { date, t } from '../all/words.js';
 import { listAccounts } from './data.js';
-import { choice, edit, lines, onlyChanged, required, text, tick } from './forms.js';
+import { amount, choice, count, edit, lines, onlyChanged, required, searchable, text, tick } from './forms.js';
 import { pickFiles } from './photos.js';
 import { readGaps, readinessSection } from './readiness.js';
+import { editRights } from './rights.js';
 import { issuerSection, readLedgerSettings, taxSection } from './tax.js';
+import { taxRulesSection } from './tax_rules.js';
 import { action, facts, h, heading, orEmpty, rowAction, section, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -91,6 +94,44 @@ const editStaff = member =>
     gavel.command('/api/accounts/rights', { name: member.name, ...rightsOf(role) }),
   );
 
+/** @param {Api['Account'][]} accounts */
+async function chooseAccount(accounts) {
+  let chosen = '';
+  await edit(
+    t('Change any account'),
+    {
+      name: searchable(
+        t('Account'),
+        accounts.map(({ name }) => [name, name]),
+      ),
+    },
+    ({ name }) => (chosen = name),
+    { action: t('Continue') },
+  );
+  const found = accounts.find(one => one.name === chosen);
+  return found ? editRights(found) : false;
+}
+
+/** @param {Api['Money']} limit */
+const editLimit = ({ minor, currency }) =>
+  edit(t('Default limit'), { minor: amount(t('Bidding limit'), minor, currency) }, values =>
+    gavel.command('/api/settings', { limit: { ...values, currency } }),
+  );
+
+async function editPolicy() {
+  /** @type {Api['SignInPolicy']} */
+  const policy = await gavel.get('/api/account/policy');
+  return edit(
+    t('Login rules'),
+    {
+      minimum_length: count(t('Minimum length of a password'), policy.minimum_length),
+      strong_passwords: tick(t('Apply the password rules to older programs too'), policy.strong_passwords),
+      staff_totp: tick(t('Staff need two-step login. Turn on your own first'), policy.staff_totp),
+    },
+    values => gavel.command('/api/accounts/policy', onlyChanged(policy, values)),
+  );
+}
+
 /** @returns {Promise<Draw>} */
 export async function settingsScreen() {
   const ledger = await readLedgerSettings();
@@ -105,6 +146,7 @@ export async function settingsScreen() {
     gavel.get('/api/ledger/provider'),
   ]);
   const gaps = await readGaps();
+  config.house.name = profile.name;
   const yesOrNo = (/** @type {boolean} */ value) => (value ? t('Yes') : t('No'));
   return () => [
     heading(t('Settings'), null, status(up === nodes ? 'lead' : 'out', t('{0} of {1} nodes are up', up, nodes))),
@@ -125,7 +167,11 @@ export async function settingsScreen() {
       ),
       section(
         t('Rules'),
-        action(t('Edit rules'), () => editRules(rules, registration)),
+        [
+          action(t('Login rules'), editPolicy),
+          action(t('Default limit'), () => editLimit(rules.limit)),
+          action(t('Edit rules'), () => editRules(rules, registration)),
+        ],
         facts([
           [t('Time zone'), rules.zone],
           [t('Currency'), rules.limit.currency],
@@ -136,7 +182,7 @@ export async function settingsScreen() {
       issuerSection(ledger),
       section(
         t('Staff'),
-        action(t('Add a staff member'), addStaff),
+        [action(t('Change any account'), () => chooseAccount(accounts)), action(t('Add a staff member'), addStaff)],
         table(t('Staff'), accounts.filter(roleOf), [
           [t('User name'), member => member.name],
           [t('Role'), member => (roleOf(member) === 'admin' ? t('Admin') : t('Clerk'))],
@@ -149,7 +195,7 @@ export async function settingsScreen() {
       ),
       section(
         t('E-mail'),
-        null,
+        h('a.button', { href: '#/settings/mail' }, t('Unsent e-mail')),
         facts([
           [t('Sent'), String(mail.sent)],
           [t('Waiting'), String(mail.waiting)],
@@ -166,5 +212,6 @@ export async function settingsScreen() {
       ),
     ),
     taxSection(ledger),
+    taxRulesSection(ledger, rules.limit.currency),
   ];
 }

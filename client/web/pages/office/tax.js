@@ -1,7 +1,8 @@
 // The ledger's settings: what invoices print about the house, and the tax table.
-import { gavel } from '../all/site.js';
+import { el } from '../all/dom.js';
+import { confirmed, gavel } from '../all/site.js';
 import { rate, t } from '../all/words.js';
-import { choice, count, edit, lines, merged, required, taxRate, text, tick } from './forms.js';
+import { choice, count, doubleCheck, edit, lines, merged, required, taxRate, text, tick } from './forms.js';
 import { action, facts, h, orEmpty, rowAction, section, status, table } from './view.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -19,7 +20,15 @@ export async function readLedgerSettings() {
  * @returns {[string, string][]}
  */
 export const treatmentOptions = (tax, none, current = '') =>
-  [...new Set(['', ...tax.treatments.map(one => one.name), current])].map(name => [name, name || none]);
+  [...new Set(['', ...tax.treatments.map(one => one.name), current])].map(name => {
+    const one = tax.treatments.find(treatment => treatment.name === name);
+    return [
+      name,
+      one
+        ? `${name}: ${one.wording || t('{0} on the hammer price, {1} on the premium', rate(one.hammer_rate, one.hammer_tenths), rate(one.premium_rate, one.premium_tenths))}`
+        : name || none,
+    ];
+  });
 
 /**
  * @template {'issuer' | 'tax'} Part
@@ -44,6 +53,8 @@ function editIssuer(settings) {
       company: required(t('Legal name'), party.company),
       address: lines(t('Address'), party.address),
       email: text(t('E-mail address'), party.email),
+      phone: text(t('Phone'), party.phone),
+      tax_name: text(t('Name of the tax, such as Sales tax'), issuer.tax_name),
       vat_id: text(t('VAT number'), party.vat_id),
       language: choice(
         t('Language of documents'),
@@ -60,10 +71,10 @@ function editIssuer(settings) {
       letter_paper: tick(t('Use US Letter paper'), issuer.letter_paper),
       charity: tick(t('We are a charity'), issuer.charity),
     },
-    ({ company, address, email, vat_id, language, ...rest }) =>
+    ({ company, address, email, phone, vat_id, language, ...rest }) =>
       saveLedgerSettings(settings, 'issuer', {
         ...rest,
-        party: { ...party, company, address, email, vat_id, language },
+        party: { ...party, company, address, email, phone, vat_id, language },
       }),
   );
 }
@@ -99,10 +110,17 @@ const editTreatment = (settings, old) =>
       hammer: taxRate(t('Tax on the hammer price'), old?.hammer_rate, old?.hammer_tenths),
       premium: taxRate(t('Tax on the premium'), old?.premium_rate, old?.premium_tenths),
       commission: taxRate(t('Tax on the commission'), old?.commission_rate, old?.commission_tenths),
+      payout: taxRate(t('Tax on payouts to consignors with a VAT number'), old?.payout_rate, old?.payout_tenths),
+      gross_premium: tick(t('The quoted premium includes its tax'), old?.gross_premium),
       included: tick(t('Do not show the tax (margin scheme)'), old?.included),
       wording: text(t('Wording on invoices'), old?.wording),
     },
-    ({ hammer, premium, commission, ...rest }) => {
+    async ({ hammer, premium, commission, payout, ...rest }) => {
+      const tiny = [hammer, premium, commission, payout].find(one => one.rate > 0 && one.rate < 1000);
+      if (tiny)
+        await doubleCheck(
+          t('A tax rate of {0} is unusually low. For 19 percent, enter 19.', rate(tiny.rate, tiny.tenths)),
+        );
       const values = {
         ...rest,
         hammer_rate: hammer.rate,
@@ -111,17 +129,24 @@ const editTreatment = (settings, old) =>
         premium_tenths: premium.tenths,
         commission_rate: commission.rate,
         commission_tenths: commission.tenths,
+        payout_rate: payout.rate,
+        payout_tenths: payout.tenths,
       };
       return saveLedgerSettings(settings, 'tax', {
         treatments: old
           ? settings.tax.treatments.map(one => (one === old ? { ...old, ...values } : one))
-          : [
-              ...settings.tax.treatments,
-              { ...values, gross_premium: false, payout_rate: 0, payout_tenths: 0, translations: [] },
-            ],
+          : [...settings.tax.treatments, { ...values, translations: [] }],
       });
     },
   );
+
+/** @param {Api['Settings']} settings @param {Api['Treatment']} old */
+const removeTreatment = async (settings, old) =>
+  (await confirmed(
+    old.name,
+    [el('p', t('Lots with this treatment cannot be billed until you give them another one.'))],
+    t('Remove'),
+  )) && saveLedgerSettings(settings, 'tax', { treatments: settings.tax.treatments.filter(one => one !== old) });
 
 /** @param {Api['Settings']} settings */
 export const issuerSection = settings =>
@@ -159,7 +184,16 @@ export const taxSection = settings =>
         [t('Tax on the hammer price'), one => rate(one.hammer_rate, one.hammer_tenths), 'num fig'],
         [t('Tax on the premium'), one => rate(one.premium_rate, one.premium_tenths), 'num fig'],
         [t('Tax on the commission'), one => rate(one.commission_rate, one.commission_tenths), 'num fig'],
-        ['', one => rowAction(t('Edit'), one.name, () => editTreatment(settings, one)), 'num'],
+        [
+          '',
+          one =>
+            h(
+              'div.line',
+              null,
+              rowAction(t('Edit'), one.name, () => editTreatment(settings, one)),
+              rowAction(t('Remove'), one.name, () => removeTreatment(settings, one)),
+            ),
+        ],
       ],
       { empty: t('Without a tax table, each sale uses the single rate in its terms.') },
     ),

@@ -90,7 +90,9 @@ function offer() {
 }
 
 /** @param {Api['ShopItem']} item @param {Api['Listing']} [listing] absent in a cluster that is not upgraded */
-function change(item, listing) {
+async function change(item, listing) {
+  /** @type {Api['Photo'][]} */
+  const photos = (listing && (await gavel.get('/api/shop/photos', { items: [item.id] })).items[0]?.photos) || [];
   const chooser = picturesField();
   return ask(
     item.name,
@@ -103,6 +105,7 @@ function change(item, listing) {
         : []),
       field(t('Price'), { name: 'price', inputmode: 'decimal', required: false, placeholder: money(item.price) }),
       field(t('Stock change (for example, 5 or -2)'), { name: 'more', type: 'number', required: false }),
+      ...photos.map(({ name, hash }, i) => checkbox(t('Remove the picture {0}', name || i + 1), { name: hash })),
       chooser,
     ],
     t('Save'),
@@ -112,6 +115,9 @@ function change(item, listing) {
       if (price)
         await gavel.command(`/api/shop/items/${item.id}/price`, { price: priceIn(price, item.price.currency) });
       if (Number(more)) await gavel.command(`/api/shop/items/${item.id}/units`, { difference: Number(more) });
+      const order = photos.filter(({ hash }) => !texts[hash]).map(({ hash }) => ({ hash }));
+      if (order.length < photos.length)
+        await gavel.command(`/api/shop/items/${item.id}/photo-order`, { append: order.length > 0, order });
       await upload(item.id, chooser);
     },
   );

@@ -1,0 +1,131 @@
+// Repairs of an issued document: credit notes, cancelled settlements and reversed payments.
+import { gavel } from '../all/site.js';
+import { day, money, t } from '../all/words.js';
+import { amount, choice, edit, required, text } from './forms.js';
+
+/** @import { Api } from '../all/words.js' */
+/** @typedef {Api['DocumentSummary']} Issued */
+
+export const lotsIn = (/** @type {string} */ typed) => typed.split(/[\s,]+/).filter(Boolean);
+
+/** @param {Issued} invoice @param {string[]} chosen @param {string} reason */
+async function cancelLots({ sale, lots, paddle }, chosen, reason) {
+  const foreign = chosen.find(lot => !lots.some(one => one.toLowerCase() === lot.toLowerCase()));
+  if (foreign) throw new Error(t('Lot {0} is not on this invoice.', foreign));
+  // The paddle protects a lot that has been sold to another buyer since.
+  for (const lot of chosen.length ? chosen : lots)
+    await gavel.command(`/api/sales/${sale}/lots/${encodeURIComponent(lot)}/cancel`, { reason, paddle });
+}
+
+/** @param {Issued} invoice @param {() => unknown} reissue shows the dialog that bills the sale again */
+export async function credit(invoice, reissue) {
+  const outcome = choice(t('What happens to the lots'), [
+    ['cancel', t('Cancel their sale: returned or not paid')],
+    ['reissue', t('Reissue the invoice: they stay sold')],
+  ]);
+  const part = amount(t('Only this amount, including tax'), 0, invoice.total.currency);
+  const hasLots = Boolean(invoice.sale) && invoice.lots.length > 0;
+  outcome.element.hidden = !hasLots;
+  part.element.oninput = () =>
+    (outcome.element.hidden = !hasLots || Boolean(part.element.querySelector('input')?.value));
+  let reissues = false;
+  const done = await edit(
+    `${t('Credit note')}: ${invoice.number}`,
+    {
+      outcome,
+      lots: text(
+        invoice.sale ? t('Only these lots, separated by spaces') : t('Only these line numbers, separated by spaces'),
+      ),
+      amount: part,
+      reason: required(t('Reason (the credit note prints it)')),
+    },
+    async ({ outcome: chosen, lots, ...rest }) => {
+      const decides = !outcome.element.hidden;
+      if (hasLots && !decides && !rest.amount) throw new Error(t('Enter an amount above zero.'));
+      if (decides && chosen === 'cancel') return cancelLots(invoice, lotsIn(lots), rest.reason);
+      await gavel.command('/api/ledger/corrections', { document: invoice.number, lots: lotsIn(lots), ...rest });
+      reissues = decides;
+    },
+    {
+      action: t('Issue'),
+      about: hasLots
+        ? t(
+            'Without lots, this applies to all lots of the invoice. An amount only reduces the price. Bidders can see why a sale was cancelled.',
+          )
+        : t('Without lots or an amount, this cancels the whole invoice.'),
+    },
+  );
+  if (reissues) await reissue();
+  return done;
+}
+
+/** @param {Issued} settlement */
+export const cancelSettlement = ({ number }) =>
+  edit(
+    `${t('Cancel settlement')}: ${number}`,
+    { lots: text(t('Only these lots, separated by spaces')), reason: required(t('Reason (the recipient can see it)')) },
+    ({ lots, reason }) => gavel.command('/api/ledger/corrections', { document: number, lots: lotsIn(lots), reason }),
+    {
+      action: t('Issue'),
+      about: t('This issues a correction. Change the commission or the fees, then issue settlements again.'),
+    },
+  );
+
+/** @returns {[string, string][]} */
+export const paymentMethods = () => [
+  ['bank', t('Bank transfer')],
+  ['cash', t('Cash')],
+  ['terminal', t('Card terminal')],
+  ['cheque', t('Cheque')],
+];
+
+/** A document accepts each reference once, so two colleagues cannot both reverse a payment. */
+const reversalOf = (/** @type {{id: number}} */ payment) => `reversal-${payment.id}`;
+
+/** The entries that staff have recorded and not reversed yet, latest first. @param {Issued} one @returns {[string, string][]} */
+export function reversible({ payments, total: { currency } }) {
+  const methods = new Map(paymentMethods());
+  const shown = (/** @type {number} */ minor) => money({ minor, currency }, true);
+  /** @type {[string, string][]} */
+  const entries = payments
+    .filter(
+      one =>
+        methods.has(one.method) &&
+        !payments.some(other => other.reference === reversalOf(one) || one.reference === reversalOf(other)),
+    )
+    .map(one => [
+      String(one.id),
+      [shown(one.amount), methods.get(one.method), day(one.time), one.reference].filter(Boolean).join(', '),
+    ]);
+  const writtenOff = payments.reduce(
+    (all, one) => all + (one.method === 'offset' && one.reference === 'write-off' ? one.amount : 0),
+    0,
+  );
+  if (writtenOff) entries.push(['write-off', `${shown(writtenOff)}, ${t('Written off')}`]);
+  return entries.reverse();
+}
+
+/** @param {Issued} one */
+export const reverse = one =>
+  edit(
+    `${t('Reverse')}: ${one.number}`,
+    { entry: choice(t('Entry that was recorded by mistake'), reversible(one)) },
+    ({ entry }) => {
+      const payment = one.payments.find(({ id }) => String(id) === entry);
+      if (!payment)
+        return gavel.command('/api/ledger/write-offs', {
+          document: one.number,
+          undo: true,
+          reason: t('Recorded by mistake'),
+        });
+      return gavel.command('/api/ledger/payments', {
+        document: one.number,
+        amount: Math.abs(payment.amount),
+        refund: payment.amount > 0,
+        allow_excess: payment.amount < 0,
+        method: payment.method,
+        reference: reversalOf(payment),
+      });
+    },
+    { action: t('Reverse'), about: t('This books the opposite entry. No money is sent.') },
+  );

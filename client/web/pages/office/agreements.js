@@ -1,0 +1,168 @@
+// What staff agree with one buyer or consignor in a sale: extra charges, a tax status and a commission.
+import { gavel, whole } from '../all/site.js';
+import { rate, t } from '../all/words.js';
+import { listPeople, nameOf, personFinder, sum } from './data.js';
+import { amount, choice, count, doubleCheck, edit, required, tick, tiers } from './forms.js';
+import { readLedgerSettings, treatmentOptions } from './tax.js';
+import { h, orEmpty, rowAction, section, table } from './view.js';
+
+/** @import { Sale } from './data.js' @import { Api } from '../all/words.js' */
+
+/** @param {Sale} sale @returns {Promise<Api['Agreement'][]>} */
+export const readAgreements = async sale =>
+  (await orEmpty(whole('/api/ledger/entries', 'agreements', 'from', { sale: sale.id }), { agreements: [] })).agreements;
+
+/** @param {Sale} sale @param {number} paddle */
+async function buyerWith(sale, paddle) {
+  const bidder = (await sale.bidders()).find(one => one.paddle === paddle);
+  if (!bidder) throw new Error(t('Paddle {0} is not registered for this sale.', paddle));
+  return { person: bidder.person, account: bidder.name, key: bidder.party };
+}
+
+/** @param {Api['SaleParty']} seller */
+const consignorOf = ({ name, key }) => ({ person: Number(name.match(/^person:(\d+)$/)?.[1] ?? 0), account: name, key });
+
+/** @param {Sale} sale @param {Api['SaleParty']} [seller] absent for a buyer's charge */
+export async function addExtra(sale, seller) {
+  const { tax } = await readLedgerSettings();
+  return edit(
+    t('Add a charge'),
+    {
+      ...(!seller && { paddle: count(t('Paddle'), 0) }),
+      kind: choice(
+        t('Kind'),
+        [
+          ['shipping', t('Shipping')],
+          ['fee', t('Fee')],
+          ['discount', t('Discount')],
+          ['donation', t('Donation')],
+          ['royalty', t('Resale royalty')],
+        ],
+        seller && 'fee',
+      ),
+      description: required(t('Description')),
+      amount: amount(t('Amount before tax'), 0, sale.currency),
+      treatment: choice(t('Tax treatment'), treatmentOptions(tax, t('The usual one'))),
+    },
+    async extra => {
+      const party = seller ? consignorOf(seller) : await buyerWith(sale, Number(extra.paddle));
+      const sold = sale.lots.filter(
+        ({ terms, view }) =>
+          view.state === 'sold' && (seller ? terms.seller === seller.name : view.leader === extra.paddle),
+      );
+      const hammer = sum(sold, lot => lot.view.price.minor);
+      if (extra.kind === 'discount' && extra.amount > hammer)
+        await doubleCheck(
+          t('The discount of {0} is more than the hammer total of {1}.', sale.money(extra.amount), sale.money(hammer)),
+        );
+      await gavel.command('/api/ledger/extras', { extra: { ...extra, sale: sale.id, party } });
+    },
+    {
+      about: seller
+        ? t('The consignor’s next settlement includes this line.')
+        : t('The buyer’s next invoice includes this line.'),
+    },
+  );
+}
+
+/** @param {Sale} sale @param {Api['Agreement']} [old] */
+export async function setTaxStatus(sale, old) {
+  const { tax } = await readLedgerSettings();
+  /** @type {[string, string][]} */
+  const statuses = [...new Set(['', 'domestic', ...tax.rules.map(rule => rule.buyer)])].map(name => [
+    name,
+    name || t('The usual one'),
+  ]);
+  return edit(
+    t('Set a tax status'),
+    { paddle: count(t('Paddle'), old?.paddle ?? 0), tax_status: choice(t('Tax status'), statuses, old?.tax_status) },
+    async values =>
+      gavel.command('/api/ledger/agreements', {
+        agreement: { ...values, sale: sale.id, party: await buyerWith(sale, values.paddle) },
+      }),
+    { about: t('It applies when you next issue invoices. The tax rules under Settings define the statuses.') },
+  );
+}
+
+/** @param {Sale} sale @param {Api['Agreement'][]} agreements */
+export function taxStatuses(sale, agreements) {
+  const rows = agreements.filter(one => one.tax_status);
+  return (
+    rows.length > 0 &&
+    section(
+      t('Tax status'),
+      null,
+      table(t('Tax status'), rows, [
+        [t('Paddle'), one => one.paddle, 'fig'],
+        [t('Tax status'), one => one.tax_status],
+        ['', one => rowAction(t('Edit'), t('Paddle {0}', one.paddle), () => setTaxStatus(sale, one)), 'num'],
+      ]),
+    )
+  );
+}
+
+/** @param {Sale} sale @param {Api['SaleParty']} seller @param {string} name @param {Api['Band'][] | null | undefined} agreed */
+const setCommission = (sale, seller, name, agreed) =>
+  edit(
+    name,
+    {
+      bands: tiers(t('Seller’s commission'), 'rate', agreed ?? sale.view.terms.commission, sale.currency),
+      usual: tick(t('Use the usual commission instead')),
+    },
+    ({ bands, usual }) =>
+      gavel.command('/api/ledger/agreements', {
+        agreement: { sale: sale.id, party: consignorOf(seller), commission: usual ? null : bands },
+      }),
+    { about: t('This applies to the lots of this sale that are not settled and have no commission of their own.') },
+  );
+
+/** @param {Api['Party']} party @param {Api['SaleParty']} seller */
+const isSeller = (party, seller) =>
+  party.key.person ? party.key.person === seller.key.person : party.account === seller.name;
+
+/** @param {Sale} sale */
+export async function consignorsSection(sale) {
+  const [{ parties }, agreements, people] = await Promise.all([
+    whole(`${sale.api}/parties`, 'parties').catch(error =>
+      error.verdict === 'needs_upgrade' ? { parties: [] } : Promise.reject(error),
+    ),
+    readAgreements(sale),
+    listPeople(),
+  ]);
+  const findPerson = personFinder(people);
+  const rows = /** @type {Api['SaleParty'][]} */ (parties)
+    .filter(one => !one.paddle)
+    .map(seller => {
+      const person = findPerson(`person:${seller.key.person}`);
+      const agreed = agreements.find(one => !one.paddle && isSeller(one.party, seller))?.commission;
+      return { seller, name: person ? nameOf(person) : seller.name, agreed };
+    });
+  return () =>
+    rows.length > 0 &&
+    section(
+      t('Consignors'),
+      null,
+      table(
+        t('Consignors'),
+        rows,
+        [
+          [t('Name'), row => row.name],
+          [
+            t('Seller’s commission'),
+            ({ agreed }) => (agreed ? agreed.map(band => rate(band.rate)).join(', ') || rate(0) : t('The usual one')),
+          ],
+          [
+            '',
+            ({ seller, name, agreed }) =>
+              h(
+                'div.line',
+                null,
+                rowAction(t('Set commission'), name, () => setCommission(sale, seller, name, agreed)),
+                rowAction(t('Add a charge'), name, () => addExtra(sale, seller)),
+              ),
+          ],
+        ],
+        { props: row => ({ key: row.seller.name }) },
+      ),
+    );
+}

@@ -1,0 +1,194 @@
+// The books of all sales and the shop: totals, open balances, card payments and the journal.
+import { url } from '../all/config.js';
+import { gavel, whole } from '../all/site.js';
+import { day, money, t } from '../all/words.js';
+import { amount, choice, edit, required, text } from './forms.js';
+import { documentTable } from './money.js';
+import { ListState, action, facts, h, heading, orEmpty, rowAction, section, status, table } from './view.js';
+
+/** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+
+const [openList, cardList] = [new ListState(), new ListState()];
+
+/** @param {Api['CurrencyTotals']} totals */
+function totalsOf(totals) {
+  const shown = (/** @type {number} */ minor) => h('span.fig', null, money({ minor, currency: totals.currency }, true));
+  return h(
+    'div.columns',
+    null,
+    facts([
+      [t('Invoiced'), shown(totals.invoiced)],
+      [t('Your income'), shown(totals.income)],
+      [t('Tax'), shown(totals.tax)],
+      [t('Resale royalty'), shown(totals.royalties)],
+      [t('Settled'), shown(totals.settled)],
+    ]),
+    facts([
+      [t('Not settled'), shown(totals.unsettled)],
+      [t('Still to collect'), shown(totals.buyers_owe)],
+      [t('Still to pay out'), shown(totals.to_pay_out)],
+      [t('Written off'), shown(totals.written_off)],
+    ]),
+  );
+}
+
+/** @param {Api['CardPayment']} card */
+function cardState({ flag, state }) {
+  if (flag !== 'none')
+    return status(
+      'out',
+      {
+        refund_failed: t('Refund failed'),
+        disputed: t('Payment disputed'),
+        dispute_lost: t('Dispute lost'),
+        unmatched: t('Matches no invoice'),
+      }[flag],
+    );
+  if (state === 'pending' || state === 'cancelling') return status('move', t('Processing'));
+  return state === 'paid' ? status('lead', t('Paid')) : status('done', t('Not completed'));
+}
+
+/** @param {Api['CardPayment']} card */
+function cardActions(card) {
+  const [payment, name] = [card.key, card.document || card.key];
+  const assign = () =>
+    edit(
+      t('Assign to an invoice'),
+      { document: required(t('Invoice')) },
+      values => gavel.command('/api/ledger/assignments', { payment, ...values }),
+      { about: `${money(card.amount, true)}, ${card.description || payment}` },
+    );
+  const refund = () =>
+    edit(
+      `${t('Refund to the card')}: ${name}`,
+      { amount: amount(t('Amount'), 0, card.amount.currency) },
+      values => {
+        if (!values.amount) throw new Error(t('Enter an amount above zero.'));
+        return gavel.command('/api/ledger/refunds', { payment, ...values });
+      },
+      {
+        action: t('Refund'),
+        about: t('This sends money, and cannot be undone. The payment was {0}.', money(card.amount, true)),
+      },
+    );
+  const resolve = () =>
+    edit(`${t('Mark as resolved')}: ${name}`, { note: required(t('What you did about it')) }, values =>
+      gavel.command('/api/ledger/cards/resolve', { payment, ...values }),
+    );
+  return h(
+    'div.line',
+    null,
+    card.flag === 'unmatched' && rowAction(t('Assign to an invoice'), name, assign),
+    card.state === 'paid' && rowAction(t('Refund to the card'), name, refund),
+    card.flag !== 'none' && rowAction(t('Mark as resolved'), name, resolve),
+  );
+}
+
+/** @param {Api['CardPayment'][]} cards */
+function cardsSection(cards) {
+  const isFlagged = (/** @type {Api['CardPayment']} */ card) => card.flag !== 'none';
+  const shown = [...cards.filter(card => !isFlagged(card)), ...cards.filter(isFlagged)].reverse();
+  return section(
+    t('Card payments'),
+    cardList.search(t('Search card payments')),
+    cardList.paged(
+      shown.filter(card => cardList.matches(card.document, card.payer, card.key)),
+      some =>
+        table(
+          t('Card payments'),
+          some,
+          [
+            [
+              t('Invoice'),
+              card => [card.document || card.description || card.key, h('span.cap', null, day(card.started))],
+            ],
+            [t('Name'), card => card.payer],
+            [t('Status'), card => [cardState(card), h('span.cap', null, card.note || card.reason)]],
+            [t('Amount'), card => money(card.amount, true), 'num fig'],
+            ['', cardActions],
+          ],
+          { props: card => ({ key: card.key }) },
+        ),
+    ),
+  );
+}
+
+const exportJournal = () =>
+  edit(
+    t('Journal for your accountant'),
+    {
+      from: text(t('First day'), '', { type: 'date' }),
+      until: text(t('Last day'), '', { type: 'date' }),
+      format: choice(t('Format'), [
+        ['xlsx', 'XLSX'],
+        ['csv', 'CSV'],
+        ['pdf', 'PDF'],
+      ]),
+    },
+    values => {
+      if (values.until && values.until < values.from)
+        throw new Error(t('The last day must not be before the first day.'));
+      location.assign(url(`/api/ledger/journal?${new URLSearchParams(values)}`));
+    },
+    { action: t('Download') },
+  );
+
+/** @param {string[]} accounts @param {Api['AccountNumber']} [old] */
+const editAccountNumber = (accounts, old) =>
+  edit(
+    t('Set an account number'),
+    {
+      account: choice(
+        t('Journal account'),
+        (old ? [old.account] : accounts).map(name => [name, name]),
+      ),
+      tax_code: text(t('Only for this tax code, such as output-19'), old?.tax_code, { readonly: old && '' }),
+      number: text(t('Number (empty: remove it)'), old?.number),
+    },
+    values => gavel.command('/api/ledger/accounts', { numbers: [values] }),
+  );
+
+/** @returns {Promise<Draw>} */
+export async function booksScreen() {
+  /** @type {[Api['BookTotals'], Api['DocumentSummaries'], Api['CardPayments'], Api['AccountNumbers']]} */
+  const [{ totals, accounts }, { documents }, { payments }, { numbers }] = await Promise.all([
+    gavel.get('/api/ledger/summary'),
+    gavel.get('/api/ledger/open-documents'),
+    orEmpty(whole('/api/ledger/cards', 'payments', 'after'), { payments: [] }),
+    orEmpty(gavel.get('/api/ledger/accounts'), { numbers: [] }),
+  ]);
+  return () => [
+    heading(t('Books'), t('All sales and the shop'), action(t('Export the journal'), exportJournal, 'button.main')),
+    totals.map(totalsOf),
+    section(
+      t('Open balances'),
+      openList.search(t('Search')),
+      documents.length
+        ? openList.paged(
+            documents.filter(one => openList.matches(one.number, one.recipient)),
+            some => documentTable(t('Open balances'), some),
+          )
+        : h('p', null, status('lead', t('Every balance is zero.'))),
+    ),
+    cardsSection(payments),
+    section(
+      t('Account numbers'),
+      action(t('Set an account number'), () => editAccountNumber(accounts)),
+      table(
+        t('Account numbers'),
+        numbers,
+        [
+          [t('Journal account'), one => [one.account, h('span.cap', null, one.tax_code)]],
+          [t('Number'), one => one.number, 'fig'],
+          [
+            '',
+            one =>
+              rowAction(t('Edit'), `${one.account} ${one.tax_code}`.trim(), () => editAccountNumber(accounts, one)),
+            'num',
+          ],
+        ],
+        { empty: t('Enter the numbers from your chart of accounts, and the journal includes them.') },
+      ),
+    ),
+  ];
+}

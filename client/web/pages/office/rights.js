@@ -1,0 +1,70 @@
+// What a bidder may do: blocked paddles, and an account's role and limit.
+import { el } from '../all/dom.js';
+import { confirmed, gavel } from '../all/site.js';
+import { t } from '../all/words.js';
+import { amount, choice, edit, onlyChanged } from './forms.js';
+
+/** @import { Sale } from './data.js' @import { Api } from '../all/words.js' */
+/** @typedef {{sale: Sale, bidder: Api['BidderEntry']}} Registration */
+
+/** @param {Registration} registration */
+const leadingLots = ({ sale, bidder }) =>
+  sale.lots
+    .filter(({ view }) => view.leader === bidder.paddle && ['open', 'paused'].includes(view.state))
+    .map(({ view }) => `${sale.id}/${view.number}`);
+
+/**
+ * @param {Registration[]} registrations @param {boolean} blocked
+ * @param {{name: string, role: string}} [rights] also changes this account, which decides about future sales
+ */
+export async function setBlocked(registrations, blocked, rights) {
+  const title = blocked ? t('Block') : t('Unblock');
+  const leading = registrations.flatMap(leadingLots);
+  const content = [
+    ...registrations.map(({ sale, bidder }) => el('p', `${sale.view.terms.title}, ${t('Paddle {0}', bidder.paddle)}`)),
+    rights && el('p', t('The account {0}, also in future sales', rights.name)),
+    blocked &&
+      el(
+        'p',
+        t('Further bids are refused. Earlier bids and maximum bids stay valid until you void them under Sale day.'),
+      ),
+    blocked && leading.length > 0 && el('p.wrong', t('Has the highest bid on: {0}', leading.join(', '))),
+  ];
+  if (!(await confirmed(title, content, title))) return false;
+  if (rights) await gavel.command('/api/accounts/rights', rights);
+  for (const { sale, bidder } of registrations)
+    await gavel.command(`${sale.api}/block`, { paddle: bidder.paddle, blocked });
+  return true;
+}
+
+/** @param {Api['Account']} account */
+export async function editRights({ name, profile }) {
+  const { currency } = profile.limit.minor ? profile.limit : (await gavel.get('/api/settings')).rules.limit;
+  const seen = { role: profile.clerk ? 'clerk' : profile.role, minor: profile.limit.minor };
+  return edit(
+    name,
+    {
+      role: choice(
+        t('Role'),
+        [
+          ['usual', t('The usual one')],
+          ['guest', t('Guest, who cannot bid')],
+          ['bidder', t('Bidder')],
+          ['seller', t('Bidder who can also sell in the shop')],
+          ['clerk', t('Clerk')],
+          ['house', t('Admin')],
+        ],
+        seen.role,
+      ),
+      minor: amount(t('Bidding limit'), seen.minor, currency),
+    },
+    values => {
+      const { role, minor } = onlyChanged(seen, values);
+      return gavel.command('/api/accounts/rights', {
+        name,
+        ...(role === 'clerk' ? { role: 'bidder', clerk: true } : { role }),
+        limit: minor === undefined ? null : { minor, currency },
+      });
+    },
+  );
+}
