@@ -19,6 +19,7 @@ void append_page(std::vector<T>& all, std::vector<T>& page) {
 
 RemoteSale RemoteSale::in_backup(const std::string& id, Answerer query) {
   return {id, [query = std::move(query)](BytesView question) {
+            if (!wire::claims_to_be<sale::Question>(question)) return query(question);
             return query(wire::encode_as<sale::Question>(sale::Query{Bytes(question), kLevel, true}));
           }};
 }

@@ -1,11 +1,60 @@
-// A sale's printed lists, exports and lot labels.
+// A sale's printed lists, its exports and its consignors' receipts.
 import { url } from '../all/config.js';
-import { qrShape } from '../all/qr.js';
-import { gavel } from '../all/site.js';
 import { t } from '../all/words.js';
+import { listPeople, nameOf, personFinder } from './data.js';
+import { choice, edit, text } from './forms.js';
 import { action, h, section, table } from './view.js';
 
-/** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+/** @import { Sale } from './data.js' @import { Draw } from './view.js' */
+
+/** @param {Sale} sale */
+async function printConsignorReceipt(sale) {
+  const personFor = personFinder(await listPeople());
+  /** @type {Map<string, string>} */
+  const consignors = new Map();
+  for (const {
+    terms: { seller },
+  } of sale.lots) {
+    const person = seller.startsWith('person:') && personFor(seller);
+    if (person) consignors.set(String(person.id), `${nameOf(person)} (${person.id})`);
+    else if (seller) consignors.set(seller, seller);
+  }
+  await edit(
+    t('Consignor’s receipt'),
+    {
+      party: choice(
+        t('Consignor'),
+        [['', t('All consignors')], ...[...consignors].sort((a, b) => a[1].localeCompare(b[1]))],
+        '',
+      ),
+      name: choice(
+        t('Receipt for'),
+        [
+          ['consignments', t('Lots brought in')],
+          ['returns', t('Lots taken back')],
+        ],
+        'consignments',
+      ),
+      lots: text(t('Only these lots, such as 1, 2, 12A')),
+    },
+    async ({ name, party, lots }) => {
+      const address = (/** @type {string} */ format) =>
+        url(
+          `${sale.api}/exports/${name}.${format}?party=${encodeURIComponent(party)}&lots=${encodeURIComponent(lots)}`,
+        );
+      // The quick CSV request lets the dialog show a refusal, which a download cannot.
+      const response = await fetch(address('csv'));
+      if (!response.ok) throw new Error((await response.json()).message);
+      if (!(await response.text()).trim().includes('\n')) throw new Error(t('No lot matches this choice.'));
+      location.assign(address('pdf'));
+    },
+    {
+      action: t('Download PDF'),
+      about: t('Without lot numbers, a return lists the lots that are unsold or withdrawn.'),
+    },
+  );
+  return false;
+}
 
 /** @param {Sale} sale @returns {Draw} */
 export function printTab(sale) {
@@ -14,6 +63,8 @@ export function printTab(sale) {
   const books = [
     ['catalogue', t('Catalogue'), all],
     ['auctioneer', t('Auctioneer’s book, with reserves and absentee bids'), all],
+    ['consignments', t('Lots brought in'), all],
+    ['returns', t('Lots taken back'), all],
     ['bidders', t('Bidders'), all],
     ['bids', t('Bids'), all],
     ['results', t('Results'), all],
@@ -30,7 +81,10 @@ export function printTab(sale) {
   return () =>
     section(
       t('Print and export'),
-      h('a.button', { href: `#/sales/${sale.id}/labels` }, t('Lot labels')),
+      [
+        action(t('Consignor’s receipt'), () => printConsignorReceipt(sale)),
+        h('a.button', { href: `#/sales/${sale.id}/labels` }, t('Lot labels')),
+      ],
       table(t('Print and export'), books, [
         [t('List'), ([, label]) => label],
         [
@@ -53,30 +107,4 @@ export function printTab(sale) {
         ],
       ]),
     );
-}
-
-/** @param {Sale} sale @returns {Promise<Draw>} */
-export async function labelsTab(sale) {
-  /** @type {Api['LotLabels']} */
-  const { labels } = await gavel.get(`${sale.api}/labels`);
-  return () => [
-    section(
-      t('Lot labels'),
-      action(t('Print'), () => print(), 'button.main'),
-      h('p.quiet', null, t('Each code opens the lot’s page.')),
-    ),
-    h(
-      'ul.labels',
-      null,
-      labels.map(({ lot, title, url, qr }) => {
-        const { viewBox, d } = qrShape(qr);
-        return h(
-          'li',
-          null,
-          h('svg.qr', { viewBox, role: 'img', 'aria-label': url }, h('path', { d })),
-          h('p', null, h('span.fig', null, lot), title),
-        );
-      }),
-    ),
-  ];
 }

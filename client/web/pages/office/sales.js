@@ -10,7 +10,8 @@ import { lotImport } from './import.js';
 import { lotsTab } from './lots.js';
 import { invoicesTab, settlementsTab } from './money.js';
 import { overviewTab } from './overview.js';
-import { labelsTab, printTab } from './print.js';
+import { labelsTab } from './labels.js';
+import { printTab } from './print.js';
 import { action, h, heading, runTask, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */

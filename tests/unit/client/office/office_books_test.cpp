@@ -5,6 +5,7 @@
 
 #include "client/office/books/book_parts.hpp"
 #include "client/office/books/printed_books.hpp"
+#include "client/office/books/printed_catalogue.hpp"
 #include "client/office/import/catalogue.hpp"
 #include "client/office/invoice.hpp"
 #include "client/print/list_writer.hpp"
@@ -164,6 +165,49 @@ TEST_CASE("bids that are exported in parts equal the whole book in each format")
     return write_csv(table, ',', '.');
   };
   CHECK((read_back(parts) == read_back(in_one_part(whole))));
+}
+
+TEST_CASE("the catalogue's cover shows the lot with the highest estimate, and a withdrawn lot has only its title") {
+  SaleRecords records = small_sale();
+  for (sale::LotEntry& lot : records.lots) {
+    lot.terms.picture_hash = records.pictures[lot.terms.number] = lot.terms.number;
+    lot.terms.estimate_low = 100'000 * std::stol(lot.terms.number);
+    lot.terms.estimate_high = 400'050;
+  }
+  records.lots[2].view.state = sale::State::withdrawn;
+  const Document catalogue = printed_catalogue(records, {});
+  CHECK(catalogue.cover.picture == "2");
+  CHECK(catalogue.entries.at(0).facts.at(0).value == "€1,000–€4,000.50");
+  CHECK(catalogue.entries.at(2).title == "Jug (withdrawn)");
+  CHECK(catalogue.entries.at(2).facts.empty());
+  records.language = "de";
+  CHECK(printed_catalogue(records, {}).heading == "Katalog");
+}
+
+TEST_CASE("the auctioneer's book keeps its empty columns for the hammer price and the buyer") {
+  CHECK_THAT(as_page(small_sale(), "auctioneer"), Contains("<th class=blank>Hammer price<th class=blank>Buyer"));
+}
+
+TEST_CASE("a payment receipt counts only the money that was received") {
+  const SaleRecords records = small_sale();
+  std::vector invoices(2, statement_of(records.view, records.invoices[0], "UTC"));
+  invoices[0].payments = {{.amount = 130'000, .method = ledger::Method::cash},
+                          {.amount = -3'075, .method = ledger::Method::offset}};
+  invoices[1].payments = {
+      {.amount = 3'075, .method = ledger::Method::offset},
+      {.amount = 900, .state = ledger::PaymentState::declined},
+      {.amount = 850, .method = ledger::Method::offset, .reference = std::string(ledger::kWriteOff)}};
+  const Document receipt = payment_receipt(invoices, kEveningInLondon);
+  CHECK(receipt.result.value == "€1,300.00");
+  CHECK(receipt.totals.at(0).label + ' ' + receipt.totals.at(0).value == "Amount due €1,230.00");
+  CHECK(receipt.result_note.empty());
+  CHECK(payment_receipt({invoices.data(), 1}, kEveningInLondon).result_note == "Paid in full");
+}
+
+TEST_CASE("a document names the country in its own language") {
+  const ledger::Party party{.name = "Ann", .address = "Germany House\n28195 Bremen\nGermany"};
+  CHECK(address_block(Language("de"), "to", party, false).lines == "Germany House\n28195 Bremen\nDeutschland");
+  CHECK(address_block(Language("en"), "to", party, false).lines == party.address);
 }
 
 TEST_CASE("results name the buyer and the charges of sold lots only") {
