@@ -82,6 +82,7 @@ fs::path take_backup(const House& house) {
     if (!fs::exists(live_journals(house))) return back_up_journals(house, cluster, work / "payment");
     fetch_journals(house, house.config.address(Port::agent), work / "payment");
   });
+  if (cli::interrupted()) fail_with(Exit::interrupted, "");  // The next backup removes the work folder.
   if (trouble.empty()) trouble = journal_trouble;
   for (const char* name : {"house.toml", "cluster.key", "setup-token"})
     if (fs::exists(house.run() / name)) write_file(work / name, read_file(house.run() / name));

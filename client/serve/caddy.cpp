@@ -10,6 +10,8 @@ std::string caddy_config(const House& house) {
   // Any local user could reconfigure Caddy through its admin endpoint.
   caddy["admin"]["disabled"] = true;
   caddy["admin"]["config"]["persist"] = false;
+  caddy["logging"]["logs"]["default"]["encoder"] = {
+      {"format", "console"}, {"time_format", "iso8601"}, {"level_format", "lower"}};
   caddy["storage"] = {{"module", "file_system"}, {"root", (house.root / config["site.certificates"]).string()}};
 
   const auto server = [&config](const char* port, const cli::Row& handler) {

@@ -34,6 +34,7 @@ class Served:
         self.log = test.directory / f"{name}.log"
         self.port = test.first_port + 16 * len(test.houses)
         self.https_port = self.port + 15
+        self.authority = self.folder / "caddy/storage/pki/authorities/local/root.crt"
         self.process: Any = None
         self.ready: dict[str, Any] = {}
         test.houses.append(self)
@@ -96,8 +97,7 @@ class Served:
         return {one["code"] for one in json.loads(self.run("health --production -o json").stdout)["findings"]}
 
     def curl(self, *arguments: str) -> str:
-        root = self.folder / "caddy/storage/pki/authorities/local/root.crt"
-        trust = ["--cacert", str(root)] if root.exists() else []
+        trust = ["--cacert", str(self.authority)] if self.authority.exists() else []
         return subprocess.run([*self.prefix, "curl", "-s", "-m", "60", "--noproxy", "*", "--connect-to", "::127.0.0.1:", *trust,
                                *arguments], text=True, errors="replace", capture_output=True, check=False).stdout
 
