@@ -181,6 +181,7 @@ trials: deps-tests serve-trials ## run serve-trials, and the model test of the w
 serve-trials: deps modules ## test gavel serve on three machines, with separate users and with mocks of outside services (needs root)
 	@$(call targets,release,$(served))
 	@GAVEL_BIN=build/release/bin python3 tests/cluster/run.py serve_trial
+	@GAVEL_BIN=$(CURDIR)/build/release/bin node tests/web/serve.trial.js
 
 lintian: package
 	@lintian --allow-root --fail-on error,warning build/package/*.deb

@@ -312,7 +312,9 @@ std::string Config::payment_mode() const {
   if (has("payment.stripe-key"))
     return (*this)["payment.stripe-key"].find("_test_") == 2 ? "stripe-test" : "stripe-live";
   if (has("payment.provider")) return (*this)["payment.provider"];
-  const bool is_public = has("site.domain") || has("site.url") || !bus::is_loopback(web_address().host);
+  // Another machine may be public even if this one is not, and all of them share one payment service.
+  const bool is_public = !list("machine.address").empty() || has("site.domain") || has("site.url") ||
+                         !bus::is_loopback(web_address().host);
   return is_public ? "none" : "simulator";
 }
 

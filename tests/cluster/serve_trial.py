@@ -115,7 +115,7 @@ keep = 2
 
         north.ask(f"cluster invite {north.folder}")
         south.start(f"--join {self.directory}/house.invite --set payment.stripe-key= --set payment.webhook-secret=")
-        north.refuses("cluster move-payment south", 3, "south uses simulator")
+        north.refuses("cluster move-payment south", 3, "south uses none")
         north.refuses("cluster move-payment east", 4, "no node is named east")
         south.stop()
         south.start(f"--set payment.stripe-key={KEY} --set payment.webhook-secret={SECRET}")
@@ -168,7 +168,7 @@ keep = 2
             machine.start()
         south.new_bidder("ann", 100)
         south.ask("login office", "office")
-        south.ask(f"sale pay {south.bill('ann')}", "ann")
+        south.refuses(f"sale pay {south.bill('ann')}", 3, "takes no card payments", "ann")
         late = Served(self, "late")
         late.refuses(late.arguments("--join house.invite"), 5, "cannot join")
 

@@ -46,7 +46,7 @@ function create(list, prefix, fields) {
 async function deliver(event, wrong = {}) {
   const payload = JSON.stringify(event, null, 2);
   const signature = Stripe.webhooks.generateTestHeaderString({ payload, secret, ...wrong });
-  const request = { method: 'POST', body: payload + (wrong.suffix ?? ''), headers: { 'Stripe-Signature': signature } };
+  const request = { method: 'POST', body: payload + (wrong.suffix ?? ''), headers: { 'content-type': 'application/json; charset=utf-8', 'stripe-signature': signature } };
   return fetch(wrong.url ?? webhook ?? '', request).then(response => response.status, () => 0);
 }
 
