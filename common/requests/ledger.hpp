@@ -15,10 +15,10 @@ namespace gavel::requests {
 
 // Commands.
 
-GAVEL_REQUEST(ledger::RecordPayment, ledger::Done, Group::ledger, needs(Role::house, "keeping the books"), kNoSubject,
+GAVEL_REQUEST(ledger::RecordPayment, ledger::Done, Group::ledger, needs(Role::cashier, "keeping the books"), kNoSubject,
               log_as(request.refund ? "record_refund" : "record_payment", request.document),
               secret_except("document refund method"),
-              post("/api/ledger/payments", "Record a payment, a refund or a payout (admins only)"));
+              post("/api/ledger/payments", "Record a payment, a refund or a payout (admins and cashiers)"));
 GAVEL_REQUEST(ledger::WriteOff, ledger::Done, Group::ledger, needs(Role::house, "keeping the books"), kNoSubject,
               log_as(request.undo ? "undo_write_off" : "write_off", request.document), secret_except("document undo"),
               post("/api/ledger/write-offs", "Write off a balance (admins only)"));
@@ -28,20 +28,20 @@ GAVEL_REQUEST(ledger::ConfirmRecipient, ledger::Done, Group::ledger,
 GAVEL_REQUEST(ledger::PutSettings, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, log_as("change_invoice_settings"), kAllSecret,
               post("/api/ledger/settings", "Replace the invoice details and tax table (admins only)"));
-GAVEL_REQUEST(ledger::AddExtra, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"), kNoSubject,
-              log_as("add_line", {}, request.extra.sale), kAllSecret,
-              post("/api/ledger/extras", "Add a line to the next invoice or settlement (admins only)"));
-GAVEL_REQUEST(ledger::RemoveExtra, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"),
+GAVEL_REQUEST(ledger::AddExtra, ledger::OfficeDone, Group::ledger, needs(Role::cashier, "keeping the books"),
+              kNoSubject, log_as("add_line", {}, request.extra.sale), kAllSecret,
+              post("/api/ledger/extras", "Add a line to the next invoice or settlement (admins and cashiers)"));
+GAVEL_REQUEST(ledger::RemoveExtra, ledger::OfficeDone, Group::ledger, needs(Role::cashier, "keeping the books"),
               kNoSubject, log_as("remove_line", {}, request.sale), secret_except("sale id"),
-              post("/api/ledger/extras/remove", "Remove an extra line (admins only)"));
+              post("/api/ledger/extras/remove", "Remove an extra line (admins and cashiers)"));
 GAVEL_REQUEST(ledger::PutAgreement, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, log_as("change_agreement", {}, request.agreement.sale), kAllSecret, kNoRoute);
 GAVEL_REQUEST(ledger::CorrectDocument, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, log_as("issue_credit_note", request.document), secret_except("document"),
               post("/api/ledger/corrections", "Issue a credit note (admins only)"));
-GAVEL_REQUEST(ledger::MarkLots, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"), kNoSubject,
-              log_as("mark_lots", only_one(request.lots), request.sale), secret_except("sale state"),
-              post("/api/ledger/deliveries", "Mark lots as collected or shipped (admins only)"));
+GAVEL_REQUEST(ledger::MarkLots, ledger::OfficeDone, Group::ledger, needs(Role::cashier, "keeping the books"),
+              kNoSubject, log_as("mark_lots", only_one(request.lots), request.sale), secret_except("sale state"),
+              post("/api/ledger/deliveries", "Mark lots as collected or shipped (admins and cashiers)"));
 GAVEL_REQUEST(ledger::SetAccountNumbers, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, log_as("change_invoice_settings"), kAllSecret,
               post("/api/ledger/accounts", "Set account numbers for the journal (admins only)"));
@@ -83,6 +83,8 @@ GAVEL_REQUEST(ledger::AskRecipients, ledger::Recipients, Group::ledger,
 GAVEL_REQUEST(ledger::AskSettings, ledger::SettingsNow, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, kNotLogged, kAllSecret,
               get("/api/ledger/settings", "Get the invoice details and the tax table (admins only)"));
+GAVEL_REQUEST(ledger::AskBuyerAccount, ledger::BuyerAccount, Group::ledger, needs(Role::cashier, "the cashier's desk"),
+              kNoSubject, kNotLogged, secret_except("sale").erase_in_reply(kAmountsAndKeys), kNoRoute);
 GAVEL_REQUEST(ledger::AskTaxTable, ledger::TaxTableNow, Group::ledger, kPublic, kNoSubject, kNotLogged, kAllSecret,
               kNoRoute);
 GAVEL_REQUEST(ledger::AskSaleEntries, ledger::SaleEntries, Group::ledger, needs(Role::house, "keeping the books"),

@@ -47,6 +47,16 @@ GAVEL_REQUEST(sale::Desk, sale::Done, Group::sale, needs(Role::clerk, "running a
               : request.call == sale::Call::undo ? log_as("undo_call", request.lot)
                                                  : kNotLogged,
               secret_except("call lot"), post("/api/sales/{sale}/desk", "Perform a clerk's action (staff only)"));
+GAVEL_REQUEST(sale::KnockDown, sale::Done, Group::sale, needs(Role::clerk, "running a sale"), kNoSubject, kNotLogged,
+              secret_except("lot"),
+              post("/api/sales/{sale}/lots/{lot}/knock-down",
+                   "Stop the bidding on the live lot until its buyer is entered (staff only)"));
+GAVEL_REQUEST(sale::EnterResults, sale::Done, Group::sale, needs(Role::clerk, "running a sale"), kNoSubject,
+              request.check_only ? kNotLogged
+                                 : log_as(request.replace ? "correct_result" : "enter_results",
+                                          request.results.size() == 1 ? request.results.front().lot : ""),
+              secret_except("replace force check_only"),
+              post("/api/sales/{sale}/results", "Enter or correct the buyers and prices of lots (staff only)"));
 GAVEL_REQUEST(sale::SetTerms, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               log_as("change_terms"), secret_except("terms revision"),
               post("/api/sales/{sale}/terms", "Replace the terms of the given `revision` (admins only)"));
@@ -57,7 +67,7 @@ GAVEL_REQUEST(sale::PutPicture, sale::Done, Group::sale, needs(Role::house, "run
 GAVEL_REQUEST(sale::Enrol, sale::Done, Group::sale, needs(Role::bidder, "bidding"), kSubject<&sale::Enrol::bidder>,
               kNotLogged, secret_except("revision"),
               post("/api/sales/{sale}/register", "Accept the terms and get a paddle"));
-GAVEL_REQUEST(sale::IssueInvoices, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
+GAVEL_REQUEST(sale::IssueInvoices, sale::Done, Group::sale, needs(Role::cashier, "running a sale"), kNoSubject,
               log_as("issue_invoices"), kAllSecret, kNoRoute);
 GAVEL_REQUEST(sale::EnterPayment, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               log_as(request.refund ? "record_refund" : "record_payment", std::to_string(request.invoice)),
@@ -75,7 +85,7 @@ GAVEL_REQUEST(sale::SetPresentation, sale::Done, Group::sale, needs(Role::house,
               post("/api/sales/{sale}/presentation", "Set the summary and the video (admins only)"));
 GAVEL_REQUEST(sale::IssueSettlements, sale::Done, Group::sale, needs(Role::house, "keeping the books"), kNoSubject,
               log_as("issue_settlements"), secret_except("paid_only net limit"), kNoRoute);
-GAVEL_REQUEST(sale::PassResults, sale::Done, Group::sale, needs(Role::house, "keeping the books"), kNoSubject,
+GAVEL_REQUEST(sale::PassResults, sale::Done, Group::sale, needs(Role::cashier, "keeping the books"), kNoSubject,
               kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(sale::CancelSale, sale::Done, Group::sale, needs(Role::house, "keeping the books"), kNoSubject,
               log_as("cancel_sale", request.lot), secret_except("lot"),

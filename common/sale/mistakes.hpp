@@ -21,6 +21,8 @@ namespace gavel::sale {
   X(limit_by_price, "a lot that is led counts against the limit with its price, not the maximum") \
   X(pause_costs_time, "a paused lot ends as if it had gone on")                                   \
   X(publishes_maxima, "the public history shows the amounts that were bid")                       \
+  X(bids_after_hammer, "a lot accepts bids after it was knocked down")                            \
+  X(void_drops_entry, "voiding a bid replaces the result that staff entered")                     \
   X(outage_costs_time, "lots end while nobody can bid")
 
 // The simulator looks for these.

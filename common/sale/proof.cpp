@@ -35,7 +35,7 @@ Bytes hash(BytesView key, std::initializer_list<BytesView> parts) {
 
 /// Who has the lot by its bids, if nobody was asked after the first buyer.
 Result<void> verify_outcome(const Outcome& outcome, const std::vector<Offer>& offers, const Steps& steps) {
-  if (outcome.state != State::sold) return {};
+  if (outcome.state != State::sold || outcome.entered) return {};
   const auto reckoning = begin_reckoning(outcome.terms, steps, outcome.opened);
   bool has_bid = false;
   for (const auto& offer : offers) {

@@ -34,7 +34,7 @@ class Public {
       return std::tie(of.ordinal, of.slot, of.time, of.paddle, of.session, of.request, of.via);
     } else {
       static_assert(std::is_same_v<Record, Outcome>, "list the public fields of this record");
-      return std::tie(of.state, of.opened, of.voided, of.buyer, of.offered_on);
+      return std::tie(of.state, of.opened, of.voided, of.buyer, of.offered_on, of.entered);
     }
   }
 

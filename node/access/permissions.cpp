@@ -3,6 +3,7 @@
 #include "common/wire/client_messages.hpp"
 #include "common/wire/people/messages.hpp"
 #include "common/wire/sale/messages.hpp"
+#include "node/access/cashier.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel::access {
@@ -45,17 +46,19 @@ Result<void> lacking(Role least, const Sender& sender, const directory::HouseRul
   if (!sender.log_in)
     return fail("no_session"_code, "a login. You are not logged in, or your login has expired. Run: gavel login NAME");
   const auto profile = shop::in_effect(sender.log_in->profile, rules);
-  const auto needed = least == Role::clerk ? shop::AccountRole::house : static_cast<shop::AccountRole>(least);
+  const auto needed = least > Role::house ? shop::AccountRole::house : static_cast<shop::AccountRole>(least);
   if (profile.role >= needed || (least == Role::clerk && profile.clerk)) return {};
+  if (least == Role::cashier && profile.clerk && profile.cashier) return {};
   if (cluster::broken(cluster::Mistake::any_role_will_do)) return {};
   if (sender.log_in->totp_missing) return fail("second_factor_required"_code, kSecondFactor);
   if (sender.log_in->eligibility.leaving)
     return fail("deletion_pending"_code, "an active account, but " + sender.log_in->account +
                                              " is being deleted. Cancel the deletion to continue");
   // The web UI of 1.1.0 recognizes a bidder who is not approved by the words "needs the role".
-  const std::string required = least == Role::clerk   ? "an admin or clerk account"
-                               : least == Role::house ? "an admin account"
-                                                      : "the role " + std::string(words_for(needed));
+  const std::string required = least == Role::clerk     ? "an admin or clerk account"
+                               : least == Role::cashier ? "an admin or cashier account"
+                               : least == Role::house   ? "an admin account"
+                                                        : "the role " + std::string(words_for(needed));
   return fail(needed == shop::AccountRole::house ? "staff_required"_code : "role_required"_code,
               required + ", but " + sender.log_in->account + " has the role " + std::string(role_name(profile)) +
                   ". Ask the auction house to change it");
@@ -64,6 +67,13 @@ Result<void> lacking(Role least, const Sender& sender, const directory::HouseRul
 }  // namespace
 
 std::string limit_clerk(Bytes& message) {
+  if (auto why = limit_cashier(message); !why.empty()) return why;
+  if (wire::claimed_kind(message) == sale::EnterResults::kKind) {
+    auto command = wire::decode_any<sale::Command>(message);
+    if (!command) return "malformed message";
+    std::get<sale::EnterResults>(*command).by_clerk = true;
+    message = wire::encode_any(*command);
+  }
   if (wire::claimed_kind(message) == people::PutPeople::kKind) {
     auto command = wire::decode_any<people::Command>(message);
     if (!command) return "malformed message";

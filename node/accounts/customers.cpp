@@ -105,9 +105,10 @@ Reply CustomersService::on(const Context& context, const SetRights& set) {
                                               "the bidding limit must be between 0 (the cluster's default) and {0}",
                                               {format({shop::kMaxAmount, set.limit->currency})})};
   auto profile = profiles_.of(account->name);
-  if (set.role || set.clerk) {
-    profile.role = set.clerk ? shop::AccountRole::bidder : *set.role;
-    profile.clerk = set.clerk;
+  if (set.role || set.clerk || set.cashier) {
+    profile.clerk = set.clerk || set.cashier;
+    profile.cashier = set.cashier;
+    profile.role = profile.clerk ? shop::AccountRole::bidder : *set.role;
   }
   if (profile.role != shop::AccountRole::house)
     if (auto refusal = check_not_last_admin(context, account->name)) return *std::move(refusal);
@@ -147,7 +148,7 @@ SessionNow CustomersService::told(const SessionRow& session) const {
   now.eligibility = account_people_.eligibility_of(session.account);
   if (now.totp_missing || now.eligibility.leaving) {
     now.profile.role = now.eligibility.leaving ? shop::AccountRole::guest : shop::AccountRole::bidder;
-    now.profile.clerk = false;
+    now.profile.clerk = now.profile.cashier = false;
   }
   return now;
 }

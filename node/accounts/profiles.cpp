@@ -14,14 +14,16 @@ Profiles::Profiles(SQLite::Database& database, RowSum& sum)
       aliases_(database, sum, "CREATE INDEX IF NOT EXISTS aliases_by_account ON aliases (account);"),
       likenesses_(database, sum),
       clerks_(database, sum),
+      cashiers_(database, sum),
       of_account_(database, "WHERE account = ? ORDER BY alias"),
       with_role_(database, "WHERE role = ? ORDER BY account") {}
 
 Profile Profiles::of(const std::string& account) const {
   auto row = profiles_.find(account);
   if (!row) return {};
-  return {row->role, money(row->bid_limit, row->currency), std::move(row->alias),
-          row->role == AccountRole::bidder && clerks_.find(account)};
+  const bool clerk = row->role == AccountRole::bidder && clerks_.find(account);
+  return {row->role, money(row->bid_limit, row->currency), std::move(row->alias), clerk,
+          clerk && cashiers_.find(account)};
 }
 
 void Profiles::set(const std::string& account, const Profile& profile) {
@@ -34,6 +36,9 @@ void Profiles::set(const std::string& account, const Profile& profile) {
   const auto clerk = clerks_.find(account);
   if (clerk && !profile.clerk) clerks_.remove(*clerk);
   if (!clerk && profile.clerk) clerks_.insert({account, true});
+  const auto cashier = cashiers_.find(account);
+  if (cashier && !profile.cashier) cashiers_.remove(*cashier);
+  if (!cashier && profile.cashier) cashiers_.insert({account, true});
 }
 
 std::optional<std::string> Profiles::name_like(const Likeness& likeness) const {

@@ -50,6 +50,14 @@ struct ClerkRow {
   bool clerk = false;
   GAVEL_FIELDS(account, clerk);
 };
+struct CashierRow {
+  static constexpr std::string_view kTable = "cashiers";
+  static constexpr std::size_t kKeys = 1;
+  static constexpr std::size_t kFixed = 1;
+  std::string account = {};
+  bool cashier = false;
+  GAVEL_FIELDS(account, cashier);
+};
 
 class Profiles {
  public:
@@ -70,13 +78,16 @@ class Profiles {
   std::vector<std::string> aliases_of(const std::string& account) const;
   std::optional<std::string> account_behind(const std::string& alias) const;
 
-  std::uint64_t count() const { return profiles_.count() + aliases_.count() + likenesses_.count() + clerks_.count(); }
+  std::uint64_t count() const {
+    return profiles_.count() + aliases_.count() + likenesses_.count() + clerks_.count() + cashiers_.count();
+  }
 
  private:
   Table<ProfileRow> profiles_;
   Table<AliasRow> aliases_;
   Table<LikenessRow> likenesses_;
   Table<ClerkRow> clerks_;
+  Table<CashierRow> cashiers_;
   Selection<AliasRow> of_account_;
   Selection<ProfileRow> with_role_;
 };

@@ -595,7 +595,7 @@ void Gateway::answer_waiter(const Waiter& waiter, wire::Answer&& message) {
   if (client->calls > 0) --client->calls;
   message.id = waiter.call;
   if (client->level < wire::kUnavailableSince && wire::is_unavailable(message)) message.body.clear();
-  if (client->level < 3 && !node_named(waiter.routing_id)) Desk::fit_to_level(message.body, client->level);
+  if (client->level < kLevel && !node_named(waiter.routing_id)) Desk::fit_to_level(message.body, client->level);
   if (client->level < kLevel && !node_named(waiter.routing_id)) fit_documents_to_level(message.body, client->level);
   answer_at(client->level, waiter.routing_id, std::move(message));
 }

@@ -61,11 +61,12 @@ sale::Paddle paddle_in(const host::ServiceMachine& machine, const std::string& b
 }
 
 /// Tells the sale who asks, so that it can leave out what this client may not see or cannot decode.
-void wrap_sale_question(Client& client, std::uint64_t kind, Bytes& body, bool house, bool clerk) {
-  // Only `gavel audit` of 1.0.0 asks for a lot's bids directly after its story.
+void wrap_sale_question(Client& client, std::uint64_t kind, Bytes& body, bool house, bool clerk, bool has_sale_day) {
+  // Only `gavel audit` asks for a lot's bids directly after its story.
   if (kind != sale::AskBids::kKind) client.last_kind = kind;  // A retry of AskBids still follows the story.
   const bool follows_story = client.last_kind == sale::AskStory::kKind;
-  const bool released_audit = client.level < 3 && !client.for_visitors && follows_story && kind == sale::AskBids::kKind;
+  const bool is_older = client.level < 3 || (has_sale_day && !has(client.level, Feature::sale_day));
+  const bool released_audit = is_older && !client.for_visitors && follows_story && kind == sale::AskBids::kKind;
   body = wire::encode_any(sale::Question(sale::Query{std::move(body), client.level, house, released_audit, clerk}));
 }
 
@@ -324,7 +325,7 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   if (asks_sale)
     wrap_sale_question(client, kind, call.body,
                        access::objection_to({access::Role::house, {}}, sender, state.rules).empty(),
-                       sender.log_in && sender.log_in->profile.clerk);
+                       sender.log_in && sender.log_in->profile.clerk, target_has(Feature::sale_day));
   return {};
 }
 

@@ -117,6 +117,9 @@ Reply LedgerService::record_payment(const Context& context, const RecordPayment&
     return with_code("unknown_document"_code,
                      Refused{"there is no invoice or settlement " + gavel::quoted(payment.document), true});
   const Document& document = statement->document;
+  if (payment.by_clerk && (is_for_consignor(document.kind) || document.sale.empty()))
+    return with_code("admin_required"_code,
+                     Refused{"a cashier can only take payments for a sale's invoices. Ask an admin"});
   const auto time = booking_time(document, payment.date, context.time);
   if (!time) return refusal_from<Refused>(time.error());
   const auto checked = store_.check_payment(

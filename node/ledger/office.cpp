@@ -11,6 +11,7 @@
 #include "common/ledger/drafts.hpp"
 #include "common/ledger/pickup.hpp"
 #include "common/ledger/write_offs.hpp"
+#include "node/ledger/buyer_account.hpp"
 #include "node/ledger/holds.hpp"
 
 namespace gavel::ledger {
@@ -194,6 +195,11 @@ OfficeReply Office::on(const Context& /*context*/, const AddExtra& add) {
 }
 
 OfficeReply Office::on(const Context& /*context*/, const RemoveExtra& remove) {
+  if (const auto extra = tables_->find<Extra>("extra", remove.sale, std::to_string(remove.id));
+      extra && remove.by_clerk && !may_cashier_remove(store_, *extra))
+    return with_code(
+        "admin_required"_code,
+        OfficeRefused{"a cashier can only remove a donation or shipping that is not invoiced. Ask an admin"});
   if (tables_->remove("extra", remove.sale, std::to_string(remove.id))) return OfficeDone{};
   return with_code("unknown_line"_code, OfficeRefused{"the sale has no extra line " + std::to_string(remove.id), true});
 }
@@ -307,6 +313,17 @@ OfficeReply Office::on(const Context& /*context*/, const SetAccountNumbers& set)
 
 OfficeAnswer Office::on(const AskAccountNumbers& /*ask*/) const {
   return tables_->find<AccountNumbers>("settings", "", "account numbers").value_or(AccountNumbers());
+}
+
+OfficeAnswer Office::on(const AskBuyerAccount& ask) const {
+  auto books = store_.books_of(ask.sale, kLevel);
+  if (!books)
+    return with_code("results_pending"_code,
+                     OfficeRefused{"the ledger does not have this sale's results yet; try again"});
+  complete(*books);
+  auto account = buyer_account(store_, *std::move(books), tables_->all<Delivery>("delivery", ask.sale), ask);
+  if (!account) return refusal(account.error());
+  return *std::move(account);
 }
 
 OfficeAnswer Office::on(const AskSettings& /*ask*/) const { return SettingsNow{settings()}; }

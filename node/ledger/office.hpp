@@ -36,6 +36,7 @@ class Office {
   OfficeReply on(const Context& context, const MarkLots& mark);
   OfficeReply on(const Context& context, const SetAccountNumbers& set);
   OfficeAnswer on(const AskAccountNumbers& ask) const;
+  OfficeAnswer on(const AskBuyerAccount& ask) const;
   OfficeAnswer on(const AskSettings& ask) const;
   OfficeAnswer on(const AskTaxTable& ask) const;
   OfficeAnswer on(const AskSaleEntries& ask) const;

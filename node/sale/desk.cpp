@@ -32,7 +32,35 @@ std::string changed_since_step() {
   return worded(released::kUndoAfterChange, "cannot undo: the lot has changed since that step");
 }
 
+/// Whether the live lot accepts a call by a clerk who saw this number of bids and this price.
+Result<void> check_as_seen(const Lot& lot, WallTime now, std::optional<std::uint64_t> bids, Amount price) {
+  if (lot.state() != State::open && !lot.is_knocked_down())
+    return fail("paused"_code, "the lot is paused: resume it first");
+  if (lot.record().notes.size() >= kMaxNotes)
+    return fail("audit_trail_full"_code,
+                worded(released::kTooManyHammers, "cannot continue with this lot: its audit trail is full"));
+  if (const auto seen = lot.view(now); bids && (bids != seen.bids || price != seen.price.minor))
+    return fail("bid_arrived"_code, "another bid has just come in");
+  return {};
+}
+
 }  // namespace
+
+Reply SaleService::on(const Context& context, const KnockDown& knock, Events& events) {
+  book_->record().clerk = context.time;
+  if (book_->is_paused()) return refused("sale_paused"_code, "the sale is paused: resume it first");
+  const auto index = book_->record().live;
+  if (!index || book_->find(knock.lot) != index)
+    return refused("lot_not_on_desk"_code, "this lot is not on the desk; open it first");
+  const Lot& lot = book_->lot(*index);
+  if (const auto checked = check_as_seen(lot, context.time, knock.bids, knock.amount); !checked)
+    return refused(checked.error());
+  if (lot.is_knocked_down()) return done(*index);
+  if (lot.standing().offer == 0) return refused("no_bids"_code, "the lot has no bids; pass it instead");
+  book_->change(*index, [&](Lot& one) { one.knock_down(context.time); });
+  tell(context, *index, events, Note{context.slot, context.time, "knocked down", {}});
+  return done(*index);
+}
 
 Reply SaleService::on(const Context& context, const Desk& desk, Events& events) {
   auto& record = book_->record();
@@ -42,7 +70,10 @@ Reply SaleService::on(const Context& context, const Desk& desk, Events& events) 
   std::optional<LotIndex> lot = record.live;
   Result<void> result;
   std::string undone;
-  if (desk.call == Call::undo) {
+  if (desk.call == Call::undo && lot && book_->lot(*lot).is_knocked_down()) {
+    undone = "hammer";
+    book_->change(*lot, [&](Lot& one) { one.resume(context.time); });
+  } else if (desk.call == Call::undo) {
     while (!record.steps.empty() && !still_stands(*book_, record.steps.back())) record.steps.pop_back();
     if (record.steps.empty()) return refused("nothing_to_undo"_code, "there is nothing to undo");
     lot = record.steps.back().lot;
@@ -114,13 +145,9 @@ void SaleService::put_on_desk(WallTime now, LotIndex index) {
 
 Result<void> SaleService::call(const Context& context, LotIndex index, const Desk& desk) {
   const Lot& lot = book_->lot(index);
-  if (lot.state() != State::open) return fail("paused"_code, "the lot is paused: resume it first");
-  if (lot.record().notes.size() >= kMaxNotes)
-    return fail("audit_trail_full"_code,
-                worded(released::kTooManyHammers, "cannot continue with this lot: its audit trail is full"));
-  if (const auto seen = lot.view(context.time);
-      desk.bids && (desk.bids != seen.bids || desk.amount != seen.price.minor))
-    return fail("bid_arrived"_code, "another bid has just come in");
+  if (lot.is_knocked_down() && desk.call != Call::hammer && desk.call != Call::pass)
+    return fail("paused"_code, "the lot is knocked down; sell it, pass it or undo the hammer");
+  if (auto checked = check_as_seen(lot, context.time, desk.bids, desk.amount); !checked) return checked;
   const auto standing = lot.standing();
   switch (desk.call) {
     case Call::ask: {
@@ -195,6 +222,7 @@ void SaleService::remember(Call call, LotIndex lot) {
 Result<void> SaleService::undo(const Context& context, const DeskStep& step) {
   auto& record = book_->record();
   const Lot& lot = book_->lot(step.lot);
+  if (lot.record().entered) return fail("undo_outdated"_code, changed_since_step());
   const bool on_desk = record.live == step.lot && lot.state() == State::open;
   const auto reopen = [&] {
     book_->change(step.lot, [&](Lot& one) { one.open(context.time, {}); });

@@ -59,6 +59,8 @@ bool Lot::count(const Offer& offer) {
 /// It has ended, and its bids say how.
 void Lot::settle() {
   auto& record = touch();
+  record.entered = false;
+  if (is_knocked_down()) record.calls = 0;
   const auto standing = reckoning_->standing();
   const Paddle buyer = standing.offer == record.floor_bid ? record.floor : standing.leader;
   const bool sold = standing.met && buyer != 0 && !record.unsold;
@@ -210,7 +212,7 @@ LotView Lot::view(WallTime now) const {
   view.bids = shown_;
   view.leader = state() == State::sold ? record_.buyer : standing.leader;
   view.price.minor = state() == State::sold ? record_.price : standing.price;
-  if (terms().reserve != 0) view.reserve = standing.met ? Reserve::met : Reserve::not_met;
+  if (terms().reserve != 0 && !record_.entered) view.reserve = standing.met ? Reserve::met : Reserve::not_met;
   if (terms().kind == Kind::dutch && !has_ended(state())) view.price.minor = view.enough;
   if (record_.offered_to != 0) {
     view.price.minor = record_.price;
@@ -221,7 +223,7 @@ LotView Lot::view(WallTime now) const {
 
 Outcome Lot::outcome() const {
   const auto& r = record_;
-  Outcome outcome{r.terms, r.state, r.start, r.voided, r.buyer, r.price, r.offered_on};
+  Outcome outcome{r.terms, r.state, r.start, r.voided, r.buyer, r.price, r.offered_on, r.entered};
   outcome.terms.seller.clear();
   outcome.terms.billing.commission.reset();
   outcome.terms.billing.ownership = Ownership::consigned;
@@ -266,7 +268,7 @@ void Lot::open(WallTime now, WallTime end) {
   record.latest = sale_->cap == Duration{} || record.live ? WallTime{} : end + sale_->cap;
   record.closed = record.paused = {};
   record.buyer = record.offered_to = 0;
-  record.unsold = record.offered_on = false;
+  record.unsold = record.offered_on = record.entered = false;
   record.until = {};
   record.price = record.ask = 0;
   record.calls = 0;
@@ -316,7 +318,7 @@ void Lot::void_offer(std::uint64_t ordinal) {
   voided.insert(std::lower_bound(voided.begin(), voided.end(), ordinal), ordinal);
   record_.ask = 0;
   reckon();
-  if (has_ended(state())) settle();
+  if (has_ended(state()) && (!record_.entered || broken(Mistake::void_drops_entry))) settle();
 }
 
 void Lot::close(WallTime now, Paddle paddle) {
@@ -359,6 +361,24 @@ void Lot::cancel_sale() {
   settle();
 }
 
+void Lot::enter_result(WallTime now, Paddle buyer, Amount price) {
+  auto& record = touch();
+  // The bids of a lot that never opened stay private.
+  if (record.state == State::planned) record.unsold = true;
+  if (record.state != State::sold) record.closed = now;
+  // Reopening the lot must not bring back a wrong paddle.
+  if (record.state == State::sold && record.floor == record.buyer && standing().leader == 0) record.floor = buyer;
+  record.state = State::sold;
+  record.buyer = buyer;
+  record.price = price;
+  record.entered = true;
+}
+
+void Lot::knock_down(WallTime now) {
+  if (!broken(Mistake::bids_after_hammer)) pause(now);
+  touch().calls = kKnockedDown;
+}
+
 void Lot::pause(WallTime now) {
   touch().state = State::paused;
   record_.paused = now;
@@ -368,6 +388,7 @@ void Lot::resume(WallTime now) {
   const Duration pause = now - record_.paused;
   touch().state = State::open;
   record_.paused = {};
+  if (is_knocked_down()) record_.calls = 0;
   if (!broken(Mistake::pause_costs_time)) shift(pause);
 }
 
@@ -394,6 +415,7 @@ void Lot::offer_to_next(WallTime until) {
   record.state = State::passed;
   record.buyer = 0;
   record.offered_on = true;
+  record.entered = false;
   record.offered_to = next->first;
   record.price = next->second;
   record.until = until;

@@ -70,8 +70,10 @@ struct LotRecord {
   std::uint64_t offers = 0;
   std::uint32_t round = 0;  ///< how often it was opened again after it had ended
   Bytes chain;              ///< the proof so far (common/sale/proof.hpp)
+  bool entered = false;     ///< As in Outcome.
   GAVEL_FIELDS(terms, state, live, start, end, latest, paused, closed, buyer, price, floor, floor_bid, unsold,
-               offered_on, offered_to, until, out, ask, calls, voided, notes, offers, round, chain);
+               offered_on, offered_to, until, out, ask, calls, voided, notes, offers, round, chain, entered);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::sale_day) ? 25 : 24; }
 };
 
 class Lot {
@@ -95,6 +97,7 @@ class Lot {
   std::size_t size() const { return history_.size() - record_.voided.size(); }
   Standing standing() const { return reckoning_->standing(); }
   bool is_sealed() const { return reckoning_->is_sealed() && !has_ended(state()); }
+  bool is_knocked_down() const { return record_.calls == kKnockedDown; }
   /// False if the house withdrew it, or ended the sale before it opened. The prices of its bids may never have shown.
   bool shows_prices() const { return !record_.unsold || record_.live; }
 
@@ -136,6 +139,10 @@ class Lot {
   void withdraw(WallTime now);
   /// The lot must be sold. It becomes passed, and the buyer's bids become void so that they cannot win it again.
   void cancel_sale();
+  /// Sells a lot that is planned, sold or passed, whatever its bids are.
+  void enter_result(WallTime now, Paddle buyer, Amount price);
+  /// Pauses the lot until it ends or resumes.
+  void knock_down(WallTime now);
   void pause(WallTime now);
   void resume(WallTime now);
   /// All that is still to come happens so much later.

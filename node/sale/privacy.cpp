@@ -20,7 +20,8 @@ Amount price_produced(const Lot& lot, const Offer& offer) {
     const bool is_reserve = offer.maximum && price == lot.terms().reserve && price > lot.terms().start_price.minor;
     return is_reserve && price != lot.standing().price ? 0 : price;
   }
-  const bool won = lot.state() == State::sold && !lot.record().offered_on && lot.standing().offer == offer.ordinal;
+  const bool won = lot.state() == State::sold && !lot.record().offered_on && !lot.record().entered &&
+                   lot.standing().offer == offer.ordinal;
   return won ? lot.record().price : 0;
 }
 

@@ -204,11 +204,14 @@ Answer answer(const SaleBook& book, const Query& /*reader*/, const AskPicture& a
 
 Answer answer_of_lot(const SaleBook& /*book*/, const Query& reader, const Lot& lot, const AskBids& ask) {
   // The proof covers all fields of the lot. A client that cannot see some of them would report tampering.
-  if (reader.released_audit && has_ended(lot.state()) && wire::fields_that_speak(lot.terms()) > LotTerms::fields_at(2))
+  const bool sees_proof = reader.house || is_disclosed(lot);
+  const bool has_later_fields = (sees_proof && lot.record().entered) ||
+                                (reader.level < 3 && wire::fields_that_speak(lot.terms()) > LotTerms::fields_at(2));
+  if (reader.released_audit && has_ended(lot.state()) && has_later_fields)
     return with_code("client_too_old"_code, Refused{"cannot audit lot " + lot.terms().number +
                                                     ": it has fields that this client does not know. Upgrade gavel"});
-  if (reader.house || is_disclosed(lot)) return bids_from(lot, ask.from, ask.limit, is_decided);
-  if (reader.released_audit && has_ended(lot.state()))
+  if (sees_proof) return bids_from(lot, ask.from, ask.limit, is_decided);
+  if (reader.released_audit && reader.level < 3 && has_ended(lot.state()))
     return with_code(
         "bids_private"_code,
         Refused{"cannot audit lot " + lot.terms().number +

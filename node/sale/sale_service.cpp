@@ -35,7 +35,7 @@ Verdict check_state(const SaleBook& book, const Lot& lot, const Bid& bid) {
     case State::passed:
       return Verdict::closed;
     case State::paused:
-      return Verdict::paused;
+      return lot.is_knocked_down() ? Verdict::closed : Verdict::paused;
     case State::planned:
       return bid.maximum && !bid.bidder.empty() && lot.terms().kind == Kind::english ? Verdict::accepted
                                                                                      : Verdict::not_open;

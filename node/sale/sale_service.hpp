@@ -110,7 +110,11 @@ class SaleService {
   class Mover;
   Bytes on_handover(const Context& context, BytesView bytes, Events& events);
 
+  // Results that staff enter (entered_results.cpp).
+  Reply on(const Context& context, const EnterResults& enter, Events& events);
+
   // The clerk (desk.cpp).
+  Reply on(const Context& context, const KnockDown& knock, Events& events);
   Reply on(const Context& context, const Desk& desk, Events& events);
   Result<void> call(const Context& context, LotIndex index, const Desk& desk);
   Result<void> check_floor(const Lot& lot, const Standing& standing, const Desk& desk) const;

@@ -45,10 +45,11 @@ struct RecordPayment {
   bool allow_excess = false;
   /// If a command with this key has succeeded, the ledger repeats its reply and books nothing. Empty: no key.
   std::string idempotency_key = {};
-  WallTime date = {};  ///< When the money moved. 0: now.
-  bool force = false;  ///< Accepts a payout although its settlement is outdated or a buyer disputes a payment.
-  GAVEL_FIELDS(document, amount, refund, method, reference, allow_excess, idempotency_key, date, force);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::ledger_corrections) ? 9 : 6; }
+  WallTime date = {};     ///< When the money moved. 0: now.
+  bool force = false;     ///< Accepts a payout although its settlement is outdated or a buyer disputes a payment.
+  bool by_clerk = false;  ///< The gateway sets it for a cashier, who may not record payouts.
+  GAVEL_FIELDS(document, amount, refund, method, reference, allow_excess, idempotency_key, date, force, by_clerk);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::ledger_corrections) ? 10 : 6; }
 };
 /// Clears the balance of an invoice or a settlement without a payment. The reply is Done or Refused.
 struct WriteOff {
@@ -265,8 +266,8 @@ struct AskSaleInvoices {
   std::string bidder = {};
   std::uint64_t person = 0;  ///< The bidder's, whose name in the sale may have changed since an invoice was issued.
   std::uint32_t from = 1;
-  Level level = kLevel;  ///< The feature level that the client can read.
-  SaleParty party = {};  ///< If its key is set, it selects the invoices, and `bidder` and `person` do not.
+  Level level = kLevel;   ///< The feature level that the client can read.
+  SaleParty party = {};   ///< If its key is set, it selects the invoices, and `bidder` and `person` do not.
   bool own_only = false;  ///< `bidder` is the account that is logged in, so a namesake's invoices are omitted.
   GAVEL_FIELDS(sale, bidder, person, from, level, party, own_only);
   static constexpr std::size_t fields_at(Level level) { return has(level, Feature::party_ids) ? 7 : 5; }

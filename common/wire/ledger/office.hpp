@@ -19,6 +19,12 @@ inline constexpr std::size_t kMaxAgreements = 20'000;
 /// The most elements of each list in SaleEntries.
 inline constexpr std::uint32_t kEntriesPerPage = 256;
 
+/// Whether a cashier may add this line.
+inline bool is_cashiers_line(const Extra& extra) {
+  return extra.paddle != 0 && extra.treatment.empty() &&
+         (extra.kind == LineKind::donation || extra.kind == LineKind::shipping);
+}
+
 // Commands.
 
 /// Replaces the settings. Their `revision` must be the current one.
@@ -43,7 +49,9 @@ struct RemoveExtra {
   static constexpr Level kSince = 3;
   std::string sale = {};
   std::uint64_t id = 0;
-  GAVEL_FIELDS(sale, id);
+  bool by_clerk = false;  ///< The gateway sets it for a cashier, who may not remove an invoiced line.
+  GAVEL_FIELDS(sale, id, by_clerk);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::sale_day) ? 3 : 2; }
 };
 /// Replaces the agreement with that buyer or consignor. One without a tax status and a commission removes it.
 struct PutAgreement {
@@ -141,7 +149,16 @@ struct AskAccountNumbers {
   static constexpr Level kSince = level_of(Feature::journal_accounts);
   GAVEL_FIELDS();
 };
-using OfficeQuestion = std::variant<AskSettings, AskTaxTable, AskSaleEntries, AskAccountNumbers>;
+/// For the cashier's desk. Send sale::PassResults first, so that the ledger has the latest results.
+struct AskBuyerAccount {
+  static constexpr std::uint64_t kKind = 7443;
+  static constexpr Level kSince = level_of(Feature::sale_day);
+  std::string sale = {};
+  Paddle paddle = 0;
+  std::string tax_exemption = {};  ///< The buyer's, for the tax of the drafts.
+  GAVEL_FIELDS(sale, paddle, tax_exemption);
+};
+using OfficeQuestion = std::variant<AskSettings, AskTaxTable, AskSaleEntries, AskAccountNumbers, AskBuyerAccount>;
 
 // Responses.
 
@@ -173,7 +190,16 @@ struct AccountNumbers {
   std::vector<AccountNumber> numbers = {};
   GAVEL_FIELDS(numbers);
 };
-using OfficeAnswer = std::variant<OfficeRefused, SettingsNow, TaxTableNow, SaleEntries, AccountNumbers>;
+/// One buyer's invoices and credit notes in one sale, as that buyer may see them.
+struct BuyerAccount {
+  static constexpr std::uint64_t kKind = 7444;
+  static constexpr Level kSince = level_of(Feature::sale_day);
+  std::vector<Statement> documents = {};
+  std::vector<Document> drafts = {};  ///< What billing this buyer would issue now.
+  std::vector<Delivery> deliveries = {};
+  GAVEL_FIELDS(documents, drafts, deliveries);
+};
+using OfficeAnswer = std::variant<OfficeRefused, SettingsNow, TaxTableNow, SaleEntries, AccountNumbers, BuyerAccount>;
 
 }  // namespace gavel::ledger
 

@@ -19,6 +19,7 @@
 #include "common/wire/sale/obligations.hpp"
 #include "common/wire/sale/parties.hpp"
 #include "common/wire/sale/records.hpp"
+#include "common/wire/sale/results.hpp"
 
 namespace gavel::sale {
 
@@ -337,10 +338,11 @@ struct SetPresentation {
   std::vector<files::Receipt> receipts = {};  ///< For each file that is new here.
   GAVEL_FIELDS(description, video, cover, remove_cover, receipts);
 };
-using Command = std::variant<PutLot, Register, Schedule, Bid, Intervene, VoidBid, Respond, Desk, Tick, SetTerms, Import,
-                             PutPicture, Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos,
-                             SetPresentation, MailQueued, IssueSettlements, PassResults, RequestFinished, InvoicesMoved,
-                             KeepDocuments, CancelSale, ConfirmParty, FollowPeople, RecordParties>;
+using Command =
+    std::variant<PutLot, Register, Schedule, Bid, Intervene, VoidBid, Respond, Desk, Tick, SetTerms, Import, PutPicture,
+                 Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos, SetPresentation, MailQueued,
+                 IssueSettlements, PassResults, RequestFinished, InvoicesMoved, KeepDocuments, CancelSale, ConfirmParty,
+                 FollowPeople, RecordParties, KnockDown, EnterResults>;
 
 // Replies to commands.
 
@@ -549,7 +551,7 @@ struct Query {
   Bytes question;
   Level level = kLevel;  ///< The feature level that the client can read.
   bool house = false;    ///< The client may see the sale's secrets.
-  /// The client is of level 2 and is auditing a lot. It would mistake a public history for tampering.
+  /// An older client is auditing a lot. It would mistake what it cannot see for tampering.
   bool released_audit = false;
   bool clerk = false;  ///< The client has the role clerk.
   GAVEL_FIELDS(question, level, house, released_audit, clerk);

@@ -69,7 +69,7 @@ struct LotView {
   WallTime start;
   /// 0: by the hammer.
   WallTime end;
-  /// 1: going once; 2: going twice.
+  /// 1: going once; 2: going twice; 3: knocked down.
   std::uint32_t calls = 0;
   /// The lot was offered to this bidder, who has until `end` to take it at `price`.
   Paddle offered_to = 0;
@@ -107,7 +107,9 @@ struct Outcome {
   Paddle buyer = 0;
   Amount price = 0;
   bool offered_on = false;  ///< to others than who led
-  GAVEL_FIELDS(terms, state, opened, voided, buyer, price, offered_on);
+  bool entered = false;     ///< Staff entered the buyer and the price, so these need not follow from the bids.
+  GAVEL_FIELDS(terms, state, opened, voided, buyer, price, offered_on, entered);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::sale_day) ? 8 : 7; }
 };
 
 /// For others than the house without its seller and reserve, and with `has_bids` false.

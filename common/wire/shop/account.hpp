@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "common/base/bytes.hpp"
+#include "common/base/features.hpp"
 #include "common/base/money.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/money_field.hpp"
@@ -87,12 +88,15 @@ struct Profile {
   std::string alias = {};
   /// A clerk has the role bidder, because clients of version 1.0.0 cannot decode a further role.
   bool clerk = false;
+  bool cashier = false;  ///< A clerk who may also use the cashier's desk.
   bool operator==(const Profile&) const = default;
-  GAVEL_FIELDS(role, limit, alias, clerk);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 4; }
+  GAVEL_FIELDS(role, limit, alias, clerk, cashier);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : has(level, Feature::sale_day) ? 5 : 4; }
 };
 /// The name of the role that users see.
-inline std::string_view role_name(const Profile& profile) { return profile.clerk ? "clerk" : words_for(profile.role); }
+inline std::string_view role_name(const Profile& profile) {
+  return profile.cashier ? "cashier" : profile.clerk ? "clerk" : words_for(profile.role);
+}
 
 /// With the house rules (directory::HouseRules) in the place of what was left to them.
 template <class HouseRules>

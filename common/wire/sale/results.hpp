@@ -1,0 +1,52 @@
+// The commands by which staff decide a lot's result: the hammer's first step, and results that they enter themselves.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "common/base/features.hpp"
+#include "common/wire/sale/records.hpp"
+
+namespace gavel::sale {
+
+/// LotView::calls of a lot that is knocked down. Its state is `paused`, which older clients understand.
+inline constexpr std::uint32_t kKnockedDown = 3;
+/// The most results in one EnterResults.
+inline constexpr std::size_t kMaxResults = 1'000;
+
+/// Stops the bidding on the live lot while the clerk identifies the buyer. Call::hammer or Call::pass then ends the
+/// lot, and Call::undo resumes the bidding.
+struct KnockDown {
+  static constexpr std::uint64_t kKind = 6430;
+  static constexpr Level kSince = level_of(Feature::sale_day);
+  std::string lot = {};
+  Amount amount = 0;
+  std::optional<std::uint64_t> bids = {};  ///< As in Desk.
+  GAVEL_FIELDS(lot, amount, bids);
+};
+
+/// A paddle and a price of 0 mean that the lot is not sold.
+struct EnteredResult {
+  std::string lot = {};
+  Paddle paddle = 0;
+  Amount price = 0;
+  GAVEL_FIELDS(lot, paddle, price);
+};
+
+/// Records all of these results, or none. No lot opens for bidding. A result that a lot already has is skipped.
+struct EnterResults {
+  static constexpr std::uint64_t kKind = 6431;
+  static constexpr Level kSince = level_of(Feature::sale_day);
+  std::vector<EnteredResult> results = {};
+  std::string reason = {};
+  bool replace = false;  ///< Corrects lots that are already sold.
+  /// Overrides the reserve, the start price, other bidders' bids and the buyer's bidding limit. Not for clerks.
+  bool force = false;
+  bool check_only = false;
+  bool by_clerk = false;  ///< The gateway sets it.
+  GAVEL_FIELDS(results, reason, replace, force, check_only, by_clerk);
+};
+
+}  // namespace gavel::sale

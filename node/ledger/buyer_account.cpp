@@ -1,0 +1,51 @@
+#include "node/ledger/buyer_account.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "common/ledger/drafts.hpp"
+#include "common/ledger/totals.hpp"
+
+namespace gavel::ledger {
+
+Result<BuyerAccount> buyer_account(const Store& store, Books books, const std::vector<Delivery>& deliveries,
+                                   const AskBuyerAccount& ask) {
+  const sale::Roster roster = store.results().roster_of(ask.sale);
+  const SaleParty* holder = ask.paddle == 0 ? nullptr : roster.holder(ask.paddle);
+  if (holder == nullptr)
+    return fail("unknown_paddle"_code, "paddle " + std::to_string(ask.paddle) + " is not registered; check the number",
+                ErrorCode::not_found);
+  const Party buyer{.account = holder->name, .key = store.parties().resolve(holder->key)};
+  const auto is_buyers = [&](const Document& one) {
+    return !is_for_consignor(one.kind) && is_billed_to(one, ask.paddle, buyer);
+  };
+
+  BuyerAccount account;
+  std::set<Paddle> paddles;  // After a merge, a buyer can have several.
+  for (const Statement& one : books.statements) {
+    if (!is_buyers(one.document)) continue;
+    paddles.insert(one.document.paddle);
+    account.documents.push_back({for_recipient(one.document), one.credited, one.payments});
+  }
+  for (const Delivery& one : deliveries)
+    if (paddles.contains(one.paddle)) account.deliveries.push_back(one);
+
+  for (LotResult& lot : books.results)
+    if (lot.paddle == ask.paddle) lot.buyer.tax_exemption = ask.tax_exemption;
+  for (Extra& extra : books.extras)
+    if (extra.paddle == ask.paddle) extra.party.tax_exemption = ask.tax_exemption;
+  auto due = invoices_due(books, ask.paddle, {});
+  if (!due) return fail(due.error().refusal, due.error().message);
+  for (Document& draft : *due)
+    if (is_buyers(draft)) account.drafts.push_back(for_recipient(std::move(draft)));
+  return account;
+}
+
+bool may_cashier_remove(const Store& store, const Extra& extra) {
+  return is_cashiers_line(extra) &&
+         std::ranges::none_of(store.documents().of_sale(extra.sale, 0), [&extra](const Statement& one) {
+           return std::ranges::count(one.document.lines, extra.id, &Line::extra) > 0;
+         });
+}
+
+}  // namespace gavel::ledger
