@@ -70,8 +70,9 @@ ClusterResult<void> RemoteSale::in_its_group(const std::function<client::Outcome
       (outcome_.kind == client::OutcomeKind::unknown_group || outcome_.kind == client::OutcomeKind::no_answer))
     return fail(
         ErrorKind::not_found,
-        id() + " is archived. Its replicas saved it as archive/" + id() +
-            ".gavel in their data directories. Pass that file with --file to sale show, sale export or sale audit");
+        id() + " is archived. Download it with gavel cluster backup " + id() + " --to " + id() +
+            ".gavel, or find it as archive/" + id() +
+            ".gavel in a replica's data directory. Pass that file with --file to sale show, sale export or sale audit");
   return {};
 }
 

@@ -40,6 +40,8 @@ GAVEL_REQUEST(directory::SetSaleReplicas, directory::Done, Group::directory, nee
               kNoSubject, log_as("change_replicas", {}, request.sale), secret_except("sale replicas"), kNoRoute);
 GAVEL_REQUEST(directory::RecordBackup, directory::Done, Group::directory, needs(Role::operators, "a backup"),
               kNoSubject, log_as("back_up"), kAllSecret, kNoRoute);
+GAVEL_REQUEST(directory::RecordArchive, directory::Done, Group::directory, needs(Role::operators, "a backup"),
+              kNoSubject, log_as("store_archive", {}, request.archive.sale), kAllSecret, kNoRoute);
 GAVEL_REQUEST(directory::SetFileStore, directory::FileStoreNow, Group::directory,
               needs(Role::owners, "moving or removing files"), kNoSubject, log_as("change_file_store"),
               secret_except("revision").erase(kKeys), kNoRoute);

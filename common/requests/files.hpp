@@ -22,6 +22,8 @@ GAVEL_REQUEST(files::ReadFile, files::FilePiece, Group::directory, kPublic, kNoS
               secret_except("offset former"), kNoRoute);
 GAVEL_REQUEST(files::ExportFile, files::FilePiece, Group::directory, needs(Role::operators, "managing the file store"),
               kNoSubject, kNotLogged, secret_except("offset former"), kNoRoute);
+GAVEL_REQUEST(files::ExportArchive, files::FilePiece, Group::directory, needs(Role::operators, "a backup"), kNoSubject,
+              kNotLogged, secret_except("offset"), kNoRoute);
 GAVEL_REQUEST(files::ListFiles, files::FileList, Group::directory, needs(Role::operators, "managing the file store"),
               kNoSubject, kNotLogged, secret_except("former"), kNoRoute);
 GAVEL_REQUEST(files::RemoveFile, files::Done, Group::directory, needs(Role::owners, "moving or removing files"),

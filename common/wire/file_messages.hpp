@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/file_setting.hpp"
 #include "common/wire/stored_file.hpp"
@@ -106,6 +107,14 @@ struct ExportFile {
   bool former = false;
   GAVEL_FIELDS(hash, offset, former);
 };
+/// For operators: reads the archive that this node wrote when its replica of a sale retired. Response: FilePiece.
+struct ExportArchive {
+  static constexpr std::uint64_t kKind = 1450;
+  static constexpr Level kSince = level_of(Feature::stored_archives);
+  std::string sale;
+  std::uint64_t offset = 0;
+  GAVEL_FIELDS(sale, offset);
+};
 
 struct Entry {
   Hash hash;
@@ -170,7 +179,7 @@ struct AskFileOwners {
 
 using Request =
     std::variant<PutPiece, FinishPut, RestoreFilePiece, FinishRestore, AskPermit, ReadFile, ExportFile, ListFiles,
-                 RemoveFile, PrepareStore, CloseFormerStore, CheckStore, AskFilesUsed, AskFileOwners>;
+                 RemoveFile, PrepareStore, CloseFormerStore, CheckStore, AskFilesUsed, AskFileOwners, ExportArchive>;
 
 enum class Problem : std::uint8_t {
   invalid = 0,      ///< The request is wrong, and no node would accept it.

@@ -314,6 +314,23 @@ Reply DirectoryService::on(const Context& context, const directory::SaleArchived
   return Done{true};
 }
 
+Reply DirectoryService::on(const Context& /*context*/, const directory::RecordArchive& record, Events& /*events*/) {
+  const directory::StoredArchive& archive = record.archive;
+  const auto* sale = sale_of(state_, archive.group);
+  if (sale == nullptr || !sale->archived || sale->id != archive.sale)
+    return Refused{Refusal::conflict, "cannot record the archive: its group is not that of an archived sale"};
+  const auto is_hash = [](const files::Hash& hash) { return hash.size() == files::kHashBytes; };
+  if (archive.pieces.size() > directory::kMaxArchivePieces || !std::ranges::all_of(archive.pieces, is_hash) ||
+      (!archive.file_list.empty() && !is_hash(archive.file_list)))
+    return Refused{Refusal::conflict, "cannot record the archive: its list of files is invalid"};
+  const bool is_known = state_.archives.contains(archive.group);
+  if (is_known && archive.pieces.empty()) return Done{false};
+  if (!is_known && state_.archives.size() >= directory::kMaxStoredArchives)
+    return Refused{Refusal::conflict, "cannot record the archive: the cluster has reached its limit of archives"};
+  state_.archives[archive.group] = archive;
+  return Done{true};
+}
+
 // ---- the number of replicas -------------------------------------------------------------------------------------
 
 Reply DirectoryService::on(const Context& /*context*/, const directory::SetReplicas& set, Events& events) {

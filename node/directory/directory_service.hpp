@@ -49,6 +49,10 @@ class DirectoryService {
   }
   void for_each_file(const files::HashVisitor& visit) const {
     if (state_.profile.logo) state_.profile.logo->for_each_file(visit);
+    for (const auto& [group, archive] : state_.archives) {
+      for (const files::Hash& piece : archive.pieces) visit(piece);
+      if (!archive.file_list.empty()) visit(archive.file_list);
+    }
   }
 
   const DirectoryState& state() const { return state_; }
@@ -84,6 +88,7 @@ class DirectoryService {
   directory::Reply on(const Context&, const directory::SetReplicas& set, Events& events);
   directory::Reply on(const Context&, const directory::SetSaleReplicas& set, Events& events);
   directory::Reply on(const Context& context, const directory::RecordBackup& backup, Events& events);
+  directory::Reply on(const Context&, const directory::RecordArchive& record, Events& events);
   directory::Reply on(const Context&, const directory::SetFileStore& set, Events& events);
   directory::Reply on(const Context&, const directory::ReportMachine& report, Events& events);
   directory::Reply on(const Context&, const directory::SetPaymentHost& set, Events& events);

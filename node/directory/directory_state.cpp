@@ -37,10 +37,11 @@ struct StateHeader {
   std::vector<std::string> drafts = {};
   Bytes setup_token = {};
   directory::Deployment deployment = {};
+  std::uint64_t archives = 0;
   GAVEL_FIELDS(nodes, items, auctions, standing, joined, lots, groups, rises, cluster, seats, rules, sales, placement,
-               last_backup, file_store, profile, drafts, setup_token, deployment);
+               last_backup, file_store, profile, drafts, setup_token, deployment, archives);
   static constexpr std::size_t fields_at(Level level) {
-    return level < 2 ? 7 : level < 3 ? 12 : !has(level, Feature::deployments) ? 18 : 19;
+    return level < 2 ? 7 : level < 3 ? 12 : !has(level, Feature::deployments) ? 18 : 20;
   }
 };
 
@@ -179,15 +180,33 @@ void DirectoryState::append_to(Bytes& snapshot) const {
   // A backup for a client of release 1.0.0 does without the token, because that client could not read it.
   const Bytes token = RecordLevelScope::level() < 3 ? Bytes() : setup_token;
   const auto machines = has(RecordLevelScope::level(), Feature::deployments) ? deployment : directory::Deployment{};
-  append_record(snapshot, wire::encode(StateHeader{nodes.size(), items.size(), auctions.size(), standing.size(), joined,
-                                                   lots, groups, rises, cluster, seats, rules, sales.size(), placement,
-                                                   last_backup, file_store, profile,
-                                                   std::vector(drafts.begin(), drafts.end()), token, machines}));
+  const bool with_archives = has(RecordLevelScope::level(), Feature::stored_archives);
+  append_record(snapshot, wire::encode(StateHeader{nodes.size(),
+                                                   items.size(),
+                                                   auctions.size(),
+                                                   standing.size(),
+                                                   joined,
+                                                   lots,
+                                                   groups,
+                                                   rises,
+                                                   cluster,
+                                                   seats,
+                                                   rules,
+                                                   sales.size(),
+                                                   placement,
+                                                   last_backup,
+                                                   file_store,
+                                                   profile,
+                                                   std::vector(drafts.begin(), drafts.end()),
+                                                   token,
+                                                   machines,
+                                                   with_archives ? archives.size() : 0}));
   append_all(snapshot, nodes);
   append_all(snapshot, items);
   append_auctions(snapshot, auctions);
   append_all(snapshot, standing);
   append_all(snapshot, sales);
+  if (with_archives) append_all(snapshot, archives);
 }
 
 Result<DirectoryState> DirectoryState::read_from(RecordReader& reader) {
@@ -195,7 +214,7 @@ Result<DirectoryState> DirectoryState::read_from(RecordReader& reader) {
   if (!header) return tl::unexpected<Error>(header.error());
   if (header->nodes > directory::kMaxNodes || header->items > directory::kMaxItems ||
       header->auctions > directory::kMaxAuctions || header->standing > kStandingServices.size() ||
-      header->sales > directory::kMaxSalesKnown)
+      header->sales > directory::kMaxSalesKnown || header->archives > directory::kMaxStoredArchives)
     return fail("the snapshot exceeds the limits of the metadata group");
   Result<DirectoryState> state{DirectoryState{}};
   state->joined = header->joined;
@@ -217,6 +236,7 @@ Result<DirectoryState> DirectoryState::read_from(RecordReader& reader) {
   if (read) read = read_all(reader, header->auctions, &directory::Auction::id, state->auctions);
   if (read) read = read_all(reader, header->standing, &directory::StandingGroup::name, state->standing);
   if (read) read = read_all(reader, header->sales, &directory::Sale::id, state->sales);
+  if (read) read = read_all(reader, header->archives, &directory::StoredArchive::group, state->archives);
   if (!read) return tl::unexpected<Error>(read.error());
   for (const auto& [id, one] : state->sales) state->sale_by_group.emplace(one.group, id);
   for (auto& [id, auction] : state->auctions) {

@@ -51,6 +51,8 @@ struct DirectoryState {
   files::Setting file_store;
   directory::HouseProfile profile;
   directory::Deployment deployment;
+  /// A record outlives its entry in `sales`, so that its files stay protected.
+  std::map<GroupId, directory::StoredArchive> archives;
   std::set<std::string> drafts;  ///< The IDs of the sales that only staff see.
   Bytes setup_token;             ///< The hash of the token for the first admin account. Empty in an upgraded cluster.
 

@@ -45,6 +45,12 @@ Bytes TaskRunner::run(const host::FileTask& task) {
   if (const auto* put = request.get_if<RestoreFilePiece>()) return add_piece(task.store, put->piece);
   if (const auto* put = request.get_if<FinishPut>()) return finish(task.store, put->whole);
   if (const auto* put = request.get_if<FinishRestore>()) return finish(task.store, put->whole);
+  if (const auto* get = request.get_if<ExportArchive>()) {
+    const auto piece = read_own_archive(paths_.data_directory, *get);
+    if (piece) return encoded(*piece);
+    return encoded(FileRefused{piece.error().code == ErrorCode::not_found ? Problem::not_found : Problem::failed,
+                               piece.error().message});
+  }
   if (const auto* get = request.get_if<ReadFile>()) return read(task.store, get->permit.hash, get->offset);
   if (const auto* get = request.get_if<ExportFile>()) return read(task.store, get->hash, get->offset);
 
@@ -61,6 +67,9 @@ Bytes TaskRunner::run(const host::FileTask& task) {
     return page ? encoded(*page) : refusal_for(page.error());
   }
   if (const auto* remove = request.get_if<RemoveFile>()) {
+    const auto is_archived = archived_.contains(store, task.file_lists, remove->hash);
+    if (!is_archived) return refusal_for(is_archived.error());
+    if (*is_archived) return encoded(Done{false});
     const auto removed = store.remove(remove->hash, remove->written);
     return removed ? encoded(Done{*removed}) : refusal_for(removed.error());
   }

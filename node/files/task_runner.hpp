@@ -6,6 +6,7 @@
 #include <memory>
 #include <string>
 
+#include "node/files/sale_archives.hpp"
 #include "node/files/store.hpp"
 #include "node/files/uploads.hpp"
 #include "node/host/file_task.hpp"
@@ -37,6 +38,7 @@ class TaskRunner {
   Uploads& uploads_;
   const std::atomic<bool>& stop_;
   std::map<std::string, std::unique_ptr<Backend>> backends_;
+  ArchivedFiles archived_;
 };
 
 }  // namespace gavel::files

@@ -38,6 +38,7 @@ class FileRequests::Decision {
   std::string wait;  ///< Why the client should retry in a moment.
   std::optional<files::Location> store;
   Bytes on_success;
+  std::vector<files::Hash> file_lists;
 
   Decision(FileRequests& requests, Now now, const Client& client, const files::Setting& setting,
            host::NodeEffects& effects)
@@ -60,12 +61,19 @@ class FileRequests::Decision {
     on_read(read.permit.hash, read.offset, read.former);
   }
   void operator()(const files::ExportFile& read) { on_read(read.hash, read.offset, read.former); }
+  void operator()(const files::ExportArchive& read) {
+    // Only the ID of a sale becomes a file name.
+    if (!requests_.placement_.directory()->state().sales.contains(read.sale))
+      return refuse(Problem::unreachable, "this node knows no such sale");
+    store.emplace();
+  }
   void operator()(const files::ListFiles& list) {
     if (list.after.empty() || is_hash(list.after)) use_store(list.former);
   }
   void operator()(const files::RemoveFile& remove) {
     if (setting_.former)
       return refuse(Problem::invalid, "cannot remove files while they are moving; finish with gavel files move");
+    if (keeps_for_archives(remove.hash)) return;
     if (is_hash(remove.hash)) use_store(false);
   }
   void operator()(const files::PrepareStore& prepare) {
@@ -108,6 +116,21 @@ class FileRequests::Decision {
   bool is_hash(const files::Hash& hash) {
     if (hash.size() != files::kHashBytes) refuse(Problem::invalid, "a file's hash must have 32 bytes");
     return hash.size() == files::kHashBytes;
+  }
+
+  /// Keeps a file that is part of an archive. While an archived sale is not stored, any file may be its photograph.
+  bool keeps_for_archives(const files::Hash& hash) {
+    if (!has(requests_.replicas_.find(kDirectoryGroup)->replica->level(), Feature::stored_archives)) return false;
+    const DirectoryState& state = requests_.placement_.directory()->state();
+    bool keeps = std::ranges::any_of(state.sales, [&state](const auto& one) {
+      return one.second.archived && !state.archives.contains(one.second.group);
+    });
+    for (const auto& [group, archive] : state.archives) {
+      keeps = keeps || archive.file_list == hash || std::ranges::count(archive.pieces, hash) > 0;
+      if (!archive.file_list.empty()) file_lists.push_back(archive.file_list);
+    }
+    if (keeps) response = file_response(files::Done{false});
+    return keeps;
   }
 
   bool is_upload(const Bytes& id, std::uint64_t offset, std::uint64_t size) {
@@ -254,6 +277,7 @@ void FileRequests::take(Now now, BytesView routing_id, const Client& client, wir
         staff_log_.entry_for(now, *guard_.actor(), requests::log_entry_for(call.body), client.id, 0, effects);
   effects.file_tasks.push_back({last_task_, host::FileTask::Kind::request, placement_.directory()->cluster(),
                                 std::move(call.body), *std::move(decision.store)});
+  effects.file_tasks.back().file_lists = std::move(decision.file_lists);
 }
 
 void FileRequests::on_result(Now now, host::FileResult result) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
 #include "common/base/bytes.hpp"
 #include "common/base/ids.hpp"
@@ -20,6 +21,7 @@ struct FileTask {
   ClusterId cluster = {};
   Bytes request = {};  ///< An encoded files::Request that the gateway has authorized and validated.
   files::Location store = {};
+  std::vector<Bytes> file_lists = {};  ///< For RemoveFile: each StoredArchive::file_list, whose files must stay.
 };
 
 /// Every task gets exactly one.

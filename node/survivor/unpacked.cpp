@@ -39,6 +39,7 @@ Result<Digest> read_directory(BytesView machine, UnpackedGroup& out) {
   for (const auto& [id, auction] : service.auctions()) unpacked.auctions.push_back(auction);
   for (const auto& [id, one] : service.state().sales) unpacked.sales.push_back(one);
   unpacked.file_store = service.state().file_store;
+  unpacked.archives = service.state().archives;
   service.for_each_file([&out](const files::Hash& hash) { out.files.push_back(hash); });
   unpacked.voters = service.voters_wanted();
   const auto asked = wire::decode_any<directory::Answer>(

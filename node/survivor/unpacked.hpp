@@ -1,6 +1,7 @@
 // The groups of a backup or an archive, read by the same services that wrote them.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -9,6 +10,7 @@
 #include "common/wire/archive.hpp"
 #include "common/wire/services/auction.hpp"
 #include "common/wire/services/directory.hpp"
+#include "common/wire/services/stored_archives.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::survivor {
@@ -26,6 +28,7 @@ struct UnpackedDirectory {
   std::vector<directory::Sale> sales = {};
   std::vector<Uid> voters = {};  ///< The nodes that should vote in the metadata group and the built-in groups.
   files::Setting file_store = {};
+  std::map<GroupId, directory::StoredArchive> archives = {};
 };
 struct UnpackedRooms {
   std::size_t rooms = 0;

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "client/cli/backup/archive_file.hpp"
+#include "client/cli/backup/archived_sales.hpp"
 #include "client/cli/backup/live_backup.hpp"
 #include "client/cli/backup/stored_files.hpp"
 #include "client/cli/backup/survivor.hpp"
@@ -142,6 +143,10 @@ void backup_survivor(Context& context, const BackupOptions& options) {
   output.list(section_of(survivor));
   output.text(doubt());
   if (options.groups.empty()) {
+    for (const directory::Sale& sale : unstored_sales(metadata.value_or(UnpackedDirectory{})))
+      std::cerr << "gavel: the archived sale " << sale.id << " is not in the file store yet, so a restore omits it. "
+                << (survivor.archive.find(sale.group) != nullptr ? "Back it up by name to " : "Copy it to ")
+                << "archive/" << sale.id << ".gavel in the restored node's data directory\n";
     for (const auto& [id, why] : missing)
       std::cerr << "gavel: " << harmless(id)
                 << " is NOT in the backup, so a restored cluster will have none of its bids: " << why << '\n';
@@ -165,7 +170,7 @@ void add_backup_commands(args::Command& app, Context& context) {
                                   "  gavel cluster backup --data-dir /var/lib/gavel --to rescued.gavel\n\n"
                                   "A backup contains every request that was acknowledged before it started.\n"
                                   "A full backup covers the cluster's metadata, running auctions, sales, chat,\n"
-                                  "likes, accounts, people, the ledger, the shop and photographs.\n"
+                                  "likes, accounts, people, the ledger, the shop, photographs and archived sales.\n"
                                   "Each database copy is verified.\n"
                                   "A group without a quorum is copied from its best running replica. If no node\n"
                                   "runs, use --data-dir to back up what one stopped node has.\n"

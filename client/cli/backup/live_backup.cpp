@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "client/cli/backup/archived_sales.hpp"
 #include "client/cli/backup/group_copy.hpp"
 #include "client/cli/backup/survey.hpp"
 #include "client/print/advice.hpp"
@@ -37,6 +38,7 @@ class Copier {
         groups.push_back(group_called(*metadata, typed));
         continue;
       }
+      if (copy_if_retired(typed)) continue;
       const auto group = need(cluster_.group(typed));
       // This reports an auction whose log has been archived.
       if (group.auction && group.auction->outcome) need(cluster_.mark(group));
@@ -48,16 +50,19 @@ class Copier {
   }
 
   void copy_all() {
+    std::map<GroupId, std::string> not_stored;
     if (const auto metadata = metadata_without_quorum()) {
       copy_databases(groups_in(*metadata));
     } else {
       for (const auto name : kDatabases)
         if (const auto open = need(cluster_.standing(std::string(name)))) copy({open->group, open->name});
+      not_stored = ArchivedSales(cluster_, nodes_).store_missing();
     }
     copy({kDirectoryGroup, "directory"});
     // The copied metadata decides which groups follow, so that the backup is consistent.
     const auto* copied = backup_.groups.empty() ? nullptr : &backup_.groups.back().directory;
     if (copied == nullptr || !*copied) give_up();
+    for (const directory::Sale& sale : unstored_sales(**copied)) report_unstored(sale.id, not_stored[sale.group]);
     for (const KnownGroup& group : groups_in(**copied)) copy(group);
   }
 
@@ -78,6 +83,31 @@ class Copier {
   std::optional<UnpackedDirectory> metadata_without_quorum() const {
     if (has_leader(nodes_, kDirectoryGroup)) return std::nullopt;
     return newest_metadata(cluster_.settings(), nodes_);
+  }
+
+  bool stores_archives() const {
+    const auto replicas = live_replicas(nodes_, kDirectoryGroup);
+    return !replicas.empty() && has(replicas.front().status->level, Feature::stored_archives);
+  }
+
+  void report_unstored(const std::string& id, const std::string& why) {
+    if (stores_archives())
+      backup_.archive.warnings.push_back("the archived sale " + id +
+                                         " is missing: " + (why.empty() ? "it is not in the file store yet" : why));
+    else
+      std::cerr << "gavel: backups include the archived sale " << id
+                << " once every node is upgraded. Until then, keep a copy of archive/" << id << ".gavel\n";
+  }
+
+  /// Returns false unless this is an archived sale whose replicas have retired.
+  bool copy_if_retired(const std::string& id) {
+    if (!stores_archives()) return false;
+    const auto found = cluster_.sales(id);
+    if (!found || found->size() != 1 || !found->front().archived || has_leader(nodes_, found->front().group))
+      return false;
+    if (const directory::Sale& sale = found->front(); tried_.insert(sale.group).second)
+      keep({sale.group, sale.id}, {ArchivedSales(cluster_, nodes_).read(sale)});
+    return true;
   }
 
   void copy_databases(const std::vector<KnownGroup>& groups) {

@@ -6,6 +6,8 @@
 #include <map>
 #include <mutex>
 
+#include "client/cli/backup/archived_sales.hpp"
+#include "client/cli/backup/survey.hpp"
 #include "client/cli/commands.hpp"
 #include "client/cli/terminal/question.hpp"
 #include "client/files/file_client.hpp"
@@ -261,11 +263,21 @@ void clean_store(Context& context, bool dry_run) {
   auto unused = need(client.list());
   const auto used = need(client.used());
   std::erase_if(unused, [&](const auto& entry) { return std::ranges::binary_search(used, entry.hash); });
+  ArchivedSales archived(context.cluster(), survey_nodes(context.cluster()));
+  if (const auto failures = archived.store_missing(); !failures.empty())
+    fail_with(Exit::no_quorum, "cannot tell which files an archived sale uses: " + failures.begin()->second +
+                                   ". Run gavel health, then try again");
+  const auto of_archives = archived.files_in_use();
+  const std::size_t in_use =
+      used.size() + std::erase_if(unused, [&](const auto& entry) { return of_archives.contains(entry.hash); });
   std::size_t recent = std::erase_if(unused, [](const auto& entry) { return entry.age < files::kMinAgeToRemove; });
 
   if (!dry_run && !unused.empty()) {
     confirm(context, "permanently remove " + files_and_size(unused.size(), bytes_of_all(unused)) +
-                         " that nothing uses? Archived sales lose their photographs");
+                         " that nothing uses?" +
+                         (has(need(context.cluster().level()), Feature::stored_archives)
+                              ? ""
+                              : " Archived sales lose their photographs"));
     for_each_stored(context, "removed", unused.size(), [&](FileClient& worker, std::size_t i) -> ClusterResult<void> {
       const auto removed = worker.remove(unused[i]);
       if (!removed) return fail(removed.error());
@@ -277,11 +289,11 @@ void clean_store(Context& context, bool dry_run) {
   context.output().record(
       {{"removed", unused.size()},
        {"bytes", bytes_of_all(unused)},
-       {"in_use", used.size()},
+       {"in_use", in_use},
        {"recent", recent},
        {"dry_run", dry_run}},
       (dry_run ? "would remove " : "removed ") + files_and_size(unused.size(), bytes_of_all(unused)) + "; " +
-          std::to_string(used.size()) + " in use" +
+          std::to_string(in_use) + " in use" +
           (recent == 0 ? "" : ", " + std::to_string(recent) + " unused but uploaded within the last hour"));
 }
 

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "client/cli/backup/archive_file.hpp"
+#include "client/cli/backup/archived_sales.hpp"
 #include "client/cli/backup/survivor.hpp"
 #include "client/cli/commands.hpp"
 #include "common/text/text.hpp"
@@ -83,15 +84,24 @@ RemoteSale sale_in_file(const std::string& file, const std::string& id) {
   const auto take = [&saved](const wire::ArchivedGroup& group, std::uint64_t offset, BytesView piece) {
     return saved->take(group, offset, piece);
   };
+  const auto open = [&](const UnpackedGroup& parts) {
+    return RemoteSale::in_backup(
+        id, [state = parts.sale, saved](BytesView question) { return query_saved(*state, *saved, question); });
+  };
   std::vector<std::string> others;
+  std::map<GroupId, directory::StoredArchive> archives;
   for (const auto& group : read_archive(file, take).groups) {
     const auto parts = take_apart(group);
     if (!parts) fail_with(Exit::internal, file + ": " + parts.error().message);
+    if (parts->directory) archives = parts->directory->archives;
     if (!parts->sale) continue;
-    if (parts->title() == id)
-      return RemoteSale::in_backup(
-          id, [state = parts->sale, saved](BytesView question) { return query_saved(*state, *saved, question); });
+    if (parts->title() == id) return open(*parts);
     others.push_back(harmless(parts->title()));
+  }
+  for (const auto& [group, stored] : archives) {
+    if (stored.pieces.empty()) continue;
+    if (stored.sale == id) return open(archived_sale_in(file, stored));
+    others.push_back(harmless(stored.sale));
   }
   fail_with(Exit::not_found, file + " contains no sale " + gavel::quoted(id) +
                                  (others.empty() ? "" : "; it contains " + joined(others)));

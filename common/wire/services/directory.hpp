@@ -15,6 +15,7 @@
 #include "common/wire/services/directory_records.hpp"
 #include "common/wire/services/house_profile.hpp"
 #include "common/wire/services/placement.hpp"
+#include "common/wire/services/stored_archives.hpp"
 
 namespace gavel::directory {
 
@@ -164,7 +165,7 @@ struct RecordBackup {
 using Command = std::variant<RegisterNode, NodeState, LeaveNode, AddItem, StartAuction, AuctionClosed, AuctionLed,
                              DrainNode, RemoveNode, RestoreAuction, OpenStanding, IdentifyCluster, SetHouseRules,
                              AddSale, SaleArchived, SetReplicas, SetSaleReplicas, RecordBackup, SetFileStore,
-                             SetHouseProfile, PublishSale, ReportMachine, SetPaymentHost>;
+                             SetHouseProfile, PublishSale, ReportMachine, SetPaymentHost, RecordArchive>;
 
 /// What a client may ask for; everything else is for the nodes of the cluster to say.
 inline bool clients_may(const Command& command) {
@@ -175,7 +176,7 @@ inline bool clients_may(const Command& command) {
          std::holds_alternative<SetSaleReplicas>(command) || std::holds_alternative<RecordBackup>(command) ||
          std::holds_alternative<SetFileStore>(command) || std::holds_alternative<SetHouseProfile>(command) ||
          std::holds_alternative<PublishSale>(command) || std::holds_alternative<ReportMachine>(command) ||
-         std::holds_alternative<SetPaymentHost>(command);
+         std::holds_alternative<SetPaymentHost>(command) || std::holds_alternative<RecordArchive>(command);
 }
 
 // Replies to commands.

@@ -1,0 +1,200 @@
+#include "client/cli/backup/archived_sales.hpp"
+
+#include <algorithm>
+#include <iostream>
+#include <utility>
+
+#include "client/cli/backup/group_copy.hpp"
+#include "client/cli/backup/survey.hpp"
+#include "client/files/file_link.hpp"
+#include "client/print/advice.hpp"
+#include "client/print/failure.hpp"
+#include "common/requests/directory.hpp"
+
+namespace gavel::cli {
+namespace {
+
+struct CheckedSaleArchive {
+  wire::ArchivedGroup state;
+  UnpackedGroup parts;
+};
+
+/// Throws Failure unless this is the intact state of that sale after it was archived.
+CheckedSaleArchive check_sale_archive(BytesView bytes, const std::string& id, GroupId group) {
+  const std::string subject = "the archive of sale " + id + ' ';
+  const auto archive = wire::unpack_archive(bytes);
+  if (!archive) fail_with(Exit::internal, subject + archive.error().message);
+  const wire::ArchivedGroup* state = archive->find(group);
+  if (state == nullptr) fail_with(Exit::internal, subject + "belongs to another group");
+  auto parts = take_apart(*state);
+  if (!parts) fail_with(Exit::internal, subject + parts.error().message);
+  if (!parts->sale || parts->title() != id || parts->sale->book().record().archived == WallTime{})
+    fail_with(Exit::internal, subject + "does not have the sale's final state");
+  return {*state, *std::move(parts)};
+}
+
+/// Returns why `attempt` failed, or an empty text. It passes on a failure that another attempt cannot avoid.
+template <class Attempt>
+std::string failure_of(const Attempt& attempt) {
+  try {
+    attempt();
+    return {};
+  } catch (const Failure& failure) {
+    if (failure.code == Exit::interrupted || failure.code == Exit::not_authorised) throw;
+    return failure.message;
+  }
+}
+
+std::optional<Bytes> archive_on_node(const Settings& settings, const NodeAnswer& node, const std::string& id) {
+  if (!node.report) fail_with(Exit::no_quorum, "it does not respond");
+  FileLink link(settings, node.node.endpoints.client);
+  for (Bytes whole;;) {
+    const FileReply reply = link.ask_any_node(files::ExportArchive{id, whole.size()});
+    if (reply.is(files::Problem::not_found)) return {};
+    const files::FilePiece piece = need(reply.as<files::FilePiece>());
+    whole += piece.bytes;
+    if (piece.bytes.empty() || whole.size() >= piece.size) return whole;
+  }
+}
+
+std::string advice_on_lost_archive(const std::string& id) {
+  return "no node has the archived sale " + id + ". If you have a copy of " + id +
+         ".gavel, put it into the folder archive/ of a node's data directory, and back up again";
+}
+
+}  // namespace
+
+ArchivedSales::ArchivedSales(Cluster& cluster, std::vector<NodeAnswer> nodes)
+    : cluster_(cluster), nodes_(std::move(nodes)), files_(cluster.settings()) {
+  const auto replicas = live_replicas(nodes_, kDirectoryGroup);
+  if (replicas.empty() || !has(replicas.front().status->level, Feature::stored_archives)) return;
+  sales_ = need(cluster.sales());
+  std::erase_if(sales_, [](const directory::Sale& sale) { return !sale.archived; });
+  if (!sales_.empty()) stored_ = newest_metadata(cluster.settings(), nodes_).archives;
+}
+
+std::optional<Bytes> ArchivedSales::copy_from_nodes(const directory::Sale& sale) const {
+  const Settings& settings = cluster_.settings();
+  std::optional<Bytes> copy;
+  std::vector<std::string> failures;
+  const auto provides = [&](const NodeAnswer& node, const auto& fetch) {
+    const std::string why = failure_of([&] {
+      copy = fetch();
+      if (copy) check_sale_archive(*copy, sale.id, sale.group);
+    });
+    if (!why.empty()) failures.push_back(harmless(node.node.name) + ": " + why);
+    return why.empty() && copy;
+  };
+  // A replica writes its file when it retires, so this order misses neither.
+  for (const LiveReplica& replica : live_replicas(nodes_, sale.group)) {
+    const auto snapshot = [&] {
+      return wire::pack({settings.cluster,
+                         sale.archived.value_or(WallTime{}),
+                         {copy_whole_log(settings, *replica.node, {sale.group, sale.id}).state}});
+    };
+    if (provides(*replica.node, snapshot)) return copy;
+  }
+  for (const NodeAnswer& node : nodes_)
+    if (provides(node, [&] { return archive_on_node(settings, node, sale.id); })) return copy;
+  if (!failures.empty()) fail_with(Exit::no_quorum, "no node provided the archive; " + joined(failures, "; "));
+  return {};
+}
+
+Bytes ArchivedSales::download(const files::Hash& hash) {
+  Bytes contents;
+  need(files_.get_any(hash, [&contents](BytesView piece, std::uint64_t /*size*/) {
+    contents += piece;
+    return true;
+  }));
+  return contents;
+}
+
+files::Hash ArchivedSales::upload(BytesView contents) {
+  need(files_.restore(contents));
+  files::Hash hash = hash_of_file(contents);
+  download(hash);  // This verifies the stored copy.
+  return hash;
+}
+
+void ArchivedSales::store(const directory::Sale& sale) {
+  directory::StoredArchive record{sale.id, sale.group};
+  if (const auto bytes = copy_from_nodes(sale)) {
+    for (std::size_t at = 0; at < bytes->size(); at += directory::kArchivePieceBytes)
+      record.pieces.push_back(upload(BytesView(*bytes).substr(at, directory::kArchivePieceBytes)));
+    const std::string list = joined(check_sale_archive(*bytes, sale.id, sale.group).parts.files, "");
+    if (!list.empty()) record.file_list = upload(list);
+    std::cerr << "gavel: copied the archived sale " << sale.id << " to the file store\n";
+  } else {
+    // A restore from a backup of version 1.1.0 loses archived sales. That must not make every later backup partial.
+    std::cerr << "gavel: " << advice_on_lost_archive(sale.id) << '\n';
+    if (stored_.contains(sale.group)) return;
+  }
+  need(cluster_.call(directory::RecordArchive{record}));
+  stored_[sale.group] = std::move(record);
+}
+
+std::map<GroupId, std::string> ArchivedSales::store_missing() {
+  std::set<files::Hash> present;
+  const auto list_store = [&] {
+    for (const files::Entry& entry : need(files_.list())) present.insert(entry.hash);
+  };
+  const bool is_listed = !stored_.empty() && failure_of(list_store).empty();
+  const auto is_lost = [&](const files::Hash& hash) { return is_listed && !hash.empty() && !present.contains(hash); };
+  std::map<GroupId, std::string> failures;
+  for (const directory::Sale& sale : sales_) {
+    const auto known = stored_.find(sale.group);
+    const bool is_stored = known != stored_.end() && !known->second.pieces.empty() &&
+                           std::ranges::none_of(known->second.pieces, is_lost) && !is_lost(known->second.file_list);
+    if (is_stored) continue;
+    if (auto why = failure_of([&] { store(sale); }); !why.empty()) failures[sale.group] = std::move(why);
+  }
+  return failures;
+}
+
+wire::ArchivedGroup ArchivedSales::read(const directory::Sale& sale) {
+  Bytes whole;
+  const std::string why = failure_of([&] {
+    if (const auto known = stored_.find(sale.group); known != stored_.end())
+      for (const files::Hash& piece : known->second.pieces) whole += download(piece);
+  });
+  if (!why.empty() || whole.empty()) whole = copy_from_nodes(sale).value_or(Bytes());
+  if (whole.empty()) fail_with(Exit::not_found, (why.empty() ? "" : why + ", and ") + advice_on_lost_archive(sale.id));
+  return check_sale_archive(whole, sale.id, sale.group).state;
+}
+
+std::set<files::Hash> ArchivedSales::files_in_use() {
+  std::set<files::Hash> hashes;
+  for (const auto& [group, archive] : stored_) {
+    const Bytes list = archive.file_list.empty() ? Bytes() : download(archive.file_list);
+    for (std::size_t at = 0; at < list.size(); at += files::kHashBytes)
+      hashes.insert(list.substr(at, files::kHashBytes));
+  }
+  return hashes;
+}
+
+std::vector<directory::Sale> unstored_sales(const UnpackedDirectory& metadata) {
+  std::vector<directory::Sale> sales;
+  for (const directory::Sale& sale : metadata.sales)
+    if (sale.archived && !metadata.archives.contains(sale.group)) sales.push_back(sale);
+  return sales;
+}
+
+UnpackedGroup archived_sale_in(const std::string& backup, const directory::StoredArchive& stored) {
+  if (backup == kStandardStream)
+    fail_with(Exit::usage, "cannot read an archived sale from the standard input; save the backup to a file first");
+  std::map<files::Hash, Bytes> pieces;
+  read_archive(backup, {}, [&](BytesView hash, BytesView contents) -> Result<void> {
+    if (std::ranges::count(stored.pieces, hash) > 0) pieces.emplace(hash, contents);
+    return {};
+  });
+  Bytes whole;
+  for (const files::Hash& hash : stored.pieces) {
+    if (!pieces.contains(hash))
+      fail_with(Exit::not_found,
+                backup + " lacks the files of the archived sale " + stored.sale + "; use a complete backup");
+    whole += pieces.at(hash);
+  }
+  return check_sale_archive(whole, stored.sale, stored.group).parts;
+}
+
+}  // namespace gavel::cli
