@@ -50,7 +50,8 @@ GAVEL_REQUEST(customers::RevokeLogin, customers::LoggedOut, Group::customers, ne
               post("/api/account/logins/revoke", "End one of your logins"));
 GAVEL_REQUEST(customers::SetSignInPolicy, customers::SignInPolicy, Group::customers,
               needs(Role::managers, "changing the sign-in policy"), kNoSubject, log_as("change_settings"),
-              secret_except("strong_passwords minimum_length staff_totp"), kNoRoute);
+              secret_except("strong_passwords minimum_length staff_totp"),
+              post("/api/accounts/policy", "Change the rules for passwords and second factors (admins only)"));
 GAVEL_REQUEST(customers::ResetTotp, customers::LoggedOut, Group::customers,
               needs(Role::owners, "removing a second factor"), kNoSubject, log_as("reset_second_factor", request.name),
               kAllSecret, kNoRoute);

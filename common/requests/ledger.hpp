@@ -35,7 +35,8 @@ GAVEL_REQUEST(ledger::RemoveExtra, ledger::OfficeDone, Group::ledger, needs(Role
               kNoSubject, log_as("remove_line", {}, request.sale), secret_except("sale id"),
               post("/api/ledger/extras/remove", "Remove an extra line (admins and cashiers)"));
 GAVEL_REQUEST(ledger::PutAgreement, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"),
-              kNoSubject, log_as("change_agreement", {}, request.agreement.sale), kAllSecret, kNoRoute);
+              kNoSubject, log_as("change_agreement", {}, request.agreement.sale), kAllSecret,
+              post("/api/ledger/agreements", "Set a buyer's tax status or a consignor's commission (admins only)"));
 GAVEL_REQUEST(ledger::CorrectDocument, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, log_as("issue_credit_note", request.document), secret_except("document"),
               post("/api/ledger/corrections", "Issue a credit note (admins only)"));
@@ -49,7 +50,8 @@ GAVEL_REQUEST(cards::RefundCard, cards::CardNow, Group::ledger, needs(Role::hous
               kNoSubject, log_as("refund_card", request.payment), kAllSecret,
               post("/api/ledger/refunds", "Return money to a card (admins only)"));
 GAVEL_REQUEST(cards::ClearCardFlag, cards::CardNow, Group::ledger, needs(Role::house, "managing card payments"),
-              kNoSubject, log_as("clear_card_flag", request.payment), kAllSecret, kNoRoute);
+              kNoSubject, log_as("clear_card_flag", request.payment), kAllSecret,
+              post("/api/ledger/cards/resolve", "Clear the flag of a card payment (admins only)"));
 GAVEL_REQUEST(cards::AssignCardPayment, cards::CardNow, Group::ledger, needs(Role::house, "managing card payments"),
               kNoSubject, log_as("record_payment", request.document), kAllSecret,
               post("/api/ledger/assignments", "Book an unmatched card payment on an invoice (admins only)"));
@@ -66,7 +68,8 @@ GAVEL_REQUEST(filing::SendDocuments, filing::DocumentsSent, Group::ledger,
               post("/api/ledger/send", "E-mail documents or reminders (admins only)"));
 GAVEL_REQUEST(filing::SetAutomaticMail, filing::DocumentsSent, Group::ledger,
               needs(Role::house, "storing or sending documents"), kNoSubject, log_as("change_invoice_settings"),
-              secret_except("on"), kNoRoute);
+              secret_except("on"),
+              post("/api/ledger/automatic-mail", "Choose whether new documents are e-mailed (admins only)"));
 GAVEL_REQUEST(consigned::SettleShop, ledger::Done, Group::ledger, needs(Role::house, "keeping the books"), kNoSubject,
               log_as("issue_settlements"), kAllSecret, kNoRoute);
 

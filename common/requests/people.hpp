@@ -31,7 +31,8 @@ GAVEL_REQUEST(people::PutPeople, people::Saved, Group::people, needs(Role::staff
               kAllSecret, post("/api/people", "Add people, or replace their details (staff only)"));
 GAVEL_REQUEST(people::LinkAccount, people::Saved, Group::people,
               needs(Role::managers, "linking, merging or deleting people"), kNoSubject,
-              log_as("link_account", person_name(request.id)), kAllSecret, kNoRoute);
+              log_as("link_account", person_name(request.id)), kAllSecret,
+              post("/api/people/link", "Link a person to an account, or unlink them (admins only)"));
 GAVEL_REQUEST(people::MergePeople, people::Saved, Group::people,
               needs(Role::managers, "linking, merging or deleting people"), kNoSubject,
               log_as("merge_people", person_name(request.into)), kAllSecret,
@@ -42,7 +43,7 @@ GAVEL_REQUEST(people::ApprovePerson, people::Saved, Group::people, needs(Role::s
 GAVEL_REQUEST(people::DeletePerson, people::Saved, Group::people,
               needs(Role::managers, "linking, merging or deleting people"), kNoSubject,
               log_as(request.cancel ? "cancel_deletion" : "delete_person", person_name(request.person)), kAllSecret,
-              kNoRoute);
+              post("/api/people/delete", "Request or cancel a person's deletion (admins only)"));
 GAVEL_REQUEST(people::PutOwnDetails, people::Saved, Group::people, needs(Role::guest, "using an account"),
               kSubject<&people::PutOwnDetails::account>, kNotLogged, kAllSecret,
               post("/api/person",
@@ -59,10 +60,12 @@ GAVEL_REQUEST(mail::ReportMail, mail::MailDone, Group::people, needs(Role::owner
               kNotLogged, secret_except("job attempt outcome"), kNoRoute);
 GAVEL_REQUEST(mail::RetryMail, mail::MailDone, Group::people, needs(Role::managers, "managing the mail queue"),
               kNoSubject, log_as("retry_mail", request.job == 0 ? "" : std::to_string(request.job)),
-              secret_except("job"), kNoRoute);
+              secret_except("job"),
+              post("/api/people/mail/retry", "Send a failed or delayed message now (admins only)"));
 GAVEL_REQUEST(mail::DiscardMail, mail::MailDone, Group::people, needs(Role::managers, "managing the mail queue"),
               kNoSubject, log_as("discard_mail", request.job == 0 ? "" : std::to_string(request.job)),
-              secret_except("job"), kNoRoute);
+              secret_except("job"),
+              post("/api/people/mail/discard", "Remove a message without sending it (admins only)"));
 GAVEL_REQUEST(mail::SetMailPreferences, mail::MailPreferences, Group::people, needs(Role::guest, "using an account"),
               kSubject<&mail::SetMailPreferences::account>, kNotLogged, kAllSecret,
               post("/api/person/notifications", "Turn kinds of e-mail on or off"));
@@ -90,7 +93,8 @@ GAVEL_REQUEST(mail::AskMailStatus, mail::MailStatus, Group::people, needs(Role::
               kNoSubject, kNotLogged, kAllSecret,
               get("/api/people/mail", "Get the state of the mail queue (admins only)"));
 GAVEL_REQUEST(mail::AskMailJobs, mail::MailJobs, Group::people, needs(Role::managers, "managing the mail queue"),
-              kNoSubject, kNotLogged, secret_except("after only_failed"), kNoRoute);
+              kNoSubject, kNotLogged, secret_except("after only_failed"),
+              get("/api/people/mail/jobs", "List the messages that have not been sent (admins only)"));
 GAVEL_REQUEST(mail::AskMailPreferences, mail::MailPreferences, Group::people, needs(Role::guest, "using an account"),
               kSubject<&mail::AskMailPreferences::account>, kNotLogged, kAllSecret,
               get("/api/person/notifications", "Get the kinds of e-mail you receive"));

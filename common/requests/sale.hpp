@@ -21,6 +21,9 @@ GAVEL_REQUEST(sale::PutLot, sale::Done, Group::sale, needs(Role::house, "running
 GAVEL_REQUEST(sale::Register, sale::Done, Group::sale, needs(Role::clerk, "running a sale"),
               kSubject<&sale::Register::bidder>, log_as("register_bidder", person_name(request.person)), kAllSecret,
               post("/api/sales/{sale}/bidders", "Register a bidder by name, or change a limit (staff only)"));
+GAVEL_REQUEST(sale::BlockBidder, sale::Done, Group::sale, needs(Role::house, "blocking a bidder"), kNoSubject,
+              log_as(request.blocked ? "block_paddle" : "unblock_paddle", std::to_string(request.paddle)), kAllSecret,
+              post("/api/sales/{sale}/block", "Refuse a paddle's further bids, or allow them again (admins only)"));
 GAVEL_REQUEST(sale::Schedule, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               log_as("schedule"), secret_except("start end every length"),
               post("/api/sales/{sale}/schedule", "Set when the planned lots open and end (admins only)"));
@@ -145,7 +148,8 @@ GAVEL_REQUEST(sale::AskMailLots, sale::Mine, Group::sale, needs(Role::owners, "s
 GAVEL_REQUEST(sale::AskArchivedDocuments, sale::ArchivedDocuments, Group::sale, needs(Role::house, "keeping the books"),
               kNoSubject, kNotLogged, secret_except("after"), kNoRoute);
 GAVEL_REQUEST(sale::AskParties, sale::Parties, Group::sale, needs(Role::house, "identifying bidders and sellers"),
-              kNoSubject, kNotLogged, secret_except("from"), kNoRoute);
+              kNoSubject, kNotLogged, secret_except("from"),
+              get("/api/sales/{sale}/parties", "List who the paddles and sellers are (admins only)"));
 GAVEL_REQUEST(handover::AskMatchingLots, handover::MatchingLots, Group::sale, needs(Role::house, "moving lots"),
               kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(handover::AskMoves, handover::LotMoves, Group::sale, needs(Role::house, "moving lots"), kNoSubject,

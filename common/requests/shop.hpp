@@ -30,7 +30,8 @@ GAVEL_REQUEST(products::Pay, products::PurchaseNow, Group::products, needs(Role:
               kSubject<&products::Pay::by>, kNotLogged, kAllSecret,
               post("/api/shop/purchases/{key}/pay", "Pay for an item that you won in an auction"));
 GAVEL_REQUEST(products::SetItemPhotos, products::Done, Group::products, needs(Role::seller, "selling"),
-              kSubject<&products::SetItemPhotos::by>, kNotLogged, secret_except("item append"), kNoRoute);
+              kSubject<&products::SetItemPhotos::by>, kNotLogged, secret_except("item append"),
+              post("/api/shop/items/{item}/photo-order", "Reorder or remove an item's photographs"));
 GAVEL_REQUEST(products::CancelCheckout, products::PurchaseNow, Group::products, needs(Role::guest, "using an account"),
               kSubject<&products::CancelCheckout::by>, kNotLogged, kAllSecret,
               post("/api/shop/purchases/{key}/cancel", "Abandon the checkout of a purchase"));

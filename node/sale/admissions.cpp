@@ -79,4 +79,14 @@ void complete_admission(SaleBook& book, Paddle paddle, const Admission& admissio
   assign_paddle(book, paddle, admission.key);
 }
 
+Reply SaleService::on(const Context& /*context*/, const BlockBidder& block, Events& /*events*/) {
+  if (!book_->has_paddle(block.paddle))
+    return refused("unknown_paddle"_code,
+                   "paddle " + std::to_string(block.paddle) + " is not registered; check the number");
+  Bidder bidder = book_->bidder(block.paddle);
+  bidder.blocked = block.blocked;
+  book_->set_bidder(block.paddle, std::move(bidder));
+  return Done{};
+}
+
 }  // namespace gavel::sale

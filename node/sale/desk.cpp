@@ -201,6 +201,9 @@ Result<void> SaleService::check_floor(const Lot& lot, const Standing& standing, 
   if (paddle == 0)
     return fail("paddle_required"_code,
                 worded(released::kPaddleRequired, "the high bid came from the floor; enter the buyer's paddle number"));
+  if (book_->bidder(paddle).blocked)
+    return fail("bidder_blocked"_code,
+                "paddle " + std::to_string(paddle) + " is blocked; check the number, or ask an admin to unblock it");
   if (is_own_lot(*book_, paddle, lot.terms())) return fail("own_item"_code, "the seller cannot buy the lot");
   const Amount limit = book_->limit(paddle);
   const Amount others = desk.by_clerk ? committed_for_clerk(*book_, paddle, lot) : book_->committed(paddle);

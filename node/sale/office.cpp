@@ -297,6 +297,8 @@ Reply SaleService::on(const Context& context, const Respond& response, Events& e
   const Paddle paddle = book_->paddle_of(response.bidder);
   if (paddle == 0 || lot.offered_to != paddle)
     return refused("not_offered"_code, "the lot is not offered to " + gavel::quoted(response.bidder));
+  if (response.takes && book_->bidder(paddle).blocked)
+    return refused("bidder_blocked"_code, "this paddle is blocked; contact the auction house");
   if (response.takes && has(context.level, Feature::party_ids) && is_own_lot(*book_, paddle, lot.terms))
     return refused("the seller cannot buy the lot", Verdict::own_item);
   const Amount limit = book_->limit(paddle);

@@ -79,6 +79,7 @@ void add_ends(const SaleBook& book, SaleView& view) {
       const LotRecord& lot = book.lot(i).record();
       if (has_ended(lot.state) != ended || lot.state == State::withdrawn) continue;
       any = true;
+      if (ended) view.closed = std::max(view.closed, lot.closed);
       if (lot.end == WallTime{}) continue;
       view.first_end = view.first_end == WallTime{} ? lot.end : std::min(view.first_end, lot.end);
       view.last_end = std::max(view.last_end, lot.end);
@@ -358,6 +359,7 @@ Answer answer(const SaleBook& book, const Query& /*reader*/, const AskBidders& a
        ++paddle) {
     const Bidder& bidder = book.bidder(paddle);
     page.bidders.push_back({paddle, bidder.name, book.limit(paddle), bidder.accepted, bidder.person});
+    page.bidders.back().blocked = bidder.blocked;
     if (!book.record().parties.keyed || !book.has_paddle(paddle)) continue;
     if (SaleParty holder = holder_of(book, paddle); !holder.unconfirmed)
       page.bidders.back().party = std::move(holder.key);

@@ -40,8 +40,9 @@ struct Bidder {
   std::uint64_t person = 0;      ///< 0 if the bidder was registered by name.
   PartyKey key = {};             ///< Not set for a registration from before level 4. Read it with holder_of().
   std::vector<PartyKey> former = {};
-  GAVEL_FIELDS(name, limit, cover, accepted, without_account, person, key, former);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 5 : has(level, Feature::party_ids) ? 8 : 6; }
+  bool blocked = false;
+  GAVEL_FIELDS(name, limit, cover, accepted, without_account, person, key, former, blocked);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 5 : has(level, Feature::party_ids) ? 9 : 6; }
 };
 
 /// Something that the clerk did and can undo: a call, or a bid from the floor (Call::ask stands for it).

@@ -80,6 +80,8 @@ Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& 
   if (!bid.bidder.empty() && offer.paddle == 0)
     return {Verdict::not_registered,
             worded(released::kNotRegistered, "you must register for the sale before you can bid")};
+  if (offer.paddle != 0 && book.bidder(offer.paddle).blocked)
+    return {Verdict::refused, "this paddle is blocked; contact the auction house", "bidder_blocked"_code};
   if (!bid.bidder.empty() && is_own_lot(book, offer.paddle, lot.terms())) return {Verdict::own_item, {}};
   if (bid.amount.currency != book.terms().limit.currency)
     return {Verdict::wrong_currency, "the sale is in " + std::string(book.terms().limit.currency.code())};

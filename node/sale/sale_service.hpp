@@ -97,6 +97,7 @@ class SaleService {
 
   // Who the bidders and sellers are (parties.cpp).
   Reply on(const Context& context, const ConfirmParty& confirm, Events& events);
+  Reply on(const Context& context, const BlockBidder& block, Events& events);
   Reply on(const Context& context, const FollowPeople& follow, Events& events);
   Reply on(const Context& context, const RecordParties& decided, Events& events);
 

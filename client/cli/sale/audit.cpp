@@ -127,7 +127,9 @@ void audit_whole_sale(Context& context, OpenedSale& opened, const std::string& e
   std::string text = "verified " + std::to_string(proven) + " of " + plural(lots.size(), "lot");
   if (!seal.empty()) text += "\nseal (a hash of all lots' hash chains): " + in_hex(seal);
   if (!export_to.empty()) {
-    write_audit_file(export_to, opened.view, std::move(exported));
+    sale::SaleView exported_view = opened.view;
+    exported_view.closed = {};  // The lots have their own times, and an auditor's older program lacks this field.
+    write_audit_file(export_to, exported_view, std::move(exported));
     text += "\nwrote " + export_to + ". It contains every bid and reserve of the closed lots, so share it with care";
   }
   tell_audit(context, opened,

@@ -1,4 +1,5 @@
 // What the house puts right: sale pause, resume, end; lot pause, resume, end, withdraw, reopen, offer, void.
+#include "client/cli/sale/blocking.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
@@ -103,6 +104,7 @@ void add_sale_corrections(const SaleGroups& under, Context& context) {
            "Offer a lot to the next bidder at their highest bid, in place of its buyer (admin)",
            "lot offer winter/12A --duration 2d --reason \"the buyer does not pay\"")
       .needs("--for TIME", "Keep the offer open for this long");
+  add_block_commands(under.sale, context);
   SaleCommand(under.lot, context, respond_to_offer<true>, "accept", "Buy a lot that is offered to you",
               "lot accept winter/12A")
       .of_lot()

@@ -63,7 +63,7 @@ std::string brief_json(const Reader& reader, sale::SaleView view, const std::str
   brief.description = view.presentation.description;
   brief.cover = cover;
   brief.closes = view.first_end;
-  brief.last_end = view.last_end;
+  brief.last_end = view.closed == WallTime{} ? view.last_end : view.closed;
   brief.live = !view.live.empty() || (view.start != WallTime{} && view.first_end == WallTime{});
   brief.hammer = {view.hammer, view.terms.limit.currency};
   brief.decimals = view.terms.limit.currency.exponent();

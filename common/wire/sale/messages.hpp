@@ -342,7 +342,7 @@ using Command =
     std::variant<PutLot, Register, Schedule, Bid, Intervene, VoidBid, Respond, Desk, Tick, SetTerms, Import, PutPicture,
                  Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos, SetPresentation, MailQueued,
                  IssueSettlements, PassResults, RequestFinished, InvoicesMoved, KeepDocuments, CancelSale, ConfirmParty,
-                 FollowPeople, RecordParties, KnockDown, EnterResults>;
+                 FollowPeople, RecordParties, KnockDown, EnterResults, BlockBidder>;
 
 // Replies to commands.
 
@@ -584,9 +584,12 @@ struct SaleView {
   // The earliest and the latest end of the lots that have not ended, or else of all lots. 0: no lot has an end.
   WallTime first_end = {};
   WallTime last_end = {};
+  WallTime closed = {};  ///< When the last lot really closed. 0 until all lots have ended.
   GAVEL_FIELDS(terms, revision, edition, signer, start, paused, archived, lots, bidders, hammer, live, notices, notes,
-               restores, presentation, first_end, last_end);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 13 : 17; }
+               restores, presentation, first_end, last_end, closed);
+  static constexpr std::size_t fields_at(Level level) {
+    return level < 3 ? 13 : has(level, Feature::sale_day) ? 18 : 17;
+  }
 };
 struct Lots {
   static constexpr std::uint64_t kKind = 556;

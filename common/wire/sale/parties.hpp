@@ -62,6 +62,15 @@ struct PeopleFollowed {
   GAVEL_FIELDS(version);
 };
 
+/// Refuses a paddle's further bids and purchases in this sale. Its earlier bids stay valid.
+struct BlockBidder {
+  static constexpr std::uint64_t kKind = 6480;
+  static constexpr Level kSince = level_of(Feature::blocked_bidders);
+  std::uint32_t paddle = 0;
+  bool blocked = true;
+  GAVEL_FIELDS(paddle, blocked);
+};
+
 /// For admins: the paddles in their order, and then the sellers.
 struct AskParties {
   static constexpr std::uint64_t kKind = 6315;

@@ -140,8 +140,9 @@ struct BidderEntry {
   WallTime accepted;         ///< the conditions; 0: the house has registered this bidder
   std::uint64_t person = 0;  ///< 0 if the bidder was registered by name.
   PartyKey party = {};       ///< Not set for a registration from before level 4 that is not confirmed.
-  GAVEL_FIELDS(paddle, name, limit, accepted, person, party);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : has(level, Feature::party_ids) ? 6 : 5; }
+  bool blocked = false;
+  GAVEL_FIELDS(paddle, name, limit, accepted, person, party, blocked);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : has(level, Feature::party_ids) ? 7 : 5; }
 };
 
 /// How a bidder stands at a lot.

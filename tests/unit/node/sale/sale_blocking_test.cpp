@@ -1,0 +1,52 @@
+// Staff block a paddle.
+#include "tests/unit/node/sale/sale_driver.hpp"
+
+namespace gavel::sale {
+
+TEST_CASE("a blocked paddle keeps its bids, and cannot bid until it is unblocked") {
+  Saleroom room;
+  room.put_up(lot_from("1", 100));
+  room.bid("1", "ann", 100);
+  room.done(BlockBidder{1});
+  CHECK(room.maximum("1", "ann", 300).code == "bidder_blocked");
+  CHECK(room.lead("1") == Lead{"ann", 100});
+  CHECK(room.question<Bidders>(AskBidders{}).bidders.front().blocked);
+  CHECK(room.bid("1", "bob", 110).verdict == Verdict::accepted);
+  room.done(BlockBidder{1, false});
+  CHECK(room.bid("1", "ann", 120).verdict == Verdict::accepted);
+}
+
+TEST_CASE("a blocked bidder stays blocked after registering again or changing the paddle") {
+  Saleroom room;
+  room.put_up(lot_from("1", 100));
+  room.done(BlockBidder{1});
+  room.done(Enrol{"ann", room.question<SaleView>(AskSale{}).revision});
+  room.done(Register{.bidder = "ann", .paddle = 50});
+  CHECK(room.bid("1", "ann", 100).code == "bidder_blocked");
+  CHECK(room.ask(BlockBidder{1}).code == "unknown_paddle");
+}
+
+TEST_CASE("a blocked paddle cannot buy from the floor") {
+  Saleroom room;
+  room.done(PutLot{lot_from("1", 100), {}});
+  room.done(Schedule{room.now, {}, {}});
+  room.done(clerk(Call::next));
+  REQUIRE(room.bid("1", "", 100).verdict == Verdict::accepted);
+  room.done(BlockBidder{1});
+  CHECK(room.ask(clerk(Call::hammer, "1", 10'000, 1)).code == "bidder_blocked");
+  room.done(clerk(Call::hammer, "1", 10'000, 2));
+}
+
+TEST_CASE("a blocked paddle cannot accept an offer") {
+  Saleroom room;
+  room.put_up(lot_from("1", 100));
+  room.bid("1", "ann", 100);
+  room.bid("1", "bob", 110);
+  room.pass(std::chrono::hours(1));
+  room.done(Intervene{"1", Action::offer_next, room.now + std::chrono::hours(1), "not paid"});
+  room.done(BlockBidder{1});
+  CHECK(room.ask(Respond{"1", "ann", true}).code == "bidder_blocked");
+  room.done(Respond{"1", "ann", false});
+}
+
+}  // namespace gavel::sale
