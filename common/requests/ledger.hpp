@@ -66,6 +66,11 @@ GAVEL_REQUEST(filing::SendDocuments, filing::DocumentsSent, Group::ledger,
               log_as(request.reminders ? "send_reminders" : "send_documents", only_one(request.numbers)),
               secret_except("numbers reminders unless_within"),
               post("/api/ledger/send", "E-mail documents or reminders (admins only)"));
+GAVEL_REQUEST(filing::AddPaymentLink, filing::LinkedInvoice, Group::ledger, needs(Role::owners, "sending e-mail"),
+              kNoSubject, kNotLogged, secret_except("number job"), kNoRoute);
+GAVEL_REQUEST(filing::PayByLink, filing::LinkedInvoice, Group::ledger, needs(Role::everybody, "paying"), kNoSubject,
+              kNotLogged, kAllSecret,
+              public_post("/api/ledger/link/pay", "Pay an invoice by card with the token from its e-mail"));
 GAVEL_REQUEST(filing::SetAutomaticMail, filing::DocumentsSent, Group::ledger,
               needs(Role::house, "storing or sending documents"), kNoSubject, log_as("change_invoice_settings"),
               secret_except("on"),
@@ -104,6 +109,9 @@ GAVEL_REQUEST(cards::AskMyCheckouts, cards::CardPayments, Group::ledger, needs(R
               get("/api/ledger/checkouts", "Get the addresses at which you can pay your invoices"));
 GAVEL_REQUEST(cards::AskCardProvider, cards::CardProvider, Group::ledger, kPublic, kNoSubject, kNotLogged, kAllSecret,
               public_get("/api/ledger/provider", "Get the payment provider for invoices"));
+GAVEL_REQUEST(filing::AskLinkedInvoice, filing::LinkedInvoice, Group::ledger, kPublic, kNoSubject, kNotLogged,
+              kAllSecret,
+              public_get("/api/ledger/link", "Get an invoice's number and balance with the token from its e-mail"));
 GAVEL_REQUEST(filing::AskUnfiled, filing::Unfiled, Group::ledger, needs(Role::house, "storing or sending documents"),
               kNoSubject, kNotLogged, secret_except("sale after"), kNoRoute);
 GAVEL_REQUEST(filing::AskUnfiledAsOperator, filing::Unfiled, Group::ledger,
@@ -149,6 +157,8 @@ GAVEL_REQUEST(cards::SetCardProvider, cards::CardsDone, Group::ledger, kInternal
               kNoRoute);
 GAVEL_REQUEST(cards::AskCardWork, cards::CardWork, Group::ledger, kInternal, kNoSubject, kNotLogged, kAllSecret,
               kNoRoute);
+GAVEL_REQUEST(filing::ExpirePaymentLinks, filing::DocumentsSent, Group::ledger, kInternal, kNoSubject, kNotLogged,
+              kAllSecret, kNoRoute);
 GAVEL_REQUEST(filing::DocumentMailQueued, filing::DocumentsSent, Group::ledger, kInternal, kNoSubject, kNotLogged,
               secret_except("through"), kNoRoute);
 GAVEL_REQUEST(filing::AskUnqueuedMail, filing::UnqueuedMail, Group::ledger, kInternal, kNoSubject, kNotLogged,

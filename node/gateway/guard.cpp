@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "common/wire/file_messages.hpp"
+#include "common/wire/ledger/files.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/access/link_access.hpp"
 #include "node/access/people_access.hpp"
@@ -274,10 +275,10 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
       return refusal;
   access::hash_link_secrets(call.body);
   client.uploads = kind == files::PutPiece::kKind;
-  if (!by_rules && !asks_sale) return {};
-  if (kind == sale::Pay::kKind && !setup_.takes_payments)
+  if ((kind == sale::Pay::kKind || kind == filing::PayByLink::kKind) && !setup_.takes_payments)
     return forbid(client, call, "no_payment_service"_code,
                   "this cluster has no payment service. Pay by bank transfer or in cash");
+  if (!by_rules && !asks_sale) return {};
   if (kind == directory::AddSale::kKind && setup_.draw_secret)
     access::give_secret(call.body, setup_.draw_secret(), setup_.sign);
   // Rooms of the first release know nobody who is of the house.

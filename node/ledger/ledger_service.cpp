@@ -27,6 +27,7 @@ LedgerService::LedgerService(SQLite::Database& database)
       store_(database, sum_),
       office_(database, sum_, store_),
       sales_(store_, [this](Books& books) { office_.complete(books); }),
+      links_(database, sum_, store_, sales_),
       moves_(database, sum_),
       proceeds_(database, sum_, store_, moves_, [this](Books& books) { office_.complete(books); }),
       shop_(database, sum_, store_, proceeds_),
@@ -45,9 +46,12 @@ Bytes LedgerService::apply(const Context& context, BytesView command, Events& ev
   return reply;
 }
 
+Bytes LedgerService::deadline_command() const { return wire::encode_as<filing::Command>(filing::ExpirePaymentLinks{}); }
+
 Bytes LedgerService::dispatch(const Context& context, BytesView command, Events& events) {
   const std::uint64_t kind = wire::claimed_kind(command).value_or(0);
   if (cards::is_card_kind(kind)) return store_.cards().apply(context, command, events);
+  if (auto reply = links_.apply(context, command)) return *std::move(reply);
   if (filing::is_filing_kind(kind)) return store_.files().apply(context, command);
   if (has(context.level, Feature::lot_handover) && wire::claims_to_be<consigned::Command>(command))
     return execute_consigned(context, command);
@@ -160,6 +164,7 @@ Reply LedgerService::write_off(const Context& context, const WriteOff& command) 
 Bytes LedgerService::query(BytesView question) const {
   const std::uint64_t kind = wire::claimed_kind(question).value_or(0);
   if (cards::is_card_kind(kind)) return store_.cards().query(question);
+  if (auto answer = links_.query(question)) return *std::move(answer);
   if (filing::is_filing_kind(kind)) return store_.files().query(question);
   if (kind == consigned::AskUninvoiced::kKind)
     if (const wire::Decoded<consigned::Question> ask(question); ask)

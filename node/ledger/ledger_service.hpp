@@ -8,6 +8,7 @@
 #include "node/ledger/booked_commands.hpp"
 #include "node/ledger/move_table.hpp"
 #include "node/ledger/office.hpp"
+#include "node/ledger/payment_links.hpp"
 #include "node/ledger/sale_requests.hpp"
 #include "node/ledger/shop_credits.hpp"
 #include "node/ledger/shop_invoices.hpp"
@@ -26,15 +27,14 @@ class LedgerService {
   Bytes apply(const Context& context, BytesView command, Events& events);
   Bytes query(BytesView question) const;
 
-  /// Nothing in the ledger happens by time alone.
-  std::optional<WallTime> next_deadline() const { return {}; }
-  Bytes deadline_command() const { return {}; }
+  std::optional<WallTime> next_deadline() const { return links_.next_expiry(); }
+  Bytes deadline_command() const;
 
   Digest digest() const { return shop::digest_from(sum_.stored()); }
   /// The same digest, computed from all rows.
   Digest count_digest() const {
     return shop::digest_from(store_.count() + office_.count() + shop_.count() + proceeds_.count() + credits_.count() +
-                             moves_.count() + booked_.count());
+                             moves_.count() + booked_.count() + links_.count());
   }
 
   bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const {
@@ -58,6 +58,7 @@ class LedgerService {
   Store store_;
   Office office_;
   SaleRequests sales_;
+  PaymentLinks links_;
   MoveTable moves_;
   ProceedsBook proceeds_;
   ShopInvoices shop_;

@@ -212,17 +212,25 @@ Result<void> SaleRequests::pay(const Context& context, const SaleState& state, c
   if (!is_payers_invoice(store_, document, command, run))
     return fail("not_yours"_code,
                 "the invoice does not belong to " + gavel::quoted(command.bidder) + "; check the invoice number");
-  if (is_being_paid(*invoice) && !sale::broken(sale::Mistake::charges_twice)) return {};
-  if (balance_of(*invoice) <= 0)
+  return pay_by_card(context, *invoice, command.bidder);
+}
+
+Result<void> SaleRequests::pay_by_card(const Context& context, const Statement& invoice, const std::string& payer) {
+  const Document& document = invoice.document;
+  if (is_being_paid(invoice) && !sale::broken(sale::Mistake::charges_twice)) return {};
+  if (balance_of(invoice) <= 0)
     return fail("nothing_due"_code, "the invoice has no balance due, so there is nothing to pay");
+  const auto state = store_.results().sale(document.sale);
+  if (!state || !state->complete)
+    return fail("results_pending"_code, "the sale's results are being updated; try again in a moment");
   if (is_outdated(books_of(document.sale, context.level, document.paddle), document.id))
     return fail(
         "invoice_outdated"_code,
         "the invoice is out of date because a result or the terms changed; pay after the auction house has corrected "
         "it");
-  if (invoice->payments.size() >= kMaxPayments / 2)
+  if (invoice.payments.size() >= kMaxPayments / 2)
     return fail("too_many_payments"_code, "the invoice has too many payment attempts; pay by bank transfer or in cash");
-  store_.begin_card_payment(context, *invoice, payment_key(state.identity, *invoice), command.bidder);
+  store_.begin_card_payment(context, invoice, payment_key(state->identity, invoice), payer);
   return {};
 }
 

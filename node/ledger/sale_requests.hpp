@@ -18,6 +18,8 @@ class SaleRequests {
   Reply on(const Context& context, const MoveInvoices& move);
   /// Returns an encoded sale::Answer.
   Bytes on(const AskSaleInvoices& ask) const;
+  /// Starts a card payment of the balance, unless one is in progress. The caller has checked who may pay.
+  Result<void> pay_by_card(const Context& context, const Statement& invoice, const std::string& payer);
 
  private:
   using Due = std::function<Result<std::vector<Document>>(const Books&)>;

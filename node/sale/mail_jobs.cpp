@@ -12,6 +12,7 @@
 #include "common/base/print.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/people/mail.hpp"
+#include "common/wire/people/notices.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "node/sale/live_session.hpp"
 #include "node/sale/parties.hpp"
@@ -63,8 +64,8 @@ struct LiveResults {
 /// The requests for the next notices after a position.
 class NoticeBatch {
  public:
-  NoticeBatch(const SaleBook& book, std::pair<std::uint64_t, Paddle> from, LiveResults live)
-      : book_(book), prefix_(mail_key_prefix(book)), live_(live) {
+  NoticeBatch(const SaleBook& book, std::pair<std::uint64_t, Paddle> from, Level level, LiveResults live)
+      : book_(book), prefix_(mail_key_prefix(book)), level_(level), live_(live) {
     const NoticeBoard& board = book.notices();
     std::tie(reached.notices, reached.paddle) = from;
     std::size_t left = kMostNotices;
@@ -85,7 +86,7 @@ class NoticeBatch {
   /// Returns false if the batch filled up before the notice's last recipient.
   bool add(const MailBacklog::Item& item) {
     if (reached.notices + 1 != item.number) reached = {item.number - 1};
-    if (const auto kind = mail_kind_of(item.occasion)) {
+    if (const auto kind = reports_voided_bid(item) ? mail::Kind::withdrawn : mail_kind_of(item.occasion)) {
       for (const Paddle paddle : item.to != 0 ? std::span(&item.to, 1) : std::span(book_.lot(item.lot).paddles())) {
         if (paddle <= reached.paddle) continue;
         if (!add(item, *kind, paddle)) return false;
@@ -94,6 +95,16 @@ class NoticeBatch {
     }
     reached = {item.number};
     return true;
+  }
+
+  /// A bidder also loses the lead when a lot is passed, or when the clerk undoes a mistyped floor bid.
+  bool reports_voided_bid(const MailBacklog::Item& item) const {
+    if (item.occasion != Occasion::revoked || !has(level_, Feature::bidder_messages)) return false;
+    const Lot& lot = book_.lot(item.lot);
+    return std::ranges::any_of(lot.record().voided, [&](std::uint64_t ordinal) {
+      const Offer& offer = lot.offers().at(ordinal - 1);
+      return offer.paddle == item.to && offer.via != Via::floor;
+    });
   }
 
   bool has_won_live(Paddle paddle) {
@@ -130,11 +141,13 @@ class NoticeBatch {
                               .sale = book_.terms().sale,
                               .lot = book_.lot(item.lot).terms().number,
                               .time = is_live_result ? std::max(item.time, live_.due) : item.time});
+    if (item.occasion == Occasion::revoked) queue.requests.back().document = mail::kVoidedBid;
     return true;
   }
 
   const SaleBook& book_;
   std::string prefix_;
+  Level level_;
   LiveResults live_;
   std::map<Paddle, bool> live_buyers_;
   std::map<std::pair<LotIndex, Paddle>, std::size_t> outbid_;  ///< Values are positions in `queue`.
@@ -155,13 +168,13 @@ class NoticeMail final : public outbox::Source {
     if (!book.notices().owes_mail()) return true;
     const WallTime session_end = has(view.level, Feature::bidder_messages) ? end_of_live_session(book) : WallTime{};
     if (view.time < session_end) {
-      list_during_session(session_end, due);
+      list_during_session(view.level, session_end, due);
       return true;
     }
     // A batch must not grow while it is pending, because the reply to its shorter form could confirm all of it.
     if (!job_ || from_ != backlog.position()) {
       from_ = backlog.position();
-      NoticeBatch batch(book, from_, {session_end});
+      NoticeBatch batch(book, from_, view.level, {session_end});
       if (cluster::broken(cluster::Mistake::mail_skips_a_notice) && !batch.queue.requests.empty())
         batch.queue.requests.pop_back();
       const std::string key = "notices " + std::to_string(from_.first) + " " + std::to_string(from_.second);
@@ -174,10 +187,10 @@ class NoticeMail final : public outbox::Source {
  private:
   /// Queues everything but the live results, and leaves the backlog's position where it is. All notices are therefore
   /// read again after the session, also by a new leader, and the mail queue ignores the keys that it already has.
-  void list_during_session(WallTime session_end, outbox::Jobs& due) {
+  void list_during_session(Level level, WallTime session_end, outbox::Jobs& due) {
     if (!early_job_) {
       early_ = std::max(early_, sale_.book().notices().mail().position());
-      const NoticeBatch batch(sale_.book(), early_, {session_end, true});
+      const NoticeBatch batch(sale_.book(), early_, level, {session_end, true});
       early_ = {batch.reached.notices, batch.reached.paddle};
       if (batch.queue.requests.empty()) return;
       const auto then = [this](const outbox::View& /*view*/, BytesView reply, outbox::Jobs& /*next*/) {

@@ -73,7 +73,7 @@ ClusterResult<void> add_sale(const Gathering& from, const std::string& sale_id, 
   std::string zone = view->terms.zone;
   if (zone.empty()) zone = from.cluster.house_rules_near().value_or({}).zone;
   for (const sale::MyLot& lot : mine->lots) {
-    if (!is_still_true(from.job.kind, lot)) continue;
+    if (!is_about_voided_bid(from.job) && !is_still_true(from.job.kind, lot)) continue;
     Fields fields = lot_id_fields(from, sale_id, lot.view.number);
     const bool is_over = sale::has_ended(lot.view.state) && lot.fate != sale::Fate::offered;
     fields["sale_title"] = view->terms.title;

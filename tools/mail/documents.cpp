@@ -3,9 +3,22 @@
 #include <utility>
 
 #include "common/ledger/totals.hpp"
+#include "common/requests/ledger.hpp"
+#include "common/sale/proof.hpp"
 
 namespace gavel::mail {
 namespace {
+
+cli::ClusterResult<void> add_payment_link(const Gathering& from, Fields& fields) {
+  const auto card = from.cluster.call(cards::AskCardProvider{});
+  if (!card) return cli::fail(card.error());
+  if (card->provider.name == "none") return {};
+  const std::string token = new_token();
+  const auto added = from.cluster.call(filing::AddPaymentLink{from.job.document, from.job.id, sale::hash_of(token)});
+  if (added) fields["pay_url"] = from.site + "/pay?token=" + token;
+  if (added || cli::needs_upgrade(added.error())) return {};
+  return cli::fail(added.error());
+}
 
 cli::ClusterResult<void> add_invoice_details(const Gathering& from, const ledger::Statement& invoice, Fields& fields) {
   const ledger::Document& document = invoice.document;
@@ -16,7 +29,8 @@ cli::ClusterResult<void> add_invoice_details(const Gathering& from, const ledger
   if (balance <= 0) return {};
   fields["amount_due"] = money_text({balance, document.currency}, from.language);
   if (document.due != WallTime{}) fields["due_date"] = day_text(document.due, document.zone, from.language);
-  return {};
+  if (document.sale.empty()) return {};
+  return add_payment_link(from, fields);
 }
 
 }  // namespace

@@ -94,7 +94,7 @@ void Pages::add_routes(Routes& routes) {
   for (const char* path : {"/", "/shop", "/account", "/account/settings", "/office", "/house"})
     add(path, serve_plain, false);
   for (const char* path : {"/legal", "/privacy"}) add(path, serve_legal, false);
-  for (const char* path : {"/account/verify", "/account/reset", "/unsubscribe"}) add(path, serve_link, true);
+  for (const char* path : {"/account/verify", "/account/reset", "/unsubscribe", "/pay"}) add(path, serve_link, true);
   for (const char* path : {"/sales/{sale}", "/sales/{sale}/lots/{lot}", "/sales/{sale}/results", "/sales/{sale}/desk",
                            "/sales/{sale}/hall"})
     add(path, serve_of_sale, true);
@@ -115,7 +115,7 @@ void Pages::serve_legal(const Call& call) {
 }
 
 void Pages::serve_link(const Call& call) {
-  const auto page = std::make_shared<Page>(call.visit, "link");
+  const auto page = std::make_shared<Page>(call.visit, page_name(call) == "pay" ? "pay" : "link");
   page->text_name = page_name(call);
   // The address contains a secret token.
   call.visit->headers["Referrer-Policy"] = "strict-origin";

@@ -34,6 +34,8 @@ namespace gavel::filing {
 /// The most documents in one SendDocuments or Unfiled.
 inline constexpr std::size_t kMaxNumbers = 500;
 
+inline constexpr Duration kPaymentLinkLifetime = std::chrono::hours(24 * 60);
+
 // Commands.
 
 /// Records a document's PDF file, unless it has one already. The reply is FileAttached.
@@ -76,7 +78,31 @@ struct DocumentMailQueued {
   std::uint64_t through = 0;
   GAVEL_FIELDS(through);
 };
-using Command = std::variant<AttachFile, AttachFileAsOperator, SendDocuments, SetAutomaticMail, DocumentMailQueued>;
+/// From gavel-mail: stores a link with which anyone can pay one invoice of a sale. The reply is LinkedInvoice.
+struct AddPaymentLink {
+  static constexpr std::uint64_t kKind = 7340;
+  static constexpr Level kSince = level_of(Feature::bidder_messages);
+  std::string number = {};
+  std::uint64_t job = 0;  ///< The message in the mail queue. Each attempt to send it has a new link.
+  Bytes hash = {};        ///< sale::hash_of the link's token.
+  GAVEL_FIELDS(number, job, hash);
+};
+/// Starts a card payment, unless one is in progress. It needs no login. The reply is LinkedInvoice.
+struct PayByLink {
+  static constexpr std::uint64_t kKind = 7341;
+  static constexpr Level kSince = level_of(Feature::bidder_messages);
+  std::string token = {};
+  std::int64_t amount = 0;  ///< The balance that the payer has seen, in minor units.
+  GAVEL_FIELDS(token, amount);
+};
+/// The ledger sends this to itself when a link expires. The reply is DocumentsSent.
+struct ExpirePaymentLinks {
+  static constexpr std::uint64_t kKind = 7342;
+  static constexpr Level kSince = level_of(Feature::bidder_messages);
+  GAVEL_FIELDS();
+};
+using Command = std::variant<AttachFile, AttachFileAsOperator, SendDocuments, SetAutomaticMail, DocumentMailQueued,
+                             AddPaymentLink, PayByLink, ExpirePaymentLinks>;
 
 // Replies.
 
@@ -103,7 +129,19 @@ struct DocumentsSent {
   std::vector<std::string> skipped = {};          ///< Sent recently, or a reminder for an invoice without a balance.
   GAVEL_FIELDS(queued, without_address, skipped);
 };
-using Reply = std::variant<FilingRefused, FileAttached, DocumentsSent>;
+/// All that the holder of a payment link may know. It is both a reply and a response.
+struct LinkedInvoice {
+  static constexpr std::uint64_t kKind = 7344;
+  static constexpr Level kSince = level_of(Feature::bidder_messages);
+  std::string number = {};
+  Money balance = {};         ///< Never negative.
+  bool cancelled = false;     ///< The whole invoice is credited.
+  bool paying = false;        ///< A card payment is in progress.
+  bool failed = false;        ///< The latest card payment ended without money.
+  std::string checkout = {};  ///< Where to complete the payment, once the provider has opened its page.
+  GAVEL_FIELDS(number, balance, cancelled, paying, failed, checkout);
+};
+using Reply = std::variant<FilingRefused, FileAttached, DocumentsSent, LinkedInvoice>;
 
 // Queries.
 
@@ -135,7 +173,15 @@ struct AskUnqueuedMail {
   static constexpr Level kSince = 3;
   GAVEL_FIELDS();
 };
-using Question = std::variant<AskUnfiled, AskUnfiledAsOperator, AskDocumentAsOperator, AskUnqueuedMail>;
+/// It needs no login. The response is LinkedInvoice.
+struct AskLinkedInvoice {
+  static constexpr std::uint64_t kKind = 7343;
+  static constexpr Level kSince = level_of(Feature::bidder_messages);
+  std::string token = {};
+  GAVEL_FIELDS(token);
+};
+using Question =
+    std::variant<AskUnfiled, AskUnfiledAsOperator, AskDocumentAsOperator, AskUnqueuedMail, AskLinkedInvoice>;
 
 struct Unfiled {
   static constexpr std::uint64_t kKind = 7330;
@@ -159,7 +205,7 @@ struct UnqueuedMail {
   std::uint64_t through = 0;  ///< The ID of the last one.
   GAVEL_FIELDS(requests, through);
 };
-using Answer = std::variant<FilingRefused, Unfiled, FoundDocument, UnqueuedMail>;
+using Answer = std::variant<FilingRefused, Unfiled, FoundDocument, UnqueuedMail, LinkedInvoice>;
 
 constexpr bool is_filing_kind(std::uint64_t kind) { return kind >= 7300 && kind < 7350; }
 

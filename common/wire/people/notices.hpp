@@ -29,9 +29,17 @@ bool is_notice(const Message& message) {
   return message.kind == decltype(message.kind)::verify && !message.document.empty();
 }
 
+/// In the same way, the message about a voided bid is a job of the kind `withdrawn` with this `document`.
+inline constexpr std::string_view kVoidedBid = "voided";
+template <class Message>
+bool is_about_voided_bid(const Message& message) {
+  return message.kind == decltype(message.kind)::withdrawn && message.document == kVoidedBid;
+}
+
 /// The name of a message's template, which is also how lists and logs show its kind.
 template <class Message>
 std::string_view template_of(const Message& message) {
+  if (is_about_voided_bid(message)) return kVoidedBid;
   return is_notice(message) ? std::string_view(message.document) : words_for(message.kind);
 }
 
