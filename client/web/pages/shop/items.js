@@ -29,7 +29,7 @@ export async function listed(path, list, cursor) {
 
 /** @param {Api['ShopItem']} item */
 function factsOf(item) {
-  const facts = [item.seller, item.condition === 'used' ? t('used') : t('new'), t('{0} in stock', number(item.units))];
+  const facts = [item.condition === 'used' ? t('used') : t('new'), t('{0} in stock', number(item.units))];
   if (item.thumbs_up + item.thumbs_down)
     facts.push(t('{0} of {1} ratings positive', item.thumbs_up, item.thumbs_up + item.thumbs_down));
   return facts.join(', ');
