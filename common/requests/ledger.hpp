@@ -77,6 +77,13 @@ GAVEL_REQUEST(filing::SetAutomaticMail, filing::DocumentsSent, Group::ledger,
               post("/api/ledger/automatic-mail", "Choose whether new documents are e-mailed (admins only)"));
 GAVEL_REQUEST(consigned::SettleShop, ledger::Done, Group::ledger, needs(Role::house, "keeping the books"), kNoSubject,
               log_as("issue_settlements"), kAllSecret, kNoRoute);
+GAVEL_REQUEST(ledger::SetDefaultTerms, ledger::OfficeDone, Group::ledger, needs(Role::house, "running a sale"),
+              kNoSubject, log_as("change_default_terms"), kAllSecret,
+              post("/api/ledger/default-terms", "Set the terms that a new sale starts with (admins only)"));
+GAVEL_REQUEST(ledger::SetStandingTerms, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"),
+              kNoSubject, log_as("change_standing_terms", person_name(request.terms.person)),
+              kAllSecret.erase(kAmounts),
+              post("/api/ledger/standing-terms", "Set a consignor's commission for all sales (admins only)"));
 
 // Queries.
 
@@ -122,6 +129,11 @@ GAVEL_REQUEST(filing::AskDocumentAsOperator, filing::FoundDocument, Group::ledge
               kNoRoute);
 GAVEL_REQUEST(consigned::AskShopProceeds, consigned::ProceedsPage, Group::ledger,
               needs(Role::house, "keeping the books"), kNoSubject, kNotLogged, secret_except("after"), kNoRoute);
+GAVEL_REQUEST(ledger::AskDefaultTerms, ledger::DefaultTerms, Group::ledger, needs(Role::house, "running a sale"),
+              kNoSubject, kNotLogged, kAllSecret, kNoRoute);
+GAVEL_REQUEST(ledger::AskStandingTerms, ledger::StandingTermsList, Group::ledger,
+              needs(Role::house, "keeping the books"), kNoSubject, kNotLogged, kAllSecret.erase_in_reply(kAmounts),
+              get("/api/ledger/standing-terms", "List consignors' standing terms (admins only)"));
 
 // Requests that only nodes send.
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "common/requests/declare.hpp"
+#include "common/wire/people/bank_accounts.hpp"
 #include "common/wire/people/link_changes.hpp"
 #include "common/wire/people/links.hpp"
 #include "common/wire/people/mail.hpp"
@@ -76,6 +77,9 @@ GAVEL_REQUEST(mail::ReportMailTrouble, mail::MailDone, Group::people, needs(Role
               kNotLogged, secret_except("job attempt certain"), kNoRoute);
 GAVEL_REQUEST(mail::RenewMailLease, mail::MailDone, Group::people, needs(Role::owners, "sending e-mail"), kNoSubject,
               kNotLogged, secret_except("job attempt lease"), kNoRoute);
+GAVEL_REQUEST(people::SetBankAccount, people::Saved, Group::people, needs(Role::managers, "changing a bank account"),
+              kNoSubject, log_as("change_bank_account", person_name(request.person)), kAllSecret,
+              post("/api/people/bank-account", "Change a consignor's bank account, and notify them (admins only)"));
 
 // Queries.
 
@@ -103,6 +107,9 @@ GAVEL_REQUEST(mail::AskMailRecipient, mail::MailRecipient, Group::people, needs(
 GAVEL_REQUEST(mail::AskMailPause, mail::MailPause, Group::people, needs(Role::managers, "managing the mail queue"),
               kNoSubject, kNotLogged, kAllSecret,
               get("/api/people/mail/pause", "Get why e-mail is paused (admins only)"));
+GAVEL_REQUEST(people::AskBankAccount, people::BankAccountNow, Group::people,
+              needs(Role::managers, "reading a bank account"), kNoSubject, kNotLogged, kAllSecret,
+              get("/api/people/bank-account", "Get a consignor's bank account (admins only)"));
 
 // Requests that only nodes send.
 

@@ -85,7 +85,7 @@ GAVEL_REQUEST(sale::SetPhotos, sale::Done, Group::sale, needs(Role::house, "runn
               post("/api/sales/{sale}/lots/{lot}/photo-order", "Reorder or remove photographs (admins only)"));
 GAVEL_REQUEST(sale::SetPresentation, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               log_as("change_terms"), kAllSecret.erase(kKeys),
-              post("/api/sales/{sale}/presentation", "Set the summary and the video (admins only)"));
+              post("/api/sales/{sale}/presentation", "Set the summary, video, viewing and collection (admins only)"));
 GAVEL_REQUEST(sale::IssueSettlements, sale::Done, Group::sale, needs(Role::house, "keeping the books"), kNoSubject,
               log_as("issue_settlements"), secret_except("paid_only net limit"), kNoRoute);
 GAVEL_REQUEST(sale::PassResults, sale::Done, Group::sale, needs(Role::cashier, "keeping the books"), kNoSubject,
@@ -100,6 +100,12 @@ GAVEL_REQUEST(handover::MoveLots, sale::Done, Group::sale, needs(Role::house, "m
               kNoRoute);
 GAVEL_REQUEST(handover::RecallLot, sale::Done, Group::sale, needs(Role::house, "moving lots"), kNoSubject,
               log_as("recall_lot", request.lot), secret_except("lot"), kNoRoute);
+GAVEL_REQUEST(sale::EditLots, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
+              request.remove.empty() ? log_as("renumber_lots") : log_as("delete_lots", only_one(request.remove)),
+              kAllSecret, post("/api/sales/{sale}/catalogue/edit", "Delete or renumber lots of a draft (admins only)"));
+GAVEL_REQUEST(sale::Reschedule, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
+              log_as("reschedule"), secret_except("start end every length"),
+              post("/api/sales/{sale}/reschedule", "Change the times of all lots that have not ended (admins only)"));
 
 // Queries.
 
@@ -157,6 +163,8 @@ GAVEL_REQUEST(handover::AskMoves, handover::LotMoves, Group::sale, needs(Role::h
 
 // Requests that only nodes send.
 
+GAVEL_REQUEST(sale::ScheduleAnnounced, sale::Done, Group::sale, kInternal, kNoSubject, kNotLogged,
+              secret_except("next"), kNoRoute);
 GAVEL_REQUEST(sale::Tick, sale::Done, Group::sale, kInternal, kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(sale::Charged, sale::Done, Group::sale, kInternal, kNoSubject, kNotLogged, secret_except("outcome"),
               kNoRoute);

@@ -230,6 +230,10 @@ Result<void> check_lot(const LotTerms& lot, const Terms& sale) {
 Result<void> check_presentation(const Presentation& presentation) {
   if (!is_user_lines(presentation.description, kMaxSaleDescription))
     return no_text("a sale's description", kMaxSaleDescription);
+  if (!is_user_lines(presentation.viewing, kMaxSaleDescription))
+    return no_text("a sale's viewing times", kMaxSaleDescription);
+  if (!is_user_lines(presentation.collection, kMaxSaleDescription))
+    return no_text("a sale's collection details", kMaxSaleDescription);
   const std::string& video = presentation.video;
   if (!video.empty() && !is_video_address(video))
     return fail("url_invalid"_code,

@@ -61,6 +61,13 @@ sale::Paddle paddle_in(const host::ServiceMachine& machine, const std::string& b
   return notices ? notices->paddle : 0;
 }
 
+/// Refuses a command as its sale would, for a reason that only the gateway knows.
+wire::Answer sale_refusal(const wire::Call& call, RefusalCode code, std::string why) {
+  wire::Answer answer = declined(call, wire::AnswerStatus::ok, {});
+  answer.body = wire::encode_any(sale::Reply(with_code(code, sale::Done{sale::Verdict::refused, std::move(why), {}})));
+  return answer;
+}
+
 /// Tells the sale who asks, so that it can leave out what this client may not see or cannot decode.
 void wrap_sale_question(Client& client, std::uint64_t kind, Bytes& body, bool house, bool clerk, bool has_sale_day) {
   // Only `gavel audit` asks for a lot's bids directly after its story.
@@ -279,6 +286,9 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
     return forbid(client, call, "no_payment_service"_code,
                   "this cluster has no payment service. Pay by bank transfer or in cash");
   if (!by_rules && !asks_sale) return {};
+  if (kind == sale::EditLots::kKind && !is_draft(call.group))
+    return sale_refusal(call, "sale_published"_code,
+                        "cannot delete or renumber lots: the sale is published. Withdraw a lot instead");
   if (kind == directory::AddSale::kKind && setup_.draw_secret)
     access::give_secret(call.body, setup_.draw_secret(), setup_.sign);
   // Rooms of the first release know nobody who is of the house.

@@ -1,6 +1,7 @@
 #include "node/ledger/office.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -10,7 +11,10 @@
 #include "common/ledger/checks.hpp"
 #include "common/ledger/drafts.hpp"
 #include "common/ledger/pickup.hpp"
+#include "common/ledger/standing_terms.hpp"
 #include "common/ledger/write_offs.hpp"
+#include "common/sale/charges.hpp"
+#include "common/sale/terms.hpp"
 #include "node/ledger/buyer_account.hpp"
 #include "node/ledger/holds.hpp"
 
@@ -21,7 +25,7 @@ struct OfficeRow {
   static constexpr std::string_view kTable = "office_entries";
   static constexpr std::size_t kKeys = 3;
   static constexpr std::size_t kFixed = 3;
-  std::string kind = {};  ///< "settings", "extra", "last extra", "agreement" or "delivery".
+  std::string kind = {};  ///< "settings", "extra", "last extra", "agreement", "standing" or "delivery".
   std::string sale = {};
   std::string name = {};  ///< Unique among the rows of that kind and sale.
   shop::Blob record = {};
@@ -161,6 +165,7 @@ void Office::complete(Books& books) const {
       !store_.results().sale(books.terms.sale).value_or(SaleState()).epoch.empty())
     postpone_orphaned_extras(books, roster, resolve);
   identify(books, roster, resolve);
+  add_standing_terms(books, std::get<StandingTermsList>(on(AskStandingTerms{})));
 }
 
 std::uint64_t Office::count() const { return tables_->rows.count(); }
@@ -309,6 +314,63 @@ OfficeReply Office::on(const Context& /*context*/, const SetAccountNumbers& set)
   if (!numbers) return refusal(numbers.error());
   tables_->put({"settings", "", "account numbers", {wire::encode(AccountNumbers{*std::move(numbers)})}});
   return OfficeDone{};
+}
+
+OfficeReply Office::on(const Context& /*context*/, const SetDefaultTerms& set) {
+  DefaultTerms stored{set.terms};
+  if (auto& terms = stored.terms) {
+    terms->sale = terms->title = "default";
+    terms->endorsement.clear();
+    terms->secret.assign(sale::kHashBytes, '\0');
+    if (auto valid = sale::check_terms(*terms); !valid) return refusal(valid.error());
+    terms->secret.clear();
+  }
+  tables_->put({"settings", "", "default terms", {wire::encode(stored)}});
+  return OfficeDone{};
+}
+
+OfficeAnswer Office::on(const AskDefaultTerms& /*ask*/) const {
+  return tables_->find<DefaultTerms>("settings", "", "default terms").value_or(DefaultTerms());
+}
+
+OfficeReply Office::on(const Context& /*context*/, const SetStandingTerms& set) {
+  StandingTerms terms = set.terms;
+  if (terms.person == 0)
+    return with_code("party_required"_code, OfficeRefused{"standing terms need the ID of a person"});
+  if (terms.commission && (!sale::are_bands(*terms.commission) || terms.commission->size() > kMaxStandingBands))
+    return with_code("rate_invalid"_code,
+                     OfficeRefused{"invalid commission: expected at most " + std::to_string(kMaxStandingBands) +
+                                   " rising bands from 0, each of at most 100 %"});
+  if (terms.commission && !is_plain_text(terms.currency, terms.commission->size() > 1 ? 3 : 0, 3))
+    return with_code("rate_invalid"_code,
+                     OfficeRefused{"invalid commission: give the currency of its bands, such as EUR"});
+  const ResolveKey resolve = store_.parties().resolver();
+  terms.person = resolve(PartyKey::of_person(terms.person)).person;
+  for (const StandingTerms& earlier : tables_->all<StandingTerms>("standing", ""))
+    if (resolve(PartyKey::of_person(earlier.person)).person == terms.person)
+      tables_->remove("standing", "", std::to_string(earlier.person));
+  if (!terms.commission) return OfficeDone{};
+  if (tables_->count("standing", "") >= kMaxStandingTerms)
+    return with_code("too_many_agreements"_code,
+                     OfficeRefused{"at most " + std::to_string(kMaxStandingTerms) +
+                                   " consignors can have standing terms. Remove some first"});
+  tables_->put({"standing", "", std::to_string(terms.person), {wire::encode(terms)}});
+  return OfficeDone{};
+}
+
+OfficeAnswer Office::on(const AskStandingTerms& ask) const {
+  const ResolveKey resolve = store_.parties().resolver();
+  std::map<std::uint64_t, StandingTerms> by_person;
+  for (StandingTerms& terms : tables_->all<StandingTerms>("standing", "")) {
+    const std::uint64_t person = resolve(PartyKey::of_person(terms.person)).person;
+    if (ask.person != 0 && person != resolve(PartyKey::of_person(ask.person)).person) continue;
+    // After a merge, the remaining record's own terms take precedence over those of its duplicates.
+    if (std::exchange(terms.person, person) == person || !by_person.contains(person))
+      by_person[person] = std::move(terms);
+  }
+  StandingTermsList list;
+  for (auto& [person, terms] : by_person) list.terms.push_back(std::move(terms));
+  return list;
 }
 
 OfficeAnswer Office::on(const AskAccountNumbers& /*ask*/) const {

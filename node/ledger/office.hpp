@@ -35,6 +35,10 @@ class Office {
   OfficeReply on(const Context& context, const CorrectDocument& correct);
   OfficeReply on(const Context& context, const MarkLots& mark);
   OfficeReply on(const Context& context, const SetAccountNumbers& set);
+  OfficeReply on(const Context& context, const SetDefaultTerms& set);
+  OfficeReply on(const Context& context, const SetStandingTerms& set);
+  OfficeAnswer on(const AskDefaultTerms& ask) const;
+  OfficeAnswer on(const AskStandingTerms& ask) const;
   OfficeAnswer on(const AskAccountNumbers& ask) const;
   OfficeAnswer on(const AskBuyerAccount& ask) const;
   OfficeAnswer on(const AskSettings& ask) const;

@@ -55,9 +55,11 @@ bool Queue::add(WallTime now, const Request& request) {
   // A sale hands over all its notices when the people group first opens. An import must not mail those.
   if (happened + kClockSlack < person->created) return false;
   if (!request.key.empty() && !jobs_.record_key(now, person->id, request.key)) return false;
-  // Only nodes at level 4 request notices. An unverified address may be a stranger's, so it gets none.
+  // Only nodes at level 4 request notices. An unverified address may be a stranger's, so it gets none about the
+  // account.
   if (is_notice(request))
-    return person->email_verified && add_for_address(now, person->id, person->details.email, request.document);
+    return (person->email_verified || request.document.starts_with(kRescheduled)) &&
+           add_for_address(now, person->id, person->details.email, request.document);
 
   const LotId lot{request.sale, request.lot, request.kind == Kind::closing ? "" : request.account};
   const auto open = request.document.empty() ? jobs_.unattempted(person->id, request.kind) : std::nullopt;

@@ -230,6 +230,7 @@ Reply SaleService::put_lots(const Context& context, std::vector<LotTerms> lots, 
     if (is_on_offer(book_->lot(*known))) tell(context, *known, events, std::move(note));
     changed = true;
   }
+  if (has(context.level, Feature::sale_preparation)) schedule_late_lots(static_cast<LotIndex>(book_->size() - added));
   ++book_->record().edition;
   drop_unused_pictures(*book_);
   if (changed)

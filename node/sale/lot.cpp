@@ -257,6 +257,11 @@ void Lot::schedule(WallTime start, WallTime end) {
   record_.end = end;
 }
 
+void Lot::set_end(WallTime end) {
+  touch().end = end;
+  if (record_.latest != WallTime{}) record_.latest = end + sale_->cap;
+}
+
 void Lot::open(WallTime now, WallTime end) {
   auto& record = touch();
   // Who knows the key knows what was bid until it ended, and is not to know what is bid from now on.

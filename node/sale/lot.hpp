@@ -128,6 +128,8 @@ class Lot {
   void schedule(WallTime start, WallTime end);
   /// It opens, once more perhaps, and ends at `end`; 0: by the hammer.
   void open(WallTime now, WallTime end);
+  /// Changes the closing time of a timed lot that has not ended. The cap of its soft close moves with it.
+  void set_end(WallTime end);
   void back_to_planned();
   /// Judged good, or a maximum before it opens. It gets its ordinal.
   void take(Offer offer);

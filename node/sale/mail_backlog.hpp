@@ -58,6 +58,7 @@ class MailBacklog {
   /// Keeps a notice that the board drops. It replaces an earlier outbid notice for the same lot and bidder.
   void keep(const Item& item);
   void advance(std::uint64_t notices, Paddle paddle);
+  void forget_announced() { announced_.clear(); }
   void set_announced(LotIndex lot, std::uint32_t round) { announced_[lot] = round; }
 
   std::optional<Record> record() const;

@@ -209,6 +209,37 @@ class NoticeMail final : public outbox::Source {
   std::optional<outbox::Job> job_;
 };
 
+/// Sends each registered bidder one message about a new schedule.
+class ScheduleMail final : public outbox::Source {
+ public:
+  explicit ScheduleMail(const SaleService& sale) : Source({.interval = 250ms}), sale_(sale) {}
+
+  bool list(const outbox::View& view, outbox::Jobs& due) override {
+    const SaleBook& book = sale_.book();
+    ScheduleAnnounced progress = book.record().schedule_mail;
+    if (progress.next == 0 || book.record().archived != WallTime{} || !sends_mail(book, view)) return true;
+    const std::string change = "schedule/" + std::to_string(progress.changed.micros);
+    const std::string job = change + " " + std::to_string(progress.next);
+    mail::QueueMail queue;
+    for (; progress.next <= book.bidders() && queue.requests.size() < mail::kMaxBatch; ++progress.next) {
+      if (!book.has_paddle(progress.next)) continue;
+      const PartyKey party = holder_of(book, progress.next).key;
+      if (party.kind == PartyKind::name) continue;
+      queue.requests.push_back({.key = mail_key_prefix(book) + change,
+                                .person = party.person,
+                                .account = party.name.empty() ? book.bidder(progress.next).name : party.name,
+                                .document = std::string(mail::kRescheduled) + book.terms().sale,
+                                .time = progress.changed});
+    }
+    if (progress.next > book.bidders()) progress.next = 0;
+    due.push_back(queue_mail(job, std::move(queue), {ServiceKind::sale, wire::encode_as<Command>(progress)}));
+    return true;
+  }
+
+ private:
+  const SaleService& sale_;
+};
+
 /// Lots whose watchers are notified together.
 struct ClosingLots {
   std::string job_key = {};
@@ -249,6 +280,7 @@ class ClosingMail final : public outbox::Source {
     const auto is_announced = [&book](LotIndex index) {
       return book.notices().mail().is_announced(index, book.lot(index).record().round);
     };
+    if (lots_ && lots_->done.closing.back() >= book.size()) lots_.reset();  // Staff have deleted lots.
     if (lots_ && std::ranges::all_of(lots_->done.closing, is_announced)) lots_.reset();
     if (!lots_ && !book.is_paused()) choose_lots(book, view.time);
     if (lots_) due.push_back({lots_->job_key, notify_watchers(lots_, {})});
@@ -261,7 +293,10 @@ class ClosingMail final : public outbox::Source {
   /// Once one lot is due, those that follow closely join it. Staggered lots would otherwise cause a message each.
   void choose_lots(const SaleBook& book, WallTime now) {
     ClosingLots lots{"closing " + std::to_string(++batches_), book.terms().sale};
-    const std::string prefix = mail_key_prefix(book) + "closing/";
+    std::string prefix = mail_key_prefix(book) + "closing/";
+    // Watchers get another reminder before a postponed close.
+    if (const WallTime changed = book.record().schedule_mail.changed; changed != WallTime{})
+      prefix += std::to_string(changed.micros) + "/";
     bool is_due = false;
     std::vector<LotIndex> near;
     for (LotIndex index = 0; index < book.size(); ++index) {
@@ -291,6 +326,7 @@ class ClosingMail final : public outbox::Source {
 outbox::Sources with_mail_sources(const SaleService& sale, outbox::Sources sources) {
   sources.push_back(std::make_unique<NoticeMail>(sale));
   sources.push_back(std::make_unique<ClosingMail>(sale));
+  sources.push_back(std::make_unique<ScheduleMail>(sale));
   return sources;
 }
 

@@ -91,7 +91,7 @@ class MoveJobs final : public outbox::Source {
     bool unfinished = false;
     std::vector<Move> unrecorded;
     std::set<std::string> busy_targets;
-    for (const auto& [move, recorded, was_planned] : moves().departures) {
+    for (const auto& [move, recorded, was_planned, detached] : moves().departures) {
       if (recorded == move.version && !awaits_target(move.state)) continue;
       unfinished = true;
       const directory::Sale* target = listed(view, move.to.sale);
@@ -138,6 +138,8 @@ class MoveJobs final : public outbox::Source {
 
   /// If the picture does not arrive, the target refuses the lot.
   outbox::Command send_picture(const Delivery& delivery, std::uint32_t offset) const {
+    // A late reply can continue a finished delivery after staff have deleted lots. An empty command ends it.
+    if (book().find(delivery.move.lot) != delivery.lot) return to_self(handover::MovesRecorded{});
     const Bytes& hash = book().lot(delivery.lot).terms().picture_hash;
     const BytesView picture = book().pictures().find(hash);
     if (!delivery.group || offset >= picture.size()) return send_lot(delivery);

@@ -75,7 +75,7 @@ Bytes list_moves(const SaleBook& book, BytesView question) {
   handover::LotMoves page;
   std::uint32_t next = asked.get_if<handover::AskMoves>()->from;
   for (; next < all.size() && page.moves.size() < kMaxList; ++next)
-    page.moves.emplace_back(all[next].move).consignment.reset();
+    if (!all[next].detached) page.moves.emplace_back(all[next].move).consignment.reset();
   if (next < all.size()) page.next = next;
   return wire::encode_as<handover::Answer>(page);
 }

@@ -277,6 +277,7 @@ class SaleService::Mover {
 
   void recover_departure(const LotMove& move) {
     Departure* known = with_move_key(moves_.departures, move.key);
+    if (known != nullptr && known->detached) return;
     const bool lacks_terms = known == nullptr || known->move.consignment != move.consignment;
     const bool was_away = known != nullptr && is_away(known->move.state);
     if (known == nullptr) known = &moves_.departures.emplace_back(Departure{move});

@@ -18,7 +18,8 @@ struct Departure {
   handover::LotMove move = {};
   std::uint32_t recorded = 0;  ///< The version that the ledger has. While it is 0, nothing was sent to the target.
   bool was_planned = false;    ///< The move withdrew the lot, so it is planned again if it comes back.
-  GAVEL_FIELDS(move, recorded, was_planned);
+  bool detached = false;       ///< Staff deleted or renumbered the lot, so its number may now be another lot's.
+  GAVEL_FIELDS(move, recorded, was_planned, detached);
   bool operator==(const Departure&) const = default;
 };
 
@@ -57,7 +58,7 @@ struct Moves {
 template <class Departures>
 auto* departure_of(Departures& departures, const std::string& lot) {
   const auto found = std::ranges::find_if(departures, [&lot](const Departure& one) {
-    return is_away(one.move.state) && compare_lot_numbers(one.move.lot, lot) == 0;
+    return is_away(one.move.state) && !one.detached && compare_lot_numbers(one.move.lot, lot) == 0;
   });
   return found == departures.end() ? nullptr : &*found;
 }

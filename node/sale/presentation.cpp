@@ -89,7 +89,8 @@ Reply SaleService::on(const Context& context, const SetPhotos& set, Events& even
 Reply SaleService::on(const Context& context, const SetPresentation& set, Events& events) {
   Presentation& present = book_->record().presentation;
   Presentation after{set.description.value_or(present.description), set.video.value_or(present.video),
-                     set.cover || set.remove_cover ? set.cover : present.cover};
+                     set.cover || set.remove_cover ? set.cover : present.cover, set.viewing.value_or(present.viewing),
+                     set.collection.value_or(present.collection)};
   if (auto valid = check_presentation(after); !valid) return done_if(valid);
   if (after == present) return Done{};
   if (set.cover)

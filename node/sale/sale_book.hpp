@@ -74,10 +74,11 @@ struct SaleRecord {
   std::uint64_t galleries = 0;  ///< How many lots have photographs.
   Moves moves;
   PartyRecord parties;
+  ScheduleAnnounced schedule_mail;  ///< Which bidders have yet to learn of the latest rescheduling.
   GAVEL_FIELDS(terms, paused, notes, live, clerk, steps, lots, now, founded, revision, edition, start, archived, import,
-               restores, presentation, galleries, moves, parties);
+               restores, presentation, galleries, moves, parties, schedule_mail);
   static constexpr std::size_t fields_at(Level level) {
-    return level < 3 ? 14 : has(level, Feature::lot_handover) ? 19 : 17;
+    return level < 3 ? 14 : has(level, Feature::lot_handover) ? 20 : 17;
   }
 };
 
@@ -121,6 +122,9 @@ class SaleBook {
   const std::map<std::string, LotIndex, LotNumberLess>& by_number() const { return by_number_; }
   /// No lot has this number, and there is room.
   LotIndex add(LotTerms terms);
+  /// Gives these lots new numbers, and deletes those whose new number is empty. They have no bids, and the sale has no
+  /// notices. Every LotIndex from before becomes invalid.
+  void renumber(const std::map<LotIndex, std::string>& numbers);
   template <class Change>
   void change(LotIndex index, Change&& change) {
     Lot& lot = *lots_[index];

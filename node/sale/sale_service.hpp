@@ -74,6 +74,12 @@ class SaleService {
   Reply put_lots(const Context& context, std::vector<LotTerms> lots, const std::string& reason, bool imported,
                  Events& events, const SellerAccounts& accounts = {});
 
+  // Changes before the sale (draft_lots.cpp, rescheduling.cpp).
+  Reply on(const Context& context, const EditLots& edit, Events& events);
+  Reply on(const Context& context, const Reschedule& change, Events& events);
+  Reply on(const Context& context, const ScheduleAnnounced& announced, Events& events);
+  void schedule_late_lots(LotIndex first_new);
+
   // How it looks (presentation.cpp).
   Reply on(const Context& context, const SetPhotos& set, Events& events);
   Reply on(const Context& context, const SetPresentation& set, Events& events);

@@ -10,6 +10,7 @@
 #include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/ledger/records.hpp"
+#include "common/wire/ledger/standing_terms.hpp"
 
 namespace gavel::ledger {
 
@@ -101,8 +102,8 @@ struct SetAccountNumbers {
   std::vector<AccountNumber> numbers = {};
   GAVEL_FIELDS(numbers);
 };
-using OfficeCommand =
-    std::variant<PutSettings, AddExtra, RemoveExtra, PutAgreement, CorrectDocument, MarkLots, SetAccountNumbers>;
+using OfficeCommand = std::variant<PutSettings, AddExtra, RemoveExtra, PutAgreement, CorrectDocument, MarkLots,
+                                   SetAccountNumbers, SetDefaultTerms, SetStandingTerms>;
 
 // Replies.
 
@@ -158,7 +159,8 @@ struct AskBuyerAccount {
   std::string tax_exemption = {};  ///< The buyer's, for the tax of the drafts.
   GAVEL_FIELDS(sale, paddle, tax_exemption);
 };
-using OfficeQuestion = std::variant<AskSettings, AskTaxTable, AskSaleEntries, AskAccountNumbers, AskBuyerAccount>;
+using OfficeQuestion = std::variant<AskSettings, AskTaxTable, AskSaleEntries, AskAccountNumbers, AskBuyerAccount,
+                                    AskDefaultTerms, AskStandingTerms>;
 
 // Responses.
 
@@ -199,7 +201,8 @@ struct BuyerAccount {
   std::vector<Delivery> deliveries = {};
   GAVEL_FIELDS(documents, drafts, deliveries);
 };
-using OfficeAnswer = std::variant<OfficeRefused, SettingsNow, TaxTableNow, SaleEntries, AccountNumbers, BuyerAccount>;
+using OfficeAnswer = std::variant<OfficeRefused, SettingsNow, TaxTableNow, SaleEntries, AccountNumbers, BuyerAccount,
+                                  DefaultTerms, StandingTermsList>;
 
 }  // namespace gavel::ledger
 

@@ -23,6 +23,10 @@ inline constexpr std::array<std::string_view, 5> kNoticeNames{
     "address_requested", "address_changed", "password_changed", "second_factor_on", "second_factor_off"};
 constexpr std::string_view words_for(Notice notice) { return kNoticeNames[static_cast<std::size_t>(notice)]; }
 
+/// These travel in the same way. The second is followed by the ID of the sale.
+inline constexpr std::string_view kBankAccountChanged = "bank_account_changed";
+inline constexpr std::string_view kRescheduled = "rescheduled/";
+
 /// For a Request, a Job or a stored job.
 template <class Message>
 bool is_notice(const Message& message) {
@@ -40,7 +44,8 @@ bool is_about_voided_bid(const Message& message) {
 template <class Message>
 std::string_view template_of(const Message& message) {
   if (is_about_voided_bid(message)) return kVoidedBid;
-  return is_notice(message) ? std::string_view(message.document) : words_for(message.kind);
+  return is_notice(message) ? std::string_view(message.document).substr(0, message.document.find('/'))
+                            : words_for(message.kind);
 }
 
 }  // namespace gavel::mail

@@ -18,6 +18,7 @@
 #include "common/wire/sale/mail.hpp"
 #include "common/wire/sale/obligations.hpp"
 #include "common/wire/sale/parties.hpp"
+#include "common/wire/sale/preparation.hpp"
 #include "common/wire/sale/records.hpp"
 #include "common/wire/sale/results.hpp"
 
@@ -336,13 +337,16 @@ struct SetPresentation {
   std::optional<Photo> cover = {};
   bool remove_cover = false;
   std::vector<files::Receipt> receipts = {};  ///< For each file that is new here.
-  GAVEL_FIELDS(description, video, cover, remove_cover, receipts);
+  std::optional<std::string> viewing = {};
+  std::optional<std::string> collection = {};
+  GAVEL_FIELDS(description, video, cover, remove_cover, receipts, viewing, collection);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::sale_preparation) ? 7 : 5; }
 };
-using Command =
-    std::variant<PutLot, Register, Schedule, Bid, Intervene, VoidBid, Respond, Desk, Tick, SetTerms, Import, PutPicture,
-                 Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos, SetPresentation, MailQueued,
-                 IssueSettlements, PassResults, RequestFinished, InvoicesMoved, KeepDocuments, CancelSale, ConfirmParty,
-                 FollowPeople, RecordParties, KnockDown, EnterResults, BlockBidder>;
+using Command = std::variant<PutLot, Register, Schedule, Bid, Intervene, VoidBid, Respond, Desk, Tick, SetTerms, Import,
+                             PutPicture, Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos,
+                             SetPresentation, MailQueued, IssueSettlements, PassResults, RequestFinished, InvoicesMoved,
+                             KeepDocuments, CancelSale, ConfirmParty, FollowPeople, RecordParties, KnockDown,
+                             EnterResults, BlockBidder, EditLots, Reschedule, ScheduleAnnounced>;
 
 // Replies to commands.
 

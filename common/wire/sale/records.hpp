@@ -129,7 +129,10 @@ struct Presentation {
   std::string description = {};
   std::string video = {};  ///< The https address of a video stream.
   std::optional<Photo> cover = {};
-  GAVEL_FIELDS(description, video, cover);
+  std::string viewing = {};     ///< When and where the lots can be seen.
+  std::string collection = {};  ///< How buyers collect their lots, or have them shipped.
+  GAVEL_FIELDS(description, video, cover, viewing, collection);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::sale_preparation) ? 5 : 3; }
   bool operator==(const Presentation&) const = default;
 };
 

@@ -15,6 +15,7 @@
 #include "common/wire/order_messages.hpp"
 #include "common/wire/passed_messages.hpp"
 #include "common/wire/payment.hpp"
+#include "common/wire/people/bank_accounts.hpp"
 #include "common/wire/people/link_changes.hpp"
 #include "common/wire/people/links.hpp"
 #include "common/wire/people/mail.hpp"
@@ -106,6 +107,9 @@ constexpr void for_each_family(Visit&& visit) {
   visit("people-answer", Form::service, std::type_identity<people::Answer>{});
   visit("people-changes-question", Form::service, std::type_identity<people::ChangesQuestion>{});
   visit("people-changes-answer", Form::service, std::type_identity<people::ChangesAnswer>{});
+  visit("people-bank-command", Form::service, std::type_identity<people::BankCommand>{});
+  visit("people-bank-question", Form::service, std::type_identity<people::BankQuestion>{});
+  visit("people-bank-answer", Form::service, std::type_identity<people::BankAnswer>{});
   visit("people-mail-command", Form::service, std::type_identity<mail::Command>{});
   visit("people-mail-reply", Form::service, std::type_identity<mail::Reply>{});
   visit("people-mail-question", Form::service, std::type_identity<mail::Question>{});

@@ -1,0 +1,66 @@
+// Terms that outlast a sale: the house's defaults, and what it has agreed with a consignor. These messages belong to
+// the families of office.hpp.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "common/base/features.hpp"
+#include "common/wire/sale/terms.hpp"
+
+namespace gavel::ledger {
+
+/// With these limits, all standing terms fit into one response.
+inline constexpr std::size_t kMaxStandingTerms = 5'000;
+inline constexpr std::size_t kMaxStandingBands = 8;
+
+/// Replaces the terms that a new sale starts with. Their ID, title and keys are ignored. No terms remove the defaults.
+struct SetDefaultTerms {
+  static constexpr std::uint64_t kKind = 7430;
+  static constexpr Level kSince = level_of(Feature::sale_preparation);
+  std::optional<sale::Terms> terms = {};
+  GAVEL_FIELDS(terms);
+};
+struct AskDefaultTerms {
+  static constexpr std::uint64_t kKind = 7431;
+  static constexpr Level kSince = level_of(Feature::sale_preparation);
+  GAVEL_FIELDS();
+};
+struct DefaultTerms {
+  static constexpr std::uint64_t kKind = 7432;
+  static constexpr Level kSince = level_of(Feature::sale_preparation);
+  std::optional<sale::Terms> terms = {};
+  GAVEL_FIELDS(terms);
+};
+
+/// A consignor's commission in every sale. A lot's own commission and an agreement for one sale take precedence.
+struct StandingTerms {
+  std::uint64_t person = 0;
+  std::optional<sale::Bands> commission = {};
+  std::string currency = {};  ///< A commission of several bands applies only to sales in this currency.
+  GAVEL_FIELDS(person, commission, currency);
+};
+/// Terms without a commission remove the person's standing terms.
+struct SetStandingTerms {
+  static constexpr std::uint64_t kKind = 7433;
+  static constexpr Level kSince = level_of(Feature::sale_preparation);
+  StandingTerms terms = {};
+  GAVEL_FIELDS(terms);
+};
+struct AskStandingTerms {
+  static constexpr std::uint64_t kKind = 7434;
+  static constexpr Level kSince = level_of(Feature::sale_preparation);
+  std::uint64_t person = 0;  ///< 0 lists all.
+  GAVEL_FIELDS(person);
+};
+/// Sorted by person, after merges.
+struct StandingTermsList {
+  static constexpr std::uint64_t kKind = 7435;
+  static constexpr Level kSince = level_of(Feature::sale_preparation);
+  std::vector<StandingTerms> terms = {};
+  GAVEL_FIELDS(terms);
+};
+
+}  // namespace gavel::ledger

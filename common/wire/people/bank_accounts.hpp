@@ -1,0 +1,48 @@
+// The bank account to which a consignor is paid. It is not part of the person's record, because clerks can read that.
+#pragma once
+
+#include <string>
+#include <variant>
+
+#include "common/base/features.hpp"
+#include "common/wire/codec.hpp"
+#include "common/wire/people/person.hpp"
+
+namespace gavel::people {
+
+struct BankAccount {
+  std::string holder = {};
+  std::string number = {};  ///< An IBAN or another account number.
+  std::string bank = {};    ///< A BIC, a sort code or a routing number.
+  GAVEL_FIELDS(holder, number, bank);
+  bool operator==(const BankAccount&) const = default;
+};
+inline std::string shown(const BankAccount& /*account*/) { return "(private)"; }
+
+/// Replaces the account, or removes it if all its fields are empty. The person gets an e-mail. The reply is Saved.
+struct SetBankAccount {
+  static constexpr std::uint64_t kKind = 6830;
+  static constexpr Level kSince = level_of(Feature::sale_preparation);
+  PersonId person = 0;
+  BankAccount bank_account = {};
+  GAVEL_FIELDS(person, bank_account);
+};
+struct AskBankAccount {
+  static constexpr std::uint64_t kKind = 6831;
+  static constexpr Level kSince = level_of(Feature::sale_preparation);
+  PersonId person = 0;
+  GAVEL_FIELDS(person);
+};
+struct BankAccountNow {
+  static constexpr std::uint64_t kKind = 6832;
+  static constexpr Level kSince = level_of(Feature::sale_preparation);
+  BankAccount bank_account = {};
+  WallTime changed = {};  ///< 0 if the person has no bank account.
+  GAVEL_FIELDS(bank_account, changed);
+};
+
+using BankCommand = std::variant<SetBankAccount>;
+using BankQuestion = std::variant<AskBankAccount>;
+using BankAnswer = std::variant<BankAccountNow>;
+
+}  // namespace gavel::people
