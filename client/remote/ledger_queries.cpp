@@ -8,6 +8,7 @@
 #include "common/ledger/lines.hpp"
 #include "common/ledger/parties.hpp"
 #include "common/ledger/released.hpp"
+#include "common/ledger/standing_terms.hpp"
 #include "common/sale/charges.hpp"
 #include "common/text/tax_ids.hpp"
 #include "common/text/text.hpp"
@@ -164,6 +165,11 @@ ClusterResult<ledger::Books> read_books(Cluster& cluster, RemoteSale& sale) {
       if (!party->account.empty()) parties.push_back(party);
   for (ledger::Extra& extra : books.extras) parties.push_back(&extra.party);
   if (const auto added = add_details(cluster, parties); !added) return fail(added.error());
+  if (has(books.level, Feature::sale_preparation)) {
+    const auto standing = cluster.call(ledger::AskStandingTerms{});
+    if (!standing) return fail(standing.error());
+    ledger::add_standing_terms(books, *standing);
+  }
   return books;
 }
 

@@ -1,6 +1,7 @@
 #include "client/staff/lot_moves.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <map>
 #include <set>
 
@@ -99,6 +100,36 @@ cli::ClusterResult<LotMoves> LotMover::move(const std::vector<sale::LotEntry>& l
     message += ". " + std::to_string(std::ranges::count(all, handover::MoveState::moved, &handover::LotMove::state)) +
                " of " + std::to_string(all.size()) + " lots moved; see gavel sale moves " + sale_.id();
   return cli::fail(cli::ErrorKind::rejected, std::move(message));
+}
+
+cli::ClusterResult<LotMoves> LotMover::append_to(const std::string& target, const std::vector<std::string>& numbers,
+                                                 cli::FileClient& files, const cli::RemoteSale::Progress& progress) {
+  std::vector<sale::LotEntry> chosen;
+  std::set<std::string> seen;
+  for (const std::string& number : numbers) {
+    auto found = sale_.call(sale::AskCatalogue{number, true});
+    if (!found) return cli::fail(found.error());
+    if (seen.insert(sale::lot_key(number)).second) chosen.push_back(std::move(found->lots.at(0)));
+  }
+  auto receiver = cli::RemoteSale::open(cluster_, target);
+  if (!receiver) return cli::fail(receiver.error());
+  const auto present = receiver->lots();
+  if (!present) return cli::fail(present.error());
+  std::uint64_t highest = 0;
+  for (const sale::LotEntry& lot : *present) {
+    std::uint64_t value = 0;
+    std::from_chars(lot.terms.number.data(), lot.terms.number.data() + lot.terms.number.size(), value);
+    highest = std::max(highest, value);
+  }
+  LotMoves all;
+  for (const sale::LotEntry& lot : chosen) {
+    auto moved = move({lot}, {target, std::to_string(++highest)}, files);
+    if (!moved && !all.empty()) moved.error().message += ". The lots before it have moved";
+    if (!moved) return moved;
+    all.push_back(moved->at(0));
+    if (progress) progress(all.size(), chosen.size());
+  }
+  return all;
 }
 
 cli::ClusterResult<handover::LotMove> LotMover::recall(const std::string& lot) {

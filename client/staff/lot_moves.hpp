@@ -24,6 +24,9 @@ class LotMover {
   /// Fails if the target refuses a lot. The other lots move all the same.
   cli::ClusterResult<LotMoves> move(const std::vector<sale::LotEntry>& lots, const handover::Destination& to,
                                     cli::FileClient& files, const cli::RemoteSale::Progress& progress = {});
+  /// Moves these lots one at a time. They get the numbers that follow the target's highest one.
+  cli::ClusterResult<LotMoves> append_to(const std::string& target, const std::vector<std::string>& numbers,
+                                         cli::FileClient& files, const cli::RemoteSale::Progress& progress = {});
   cli::ClusterResult<handover::LotMove> recall(const std::string& lot);
 
   /// Whether a command failed because the cluster is below feature level 4.

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <map>
 
+#include "client/office/new_sale.hpp"
 #include "client/staff/lot_moves.hpp"
 #include "client/staff/unsold_lot.hpp"
+#include "common/requests/ledger.hpp"
 #include "common/sale/terms.hpp"
 
 namespace gavel::staff {
@@ -80,6 +82,20 @@ ClusterResult<cli::RemoteSale> add_or_resume(cli::Cluster& cluster, const sale::
 }
 
 }  // namespace
+
+ClusterResult<sale::Terms> default_terms(cli::Cluster& cluster, std::optional<Currency> currency) {
+  const auto stored = cli::empty_before_upgrade(cluster.call(ledger::AskDefaultTerms{}));
+  if (!stored) return fail(stored.error());
+  const sale::Terms usual = office::usual_terms(currency.value_or(Currency()));
+  sale::Terms terms = stored->terms.value_or(usual);
+  terms.sale = terms.title = "default";
+  if (!currency || currency == terms.limit.currency) return terms;
+  terms.limit = usual.limit;
+  terms.steps = usual.steps;
+  for (sale::Bands* bands : {&terms.premium, &terms.commission})
+    if (bands->size() > 1) bands->resize(1);
+  return terms;
+}
 
 ClusterResult<cli::RemoteSale> add_sale(cli::Cluster& cluster, sale::Terms terms, bool draft, std::uint32_t replicas) {
   terms.endorsement.clear();

@@ -8,6 +8,9 @@
 
 namespace gavel::staff {
 
+/// The terms that a new sale starts with. In another currency than theirs, the house's defaults lose their amounts.
+cli::ClusterResult<sale::Terms> default_terms(cli::Cluster& cluster, std::optional<Currency> currency = {});
+
 /// Checks the terms and adds the sale. Terms without a time zone get the cluster's.
 cli::ClusterResult<cli::RemoteSale> add_sale(cli::Cluster& cluster, sale::Terms terms, bool draft,
                                              std::uint32_t replicas = 0);

@@ -105,6 +105,27 @@ ClusterResult<void> add_lots(const Gathering& from, Content& content) {
   return {};
 }
 
+ClusterResult<void> add_schedule(const Gathering& from, Content& content) {
+  const std::string id = from.job.document.substr(kRescheduled.size());
+  auto remote = cli::RemoteSale::open(from.cluster, id);
+  content.obsolete = remote ? remote->listed().archived.has_value() : remote.error().kind == cli::ErrorKind::not_found;
+  if (content.obsolete) return {};
+  if (!remote) return cli::fail(remote.error());
+  const auto view = remote->view();
+  if (!view) return cli::fail(view.error());
+  const std::string zone =
+      view->terms.zone.empty() ? from.cluster.house_rules_near().value_or({}).zone : view->terms.zone;
+  const auto if_ahead = [&](WallTime time) {
+    return time > from.job.queued ? time_text(time, zone, from.language) : "";
+  };
+  Fields& fields = content.values.fields;
+  fields["sale_title"] = view->terms.title;
+  fields["sale_url"] = from.site + "/sales/" + url_segment(id);
+  fields["start"] = if_ahead(view->start);
+  fields["end"] = if_ahead(view->first_end);
+  return {};
+}
+
 /// Whether the name has the form that a sign-up without a name gets. It cannot carry a message to a stranger.
 bool is_generated_name(std::string_view account) {
   constexpr std::string_view kPrefix = "bidder-";
@@ -194,6 +215,7 @@ std::string money_text(Money money, const std::string& language) {
 
 ClusterResult<void> gather(const Gathering& from, Content& content) {
   const Kind kind = from.job.kind;
+  if (is_notice(from.job) && from.job.document.starts_with(kRescheduled)) return add_schedule(from, content);
   if (is_notice(from.job)) {
     content.values.fields["account_url"] = from.site + "/account/settings";
     return {};

@@ -23,6 +23,8 @@ constexpr auto kConfirmations = std::to_array<Confirmation>({
     {"load likes", "This is a load generator. It adds likes to {} that cannot be removed.\nstart liking?"},
     {"sale end", "end every lot of {} now, and pass the lots that have not opened?"},
     {"sale archive", "archive {} permanently?"},
+    {"sale reschedule"},
+    {"lot delete", "delete {} with its description and photographs?"},
     {"lot end", "end {} now, at its current price?"},
     {"lot withdraw", "withdraw {} and cancel all its bids?"},
     {"lot cancel", "cancel the sale of {}, credit its buyer and correct its settlement?"},

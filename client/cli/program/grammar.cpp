@@ -7,6 +7,7 @@
 #include "client/cli/program/confirmations.hpp"
 #include "client/cli/program/help.hpp"
 #include "client/cli/sale/moves.hpp"
+#include "client/cli/sale/preparation.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -204,6 +205,7 @@ void add_commands(args::Command& app, Context& context) {
   add_recover_command(*app.find_subcommand("cluster"), context);
   add_site_commands(app, context);
   add_person_commands(app, context);
+  add_preparation_commands(app, context);
 
   for (args::Command* command : app.subcommands())
     if (!is_in_overview(command->get_name())) command->hide();

@@ -1,6 +1,7 @@
 #include "client/cli/sale/moves.hpp"
 
 #include "client/cli/sale/command.hpp"
+#include "client/cli/sale/preparation.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/staff/lot_moves.hpp"
 
@@ -47,6 +48,19 @@ void move_typed_lots(Context& context, const TypedWords& typed) {
   print_lot_moves(context, moved, "sale " + opened.id() + " has no unsold lots left");
 }
 
+void append_typed_lots(Context& context, const TypedWords& typed) {
+  const auto numbers = typed_lot_numbers(typed);
+  OpenedSale opened = open_sale(context, typed["SALE"]);
+  FileClient files(context.cluster().settings());
+  staff::LotMoves moved;
+  {
+    ProgressLine progress("moving the lots");
+    moved = need(staff::LotMover(context.cluster(), opened.sale)
+                     .append_to(typed["--to"], numbers, files, [&](auto done, auto all) { progress.show(done, all); }));
+  }
+  print_lot_moves(context, moved, {});
+}
+
 void recall_typed_lot(Context& context, const TypedWords& typed) {
   const LotAddress address = lot_named(typed["LOT"]);
   OpenedSale opened = open_sale(context, address.sale);
@@ -70,6 +84,11 @@ void add_move_commands(args::Command& app, Context& context) {
       .needs("TARGET", "The ID of the sale that receives the lot")
       .takes("--number NUMBER", "Give the lot this number there (default: its current number)")
       .flag("--unsold", "Move all passed lots. LOT is then the ID of their sale");
+  SaleCommand(lot, context, append_typed_lots, "assign", "Move lots to the end of another sale's catalogue (admin)",
+              "lot assign stock 4 7 12 --to spring")
+      .of_sale()
+      .takes_many("NUMBER", "The lots, in the order in which they get their new numbers")
+      .needs("--to SALE", "Move them to this sale");
   SaleCommand(lot, context, recall_typed_lot, "recall", "Bring a lot back from another sale or from the shop (admin)",
               "lot recall winter/12A")
       .of_lot();

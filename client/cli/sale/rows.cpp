@@ -93,6 +93,8 @@ SaleRow sale_row(const sale::SaleView& view, bool draft) {
       .text("signer", signer_name(view.signer))
       .flag("draft", draft)
       .text("summary", view.presentation.description)
+      .text("viewing", view.presentation.viewing)
+      .text("collection", view.presentation.collection)
       .text("video", view.presentation.video)
       .text("cover", view.presentation.cover ? view.presentation.cover->name : "")
       .text("tax_treatment", terms.tax_treatment);

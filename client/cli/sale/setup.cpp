@@ -10,8 +10,10 @@
 #include "client/remote/placement.hpp"
 #include "client/sheet/text_file.hpp"
 #include "client/staff/new_sale.hpp"
+#include "common/bus/clock.hpp"
 #include "common/ledger/lines.hpp"
 #include "common/requests/directory.hpp"
+#include "common/requests/ledger.hpp"
 #include "common/sale/terms.hpp"
 
 namespace gavel::cli {
@@ -19,13 +21,21 @@ namespace {
 
 /// Uploads the cover. Returns nothing if no option changes how the sale looks.
 std::optional<sale::SetPresentation> typed_presentation(Context& context, const TypedWords& typed) {
-  if (!typed.has("--summary") && !typed.has("--video") && !typed.has("--cover")) return std::nullopt;
+  if (!typed.has("--summary") && !typed.has("--video") && !typed.has("--cover") && !typed.has("--viewing") &&
+      !typed.has("--collection"))
+    return std::nullopt;
   const auto text = [&typed](const char* option) -> std::optional<std::string> {
     if (!typed.has(option)) return std::nullopt;
     return typed[option] == "none" ? "" : sheet::tidied(typed[option], ' ');
   };
   sale::SetPresentation set{text("--summary"), text("--video"), {}, typed["--cover"] == "none"};
-  typed_right({}, sale::check_presentation({set.description.value_or(""), set.video.value_or("")}));
+  set.viewing = text("--viewing");
+  set.collection = text("--collection");
+  typed_right({}, sale::check_presentation({set.description.value_or(""),
+                                            set.video.value_or(""),
+                                            {},
+                                            set.viewing.value_or(""),
+                                            set.collection.value_or("")}));
   if (typed.has("--cover") && !set.remove_cover) set.cover = upload_photo(context, typed["--cover"], set.receipts);
   return set;
 }
@@ -58,7 +68,7 @@ sale::Terms with_typed_terms(sale::Terms terms, const TypedWords& typed) {
   return terms;
 }
 
-void takes_terms(SaleCommand& command) {
+void takes_bidding_terms(SaleCommand& command) {
   command
       .takes("--steps TABLE",
              "Bid increments: \"5 100:10\" means 5 below a price of 100, and 10 from 100 (default: 5 to 10 % of the "
@@ -81,7 +91,13 @@ void takes_terms(SaleCommand& command) {
       .takes("--disclosure MODE",
              "With full, anyone can read a lot's bids and reserve once it has ended, as public tenders require "
              "(default: private)")
-      .one_of({"private", "full"})
+      .one_of({"private", "full"});
+}
+
+void takes_terms(SaleCommand& command) {
+  takes_bidding_terms(command);
+  command.takes("--viewing TEXT", "State when and where the lots can be seen")
+      .takes("--collection TEXT", "State how buyers collect their lots or have them shipped")
       .takes("--summary TEXT", "Describe the sale in a sentence or two, for the home page")
       .takes("--cover FILE", "Show this picture for the sale on the home page")
       .takes("--video URL", "Show this video stream on the sale's pages. The URL must begin with https://")
@@ -104,15 +120,54 @@ void set_sale_replicas(Context& context, const TypedWords& typed) {
                               "\nfollow the change with: gavel cluster members " + id);
 }
 
+/// The house's default terms with the typed options.
+sale::Terms typed_new_terms(Context& context, const TypedWords& typed, const std::string& id,
+                            const std::string& title) {
+  std::optional<Currency> currency;
+  if (typed.has("--currency")) currency = typed_right("--currency", Currency::parse(typed["--currency"]));
+  const auto complete = [&](sale::Terms terms, const TypedWords& words) {
+    terms.sale = id;
+    terms.title = title;
+    return with_typed_terms(std::move(terms), words);
+  };
+  // Invalid options are reported before the cluster is contacted. A file may be a pipe, so it is read only once.
+  const sale::Terms checked = complete(office::usual_terms(currency.value_or(Currency())), typed);
+  sale::Terms terms = need(staff::default_terms(context.cluster(), currency));
+  TypedWords rest = typed;
+  if (!std::exchange(rest.words["--conditions"], {}).empty()) terms.conditions = checked.conditions;
+  if (!std::exchange(rest.words["--letterhead"], {}).empty()) terms.letterhead = checked.letterhead;
+  return complete(std::move(terms), rest);
+}
+
+void show_or_set_defaults(Context& context, const TypedWords& typed) {
+  const auto is_change = [](const auto& word) { return !word.second.empty() && word.first != "--reset"; };
+  const bool changes = std::ranges::any_of(typed.words, is_change);
+  if (changes && typed.has("--reset"))
+    fail_with(Exit::usage, "--reset removes all defaults, so omit the other options");
+  if (typed.has("--reset")) need(context.cluster().call(ledger::SetDefaultTerms{}));
+  sale::SaleView view;
+  view.lots.resize(static_cast<std::size_t>(sale::State::withdrawn) + 1);
+  view.terms = typed_new_terms(context, typed, "default", "default");
+  if (changes) need(context.cluster().call(ledger::SetDefaultTerms{view.terms}));
+  const Row all =
+      sale_row(view).text("currency", view.terms.limit.currency.code()).text("letterhead", view.terms.letterhead).row;
+  Row row;
+  std::string keys;
+  for (const char* key : {"currency", "zone", "steps", "soft_close", "cap", "limit", "factor", "patience", "premium",
+                          "commission", "tax", "tax_treatment", "disclosure", "conditions", "letterhead"}) {
+    row[key] = all.value(key, Row());
+    keys.append(keys.empty() ? "" : " ").append(key);
+  }
+  context.output().record(row, as_lines(row, keys));
+}
+
 void add_sale(Context& context, const TypedWords& typed) {
-  sale::Terms terms = office::usual_terms(
-      typed.has("--currency") ? typed_right("--currency", Currency::parse(typed["--currency"])) : Currency());
-  terms.sale = typed["SALE"];
-  terms.title = typed["TITLE"];
-  terms = with_typed_terms(terms, typed);
-  const bool draft = typed.has("--draft");
   const auto presentation = typed_presentation(context, typed);
+  const sale::Terms terms = typed_new_terms(context, typed, typed["SALE"], typed["TITLE"]);
+  const bool draft = typed.has("--draft");
   if (presentation) require_upgraded_cluster(context);
+  if (typed.has("--viewing") || typed.has("--collection"))
+    need(context.cluster().require_level(level_of(Feature::sale_preparation)));
   auto remote = need(staff::add_sale(context.cluster(), terms, draft, typed_replicas(typed)));
   if (presentation) need(remote.call(*presentation));
   Row all = sale_row(need(remote.view()), draft).row;
@@ -144,7 +199,7 @@ void set_sale(Context& context, const TypedWords& typed) {
   const Row all = sale_row(need(opened.sale.view()), !draft_sales(context, opened.id()).empty()).row;
   context.output().record(all, as_lines(all,
                                         "title zone steps soft_close cap limit factor patience premium commission tax "
-                                        "tax_treatment disclosure summary video cover"));
+                                        "tax_treatment disclosure summary viewing collection video cover"));
 }
 
 void publish_sale(Context& context, const TypedWords& typed) {
@@ -193,7 +248,8 @@ void warn_about_tax(Context& context, OpenedSale& opened) {
   }
 }
 
-void start_sale(Context& context, const TypedWords& typed) {
+/// Returns the sale, and the times that were typed in its zone.
+std::pair<OpenedSale, sale::Schedule> typed_schedule(Context& context, const TypedWords& typed) {
   const bool live = typed.has("--live");
   if (int{live} + int{typed.has("--for")} + int{typed.has("--until")} != 1)
     fail_with(Exit::usage, "specify how the lots end, with exactly one of --duration, --until and --live");
@@ -206,7 +262,42 @@ void start_sale(Context& context, const TypedWords& typed) {
   const std::string zone = zone_of(context, opened);
   if (typed.has("--at")) schedule.start = typed_right("--at", parse_time(typed["--at"], zone));
   if (typed.has("--until")) schedule.end = typed_right("--until", parse_time(typed["--until"], zone));
-  need(opened.sale.call(schedule));
+  return {std::move(opened), schedule};
+}
+
+void send_new_schedule(Context& context, OpenedSale& opened, const sale::Schedule& times, const std::string& reason) {
+  need(opened.sale.call(sale::Reschedule{times.start, times.end, times.every, times.length, reason}));
+  const sale::SaleView view = need(opened.sale.view());
+  const bool live = times.end == WallTime{} && times.length == Duration{};
+  context.output().record(
+      SaleRow()
+          .text("sale", opened.id())
+          .count("lots", view.lots.at(0) + view.lots.at(1) + view.lots.at(2))
+          .flag("live", live)
+          .time("starts", view.start)
+          .time("first_end", view.first_end)
+          .time("last_end", view.last_end)
+          .row,
+      "rescheduled " + opened.id() +
+          (live ? ": it starts at " + moment(view.start)
+                : ": the first lot ends at " + moment(view.first_end) + ", the last at " + moment(view.last_end)));
+}
+
+void reschedule_sale(Context& context, const TypedWords& typed) {
+  auto [opened, schedule] = typed_schedule(context, typed);
+  if (!typed.has("--at") && opened.view.start > bus::now().wall) schedule.start = opened.view.start;
+  send_new_schedule(context, opened, schedule, typed["--reason"]);
+}
+
+void start_sale(Context& context, const TypedWords& typed) {
+  const bool live = typed.has("--live");
+  auto [opened, schedule] = typed_schedule(context, typed);
+  auto scheduled = opened.sale.call(schedule);
+  if (!scheduled && scheduled.error().code == "no_lots_left" && opened.view.start != WallTime{}) {
+    if (!draft_sales(context, opened.id()).empty()) return send_new_schedule(context, opened, schedule, {});
+    scheduled.error().message += ". To change its times, run gavel sale reschedule";
+  }
+  need(scheduled);
   if (!draft_sales(context, opened.id()).empty())
     std::cerr << "gavel: the sale is a draft, so bidders cannot see it. Run: gavel sale publish " << opened.id()
               << '\n';
@@ -278,6 +369,22 @@ void add_sale_setup(const SaleGroups& under, Context& context) {
       .takes("--until TIME", "End the first lot at this time")
       .takes("--every TIME", "End each lot this long after the previous one (default: all end together)")
       .flag("--live", "Let a clerk sell the lots one at a time");
+  SaleCommand(under.sale, context, reschedule_sale, "reschedule", "Change the times of a sale (admin)",
+              "sale reschedule winter --duration 8d\nsale reschedule winter --until \"2027-06-27 18:00\" --reason "
+              "\"Storm warning\"")
+      .of_sale()
+      .takes("--at TIME", "Open the lots at this time, in the sale's time zone (default: as planned, or now)")
+      .takes("--for TIME", "End the first lot this long after that time")
+      .takes("--until TIME", "End the first lot at this time. Once the sale has bids, lots can only end later")
+      .takes("--every TIME", "End each lot this long after the previous one (default: all end together)")
+      .flag("--live", "Let a clerk sell the lots one at a time")
+      .takes("--reason TEXT", "Give a public reason. It is required once the sale has bids");
+  SaleCommand defaults(under.sale, context, show_or_set_defaults, "defaults",
+                       "Show or set the terms that a new sale starts with (admin)",
+                       "sale defaults\nsale defaults --premium 25 --commission 15 --tax 19");
+  defaults.takes("--currency CODE", "Use this currency, such as USD")
+      .flag("--reset", "Return to the built-in defaults");
+  takes_bidding_terms(defaults);
   SaleCommand(under.sale, context, archive_sale, "archive", "Close a sale's books permanently (staff only)",
               "sale archive winter")
       .of_sale()

@@ -1,6 +1,6 @@
 // Creates, copies and publishes a draft sale.
 
-#include "client/office/new_sale.hpp"
+#include "client/staff/lot_order.hpp"
 #include "client/staff/new_sale.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/requests/directory.hpp"
@@ -21,16 +21,41 @@ struct SaleChanged {
   GAVEL_FIELDS(sale);
 };
 
+struct InCurrency {
+  std::string currency = {};  ///< Empty: the currency of the default terms.
+  GAVEL_FIELDS(currency);
+};
+
+sale::Terms terms_for_new_sale(TaskCall& call, const InCurrency& wanted) {
+  return must(staff::default_terms(
+      call.cluster, wanted.currency.empty() ? std::nullopt : std::optional(must(Currency::parse(wanted.currency)))));
+}
+
 SaleChanged add_draft(TaskCall& call, const NewSale& wanted) {
   if (!wanted.copy_of.empty()) {
     const staff::SaleCopy copy{wanted.copy_of, wanted.sale, wanted.title, wanted.with_unsold};
     return {must(staff::copy_sale(call.cluster, call.files, copy)).id()};
   }
-  sale::Terms terms =
-      office::usual_terms(wanted.currency.empty() ? Currency() : must(Currency::parse(wanted.currency)));
+  sale::Terms terms = terms_for_new_sale(call, {wanted.currency});
   terms.sale = wanted.sale;
   terms.title = wanted.title;
   return {must(staff::add_sale(call.cluster, std::move(terms), true)).id()};
+}
+
+struct LotOrder {
+  std::vector<std::string> lots = {};
+  std::string before = {};  ///< Empty: the lots go to the end.
+  std::optional<std::uint64_t> edition = {};
+  GAVEL_FIELDS(lots, before, edition);
+};
+struct NewLotNumbers {
+  std::vector<sale::NewLotNumber> numbers = {};
+  GAVEL_FIELDS(numbers);
+};
+
+NewLotNumbers reorder_draft(TaskCall& call, const LotOrder& order) {
+  cli::RemoteSale draft = call.open_sale();
+  return {must(staff::reorder_lots(draft, order.lots, order.before, order.edition))};
 }
 
 SaleChanged publish_draft(TaskCall& call, const NoFields& /*none*/) {
@@ -43,6 +68,10 @@ SaleChanged publish_draft(TaskCall& call, const NoFields& /*none*/) {
 
 void add_draft_tasks(Routes& routes) {
   routes.push_back(task<add_draft>("POST", "/api/sales", Access::admin, "Create a draft sale, or copy a sale"));
+  routes.push_back(task<terms_for_new_sale>("GET", "/api/ledger/default-terms", Access::admin,
+                                            "Get the terms that a new sale starts with"));
+  routes.push_back(task<reorder_draft>("POST", "/api/sales/{sale}/catalogue/order", Access::admin,
+                                       "Rearrange the lots of a draft, and number them from 1"));
   routes.push_back(task<publish_draft>("POST", "/api/sales/{sale}/publish", Access::admin, "Make a draft public"));
 }
 

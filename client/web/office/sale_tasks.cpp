@@ -32,6 +32,18 @@ handover::LotMove move_to_sale(TaskCall& call, const MoveRequest& request) {
   return must(staff::LotMover(call.cluster, sale).move(lots, {request.to, request.number}, call.files)).at(0);
 }
 
+struct ChosenLots {
+  std::string to = {};  ///< The ID of the sale that receives the lots.
+  std::vector<std::string> lots = {};
+  GAVEL_FIELDS(to, lots);
+};
+
+handover::LotMoves move_chosen_lots(TaskCall& call, const ChosenLots& request) {
+  if (request.to.empty()) throw TaskFailure(cli::ErrorKind::misused, "set `to` to the sale that receives the lots");
+  cli::RemoteSale sale = call.open_sale();
+  return {must(staff::LotMover(call.cluster, sale).append_to(request.to, request.lots, call.files))};
+}
+
 handover::LotMove recall_moved_lot(TaskCall& call, const NoFields& /*none*/) {
   cli::RemoteSale sale = call.open_sale();
   return must(staff::LotMover(call.cluster, sale).recall(call.named.at("lot")));
@@ -86,6 +98,8 @@ void add_sale_tasks(Routes& routes) {
       task<move_to_shop>("POST", "/api/sales/{sale}/lots/{lot}/shop", Access::admin, "List an unsold lot in the shop"));
   routes.push_back(task<move_to_sale>("POST", "/api/sales/{sale}/lots/{lot}/move", Access::admin,
                                       "Move an unsold lot to another sale"));
+  routes.push_back(task<move_chosen_lots>("POST", "/api/sales/{sale}/moves", Access::admin,
+                                          "Move lots to another sale, where they get free numbers"));
   routes.push_back(task<recall_moved_lot>("POST", "/api/sales/{sale}/lots/{lot}/recall", Access::admin,
                                           "Bring a lot back from another sale or from the shop"));
   routes.push_back(
