@@ -149,6 +149,12 @@ ClusterResult<Bytes> IssuedFiles::pdf_of(const ledger::DocumentView& view) {
   return file->hash == cli::hash_of_file(*pdf) ? pdf : impl_->read(*file);
 }
 
+ClusterResult<Bytes> IssuedFiles::receipt_for(const ledger::Statement& invoice, WallTime now) {
+  return impl_->render(invoice.document, [&](office::PrintOptions& options) {
+    return office::payment_receipt({&invoice, 1}, now, options);
+  });
+}
+
 ClusterResult<Bytes> IssuedFiles::reminder_for(const ledger::Statement& invoice, WallTime now) {
   return impl_->render(invoice.document,
                        [&](office::PrintOptions& options) { return office::reminder_document(invoice, now, options); });

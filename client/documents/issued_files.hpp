@@ -38,7 +38,8 @@ class IssuedFiles {
   /// Returns the stored file. If there is none, this renders the document as it was issued, and stores and records the
   /// file unless the access is `recipient`. Of two callers that do so at once, both return the file of the first.
   cli::ClusterResult<Bytes> pdf_of(const ledger::DocumentView& view);
-  /// A reminder has no number of its own, and is not stored.
+  /// Reminders and payment receipts have no numbers of their own, and are not stored.
+  cli::ClusterResult<Bytes> receipt_for(const ledger::Statement& invoice, WallTime now);
   cli::ClusterResult<Bytes> reminder_for(const ledger::Statement& invoice, WallTime now);
 
   /// The numbers of the documents without a file. Empty if the cluster has no ledger.

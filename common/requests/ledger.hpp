@@ -71,6 +71,9 @@ GAVEL_REQUEST(filing::AddPaymentLink, filing::LinkedInvoice, Group::ledger, need
 GAVEL_REQUEST(filing::PayByLink, filing::LinkedInvoice, Group::ledger, needs(Role::everybody, "paying"), kNoSubject,
               kNotLogged, kAllSecret,
               public_post("/api/ledger/link/pay", "Pay an invoice by card with the token from its e-mail"));
+GAVEL_REQUEST(filing::SendReceipt, filing::DocumentsSent, Group::ledger, needs(Role::cashier, "sending a receipt"),
+              kNoSubject, log_as("send_receipt", request.number), secret_except("number"),
+              post("/api/ledger/send-receipt", "E-mail a receipt for an invoice's payments (admins and cashiers)"));
 GAVEL_REQUEST(filing::SetAutomaticMail, filing::DocumentsSent, Group::ledger,
               needs(Role::house, "storing or sending documents"), kNoSubject, log_as("change_invoice_settings"),
               secret_except("on"),

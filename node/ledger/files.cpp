@@ -7,6 +7,7 @@
 #include "common/ledger/totals.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/person_ref.hpp"
+#include "common/wire/people/notices.hpp"
 #include "node/services/sql/table.hpp"
 
 namespace gavel::ledger {
@@ -25,7 +26,7 @@ struct DocumentFileRow {
   GAVEL_FIELDS(number, id, sale, hash, token, sent, reminded);
 };
 
-/// A document has at most one of each kind, which bounds the table.
+/// A document has at most one of each kind and one receipt, which bounds the table.
 struct DocumentMailRow {
   static constexpr std::string_view kTable = "document_mail";
   static constexpr std::size_t kKeys = 2;
@@ -126,6 +127,21 @@ class DocumentFiles::State {
     return filing_reply(sent);
   }
 
+  Bytes send_receipt(const Context& context, const std::string& number) {
+    const auto statement = lookup_(number);
+    if (!statement) return filing_reply(no_such_document(number));
+    const Document& invoice = statement->document;
+    const auto is_received = [](const Payment& one) {
+      return one.state == PaymentState::made && one.amount > 0 && !one.is_write_off();
+    };
+    if (invoice.kind != DocumentKind::invoice || std::ranges::none_of(statement->payments, is_received))
+      return filing_reply(filing::DocumentsSent{.skipped = {invoice.number}});
+    add_mail(context, std::string(mail::kReceiptFor) + invoice.number, invoice, mail::Kind::invoice);
+    filing::DocumentsSent sent;
+    (invoice.party.email.empty() ? sent.without_address : sent.queued).push_back(invoice.number);
+    return filing_reply(sent);
+  }
+
   void set_automatic(bool on) {
     DocumentMailStateRow state = mail_state();
     state.automatic = on;
@@ -212,12 +228,16 @@ class DocumentFiles::State {
       (kind == mail::Kind::reminder ? row.reminded : row.sent) = context.time;
       files_.update(before, row);
     }
-    if (mail_.find(document.number, kind)) return;
+    add_mail(context, document.number, document, kind);
+  }
+
+  void add_mail(const Context& context, const std::string& name, const Document& document, mail::Kind kind) {
+    if (mail_.find(name, kind)) return;
     DocumentMailStateRow state = mail_state();
     Party recipient = document.party;
     if (has(context.level, Feature::party_ids)) recipient.key = recipient_of(document);
     const people::PersonRef to = person_ref(recipient);
-    mail_.insert({document.number, kind, ++state.last_mail, context.time, to.id, to.name, document.sale});
+    mail_.insert({name, kind, ++state.last_mail, context.time, to.id, to.name, document.sale});
     store(state);
   }
 
@@ -243,6 +263,7 @@ Bytes DocumentFiles::apply(const Context& context, BytesView command) {
   if (const auto* attach = decoded.get_if<filing::AttachFile>()) return state_->attach(context, *attach);
   if (const auto* attach = decoded.get_if<filing::AttachFileAsOperator>()) return state_->attach(context, *attach);
   if (const auto* send = decoded.get_if<filing::SendDocuments>()) return state_->send(context, *send);
+  if (const auto* send = decoded.get_if<filing::SendReceipt>()) return state_->send_receipt(context, send->number);
   if (const auto* set = decoded.get_if<filing::SetAutomaticMail>()) state_->set_automatic(set->on);
   if (const auto* queued = decoded.get_if<filing::DocumentMailQueued>()) state_->forget_mail(queued->through);
   return filing_reply(filing::DocumentsSent{});

@@ -109,6 +109,10 @@ class Documents(KeyedClusterTest):
         self.assertIn("nothing is due", self.typed("ledger remind winter-0001 WINTER-0002"))
         self.path("reminder.pdf").write_bytes(self.attachments("bob@", "Reminder")["reminder-winter-0002.pdf"])
         self.assertIn("€100.00", self.text_of("reminder.pdf"))
+        self.typed("ledger send winter-0002 --receipt", NOT_AUTHORISED, "bob")
+        self.typed("ledger send winter-0002 --receipt")
+        self.path("receipt.pdf").write_bytes(self.attachments("bob@", "Receipt")["receipt-winter-0002.pdf"])
+        self.assertIn("€29.75", self.text_of("receipt.pdf"))
         self.attachments("ann@", "Rechnung")
         self.cluster.mail.kill()
 

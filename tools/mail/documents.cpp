@@ -5,6 +5,7 @@
 #include "common/ledger/totals.hpp"
 #include "common/requests/ledger.hpp"
 #include "common/sale/proof.hpp"
+#include "common/wire/people/notices.hpp"
 
 namespace gavel::mail {
 namespace {
@@ -33,9 +34,23 @@ cli::ClusterResult<void> add_invoice_details(const Gathering& from, const ledger
   return add_payment_link(from, fields);
 }
 
+cli::ClusterResult<void> add_payment_receipt(const Gathering& from, Content& content) {
+  const std::string number = from.job.document.substr(kReceiptFor.size());
+  const auto view = from.files.find(number);
+  if (!view) return cli::fail(view.error());
+  auto receipt = from.files.receipt_for(view->statement, from.job.queued);
+  if (!receipt) return cli::fail(receipt.error());
+  content.attachments.push_back({"receipt-" + documents::file_name_of(number), *std::move(receipt)});
+  content.values.fields["document"] = number;
+  if (const ledger::Amount balance = ledger::balance_of(view->statement); balance > 0)
+    content.values.fields["amount_due"] = money_text({balance, view->statement.document.currency}, from.language);
+  return {};
+}
+
 }  // namespace
 
 cli::ClusterResult<void> add_document(const Gathering& from, Content& content) {
+  if (is_payment_receipt(from.job)) return add_payment_receipt(from, content);
   content.values.fields["document"] = from.job.document;
   if (!from.recipient.account.empty()) content.values.fields["documents_url"] = from.site + "/account#invoices";
   const auto view = from.files.find(from.job.document);

@@ -94,7 +94,22 @@ void send_messages(Context& context, const TypedWords& typed, bool reminders) {
   context.output().list(section);
 }
 
+void send_receipts(Context& context, const TypedWords& typed) {
+  if (!typed.has("NUMBERS") || typed.has("--sale") || typed.has("--automatic"))
+    fail_with(Exit::usage, "--receipt needs invoice numbers, and cannot be combined with --sale or --automatic");
+  Section section = sale_section("messages", "document state", "");
+  for (const std::string& number : sheet::split_at(typed["NUMBERS"], "\n")) {
+    const filing::DocumentsSent sent = need(context.cluster().call(filing::SendReceipt{number}));
+    const char* state = !sent.skipped.empty() ? "not an invoice with a payment"
+                        : sent.queued.empty() ? "queued if the person has added an e-mail address"
+                                              : "queued";
+    section.rows.push_back(SaleRow().text("document", number).text("state", state).row);
+  }
+  context.output().list(section);
+}
+
 void send_documents(Context& context, const TypedWords& typed) {
+  if (typed.has("--receipt")) return send_receipts(context, typed);
   if (!typed.has("--automatic")) return send_messages(context, typed, false);
   if (typed.has("NUMBERS") || typed.has("--sale"))
     fail_with(Exit::usage, "--automatic applies to all future documents; use it without a document or --sale");
@@ -143,6 +158,7 @@ void add_document_commands(args::Command& ledger, Context& context) {
               "ledger send winter-0001\nledger send --sale winter\nledger send --automatic off")
       .takes_many("NUMBERS", "The documents' numbers")
       .takes("--sale SALE", "Send each document of this sale, unless it was sent in the last 20 hours")
+      .flag("--receipt", "Send a receipt for the payments of each invoice instead")
       .takes("--automatic STATE", "Choose whether documents are sent when they are issued (default: on)")
       .one_of({"on", "off"});
   SaleCommand(ledger, context, send_reminders, "remind", "Send payment reminders by e-mail (staff only)",

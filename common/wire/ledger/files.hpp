@@ -101,8 +101,16 @@ struct ExpirePaymentLinks {
   static constexpr Level kSince = level_of(Feature::bidder_messages);
   GAVEL_FIELDS();
 };
+/// E-mails the buyer a receipt for an invoice's payments. The reply is DocumentsSent, which lists a document as skipped
+/// unless it is an invoice with a payment.
+struct SendReceipt {
+  static constexpr std::uint64_t kKind = 7305;
+  static constexpr Level kSince = level_of(Feature::sale_day);
+  std::string number = {};
+  GAVEL_FIELDS(number);
+};
 using Command = std::variant<AttachFile, AttachFileAsOperator, SendDocuments, SetAutomaticMail, DocumentMailQueued,
-                             AddPaymentLink, PayByLink, ExpirePaymentLinks>;
+                             AddPaymentLink, PayByLink, ExpirePaymentLinks, SendReceipt>;
 
 // Replies.
 

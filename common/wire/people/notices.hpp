@@ -40,9 +40,17 @@ bool is_about_voided_bid(const Message& message) {
   return message.kind == decltype(message.kind)::withdrawn && message.document == kVoidedBid;
 }
 
+/// A payment receipt is a job of the kind `invoice`, whose `document` is this text and then the invoice's number.
+inline constexpr std::string_view kReceiptFor = "receipt for ";
+template <class Message>
+bool is_payment_receipt(const Message& message) {
+  return message.kind == decltype(message.kind)::invoice && message.document.starts_with(kReceiptFor);
+}
+
 /// The name of a message's template, which is also how lists and logs show its kind.
 template <class Message>
 std::string_view template_of(const Message& message) {
+  if (is_payment_receipt(message)) return "receipt";
   if (is_about_voided_bid(message)) return kVoidedBid;
   return is_notice(message) ? std::string_view(message.document).substr(0, message.document.find('/'))
                             : words_for(message.kind);

@@ -124,6 +124,21 @@ TEST_CASE_METHOD(Filing, "a reminder is skipped for a paid invoice, and for one 
   CHECK(remind().queued == Numbers{"a-1"});
 }
 
+TEST_CASE_METHOD(Filing, "a receipt needs a payment, and is queued once in addition to its invoice") {
+  context.level = kLevel;
+  issue("a-1", "ann@example.org");
+  const auto send = [this] { return tell<filing::DocumentsSent>(filing::SendReceipt{"a-1"}); };
+  statements["a-1"].payments = {{.amount = 100, .state = PaymentState::declined}};
+  CHECK(send().skipped == Numbers{"a-1"});
+  statements["a-1"].payments.push_back({.amount = 40});
+  for (int attempt = 0; attempt < 2; ++attempt) CHECK(send().queued == Numbers{"a-1"});
+  REQUIRE(unqueued().requests.size() == 2);
+  CHECK(unqueued().requests[1].document == "receipt for a-1");
+  CHECK(tell<filing::FilingRefused>(filing::SendReceipt{"a-9"}).not_found);
+  context.level = filing::SendReceipt::kSince - 1;
+  CHECK_FALSE(tell<filing::FilingRefused>(filing::SendReceipt{"a-1"}).not_found);
+}
+
 TEST_CASE_METHOD(Filing, "a document without an e-mail address never counts as sent recently") {
   issue("a-1");
   for (int attempt = 0; attempt < 2; ++attempt)
