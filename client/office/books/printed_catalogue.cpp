@@ -96,6 +96,9 @@ Document printed_catalogue(const SaleRecords& records, WallTime now) {
                     .above = records.view.presentation.description,
                     .footer = terms.title,
                     .page_label = words.say("page")};
+  const sale::Presentation& about = records.view.presentation;
+  if (!about.viewing.empty()) document.panels.push_back({words.say("viewing"), {}, about.viewing});
+  if (!about.collection.empty()) document.panels.push_back({words.say("collection"), {}, about.collection});
   const std::size_t first_line = std::min(terms.letterhead.find('\n'), terms.letterhead.size());
   document.brand.name = terms.letterhead.substr(0, first_line);
   if (first_line < terms.letterhead.size())
