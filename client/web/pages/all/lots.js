@@ -13,6 +13,8 @@ import { countdown, money, moneyRange, number, t } from './words.js';
  */
 
 export const hasEnded = (/** @type {Api['LotView']} */ view) => ['sold', 'passed', 'withdrawn'].includes(view.state);
+/** The hammer has fallen, and the clerk is entering the buyer. */
+export const isKnockedDown = (/** @type {Api['LotView']} */ view) => view.calls === 3;
 export const isPaused = (/** @type {Lot} */ { view, paused }) =>
   view.state === 'paused' || (view.state === 'open' && Boolean(paused));
 export const isSealed = (/** @type {Api['LotTerms']} */ terms) => ['sealed', 'vickrey'].includes(terms.kind);
@@ -54,6 +56,7 @@ export function bidCount({ terms, view }) {
 export function timeOrState(lot) {
   const { view, now } = lot;
   if (view.offered_to) return t('Offered');
+  if (isKnockedDown(view)) return t('Knocked down');
   if (isPaused(lot)) return t('Paused');
   if (view.state === 'open')
     return view.end ? countdown(view.end - now) : [t('Live'), t('Going once'), t('Going twice')][view.calls];

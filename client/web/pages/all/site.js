@@ -50,7 +50,7 @@ export async function become(me, hasEnded = false) {
 export async function checkLogin() {
   const before = changes;
   const summaryOf = (/** @type {Api['SessionNow'] | null} */ me) =>
-    JSON.stringify([me?.account, me?.profile.role, me?.profile.clerk, me?.totp_missing]);
+    JSON.stringify([me?.account, me?.profile.role, me?.profile.clerk, me?.profile.cashier, me?.totp_missing]);
   const me = await gavel
     .get('/api/account')
     .catch(error => (['no_session', 'not_open'].includes(verdictOf(error)) ? null : undefined));

@@ -4,9 +4,11 @@ import { saleUrl } from '../all/config.js';
 import { Display } from '../all/display.js';
 import { $, el, field, fill, set } from '../all/dom.js';
 import { homeLink, setTitle } from '../all/frame.js';
-import { hasEnded } from '../all/lots.js';
+import { hasEnded, isKnockedDown } from '../all/lots.js';
+import { PaddleNames } from '../all/paddles.js';
 import { picturesOf, show } from '../all/photos.js';
 import { putLot } from '../all/put_lot.js';
+import { correctResult } from '../all/result_dialog.js';
 import {
   amount,
   api,
@@ -33,6 +35,13 @@ const isClerk = () => isStaff() || Boolean(account.me?.profile.clerk);
  * @type {Map<string, {as: string, bids: Api['Offer'][]}>}
  */
 const books = new Map();
+const paddles = new PaddleNames(api);
+/** The paddles whose names were requested. @type {Set<number>} */
+const lookedUp = new Set();
+/** The reserve of the lot on the desk, and the lot and catalogue that it was read for. */
+let reserve = { as: '', minor: 0 };
+/** A walk-in whose purchase was refused keeps their record for the next attempt. */
+let walkIn = { name: '', person: 0 };
 let queue = Promise.resolve();
 /** The lot on the desk, with its highest bid and its asking price. */
 const display = new Display();
@@ -68,6 +77,28 @@ function bookOf(view) {
       .then(draw);
   }
   return (isClerk() && books.get(view.number)?.bids) || [];
+}
+
+/** @param {Api['LotView']} view */
+function reserveAmount(view) {
+  if (!isClerk() || view.reserve === 'none') return 0;
+  const as = `${view.number} ${board.sale.edition}`;
+  if (reserve.as !== as) {
+    const read = (reserve = { as, minor: 0 });
+    gavel
+      .get(`${api}/catalogue`, { lot: view.number, alone: true })
+      .then(({ lots }) => (read.minor = lots[0].terms.reserve), complain)
+      .then(draw);
+  }
+  return reserve.minor;
+}
+
+/** @param {number} paddle */
+function holderOf(paddle) {
+  if (!isClerk() || !paddle) return bidderOf(paddle);
+  if (!paddles.names.has(paddle) && !lookedUp.has(paddle)) void paddles.refresh().then(draw);
+  lookedUp.add(paddle);
+  return [bidderOf(paddle), paddles.names.get(paddle)].filter(Boolean).join(', ');
 }
 
 /**
@@ -127,19 +158,43 @@ function askAnother(view) {
   );
 }
 
+/**
+ * Stops the bidding and opens a dialog at the same time, so that no typed key is lost. If the clerk cancels the dialog,
+ * the lot stays knocked down.
+ * @param {Api['LotView']} view @param {Parameters<typeof ask>} question
+ */
+async function knockDownAndAsk(view, ...[title, content, action, submit]) {
+  // An older cluster cannot stop the bidding. It refuses the hammer if another bid arrives.
+  const knocked = tell(
+    `/lots/${view.number}/knock-down`,
+    { bids: view.bids, amount: view.price.minor },
+    isKnockedDown,
+  ).catch(error => verdictOf(error) === 'needs_upgrade' || Promise.reject(error));
+  const answer = ask(title, content, action, values => knocked.then(() => submit(values)));
+  try {
+    await knocked;
+  } catch (error) {
+    document.querySelector('dialog')?.close();
+    throw error;
+  }
+  return answer;
+}
+
 /** Asks who on the floor has bought the lot, and registers a walk-in. @param {Api['LotView']} view */
 function askForBuyer(view) {
-  let person = 0;
-  return ask(
+  const number = field(t('Paddle number'), {
+    name: 'paddle',
+    inputmode: 'numeric',
+    pattern: '[0-9]{1,9}',
+    autocomplete: 'off',
+    required: false,
+  });
+  return knockDownAndAsk(
+    view,
     t('Sold to the floor for {0}', amount(view.price.minor)),
     [
-      field(t('Paddle number'), {
-        name: 'paddle',
-        inputmode: 'numeric',
-        pattern: '[0-9]{1,9}',
-        autocomplete: 'off',
-        required: false,
-      }),
+      number,
+      paddles.lineFor(number),
       field(t('Name, if the buyer is not registered'), { name: 'name', autocomplete: 'off', required: false }),
     ],
     t('Confirm'),
@@ -147,11 +202,13 @@ function askForBuyer(view) {
       const name = values.name.trim();
       let paddle = Number(values.paddle);
       if (!name && !paddle) throw new Error(t('Enter a paddle number or a name.'));
-      if (name) {
-        [person] = (await gavel.command('/api/people', { people: [{ id: person, details: { name } }] })).ids;
-        ({ paddle } = await gavel.post(`${api}/paddles`, { person, paddle }));
+      if (name && name !== walkIn.name) {
+        if (paddles.names.has(paddle)) throw new Error(t('Paddle {0} is taken. Clear the name or the number.', paddle));
+        walkIn = { name, person: (await gavel.command('/api/people', { people: [{ details: { name } }] })).ids[0] };
       }
+      if (name) ({ paddle } = await gavel.post(`${api}/paddles`, { person: walkIn.person, paddle }));
       await callAt('hammer', view, paddle);
+      walkIn = { name: '', person: 0 };
     },
   );
 }
@@ -161,7 +218,8 @@ const hammer = view => (view.leader || view.reserve === 'not_met' ? callAt('hamm
 
 /** Lowers the reserve to the highest bid, and then sells. @param {Api['LotView']} view */
 const sellBelowReserve = async view =>
-  (await ask(
+  (await knockDownAndAsk(
+    view,
     t('Sell for {0}, below the reserve', amount(view.price.minor)),
     [reasonField(t('Reason (bidders can see it)'))],
     t('Confirm'),
@@ -179,15 +237,18 @@ const jump = () =>
     tell('/desk', { call: 'next', lot: lot.trim() }),
   );
 
+/** @param {Api['LotView'] | undefined} live */
+const isPaused = live => board.sale.paused > 0 || (live?.state === 'paused' && !isKnockedDown(live));
+
 /**
  * What each key does now; nothing if it is of no use.
  * @returns {Record<string, (() => Promise<unknown>) | undefined | false>}
  */
 function actions() {
-  const { live, next } = atTheDesk();
+  const { live, last, next } = atTheDesk();
   const undo = () => tell('/desk', { call: 'undo' });
   if (!isClerk()) return {};
-  if (board.sale.paused || live?.state === 'paused')
+  if (isPaused(live))
     return {
       floor: () =>
         tell('/intervene', {
@@ -196,27 +257,35 @@ function actions() {
           reason: 'resumed by the clerk',
         }),
     };
+  const correct = last?.state === 'sold' && (() => correctResult(api, last));
   if (!live)
     return {
       floor: next.length > 0 && (() => tell('/desk', { call: 'next', lot: next[0].number })),
       jump: next.length > 0 && jump,
+      correct,
       undo,
     };
-  return {
-    floor: () => bidFrom('floor', live),
-    telephone: () => bidFrom('telephone', live),
-    ask: () => askAnother(live),
-    going: live.calls < 2 && (() => callAt('going', live)),
+  const endings = {
     hammer: live.bids > 0 && (() => hammer(live)),
     pass: () => callAt('pass', live),
     undo,
     under: isStaff() && live.bids > 0 && live.reserve === 'not_met' && (() => sellBelowReserve(live)),
+    correct,
+  };
+  if (isKnockedDown(live)) return endings;
+  return {
+    ...endings,
+    floor: () => bidFrom('floor', live),
+    telephone: () => bidFrom('telephone', live),
+    ask: () => askAnother(live),
+    going: live.calls < 2 && (() => callAt('going', live)),
   };
 }
 
 /** @param {Api['LotView']} view */
 function drawLot(view) {
-  const figure = amount(hasEnded(view) ? view.price.minor : view.enough);
+  const isOver = hasEnded(view) || isKnockedDown(view);
+  const figure = hasEnded(view) && view.state !== 'sold' ? '' : amount(isOver ? view.price.minor : view.enough);
   const ways = { online: t('online'), absentee: t('absentee'), floor: t('floor'), telephone: t('telephone') };
   fill($('count'), t('{0} of {1}', board.order.indexOf(view.number) + 1, board.order.length));
   fill($('no'), view.number);
@@ -225,13 +294,14 @@ function drawLot(view) {
     $('estimate'),
     estimateOf(view.number),
     '\u2002',
+    reserveAmount(view) > 0 && `${t('Reserve')} ${amount(reserveAmount(view))}\u2002`,
     reserveOf(view) && el(view.reserve === 'met' ? 'span.st.lead' : 'span.st.watch', reserveOf(view)),
   );
   show($('picture'), picturesOf(id, board.lots[view.number])[0]);
-  fill($('what'), hasEnded(view) ? timeLeft(view) : t('Asking price'));
-  set(fill($('asking'), figure), { '--n': figure.length });
+  fill($('what'), isOver ? timeLeft(view) : t('Asking price'));
+  set(fill($('asking'), figure), { '--n': figure.length || 1 });
   fill($('have'), view.bids > 0 && amount(view.price.minor));
-  fill($('who'), view.bids ? bidderOf(view.leader) : t('No bids'));
+  fill($('who'), view.bids || view.leader ? holderOf(view.leader) : t('No bids'));
   fill($('call'), timeLeft(view));
   fill(
     $('bids'),
@@ -272,10 +342,12 @@ function draw() {
   );
   fill(
     $('main'),
-    board.sale.paused || live?.state === 'paused'
+    isPaused(live)
       ? t('Resume')
       : live
-        ? t('Floor bid {0}', amount(live.enough))
+        ? isKnockedDown(live)
+          ? t('Knocked down')
+          : t('Floor bid {0}', amount(live.enough))
         : t('Open lot {0}', next.at(0)?.number ?? ''),
   );
   fill($('calls'), live?.calls ? t('Going twice') : t('Going once'));

@@ -22,10 +22,13 @@ follow(() => {
       : []),
   );
   if (!view) return;
-  const price = view.offered_to ? '' : amount(priceOf(view));
+  const price = view.offered_to || ['passed', 'withdrawn'].includes(view.state) ? '' : amount(priceOf(view));
   show($('picture'), picturesOf(id, board.lots[view.number])[0], '60vw');
   fill($('title'), el('span.fig', view.number), ' ', board.lots[view.number].title);
   set(fill($('price'), price), { '--n': price.length || 1 });
   fill($('call'), timeLeft(view));
-  fill($('who'), view.state !== 'passed' && (view.bids ? bidderOf(view.leader) : estimateOf(view.number)));
+  fill(
+    $('who'),
+    view.state !== 'passed' && (view.bids || view.leader ? bidderOf(view.leader) : estimateOf(view.number)),
+  );
 });

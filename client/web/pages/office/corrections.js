@@ -1,4 +1,6 @@
 // Corrections of a lot or a sale: pause, resume, end, withdraw, reopen, offer and void. Each needs a reason.
+import { isKnockedDown } from '../all/lots.js';
+import { correctResult } from '../all/result_dialog.js';
 import { gavel, isStaff, whole } from '../all/site.js';
 import { t, time } from '../all/words.js';
 import { choice, edit, moment, reason } from './forms.js';
@@ -13,7 +15,7 @@ export const stateOf = view =>
     : {
         planned: status('watch', t('Planned')),
         open: status('move', t('Open')),
-        paused: status('out', t('Paused')),
+        paused: status('out', isKnockedDown(view) ? t('Knocked down') : t('Paused')),
         sold: status('lead', t('Sold')),
         passed: status('done', t('Unsold')),
         withdrawn: status('done', t('Withdrawn')),
@@ -46,7 +48,9 @@ async function correct(sale, { terms: { number }, view }) {
     .reverse()
     .map(bid => [
       String(bid.ordinal),
-      t('Void bid {0}: {1} by paddle {2} at {3}', bid.ordinal, sale.money(bid.amount), bid.paddle, time(bid.time)),
+      bid.paddle
+        ? t('Void bid {0}: {1} by paddle {2} at {3}', bid.ordinal, sale.money(bid.amount), bid.paddle, time(bid.time))
+        : t('Void bid {0}: {1} from the floor at {2}', bid.ordinal, sale.money(bid.amount), time(bid.time)),
     ]);
   const actions = possibleFor(view);
   const [isTimed, tomorrow] = [sale.view.last_end > 0, 60000 * Math.ceil(Date.now() / 60000) + 86400000];
@@ -90,3 +94,8 @@ export const correctSale = (sale, action, title) =>
   edit(title, { reason: reason() }, ({ reason }) => gavel.command(`${sale.api}/intervene`, { action, reason }), {
     action: t('Confirm'),
   });
+
+/** @param {Sale} sale @param {Api['LotView']} view */
+export const resultChange = (sale, view) =>
+  view.state === 'sold' &&
+  rowAction(t('Change result'), t('Lot {0}', view.number), () => correctResult(sale.api, view));

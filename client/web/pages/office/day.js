@@ -4,7 +4,7 @@ import { hasEnded } from '../all/lots.js';
 import { gavel, isStaff, tellConnection } from '../all/site.js';
 import { moment, t } from '../all/words.js';
 import { chatSection } from './chat.js';
-import { correctSale, corrections, stateOf } from './corrections.js';
+import { correctSale, corrections, resultChange, stateOf } from './corrections.js';
 import { sum } from './data.js';
 import { ListState, action, figures, h, screen, section, table } from './view.js';
 
@@ -42,6 +42,8 @@ export async function dayTab(sale) {
         paused ? t('The sale is paused') : t('Lots'),
         [
           list.search(t('Search lots')),
+          h('a.button', { href: `#/sales/${sale.id}/absentee` }, t('Absentee bids')),
+          h('a.button', { href: `#/sales/${sale.id}/entry` }, t('Enter results')),
           h('a.button', { href: `${saleUrl(sale.id)}/desk`, target: '_blank' }, t('Clerk’s desk')),
           paused
             ? action(t('Resume the sale'), () => correctSale(sale, 'resume', t('Resume the sale')), 'button.main')
@@ -71,12 +73,13 @@ export async function dayTab(sale) {
                 [t('Bids'), lot => lot.view.bids, 'num fig'],
                 [
                   t('Price'),
-                  ({ view }) => view.bids > 0 && view.price.minor > 0 && sale.money(view.price.minor),
+                  ({ view }) =>
+                    (view.bids > 0 || view.state === 'sold') && view.price.minor > 0 && sale.money(view.price.minor),
                   'num fig',
                 ],
                 [t('Reserve'), ({ terms }) => terms.reserve > 0 && sale.money(terms.reserve), 'num fig'],
                 [t('Paddle'), ({ view }) => view.offered_to || (view.leader > 0 && view.leader), 'num fig'],
-                ['', lot => corrections(sale, lot), 'num'],
+                ['', lot => h('div.line', null, resultChange(sale, lot.view), corrections(sale, lot)), 'num'],
               ],
               { props: lot => ({ key: lot.terms.number }) },
             ),

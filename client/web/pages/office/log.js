@@ -39,6 +39,8 @@ const actionNames = () => ({
   reopen: t('Reopened a lot'),
   offer_lot: t('Offered a lot to the next bidder'),
   hammer: t('Sold a lot at the desk'),
+  enter_results: t('Entered results'),
+  correct_result: t('Corrected a result'),
   pass_lot: t('Passed a lot at the desk'),
   undo_call: t('Undid a call at the desk'),
   issue_invoices: t('Issued invoices'),

@@ -7,6 +7,7 @@ import { cancelSettlement, credit, lotsIn, paymentMethods, reverse, reversible }
 import { addExtra, consignorsSection, readAgreements, setTaxStatus, taxStatuses } from './agreements.js';
 import { Sale, listPeople, nameOf, personFinder } from './data.js';
 import { amount, calendarDay, choice, count, edit, reason, required, text, tick } from './forms.js';
+import { billWithPreview, issueWithPreview, settleWithPreview } from './previews.js';
 import { results } from './results.js';
 import { ListState, action, h, heading, orEmpty, rowAction, runTask, section, status, table } from './view.js';
 
@@ -143,7 +144,7 @@ function actionsFor(one) {
       (one.balance.minor < 0 || (!one.sale && !isSettlement(one))) &&
       rowAction(refund, one.number, () => recordPayment(one, refund, true)),
     one.kind === 'invoice' &&
-      rowAction(t('Credit'), one.number, () => credit(one, async () => bill(await Sale.load(one.sale)))),
+      rowAction(t('Credit'), one.number, () => credit(one, async () => billWithPreview(await Sale.load(one.sale)))),
     one.kind === 'settlement' && rowAction(t('Cancel settlement'), one.number, () => cancelSettlement(one)),
     reversible(one).length > 0 && rowAction(t('Reverse'), one.number, () => reverse(one)),
     !isCorrection(one) && one.balance.minor !== 0 && rowAction(t('Write off'), one.number, () => writeOff(one)),
@@ -176,12 +177,6 @@ export const documentTable = (label, documents) =>
     ],
     { props: one => ({ key: one.number }) },
   );
-
-/** @param {Promise<Api['DocumentsIssued']>} request */
-async function issue(request) {
-  const { issued } = await request;
-  notice(issued ? 'lead' : 'watch', issued ? t('Done') : t('Nothing to issue'));
-}
 
 /** @param {Sale} sale @returns {Promise<Api['Extra'][]>} */
 const readExtras = async sale =>
@@ -228,51 +223,6 @@ function extrasSection(sale, extras, findPerson = personFinder([])) {
         ['', one => rowAction(t('Remove'), one.description, () => remove(one)), 'num'],
       ]),
     )
-  );
-}
-
-/** The sold lots whose latest document is a credit note. @param {Sale} sale */
-async function creditedLots(sale) {
-  const latest = new Map(
-    (await sale.documents()).filter(one => !isSettlement(one)).flatMap(one => one.lots.map(lot => [lot, one.kind])),
-  );
-  return sale.lots
-    .filter(({ view }) => view.state === 'sold' && latest.get(view.number) === 'credit_note')
-    .map(({ view }) => view.number);
-}
-
-/** An issued invoice cannot be changed, so this names the buyers whose address is missing. @param {Sale} sale */
-async function bill(sale) {
-  const [bidders, findPerson] = [await sale.bidders(), personFinder(await listPeople())];
-  const buyers = new Set(sale.lots.filter(lot => lot.view.state === 'sold').map(lot => lot.view.leader));
-  const lacking = bidders.filter(
-    one =>
-      buyers.has(one.paddle) && !findPerson(one.person ? `person:${one.person}` : one.name)?.details.billing.street,
-  );
-  const credited = await creditedLots(sale);
-  const reissue = tick(t('Also replace invoices whose rates or ownership have changed'));
-  return (
-    (await confirmed(
-      t('Issue invoices'),
-      [
-        el('p', t('Each buyer gets an invoice for the lots that have none. A corrected lot gets a credit note.')),
-        credited.length > 0 &&
-          el(
-            'p.wrong',
-            t('These credited lots will be invoiced again, unless you take them back first: {0}', credited.join(', ')),
-          ),
-        lacking.length > 0 &&
-          el(
-            'p.wrong',
-            t(
-              'These paddles have no address, which an invoice may need: {0}',
-              lacking.map(one => one.paddle).join(', '),
-            ),
-          ),
-        reissue.element,
-      ],
-      t('Issue'),
-    )) && issue(runTask(`${sale.api}/bill`, { reissue: reissue.read() }))
   );
 }
 
@@ -336,7 +286,7 @@ export async function invoicesTab(sale) {
         invoices.length > 0 && action(t('Hand over lots'), () => handOver(sale)),
         unpaid.length > 0 && action(t('Send reminders'), () => remind(unpaid)),
         invoices.length > 0 && action(t('Take back a lot'), () => takeBack(sale)),
-        action(t('Issue invoices'), () => bill(sale), 'button.main'),
+        action(t('Issue invoices'), () => billWithPreview(sale), 'button.main'),
       ],
       filteredTable(invoiceList, t('Invoices'), invoices),
     ),
@@ -352,23 +302,13 @@ export async function invoicesTab(sale) {
 export async function settlementsTab(sale) {
   const settlements = (await sale.documents()).filter(isSettlement);
   const [consignors, extras, people] = await Promise.all([consignorsSection(sale), readExtras(sale), listPeople()]);
-  const settle = () =>
-    edit(
-      t('Issue settlements'),
-      {
-        paid_only: tick(t('Only lots that their buyers have paid for'), true),
-        net: tick(t('Deduct the consignors’ own unpaid invoices')),
-      },
-      values => issue(runTask(`${sale.api}/settle`, values)),
-      {
-        action: t('Issue'),
-        about: t('Lots that the shop has sold get their own settlements, which you find under Shop.'),
-      },
-    );
   return () => [
     section(
       t('Settlements'),
-      [action(t('Archive the sale'), () => archive(sale)), action(t('Issue settlements'), settle, 'button.main')],
+      [
+        action(t('Archive the sale'), () => archive(sale)),
+        action(t('Issue settlements'), () => settleWithPreview(sale), 'button.main'),
+      ],
       filteredTable(settlementList, t('Settlements'), settlements),
     ),
     consignors(),
@@ -391,7 +331,11 @@ export async function shopScreen() {
     heading(t('Shop'), null, h('a.button', { href: url('/shop') }, t('Items and orders'))),
     section(
       t('Sold for others'),
-      action(t('Issue settlements'), () => issue(runTask('/api/ledger/shop/settle', {})), 'button.main'),
+      action(
+        t('Issue settlements'),
+        () => issueWithPreview(t('Issue settlements'), '/api/ledger/shop/settle'),
+        'button.main',
+      ),
       table(
         t('Sold for others'),
         proceeds,

@@ -251,7 +251,7 @@ export async function personScreen(id) {
           [t('Sale'), row => h('a', { href: `#/sales/${row.sale.id}` }, row.sale.view.terms.title)],
           [t('Lot'), row => `${row.view.number} ${row.title}`],
           [t('Status'), row => row.role],
-          [t('Price'), row => row.view.bids > 0 && money(row.view.price), 'num fig'],
+          [t('Price'), row => (row.view.bids > 0 || row.view.state === 'sold') && money(row.view.price), 'num fig'],
         ]),
       ),
     isStaff() && section(t('Documents'), null, documentTable(t('Documents'), documents)),

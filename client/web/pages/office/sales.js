@@ -1,10 +1,13 @@
 // The list of sales, and the frame around the screens of one sale.
 import { saleUrl } from '../all/config.js';
-import { gavel, isStaff } from '../all/site.js';
+import { account, gavel, isStaff } from '../all/site.js';
 import { date, money, t } from '../all/words.js';
+import { absenteeTab } from './absentee.js';
 import { biddersTab } from './bidders.js';
+import { cashierTab } from './cashier.js';
 import { Sale, listSales } from './data.js';
 import { dayTab } from './day.js';
+import { entryTab } from './entry.js';
 import { choice, edit, required, text, tick } from './forms.js';
 import { lotImport } from './import.js';
 import { lotsTab } from './lots.js';
@@ -94,13 +97,17 @@ export async function saleScreen(id, tab) {
     ['lots', t('Lots'), lotsTab],
     ['bidders', t('Bidders'), biddersTab],
     ['day', t('Sale day'), dayTab],
+    ['cashier', t('Cashier'), cashierTab],
     ['invoices', t('Invoices'), invoicesTab],
     ['settlements', t('Settlements'), settlementsTab],
     ['print', t('Print and export'), printTab],
+    ['entry', '', entryTab],
+    ['absentee', '', absenteeTab],
     ['import', '', lotImport],
     ['labels', '', labelsTab],
   ];
-  const allowed = screens.filter(([name]) => isStaff() || ['bidders', 'day'].includes(name));
+  const ofClerks = ['bidders', 'day', 'entry', 'absentee', account.me?.profile.cashier && 'cashier'];
+  const allowed = screens.filter(([name]) => isStaff() || ofClerks.includes(name));
   const [current, , load] = allowed.find(([name]) => name === tab) ?? allowed[0];
   const draw = await load(sale);
   return () => [

@@ -67,14 +67,18 @@ const editRules = (rules, registration) =>
 /** @returns {[string, string][]} */
 const roles = () => [
   ['clerk', t('Clerk')],
+  ['cashier', t('Clerk and cashier')],
   ['admin', t('Admin')],
 ];
 const rightsOf = (/** @type {string} */ role) => ({
   role: role === 'admin' ? 'house' : 'bidder',
-  clerk: role === 'clerk',
+  clerk: role === 'clerk' || role === 'cashier',
 });
+/** @param {string} name @param {string} role */
+const setRole = (name, role) =>
+  gavel.command('/api/accounts/rights', { name, ...rightsOf(role), cashier: role === 'cashier' });
 const roleOf = (/** @type {Api['Account']} */ { profile }) =>
-  profile.role === 'house' ? 'admin' : profile.clerk ? 'clerk' : '';
+  profile.role === 'house' ? 'admin' : profile.cashier ? 'cashier' : profile.clerk ? 'clerk' : '';
 
 const addStaff = () =>
   edit(
@@ -84,14 +88,21 @@ const addStaff = () =>
       password: text(t('Password'), '', { type: 'password', required: '', autocomplete: 'new-password' }),
       role: choice(t('Role'), roles()),
     },
-    ({ role, ...login }) => gavel.command('/api/accounts', { ...login, ...rightsOf(role) }),
-    { about: t('A clerk registers bidders and runs the desk. An admin can do everything.') },
+    async ({ role, ...login }) => {
+      await gavel.command('/api/accounts', { ...login, ...rightsOf(role) });
+      if (role === 'cashier') await setRole(login.name, role);
+    },
+    {
+      about: t(
+        'A clerk registers bidders and runs the desk. A cashier also takes payments. An admin can do everything.',
+      ),
+    },
   );
 
 /** @param {Api['Account']} member */
 const editStaff = member =>
   edit(member.name, { role: choice(t('Role'), [...roles(), ['', t('No longer staff')]], roleOf(member)) }, ({ role }) =>
-    gavel.command('/api/accounts/rights', { name: member.name, ...rightsOf(role) }),
+    setRole(member.name, role),
   );
 
 /** @param {Api['Account'][]} accounts */
@@ -185,7 +196,7 @@ export async function settingsScreen() {
         [action(t('Change any account'), () => chooseAccount(accounts)), action(t('Add a staff member'), addStaff)],
         table(t('Staff'), accounts.filter(roleOf), [
           [t('User name'), member => member.name],
-          [t('Role'), member => (roleOf(member) === 'admin' ? t('Admin') : t('Clerk'))],
+          [t('Role'), member => new Map(roles()).get(roleOf(member))],
           [
             '',
             member => member.name !== account.me?.account && rowAction(t('Edit'), member.name, () => editStaff(member)),

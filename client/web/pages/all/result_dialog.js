@@ -1,0 +1,51 @@
+// The dialog that corrects a sold lot's buyer or price, at the clerk's desk and in the back office.
+import { checkbox, el, field } from './dom.js';
+import { PaddleNames } from './paddles.js';
+import { ask, gavel, isStaff } from './site.js';
+import { bareAmount, priceIn, t } from './words.js';
+
+/** @import { Api } from './words.js' */
+
+export const overrideLabel = () => t('Override the reserve, other bids and the bidding limit');
+
+/** @param {string} api the sale's address @param {Api['LotView']} view */
+export function correctResult(api, { number: lot, leader, price }) {
+  const paddle = field(t('Paddle number'), {
+    name: 'paddle',
+    value: leader,
+    inputmode: 'numeric',
+    pattern: '[0-9]{1,9}',
+    autocomplete: 'off',
+  });
+  const answer = ask(
+    t('Correct the result of lot {0}', lot),
+    [
+      el('p.small', t('The lot stays closed. If it is invoiced, the next billing corrects the invoice.')),
+      paddle,
+      new PaddleNames(api).lineFor(paddle),
+      field(`${t('Hammer price')}, ${price.currency}`, {
+        name: 'price',
+        value: bareAmount(price),
+        inputmode: 'decimal',
+        autocomplete: 'off',
+      }),
+      field(t('Reason (bidders can see it)'), { name: 'reason', value: t('Clerical error'), autocomplete: 'off' }),
+      checkbox(t('This lot was not sold'), { name: 'unsold' }),
+      isStaff() && checkbox(overrideLabel(), { name: 'force' }),
+    ],
+    t('Confirm'),
+    typed =>
+      gavel.command(`${api}/results`, {
+        results: [
+          typed.unsold
+            ? { lot }
+            : { lot, paddle: Number(typed.paddle), price: priceIn(typed.price, price.currency).minor },
+        ],
+        reason: typed.reason.trim(),
+        replace: true,
+        force: Boolean(typed.force),
+      }),
+  );
+  paddle.querySelector('input')?.select();
+  return answer;
+}

@@ -1,0 +1,343 @@
+// The cashier's desk: one buyer at a time, by keyboard, also while the sale runs.
+import { url } from '../all/config.js';
+import { $, el, fill } from '../all/dom.js';
+import { ask, gavel, notice } from '../all/site.js';
+import { money, t } from '../all/words.js';
+import { amount, choice, edit, text, tick } from './forms.js';
+import { figures, h, report, rowAction, screen, status, table } from './view.js';
+
+/** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+/** @typedef {Api['CashierView']} Buyer @typedef {Api['CashierLine']} Line */
+/** @typedef {{key: string, label: string, possible: unknown, run: () => unknown}} Step */
+
+const isReady = (/** @type {Line} */ line) => line.kind === 'lot' && line.paid && line.handover === 'waiting';
+
+/** @param {Line} line */
+function titleOf({ kind, description }) {
+  /** @type {Record<string, string>} */
+  const kinds = { donation: t('Donation'), shipping: t('Shipping'), discount: t('Discount') };
+  return description || (kinds[kind] ?? t('Fee'));
+}
+
+/** @param {Line} line */
+function stateOf({ handover, invoice, paid, total }) {
+  if (handover !== 'waiting') return status('done', handover === 'shipped' ? t('Shipped') : t('Collected'));
+  if (!invoice) return status('move', total < 0 ? t('To be credited') : t('Not invoiced'));
+  return paid ? status('lead', t('Paid')) : status('watch', t('Unpaid'));
+}
+
+class CashiersDesk {
+  /** @type {Buyer | undefined} */
+  buyer;
+  isBusy = false;
+  /** Counts the requests for a buyer, so that a slow response cannot replace a later one. */
+  requests = 0;
+  method = 'cash';
+
+  /** @param {Sale} sale */
+  constructor(sale) {
+    this.sale = sale;
+  }
+
+  /** @param {number} minor */
+  money(minor) {
+    return money({ minor, currency: this.sale.currency }, true);
+  }
+
+  /** @param {number} paddle */
+  api(paddle) {
+    return `${this.sale.api}/cashier/${paddle}`;
+  }
+
+  /** @param {number} paddle */
+  async load(paddle) {
+    const request = ++this.requests;
+    const buyer = await gavel.get(this.api(paddle)).catch(report);
+    if (request === this.requests) this.buyer = buyer;
+  }
+
+  /** @param {SubmitEvent} event */
+  async find(event) {
+    event.preventDefault();
+    const input = /** @type {HTMLInputElement} */ ($('paddle'));
+    fill($('notice'));
+    input.select();
+    await this.load(Number(input.value));
+    screen.draw();
+  }
+
+  /** The steps must not apply to the previous buyer while another number is in the field. */
+  forget() {
+    ++this.requests;
+    this.buyer = undefined;
+    screen.draw();
+  }
+
+  /** Runs one step at a time, and then shows the buyer's new state. @param {() => unknown} step */
+  async run(step) {
+    if (this.isBusy) return false;
+    this.isBusy = true;
+    screen.draw();
+    try {
+      await step();
+    } catch (error) {
+      report(error);
+    }
+    if (this.buyer) this.focus();
+    if (this.buyer) await this.load(this.buyer.bidder.paddle);
+    this.isBusy = false;
+    screen.draw();
+    return false;
+  }
+
+  focus() {
+    const input = /** @type {HTMLInputElement | null} */ (document.querySelector('#paddle'));
+    input?.focus();
+    input?.select();
+  }
+
+  /** @param {Buyer} buyer @param {'donation' | 'shipping'} kind @param {string} title */
+  addLine({ bidder }, kind, title) {
+    const label = kind === 'donation' ? t('Amount') : t('Amount before tax');
+    const party = { person: bidder.person, account: bidder.name, key: bidder.party };
+    return edit(title, { amount: amount(label, 0, this.sale.currency), description: text(t('Description')) }, line =>
+      gavel.command('/api/ledger/extras', {
+        extra: { ...line, kind, sale: this.sale.id, paddle: bidder.paddle, party },
+      }),
+    );
+  }
+
+  /** @param {Buyer} buyer */
+  bill({ bidder, name, lines, uninvoiced, has_address }) {
+    const row = (/** @type {string} */ label, /** @type {number} */ minor) =>
+      el('p.spread', el('span', label), el('span.fig', this.money(minor)));
+    return ask(
+      `${t('Invoice')}: ${name}`,
+      [
+        ...lines.filter(line => !line.invoice).map(line => row(`${line.lot} ${titleOf(line)}`, line.total)),
+        el('b', row(t('Total'), uninvoiced)),
+        !has_address && el('p.wrong', t('This buyer has no address, which an invoice may need.')),
+      ],
+      t('Issue'),
+      () => gavel.post(`${this.api(bidder.paddle)}/bill`, { uninvoiced }),
+    );
+  }
+
+  /** Pays the oldest invoices first. @param {Buyer} buyer */
+  async pay({ name, balance, invoices }) {
+    const fields = {
+      received: amount(t('Amount received'), balance, this.sale.currency),
+      method: choice(
+        t('Method'),
+        [
+          ['cash', t('Cash')],
+          ['terminal', t('Card terminal')],
+          ['cheque', t('Cheque')],
+          ['bank', t('Bank transfer')],
+        ],
+        this.method,
+      ),
+      reference: text(t('Reference')),
+    };
+    const answer = edit(
+      `${t('Take payment')}: ${name}`,
+      fields,
+      ({ received, method }) => {
+        if (!received) throw new Error(t('Enter an amount above zero.'));
+        if (received > balance && method !== 'cash') throw new Error(t('Only {0} is due.', this.money(balance)));
+      },
+      { action: t('Record payment') },
+    );
+    fields.received.element.querySelector('input')?.select();
+    // The dialog closes first, so that after a failure the cashier sees what was booked before trying again.
+    if (!(await answer)) return;
+    this.method = fields.method.read();
+    let left = fields.received.read();
+    for (const invoice of invoices) {
+      const part = Math.min(left, invoice.balance);
+      if (part <= 0) continue;
+      await gavel.command('/api/ledger/payments', {
+        document: invoice.number,
+        amount: part,
+        method: this.method,
+        reference: fields.reference.read(),
+      });
+      left -= part;
+    }
+    if (left) notice('watch', t('Give change: {0}', this.money(left)));
+  }
+
+  /** @param {Buyer} buyer */
+  async mail({ invoices, email }) {
+    for (const { number } of invoices.filter(one => one.paid > 0))
+      await gavel.command('/api/ledger/send-receipt', { number });
+    notice('lead', t('Done'), t('The receipt is queued for {0}.', email));
+  }
+
+  /** @param {Buyer} buyer */
+  handOver({ name, lines }) {
+    const ready = lines
+      .filter(isReady)
+      .map(line => ({ lot: line.lot, box: tick(`${line.lot} ${titleOf(line)}`, true) }));
+    return edit(
+      `${t('Hand over lots')}: ${name}`,
+      {
+        state: choice(t('Status'), [
+          ['collected', t('Collected')],
+          ['shipped', t('Shipped')],
+        ]),
+        note: text(t('Who collected them, or a tracking number'), '', { autofocus: '' }),
+      },
+      values => {
+        const lots = ready.filter(one => one.box.read()).map(one => one.lot);
+        if (!lots.length) throw new Error(t('Select at least one lot.'));
+        return gavel.command('/api/ledger/deliveries', { ...values, sale: this.sale.id, lots });
+      },
+      { action: t('Confirm'), about: el('div', ...ready.map(one => one.box.element)) },
+    );
+  }
+
+  /** @param {Buyer} buyer @returns {Step[]} */
+  steps(buyer) {
+    const print = (/** @type {string} */ what) => open(url(`${this.api(buyer.bidder.paddle)}/${what}`));
+    const hasPaid = buyer.invoices.some(one => one.paid > 0);
+    const needsInvoice = buyer.lines.some(line => !line.invoice);
+    return [
+      { key: 'd', label: t('Donation'), possible: true, run: () => this.addLine(buyer, 'donation', t('Donation')) },
+      { key: 's', label: t('Shipping'), possible: true, run: () => this.addLine(buyer, 'shipping', t('Shipping')) },
+      { key: 'i', label: t('Issue invoice'), possible: needsInvoice, run: () => this.bill(buyer) },
+      { key: 'p', label: t('Take payment'), possible: !needsInvoice && buyer.balance > 0, run: () => this.pay(buyer) },
+      { key: 'h', label: t('Hand over lots'), possible: buyer.lines.some(isReady), run: () => this.handOver(buyer) },
+      { key: 'v', label: t('Print invoice'), possible: buyer.invoices.length, run: () => print('invoices') },
+      { key: 'r', label: t('Print receipt'), possible: hasPaid, run: () => print('receipt') },
+      { key: 'm', label: t('Mail receipt'), possible: hasPaid && buyer.email, run: () => this.mail(buyer) },
+    ];
+  }
+
+  /** @param {KeyboardEvent} event */
+  onKey(event) {
+    if (document.querySelector('dialog[open]') || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (/^\d$/.test(event.key) && event.target !== $('paddle')) return this.focus();
+    if (!/^[a-z]$/i.test(event.key)) return;
+    event.preventDefault();
+    const step = this.buyer && this.steps(this.buyer).find(one => one.key === event.key.toLowerCase());
+    if (step?.possible && !event.repeat) void this.run(step.run);
+  }
+
+  /** @param {Line} line */
+  undoing(line) {
+    const sale = this.sale.id;
+    if (line.handover !== 'waiting')
+      return rowAction(t('Undo'), t('Lot {0}', line.lot), () =>
+        this.run(() => gavel.command('/api/ledger/deliveries', { sale, lots: [line.lot], state: 'waiting' })),
+      );
+    return (
+      line.extra > 0 &&
+      !line.invoice &&
+      line.total > 0 &&
+      rowAction(
+        t('Remove'),
+        titleOf(line),
+        () => this.run(() => gavel.command('/api/ledger/extras/remove', { sale, id: line.extra })),
+        `extra ${line.extra}`,
+      )
+    );
+  }
+
+  /** @param {Buyer} buyer */
+  drawBuyer(buyer) {
+    const steps = this.steps(buyer);
+    const next = steps.find(one => one.possible && 'iph'.includes(one.key));
+    return [
+      figures([
+        [t('Not invoiced'), this.money(buyer.uninvoiced)],
+        [
+          buyer.balance < 0 ? t('Refund due') : t('To pay'),
+          this.money(Math.abs(buyer.balance)),
+          buyer.balance < 0 && t('An admin records refunds under Invoices.'),
+        ],
+        [t('Lots to hand over'), buyer.lines.filter(isReady).length],
+      ]),
+      buyer.leading.length > 0 &&
+        h('p', null, status('watch', t('Still leading on lots: {0}', buyer.leading.join(', ')))),
+      h(
+        'div.line',
+        null,
+        steps.map(step =>
+          h(
+            step === next ? 'button.main' : 'button',
+            {
+              type: 'button',
+              disabled: !step.possible || this.isBusy,
+              'aria-keyshortcuts': step.key,
+              onClick: () => this.run(step.run),
+            },
+            step.label,
+            h('kbd', null, step.key.toUpperCase()),
+          ),
+        ),
+      ),
+      table(
+        t('Lots'),
+        buyer.lines,
+        [
+          [t('Lot'), line => [h('span.fig', null, line.lot), ' ', h('span.serif', null, titleOf(line))]],
+          [t('Status'), stateOf],
+          [t('Invoice'), line => line.invoice],
+          [t('Price'), line => this.money(line.amount), 'num fig'],
+          [t('With premium and tax'), line => this.money(line.total), 'num fig'],
+          ['', line => this.undoing(line), 'num'],
+        ],
+        { empty: t('This buyer has not bought anything yet.') },
+      ),
+    ];
+  }
+
+  draw() {
+    const { buyer } = this;
+    return h(
+      'section.cashier.stack',
+      { 'aria-label': t('Cashier') },
+      h(
+        'form.line',
+        { onSubmit: (/** @type {SubmitEvent} */ event) => this.find(event) },
+        h(
+          'label',
+          null,
+          t('Paddle number'),
+          h('input.fig', {
+            id: 'paddle',
+            inputmode: 'numeric',
+            pattern: '[0-9]{1,5}',
+            required: true,
+            autocomplete: 'off',
+            onInput: () => this.forget(),
+          }),
+        ),
+        h('button', null, t('Find')),
+        h(
+          'output.holder',
+          null,
+          buyer && (buyer.person ? h('a', { href: `#/people/${buyer.person}` }, buyer.name) : buyer.name),
+        ),
+      ),
+      buyer ? this.drawBuyer(buyer) : h('p.quiet', null, t('Type a paddle number and press Enter.')),
+    );
+  }
+}
+
+/** @param {Sale} sale @returns {Draw} */
+export function cashierTab(sale) {
+  const desk = new CashiersDesk(sale);
+  const onKey = (/** @type {KeyboardEvent} */ event) => desk.onKey(event);
+  let wasDrawn = false;
+  // Only a screen that is drawn listens, because the user may have left while it was loading.
+  return () => {
+    if (!wasDrawn) {
+      addEventListener('keydown', onKey);
+      screen.onLeave.push(() => removeEventListener('keydown', onKey));
+    }
+    wasDrawn = true;
+    return desk.draw();
+  };
+}

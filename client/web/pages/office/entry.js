@@ -1,0 +1,312 @@
+// Results that staff type from paper, or import from a spreadsheet.
+import { PaddleNames } from '../all/paddles.js';
+import { correctResult, overrideLabel } from '../all/result_dialog.js';
+import { explain, gavel, isStaff, notice } from '../all/site.js';
+import { priceIn, t } from '../all/words.js';
+import { sum } from './data.js';
+import { choice, edit, required, text, tick } from './forms.js';
+import { base64Of } from './import.js';
+import { pickFiles } from './photos.js';
+import { ListState, action, h, rowAction, runTask, screen, section, status, table } from './view.js';
+
+/** @import { Sale } from './data.js' @import { Draw, View } from './view.js' @import { Api } from '../all/words.js' */
+
+/** Enter moves from field to field, and saves in the last one, so that a number pad is enough. */
+class TypedResults {
+  typed = { lot: '', price: '', paddle: '', reason: t('Bid sheet') };
+  force = false;
+  problem = '';
+  isSaving = false;
+  list = new ListState();
+
+  /** @param {Sale} sale @param {PaddleNames} paddles */
+  constructor(sale, paddles) {
+    this.sale = sale;
+    this.paddles = paddles;
+  }
+
+  get lot() {
+    return this.sale.lots.find(one => one.terms.number.toLowerCase() === this.typed.lot.trim().toLowerCase());
+  }
+
+  /** @param {SubmitEvent} event */
+  async save(event) {
+    event.preventDefault();
+    const form = /** @type {HTMLFormElement} */ (event.target);
+    const missing = Object.entries(this.typed).find(([, value]) => !value.trim());
+    if (missing) return form[missing[0]].focus();
+    if (this.isSaving) return;
+    const { sale, typed, force } = this;
+    // The next sheet can be typed while this one is saved. A refusal brings this one back.
+    Object.assign(this, {
+      typed: { ...typed, lot: '', price: '', paddle: '' },
+      force: false,
+      problem: '',
+      isSaving: true,
+    });
+    screen.draw();
+    form.lot.focus();
+    try {
+      const result = {
+        lot: typed.lot.trim(),
+        paddle: Number(typed.paddle),
+        price: priceIn(typed.price, sale.currency).minor,
+      };
+      const done = await gavel.command(`${sale.api}/results`, {
+        results: [result],
+        reason: typed.reason.trim(),
+        force,
+      });
+      for (const lot of sale.lots) if (lot.terms.number === done.lot.number) lot.view = done.lot;
+      if (!this.paddles.names.has(result.paddle)) void this.paddles.refresh().then(screen.draw);
+    } catch (error) {
+      Object.assign(this, { typed, problem: explain(error) });
+    }
+    this.isSaving = false;
+    screen.draw();
+    // Keys that were meant for the next sheet must not change the refused one.
+    if (this.problem) /** @type {HTMLElement} */ (form.querySelector('.wrong')).focus();
+  }
+
+  /** @param {keyof TypedResults['typed']} name @param {string} label @param {View} [hint] @param {object} [more] */
+  input(name, label, hint, more = {}) {
+    const onInput = (/** @type {{currentTarget: HTMLInputElement}} */ event) => {
+      this.typed[name] = event.currentTarget.value;
+      screen.draw();
+    };
+    return h(
+      'div',
+      null,
+      h('label', null, label, h('input', { name, value: this.typed[name], autocomplete: 'off', onInput, ...more })),
+      h('output.cap', null, hint),
+    );
+  }
+
+  form() {
+    const { sale, lot, typed } = this;
+    return h(
+      'form.stack',
+      { onSubmit: (/** @type {SubmitEvent} */ event) => this.save(event) },
+      h('p.wrong', { role: 'alert', tabIndex: -1 }, this.problem),
+      h(
+        'div.entry',
+        null,
+        this.input('lot', t('Lot number'), lot?.terms.title),
+        this.input(
+          'price',
+          `${t('Hammer price')}, ${sale.currency}`,
+          lot?.terms.reserve ? `${t('Reserve')} ${sale.money(lot.terms.reserve)}` : '',
+          { inputmode: 'decimal' },
+        ),
+        this.input('paddle', t('Paddle number'), this.paddles.names.get(Number(typed.paddle)), {
+          inputmode: 'numeric',
+          pattern: '[0-9]{1,9}',
+        }),
+        this.input('reason', t('Source (bidders can see it)')),
+      ),
+      h(
+        'div.line',
+        null,
+        h('button.main', null, t('Record the result')),
+        isStaff() &&
+          h(
+            'label.check',
+            null,
+            h('input', { type: 'checkbox', checked: this.force, onChange: () => (this.force = !this.force) }),
+            overrideLabel(),
+          ),
+      ),
+    );
+  }
+
+  sold() {
+    const { sale } = this;
+    const lots = sale.lots.filter(lot => lot.view.state === 'sold').sort((a, b) => b.view.end - a.view.end);
+    return this.list.paged(lots, some =>
+      table(t('Sold'), some, [
+        [t('Lot'), lot => lot.terms.number, 'fig'],
+        [t('Title'), lot => lot.terms.title, 'serif'],
+        [t('Buyer'), ({ view }) => [h('span.paddle', null, view.leader), ' ', this.paddles.names.get(view.leader)]],
+        [t('Hammer price'), ({ view }) => sale.money(view.price.minor), 'num fig'],
+        [
+          '',
+          ({ view }) => rowAction(t('Change result'), t('Lot {0}', view.number), () => correctResult(sale.api, view)),
+          'num',
+        ],
+      ]),
+    );
+  }
+}
+
+class ImportedResults {
+  /** @type {Api['ResultImportPlan'] | undefined} */
+  plan;
+  list = new ListState();
+  /** @type {Omit<Api['ResultImport'], 'commit'>} */
+  request = {
+    file: '',
+    map: [],
+    skipped: [],
+    sheet: '',
+    decimal_mark: '',
+    reason: t('Imported results'),
+    replace: false,
+    force: false,
+  };
+
+  /** @param {Sale} sale */
+  constructor(sale) {
+    this.sale = sale;
+  }
+
+  /** Checks the file again. It returns false, because nothing is recorded. @param {Partial<ImportedResults['request']>} change */
+  async check(change) {
+    const request = (this.request = { ...this.request, ...change });
+    this.plan = undefined;
+    screen.draw();
+    const plan = await runTask(`${this.sale.api}/results/import`, request).catch(error => ({
+      columns: [],
+      rows: [],
+      problem: explain(error),
+    }));
+    if (request === this.request) this.plan = plan;
+    screen.draw();
+    return false;
+  }
+
+  /** @param {Api['ResultColumn'][]} columns */
+  async chooseColumns(columns) {
+    /** @type {[string, string][]} */
+    const fields = [
+      ['none', t('Do not import')],
+      ['lot', t('Lot number')],
+      ['price', t('Hammer price')],
+      ['paddle', t('Paddle number')],
+      ['email', t('E-mail address')],
+      ['name', t('Name')],
+    ];
+    await edit(
+      t('Choose columns'),
+      Object.fromEntries(
+        columns.map((one, i) => [i + 1, choice(`${one.header} (${one.samples.join(', ')})`, fields, one.field)]),
+      ),
+      chosen => this.check({ map: Object.entries(chosen).map(pair => pair.join('=')) }),
+    );
+    return false;
+  }
+
+  async editOptions() {
+    const { request } = this;
+    await edit(
+      t('Import options'),
+      {
+        reason: required(t('Source (bidders can see it)'), request.reason),
+        sheet: text(t('Sheet'), request.sheet),
+        decimal_mark: choice(
+          t('Decimal mark'),
+          [
+            ['', t('Automatic')],
+            ['.', '1,200.50'],
+            [',', '1.200,50'],
+          ],
+          request.decimal_mark,
+        ),
+        replace: tick(t('Correct lots that are already sold'), request.replace),
+        ...(isStaff() && { force: tick(overrideLabel(), request.force) }),
+      },
+      values => this.check(values),
+    );
+    return false;
+  }
+
+  /** @param {Api['PlannedResult'][]} rows */
+  rows(rows) {
+    const skip = (/** @type {number} */ row) => this.check({ skipped: [...this.request.skipped, row] });
+    return this.list.paged([...rows.filter(one => one.problem), ...rows.filter(one => !one.problem)], some =>
+      table(t('Results'), some, [
+        [t('Row'), one => one.row, 'fig'],
+        [t('Lot'), one => [h('span.fig', null, one.lot), ' ', h('span.serif', null, one.title)]],
+        [t('Buyer'), one => [one.paddle > 0 && h('span.paddle', null, one.paddle), ' ', one.buyer]],
+        [t('Hammer price'), one => this.sale.money(one.price), 'num fig'],
+        [
+          t('Status'),
+          one =>
+            one.problem
+              ? [status('out', t('Error')), h('span.cap', null, one.problem)]
+              : one.unchanged
+                ? status('done', t('Unchanged'))
+                : status('lead', t('Ready')),
+        ],
+        ['', one => one.problem && rowAction(t('Skip'), `${t('Row')} ${one.row}`, () => skip(one.row)), 'num'],
+      ]),
+    );
+  }
+
+  draw() {
+    const { plan, request, sale } = this;
+    if (!plan) return h('p', { role: 'status' }, t('Checking the file…'));
+    const changes = plan.rows.filter(one => !one.unchanged);
+    const isBlocked = changes.some(one => one.problem);
+    const commit = async () => {
+      await runTask(`${sale.api}/results/import`, { ...request, commit: true });
+      notice('lead', t('Done'), t('Results recorded: {0}', changes.length));
+    };
+    return section(
+      t('Import results'),
+      [
+        plan.columns.length > 0 && action(t('Choose columns'), () => this.chooseColumns(plan.columns)),
+        action(t('Import options'), () => this.editOptions()),
+      ],
+      plan.problem ? h('p.wrong', { role: 'alert' }, plan.problem) : this.rows(plan.rows),
+      h(
+        'div.commit.spread',
+        null,
+        h(
+          'p',
+          null,
+          isBlocked
+            ? t('Correct the file, or skip the rows with errors.')
+            : t(
+                'Results: {0}, for {1}. Skipped rows: {2}.',
+                changes.length,
+                sale.money(sum(changes, one => one.price)),
+                request.skipped.length,
+              ),
+        ),
+        h(
+          'div.line',
+          null,
+          action(t('Cancel'), () => true),
+          !isBlocked && changes.length > 0 && action(t('Record the results'), commit, 'button.main'),
+        ),
+      ),
+    );
+  }
+}
+
+/** @param {Sale} sale @returns {Promise<Draw>} */
+export async function entryTab(sale) {
+  const paddles = new PaddleNames(sale.api);
+  await paddles.refresh();
+  const [typed, imported] = [new TypedResults(sale, paddles), new ImportedResults(sale)];
+  const take = async (/** @type {File[]} */ [file]) => imported.check({ file: await base64Of(file) });
+  return () =>
+    imported.request.file
+      ? imported.draw()
+      : [
+          section(t('Enter results'), null, typed.form()),
+          h(
+            'div.drop',
+            null,
+            pickFiles(t('Import results'), take, { accept: '.csv,.tsv,.txt,.xlsx,.ods' }),
+            h(
+              'p.cap',
+              null,
+              t(
+                'The file needs the lot, the price, and the buyer’s paddle or e-mail address. Import new buyers under Bidders first.',
+              ),
+            ),
+          ),
+          section(t('Sold'), null, typed.sold()),
+        ];
+}

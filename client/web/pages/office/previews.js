@@ -1,0 +1,144 @@
+// Billing and settling. An issued document cannot be changed, so each dialog first shows what it would issue.
+import { el } from '../all/dom.js';
+import { ask, explain, gavel, notice } from '../all/site.js';
+import { money, t } from '../all/words.js';
+import { listPeople, personFinder, sum } from './data.js';
+import { tick } from './forms.js';
+import { render } from './preact.js';
+import { h, runTask, table } from './view.js';
+
+/** @import { Sale } from './data.js' @import { Field } from './forms.js' @import { Api } from '../all/words.js' */
+/** @typedef {Api['DraftSummary']} Draft */
+
+/** @param {Draft[]} drafts */
+function draftTable(drafts) {
+  const kinds = {
+    invoice: t('Invoice'),
+    credit_note: t('Credit note'),
+    settlement: t('Settlement'),
+    settlement_correction: t('Correction'),
+  };
+  const totals = [...new Set(drafts.map(one => one.total.currency))].map(currency =>
+    money({ currency, minor: sum(drafts, ({ total }) => (total.currency === currency ? total.minor : 0)) }, true),
+  );
+  return [
+    table(
+      t('Preview'),
+      drafts,
+      [
+        [t('Name'), one => [one.paddle > 0 && h('span.paddle', null, one.paddle), ' ', one.recipient]],
+        [t('Kind'), one => [kinds[one.kind], h('span.cap', null, one.corrects)]],
+        [t('Lots'), one => one.lots.join(', ')],
+        [t('Total'), one => money(one.total, true), 'num fig'],
+      ],
+      { empty: t('Nothing to issue') },
+    ),
+    drafts.length > 0 && h('p.spread', null, t('Documents: {0}', drafts.length), h('b.fig', null, totals.join(', '))),
+  ];
+}
+
+/**
+ * GET on the path previews, and POST issues. Returns false if the user cancels.
+ * @param {string} title @param {string} path
+ * @param {object} [options]
+ * @param {Record<string, Field<unknown>>} [options.selection] the fields that decide which documents are due
+ * @param {Record<string, Field<unknown>>} [options.others]
+ * @param {(drafts: Draft[]) => string | false} [options.warning]
+ */
+export async function issueWithPreview(title, path, { selection = {}, others = {}, warning = () => false } = {}) {
+  const valuesOf = (/** @type {Record<string, Field<unknown>>} */ fields) =>
+    Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, field.read()]));
+  const findPerson = personFinder(await listPeople());
+  const preview = el('div.preview.stack');
+  let shown = '';
+  /** Returns whether the same documents were already shown. @param {Record<string, unknown>} values */
+  const refresh = async values => {
+    /** @type {Api['DraftSummaries']} */
+    const { drafts } = await gavel.get(path, values);
+    const lacking = drafts.filter(one => !one.corrects && !findPerson(`person:${one.person}`)?.details.billing.street);
+    const warnings = [
+      warning(drafts),
+      lacking.length > 0 &&
+        t('Without an address, which the document may need: {0}', lacking.map(one => one.recipient).join(', ')),
+    ];
+    render([draftTable(drafts), warnings.map(words => words && h('p.wrong', null, words))], preview);
+    const before = shown;
+    shown = JSON.stringify(drafts);
+    return shown === before;
+  };
+  let refreshed = Promise.resolve();
+  for (const { element } of Object.values(selection))
+    element.onchange = () => {
+      refreshed = refreshed.then(() =>
+        refresh(valuesOf(selection)).then(
+          () => {},
+          error => {
+            shown = '';
+            render(h('p.wrong', null, explain(error)), preview);
+          },
+        ),
+      );
+    };
+  await refresh(valuesOf(selection));
+  // A double click starts this twice.
+  if (document.querySelector('dialog .preview')) return false;
+  return ask(
+    title,
+    [...Object.values({ ...selection, ...others }).map(field => field.element), preview],
+    t('Issue'),
+    async () => {
+      const values = valuesOf(selection);
+      if (!(await refresh(values)))
+        throw new Error(t('The preview has changed, so nothing was issued. Check it again.'));
+      const { issued } = await runTask(path, { ...values, ...valuesOf(others) });
+      notice(issued ? 'lead' : 'watch', issued ? t('Done') : t('Nothing to issue'));
+    },
+  );
+}
+
+/** The kind of each lot's latest document, among these kinds. @param {Sale} sale @param {string[]} kinds */
+const latestKinds = async (sale, kinds) =>
+  new Map(
+    (await sale.documents())
+      .filter(one => kinds.includes(one.kind))
+      .flatMap(one => one.lots.map(lot => [lot, one.kind])),
+  );
+
+/** @param {Sale} sale */
+export async function billWithPreview(sale, { reissue = false } = {}) {
+  const latest = await latestKinds(sale, ['invoice', 'credit_note']);
+  return issueWithPreview(t('Issue invoices'), `${sale.api}/bill`, {
+    selection: { reissue: tick(t('Also replace invoices whose rates or ownership have changed'), reissue) },
+    warning(drafts) {
+      const credited = drafts.flatMap(one => one.lots).filter(lot => latest.get(lot) === 'credit_note');
+      return (
+        credited.length > 0 &&
+        t('These credited lots will be invoiced again, unless you take them back first: {0}', credited.join(', '))
+      );
+    },
+  });
+}
+
+/** @param {Sale} sale */
+export async function settleWithPreview(sale) {
+  const latest = await latestKinds(sale, ['settlement', 'settlement_correction']);
+  const unsettled = sale.lots
+    .filter(({ terms, view }) => view.state === 'sold' && terms.billing.ownership === 'consigned')
+    .map(lot => lot.terms.number)
+    .filter(lot => latest.get(lot) !== 'settlement');
+  return issueWithPreview(t('Issue settlements'), `${sale.api}/settle`, {
+    selection: { paid_only: tick(t('Only lots that their buyers have paid for'), true) },
+    others: { net: tick(t('Deduct the consignors’ own unpaid invoices')) },
+    warning(drafts) {
+      const included = new Set(drafts.flatMap(one => one.lots));
+      const omitted = unsettled.filter(lot => !included.has(lot));
+      return (
+        omitted.length > 0 &&
+        t(
+          'These sold lots are left out, because they lack an invoice, a payment or a consignor: {0}',
+          omitted.join(', '),
+        )
+      );
+    },
+  });
+}
