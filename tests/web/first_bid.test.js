@@ -10,7 +10,7 @@ const address = { 'Full name': 'Ines Moor', Street: '4 Quay Street', City: 'Bris
 
 await inHouse({ nodes: 1, paymentOptions }, async (house, claim) => {
   const picture = `${root}tests/unit/client/office/catalogues/1_1.jpg`;
-  await house.sale('winter', 3);
+  await house.sale('winter', 3, '--collection', 'Fridays at the side door');
   await house.gavel('lot correct winter/2 --picture', picture);
   await house.gavel('cluster profile --name', 'Lindqvist & Moor Fine Art Auctioneers', '--logo', picture);
   await house.gavel('ledger house --name Moor --address Bristol --bank', 'IBAN GB00 TEST');
@@ -82,7 +82,7 @@ await inHouse({ nodes: 1, paymentOptions }, async (house, claim) => {
     await house.gavel('sale end winter --reason test');
     await house.gavel('sale bill winter');
     const mail = await nextMail('walter@example.org', /^Invoice/);
-    assert.match(mail.text, /Amount due: 150.00 EUR\s+Due date: \d{4}-.*IBAN GB00 TEST/s);
+    assert.match(mail.text, /Amount due: 150.00 EUR\s+Due date: \d{4}-.*IBAN GB00 TEST.*Fridays at the side door/s);
     const page = await open(linkIn(mail, '/pay?'));
     await shows(page, 'h1', 'Invoice winter-0003');
     await look(page, 'pay-link');

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "client/remote/remote_sale.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/requests/ledger.hpp"
 #include "common/sale/proof.hpp"
@@ -21,12 +22,29 @@ cli::ClusterResult<void> add_payment_link(const Gathering& from, Fields& fields)
   return cli::fail(added.error());
 }
 
+/// Empty for the shop, and for a sale that is archived or deleted.
+cli::ClusterResult<std::string> collection_details(const Gathering& from, const std::string& sale_id) {
+  if (sale_id.empty()) return std::string();
+  auto remote = cli::RemoteSale::open(from.cluster, sale_id);
+  if (remote ? remote->listed().archived.has_value() : remote.error().kind == cli::ErrorKind::not_found)
+    return std::string();
+  if (!remote) return cli::fail(remote.error());
+  const auto view = remote->view();
+  if (!view) return cli::fail(view.error());
+  return view->presentation.collection;
+}
+
 cli::ClusterResult<void> add_invoice_details(const Gathering& from, const ledger::Statement& invoice, Fields& fields) {
   const ledger::Document& document = invoice.document;
   const ledger::Amount balance = ledger::balance_of(invoice);
   fields["total"] = money_text({ledger::total_of(document), document.currency}, from.language);
   fields["bank"] = document.issuer.bank;
   fields["note"] = document.issuer.note;
+  // A sale that stays unavailable must not hold back its invoices.
+  constexpr std::uint32_t kAttemptsToReadSale = 4;
+  const auto collection = collection_details(from, document.sale);
+  if (!collection && from.job.attempts < kAttemptsToReadSale) return cli::fail(collection.error());
+  fields["collection"] = collection.value_or("");
   if (balance <= 0) return {};
   fields["amount_due"] = money_text({balance, document.currency}, from.language);
   if (document.due != WallTime{}) fields["due_date"] = day_text(document.due, document.zone, from.language);
