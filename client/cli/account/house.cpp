@@ -27,7 +27,7 @@ std::optional<Money> typed_limit(const std::string& text, const std::string& non
 }
 
 std::optional<shop::AccountRole> typed_role(const std::string& text) {
-  if (text == "clerk") return shop::AccountRole::bidder;
+  if (text == "clerk" || text == "cashier") return shop::AccountRole::bidder;
   for (std::uint8_t i = 0; is_known(shop::AccountRole{i}); ++i)
     if (words_for(shop::AccountRole{i}) == text) return shop::AccountRole{i};
   return {};
@@ -35,7 +35,8 @@ std::optional<shop::AccountRole> typed_role(const std::string& text) {
 
 bool is_clerk(Context& context, const HouseOptions& options) {
   if (options.role == "clerk") need(context.cluster().require_level(desk::SignIn::kSince));
-  return options.role == "clerk";
+  if (options.role == "cashier") need(context.cluster().require_level(level_of(Feature::sale_day)));
+  return options.role == "clerk" || options.role == "cashier";
 }
 
 /// Adds the chosen numbers of replicas to the settings.
@@ -94,6 +95,8 @@ void add_account(Context& context, const HouseOptions& options) {
   const bool clerk = is_clerk(context, options);
   const auto password = ask_new_password(context, options.name, {.role = role, .clerk = clerk});
   need(context.cluster().call(desk::AddAccount{options.name, password, role, clerk}, {Remedy::see_accounts}));
+  if (options.role == "cashier")
+    need(context.cluster().call(customers::SetRights{.name = options.name, .cashier = true}, {Remedy::see_accounts}));
   const std::string name = harmless(options.name);
   context.output().record(
       {{"account", options.name}, {"role", options.role}},
@@ -102,7 +105,7 @@ void add_account(Context& context, const HouseOptions& options) {
 
 void set_rights(Context& context, const HouseOptions& options) {
   const customers::SetRights rights{options.name, typed_role(options.role), typed_limit(options.limit, "usual"),
-                                    is_clerk(context, options)};
+                                    is_clerk(context, options), options.role == "cashier"};
   if (!rights.role && !rights.limit) fail_with(Exit::usage, "nothing to change; give --role, --limit or both");
   const auto rules = need(context.cluster().house_rules());
   const auto account = need(context.cluster().call(rights, {Remedy::see_accounts})).account;
@@ -155,7 +158,7 @@ struct HouseCommand {
   void takes_name() const { app->add_option("NAME", options->name, "The account")->required()->check(given); }
   args::Option* takes_role(const std::string& about) const {
     return app->add_option("--role", options->role, about)
-        ->check(args::IsMember({"guest", "bidder", "seller", "clerk", "house", "usual"}));
+        ->check(args::IsMember({"guest", "bidder", "seller", "clerk", "cashier", "house", "usual"}));
   }
   void takes_limit(const std::string& about) const {
     app->add_option("--limit", options->limit, about)->check(given)->type_name("AMOUNT");
@@ -190,8 +193,8 @@ void add_house_command(args::Command& app, Context& context) {
 
 void add_account_management(args::Command& account, Context& context) {
   const std::string roles =
-      "Set the role. A clerk runs the desk and registers bidders, house is the admin role, and usual follows the "
-      "cluster settings";
+      "Set the role. A clerk runs the desk and registers bidders, a cashier is a clerk who also takes payments, "
+      "house is the admin role, and usual follows the cluster settings";
   const HouseCommand add(account, context, add_account, "add",
                          "Create an account with a role (admin)\n\n"
                          "Examples:\n"

@@ -16,7 +16,9 @@ struct AuditedLot {
   bool has_proof() const { return has_ended(story.lot.view.state); }
   /// The sale did not show this user the amounts and keys that the proof needs.
   bool is_withheld() const { return has_proof() && (story.keys.empty() || bids.at_prices); }
+  bool is_entered() const { return story.outcome && story.outcome->entered; }
   std::string verdict() const {
+    if (fault.empty() && !is_withheld() && is_entered()) return "entered by staff";
     return !fault.empty() ? fault : is_withheld() ? "withheld" : has_proof() ? "holds" : "not ended";
   }
 };
@@ -105,6 +107,7 @@ void audit_whole_sale(Context& context, OpenedSale& opened, const std::string& e
   const auto lots = need(opened.sale.lots());
   Bytes seal = opened.view.signer;
   std::size_t proven = 0;
+  std::size_t entered = 0;
   std::vector<std::string> broken;
   std::vector<LotRecordForAudit> exported;
   {
@@ -120,11 +123,14 @@ void audit_whole_sale(Context& context, OpenedSale& opened, const std::string& e
       seal = sale::hash_of(seal.append(lot.story.chain));
       if (!lot.fault.empty()) broken.push_back(entry.terms.number);
       if (lot.fault.empty() && lot.has_proof()) ++proven;
+      if (lot.is_entered()) ++entered;
       progress.show(section.rows.size(), lots.size());
     }
   }
   if (proven != lots.size()) seal.clear();
   std::string text = "verified " + std::to_string(proven) + " of " + plural(lots.size(), "lot");
+  if (entered > 0)
+    text += "\nstaff entered the result of " + plural(entered, "lot") + ", where only the hash chain can be verified";
   if (!seal.empty()) text += "\nseal (a hash of all lots' hash chains): " + in_hex(seal);
   if (!export_to.empty()) {
     sale::SaleView exported_view = opened.view;
@@ -133,7 +139,13 @@ void audit_whole_sale(Context& context, OpenedSale& opened, const std::string& e
     text += "\nwrote " + export_to + ". It contains every bid and reserve of the closed lots, so share it with care";
   }
   tell_audit(context, opened,
-             SaleRow().text("sale", opened.id()).count("proven", proven).text("seal", in_hex(seal)).row, section, text);
+             SaleRow()
+                 .text("sale", opened.id())
+                 .count("proven", proven)
+                 .count("entered", entered)
+                 .text("seal", in_hex(seal))
+                 .row,
+             section, text);
   if (!broken.empty())
     fail_with(Exit::internal,
               opened.id() + " failed verification. Audit each of these lots for details: " + harmless(joined(broken)));
@@ -162,9 +174,11 @@ void run_audit(Context& context, const TypedWords& typed) {
         "not "
         "verified";
   else if (lot.fault.empty())
-    text += "\nverified: the hash chain is intact, and the recorded bids produce this result" +
-            std::string(typed.has("--receipt") ? ". They include the receipt's bid" : "") +
-            "\nhash chain: " + in_hex(lot.story.chain);
+    text +=
+        "\nverified: the hash chain is intact" +
+        std::string(lot.is_entered() ? ". Staff entered this result, so it was not checked against the recorded bids"
+                                     : ", and the recorded bids produce this result") +
+        (typed.has("--receipt") ? ". They include the receipt's bid" : "") + "\nhash chain: " + in_hex(lot.story.chain);
   tell_audit(context, opened,
              lot_row(opened.id(), lot.story.lot.view, lot.story.lot.terms.title)
                  .money_if_any("reserve_price", reserve)

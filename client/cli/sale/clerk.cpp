@@ -6,6 +6,7 @@
 #include "client/cli/sale/keyboard.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/remote/sale_board.hpp"
+#include "client/staff/buyers.hpp"
 #include "common/bus/clock.hpp"
 #include "common/sale/lot_number.hpp"
 
@@ -186,8 +187,11 @@ class ClerksDesk {
   void strike(sale::Desk hammer, const std::string& paddle) {
     if (paddle.empty() && lot_->view.leader == 0 && lot_->view.bids > 0 &&
         lot_->view.reserve != sale::Reserve::not_met) {
+      // An older cluster cannot stop the bidding. It refuses the hammer if another bid arrives.
+      need(empty_before_upgrade(opened_.sale.call(sale::KnockDown{hammer.lot, hammer.amount, hammer.bids})));
+      buyers_ = staff::list_buyers(context_.cluster(), opened_.sale).value_or({});
       hammer_ = hammer;
-      message_ = "which paddle? type its number, then Enter";
+      message_ = "which paddle? type its number, then Enter; u resumes the bidding";
       return;
     }
     hammer.paddle = static_cast<sale::Paddle>(TypedWords{{{"paddle", paddle}}}.number("paddle"));
@@ -214,6 +218,13 @@ class ClerksDesk {
     if (!lot_) return "no lot is open";
     return describe_lot(opened_.id(), lot_->view) +
            (lot_->view.state == sale::State::open ? "; asking " + opened_.money(lot_->view.enough) : "");
+  }
+
+  std::string typed_buyer() const {
+    if (!hammer_ || entry_.empty()) return {};
+    for (const staff::Buyer& buyer : buyers_)
+      if (std::to_string(buyer.entry.paddle) == entry_) return "  " + buyer.name();
+    return {};
   }
 
   void print_news() {
@@ -268,7 +279,7 @@ class ClerksDesk {
                     : shows_pause   ? "the sale is paused"
                                     : message_,
                     Ink::bad) +
-               line("> " + entry_) + (has_rows(22) ? std::string("\n") + kDeskKeys : "");
+               line("> " + entry_ + typed_buyer()) + (has_rows(22) ? std::string("\n") + kDeskKeys : "");
     if (picture != shown_) screen_->show(shown_ = picture);
   }
 
@@ -288,6 +299,7 @@ class ClerksDesk {
   std::string entry_;
   std::optional<sale::Desk> hammer_;  ///< waits for a paddle
   std::optional<sale::Bid> doubted_;  ///< waits for a yes
+  std::vector<staff::Buyer> buyers_;
   std::string message_;
   bool refused_ = false;
   std::string shown_;

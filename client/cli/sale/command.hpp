@@ -122,6 +122,8 @@ void add_sale_export(const SaleGroups& under, Context& context);
 void add_sale_audit(const SaleGroups& under, Context& context);
 void add_sale_receipts(const SaleGroups& under, Context& context);
 void add_sale_clerk(const SaleGroups& under, Context& context);
+void add_sale_results(const SaleGroups& under, Context& context);
+void add_sale_cashier(const SaleGroups& under, Context& context);
 void add_sale_view(const SaleGroups& under, Context& context);
 
 }  // namespace gavel::cli

@@ -151,8 +151,7 @@ std::string describe_lot(const std::string& sale, const sale::LotView& lot) {
            (has_private_offer(lot) ? "" : " for " + format(lot.price)) + " until " + moment(lot.end);
   if (lot.state == sale::State::sold) return name + "sold to " + who + " for " + format(lot.price);
   if (has_ended(lot.state)) return name + std::string(words_for(lot.state)) + reserve;
-  const std::string state =
-      lot.calls == 0 || lot.state != sale::State::open ? std::string(words_for(lot.state)) : time_left(lot, {});
+  const std::string state = lot.calls == 0 ? std::string(words_for(lot.state)) : time_left(lot, {});
   return name + state +
          (lot.bids == 0 ? ", bidding from " + format(lot.price) : ", high bid " + format(lot.price) + " from " + who) +
          reserve;
@@ -168,6 +167,7 @@ std::string time_left(const sale::LotView& lot, WallTime now) {
     return left >= 48h ? std::to_string(left / 24h) + "d" : print(left >= 1h ? left - left % 1min : left);
   };
   if (lot.offered_to != 0) return "offered";
+  if (lot.calls == sale::kKnockedDown) return "knocked down";
   if (lot.state == sale::State::planned && lot.start != WallTime{}) return "in " + span_to(lot.start);
   if (lot.state != sale::State::open) return std::string(words_for(lot.state));
   if (lot.end != WallTime{}) return span_to(lot.end);

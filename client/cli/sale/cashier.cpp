@@ -1,0 +1,191 @@
+// sale cashier: one buyer's lots, invoice, payment and pickup.
+#include "client/staff/cashier.hpp"
+
+#include <iostream>
+
+#include "client/cli/ledger/commands.hpp"
+#include "client/cli/ledger/repeats.hpp"
+#include "client/cli/sale/rows.hpp"
+#include "client/cli/terminal/question.hpp"
+#include "common/ledger/totals.hpp"
+
+namespace gavel::cli {
+namespace {
+
+class CashiersDesk {
+ public:
+  CashiersDesk(Context& context, const TypedWords& typed)
+      : context_(context), typed_(typed), opened_(open_sale(context, typed["SALE"])) {}
+
+  void run() {
+    if ((typed_.has("--amount") || typed_.has("--reference")) && !typed_.has("--pay"))
+      fail_with(Exit::usage, "--amount and --reference require --pay");
+    const sale::Amount donation = amount_of("--donation");
+    const sale::Amount shipping = amount_of("--shipping");
+    const sale::Amount payment = amount_of("--amount");
+    refresh();
+    if (typed_.has("--remove")) remove_line(typed_.number("--remove"));
+    if (donation != 0) add_line(ledger::LineKind::donation, donation);
+    if (shipping != 0) add_line(ledger::LineKind::shipping, shipping);
+    if (typed_.has("--bill")) bill();
+    if (typed_.has("--pay")) take_payment(payment);
+    if (typed_.has("--invoice")) save("--invoice", staff::print_invoices);
+    if (typed_.has("--receipt")) save("--receipt", staff::print_receipt);
+    if (typed_.has("--mail")) mail_receipts();
+    if (typed_.has("--collect")) hand_over();
+    show();
+  }
+
+ private:
+  sale::Amount amount_of(const std::string& option) const {
+    const sale::Amount amount = typed_.amount(option, opened_.currency());
+    if (typed_.has(option) && amount <= 0) fail_with(Exit::usage, option + " must be above 0");
+    return amount;
+  }
+
+  std::string key_for(std::string_view step) const {
+    return typed_.has(kIdempotencyKey) ? typed_[kIdempotencyKey] + "/" + std::string(step) : "";
+  }
+
+  void refresh() {
+    account_ = need(staff::read_cashier_account(context_.cluster(), opened_.sale, typed_paddle(typed_, "PADDLE")));
+  }
+
+  /// A later step can fail, so each one reports at once.
+  void finish_step(const std::string& what) {
+    if (context_.output().for_people()) context_.output().text(what + "\n");
+    refresh();
+  }
+
+  void remove_line(std::uint64_t id) {
+    if (id == 0 || std::ranges::count(account_.lines(), id, &staff::CashierLine::extra) == 0)
+      fail_with(Exit::not_found, "this buyer has no extra line " + std::to_string(id) + "; see the column EXTRA");
+    need(context_.cluster().call(ledger::RemoveExtra{opened_.id(), id}));
+    finish_step("removed extra line " + std::to_string(id));
+  }
+
+  void add_line(ledger::LineKind kind, sale::Amount amount) {
+    const ledger::Extra extra{0, opened_.id(), account_.buyer.entry.paddle, account_.party(), kind, {}, amount};
+    need(context_.cluster().call(ledger::AddExtra{extra, key_for(words_for(kind))}));
+    finish_step("added " + std::string(words_for(kind)) + " of " + opened_.money(amount));
+  }
+
+  void bill() {
+    if (account_.books.drafts.empty()) return;
+    confirm(context_,
+            "invoice " + opened_.money(account_.uninvoiced()) + " to " + harmless(account_.buyer.name()) + "?");
+    need(staff::bill_buyer(opened_.sale, account_));
+    finish_step("issued the invoice");
+  }
+
+  /// An amount goes to the oldest open invoice. Without one, every open invoice is paid in full.
+  void take_payment(sale::Amount amount) {
+    if (!account_.books.drafts.empty())
+      fail_with(Exit::rejected, "this buyer has lots or corrections that are not invoiced; add --bill");
+    if (account_.balance() <= 0 && amount == 0) return finish_step("nothing is due, so no payment was recorded");
+    if (account_.balance() <= 0) fail_with(Exit::rejected, "nothing is due, so no payment was recorded");
+    const std::string payment = "a payment of " + opened_.money(amount != 0 ? amount : account_.balance());
+    confirm(context_, "record " + payment + "?");
+    const auto method = static_cast<ledger::Method>(std::ranges::find(ledger::kMethodNames, typed_["--pay"]) -
+                                                    ledger::kMethodNames.begin());
+    for (const ledger::Statement& one : account_.books.documents) {
+      if (ledger::balance_of(one) <= 0) continue;
+      const std::string& number = one.document.number;
+      need(context_.cluster().call(ledger::RecordPayment{.document = number,
+                                                         .amount = amount != 0 ? amount : ledger::balance_of(one),
+                                                         .method = method,
+                                                         .reference = typed_["--reference"],
+                                                         .idempotency_key = amount != 0 ? key_for("payment") : ""}));
+      if (amount != 0) break;
+    }
+    finish_step("recorded " + payment);
+  }
+
+  void save(const char* option, decltype(staff::print_receipt)& render) {
+    FileClient files(context_.settings);
+    staff::DocumentSource source(context_.cluster(), files);
+    save_file(typed_[option], need(render(source, account_)));
+  }
+
+  void mail_receipts() {
+    const auto paid = account_.paid_invoices();
+    if (paid.empty()) fail_with(Exit::not_found, "this buyer has not paid; record the payment first");
+    for (const ledger::Statement& one : paid)
+      if (need(context_.cluster().call(filing::SendReceipt{one.document.number})).queued.empty())
+        std::cerr << "gavel: warning: " << one.document.number
+                  << " has no e-mail address; print its receipt with --receipt\n";
+  }
+
+  void hand_over() {
+    ledger::MarkLots mark{opened_.id()};
+    for (const staff::CashierLine& line : account_.lines())
+      if (line.kind == ledger::LineKind::lot && line.handover == ledger::Handover::waiting)
+        mark.lots.push_back(line.lot);
+    if (mark.lots.empty()) return;
+    if (!account_.books.drafts.empty())
+      fail_with(Exit::rejected, "this buyer has lots or corrections that are not invoiced; add --bill");
+    finish_step("handed over: " + joined(need(context_.cluster().call(mark)).lots));
+  }
+
+  void show() {
+    Section section = sale_section("lines", "lot title amount total invoice status extra", "this buyer has no lots");
+    for (const staff::CashierLine& line : account_.lines()) {
+      const std::string_view status = line.handover != ledger::Handover::waiting ? words_for(line.handover)
+                                      : line.invoice.empty()                     ? "not invoiced"
+                                      : line.paid                                ? "paid"
+                                                                                 : "unpaid";
+      section.rows.push_back(SaleRow(opened_.currency())
+                                 .text("lot", line.lot)
+                                 .text("title", line.description.empty() ? words_for(line.kind) : line.description)
+                                 .money("amount", line.amount)
+                                 .money("total", line.total)
+                                 .text("invoice", line.invoice)
+                                 .text("status", status)
+                                 .number("extra", line.extra)
+                                 .row);
+    }
+    if (context_.output().for_people()) context_.output().list(section);
+    Row all = SaleRow(opened_.currency())
+                  .number("paddle", account_.buyer.entry.paddle)
+                  .text("name", account_.buyer.name())
+                  .money("uninvoiced", account_.uninvoiced())
+                  .money("balance", account_.balance())
+                  .row;
+    all["lines"] = section.rows;
+    context_.output().record(all, as_lines(all, "paddle name uninvoiced balance"));
+  }
+
+  Context& context_;
+  const TypedWords& typed_;
+  OpenedSale opened_;
+  staff::CashierAccount account_;
+};
+
+void run_cashier(Context& context, const TypedWords& typed) { CashiersDesk(context, typed).run(); }
+
+}  // namespace
+
+void add_sale_cashier(const SaleGroups& under, Context& context) {
+  SaleCommand command(under.sale, context, run_cashier, "cashier",
+                      "Show, invoice and check out one buyer (cashier or admin)\n\n"
+                      "The steps run in the order of the options below, and stop at the first failure.",
+                      "sale cashier winter 218\n"
+                      "sale cashier winter 218 --donation 20 --bill --pay cash --receipt 218.pdf --collect");
+  command.of_sale()
+      .needs("PADDLE", "The buyer's paddle")
+      .takes("--remove ID", "Remove a donation or shipping")
+      .takes("--donation AMOUNT", "Add a donation")
+      .takes("--shipping AMOUNT", "Add shipping, before tax")
+      .flag("--bill", "Invoice this buyer")
+      .takes("--pay METHOD", "Record a payment of the whole balance")
+      .one_of({"bank", "cash", "terminal", "cheque"})
+      .takes("--amount AMOUNT", "Pay only this much of the oldest open invoice")
+      .takes("--reference TEXT", "Record the reference of the bank, terminal or cheque")
+      .takes("--invoice FILE", "Write the invoices to this PDF file")
+      .takes("--receipt FILE", "Write the payment receipt to this PDF file")
+      .flag("--mail", "Send the receipt by e-mail")
+      .flag("--collect", "Mark the buyer's lots as collected");
+  takes_idempotency_key(command);
+}
+
+}  // namespace gavel::cli

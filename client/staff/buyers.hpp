@@ -1,0 +1,24 @@
+// Finds who holds a paddle. Clerks may call all of this.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "client/remote/remote_sale.hpp"
+#include "common/wire/people/person.hpp"
+
+namespace gavel::staff {
+
+struct Buyer {
+  sale::BidderEntry entry = {};
+  people::Person person = {};  ///< Its ID is 0 if the bidder has no record.
+
+  /// The real name or the company, or else the name in the sale.
+  const std::string& name() const;
+};
+
+/// All registered bidders, by paddle.
+cli::ClusterResult<std::vector<Buyer>> list_buyers(cli::Cluster& cluster, cli::RemoteSale& sale);
+cli::ClusterResult<Buyer> find_buyer(cli::Cluster& cluster, cli::RemoteSale& sale, sale::Paddle paddle);
+
+}  // namespace gavel::staff

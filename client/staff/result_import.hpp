@@ -1,0 +1,33 @@
+// Checks a spreadsheet of results against a sale, and records them. Importing the same file again changes nothing.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "client/office/import/result_sheet.hpp"
+#include "client/remote/remote_sale.hpp"
+#include "client/staff/progress.hpp"
+
+namespace gavel::staff {
+
+struct PlannedResult {
+  std::uint64_t row = 0;
+  std::string lot = {};
+  std::string title = {};
+  sale::Amount price = 0;
+  sale::Paddle paddle = 0;
+  std::string buyer = {};  ///< The name of the paddle's holder.
+  bool unchanged = false;
+  std::string problem = {};
+  GAVEL_FIELDS(row, lot, title, price, paddle, buyer, unchanged, problem);
+};
+using PlannedResults = std::vector<PlannedResult>;
+
+/// `options` has no results. Only the first of the sale's refusals are reported.
+cli::ClusterResult<PlannedResults> plan_results(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                                const office::ResultSheet& file, const sale::EnterResults& options);
+/// Records nothing if a row has a problem.
+cli::ClusterResult<void> import_results(cli::RemoteSale& sale, const PlannedResults& plan,
+                                        const sale::EnterResults& options, const Progress& progress = {});
+
+}  // namespace gavel::staff

@@ -1,0 +1,94 @@
+// The cashier's desk. The router admits every clerk, and the cluster refuses those who are not cashiers.
+#include "client/staff/cashier.hpp"
+#include "client/web/office/tasks.hpp"
+#include "common/ledger/totals.hpp"
+
+namespace gavel::web {
+namespace {
+
+struct CashierInvoice {
+  std::string number = {};
+  sale::Amount total = 0;
+  sale::Amount paid = 0;
+  sale::Amount balance = 0;
+  GAVEL_FIELDS(number, total, paid, balance);
+  static constexpr FieldNote kNotes[]{{"total", "Less its credit notes"}};
+};
+struct CashierView {
+  sale::BidderEntry bidder = {};
+  std::string name = {};
+  std::uint64_t person = 0;
+  bool has_address = false;
+  std::string email = {};
+  std::vector<staff::CashierLine> lines = {};
+  std::vector<CashierInvoice> invoices = {};
+  sale::Amount uninvoiced = 0;
+  sale::Amount balance = 0;
+  std::vector<std::string> leading = {};
+  GAVEL_FIELDS(bidder, name, person, has_address, email, lines, invoices, uninvoiced, balance, leading);
+  static constexpr FieldNote kNotes[]{{"leading", "The open lots on which the buyer has the highest bid"}};
+};
+struct BuyerBilling {
+  std::optional<sale::Amount> uninvoiced = {};
+  GAVEL_FIELDS(uninvoiced);
+  static constexpr FieldNote kNotes[]{{"uninvoiced", "If set, nothing is issued unless this amount is still current"}};
+};
+
+staff::CashierAccount account_at_desk(TaskCall& call, cli::RemoteSale& sale) {
+  const std::uint64_t paddle = number_in(call.named.at("paddle")).value_or(0);
+  if (paddle == 0 || paddle > sale::kMaxPaddle)
+    throw TaskFailure(cli::ErrorKind::misused,
+                      "invalid paddle: expected a number from 1 to " + std::to_string(sale::kMaxPaddle));
+  return must(staff::read_cashier_account(call.cluster, sale, static_cast<sale::Paddle>(paddle)));
+}
+
+CashierView show_buyer(TaskCall& call, const NoFields& /*none*/) {
+  cli::RemoteSale sale = call.open_sale();
+  const staff::CashierAccount account = account_at_desk(call, sale);
+  const people::Person& person = account.buyer.person;
+  CashierView view{account.buyer.entry,  account.buyer.name(), person.id, !person.details.billing.street.empty(),
+                   person.details.email, account.lines(),      {},        account.uninvoiced(),
+                   account.balance()};
+  for (const ledger::Statement& one : account.books.documents)
+    if (one.document.kind == ledger::DocumentKind::invoice)
+      view.invoices.push_back({one.document.number, ledger::total_of(one.document) - one.credited, ledger::paid_of(one),
+                               ledger::balance_of(one)});
+  for (const sale::MyLot& lot : must(sale.mine(view.bidder.name)).lots)
+    if (lot.fate == sale::Fate::leads) view.leading.push_back(lot.view.number);
+  return view;
+}
+
+CashierView invoice_buyer(TaskCall& call, const BuyerBilling& request) {
+  cli::RemoteSale sale = call.open_sale();
+  const staff::CashierAccount account = account_at_desk(call, sale);
+  if (request.uninvoiced && request.uninvoiced != account.uninvoiced())
+    throw TaskFailure(cli::ErrorKind::rejected,
+                      "nothing was issued, because this buyer's lots have changed; check them and try again",
+                      ("edit_conflict"_code).name);
+  must(staff::bill_buyer(sale, account));
+  return show_buyer(call, {});
+}
+
+template <auto kPrint>
+Response print_for_buyer(TaskCall& call, const NoFields& /*none*/) {
+  cli::RemoteSale sale = call.open_sale();
+  staff::DocumentSource source(call.cluster, call.files);
+  return {200, {"application/pdf", share(must(kPrint(source, account_at_desk(call, sale))))}};
+}
+
+}  // namespace
+
+void add_cashier_tasks(Routes& routes) {
+  routes.push_back(task<show_buyer>("GET", "/api/sales/{sale}/cashier/{paddle}", Access::clerk,
+                                    "As a cashier, get a buyer's lots, invoices and balance"));
+  routes.push_back(task<invoice_buyer>("POST", "/api/sales/{sale}/cashier/{paddle}/bill", Access::clerk,
+                                       "As a cashier, invoice one buyer"));
+  routes.push_back(task<print_for_buyer<staff::print_invoices>>("GET", "/api/sales/{sale}/cashier/{paddle}/invoices",
+                                                                Access::clerk,
+                                                                "As a cashier, get a buyer's invoices as a PDF"));
+  routes.push_back(task<print_for_buyer<staff::print_receipt>>("GET", "/api/sales/{sale}/cashier/{paddle}/receipt",
+                                                               Access::clerk,
+                                                               "As a cashier, get a buyer's payment receipt as a PDF"));
+}
+
+}  // namespace gavel::web

@@ -1,0 +1,77 @@
+// Shows which documents billing or settling would issue.
+#include "client/staff/billing.hpp"
+#include "client/staff/shop_settlements.hpp"
+#include "client/web/office/tasks.hpp"
+#include "common/ledger/totals.hpp"
+
+namespace gavel::web {
+namespace {
+
+struct DraftSummary {
+  ledger::DocumentKind kind = ledger::DocumentKind::invoice;
+  std::string corrects = {};
+  std::string recipient = {};
+  std::uint64_t person = 0;
+  sale::Paddle paddle = 0;
+  std::vector<std::string> lots = {};
+  Money total = {};
+  GAVEL_FIELDS(kind, corrects, recipient, person, paddle, lots, total);
+};
+struct DraftSummaries {
+  std::vector<DraftSummary> drafts = {};
+  GAVEL_FIELDS(drafts);
+};
+struct BillingPreview {
+  bool reissue = false;
+  GAVEL_FIELDS(reissue);
+};
+struct SettlementPreview {
+  std::string consignor = {};
+  bool paid_only = false;
+  GAVEL_FIELDS(consignor, paid_only);
+};
+
+DraftSummaries summarize_drafts(const staff::Statements& statements) {
+  DraftSummaries all;
+  for (const ledger::Statement& one : statements) {
+    const ledger::Document& draft = one.document;
+    all.drafts.push_back({draft.kind,
+                          draft.corrects_number,
+                          ledger::display_name(draft.party),
+                          draft.party.person,
+                          draft.paddle,
+                          {},
+                          Money{ledger::total_of(draft), draft.currency}});
+    for (const ledger::Line& line : draft.lines)
+      if (line.kind == ledger::LineKind::lot) all.drafts.back().lots.push_back(line.lot);
+  }
+  return all;
+}
+
+DraftSummaries preview_billing(TaskCall& call, const BillingPreview& request) {
+  cli::RemoteSale sale = call.open_sale();
+  return summarize_drafts(must(staff::bill_sale(call.cluster, sale, {.reissue = request.reissue, .preview = true})));
+}
+
+DraftSummaries preview_settling(TaskCall& call, const SettlementPreview& request) {
+  cli::RemoteSale sale = call.open_sale();
+  const staff::SettleRequest settle{.consignor = request.consignor, .paid_only = request.paid_only, .preview = true};
+  return summarize_drafts(must(staff::settle_sale(call.cluster, sale, settle)).settlements);
+}
+
+DraftSummaries preview_shop_settling(TaskCall& call, const NoFields& /*none*/) {
+  return summarize_drafts(must(staff::preview_shop(call.cluster, {})));
+}
+
+}  // namespace
+
+void add_preview_tasks(Routes& routes) {
+  routes.push_back(task<preview_billing>("GET", "/api/sales/{sale}/bill", Access::admin,
+                                         "Preview the invoices and credit notes that are due"));
+  routes.push_back(
+      task<preview_settling>("GET", "/api/sales/{sale}/settle", Access::admin, "Preview the settlements that are due"));
+  routes.push_back(
+      task<preview_shop_settling>("GET", "/api/ledger/shop/settle", Access::admin, "Preview the shop's settlements"));
+}
+
+}  // namespace gavel::web

@@ -1,0 +1,113 @@
+// The sale day's lists, and the import of results.
+#include "client/staff/buyers.hpp"
+#include "client/staff/result_import.hpp"
+#include "client/web/office/tasks.hpp"
+
+namespace gavel::web {
+namespace {
+
+struct PaddleName {
+  sale::Paddle paddle = 0;
+  std::string name = {};
+  GAVEL_FIELDS(paddle, name);
+};
+struct PaddleNames {
+  std::vector<PaddleName> names = {};
+  GAVEL_FIELDS(names);
+};
+
+PaddleNames list_paddle_names(TaskCall& call, const NoFields& /*none*/) {
+  cli::RemoteSale sale = call.open_sale();
+  PaddleNames all;
+  for (const staff::Buyer& buyer : must(staff::list_buyers(call.cluster, sale)))
+    all.names.push_back({buyer.entry.paddle, buyer.name()});
+  return all;
+}
+
+struct AbsenteeBid {
+  std::string lot = {};
+  sale::Offer bid = {};
+  GAVEL_FIELDS(lot, bid);
+};
+struct AbsenteeBids {
+  std::vector<AbsenteeBid> bids = {};
+  GAVEL_FIELDS(bids);
+};
+
+AbsenteeBids list_absentee_bids(TaskCall& call, const NoFields& /*none*/) {
+  cli::RemoteSale sale = call.open_sale();
+  sale.read_in_bulk();
+  AbsenteeBids all;
+  for (const sale::LotEntry& lot : must(sale.catalogue())) {
+    if (!lot.has_bids || has_ended(lot.view.state)) continue;
+    const sale::Bids book = must(sale.bids(lot.terms.number, true));
+    for (const sale::Offer& bid : book.bids)
+      if ((bid.via == sale::Via::absentee || lot.view.state == sale::State::planned) &&
+          !std::ranges::binary_search(book.voided, bid.ordinal))
+        all.bids.push_back({lot.terms.number, bid});
+  }
+  return all;
+}
+
+struct ResultImport {
+  std::string file = {};
+  std::vector<std::string> map = {};
+  std::vector<std::uint32_t> skipped = {};
+  std::string sheet = {};
+  std::string decimal_mark = {};
+  std::string reason = {};
+  bool replace = false;
+  bool force = false;
+  bool commit = false;
+  GAVEL_FIELDS(file, map, skipped, sheet, decimal_mark, reason, replace, force, commit);
+  static constexpr FieldNote kNotes[]{{"file", "A CSV, xlsx or ods file in base64"},
+                                      {"map", "Entries such as Realised=price, or 3=none to leave out column 3"},
+                                      {"skipped", "The numbers of rows to leave out"}};
+};
+struct ResultColumn {
+  std::string header = {};
+  std::string field = {};
+  std::vector<std::string> samples = {};
+  GAVEL_FIELDS(header, field, samples);
+};
+struct ResultImportPlan {
+  std::vector<ResultColumn> columns = {};
+  std::string problem = {};
+  staff::PlannedResults rows = {};
+  GAVEL_FIELDS(columns, problem, rows);
+};
+
+ResultImportPlan import_result_file(TaskCall& call, const ResultImport& request) {
+  if (!request.decimal_mark.empty() && request.decimal_mark != "." && request.decimal_mark != ",")
+    throw TaskFailure(cli::ErrorKind::misused, "invalid decimal_mark: expected a point or a comma");
+  cli::RemoteSale sale = call.open_sale();
+  office::CatalogueFile file{.bytes = std::move(call.file),
+                             .sheet = request.sheet,
+                             .decimal_mark = request.decimal_mark.empty() ? '\0' : request.decimal_mark.front(),
+                             .skipped = request.skipped,
+                             .audience = office::Audience::back_office};
+  for (const std::string& choice : request.map)
+    file.choices.push_back(must(office::parse_column_choice(choice, office::result_vocabulary())));
+  const office::ResultSheet results = must(office::read_results(file, must(sale.view()).terms.limit.currency));
+  const sale::EnterResults options{{}, request.reason, request.replace, request.force};
+  ResultImportPlan plan{{}, results.problem, must(staff::plan_results(call.cluster, sale, results, options))};
+  for (const office::ImportColumn& column : results.plan.columns)
+    plan.columns.push_back({column.header, std::string(column.field ? column.field->key : "none"), column.samples});
+  if (!request.commit) return plan;
+  if (!plan.problem.empty()) throw TaskFailure(cli::ErrorKind::misused, plan.problem);
+  must(staff::import_results(sale, plan.rows, options));
+  return plan;
+}
+
+}  // namespace
+
+void add_result_tasks(Routes& routes) {
+  routes.push_back(
+      task<list_paddle_names>("GET", "/api/sales/{sale}/paddles", Access::clerk, "List the name for each paddle"));
+  routes.push_back(task<list_absentee_bids>("GET", "/api/sales/{sale}/absentee-bids", Access::clerk,
+                                            "List the absentee bids on lots that have not ended"));
+  routes.push_back(task<import_result_file>("POST", "/api/sales/{sale}/results/import", Access::clerk,
+                                            "Check a spreadsheet of results, and with `commit` record them"));
+}
+
+}  // namespace gavel::web
