@@ -3,6 +3,7 @@ import { picturesOf } from '../all/photos.js';
 import { putLot } from '../all/put_lot.js';
 import { notice } from '../all/site.js';
 import { t } from '../all/words.js';
+import { lotChooser } from './chosen_lots.js';
 import { linkConsignors, unknownConsignors } from './consignors.js';
 import { corrections, stateOf } from './corrections.js';
 import { listPeople, nameOf, personFinder, sum } from './data.js';
@@ -146,6 +147,8 @@ export async function lotsTab(sale) {
       ),
     'num',
   ];
+  const chooser = lotChooser(sale);
+  const found = () => sale.lots.filter(lot => list.matches(lot.terms.number, lot.terms.title, sellerOf(lot)));
   const addFiles = (/** @type {File[]} */ files) => uploadByName(sale, files);
   return () =>
     section(
@@ -183,44 +186,43 @@ export async function lotsTab(sale) {
           ),
         ),
       ],
-      list.paged(
-        sale.lots.filter(lot => list.matches(lot.terms.number, lot.terms.title, sellerOf(lot))),
-        lots =>
-          table(
-            t('Lots'),
-            lots,
+      chooser.actions(found()),
+      list.paged(found(), lots =>
+        table(
+          t('Lots'),
+          lots,
+          [
+            [t('Lot'), chooser.box, 'fig'],
+            [t('Pictures'), lot => pictures(sale, lot)],
             [
-              [t('Lot'), lot => lot.terms.number, 'fig'],
-              [t('Pictures'), lot => pictures(sale, lot)],
-              [
-                t('Title'),
-                lot => cell(sale, lot, t('Title'), lot.terms.title, title => ({ title: title.trim() }), 'input.serif'),
-              ],
-              [t('Consignor'), sellerOf, 'small'],
-              amountColumn(t('Start price'), 'start_price'),
-              amountColumn(t('Low estimate'), 'estimate_low'),
-              amountColumn(t('High estimate'), 'estimate_high'),
-              amountColumn(t('Reserve'), 'reserve'),
-              [
-                '',
-                lot =>
-                  h(
-                    'div.line',
-                    null,
-                    movedLot(sale, away.get(lot.terms.number)) ?? (lot.view.state !== 'planned' && stateOf(lot.view)),
-                    rowAction(t('Edit'), t('Lot {0}', lot.terms.number), () => editLot(sale, people, lot)),
-                    !away.has(lot.terms.number) && [corrections(sale, lot), moveActions(sale, lot)],
-                  ),
-              ],
+              t('Title'),
+              lot => cell(sale, lot, t('Title'), lot.terms.title, title => ({ title: title.trim() }), 'input.serif'),
             ],
-            {
-              name: 'table.data.lot-table',
-              props: lot => ({
-                key: lot.terms.number,
-                ...dropTarget(files => upload(sale, [[lot.terms.number, files]])),
-              }),
-            },
-          ),
+            [t('Consignor'), sellerOf, 'small'],
+            amountColumn(t('Start price'), 'start_price'),
+            amountColumn(t('Low estimate'), 'estimate_low'),
+            amountColumn(t('High estimate'), 'estimate_high'),
+            amountColumn(t('Reserve'), 'reserve'),
+            [
+              '',
+              lot =>
+                h(
+                  'div.line',
+                  null,
+                  movedLot(sale, away.get(lot.terms.number)) ?? (lot.view.state !== 'planned' && stateOf(lot.view)),
+                  rowAction(t('Edit'), t('Lot {0}', lot.terms.number), () => editLot(sale, people, lot)),
+                  !away.has(lot.terms.number) && [corrections(sale, lot), moveActions(sale, lot)],
+                ),
+            ],
+          ],
+          {
+            name: 'table.data.lot-table',
+            props: lot => ({
+              key: lot.terms.number,
+              ...dropTarget(files => upload(sale, [[lot.terms.number, files]])),
+            }),
+          },
+        ),
       ),
     );
 }

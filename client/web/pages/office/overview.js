@@ -2,9 +2,8 @@
 import { el } from '../all/dom.js';
 import { hasEnded } from '../all/lots.js';
 import { confirmed, gavel } from '../all/site.js';
-import { date, duration, rate, t } from '../all/words.js';
+import { date, t } from '../all/words.js';
 import {
-  amount,
   choice,
   count,
   edit,
@@ -12,19 +11,16 @@ import {
   merged,
   moment,
   onlyChanged,
+  reason as reasonField,
   required,
-  taxRate,
   text,
-  tick,
-  tiers,
 } from './forms.js';
 import { pickFiles } from './photos.js';
-import { readLedgerSettings, treatmentOptions } from './tax.js';
+import { readLedgerSettings } from './tax.js';
+import { termFacts, termFields } from './terms.js';
 import { action, facts, h, section, status } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
-
-const minute = 60000;
 
 /** @param {Sale} sale @param {Api['TaxTable']} tax */
 function editTerms(sale, tax) {
@@ -33,19 +29,7 @@ function editTerms(sale, tax) {
     t('Terms of the sale'),
     {
       title: required(t('Title'), terms.title),
-      premium: tiers(t('Buyer’s premium'), 'rate', terms.premium, sale.currency),
-      commission: tiers(t('Seller’s commission'), 'rate', terms.commission, sale.currency),
-      tax_treatment: choice(
-        t('Tax treatment'),
-        treatmentOptions(tax, t('The single rate below'), terms.tax_treatment),
-        terms.tax_treatment,
-      ),
-      tax: taxRate(t('Tax on premium and commission'), terms.tax, terms.tax_tenths),
-      window: count(t('Soft close in minutes'), terms.window, minute),
-      limit: amount(t('Default bidding limit'), terms.limit.minor, sale.currency),
-      conditions: lines(t('Conditions of sale'), terms.conditions),
-      full_disclosure: tick(t('Publish all bids and reserves after each lot ends'), terms.full_disclosure),
-      steps: tiers(t('Bid increments'), 'step', terms.steps, sale.currency),
+      ...termFields(terms, tax),
       reason: text(t('Reason, if the sale has bids (bidders can see it)')),
     },
     async ({ reason, limit, tax: single, ...values }) => {
@@ -78,30 +62,57 @@ const editPresentation = ({ api, view: { presentation } }) =>
   );
 
 /** @param {Sale} sale */
-const schedule = sale =>
+const editVisiting = ({ api, view: { presentation } }) =>
   edit(
+    t('Viewing and collection'),
+    {
+      viewing: lines(t('Viewing'), presentation.viewing),
+      collection: lines(t('Collection and shipping'), presentation.collection),
+    },
+    values => gavel.command(`${api}/presentation`, onlyChanged(presentation, values)),
+  );
+
+/** @param {Sale} sale @param {boolean} again whether to change the times of open lots too */
+function schedule(sale, again) {
+  const ends = again ? sale.lots.filter(({ view }) => !hasEnded(view)).map(({ view }) => view.end) : [];
+  const ifAhead = (time = 0) => (time > Date.now() ? 1000 * Math.ceil(time / 1000) : 0);
+  const hasBids = again && sale.lots.some(lot => lot.has_bids);
+  return edit(
     t('Schedule the sale'),
     {
-      kind: choice(t('Kind of sale'), [
-        ['timed', t('Timed: lots close by the clock')],
-        ['live', t('Live: a clerk sells the lots')],
-      ]),
-      start: moment(t('Open bidding (empty: now)')),
-      end: moment(t('Close the first lot (timed sales)')),
-      every: count(t('Seconds between the lots’ closing times'), 0, 1000),
+      kind: choice(
+        t('Kind of sale'),
+        [
+          ['timed', t('Timed: lots close by the clock')],
+          ['live', t('Live: a clerk sells the lots')],
+        ],
+        ends[0] === 0 ? 'live' : 'timed',
+      ),
+      start: moment(t('Open bidding (empty: now)'), ifAhead(sale.view.start)),
+      end: moment(t('Close the first lot (timed sales)'), ifAhead(ends[0])),
+      every: count(t('Seconds between the lots’ closing times'), Math.max(0, ends[1] - ends[0]), 1000),
+      ...(again && { reason: hasBids ? reasonField() : text(t('Reason, if the sale has bids (bidders can see it)')) }),
     },
-    ({ kind, start, end, every }) => {
+    ({ kind, end, every, ...rest }) => {
       if (kind === 'timed' && !end) throw new Error(t('Enter when the first lot closes.'));
-      return gavel.command(`${sale.api}/schedule`, kind === 'timed' ? { start, end, every } : { start });
+      return gavel.command(
+        `${sale.api}/${again ? 'reschedule' : 'schedule'}`,
+        kind === 'timed' ? { ...rest, end, every } : rest,
+      );
     },
     {
-      action: t('Schedule'),
-      about: t(
-        'This applies to all lots that have not opened. Times are in {0}.',
-        Intl.DateTimeFormat().resolvedOptions().timeZone,
-      ),
+      action: again ? t('Reschedule') : t('Schedule'),
+      about: [
+        hasBids
+          ? t('The sale has bids, so its lots can only close later. Registered bidders get an e-mail.')
+          : again
+            ? t('This applies to all lots.')
+            : t('This applies to all lots that have not opened.'),
+        t('Times are in {0}.', Intl.DateTimeFormat().resolvedOptions().timeZone),
+      ].join(' '),
     },
   );
+}
 
 /** @param {Sale} sale */
 const publish = async sale =>
@@ -139,7 +150,7 @@ function stages(sale, documents) {
 }
 
 /** @param {Sale} sale @param {Api['Issuer']} issuer */
-function checklist({ id, lots, view }, issuer) {
+function checklist({ id, lots, view, isDraft }, issuer) {
   /** @param {(lot: Api['LotEntry']) => unknown} test */
   const lotsWith = test => {
     const numbers = lots.filter(test).map(lot => lot.terms.number);
@@ -148,11 +159,28 @@ function checklist({ id, lots, view }, issuer) {
   const bare = lotsWith(lot => !lot.photos.length && !lot.terms.picture);
   const high = lotsWith(({ terms }) => terms.estimate_low > 0 && terms.reserve > terms.estimate_low);
   const ownerless = lotsWith(({ terms }) => !terms.seller && terms.billing.ownership === 'consigned');
+  const priceless = lotsWith(lot => !hasEnded(lot.view) && !lot.terms.start_price.minor);
+  const withdrawn = isDraft && lotsWith(lot => lot.view.state === 'withdrawn');
+  const isTimed = lots.some(lot => !hasEnded(lot.view) && lot.view.end > 0);
+  const untimed = isTimed && lotsWith(lot => lot.view.state === 'planned' && !lot.view.end);
+  const late =
+    lots.some(lot => lot.view.state === 'open') && lotsWith(lot => lot.view.state === 'planned' && lot.view.end);
+  const [premium, commission] = [view.terms.premium, view.terms.commission].map(bands => bands.some(band => band.rate));
+  const taxed =
+    view.terms.tax_treatment || view.terms.tax || (lots.length && lots.every(lot => lot.terms.billing.tax_treatment));
   /** @type {[unknown, string, string][]} */
   const checks = [
     [lots.length, t('Lots in the catalogue: {0}', lots.length), `#/sales/${id}/lots`],
     ...(lots.length
       ? /** @type {[unknown, string, string][]} */ ([
+          [
+            !priceless,
+            priceless ? t('Lots without a start price: {0}', priceless) : t('Every lot has a start price'),
+            `#/sales/${id}/lots`,
+          ],
+          ...(withdrawn
+            ? [[false, t('Withdrawn lots that the catalogue would show: {0}', withdrawn), `#/sales/${id}/lots`]]
+            : []),
           [
             !high,
             high ? t('Reserve above the low estimate: {0}', high) : t('No reserve is above its low estimate'),
@@ -171,7 +199,19 @@ function checklist({ id, lots, view }, issuer) {
         ])
       : []),
     [view.terms.conditions, t('Conditions of sale'), ''],
-    [view.start, t('Opening and closing times'), ''],
+    [premium, premium ? t('Buyer’s premium') : t('No buyer’s premium. You cannot raise it after the first bid'), ''],
+    [commission, commission ? t('Seller’s commission') : t('No seller’s commission'), ''],
+    [taxed, taxed ? t('Tax') : t('No tax rate or tax treatment'), ''],
+    [
+      view.start && !untimed && !late,
+      untimed
+        ? t('Lots without times: {0}', untimed)
+        : late
+          ? t('Check these late lots before they open: {0}', late)
+          : t('Opening and closing times'),
+      '',
+    ],
+    [view.presentation.collection, t('Collection and shipping'), ''],
     [issuer.party.company && issuer.party.address, t('Your name and address for invoices'), '#/settings'],
   ];
   return h(
@@ -196,10 +236,8 @@ function checklist({ id, lots, view }, issuer) {
 export async function overviewTab(sale) {
   const [documents, settings] = await Promise.all([sale.documents(), readLedgerSettings()]);
   const { terms, presentation, start, first_end, last_end } = sale.view;
-  const bands = (/** @type {Api['Band'][]} */ all) =>
-    all
-      .map(band => (band.from ? t('{0} above {1}', rate(band.rate), sale.money(band.from)) : rate(band.rate)))
-      .join('\n');
+  const waiting = sale.lots.filter(lot => lot.view.state === 'planned');
+  const canSchedule = !start || (waiting.length > 0 && !waiting.some(lot => lot.has_bids));
   return () => [
     stages(sale, documents),
     h(
@@ -209,7 +247,8 @@ export async function overviewTab(sale) {
       section(
         t('Schedule and publish'),
         [
-          action(t('Schedule'), () => schedule(sale)),
+          canSchedule && action(t('Schedule'), () => schedule(sale, false)),
+          start > 0 && action(t('Reschedule'), () => schedule(sale, true)),
           sale.isDraft && action(t('Publish'), () => publish(sale), 'button.main'),
         ],
         facts([
@@ -221,12 +260,14 @@ export async function overviewTab(sale) {
       section(
         t('Terms of the sale'),
         action(t('Edit terms'), () => editTerms(sale, settings.tax)),
+        termFacts(terms),
+      ),
+      section(
+        t('Viewing and collection'),
+        action(t('Edit viewing and collection'), () => editVisiting(sale)),
         facts([
-          [t('Buyer’s premium'), bands(terms.premium)],
-          [t('Seller’s commission'), bands(terms.commission)],
-          [t('Tax'), terms.tax_treatment || rate(terms.tax, terms.tax_tenths)],
-          [t('Soft close'), terms.window > 0 && duration(terms.window)],
-          [t('Default bidding limit'), terms.limit.minor > 0 && sale.money(terms.limit.minor)],
+          [t('Viewing'), presentation.viewing],
+          [t('Collection and shipping'), presentation.collection],
         ]),
       ),
       section(

@@ -6,6 +6,7 @@ import { edit, lines, merged, required, text } from './forms.js';
 import { documentTable } from './money.js';
 import { duplicates } from './parties.js';
 import { personActions } from './person_actions.js';
+import { consignorSections } from './terms.js';
 import { ListState, action, facts, h, heading, rowAction, section, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -209,6 +210,7 @@ export async function personScreen(id) {
   const [{ history, registrations }, { documents }] = isStaff()
     ? await Promise.all([historyOf(person), gavel.get(`/api/people/${person.id}/documents`)])
     : [{ history: [], registrations: [] }, { documents: [] }];
+  const asConsignor = isStaff() ? await consignorSections(person) : () => null;
   const taxWarning = await invalidTaxValues([person]);
   const actions = isStaff() && (await personActions(person, registrations));
   const toggleApproval = async () => {
@@ -243,6 +245,7 @@ export async function personScreen(id) {
         [t('Staff notes'), staff.notes],
       ]),
     ),
+    asConsignor(),
     isStaff() &&
       section(
         t('Lots'),

@@ -9,6 +9,7 @@ import { readGaps, readinessSection } from './readiness.js';
 import { editRights } from './rights.js';
 import { issuerSection, readLedgerSettings, taxSection } from './tax.js';
 import { taxRulesSection } from './tax_rules.js';
+import { defaultTermsSection } from './terms.js';
 import { action, facts, h, heading, orEmpty, rowAction, section, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -158,6 +159,7 @@ export async function settingsScreen() {
   ]);
   const gaps = await readGaps();
   config.house.name = profile.name;
+  const defaultTerms = await defaultTermsSection(ledger.tax, rules.limit.currency);
   const yesOrNo = (/** @type {boolean} */ value) => (value ? t('Yes') : t('No'));
   return () => [
     heading(t('Settings'), null, status(up === nodes ? 'lead' : 'out', t('{0} of {1} nodes are up', up, nodes))),
@@ -190,6 +192,7 @@ export async function settingsScreen() {
           [t('Staff approve each bidder'), yesOrNo(rules.bidders_approved)],
         ]),
       ),
+      defaultTerms(),
       issuerSection(ledger),
       section(
         t('Staff'),

@@ -137,6 +137,7 @@ function drawTerms({ terms, view, now }) {
     terms.kind === 'vickrey' && t('The winner pays the second-highest bid.'),
     terms.kind === 'english' && view.end > 0 && !hasEnded(view) && softClose(),
     ...chargesOf(terms.number),
+    board.sale.presentation?.collection,
     ...new Set(notes.map(note => `${moment(note.time, now)}, ${note.what}: ${note.reason}`)),
   ].filter(Boolean);
   fill($('facts'), ...facts.map(fact => el('li', fact)));

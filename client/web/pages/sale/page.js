@@ -43,6 +43,15 @@ function draw(changed = true) {
   setTitle(
     exists ? `${t('Lot {0}', lot)}, ${board.lots[lot].title}` : lot ? t('Lot not found') : board.sale.terms.title,
   );
+  const { viewing, collection } = board.sale.presentation ?? {};
+  const visiting = [
+    viewing && `${t('Viewing')}: ${viewing}`,
+    collection && `${t('Collection and shipping')}: ${collection}`,
+  ]
+    .filter(Boolean)
+    .join('\n');
+  if ($('visiting').textContent !== visiting)
+    Object.assign($('visiting'), { textContent: visiting, hidden: !visiting });
   showPaddle(mine.paddle);
   drawOutbid();
   drawLive(busy);

@@ -1,0 +1,147 @@
+// The terms of a sale, the house's defaults for them, and a consignor's standing terms and bank account.
+import { gavel, verdictOf } from '../all/site.js';
+import { date, duration, money, rate, t } from '../all/words.js';
+import { amount, choice, count, edit, lines, taxRate, text, tick, tiers } from './forms.js';
+import { treatmentOptions } from './tax.js';
+import { action, facts, h, orEmpty, section } from './view.js';
+
+/** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+
+const minute = 60000;
+
+/** @param {Api['Terms']} terms @param {Api['TaxTable']} tax */
+export function termFields(terms, tax, currency = terms.limit.currency) {
+  return {
+    premium: tiers(t('Buyer’s premium'), 'rate', terms.premium, currency),
+    commission: tiers(t('Seller’s commission'), 'rate', terms.commission, currency),
+    tax_treatment: choice(
+      t('Tax treatment'),
+      treatmentOptions(tax, t('The single rate below'), terms.tax_treatment),
+      terms.tax_treatment,
+    ),
+    tax: taxRate(t('Tax on premium and commission'), terms.tax, terms.tax_tenths),
+    window: count(t('Soft close in minutes'), terms.window, minute),
+    limit: amount(t('Default bidding limit'), terms.limit.minor, currency),
+    conditions: lines(t('Conditions of sale'), terms.conditions),
+    full_disclosure: tick(t('Publish all bids and reserves after each lot ends'), terms.full_disclosure),
+    steps: tiers(t('Bid increments'), 'step', terms.steps, currency),
+  };
+}
+
+/** @param {Api['Band'][]} bands @param {string} currency */
+const bandsText = (bands, currency) =>
+  bands
+    .map(band =>
+      band.from ? t('{0} above {1}', rate(band.rate), money({ minor: band.from, currency })) : rate(band.rate),
+    )
+    .join('\n');
+
+/** @param {Api['Terms']} terms */
+export const termFacts = terms =>
+  facts([
+    [t('Buyer’s premium'), bandsText(terms.premium, terms.limit.currency)],
+    [t('Seller’s commission'), bandsText(terms.commission, terms.limit.currency)],
+    [t('Tax'), terms.tax_treatment || rate(terms.tax, terms.tax_tenths)],
+    [t('Soft close'), terms.window > 0 && duration(terms.window)],
+    [t('Default bidding limit'), terms.limit.minor > 0 && money(terms.limit)],
+  ]);
+
+/** @param {Api['TaxTable']} tax @param {string} currency the house's @returns {Promise<Draw>} */
+export async function defaultTermsSection(tax, currency) {
+  /** @type {Api['Terms']} */
+  const terms = await gavel.get('/api/ledger/default-terms', { currency });
+  const change = () =>
+    edit(
+      t('Default terms'),
+      termFields(terms, tax),
+      ({ limit, tax: single, ...values }) =>
+        gavel.command('/api/ledger/default-terms', {
+          terms: {
+            ...terms,
+            ...values,
+            tax: single.rate,
+            tax_tenths: single.tenths,
+            limit: { minor: limit, currency },
+          },
+        }),
+      { about: t('Each new sale starts with these terms. Existing sales keep theirs.') },
+    );
+  return () => section(t('Default terms'), action(t('Edit default terms'), change), termFacts(terms));
+}
+
+/** @param {Api['Person']} person @param {Api['StandingTerms']} [standing] */
+async function editStandingTerms(person, standing) {
+  const currency = standing?.currency || (await gavel.get('/api/settings')).rules.limit.currency;
+  return edit(
+    t('Standing terms'),
+    {
+      commission: tiers(t('Seller’s commission'), 'rate', standing?.commission ?? [], currency),
+      usual: tick(t('Use each sale’s commission instead')),
+    },
+    ({ commission, usual }) =>
+      gavel.command('/api/ledger/standing-terms', {
+        terms: { person: person.id, commission: usual ? null : commission, currency },
+      }),
+    { about: t('This applies to all future settlements, unless you agree on another commission for a sale or a lot.') },
+  );
+}
+
+/** @param {Api['Person']} person @param {Api['BankAccount']} account */
+const editBankAccount = ({ id, details }, account) =>
+  edit(
+    t('Bank account'),
+    {
+      holder: text(t('Account holder'), account.holder),
+      number: text(t('IBAN or account number'), account.number),
+      bank: text(t('BIC or bank code'), account.bank),
+    },
+    bank_account => gavel.command('/api/people/bank-account', { person: id, bank_account }),
+    {
+      about: details.email
+        ? t('The change is logged, and reported to {0}.', details.email)
+        : t('This person has no e-mail address, so confirm the change with them yourself.'),
+    },
+  );
+
+/** For admins only. @param {Api['Person']} person @returns {Promise<Draw>} */
+export async function consignorSections(person) {
+  /** @type {[Api['StandingTermsList'], Api['BankAccountNow']] | null} */
+  const read = await Promise.all([
+    orEmpty(gavel.get('/api/ledger/standing-terms', { person: person.id }), { terms: [] }),
+    gavel.get('/api/people/bank-account', { person: person.id }),
+  ]).catch(error => (verdictOf(error) === 'needs_upgrade' ? null : Promise.reject(error)));
+  if (!read) return () => null;
+  const [
+    {
+      terms: [standing],
+    },
+    { bank_account: account, changed },
+  ] = read;
+  return () =>
+    h(
+      'div.columns',
+      null,
+      section(
+        t('Standing terms'),
+        action(t('Set the commission'), () => editStandingTerms(person, standing)),
+        facts([
+          [
+            t('Seller’s commission'),
+            standing?.commission
+              ? bandsText(standing.commission, standing.currency) || rate(0)
+              : t('As in the sale’s terms'),
+          ],
+        ]),
+      ),
+      section(
+        t('Bank account'),
+        action(t('Change the bank account'), () => editBankAccount(person, account)),
+        facts([
+          [t('Account holder'), account.holder],
+          [t('IBAN or account number'), account.number],
+          [t('BIC or bank code'), account.bank],
+          [t('Last changed'), changed > 0 && date(changed)],
+        ]),
+      ),
+    );
+}
