@@ -41,6 +41,8 @@ class ResultChecks {
     if (!book_.has_paddle(result.paddle))
       return fail("unknown_paddle"_code, "paddle " + std::to_string(result.paddle) +
                                              " is not registered; check the number or register the bidder");
+    if (book_.bidder(result.paddle).blocked && result.paddle != lot.record().buyer)
+      return fail("bidder_blocked"_code, "the buyer is blocked; check the paddle, or ask an admin to unblock it");
     if (is_own_lot(book_, result.paddle, lot.terms())) return fail("own_item"_code, "the seller cannot buy the lot");
     return command_.force ? Result<void>() : check_price(lot, result);
   }

@@ -82,6 +82,8 @@ class World {
       auto& lot = lots_[static_cast<std::size_t>(random_.between(0, static_cast<std::int64_t>(lots_.size()) - 1))];
       if (random_.chance(0.8))
         bid(lot);
+      else if (lot.state != State::planned && random_.chance(0.15))
+        enter_result(lot);
       else
         step_in(lot);
       compare();
@@ -89,6 +91,7 @@ class World {
     }
     for (const auto& lot : lots_)
       if (has_ended(lot.state)) verify(lot.terms.number);
+    sell_live();
   }
 
  private:
@@ -110,7 +113,7 @@ class World {
     lot.latest = end + terms_.cap;
     lot.stood_still = {};
     lot.out.clear();
-    lot.offered_on = false;
+    lot.offered_on = lot.entered = false;
     lot.offered_to = lot.buyer = 0;
     if (lead(lot).ends) this->end(lot);
   }
@@ -221,7 +224,7 @@ class World {
         house(can, VoidBid{number, ordinal, "a slip"});
         if (!can) return;
         lot.bids[ordinal - 1].counts = false;
-        if (ended) end(lot);
+        if (ended && !lot.entered) end(lot);
         return;
       }
       case 2: {
@@ -268,10 +271,61 @@ class World {
         house(lot.state != State::withdrawn, Intervene{number, Action::withdraw, {}, "not genuine"});
         for (auto& bid : lot.bids) bid.counts = false;
         lot.state = State::withdrawn;
+        lot.entered = false;
         lot.buyer = lot.offered_to = 0;
         return;
       }
     }
+  }
+
+  void enter_result(PaperLot& lot) {
+    const auto buyer = static_cast<Paddle>(random_.between(1, 6));
+    const Amount price = 5 * random_.between(10, 160);
+    const EnterResults enter{{{lot.terms.number, buyer, price}}, "on paper", random_.chance(0.7), random_.chance(0.4)};
+    const bool sold = lot.state == State::sold;
+    if (sold && lot.buyer == buyer && lot.price == price) return house(true, enter);
+    const Amount start = lot.terms.kind == Kind::dutch ? lot.terms.floor : lot.terms.start_price.minor;
+    bool is_plausible = price >= std::max(start, lot.terms.reserve) || (sold && price == lot.price);
+    for (const PaperBid& other : without(lot.that_count(), buyer))
+      if (other.amount > price || (other.amount == price && buyer != lot.buyer)) is_plausible = false;
+    Amount all = price;
+    for (const auto& other : lots_)
+      if (&other != &lot) all += claim_on_paper(other, steps(), buyer);
+    const bool can = (sold ? enter.replace : lot.state == State::passed && lot.offered_to == 0) && buyer < 5 &&
+                     (enter.force || (is_plausible && (buyer >= 3 || all <= kLimit)));
+    house(can, enter);
+    if (!can) return;
+    lot.state = State::sold;
+    lot.buyer = buyer;
+    lot.price = price;
+    lot.entered = true;
+  }
+
+  /// At the end, the clerk sells one more lot. It accepts a bid exactly when the hammer is up.
+  void sell_live() {
+    house(true, Intervene{{}, Action::end, {}, "the live part begins"});
+    LotTerms terms = catalogue().front();
+    terms.number = "99";
+    house(true, PutLot{terms, {}});
+    house(true, Schedule{});
+    house(true, Desk{Call::next, "99"});
+    Amount price = 0;
+    bool is_down = false;
+    for (int i = 0; i < 12; ++i) {
+      if (random_.chance(0.5)) {
+        const auto reply = std::get<BidReply>(send(Bid{"99", random_.chance(0.5) ? "dan" : "", eur(price + 100)}));
+        check("a live bid", is_down ? "closed" : "accepted", words_for(reply.verdict));
+        if (!is_down) price += 100;
+      } else {
+        house(price > 0, is_down ? Command(Desk{Call::undo, {}}) : KnockDown{"99"});
+        is_down = !is_down && price > 0;
+      }
+    }
+    restore();
+    house(price > 0, Desk{Call::hammer, "99", 0, 4});
+    if (price == 0) return;
+    check("the hammer price", std::to_string(price), std::to_string(ask<Story>(AskStory{"99"}).lot.view.price.minor));
+    verify("99");
   }
 
   /// Nobody does anything, and the leader proposes what is due.
@@ -322,6 +376,7 @@ class World {
     lot.buyer = 0;
     lot.state = State::passed;
     lot.offered_on = true;
+    lot.entered = false;
     lot.offered_to = highest(others).bidder;
     lot.price = highest(others).amount;
     lot.until = until;
@@ -361,7 +416,8 @@ class World {
         !story.keys.empty() || story.lot.terms.reserve != 0 || (story.outcome && story.outcome->terms.reserve != 0);
     check("the public story of lot " + lot, "no secret", has_secret ? "a secret" : "no secret");
     const Lot& whole = sale_.book().lot(sale_.book().find(lot).value());
-    const Amount price = whole.record().offered_on ? whole.standing().price : story.lot.view.price.minor;
+    const Amount price =
+        whole.record().offered_on || whole.record().entered ? whole.standing().price : story.lot.view.price.minor;
     for (const Offer& bid : ask<Bids>(AskBids{lot}, false).bids)
       check("bid " + std::to_string(bid.ordinal) + " in the public history of lot " + lot, "a price",
             bid.amount > price || bid.maximum ? "a maximum bid" : "a price");
@@ -394,7 +450,7 @@ class World {
                            : lot.state == State::sold ? lot.buyer
                                                       : now.bidder),
             std::to_string(view.leader));
-      check(which + "reserve met", !hidden && lot.terms.reserve != 0 && now.sells ? "yes" : "no",
+      check(which + "reserve met", !hidden && !lot.entered && lot.terms.reserve != 0 && now.sells ? "yes" : "no",
             view.reserve == Reserve::met ? "yes" : "no");
       if (!has_ended(lot.state)) check(which + "end", std::to_string(lot.end.micros), std::to_string(view.end.micros));
     }

@@ -31,6 +31,7 @@ struct PaperLot {
   Paddle buyer = 0;
   Amount price = 0;
   bool offered_on = false;  ///< since it ended, to who was next
+  bool entered = false;     ///< Staff entered its result.
   Paddle offered_to = 0;
   WallTime until;
   std::vector<Paddle> out;
