@@ -88,7 +88,10 @@ std::optional<StaffLog::Entry> StaffLog::entry_for(Now now, const Actor& actor, 
   // A restored group counts its sessions from an earlier point again, so the change itself is part of the key.
   const std::string key = std::to_string(call.group.value) + '/' + std::to_string(call.session.value) + '/' +
                           std::to_string(call.number.value) + wire::encode(change);
-  entry->command.request = digest_of(key).value;
+  // A browser uploads one photograph at a time, so a user's changes to one lot in one hour share an entry.
+  const bool is_upload = wire::claimed_kind(call.body) == sale::SetPhotos::kKind && !actor.account.empty();
+  entry->command.request =
+      digest_of(is_upload ? std::to_string((now.wall - WallTime{}) / 1h) + wire::encode(change) : key).value;
   return entry;
 }
 

@@ -30,6 +30,10 @@ auto* with_move_key(Records& records, const std::string& key) {
   return found == records.end() ? nullptr : &*found;
 }
 
+bool is_open_without_bids(const Lot& lot) {
+  return lot.state() == State::open && !lot.record().live && lot.size() == 0;
+}
+
 Bytes to_staff(const Done& done) { return wire::encode_as<Reply>(done); }
 Bytes decision(std::string refusal = {}) {
   return wire::encode_as<handover::Reply>(handover::MoveReply{std::move(refusal)});
@@ -58,7 +62,7 @@ class SaleService::Mover {
           (command.to.number.empty() ||
            compare_lot_numbers(command.to.number, earlier->move.to.number.empty() ? number : earlier->move.to.number) ==
                0);
-      if (auto why = repeats ? "" : why_fixed(*index); !why.empty())
+      if (auto why = repeats ? "" : why_fixed(*index, !command.to.sale.empty()); !why.empty())
         return to_staff(refused("lot_not_movable"_code, std::move(why)));
       lots.insert(*index);
     }
@@ -204,14 +208,14 @@ class SaleService::Mover {
   }
 
   /// Empty if the lot can leave.
-  std::string why_fixed(LotIndex index) const {
+  std::string why_fixed(LotIndex index, bool to_sale = false) const {
     const Lot& lot = book_.lot(index);
     const std::string subject = "cannot move lot " + lot.terms().number;
     if (auto why = why_gone(book_, lot.terms().number); !why.empty()) return why;
     if (lot.state() == State::sold)
       return subject + ": it is sold. If the buyer returns it or does not pay, run gavel lot cancel " +
              book_.terms().sale + '/' + lot.terms().number;
-    if (const auto why = why_in_demand(lot); !why.empty())
+    if (const auto why = why_in_demand(lot); !why.empty() && !(to_sale && is_open_without_bids(lot)))
       return subject + ": it " + why + ". A lot can move before it has bids, or after it has ended unsold";
     if (lot.record().notes.size() >= kMaxNotes) return subject + ": its audit trail is full";
     return moves_.departures.size() < Moves::kMost ? "" : subject + ": the sale has reached its limit of moves";
@@ -233,7 +237,7 @@ class SaleService::Mover {
 
   void hold(Departure& departure, LotIndex index) {
     const bool to_shop = departure.move.to.sale.empty();
-    departure.was_planned = book_.lot(index).state() == State::planned;
+    departure.was_planned = book_.lot(index).state() == State::planned || is_open_without_bids(book_.lot(index));
     // The ledger then learns of a later match of the lot's seller.
     if (to_shop && !is_archived()) book_.billing().link().started = true;
     take_off_sale(index, to_shop ? "moved to the shop" : "moved to another sale");
@@ -248,7 +252,7 @@ class SaleService::Mover {
         const WallTime end = lot.record().end;
         lot.open(context_.time, {});
         lot.back_to_planned();
-        if (start > context_.time) lot.schedule(start, end);
+        if (end > context_.time) lot.schedule(std::max(start, context_.time), end);
       });
     note(*index, "move cancelled");
   }

@@ -71,6 +71,16 @@ TEST_CASE("a recall finds a moved lot under its new number, and a deleted lot fr
   CHECK_THAT(house.tell(handover::RecallLot{"2"}), Catch::Contains("has not left"));
 }
 
+TEST_CASE("an open lot without bids moves to another sale, and opens again if it is recalled", "[preparation]") {
+  MovingHouse house;
+  house.winter.put_up(lot_from("1", 100));
+  house.complete(handover::MoveLots{{"1"}, {"spring"}});
+  CHECK(house.winter.bid("1", "ann", 100).verdict == Verdict::withdrawn);
+  CHECK(house.spring.view("1").state == State::planned);
+  house.complete(handover::RecallLot{"1"});
+  CHECK(house.winter.bid("1", "ann", 100).verdict == Verdict::accepted);
+}
+
 TEST_CASE("a sale without bids can get any other date, even after its time has run out", "[preparation]") {
   Saleroom room;
   add_titled_lots(room, {"1", "2"});
