@@ -1,5 +1,6 @@
 """`gavel serve` on one machine. serve_trial.py has the longer tests."""
 
+import json
 import os
 import shutil
 import signal
@@ -87,10 +88,27 @@ class OneMachine(ServeTest):
         self.assertEqual(file.read_text(), saved)
         house.refuses(check + " --restore", 4, "no complete backup")
         house.refuses(f"serve {self.directory} --check", 2, "not empty")
-        house.refuses(house.arguments("--set site.options=--no-such-option"), 2, "web exited with code 2")
+        house.refuses(house.arguments("--set mail.from= --set site.options=--no-such-option"), 2, "web exited with code 2")
         for text, words in (("[site]\nlisten = 80", "house.toml:2: site.listen must be text"), ("[site", "house.toml:1: invalid TOML")):
             file.write_text(text)
             house.refuses(check, 2, words)
+
+    def test_separate_services(self) -> None:
+        """health --production also checks programs that were started by hand"""
+        node = f"127.0.0.1:{self.first_port}"
+        client = Served(self, "client")
+
+        def start(program: str, options: str) -> None:
+            self.addCleanup(Process.start([str(self.programs / program), *options.split()], client.log, tied=True).kill)
+
+        def gaps() -> dict[str, str]:
+            report = json.loads(client.run(f"--node {node} health --production -o json").stdout or '{"findings": []}')
+            return {one["code"]: str(one) for one in report["findings"]}
+        start("gavel-node", f"--data-dir {self.directory}/n1 --bootstrap --no-beacon --listen {node}")
+        expected = {"no_key", "accounts_optional", "mail_not_sent", "backup_old", "file_store_local"}
+        until("health lists the gaps", lambda: gaps().keys() == expected)
+        start("gavel-mail", f"--node {node} --site http://127.0.0.1 --folder {self.directory}/mail")
+        until("health knows of the folder", lambda: "written to a folder" in gaps().get("mail_not_sent", ""))
 
     def test_own_certificate(self) -> None:
         """gavel-web warns of an expired or expiring certificate, and serves a renewed one without a signal"""

@@ -172,6 +172,12 @@ keep = 2
         late = Served(self, "late")
         late.refuses(late.arguments("--join house.invite"), 5, "cannot join")
 
+        north.stop()
+        (north.folder / "data/payment/simulator").rename(north.folder / "data/payment/stripe-live")
+        north.start()
+        until("a missing live key keeps the service off", lambda: "has used a live Stripe key" in north.log.read_text())
+        self.assertNotIn("gavel-payment", north.children())
+
     @unittest.skipUnless(os.geteuid() == 0, "needs root")
     def test_users(self) -> None:
         """a house runs without root, and with root each program has its own user and only its own secrets"""

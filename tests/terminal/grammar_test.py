@@ -125,7 +125,8 @@ class Grammar(unittest.TestCase):
             gavel() { case "$*" in *"sale list"*) echo '{"sale":"winter"}';; *"cluster nodes"*) echo '{"node":"n1"}';; esac; }
             COMP_WORDS=(gavel "$@"); COMP_CWORD=$#; _gavel; echo "${COMPREPLY[*]}"
         """
-        for typed, offered in (("s", "status sale shop shell"), ("serv", "servers"), ("cluster dr", "drain"), ("cluster drain n", "n1"),
+        for typed, offered in (("s", "serve status sale shop shell"), ("server", "servers"),
+                               ("cluster dr", "drain"), ("cluster drain n", "n1"),
                                ("drain n", "n1"), ("sale clerk w", "winter"), ("clerk w", "winter"), ("lot list w", "winter"),
                                ("lot receipt get w", "winter/"), ("auction item a", "add"), ("auction start x --d", "--duration")):
             run = subprocess.run(["bash", "-c", script, "-", *typed.split()], capture_output=True, text=True, check=True)
