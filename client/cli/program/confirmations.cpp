@@ -46,7 +46,7 @@ constexpr auto kConfirmations = std::to_array<Confirmation>({
     {"ledger card refund"},
     {"sale start"},
     {"lot sell"},
-    {"lot correct"},
+    {"lot change-result"},
     {"sale import-results"},
     {"sale cashier"},
     {"lot reopen"},

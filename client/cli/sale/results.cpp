@@ -1,4 +1,4 @@
-// Results that staff enter: lot sell, lot correct and sale import-results.
+// Results that staff enter: lot sell, lot change-result and sale import-results.
 #include "client/cli/ledger/commands.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
@@ -100,9 +100,9 @@ void add_sale_results(const SaleGroups& under, Context& context) {
       .needs("--price AMOUNT", "Set the hammer price")
       .with_reason()
       .flag("--force", kForce);
-  SaleCommand(under.lot, context, enter_lot_result<true>, "correct",
+  SaleCommand(under.lot, context, enter_lot_result<true>, "change-result",
               "Correct the buyer or price of a sold lot without reopening it (clerk or admin)",
-              "lot correct winter/12A --paddle 281 --reason \"Paddle misread\"")
+              "lot change-result winter/12A --paddle 281 --reason \"Paddle misread\"")
       .of_lot()
       .takes("--paddle N", "Change the buyer")
       .takes("--price AMOUNT", "Change the hammer price")
