@@ -11,6 +11,7 @@ add_custom_command(OUTPUT embedded.cpp DEPENDS embed.cmake ${paths} WORKING_DIRE
 # Apart, for a target with a generated source is compiled only after all that it links.
 add_library(gavel_pages OBJECT ${CMAKE_CURRENT_BINARY_DIR}/embedded.cpp)
 target_link_libraries(gavel_pages PRIVATE gavel_base)
+target_compile_options(gavel_pages PRIVATE -Wno-overlength-strings)
 
 gavel_library(gavel_http http)
 target_link_libraries(gavel_http PRIVATE gavel_bus gavel_web OpenSSL::SSL ZLIB::ZLIB)

@@ -74,11 +74,11 @@ Result<void> read_body(const PendingTask& pending, TaskCall& call) {
     *file = "";
   }
   const Shape& shape = *pending.route.request.shape;
-  if (pending.route.method == "GET" && !shape.parts.empty())
-    for (const auto& [name, value] : pending.query) {
-      const auto part = std::ranges::find(shape.parts, name, &Shape::field);
-      json[name] = part == shape.parts.end() ? Json(value) : from_parameter(*part, value);
-    }
+  // Other parameters are ignored, as they were before a task had any.
+  if (pending.route.method == "GET")
+    for (const Shape& part : shape.parts)
+      if (const auto given = pending.query.find(part.field); given != pending.query.end())
+        json[given->first] = from_parameter(part, given->second);
   wire::Writer writer(call.request);
   return write_as(shape, json, writer);
 }
