@@ -2,6 +2,7 @@
 
 import email
 import email.policy
+import datetime
 import hashlib
 import json
 import os
@@ -10,6 +11,7 @@ import shlex
 import shutil
 import subprocess
 import time
+import zipfile
 
 import mail_service
 from harness import ROOT
@@ -139,6 +141,11 @@ class Documents(KeyedClusterTest):
         rows = json.loads(self.typed("-o json ledger journal"))
         self.assertEqual(sum(row.get("debit_minor", 0) for row in rows), sum(row.get("credit_minor", 0) for row in rows))
         self.assertIn(f"{len(rows)} rows", self.typed("ledger journal journal.xlsx"))
+        with zipfile.ZipFile(self.path("journal.xlsx")) as workbook:
+            cells = workbook.read("xl/worksheets/sheet1.xml").decode()
+        day = datetime.date.fromisoformat(rows[0]["date"]) - datetime.date(1899, 12, 30)
+        for number in (day.days, 0.19):  # A workbook stores dates and rates as numbers.
+            self.assertIn(f"<v>{number}</v>", cells)
         self.typed("ledger journal --from 2027-02-30", USAGE)
 
     def check_clean_up_and_restore(self, invoice: bytes) -> None:

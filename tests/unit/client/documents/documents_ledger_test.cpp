@@ -18,8 +18,9 @@ struct Filing {
   SQLite::Database database{":memory:", SQLite::OPEN_READWRITE | SQLite::OPEN_CREATE};
   shop::RowSum sum{database};
   std::map<std::string, Statement> statements;
-  DocumentFiles files{database, sum,
-                      [this](const std::string& number) { return std::optional(statements.at(number)); }};
+  DocumentFiles files{database, sum, [this](const std::string& number) {
+                        return statements.contains(number) ? std::optional(statements.at(number)) : std::nullopt;
+                      }};
   Context context{{}, WallTime{1'800'000'000'000'000}, {}, {}};
 
   ~Filing() {
