@@ -1,0 +1,159 @@
+// A clerk knocks down, corrects and enters results, a cashier checks a buyer out, and an admin previews the rest.
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { browserFor, fillIn, follow, logIn, look, press, read, shows, submit } from './browser.js';
+import { eur, inHouse } from './house.js';
+
+await inHouse({ nodes: 1 }, async (house, claim) => {
+  const api = '/api/sales/live';
+  await house.sale('live', 8, '--premium', '20');
+  writeFileSync(`${house.directory}/terms.csv`, 'lot,seller,reserve\n1,Selma,110\n3,Selma,\n');
+  await house.gavel('sale import live terms.csv');
+  await house.gavel('sale start live --live');
+  await house.gavel('account add cleo --role clerk');
+  const { url } = await house.web();
+  const [ann, cleo, admin] = [await house.client(url, 'ann', 'live'), await house.client(url, 'cleo'), await house.client(url, 'office')];
+  const { ids } = await admin.command('/api/people', { people: [{ details: { name: 'Bo Berg', email: 'bo@example.org' } }, { details: { name: 'Di Dahl' } }] });
+  await admin.post(`${api}/paddles`, { person: ids[0], paddle: 17 });
+  await admin.post(`${api}/paddles`, { person: ids[1], paddle: 71 });
+  await ann.command(`${api}/lots/8/bids`, { amount: eur(300), maximum: true });
+  const open = await browserFor(house);
+  const page = await open(`${url}/sales/live/desk`);
+  await logIn(page, 'cleo');
+  const office = await open(`${url}/office#/settings`);
+  await press(office, 'Log in');
+  await logIn(office, 'office');
+  const resultOf = async (/** @type {number} */ lot) => {
+    const { view } = (await admin.get(`${api}/catalogue`, { lot, alone: true })).lots[0];
+    return `${view.state} ${view.leader} ${view.price.minor / 100}`;
+  };
+  const inDialog = async (/** @type {string} */ key, /** @type {string} */ typed) => {
+    await page.keyboard.press(key);
+    await page.waitForSelector('dialog[open]');
+    await page.keyboard.type(typed);
+  };
+
+  await claim('the hammer stops online bids while the clerk types the paddle, and can be undone', async () => {
+    for (const label of ['Open lot 1', 'Floor bid €100', 'Floor bid €110']) {
+      await read(page, '#main', label);
+      await page.keyboard.press(' ');
+    }
+    await shows(page, '#estimate', 'Reserve €110');
+    await read(page, '#have', '€110');
+    await inDialog('h', '');
+    await shows(page, '#call', 'Knocked down');
+    await assert.rejects(ann.command(`${api}/lots/1/bids`, { amount: eur(120) }), { verdict: 'closed' });
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('u');
+    await read(page, '#main', 'Floor bid €120');
+    await inDialog('h', '71');
+    await shows(page, 'dialog output', 'Di Dahl');
+    await look(page, 'desk-hammer');
+    await page.keyboard.press('Enter');
+    await read(page, 'body:not(:has(dialog)) #who', 'Paddle 71, Di Dahl');
+  });
+
+  await claim('the clerk corrects the paddle while the next lot is open', async () => {
+    await page.keyboard.press('n');
+    await shows(page, '#no', '2');
+    await inDialog('c', '17');
+    await shows(page, 'dialog output', 'Bo Berg');
+    await submit(page, { 'Hammer price': '150' });
+    assert.deepEqual([await resultOf(1), await resultOf(2)], ['sold 17 150', 'open 0 100']);
+  });
+
+  await claim('results are typed with the number pad, and imported after a preview', async () => {
+    await page.goto(`${url}/office#/sales/live/absentee`);
+    await shows(page, 'tbody', /ann.*€300/);
+    await follow(page, 'Sale day');
+    await follow(page, 'Enter results');
+    await page.focus('[name=lot]');
+    await page.keyboard.type('3\n200\n71\n');
+    await shows(page, 'tbody', /Di Dahl€200/);
+    await page.keyboard.type('8\n200\n71\n');
+    await shows(page, '.wrong', 'paddle 1 has bid at least as much');
+    await look(page, 'office-entry');
+    const buffer = Buffer.from('Lot,Realised,Buyer,Name\n3,200,71,\n4,250,bo@example.org,\n5,50,71,\n6,100,71,Eve Ek\n');
+    await page.setInputFiles('[type=file]', { name: 'results.csv', mimeType: 'text/csv', buffer });
+    await fillIn(page, 'Choose columns', { Realised: 'price' });
+    await shows(page, 'tbody', /below the reserve or start price.*belongs to .Di Dahl.*Unchanged.*Bo Berg/);
+    await look(page, 'office-results-import');
+    for (const button of ['Skip: Row 4', 'Skip: Row 5', 'Record the results']) await press(page, button);
+    await shows(page, '#notice', 'Results recorded: 1');
+    assert.deepEqual([await resultOf(4), await resultOf(5)], ['sold 17 250', 'planned 0 100']);
+  });
+
+  await claim('a clerk whom an admin has made a cashier checks a buyer out by keyboard', async () => {
+    await assert.rejects(cleo.get(`${api}/cashier/17`), { status: 403 });
+    await fillIn(office, 'Edit: cleo', { Role: 'cashier' });
+    await page.reload();
+    await follow(page, 'Cashier');
+    await page.keyboard.type('99\n');
+    await shows(page, '#notice', 'Paddle 99 is not registered');
+    await page.keyboard.type('17\n');
+    await shows(page, '.figures', 'Not invoiced€480.00');
+    await inDialog('d', '20\n');
+    await shows(page, '.figures', 'Not invoiced€500.00');
+    await inDialog('i', '\n');
+    await shows(page, '.figures', 'To pay€500.00');
+    await look(page, 'office-cashier');
+    await inDialog('p', '550\n');
+    await shows(page, '#notice', 'Give change: €50.00');
+    await shows(page, '.figures', 'To pay€0.00Lots to hand over2');
+    await inDialog('h', '\n');
+    await shows(page, 'tbody', /Collected.*Collected.*DonationPaid/);
+    await page.keyboard.press('m');
+    await shows(page, '#notice', 'queued for bo@example.org');
+    for (const paper of ['receipt', 'invoices'])
+      assert.match(await (await page.request.get(`${url}${api}/cashier/17/${paper}`)).text(), /^%PDF/);
+    const { documents } = await admin.get(`${api}/documents`);
+    assert.deepEqual(documents.map(one => [one.paddle, one.balance.minor, one.payments[0].amount]), [[17, 0, 50000]]);
+  });
+
+  await claim('a cashier cannot read the books, reduce a debt or release unpaid lots', async () => {
+    for (const path of [`${api}/documents`, `${api}/bill`, '/api/ledger/settings', '/api/ledger/entries?sale=live'])
+      await assert.rejects(cleo.get(path), { status: 403 });
+    for (const [path, fields] of [['payments', { document: 'live-0001', amount: 100, refund: true }], ['extras/remove', { sale: 'live', id: 1 }],
+      ['extras', { extra: { sale: 'live', paddle: 71, party: { person: ids[1] }, kind: 'discount', amount: 100 } }],
+      ['deliveries', { sale: 'live', paddle: 71, allow_unpaid: true }]])
+      await assert.rejects(cleo.command(`/api/ledger/${path}`, fields), { code: 'admin_required' });
+    await assert.rejects(cleo.command(`${api}/results`, { results: [{ lot: '5', paddle: 71, price: 1 }], reason: 'x', force: true }), { code: 'admin_required' });
+    await assert.rejects(cleo.post(`${api}/cashier/71/bill`, { uninvoiced: 1 }), { code: 'edit_conflict' });
+  });
+
+  await claim('billing and settling show a preview, and issue nothing that was not shown', async () => {
+    await office.goto(`${url}/office#/sales/live/invoices`);
+    await press(office, 'Issue invoices');
+    await shows(office, '.preview', /Di DahlInvoice3€240.00.*Without an address/);
+    await house.gavel('lot sell live/5 --paddle 71 --price 50 --force --reason After-sale');
+    await press(office, 'Issue');
+    await shows(office, 'dialog', /3, 5€300.00.*nothing was issued/);
+    await look(office, 'office-billing-preview');
+    await submit(office);
+    await follow(office, 'Settlements');
+    await press(office, 'Issue settlements');
+    await shows(office, '.preview', /SelmaSettlement1€150.00.*left out.*: 3, 4, 5/);
+    await office.getByLabel('Only lots that').uncheck();
+    await shows(office, '.preview', '1, 3€350.00');
+    await submit(office);
+    await shows(office, 'tbody', '€350.00');
+  });
+
+  await claim('the CLI corrects, imports, checks out a merged buyer, and audits the results as entered by staff', async () => {
+    await house.gavel('lot change-result live/5 --price 100 --reason Misheard');
+    writeFileSync(`${house.directory}/results.csv`, 'lot,price,paddle\n6,100,71\n7,100,72\n');
+    await assert.rejects(house.gavel('sale import-results live results.csv --reason Sheets'), /nothing was imported/);
+    writeFileSync(`${house.directory}/results.csv`, 'lot,paid,paddle\n6,100,71\n');
+    await house.gavel('sale import-results live results.csv --reason Sheets --map paid=price');
+    await house.gavel(`person merge ${ids[1]} ${ids[0]} --yes`);
+    const checkOut = 'sale cashier live 71 --shipping 10 --bill --pay cash --receipt 71.pdf --collect --idempotency-key a';
+    const account = await house.gavel(checkOut);
+    assert.deepEqual([account.balance_minor, account.uninvoiced_minor, account.lines.find(one => one.lot === '6').status], [0, 0, 'collected']);
+    await house.gavel(checkOut);
+    const { documents } = await admin.get(`${api}/documents`);
+    assert.equal(documents.flatMap(one => one.payments).reduce((sum, one) => sum + one.amount, 0), 99000);
+    assert.match(String(readFileSync(`${house.directory}/71.pdf`)), /^%PDF/);
+    const audit = await house.gavel('sale audit live');
+    assert.deepEqual([audit.entered, audit.lots[0].proof], [5, 'entered by staff']);
+  });
+});
