@@ -46,6 +46,7 @@ class IssuedFiles::Impl {
       if (!cluster) return fail(cluster.error());
       artwork_.emplace(cluster_.emplace(*std::move(cluster)), files);
     }
+    if (staff_visitor) cluster_->connection().act_for(*staff_visitor);
     if (group != GroupId()) return {};
     const auto open = cluster_->standing_near();
     if (!open) return fail(open.error());
@@ -110,6 +111,7 @@ class IssuedFiles::Impl {
   const Access access;
   cli::FileClient files;
   GroupId group;
+  std::optional<wire::Visitor> staff_visitor;
 
  private:
   cli::Settings settings_;
@@ -122,7 +124,10 @@ IssuedFiles::IssuedFiles(const cli::Settings& settings, Access access)
     : impl_(std::make_unique<Impl>(settings, access)) {}
 IssuedFiles::~IssuedFiles() = default;
 
-void IssuedFiles::act_for(std::optional<wire::Visitor> visitor) { impl_->files.act_for(std::move(visitor)); }
+void IssuedFiles::act_for(std::optional<wire::Visitor> visitor) {
+  if (impl_->access == Access::staff) impl_->staff_visitor = visitor;
+  impl_->files.act_for(std::move(visitor));
+}
 
 ClusterResult<ledger::DocumentView> IssuedFiles::find(const std::string& number) {
   if (impl_->access == Access::operator_key) {

@@ -25,7 +25,8 @@ function stateOf(one) {
   if (isCorrection(one)) return status('done', isSettlement(one) ? t('Correction') : t('Credit note'));
   if (one.payments.some(payment => payment.state === 'pending')) return status('move', t('Processing'));
   if (one.balance.minor < 0) return status('out', t('Refund due'));
-  if (one.balance.minor === 0) return status('lead', one.payments.length ? t('Paid') : t('Nothing due'));
+  const paid = one.payments.reduce((all, payment) => all + (payment.state === 'made' ? payment.amount : 0), 0);
+  if (one.balance.minor === 0) return status('lead', paid > 0 ? t('Paid') : t('Nothing due'));
   return isOverdue(one) ? status('out', t('Overdue')) : status('watch', t('Unpaid'));
 }
 

@@ -96,7 +96,7 @@ function schedule(sale, again) {
     ({ kind, end, every, ...rest }) => {
       if (kind === 'timed' && !end) throw new Error(t('Enter when the first lot closes.'));
       return gavel.command(
-        `${sale.api}/${again ? 'reschedule' : 'schedule'}`,
+        again ? `${sale.api}/reschedule` : `${sale.api}/schedule`,
         kind === 'timed' ? { ...rest, end, every } : rest,
       );
     },
