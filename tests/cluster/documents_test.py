@@ -85,7 +85,7 @@ class Documents(KeyedClusterTest):
         self.assertEqual(len(self.stored_pdfs()), 1)
         invoice = self.issued("winter-0001")
         self.assertIn(hashlib.sha256(invoice).hexdigest(), self.stored_pdfs())
-        for text in ("Rechnung", "Łódź", "Poland", "Musterkai 12", "129,75"):
+        for text in ("Rechnung", "Łódź", "Polen", "Musterkai 12", "129,75"):
             self.assertIn(text, self.text_of("winter-0001.pdf"))
 
         # This copy of the client has no renderer beside it, and so stores as little as a released one.
