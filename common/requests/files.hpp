@@ -40,5 +40,10 @@ GAVEL_REQUEST(files::AskFilesUsed, files::FilesUsed, Group::directory,
 GAVEL_REQUEST(files::AskFileOwners, files::FileOwners, Group::directory,
               needs(Role::operators, "managing the file store"), kNoSubject, kNotLogged, secret_except("slot"),
               kNoRoute);
+GAVEL_REQUEST(files::AskFileUsers, files::FileUsers, Group::directory,
+              needs(Role::operators, "managing the file store"), kNoSubject, kNotLogged, secret_except("group"),
+              kNoRoute);
+GAVEL_REQUEST(files::AskRemovable, files::Done, Group::directory, needs(Role::operators, "managing the file store"),
+              kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 
 }  // namespace gavel::requests

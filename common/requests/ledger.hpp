@@ -58,6 +58,9 @@ GAVEL_REQUEST(cards::AssignCardPayment, cards::CardNow, Group::ledger, needs(Rol
 GAVEL_REQUEST(filing::AttachFile, filing::FileAttached, Group::ledger,
               needs(Role::house, "storing or sending documents"), kNoSubject, kNotLogged, secret_except("number"),
               kNoRoute);
+GAVEL_REQUEST(filing::ReplaceLostFile, filing::FileAttached, Group::ledger,
+              needs(Role::house, "storing or sending documents"), kNoSubject,
+              log_as("replace_lost_file", request.number), secret_except("number"), kNoRoute);
 GAVEL_REQUEST(filing::AttachFileAsOperator, filing::FileAttached, Group::ledger,
               needs(Role::operators, "storing or sending documents"), kNoSubject, kNotLogged, secret_except("number"),
               kNoRoute);

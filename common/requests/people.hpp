@@ -67,6 +67,10 @@ GAVEL_REQUEST(mail::DiscardMail, mail::MailDone, Group::people, needs(Role::mana
               kNoSubject, log_as("discard_mail", request.job == 0 ? "" : std::to_string(request.job)),
               secret_except("job"),
               post("/api/people/mail/discard", "Remove a message without sending it (admins only)"));
+GAVEL_REQUEST(mail::ReleaseMail, mail::MailDone, Group::people, needs(Role::managers, "managing the mail queue"),
+              kNoSubject, log_as(request.discard ? "discard_mail" : "release_mail"), secret_except("discard"),
+              post("/api/people/mail/release",
+                   "Send or discard the e-mail that is held after a restore (admins only)"));
 GAVEL_REQUEST(mail::SetMailPreferences, mail::MailPreferences, Group::people, needs(Role::guest, "using an account"),
               kSubject<&mail::SetMailPreferences::account>, kNotLogged, kAllSecret,
               post("/api/person/notifications", "Turn kinds of e-mail on or off"));

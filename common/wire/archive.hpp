@@ -17,6 +17,7 @@
 // Version 3 is version 2 with two more parts between the groups and the digest. It is written only if one is needed:
 //
 //   each file    [hash, size], then its bytes. An empty record ends the files.
+//                With the size 0, the bytes are in a folder beside the backup: see node/survivor/linked_files.hpp.
 //   warnings     [[text, ...]]: what a partial backup lacks, or cannot vouch for
 #pragma once
 

@@ -176,10 +176,26 @@ struct AskFileOwners {
   Slot slot;
   GAVEL_FIELDS(slot);
 };
+/// Asks what uses each of at most kListPage files in a group. Response: FileUsers.
+struct AskFileUsers {
+  static constexpr std::uint64_t kKind = 1460;
+  static constexpr Level kSince = level_of(Feature::stored_archives);
+  GroupId group;
+  std::vector<Hash> hashes;
+  GAVEL_FIELDS(group, hashes);
+};
+/// A dry run of RemoveFile. Response: Done, whose `changed` is false if the node protects the file.
+struct AskRemovable {
+  static constexpr std::uint64_t kKind = 1461;
+  static constexpr Level kSince = level_of(Feature::stored_archives);
+  Hash hash;
+  WallTime written;
+  GAVEL_FIELDS(hash, written);
+};
 
-using Request =
-    std::variant<PutPiece, FinishPut, RestoreFilePiece, FinishRestore, AskPermit, ReadFile, ExportFile, ListFiles,
-                 RemoveFile, PrepareStore, CloseFormerStore, CheckStore, AskFilesUsed, AskFileOwners, ExportArchive>;
+using Request = std::variant<PutPiece, FinishPut, RestoreFilePiece, FinishRestore, AskPermit, ReadFile, ExportFile,
+                             ListFiles, RemoveFile, PrepareStore, CloseFormerStore, CheckStore, AskFilesUsed,
+                             AskFileOwners, ExportArchive, AskFileUsers, AskRemovable>;
 
 enum class Problem : std::uint8_t {
   invalid = 0,      ///< The request is wrong, and no node would accept it.
@@ -249,9 +265,15 @@ struct FileOwners {
   std::vector<GroupId> archived;  ///< These groups may be gone.
   GAVEL_FIELDS(groups, archived);
 };
+struct FileUsers {
+  static constexpr std::uint64_t kKind = 1462;
+  static constexpr Level kSince = level_of(Feature::stored_archives);
+  std::vector<std::string> users;  ///< For each hash, a text such as "lot winter/7". Empty if the group knows none.
+  GAVEL_FIELDS(users);
+};
 
-using Response =
-    std::variant<FileRefused, Working, Done, Stored, Permit, FilePiece, FileList, Prepared, FilesUsed, FileOwners>;
+using Response = std::variant<FileRefused, Working, Done, Stored, Permit, FilePiece, FileList, Prepared, FilesUsed,
+                              FileOwners, FileUsers>;
 
 }  // namespace gavel::files
 

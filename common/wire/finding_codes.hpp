@@ -66,6 +66,10 @@ inline constexpr const char* kMailBacklog = "mail_backlog";
 inline constexpr const char* kMailFailed = "mail_failed";
 inline constexpr const char* kMailPaused = "mail_paused";
 
+// Restores
+inline constexpr const char* kSaleHeld = "sale_held";
+inline constexpr const char* kMailHeld = "mail_held";
+
 // Payments
 inline constexpr const char* kPaymentsPending = "payments_pending";
 inline constexpr const char* kNoPaymentService = "no_payment_service";

@@ -32,6 +32,8 @@ std::vector<files::Receipt> receipts_in(std::uint64_t kind, BytesView body) {
       return receipts_of<filing::Command, filing::AttachFile>(body);
     case filing::AttachFileAsOperator::kKind:
       return receipts_of<filing::Command, filing::AttachFileAsOperator>(body);
+    case filing::ReplaceLostFile::kKind:
+      return receipts_of<filing::Command, filing::ReplaceLostFile>(body);
     default:
       return {};
   }

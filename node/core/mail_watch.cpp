@@ -47,12 +47,18 @@ void add_mail_alarms(const order::Replica& replica, Now now, std::vector<wire::A
   const auto status = mail_status(replica);
   if (!status) return;
   const WallTime time = replica.time(now);
-  if (const mail::MailPause pause = mail_pause(replica); pause.paused)
+  const mail::MailPause pause = mail_pause(replica);
+  if (pause.paused)
     alarms.push_back(
         {wire::finding::kMailPaused,
          "e-mail is paused: " + pause.reason +
              ". All messages are kept, and gavel-mail retries by itself. To retry now, run: gavel mail retry all",
          "house/people"});
+  if (pause.held != 0)
+    alarms.push_back({wire::finding::kMailHeld,
+                      "e-mail about sales and documents is held after a restore, because it may be outdated or sent "
+                      "already. Check gavel mail list, then run: gavel mail release",
+                      "house/people"});
   if (longest_mail_wait(*status, time) > kMailLate || status->waiting >= kMailMany) {
     const bool has_adapter = time - status->last_taken < kMailLate;
     alarms.push_back({wire::finding::kMailBacklog,

@@ -397,7 +397,16 @@ std::vector<wire::Alarm> Node::Parts::current_alarms(Now now) const {
   integrity_watch.add_alarms(out);
   if (setup.more_alarms) setup.more_alarms(out);
   outboxes.add_alarms(out);
-  for (const auto& [group, hosted] : replicas.all()) add_mail_alarms(*hosted.replica, now, out);
+  for (const auto& [group, hosted] : replicas.all()) {
+    add_mail_alarms(*hosted.replica, now, out);
+    if (!hosted.replica->leads() || !hosted.machine().is_held()) continue;
+    const std::string id = hosted.machine().title();
+    out.push_back({finding::kSaleHeld,
+                   "sale " + id +
+                       " is paused after a restore, because its latest bids may be lost. Check its lots, then run "
+                       "gavel sale resume or gavel sale end",
+                   id});
+  }
   add(finding::kClockOffset, clock.trouble());
   add(finding::kFaultsInjected, faults.summary());
   return out;

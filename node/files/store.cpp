@@ -9,6 +9,7 @@ namespace gavel::files {
 namespace {
 
 constexpr const char* kLabelKey = "gavel-store";
+constexpr const char* kTakenOverKey = "taken-over";
 constexpr const char* kLabelFormat = "gavel-store-1";
 
 std::string random_name() { return to_hex(bus::random_bytes(kUploadIdBytes)); }
@@ -55,6 +56,11 @@ Result<Location> Store::prepare(ClusterId cluster, bool take_over) {
     return fail(location_.address +
                 " is the file store of another cluster, and each cluster's clean-up would remove the other's files. "
                 "Choose another location, or add --take-over if that cluster is gone");
+  if (found && !is_own)
+    if (auto marked =
+            backend_.write(kTakenOverKey, Contents::of("A clean-up keeps all files that are older than this one.\n"));
+        !marked)
+      return failed(marked.error());
   location_.id = is_own ? found->id : random_name();
   if (auto written = write_label({location_.id, hex(cluster.value), true}); !written) return failed(written.error());
   if (const auto listed = list({}); !listed) return failed(listed.error());
@@ -110,6 +116,16 @@ Result<FileList> Store::list(const Hash& after) {
     }
   }
   return page;
+}
+
+Result<bool> Store::protects(const Hash& hash, WallTime written) {
+  constexpr std::string_view kPdfStart = "%PDF-";
+  const auto taken = backend_.list(kTakenOverKey, "", 1);
+  if (!taken) return failed(taken.error());
+  if (!taken->objects.empty() && written <= taken->objects.front().written) return true;
+  const auto start = backend_.read(key_of(hash), 0, kPdfStart.size());
+  if (!start && start.error().code != ErrorCode::not_found) return failed(start.error());
+  return start && start->bytes == kPdfStart;
 }
 
 Result<bool> Store::remove(const Hash& hash, WallTime written) {

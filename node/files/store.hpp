@@ -1,6 +1,7 @@
 // The rules of a file store, whatever its backend. A store contains:
 //
 //   gavel-store           the store's ID, its cluster, and whether it accepts uploads
+//   taken-over            written when the store passed to another cluster, such as a restored one
 //   files/ab/abcd...      each file, named by its hash
 //   removing/abcd...-N    a marker for each removal in progress
 //
@@ -32,6 +33,9 @@ class Store {
   Result<bool> put(const Contents& contents);
   Result<FilePiece> read(const Hash& hash, std::uint64_t offset);
   Result<FileList> list(const Hash& after);
+  /// Whether the file must stay although no group refers to it. A restored cluster has forgotten the later documents
+  /// and archives, so this holds for every PDF, and for every file from before a take-over.
+  Result<bool> protects(const Hash& hash, WallTime written);
   /// Returns whether it removed the file.
   Result<bool> remove(const Hash& hash, WallTime written);
 

@@ -1,12 +1,14 @@
 #include "node/files/task_runner.hpp"
 
 #include <thread>
+#include <tuple>
 
 #include "common/base/check.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/family.hpp"
 #include "node/files/default_store.hpp"
 #include "node/files/s3_backend.hpp"
+#include "node/files/store_claim.hpp"
 
 namespace gavel::files {
 namespace {
@@ -36,7 +38,10 @@ Store TaskRunner::store_at(const Location& location) {
   return {*backend, location};
 }
 
-Result<void> TaskRunner::check(const Location& location) { return store_at(location).check(); }
+Result<void> TaskRunner::check(const Location& location) {
+  std::ignore = claim_store(paths_.data_directory, location);  // Only a removal depends on the result.
+  return store_at(location).check();
+}
 
 Bytes TaskRunner::run(const host::FileTask& task) {
   if (task.kind != host::FileTask::Kind::request) return set_up_default(task);
@@ -57,6 +62,7 @@ Bytes TaskRunner::run(const host::FileTask& task) {
   Store store = store_at(task.store);
   if (const auto* prepare = request.get_if<PrepareStore>()) {
     const auto prepared = store.prepare(task.cluster, prepare->take_over);
+    if (prepared && prepare->take_over) forget_store_claim(paths_.data_directory);
     if (prepared) return encoded(Prepared{*prepared});
     const bool is_taken = prepared.error().code == ErrorCode::unspecified;
     return encoded(FileRefused{is_taken ? Problem::invalid : Problem::failed, prepared.error().message});
@@ -66,15 +72,20 @@ Bytes TaskRunner::run(const host::FileTask& task) {
     const auto page = store.list(list->after);
     return page ? encoded(*page) : refusal_for(page.error());
   }
-  if (const auto* remove = request.get_if<RemoveFile>()) {
-    const auto is_archived = archived_.contains(store, task.file_lists, remove->hash);
-    if (!is_archived) return refusal_for(is_archived.error());
-    if (*is_archived) return encoded(Done{false});
-    const auto removed = store.remove(remove->hash, remove->written);
-    return removed ? encoded(Done{*removed}) : refusal_for(removed.error());
-  }
+  if (const auto* file = request.get_if<RemoveFile>()) return remove(task, store, *file, false);
+  if (const auto* file = request.get_if<AskRemovable>()) return remove(task, store, {file->hash, file->written}, true);
   GAVEL_CHECK(request.get_if<CloseFormerStore>(), "the gateway responds to all other requests itself");
   return done_or_refusal(store.close());
+}
+
+Bytes TaskRunner::remove(const host::FileTask& task, Store& store, const RemoveFile& file, bool dry_run) {
+  if (const auto own = claim_store(paths_.data_directory, task.store); !own) return refusal_for(own.error());
+  auto keeps = archived_.contains(store, task.file_lists, file.hash);
+  if (keeps && !*keeps) keeps = store.protects(file.hash, file.written);
+  if (!keeps) return refusal_for(keeps.error());
+  if (*keeps || dry_run) return encoded(Done{!*keeps});
+  const auto removed = store.remove(file.hash, file.written);
+  return removed ? encoded(Done{*removed}) : refusal_for(removed.error());
 }
 
 Bytes TaskRunner::add_piece(const Location& location, const Piece& piece) {

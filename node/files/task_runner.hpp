@@ -29,6 +29,7 @@ class TaskRunner {
 
  private:
   Store store_at(const Location& location);
+  Bytes remove(const host::FileTask& task, Store& store, const RemoveFile& file, bool dry_run);
   Bytes add_piece(const Location& location, const Piece& piece);
   Bytes finish(const Location& location, const Whole& whole);
   Bytes read(const Location& location, const Hash& hash, std::uint64_t offset);

@@ -76,6 +76,18 @@ class FileRequests::Decision {
     if (keeps_for_archives(remove.hash)) return;
     if (is_hash(remove.hash)) use_store(false);
   }
+  void operator()(const files::AskRemovable& ask) { (*this)(files::RemoveFile{ask.hash, ask.written}); }
+  void operator()(const files::AskFileUsers& ask) {
+    if (ask.hashes.size() > files::kListPage) return refuse(Problem::invalid, "a request may name at most 1000 files");
+    const auto* machine = state_of(ask.group, {});
+    if (!machine) return;
+    files::FileUsers found;
+    for (const files::Hash& hash : ask.hashes) {
+      if (!is_hash(hash)) return;
+      found.users.push_back(machine->user_of_file(hash));
+    }
+    response = file_response(found);
+  }
   void operator()(const files::PrepareStore& prepare) {
     if (auto problem = problem_with(prepare.location); !problem.empty())
       return refuse(Problem::invalid, std::move(problem));

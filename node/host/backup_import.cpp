@@ -96,6 +96,7 @@ void mark_restored(const Catalogue& services, Opened& opened, std::uint64_t iden
   const auto readable = machine->restore(*opened.state.machine.joined());
   GAVEL_CHECK(readable, "what was read once can be read again");
   if (!machine->mark_restored(identity, opened.snapshot.slot, now)) return;
+  if (has(opened.state.level, Feature::restore_holds)) machine->hold_overdue(opened.snapshot.slot, now);
   opened.state.machine = machine->snapshot();
   opened.state.level = std::max(opened.state.level, kMarksRestores);
 }

@@ -146,6 +146,11 @@ class DatabaseMachineOf final : public DatabaseMachine {
     if constexpr (RefersToFiles<S>) return read_or_fail([&] { return service_->shows_file(key, hash, staff); });
     return false;
   }
+  std::string user_of_file(const files::Hash& hash) const override {
+    if constexpr (requires { service_->user_of_file(hash); })
+      return read_or_fail([&] { return service_->user_of_file(hash); });
+    return {};
+  }
   void for_each_file(const files::HashVisitor& visit) const override {
     if constexpr (RefersToFiles<S>) read_or_fail([&] { return service_->for_each_file(visit), true; });
   }

@@ -97,6 +97,8 @@ struct Exit {
   /// Not the process: it begins anew on the same data directory, as a new node, after an archive was made of what is in
   /// it.
   bool leaves_cluster = false;
+  /// The process starts the same node again, with the usual recovery of its log.
+  bool restarts = false;
 };
 
 struct NodeEffects {

@@ -44,6 +44,10 @@ class ServiceMachine : public order::StateMachine {
 
   /// Tells a state from a backup that it is being restored. Returns true if the state changed; it then needs level 3.
   virtual bool mark_restored(std::uint64_t /*identity*/, Slot /*slot*/, WallTime /*now*/) { return false; }
+  /// Follows mark_restored() for a backup, but not for a recovery. Stops what has become due since the backup.
+  virtual void hold_overdue(Slot /*slot*/, WallTime /*now*/) {}
+  /// Whether the service waits for staff after a restore.
+  virtual bool is_held() const { return false; }
 
   /// Its snapshots name a state of a file (StateMachine::file()) and do not hold it.
   virtual bool keeps_file() const { return false; }
@@ -56,6 +60,8 @@ class ServiceMachine : public order::StateMachine {
   }
   /// Visits every file that the state refers to. A clean-up removes all others.
   virtual void for_each_file(const files::HashVisitor& /*visit*/) const {}
+  /// Names what uses the file, such as "lot winter/7". May be empty.
+  virtual std::string user_of_file(const files::Hash& /*hash*/) const { return {}; }
 
   /// The machine that does the work, if this one stands for another.
   virtual const ServiceMachine* inner() const { return this; }
@@ -110,6 +116,11 @@ class MachineOf : public ServiceMachine {
   bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const override {
     if constexpr (RefersToFiles<S>) return service_ && service_->shows_file(key, hash, staff);
     return false;
+  }
+  std::string user_of_file(const files::Hash& hash) const override {
+    if constexpr (requires { service_->user_of_file(hash); })
+      if (service_) return service_->user_of_file(hash);
+    return {};
   }
   void for_each_file(const files::HashVisitor& visit) const override {
     if constexpr (RefersToFiles<S>)

@@ -74,6 +74,7 @@ class DocumentFiles::State {
       : lookup_(std::move(lookup)),
         files_(database, sum, "CREATE INDEX IF NOT EXISTS document_files_by_hash ON document_files (hash, id)"),
         unfiled_(database, "WHERE hash = x'' AND id > ? AND (? OR sale = ?) ORDER BY id LIMIT ?"),
+        with_hash_(database, "WHERE hash = ? ORDER BY id LIMIT 1"),
         with_token_(database, "SELECT count(*) FROM document_files WHERE hash = ? AND token = ?"),
         hashes_(database, "SELECT hash FROM document_files WHERE hash > x'' ORDER BY hash"),
         mail_(database, sum, "CREATE INDEX IF NOT EXISTS document_mail_by_id ON document_mail (id)"),
@@ -81,10 +82,10 @@ class DocumentFiles::State {
         mail_state_(database, sum) {}
 
   template <class Attach>
-  Bytes attach(const Context& context, const Attach& attach) {
+  Bytes attach(const Context& context, const Attach& attach, const files::Hash& lost = {}) {
     const auto before = files_.find(attach.number);
     if (!before) return filing_reply(no_such_document(attach.number));
-    if (!before->hash.bytes.empty())
+    if (!before->hash.bytes.empty() && before->hash.bytes != lost)
       return filing_reply(filing::FileAttached{{before->hash.bytes, before->token.bytes}});
     const DocumentFile& file = attach.file;
     if (file.hash.size() != files::kHashBytes || file.token.size() != kFileTokenBytes)
@@ -188,6 +189,11 @@ class DocumentFiles::State {
     return token.size() == kFileTokenBytes && with_token_.value_or(0, shop::Blob{hash}, shop::Blob{token}) > 0;
   }
 
+  std::string user_of_file(const files::Hash& hash) const {
+    const auto row = with_hash_.first(shop::Blob{hash});
+    return row ? "document " + row->number : "";
+  }
+
   void for_each_file(const files::HashVisitor& visit) const {
     hashes_.each([&visit](const SQLite::Statement& row) {
       files::Hash hash;
@@ -244,6 +250,7 @@ class DocumentFiles::State {
   Lookup lookup_;
   shop::Table<DocumentFileRow> files_;
   shop::Selection<DocumentFileRow> unfiled_;
+  shop::Selection<DocumentFileRow> with_hash_;
   shop::Statement with_token_;
   shop::Statement hashes_;
   shop::Table<DocumentMailRow> mail_;
@@ -262,6 +269,8 @@ Bytes DocumentFiles::apply(const Context& context, BytesView command) {
         with_code("malformed"_code, filing::FilingRefused{"malformed command: " + decoded.error().message}));
   if (const auto* attach = decoded.get_if<filing::AttachFile>()) return state_->attach(context, *attach);
   if (const auto* attach = decoded.get_if<filing::AttachFileAsOperator>()) return state_->attach(context, *attach);
+  if (const auto* again = decoded.get_if<filing::ReplaceLostFile>())
+    return state_->attach(context, *again, again->lost);
   if (const auto* send = decoded.get_if<filing::SendDocuments>()) return state_->send(context, *send);
   if (const auto* send = decoded.get_if<filing::SendReceipt>()) return state_->send_receipt(context, send->number);
   if (const auto* set = decoded.get_if<filing::SetAutomaticMail>()) state_->set_automatic(set->on);
@@ -289,6 +298,7 @@ bool DocumentFiles::shows_file(const std::string& key, const files::Hash& hash, 
   return state_->has_token(key, hash);
 }
 
+std::string DocumentFiles::user_of_file(const files::Hash& hash) const { return state_->user_of_file(hash); }
 void DocumentFiles::for_each_file(const files::HashVisitor& visit) const { state_->for_each_file(visit); }
 std::uint64_t DocumentFiles::count() const { return state_->count(); }
 

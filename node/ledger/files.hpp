@@ -39,6 +39,7 @@ class DocumentFiles {
   std::optional<DocumentFile> file_of(const std::string& number) const;
   /// `key` is DocumentFile::token. Staff need it too, because a clerk may not read the books.
   bool shows_file(const std::string& key, const files::Hash& hash, bool staff = false) const;
+  std::string user_of_file(const files::Hash& hash) const;
   void for_each_file(const files::HashVisitor& visit) const;
 
   /// The sum of the hashes of all rows.

@@ -40,6 +40,7 @@ class LedgerService {
   bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const {
     return store_.files().shows_file(key, hash, staff);
   }
+  std::string user_of_file(const files::Hash& hash) const { return store_.files().user_of_file(hash); }
   void for_each_file(const files::HashVisitor& visit) const { store_.files().for_each_file(visit); }
 
   const Store& store() const { return store_; }

@@ -3,6 +3,8 @@
 #include <utility>
 
 #include "common/base/features.hpp"
+#include "common/wire/archive.hpp"
+#include "common/wire/people/notices.hpp"
 
 namespace gavel::mail {
 namespace {
@@ -16,8 +18,17 @@ struct StoredLots {
 
 std::uint8_t priority_of(const JobRow& row) {
   if (row.state == State::failed) return kPriorities;
+  if (row.priority == kHeld) return kHeld;
   if (row.kind == Kind::verify || row.kind == Kind::reset || row.kind == Kind::outbid) return 0;
   return row.document.empty() ? 1 : 2;
+}
+
+JobRow held_unless_about_account(JobRow row) {
+  if (row.kind <= Kind::approved && !row.document.starts_with(kRescheduled)) return row;
+  row.priority = kHeld;
+  row.state = State::queued;
+  row.reason = "held after a restore";
+  return row;
 }
 
 std::uint64_t& total_for(TotalsRow& totals, const JobRow& row) {
@@ -58,7 +69,38 @@ JobTable::JobTable(SQLite::Database& database, shop::RowSum& sum)
       page_(database, "WHERE id > ? ORDER BY id LIMIT ?"),
       page_of_priority_(database, "WHERE priority = ? AND id > ? ORDER BY id LIMIT ?"),
       keys_of_(database, "WHERE person = ? ORDER BY request"),
-      expired_keys_(database, "WHERE expires <= ? ORDER BY expires, person, request LIMIT 2") {}
+      expired_keys_(database, "WHERE expires <= ? ORDER BY expires, person, request LIMIT 2"),
+      hold_(database, sum),
+      count_of_priority_(database, "SELECT count(*) FROM mail_jobs WHERE priority = ?") {}
+
+void JobTable::hold_if_restored(Slot slot) {
+  const auto before = hold_.find(0);
+  if (!before) {
+    hold_.insert({.log_index = slot.value});
+    return;
+  }
+  if (slot.value < before->log_index + wire::kSlotsSkipped / 256) return;
+  const bool restored = wire::went_on_from_backup(Slot{before->log_index}, slot);
+  hold_.update(*before, {.log_index = slot.value, .active = restored || before->active});
+  if (!restored) return;
+  for (const JobRow& row : page(0, false, totals().waiting + totals().failed))
+    if (row.state != State::failed) update(row, held_unless_about_account(row));
+}
+
+std::uint64_t JobTable::release(WallTime now, bool discard) {
+  if (const auto before = hold_.find(0)) hold_.update(*before, {.log_index = before->log_index});
+  const auto rows = page_of_priority_.all(kHeld, 0, totals().waiting);
+  for (const JobRow& row : rows) {
+    JobRow released = row;
+    released.priority = 0;
+    released.started = released.due = now;
+    released.reason.clear();
+    discard ? remove(row) : update(row, std::move(released));
+  }
+  return rows.size();
+}
+
+std::uint64_t JobTable::held() const { return count_of_priority_.value_or(std::uint64_t{0}, kHeld); }
 
 std::optional<JobRow> JobTable::most_urgent(WallTime now) const {
   for (std::uint8_t priority = 0; priority < kPriorities; ++priority)
@@ -72,7 +114,7 @@ std::vector<JobRow> JobTable::page(std::uint64_t after, bool only_failed, std::s
 
 MailStatus JobTable::status() const {
   const TotalsRow all = totals();
-  MailStatus status{.waiting = all.waiting,
+  MailStatus status{.waiting = all.waiting - held(),
                     .failed = all.failed,
                     .sent = all.sent,
                     .obsolete = all.obsolete,
@@ -88,6 +130,7 @@ MailStatus JobTable::status() const {
 }
 
 void JobTable::add(JobRow row) {
+  if (hold_.find(0).value_or(HoldRow{}).active) row = held_unless_about_account(std::move(row));
   TotalsRow all = totals();
   row.id = ++all.last_job;
   row.priority = priority_of(row);

@@ -14,6 +14,8 @@ namespace gavel::mail {
 
 /// Jobs are taken in the order of their priority, so that a thousand invoices do not delay a password reset.
 inline constexpr std::uint8_t kPriorities = 3;
+/// The priority of a job that waits for staff after a restore. No adapter takes it.
+inline constexpr std::uint8_t kHeld = kPriorities + 1;
 
 struct JobRow {
   static constexpr std::string_view kTable = "mail_jobs";
@@ -58,6 +60,16 @@ struct KeyRow {
   GAVEL_FIELDS(person, request, expires);
 };
 
+struct HoldRow {
+  static constexpr std::string_view kTable = "mail_hold";
+  static constexpr std::size_t kKeys = 1;
+  static constexpr std::size_t kFixed = 1;
+  std::uint64_t id = 0;         ///< The table has at most one row.
+  std::uint64_t log_index = 0;  ///< A recent one. A restore shows as a jump from it.
+  bool active = false;
+  GAVEL_FIELDS(id, log_index, active);
+};
+
 std::vector<LotId> lots_in(const JobRow& row);
 void set_lots(JobRow& row, std::vector<LotId> lots);
 /// Empty if the message goes to whichever address its person has when it is sent.
@@ -91,12 +103,18 @@ class JobTable {
   void remove(const JobRow& row);
   void save(const TotalsRow& totals);
 
+  /// If the group was restored since the last call, holds all present and future jobs about sales and documents.
+  void hold_if_restored(Slot slot);
+  /// Ends the hold, and returns the number of jobs that it affected.
+  std::uint64_t release(WallTime now, bool discard);
+  std::uint64_t held() const;
+
   /// Returns false if the key has been recorded for this person before.
   bool record_key(WallTime now, std::uint64_t person, const std::string& key);
   /// Gives the person's keys to another person, or removes them if `into` is 0.
   void move_keys(std::uint64_t person, std::uint64_t into);
 
-  std::uint64_t count() const { return jobs_.count() + totals_.count() + keys_.count(); }
+  std::uint64_t count() const { return jobs_.count() + totals_.count() + keys_.count() + hold_.count(); }
 
  private:
   shop::Table<JobRow> jobs_;
@@ -110,6 +128,8 @@ class JobTable {
   shop::Selection<JobRow> page_of_priority_;
   shop::Selection<KeyRow> keys_of_;
   shop::Selection<KeyRow> expired_keys_;
+  shop::Table<HoldRow> hold_;
+  shop::Statement count_of_priority_;
 };
 
 }  // namespace gavel::mail

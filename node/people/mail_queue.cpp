@@ -105,11 +105,12 @@ std::optional<Bytes> Queue::apply(const Context& context, BytesView command) {
   if (!wire::claims_to_be<Command>(command)) return {};
   // An older release does not know these as mail commands, and its refusal must be the same.
   if (!has(context.level, Feature::mail_pauses) &&
-      wire::claims_to_be<std::variant<ReportMailTrouble, RenewMailLease>>(command))
+      wire::claims_to_be<std::variant<ReportMailTrouble, RenewMailLease, ReleaseMail>>(command))
     return {};
   level_ = context.level;
   const auto decoded = wire::decode_any<Command>(command, context.level);
   if (!decoded) return wire::encode_any(Reply(Refused{"invalid mail command: " + decoded.error().message}));
+  if (has(context.level, Feature::restore_holds)) jobs_.hold_if_restored(context.slot);
   return wire::encode_any(std::visit([&](const auto& one) { return on(context.time, one); }, *decoded));
 }
 
@@ -121,6 +122,7 @@ std::optional<Bytes> Queue::query(BytesView question) const {
 }
 
 void Queue::on_change(const Context& context, const people::Person& before, const people::Person& after) {
+  if (has(context.level, Feature::restore_holds)) jobs_.hold_if_restored(context.slot);
   if (after.state == people::State::deleted) {
     for (const JobRow& row : jobs_.of_person(after.id)) jobs_.remove(row);
     jobs_.move_keys(after.id, 0);
@@ -301,6 +303,10 @@ Reply Queue::on(WallTime /*now*/, const DiscardMail& discard) {
   return MailDone{.jobs = rows.size()};
 }
 
+Reply Queue::on(WallTime now, const ReleaseMail& release) {
+  return MailDone{.jobs = jobs_.release(now, release.discard)};
+}
+
 Reply Queue::on(WallTime /*now*/, const SetMailPreferences& set) {
   const auto person = records_.of_account(set.account);
   if (!person) return no_such_person();
@@ -329,8 +335,9 @@ Answer Queue::on(const AskMailStatus& /*ask*/) const {
 
 Answer Queue::on(const AskMailPause& /*ask*/) const {
   const TroubleRow trouble = pauses_.trouble();
-  if (!trouble.is_paused() || jobs_.totals().waiting == 0) return MailPause{};
-  return MailPause{true, trouble.since, std::max(trouble.next_attempt, jobs_.status().next_due), trouble.reason};
+  if (!trouble.is_paused() || jobs_.totals().waiting == 0) return MailPause{.held = jobs_.held()};
+  return MailPause{true, trouble.since, std::max(trouble.next_attempt, jobs_.status().next_due), trouble.reason,
+                   jobs_.held()};
 }
 
 Answer Queue::on(const AskMailJobs& ask) const {

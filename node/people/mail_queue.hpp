@@ -57,6 +57,7 @@ class Queue final : public people::Part {
   Reply on(WallTime now, const RenewMailLease& renew);
   Reply on(WallTime now, const RetryMail& retry);
   Reply on(WallTime now, const DiscardMail& discard);
+  Reply on(WallTime now, const ReleaseMail& release);
   Reply on(WallTime now, const SetMailPreferences& set);
   Reply on(WallTime now, const Unsubscribe& unsubscribe);
 

@@ -41,6 +41,20 @@ bool SaleService::shows_file(const std::string& /*key*/, const files::Hash& hash
   return (cover && cover->has_file(hash)) || book_->galleries().has_file(hash);
 }
 
+std::string SaleService::user_of_file(const files::Hash& hash) const {
+  constexpr std::size_t kLongest = 200;
+  const auto has_it = [&hash](const Photo& photo) { return photo.has_file(hash); };
+  const auto& cover = book_->record().presentation.cover;
+  std::string users = cover && has_it(*cover) ? "the cover of " + book_->terms().sale : "";
+  if (!book_->galleries().has_file(hash)) return users;
+  for (const auto& [number, index] : book_->by_number()) {
+    if (std::ranges::none_of(book_->galleries().of(index), has_it)) continue;
+    if (users.size() > kLongest) return users + " and more";
+    users.append(users.empty() ? "lot " : ", lot ").append(book_->terms().sale).append("/").append(number);
+  }
+  return users;
+}
+
 void SaleService::for_each_file(const files::HashVisitor& visit) const {
   if (const auto& cover = book_->record().presentation.cover) cover->for_each_file(visit);
   book_->galleries().for_each_file(visit);

@@ -110,6 +110,10 @@ class SaleBook {
   /// Of all lots, voided ones too.
   std::size_t offers() const { return offers_; }
   bool is_paused() const { return record_.paused != WallTime{}; }
+  /// Whether the sale has been paused ever since its latest restore.
+  bool is_held() const {
+    return is_paused() && !record_.restores.empty() && record_.paused < record_.restores.back().time;
+  }
   /// The time of its lots, which stands still while the sale is paused.
   WallTime now() const { return is_paused() ? record_.paused : record_.now; }
 

@@ -34,6 +34,8 @@ class SaleService {
   Bytes query(BytesView question) const;
   /// Starts a new series of invoices, named after the restore's random identity. The state needs level 3 afterwards.
   void mark_restored(std::uint64_t identity, Slot slot, WallTime now);
+  /// Pauses a restored sale as of its backup if a lot or an offer would have ended since then.
+  void hold_overdue(Slot slot, WallTime now);
 
   std::optional<WallTime> next_deadline() const;
   Bytes deadline_command() const;
@@ -47,6 +49,7 @@ class SaleService {
 
   /// Whether the cover or a lot has this file. Only the gateway knows whether the sale is a draft.
   bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const;
+  std::string user_of_file(const files::Hash& hash) const;
   void for_each_file(const files::HashVisitor& visit) const;
 
   const SaleBook& book() const { return *book_; }

@@ -55,6 +55,17 @@ struct AttachFileAsOperator {
   std::vector<files::Receipt> receipts = {};
   GAVEL_FIELDS(number, file, receipts);
 };
+/// Records a new file in place of one that the store has lost, if the document still has that one. The reply is
+/// FileAttached.
+struct ReplaceLostFile {
+  static constexpr std::uint64_t kKind = 7306;
+  static constexpr Level kSince = level_of(Feature::stored_archives);
+  std::string number = {};
+  ledger::DocumentFile file = {};
+  std::vector<files::Receipt> receipts = {};
+  files::Hash lost = {};
+  GAVEL_FIELDS(number, file, receipts, lost);
+};
 /// Sends documents to their recipients by e-mail, or reminders for invoices. The reply is DocumentsSent.
 struct SendDocuments {
   static constexpr std::uint64_t kKind = 7302;
@@ -110,7 +121,7 @@ struct SendReceipt {
   GAVEL_FIELDS(number);
 };
 using Command = std::variant<AttachFile, AttachFileAsOperator, SendDocuments, SetAutomaticMail, DocumentMailQueued,
-                             AddPaymentLink, PayByLink, ExpirePaymentLinks, SendReceipt>;
+                             AddPaymentLink, PayByLink, ExpirePaymentLinks, SendReceipt, ReplaceLostFile>;
 
 // Replies.
 

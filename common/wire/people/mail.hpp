@@ -176,6 +176,13 @@ struct DiscardMail {
   std::uint64_t job = 0;
   GAVEL_FIELDS(job);
 };
+/// Ends the hold that a restore has put on messages about sales and documents.
+struct ReleaseMail {
+  static constexpr std::uint64_t kKind = 6960;
+  static constexpr Level kSince = level_of(Feature::restore_holds);
+  bool discard = false;  ///< Removes the held messages instead of sending them.
+  GAVEL_FIELDS(discard);
+};
 /// Turns optional kinds on and off for the person who has this account. The reply is MailPreferences.
 struct SetMailPreferences {
   static constexpr std::uint64_t kKind = 6706;
@@ -286,7 +293,8 @@ struct MailPause {
   WallTime since = {};
   WallTime next_attempt = {};
   std::string reason = {};  ///< With the server's whole response.
-  GAVEL_FIELDS(paused, since, next_attempt, reason);
+  std::uint64_t held = 0;   ///< Jobs that wait for ReleaseMail. MailStatus does not count them.
+  GAVEL_FIELDS(paused, since, next_attempt, reason, held);
 };
 struct ListedJob {
   Job job = {};
@@ -311,7 +319,7 @@ struct MailRecipient {
 };
 
 using Command = std::variant<QueueMail, TakeMail, AddUnsubscribeLink, ReportMail, RetryMail, DiscardMail,
-                             SetMailPreferences, Unsubscribe, ReportMailTrouble, RenewMailLease>;
+                             SetMailPreferences, Unsubscribe, ReportMailTrouble, RenewMailLease, ReleaseMail>;
 using Reply = std::variant<Refused, MailDone, MailTaken, MailPreferences>;
 using Question = std::variant<AskMailStatus, AskMailJobs, AskMailPreferences, AskMailRecipient, AskMailPause>;
 using Answer = std::variant<Refused, MailDone, MailPreferences, MailStatus, MailJobs, MailRecipient, MailPause>;
