@@ -56,7 +56,7 @@ int main(int argc, char** argv) {
   mallopt(M_ARENA_MAX, 2);  // three threads, one of which allocates: more arenas only waste memory
   const auto read = read_settings(argc, argv);
   if (const int* code = std::get_if<int>(&read)) return *code;
-  const auto& settings = std::get<Settings>(read);
+  auto settings = std::get<Settings>(read);
   if (!settings.processors.empty()) {  // before there are other threads
     if (const auto kept = gavel::bus::keep_to(*gavel::bus::parse_processors(settings.processors)); !kept) {
       std::cerr << "gavel-node: " << kept.error().message << "\n";
@@ -73,7 +73,11 @@ int main(int argc, char** argv) {
       std::cerr << "gavel-node: " << end.error().message << "\n";
       return kFailed;
     }
-    if (!end->leaves_cluster) return end->code;
-    leaves_cluster = true;
+    if (!end->leaves_cluster && !end->restarts) return end->code;
+    leaves_cluster = end->leaves_cluster;
+    if (end->restarts) {
+      settings.bootstrap = false;
+      settings.restore.clear();
+    }
   }
 }

@@ -26,6 +26,12 @@ ClusterResult<Wanted> ledger_response(const client::Outcome& outcome) {
   return cli::expect<Wanted, Family>(outcome);
 }
 
+/// Unlike a refused permit or a store that does not respond. FileRefused has no code that distinguishes these.
+bool is_lost_file(const ClusterResult<Bytes>& read) {
+  return !read && (read.error().message.find(" is missing from the file store") != std::string::npos ||
+                   read.error().message.find(" is corrupt in the file store") != std::string::npos);
+}
+
 }  // namespace
 
 std::string file_name_of(const std::string& number) {
@@ -87,7 +93,8 @@ class IssuedFiles::Impl {
   }
 
   /// Returns the file that the ledger has recorded, which may be somebody else's.
-  ClusterResult<ledger::DocumentFile> attach(const std::string& number, const Bytes& pdf) {
+  ClusterResult<ledger::DocumentFile> attach(const std::string& number, const Bytes& pdf,
+                                             const files::Hash& lost = {}) {
     const bool is_operator = access == Access::operator_key;
     const auto receipt = is_operator ? files.put_as_operator(pdf) : files.put(pdf);
     if (!receipt) return fail(receipt.error());
@@ -95,6 +102,9 @@ class IssuedFiles::Impl {
     Bytes command = is_operator
                         ? wire::encode_as<filing::Command>(filing::AttachFileAsOperator{number, file, {*receipt}})
                         : wire::encode_as<filing::Command>(filing::AttachFile{number, file, {*receipt}});
+    if (file.hash == lost) return file;  // The upload has brought back the same bytes.
+    if (!lost.empty())
+      command = wire::encode_as<filing::Command>(filing::ReplaceLostFile{number, file, {*receipt}, lost});
     const auto attached =
         ledger_response<filing::FileAttached, filing::Reply>(cluster_->connection().command(group, std::move(command)));
     if (!attached) return fail(attached.error());
@@ -146,7 +156,10 @@ ClusterResult<ledger::DocumentView> IssuedFiles::find(const std::string& number)
 }
 
 ClusterResult<Bytes> IssuedFiles::pdf_of(const ledger::DocumentView& view) {
-  if (view.file) return impl_->read(*view.file);
+  if (view.file) {
+    auto stored = impl_->read(*view.file);
+    return is_lost_file(stored) ? impl_->render_as_issued(view.statement) : stored;
+  }
   auto pdf = impl_->render_as_issued(view.statement);
   if (!pdf || impl_->access == Access::recipient) return pdf;
   const auto file = impl_->attach(view.statement.document.number, *pdf);
@@ -188,6 +201,25 @@ ClusterResult<void> IssuedFiles::store(const std::string& number) {
   if (view->file) return {};
   if (const auto pdf = pdf_of(*view); !pdf) return fail(pdf.error());
   return {};
+}
+
+ClusterResult<bool> IssuedFiles::replace_if_lost(const ledger::DocumentView& view) {
+  if (!view.file) return false;
+  const auto stored = impl_->read(*view.file);
+  if (stored) return false;
+  if (!is_lost_file(stored)) return fail(stored.error());
+  const auto pdf = impl_->render_as_issued(view.statement);
+  if (!pdf) return fail(pdf.error());
+  if (const auto file = impl_->attach(view.statement.document.number, *pdf, view.file->hash); !file)
+    return fail(file.error());
+  return true;
+}
+
+ClusterResult<ledger::Documents> IssuedFiles::documents_after(ledger::DocumentId after) {
+  auto page = impl_->ask<ledger::Documents, ledger::Answer>(
+      wire::encode_as<ledger::Question>(ledger::AskDocuments{.after = after}));
+  if (!page && page.error().kind == ErrorKind::not_found) return ledger::Documents{};
+  return page;
 }
 
 FilingReport store_missing_files(const cli::Settings& settings, Access access, const FilingOptions& options) {

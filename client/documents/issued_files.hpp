@@ -37,6 +37,7 @@ class IssuedFiles {
   cli::ClusterResult<ledger::DocumentView> find(const std::string& number);
   /// Returns the stored file. If there is none, this renders the document as it was issued, and stores and records the
   /// file unless the access is `recipient`. Of two callers that do so at once, both return the file of the first.
+  /// A lost file is rendered but not recorded, because a backup may still bring back the original.
   cli::ClusterResult<Bytes> pdf_of(const ledger::DocumentView& view);
   /// Reminders and payment receipts have no numbers of their own, and are not stored.
   cli::ClusterResult<Bytes> receipt_for(const ledger::Statement& invoice, WallTime now);
@@ -46,6 +47,10 @@ class IssuedFiles {
   cli::ClusterResult<std::vector<std::string>> unfiled(const std::optional<std::string>& sale = {});
   /// Stores the document's file if it has none.
   cli::ClusterResult<void> store(const std::string& number);
+  /// Reads the stored file. If it is missing or corrupt, renders and records a new one, and returns true. For staff.
+  cli::ClusterResult<bool> replace_if_lost(const ledger::DocumentView& view);
+  /// A page of all documents. For staff.
+  cli::ClusterResult<ledger::Documents> documents_after(ledger::DocumentId after);
 
  private:
   class Impl;

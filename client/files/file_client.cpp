@@ -248,6 +248,30 @@ ClusterResult<bool> FileClient::remove(const files::Entry& entry) {
   return done->changed;
 }
 
+ClusterResult<bool> FileClient::is_removable(const files::Entry& entry) {
+  const auto done = impl_->link.ask_any_node(files::AskRemovable{entry.hash, entry.written}).as<files::Done>();
+  if (!done) return fail(done.error());
+  return done->changed;
+}
+
+std::vector<std::string> FileClient::users_of(const std::vector<files::Hash>& hashes) {
+  std::vector<std::string> users(hashes.size());
+  auto owners = impl_->link.ask_any_node(files::AskFileOwners{}).as<files::FileOwners>().value_or(files::FileOwners{});
+  owners.groups.insert(owners.groups.end(), owners.archived.begin(), owners.archived.end());
+  for (const GroupId group : owners.groups)
+    for (std::size_t first = 0; first < hashes.size(); first += files::kListPage) {
+      files::AskFileUsers ask{group, {}};
+      for (std::size_t i = first; i < std::min(hashes.size(), first + files::kListPage); ++i)
+        ask.hashes.push_back(hashes[i]);
+      const auto page = impl_->link.ask_any_node(ask).as<files::FileUsers>();
+      if (!page || page->users.size() != ask.hashes.size()) break;
+      for (std::size_t i = 0; i < page->users.size(); ++i)
+        if (!page->users[i].empty())
+          users[first + i].append(users[first + i].empty() ? "" : ", ").append(page->users[i]);
+    }
+  return users;
+}
+
 ClusterResult<void> FileClient::close_former() {
   return success_of(impl_->link.at_any_node([&] {
     Slot slot;

@@ -57,6 +57,10 @@ class FileClient {
   ClusterResult<std::vector<files::Hash>> used();
   /// Removes a file unless it was written again after it was listed. Returns whether it did.
   ClusterResult<bool> remove(const files::Entry& entry);
+  /// Whether the node would remove the file. Requires Feature::stored_archives.
+  ClusterResult<bool> is_removable(const files::Entry& entry);
+  /// For each file, a text such as "lot winter/7". It is empty if the cluster cannot tell.
+  std::vector<std::string> users_of(const std::vector<files::Hash>& hashes);
   /// Makes the former store refuse further uploads.
   ClusterResult<void> close_former();
 

@@ -33,7 +33,10 @@ Words backups_in(const fs::path& folder, const std::string& prefix) {
 void back_up_cluster(const House& house, const fs::path& file) {
   int code = 0;
   std::string errors;
-  Program command = operator_command(house, "backup", {"cluster", "backup", "--to", file});
+  Words words{"cluster", "backup", "--to", file, "--separate-files"};
+  if (const Words older = backups_in(house.backups(), kCompletePrefix); !older.empty())
+    words.insert(words.end(), {"--previous", (house.backups() / older.front() / kClusterBackup).string()});
+  Program command = operator_command(house, "backup", words);
   command.on_line = [&errors](const std::string& line) {
     if (line.starts_with("gavel: ") || !errors.empty()) errors.append("\n").append(line);
   };
@@ -129,6 +132,11 @@ fs::path stage_backup(const House& house, const fs::path& backup) {
   fs::copy_file(file, staged_backup(house));
   fs::permissions(staged_backup(house), fs::perms::owner_read);
   give_to(user, staged_backup(house));
+  if (const fs::path linked = file.string() + kBackupFilesSuffix; fs::exists(linked)) {
+    fs::copy(linked, staged_files(house), fs::copy_options::recursive | fs::copy_options::skip_symlinks);
+    for (const auto& entry : fs::directory_iterator(staged_files(house))) give_to(user, entry.path());
+    give_to(user, staged_files(house));
+  }
   return staged_backup(house);
 }
 

@@ -6,6 +6,8 @@
 namespace gavel::serve {
 
 inline constexpr const char* kClusterBackup = "cluster.gavel";
+/// Names the folder that `gavel cluster backup --separate-files` writes.
+inline constexpr const char* kBackupFilesSuffix = ".files";
 
 /// Backs up the running house, removes the oldest backups, and returns the new one. A partial backup is kept under
 /// another name, and is a failure.
@@ -18,5 +20,6 @@ fs::path find_backup(const fs::path& place);
 fs::path stage_backup(const House& house, const fs::path& backup);
 /// The copy that stage_backup() makes if the node runs as another user.
 inline fs::path staged_backup(const House& house) { return house.run() / kClusterBackup; }
+inline fs::path staged_files(const House& house) { return staged_backup(house) += kBackupFilesSuffix; }
 
 }  // namespace gavel::serve

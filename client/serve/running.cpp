@@ -57,6 +57,7 @@ void bootstrap(const House& house) {
     while (supervisor.has("node") && !house.node_has_started() && !cli::interrupted()) supervisor.turn(20ms);
   }
   fs::remove(staged_backup(house));
+  fs::remove_all(staged_files(house));
   if (!house.node_has_started())
     fail_with(cli::interrupted() ? Exit::interrupted : Exit::internal,
               "the cluster was not created; correct any error above, and run the command again");

@@ -11,6 +11,7 @@
 #include "client/web/photos/photo_routes.hpp"
 #include "client/web/storefront/pages.hpp"
 #include "client/web/storefront/routes.hpp"
+#include "common/bus/clock.hpp"
 
 namespace gavel::web {
 namespace {
@@ -25,10 +26,33 @@ void serve_openapi(const Call& call) {
   call.visit->answer({200, call.services.state<CompressedOpenApi>(call.services.options.base_path).content});
 }
 
+/// A test read through the metadata group's log. Requests share it, so visitors cannot make the log grow faster.
+struct CommitProbe {
+  static constexpr Duration kValidFor = 2s;
+  TimePoint finished = kLongAgo;
+  bool commits = false;
+  std::vector<std::function<void(bool)>> waiting;
+};
+
 void serve_health(const Call& call) {
-  const bool linked = !call.services.link || call.link().connection().client().welcomed();
-  call.visit->answer(linked ? json_response(text_of({{"house", call.services.options.house}}))
-                            : refusal(503, "unavailable", "this web server cannot reach any node"));
+  const auto respond = [visit = call.visit, &options = call.services.options](bool commits) {
+    visit->answer(commits ? json_response(text_of({{"house", options.house}}))
+                          : refusal(503, "unavailable", "the cluster cannot commit changes. Run: gavel health"));
+  };
+  if (!call.services.link) return respond(true);
+  if (!call.link().connection().client().welcomed())
+    return call.visit->answer(refusal(503, "unavailable", "this web server cannot reach any node"));
+  auto& probe = call.services.state<CommitProbe>();
+  if (bus::steady_now() < probe.finished + CommitProbe::kValidFor) return respond(probe.commits);
+  probe.waiting.emplace_back(respond);
+  if (probe.waiting.size() > 1) return;
+  call.link().connection().begin_query(kDirectoryGroup,
+                                       wire::encode_as<directory::Question>(directory::AskHouseRules{}), Link::kTimeout,
+                                       [&probe](const client::Outcome& outcome) {
+                                         probe.finished = bus::steady_now();
+                                         probe.commits = !is_outage(outcome);
+                                         for (const auto& one : std::exchange(probe.waiting, {})) one(probe.commits);
+                                       });
 }
 
 void add_server_routes(Routes& routes) {
@@ -40,7 +64,7 @@ void add_server_routes(Routes& routes) {
   routes.push_back({.method = "GET",
                     .path = "/api/health",
                     .access = Access::anyone,
-                    .summary = "Check that this web server can reach a node",
+                    .summary = "Check that this web server can reach a node, and that the cluster commits",
                     .handle = serve_health,
                     .reply = json_body("ServerHealth"),
                     .needs_cluster = false,

@@ -131,7 +131,8 @@ void Node::on_storage_failed(Now machine, const std::string& why, NodeEffects& e
                   {wire::finding::kDiskFailed,
                    "the disk failed: " + why +
                        ". This node no longer acknowledges writes or leads groups, and its replicas move to other "
-                       "nodes. Free space or repair the disk, then restart the node"},
+                       "nodes. If the disk is full, free some space, and the node resumes. Otherwise repair it, then "
+                       "restart the node"},
                   effects);
 }
 

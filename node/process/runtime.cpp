@@ -1,10 +1,12 @@
 #include "node/process/runtime.hpp"
 
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <fstream>
 #include <iterator>
+#include <system_error>
 #include <utility>
 
 #include "common/base/check.hpp"
@@ -26,6 +28,17 @@
 
 namespace gavel::node {
 namespace {
+
+/// Also bounds how often a node restarts on a disk that reports free space but rejects writes.
+constexpr Duration kRestartAfterFullDisk = 3s;
+
+bool has_room_to_restart(const std::string& path) {
+  constexpr std::uint64_t kBytes = 64U << 20U;
+  constexpr std::uint64_t kInodes = 64;
+  struct statvfs disk {};
+  return ::statvfs(path.c_str(), &disk) == 0 && disk.f_bavail * disk.f_frsize >= kBytes &&
+         (disk.f_files == 0 || disk.f_favail >= kInodes);
+}
 
 constexpr std::size_t kSetupTokenDigits = 32;
 
@@ -300,6 +313,10 @@ void Runtime::look_around() {
   const Now now = bus::now();
   lookout_.look(now, *node_, *bus_);
   if (disk_watch_ && !storage_failed_) look_at_disk(now);
+  // A failed sync may have dropped its data, so it is never retried. Only a recovery shows what the log contains.
+  if (!exit_ && disk_full_since_ && now.at > *disk_full_since_ + kRestartAfterFullDisk &&
+      has_room_to_restart(directory_.path))
+    exit_ = host::Exit{.reason = "the disk has room again; restarting to recover the log", .restarts = true};
   if (const auto* known = node_->directory()) payments_.follow(known->state().deployment.payment.address);
   if (const auto* known = node_->directory())
     if (const auto news = files_.watch(now.at, known->state().file_store))
@@ -414,6 +431,8 @@ void Runtime::on_storage() {
   if (!report.failure || storage_failed_) return;
   storage_failed_ = true;
   unsubmitted_.clear();
+  if (report.failure->message.find(std::generic_category().message(ENOSPC)) != std::string::npos)
+    disk_full_since_ = bus::steady_now();
   node_->on_storage_failed(bus::now(), report.failure->message, effects_);
 }
 

@@ -109,6 +109,7 @@ class Runtime final : private bus::Sink {
   bool serving_ = false;
   bool something_durable_ = false;
   bool storage_failed_ = false;
+  std::optional<TimePoint> disk_full_since_;
   std::optional<host::Exit> exit_;
   Console console_;
   PasswordHashing hashing_;

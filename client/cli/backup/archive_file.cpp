@@ -17,6 +17,7 @@
 
 #include "client/print/failure.hpp"
 #include "client/remote/interrupts.hpp"
+#include "node/survivor/linked_files.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -64,7 +65,16 @@ wire::Archive read_archive(const std::string& file, const wire::TakePiece& take_
     magic.append(next, 0, kGzipMagic.size() - magic.size());
     return Result<Bytes>(std::move(next));
   };
-  auto archive = wire::read_archive(read, take_piece, take_file);
+  std::uint64_t linked_bytes = 0;
+  auto archive = wire::read_archive(read, take_piece, [&](BytesView hash, BytesView contents) -> Result<void> {
+    if (!take_file) return {};
+    if (!contents.empty()) return take_file(hash, contents);
+    return survivor::read_linked_file(file, hash).and_then([&](const Bytes& linked) {
+      linked_bytes += linked.size();
+      return take_file(hash, linked);
+    });
+  });
+  if (archive) archive->file_bytes += linked_bytes;
   if (!archive && magic == kGzipMagic)
     fail_with(Exit::internal, (file == kStandardStream ? "the standard input" : file) +
                                   " is gzip-compressed; decompress it with gunzip, then retry");

@@ -1,5 +1,6 @@
 // backup: group states into a file.
 #include <algorithm>
+#include <filesystem>
 #include <optional>
 
 #include "client/cli/backup/archive_file.hpp"
@@ -10,13 +11,15 @@
 #include "client/cli/backup/unpacked_group.hpp"
 #include "client/cli/commands.hpp"
 #include "common/bus/clock.hpp"
+#include "node/survivor/linked_files.hpp"
 
 namespace gavel::cli {
 namespace {
 
 struct BackupOptions {
   std::vector<std::string> groups;
-  std::string file, data_dir;
+  std::string file, data_dir, previous;
+  bool separate_files = false;
 };
 
 /// The standard output may carry the backup itself.
@@ -31,7 +34,7 @@ std::string backup_written(const std::string& file) {
 
 /// Returns false if the backup got another name. See ArchiveFile::finish.
 bool write_backup(const std::string& file, wire::Archive& archive, const DatabaseCopies& databases,
-                  const FileSource& files) {
+                  const FileSource& files, const BackupOptions& options) {
   const auto has_database = [](const auto& group) { return group.database > 0; };
   const bool extended = !archive.warnings.empty() || !files.empty();
   // Use the oldest format that can hold the backup, so that older programs read it too.
@@ -43,7 +46,13 @@ bool write_backup(const std::string& file, wire::Archive& archive, const Databas
   out.begin(archive.cluster, archive.made, extended);
   for (const auto& group : archive.groups)
     out.add(group, has_database(group) ? databases.at(group.group).get() : nullptr);
-  write_files(files, out, archive);
+  const wire::TakeFile write_beside = [&](BytesView hash, BytesView contents) {
+    return survivor::write_linked_file(file, options.previous, hash, contents);
+  };
+  write_files(files, out, archive, options.separate_files ? write_beside : nullptr);
+  if (options.separate_files && archive.files > 0)
+    if (const auto synced = survivor::sync_linked_files(file); !synced)
+      fail_with(Exit::internal, synced.error().message);
   return out.finish(archive.warnings);
 }
 
@@ -69,7 +78,7 @@ void backup(Context& context, const BackupOptions& options) {
   const std::string file = place_for_archive(options.file);
   LiveBackup backup = copy_cluster(context.cluster(), options.groups, scratch_place_for(file));
   const bool as_named =
-      write_backup(file, backup.archive, backup.databases, files_of_cluster(context.settings, backup.groups));
+      write_backup(file, backup.archive, backup.databases, files_of_cluster(context.settings, backup.groups), options);
 
   Section section = unpacked_section();
   for (const UnpackedGroup& one : backup.groups) {
@@ -138,7 +147,7 @@ void backup_survivor(Context& context, const BackupOptions& options) {
   const auto metadata = known != nullptr ? known->directory : std::nullopt;
   choose(survivor, options);
   const bool as_named = write_backup(file, survivor.archive, survivor.databases,
-                                     files_of_stopped_node(metadata ? &*metadata : nullptr, survivor.groups));
+                                     files_of_stopped_node(metadata ? &*metadata : nullptr, survivor.groups), options);
   Output output = output_beside(context, file);
   output.list(section_of(survivor));
   output.text(doubt());
@@ -186,7 +195,16 @@ void add_backup_commands(args::Command& app, Context& context) {
       ->type_name("FILE");
   make->add_option("--data-dir", options->data_dir, "Read a stopped node's data instead of the cluster")
       ->type_name("DIRECTORY");
+  make->add_flag("--separate-files", options->separate_files,
+                 "Write photographs and other files to the folder FILE.files");
+  make->add_option("--previous", options->previous, "With --separate-files, share unchanged files with this backup")
+      ->type_name("FILE");
   make->callback(context.deferred([&context, options] {
+    if (!options->previous.empty() && !options->separate_files)
+      fail_with(Exit::usage, "--previous requires --separate-files");
+    if (std::error_code error;
+        options->separate_files && (options->file == kStandardStream || std::filesystem::exists(options->file, error)))
+      fail_with(Exit::usage, "with --separate-files, --to must name a file that does not exist yet");
     options->data_dir.empty() ? backup(context, *options) : backup_survivor(context, *options);
   }));
 }

@@ -118,7 +118,8 @@ FileSource files_of_stopped_node(const UnpackedDirectory* metadata, const std::v
   return source;
 }
 
-void write_files(const FileSource& source, ArchiveFile& out, wire::Archive& archive) {
+void write_files(const FileSource& source, ArchiveFile& out, wire::Archive& archive,
+                 const wire::TakeFile& write_beside) {
   archive.warnings.insert(archive.warnings.end(), source.warnings.begin(), source.warnings.end());
   auto all = source.optional;
   all.insert(source.required.begin(), source.required.end());
@@ -132,7 +133,10 @@ void write_files(const FileSource& source, ArchiveFile& out, wire::Archive& arch
     progress.show(tried++, " of " + std::to_string(all.size()));
     const auto contents = source.read(hash);
     if (contents) {
-      out.add_file(hash, *contents);
+      if (write_beside)
+        if (const auto written = write_beside(hash, *contents); !written)
+          fail_with(Exit::internal, written.error().message);
+      out.add_file(hash, write_beside ? BytesView() : BytesView(*contents));
       ++archive.files;
       archive.file_bytes += contents->size();
       continue;
@@ -147,7 +151,7 @@ void write_files(const FileSource& source, ArchiveFile& out, wire::Archive& arch
   }
   if (missing > 0)
     archive.warnings.push_back(plural(missing, "file") + " of the file store " + (missing == 1 ? "is" : "are") +
-                               " missing: " + first_cause);
+                               " missing: " + first_cause + ". For details, run: gavel files verify");
 }
 
 Result<void> check_file(BytesView hash, BytesView contents) {
@@ -171,6 +175,7 @@ std::size_t restore_files(const Settings& settings, const std::string& backup,
 }
 
 std::string files_in(const wire::Archive& archive) {
+  if (archive.file_bytes == 0) return plural(archive.files, "file");  // They are beside the backup, and were not read.
   return plural(archive.files, "file") + " (" + in_megabytes(archive.file_bytes) + ")";
 }
 

@@ -32,7 +32,9 @@ FileSource files_of_cluster(const Settings& settings, const std::vector<Unpacked
 FileSource files_of_stopped_node(const UnpackedDirectory* metadata, const std::vector<UnpackedGroup>& groups);
 
 /// Writes the files, counts them in `archive`, and adds a warning there for those that cannot be read.
-void write_files(const FileSource& source, ArchiveFile& out, wire::Archive& archive);
+/// With `write_beside`, the backup itself only lists them.
+void write_files(const FileSource& source, ArchiveFile& out, wire::Archive& archive,
+                 const wire::TakeFile& write_beside = {});
 
 /// Fails unless the contents match the hash. For read_archive().
 Result<void> check_file(BytesView hash, BytesView contents);

@@ -240,18 +240,28 @@ void verify_store(Context& context) {
     return {};
   });
   Row result{{"files", used.size()}, {"missing", Row::array()}, {"corrupt", Row::array()}};
+  std::vector<files::Hash> lost;
+  for (std::size_t i = 0; i < used.size(); ++i)
+    if (!problems[i].empty()) lost.push_back(used[i]);
+  std::vector<std::string> users(lost.size());
+  if (!lost.empty() && has(need(context.cluster().level()), Feature::stored_archives))
+    users = FileClient(context.settings).users_of(lost);
   std::string text;
-  for (std::size_t i = 0; i < used.size(); ++i) {
+  for (std::size_t i = 0, next = 0; i < used.size(); ++i) {
     if (problems[i].empty()) continue;
     result[problems[i]].push_back(files::to_hex(used[i]));
-    text += problems[i] + ": " + files::to_hex(used[i]) + "\n";
+    const std::string& user = users[next++];
+    if (!user.empty()) result["used_by"][files::to_hex(used[i])] = user;
+    const std::string line = problems[i] + ": " + (user.empty() ? files::to_hex(used[i]) : harmless(user)) + "\n";
+    if (text.find(line) == std::string::npos) text += line;  // A photograph has several files.
   }
   const std::size_t bad = result["missing"].size() + result["corrupt"].size();
   context.output().record(
       result, text + "intact: " + std::to_string(used.size() - bad) + " of " + plural(used.size(), "file") + " in use");
   if (bad > 0)
     fail_with(Exit::rejected,
-              "restore the files from a backup, or remove those photographs from their lots and add them again");
+              "restore the files from a backup, or remove those photographs from their lots and add them again. To "
+              "render lost documents again, run: gavel ledger pdf --store-missing");
 }
 
 void clean_store(Context& context, bool dry_run) {
@@ -271,6 +281,13 @@ void clean_store(Context& context, bool dry_run) {
   const std::size_t in_use =
       used.size() + std::erase_if(unused, [&](const auto& entry) { return of_archives.contains(entry.hash); });
   std::size_t recent = std::erase_if(unused, [](const auto& entry) { return entry.age < files::kMinAgeToRemove; });
+  if (has(need(context.cluster().level()), Feature::stored_archives))
+    for_each_stored(context, "checked", unused.size(), [&](FileClient& worker, std::size_t i) {
+      return worker.is_removable(unused[i]).map([&](bool removable) {
+        if (!removable) unused[i].hash.clear();
+      });
+    });
+  const std::size_t kept = std::erase_if(unused, [](const auto& entry) { return entry.hash.empty(); });
 
   if (!dry_run && !unused.empty()) {
     confirm(context, "permanently remove " + files_and_size(unused.size(), bytes_of_all(unused)) +
@@ -291,9 +308,11 @@ void clean_store(Context& context, bool dry_run) {
        {"bytes", bytes_of_all(unused)},
        {"in_use", in_use},
        {"recent", recent},
+       {"protected", kept},
        {"dry_run", dry_run}},
       (dry_run ? "would remove " : "removed ") + files_and_size(unused.size(), bytes_of_all(unused)) + "; " +
           std::to_string(in_use) + " in use" +
+          (kept == 0 ? "" : ", " + std::to_string(kept) + " kept as documents or files of an earlier cluster") +
           (recent == 0 ? "" : ", " + std::to_string(recent) + " unused but uploaded within the last hour"));
 }
 

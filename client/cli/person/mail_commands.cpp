@@ -3,6 +3,7 @@
 #include <iostream>
 
 #include "client/cli/commands.hpp"
+#include "client/cli/terminal/question.hpp"
 #include "client/print/times.hpp"
 #include "client/remote/people_queries.hpp"
 #include "common/wire/people/notices.hpp"
@@ -24,8 +25,10 @@ void show_mail_status(Context& context) {
                                             : "\ngavel-mail last asked for a message at " + moment(status.last_taken);
   }
   // A cluster that is not upgraded does not know the question, and never pauses.
-  mail::MailPause pause;
-  if (status.waiting != 0) pause = context.cluster().call(mail::AskMailPause{}).value_or(pause);
+  const auto pause = context.cluster().call(mail::AskMailPause{}).value_or(mail::MailPause{});
+  if (pause.held != 0)
+    text += "\n" + plural(pause.held, "message") +
+            " held after a restore; check gavel mail list, then run: gavel mail release";
   if (pause.paused)
     text += "\npaused since " + moment(pause.since) + ": " + harmless(pause.reason) + "\nthe next attempt is at " +
             moment(pause.next_attempt);
@@ -36,6 +39,7 @@ void show_mail_status(Context& context) {
                            {"oldest", time_or_null(status.oldest)},
                            {"last_taken", time_or_null(status.last_taken)},
                            {"paused", pause.paused},
+                           {"held", pause.held},
                            {"paused_since", time_or_null(pause.since)},
                            {"pause_reason", pause.paused ? Row(pause.reason) : Row()}},
                           text);
@@ -182,6 +186,20 @@ void add_mail_commands(args::Command& app, Context& context) {
   discard->add_option("ID", *id, "Remove this message, or with 'failed' all failed ones")->required();
   discard->callback(context.deferred([&context, id] {
     change_mail<mail::DiscardMail>(context, mail_job_named(*id, "failed"), "discarded", " discarded");
+  }));
+
+  auto* release = noun->add_subcommand("release",
+                                       "Send the e-mail that is held after a restore (staff only)\n\n"
+                                       "Examples:\n  gavel mail release\n  gavel mail release --discard\n\n"
+                                       "After a restore, messages about sales and documents wait for this command.");
+  auto* drops = app.keep<bool>(false);
+  release->add_flag("--discard", *drops, "Remove the held messages, and send only new ones");
+  release->callback(context.deferred([&context, drops] {
+    if (*drops) confirm(context, "remove all held messages without sending them?");
+    const std::uint64_t jobs =
+        has_mail_queue(context) ? need(context.cluster().call(mail::ReleaseMail{*drops})).jobs : 0;
+    const std::string result = *drops ? "discarded" : "released";
+    context.output().record({{result, jobs}}, plural(jobs, "message") + " " + result);
   }));
   add_mail_settings_command(*noun, context);
 }

@@ -31,6 +31,7 @@ constexpr auto kConfirmations = std::to_array<Confirmation>({
     {"lot decline", "decline the offer of {}?"},
     {"cluster remove", "remove node {} from the cluster permanently?"},
     {"mail discard", "remove {} from the mail queue without sending?"},
+    {"mail release"},
     {"cluster sync-time"},
     {"cluster recover"},
     {"files use", "switch the file store to {} without copying the files?"},

@@ -27,8 +27,34 @@ documents::FilingReport store_with_progress(Context& context, const std::optiona
       {.sale = sale, .progress = [&](std::size_t done, std::size_t all) { progress.show(done, all); }});
 }
 
+void replace_lost_files(Context& context, documents::FilingReport& report) {
+  documents::IssuedFiles files(context.settings, documents::Access::staff);
+  ProgressLine progress("checking the stored PDF files");
+  std::size_t checked = 0;
+  ledger::DocumentId after = 0;
+  do {
+    const ledger::Documents page = need(files.documents_after(after));
+    const std::size_t known = checked + page.documents.size();
+    for (const ledger::DocumentView& view : page.documents) {
+      progress.show(++checked, known);
+      const auto replaced = files.replace_if_lost(view);
+      if (replaced) {
+        report.stored += *replaced ? 1U : 0U;
+        continue;
+      }
+      ++report.missing;
+      report.error = replaced.error();
+      if (replaced.error().kind != ErrorKind::rejected) return;  // It would repeat for each document.
+    }
+    after = page.next;
+  } while (after != 0);
+}
+
 void store_all_files(Context& context) {
-  const documents::FilingReport report = store_with_progress(context, {});
+  documents::FilingReport report = store_with_progress(context, {});
+  if ((!report.error || report.error->kind == ErrorKind::rejected) &&
+      has(need(context.cluster().level()), Feature::stored_archives))
+    replace_lost_files(context, report);
   if (report.error && report.stored == 0) fail_with(*report.error);
   context.output().record(SaleRow().count("stored", report.stored).count("missing", report.missing).row,
                           plural(report.stored, "PDF file") + " stored");
@@ -153,7 +179,7 @@ void add_document_commands(args::Command& ledger, Context& context) {
               "ledger pdf winter-0001\nledger pdf winter-0001 invoice.pdf\nledger pdf --store-missing")
       .takes("NUMBER", "The document's number")
       .takes("TO", "The file to write (default: NUMBER.pdf)")
-      .flag("--store-missing", "Render and store the PDF of every document that has none yet (staff only)");
+      .flag("--store-missing", "Render and store each PDF that was never stored or is lost (staff only)");
   SaleCommand(ledger, context, send_documents, "send", "Send documents to their recipients by e-mail (staff only)",
               "ledger send winter-0001\nledger send --sale winter\nledger send --automatic off")
       .takes_many("NUMBERS", "The documents' numbers")

@@ -18,6 +18,7 @@
 #include "node/files/default_store.hpp"
 #include "node/host/database_machine.hpp"
 #include "node/shop/rejoined.hpp"
+#include "node/survivor/linked_files.hpp"
 
 namespace gavel::node {
 namespace {
@@ -155,6 +156,7 @@ Result<wire::Archive> read_backup(const std::string& path, const std::string& di
   if (!file) return tl::unexpected<Error>(file.error());
   Databases databases(directory, tell);
   StoredFiles stored_files(directory, tell);
+  std::uint64_t lost = 0;
   std::uint64_t at = 0;
   auto archive = wire::read_archive(
       [&file, &at](std::size_t most) {
@@ -165,9 +167,22 @@ Result<wire::Archive> read_backup(const std::string& path, const std::string& di
       [&databases](const auto& group, std::uint64_t offset, BytesView piece) {
         return databases.take(group, offset, piece);
       },
-      [&](BytesView hash, BytesView contents) { return stored_files.take(hash, contents); });
+      [&](BytesView hash, BytesView contents) {
+        if (!contents.empty()) return stored_files.take(hash, contents);
+        auto taken = survivor::read_linked_file(path, hash).and_then([&](const Bytes& linked) {
+          return stored_files.take(hash, linked);
+        });
+        // All backups share this copy, so its loss must not prevent the restore.
+        if (taken || taken.error().code != ErrorCode::corrupt) return taken;
+        ++lost;
+        return Result<void>();
+      });
   if (!archive) return about_backup(path, archive.error());
   if (auto finished = databases.finish(*archive); !finished) return about_backup(path, finished.error());
+  archive->files -= lost;
+  if (lost > 0)
+    archive->warnings.push_back("missing or corrupt files: " + std::to_string(lost) +
+                                ". To see what uses them, run: gavel files verify");
   if (archive->files > 0)
     tell("restored " + std::to_string(archive->files) + " files to " + files::default_store_path(directory));
   for (const std::string& warning : archive->warnings) tell("the backup is partial: " + warning);

@@ -153,7 +153,7 @@ function drawFooter() {
 
 /** Shows the footer's link to the cluster page if this visitor may open it. */
 export async function offerClusterPage() {
-  const { house: audience } = await gavel.get('/api/health');
+  const { house: audience } = await gavel.get('/api/health').catch(() => ({}));
   $('house').hidden = audience !== 'everybody' && !(audience === 'staff' && isStaff());
 }
 

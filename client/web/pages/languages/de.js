@@ -686,6 +686,17 @@ export default {
   'Collection and shipping': 'Abholung und Versand',
   'Viewing and collection': 'Besichtigung und Abholung',
   'Edit viewing and collection': 'Besichtigung und Abholung ändern',
+  'Released held e-mail': 'Zurückgehaltene E-Mails freigegeben',
+  'Replaced a lost PDF': 'Verlorenes PDF ersetzt',
+  'Held messages: {0}': 'Zurückgehaltene Nachrichten: {0}',
+  'E-mail is held after a restore': 'E-Mails werden nach einer Wiederherstellung zurückgehalten',
+  'Send held e-mail': 'E-Mails senden',
+  'Discard held e-mail': 'E-Mails verwerfen',
+  'These messages may be outdated, or your customers may have received them already.':
+    'Diese Nachrichten können veraltet oder bereits zugestellt sein.',
+  'This sale is paused after a restore': 'Diese Auktion ist nach einer Wiederherstellung angehalten',
+  'Bids placed after the backup are lost. Check the lots under Sale day, then resume or end the sale.':
+    'Gebote nach der Sicherung sind verloren. Prüfen Sie die Lose unter Auktionstag, und setzen Sie die Auktion dann fort oder beenden Sie sie.',
   'Reschedule': 'Termin ändern',
   'The sale has bids, so its lots can only close later. Registered bidders get an e-mail.':
     'Es gibt Gebote, daher können die Lose nur später enden. Registrierte Bieter erhalten eine E-Mail.',

@@ -90,6 +90,8 @@ const actionNames = () => ({
   change_log_level: t('Changed the log level'),
   correct_time: t('Corrected the cluster time'),
   retry_mail: t('Retried e-mail'),
+  release_mail: t('Released held e-mail'),
+  replace_lost_file: t('Replaced a lost PDF'),
   discard_mail: t('Discarded e-mail'),
 });
 

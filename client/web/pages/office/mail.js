@@ -3,6 +3,7 @@ import { el } from '../all/dom.js';
 import { confirmed, gavel } from '../all/site.js';
 import { date, t } from '../all/words.js';
 import { choice, edit } from './forms.js';
+import { countHeldMail, heldMailSection } from './holds.js';
 import { ListState, action, h, heading, orEmpty, rowAction, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -37,6 +38,7 @@ export async function mailScreen() {
     jobs.push(...page.jobs);
     more = page.more;
   }
+  const held = await countHeldMail();
   return () => [
     heading(
       t('Unsent e-mail'),
@@ -45,6 +47,7 @@ export async function mailScreen() {
       action(t('Sending of documents'), chooseAutomatic),
       jobs.length > 0 && action(t('Retry all'), () => retry(), 'button.main'),
     ),
+    heldMailSection(held),
     list.paged(
       jobs.filter(one => list.matches(one.email, one.job.document)),
       some =>

@@ -9,6 +9,7 @@ import { Sale, listSales } from './data.js';
 import { dayTab } from './day.js';
 import { entryTab } from './entry.js';
 import { choice, edit, required, text, tick } from './forms.js';
+import { countHeldMail, heldMailSection, heldSaleSection } from './holds.js';
 import { lotImport } from './import.js';
 import { lotsTab } from './lots.js';
 import { invoicesTab, settlementsTab } from './money.js';
@@ -62,9 +63,10 @@ const stateOf = sale =>
 
 /** @returns {Promise<Draw>} */
 export async function salesScreen() {
-  const sales = await listSales();
+  const [sales, held] = await Promise.all([listSales(), countHeldMail()]);
   return () => [
     heading(t('Sales'), null, isStaff() && action(t('New sale'), () => addSale(sales), 'button.main')),
+    heldMailSection(held),
     table(
       t('Sales'),
       sales,
@@ -130,6 +132,7 @@ export async function saleScreen(id, tab) {
           h('a', { href: `#/sales/${sale.id}/${name}`, 'aria-current': name === current ? 'page' : undefined }, label),
       ),
     ),
+    heldSaleSection(sale.view),
     draw(),
   ];
 }

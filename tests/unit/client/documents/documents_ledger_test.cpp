@@ -62,6 +62,18 @@ TEST_CASE_METHOD(Filing, "a document keeps the first file that is attached to it
   CHECK(used == std::vector{first.hash});
 }
 
+TEST_CASE_METHOD(Filing, "a lost file is replaced only once") {
+  issue("a-1");
+  context.level = kLevel;
+  const files::Hash lost = tell<filing::FileAttached>(attachment("a-1", 'x')).file.hash;
+  for (const char letter : {'y', 'z'}) {
+    const auto next = attachment("a-1", letter);
+    CHECK(tell<filing::FileAttached>(filing::ReplaceLostFile{"a-1", next.file, next.receipts, lost}).file ==
+          attachment("a-1", 'y').file);
+  }
+  CHECK(files.user_of_file(lost).empty());
+}
+
 TEST_CASE_METHOD(Filing, "a file needs a document and a current receipt for its own hash") {
   issue("a-1");
   CHECK(tell<filing::FilingRefused>(attachment("a-2", 'x')).not_found);

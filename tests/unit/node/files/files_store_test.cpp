@@ -72,6 +72,18 @@ struct StoreWithOldFile {
   const WallTime written = backend.now;
 };
 
+TEST_CASE_METHOD(StoreWithOldFile, "a store protects PDFs, and the files from before a take-over") {
+  store.prepare(kOwnCluster, true).value();
+  CHECK_FALSE(store.protects(file.sha256, written).value());
+  store.prepare(ClusterId{0xc2}, true).value();
+  CHECK(store.protects(file.sha256, written).value());
+  backend.now = backend.now + 1s;
+  for (const BytesView text : {"%PDF-1.7", "new"}) {
+    store.put(Contents::of(text)).value();
+    CHECK(store.protects(Contents::of(text).sha256, backend.now).value() == (text != "new"));
+  }
+}
+
 /// Runs two jobs. Bit N of `schedule` says which of them makes the Nth request to the backend.
 void interleave(MemoryBackend& backend, unsigned schedule, const std::array<std::function<void()>, 2>& jobs) {
   static thread_local unsigned self = 0;

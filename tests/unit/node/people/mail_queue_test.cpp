@@ -5,7 +5,9 @@
 #include <set>
 
 #include "common/sale/proof.hpp"
+#include "common/wire/archive.hpp"
 #include "common/wire/family.hpp"
+#include "common/wire/recovery.hpp"
 #include "node/outbox/outbox.hpp"
 #include "node/people/people_service.hpp"
 #include "node/sale/live_session.hpp"
@@ -108,6 +110,55 @@ struct MailingSale : sale::Saleroom {
 };
 
 }  // namespace
+
+TEST_CASE("after a restore, mail about sales waits for staff, and account links go out") {
+  PostOffice office;
+  office.queue(Kind::won, "1");
+  REQUIRE(office.take_after(1min));
+  office.slot.value += wire::kSlotsSkipped;
+  CHECK_FALSE(office.take_after(1h));
+  office.queue(Kind::won, "2", {}, "bob");
+  office.queue(Kind::reset, "");
+  const Job link = office.take_after(1min).value();
+  CHECK(link.kind == Kind::reset);
+  office.report(link, Outcome::sent);
+  office.tell(RetryMail{});
+  CHECK_FALSE(office.take_after(1h));
+  CHECK(office.pause().held == 2);
+  CHECK(office.status().waiting == 0);
+
+  const bool discard = GENERATE(false, true);
+  CHECK(office.tell(ReleaseMail{discard}).jobs == 2);
+  CHECK(office.take_after(1s).has_value() == !discard);
+  office.queue(Kind::offered, "3");
+  CHECK(office.pause().held == 0);
+  CHECK(office.status().waiting == (discard ? 1U : 3U));
+  CHECK(office.service.digest() == office.service.count_digest());
+}
+
+TEST_CASE("a recovery holds no mail, and neither does a restore below level 4") {
+  PostOffice office;
+  office.queue(Kind::won, "1");
+  office.level = GENERATE(Level{3}, kLevel);
+  office.slot.value += office.level == 3 ? wire::kSlotsSkipped : 2 * wire::kRecoverySlots;
+  CHECK(office.take_after(1min));
+}
+
+TEST_CASE("a restored sale with an overdue lot takes no bids and names no winner until staff resume it") {
+  sale::Saleroom room;
+  room.put_up(sale::lot_from("1", 100));
+  room.bid("1", "ann", 100);
+  room.sale.hold_overdue(room.slot, room.now);
+  CHECK_FALSE(room.sale.book().is_paused());
+  room.now = room.sale.book().lot(0).record().end + 1h;
+  room.sale.mark_restored(1, room.slot, room.now);
+  room.sale.hold_overdue(room.slot, room.now);
+  CHECK(room.bid("1", "bob", 200).verdict == sale::Verdict::paused);
+  CHECK(room.sale.book().is_held());
+  room.done(sale::Intervene{"", sale::Action::resume, {}, "checked"});
+  CHECK(room.bid("1", "bob", 200).verdict == sale::Verdict::accepted);
+  CHECK_FALSE(room.sale.book().is_held());
+}
 
 TEST_CASE("a burst of outbid notices becomes one message, and the next one keeps its distance") {
   PostOffice office;

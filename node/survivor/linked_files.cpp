@@ -1,0 +1,72 @@
+#include "node/survivor/linked_files.hpp"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <filesystem>
+#include <fstream>
+
+#include "common/store/file.hpp"
+#include "common/wire/stored_file.hpp"
+
+namespace gavel::survivor {
+namespace {
+
+std::string linked_folder(const std::string& backup) {
+  std::error_code error;
+  const auto target = std::filesystem::canonical(backup, error);
+  return (error ? backup : target.string()) + kLinkedFilesSuffix;
+}
+
+std::string linked_path(const std::string& backup, BytesView hash) {
+  return linked_folder(backup) + "/" + files::to_hex(Bytes(hash));
+}
+
+tl::unexpected<Error> linked_write_failure(const std::string& path, int cause) {
+  return fail(ErrorCode::io, "cannot write " + path + ": " + std::generic_category().message(cause));
+}
+
+}  // namespace
+
+Result<Bytes> read_linked_file(const std::string& backup, BytesView hash) {
+  const std::string folder = linked_folder(backup);
+  if (::access(folder.c_str(), X_OK) != 0)
+    return fail(ErrorCode::not_found,
+                "its photographs and other files are in the folder " + folder +
+                    ", which is missing or unreadable. Copy that folder together with the backup");
+  const auto file = store::File::open_to_read(linked_path(backup, hash));
+  if (!file) return fail(ErrorCode::corrupt, file.error().message);
+  auto contents = file->read(0, std::min<std::uint64_t>(file->size().value_or(0), files::kMaxFileBytes));
+  if (!contents) return fail(ErrorCode::corrupt, contents.error().message);
+  return contents;
+}
+
+Result<void> write_linked_file(const std::string& backup, const std::string& previous, BytesView hash,
+                               BytesView contents) {
+  const std::string path = linked_path(backup, hash);
+  ::mkdir(linked_folder(backup).c_str(), S_IRWXU);
+  ::unlink(path.c_str());  // An interrupted run may have left a link, and writing to it would change other backups.
+  // Comparing keeps a corrupt copy out of later backups.
+  if (!previous.empty() && read_linked_file(previous, hash).value_or(Bytes()) == contents &&
+      ::link(linked_path(previous, hash).c_str(), path.c_str()) == 0)
+    return {};
+  std::ofstream out(path, std::ios::binary);
+  out << contents;
+  out.close();
+  if (!out) return linked_write_failure(path, errno);
+  return {};
+}
+
+Result<void> sync_linked_files(const std::string& backup) {
+  const std::string folder = linked_folder(backup);
+  const int fd = ::open(folder.c_str(), O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return linked_write_failure(folder, errno);
+  const int cause = ::syncfs(fd) == 0 ? 0 : errno;
+  ::close(fd);
+  if (cause != 0) return linked_write_failure(folder, cause);
+  return {};
+}
+
+}  // namespace gavel::survivor
