@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "common/ledger/fingerprint.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
 #include "node/sale/sale_service.hpp"
@@ -97,7 +98,38 @@ void close_in_number_order(SaleBook& book) {
   }
 }
 
+void apply_new_numbers(SaleBook& book, const NewNumbers& numbers) {
+  renumber_moves(book, numbers);
+  book.renumber(numbers);
+  book.record().moves.renumbered = true;
+  ++book.record().edition;
+  book.billing().link().touch();
+}
+
 }  // namespace
+
+std::string move_key_suffix(const Lot& lot) { return '#' + std::to_string(fingerprint_of(lot.terms()).value); }
+
+void restore_number_for(SaleBook& book, const handover::LotMove& move) {
+  if (move.key.find('#') == std::string::npos || book.notices().last() != 0 || book.record().live) return;
+  const auto is_moved_lot = [&](LotIndex index) {
+    const Lot& lot = book.lot(index);
+    return move.key.ends_with(move_key_suffix(lot)) && why_gone(book, lot.terms().number).empty();
+  };
+  const auto holder = book.find(move.lot);
+  if (holder && is_moved_lot(*holder)) return;
+  for (LotIndex index = 0; index < book.size(); ++index) {
+    if (!is_moved_lot(index)) continue;
+    const std::string number = book.lot(index).terms().number;
+    EditLots edit{.renumber = {NewLotNumber{number, move.lot}}};
+    // A withdrawn lot cannot be renumbered, so staff must have deleted it.
+    if (holder && book.lot(*holder).state() == State::withdrawn)
+      edit.remove = {move.lot};
+    else if (holder)
+      edit.renumber.push_back({move.lot, number});
+    if (const auto numbers = new_numbers(book, edit)) return apply_new_numbers(book, *numbers);
+  }
+}
 
 void SaleBook::renumber(const std::map<LotIndex, std::string>& numbers) {
   auto before = std::exchange(lots_, {});
@@ -141,11 +173,8 @@ Reply SaleService::on(const Context& context, const EditLots& edit, Events& even
   if (!numbers) return refused(numbers.error());
   if (numbers->empty()) return Done{};
   prefetched_ = {};
-  renumber_moves(*book_, *numbers);
-  book_->renumber(*numbers);
+  apply_new_numbers(*book_, *numbers);
   if (!edit.renumber.empty()) close_in_number_order(*book_);
-  ++book_->record().edition;
-  book_->billing().link().touch();
   events.push_back({wire::encode_as<Event>(SaleNews{{context.slot, context.time, "catalogue changed", {}}})});
   return Done{};
 }

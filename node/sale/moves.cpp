@@ -72,7 +72,8 @@ class SaleService::Mover {
       else
         depart(index,
                book_.terms().sale + '/' + moves_.epoch + '/' + std::to_string(context_.time.micros) + '/' +
-                   std::to_string(moves_.departures.size()),
+                   std::to_string(moves_.departures.size()) +
+                   (moves_.renumbered ? move_key_suffix(book_.lot(index)) : ""),
                command.to, 0);
     }
     return to_staff({});
@@ -282,6 +283,10 @@ class SaleService::Mover {
   void recover_departure(const LotMove& move) {
     Departure* known = with_move_key(moves_.departures, move.key);
     if (known != nullptr && known->detached) return;
+    if (known == nullptr && is_away(move.state) && !is_archived()) {
+      sale_.prefetched_ = {};
+      restore_number_for(book_, move);
+    }
     const bool lacks_terms = known == nullptr || known->move.consignment != move.consignment;
     const bool was_away = known != nullptr && is_away(known->move.state);
     if (known == nullptr) known = &moves_.departures.emplace_back(Departure{move});

@@ -50,7 +50,8 @@ struct Moves {
   std::uint64_t changes = 0;  ///< Lets the leader see in constant time that no job has become due.
   std::vector<ImportedLot> imported = {};
   std::uint32_t checked = 0;  ///< For how many of them the leader has searched the other sales.
-  GAVEL_FIELDS(departures, arrivals, epoch, changes, imported, checked);
+  bool renumbered = false;    ///< Staff have deleted or renumbered lots, so a backup may have other numbers.
+  GAVEL_FIELDS(departures, arrivals, epoch, changes, imported, checked, renumbered);
   bool operator==(const Moves&) const = default;
 };
 
@@ -73,6 +74,10 @@ std::string epoch_of(const SaleBook& book);
 bool knows_its_moves(const SaleBook& book);
 /// Why this sale can no longer change or sell the lot with this number. Empty if it can.
 std::string why_gone(const SaleBook& book, const std::string& number);
+/// The end of a move's key in a renumbered sale. It identifies the lot by its seller, title and description.
+std::string move_key_suffix(const Lot& lot);
+/// After a restore, gives the lot of this move the number that it had when it left. May invalidate every LotIndex.
+void restore_number_for(SaleBook& book, const handover::LotMove& move);
 /// Why unfinished moves prevent archiving. Empty if there are none.
 std::string why_still_moving(const SaleBook& book);
 /// Returns an encoded handover::Answer, or a refusal.

@@ -1,4 +1,6 @@
 // Staff rearrange a draft and change a schedule.
+#include <set>
+
 #include "tests/unit/client/photo/photo_fixtures.hpp"
 #include "tests/unit/node/sale/handover_driver.hpp"
 
@@ -69,6 +71,29 @@ TEST_CASE("a recall finds a moved lot under its new number, and a deleted lot fr
   house.repeat_everything();
   CHECK(stored_titles(house.winter) == "2 was 1; ");
   CHECK_THAT(house.tell(handover::RecallLot{"2"}), Catch::Contains("has not left"));
+}
+
+TEST_CASE("a draft that is restored with its old numbers gives up the lot that has moved", "[preparation]") {
+  MovingHouse house;
+  add_titled_lots(house.winter, {"1", "2", "3"});
+  house.complete(handover::MoveLots{{"1"}, {"spring", "9"}});
+  const Bytes backup = *house.winter.sale.snapshot().joined();
+  const std::string number = GENERATE("1", "2", "7");  // That of a moved lot, of a planned lot, and of no lot.
+  house.winter.done(EditLots{{"1"}, {NewLotNumber{"2", "5"}, NewLotNumber{"3", number}}});
+  house.complete(handover::MoveLots{{number}, {"spring"}});
+  house.restore(house.winter, backup);
+  house.run_jobs();
+  const auto for_sale = [&house] {
+    std::set<std::string> titles;
+    for (const LotEntry& lot : house.winter.question<Catalogue>(AskCatalogue{}).lots)
+      if (lot.view.state == State::planned) titles.insert(lot.terms.title);
+    return titles;
+  };
+  CHECK(for_sale() == std::set<std::string>{"was 2"});
+  house.complete(handover::RecallLot{number});
+  CHECK(for_sale() == std::set<std::string>{"was 2", "was 3"});
+  CHECK(house.spring.view(number).state == State::withdrawn);
+  CHECK_THAT(stored_titles(house.winter), Catch::Contains(number + " was 3"));
 }
 
 TEST_CASE("an open lot without bids moves to another sale, and opens again if it is recalled", "[preparation]") {
