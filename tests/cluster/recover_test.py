@@ -5,6 +5,7 @@ import pathlib
 import re
 import shutil
 import subprocess
+import time
 import sys
 import urllib.request
 
@@ -174,7 +175,7 @@ class Backups(RecoveryTest):
         done = subprocess.run([ROOT / "tools/package/gavel-backup"], env=environment, capture_output=True, text=True, timeout=90,
                               check=False)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        return sorted(path.name for path in directory.iterdir() if path.name != ".lock")
+        return sorted(path.name for path in directory.iterdir() if path.name != ".lock" and path.suffix != ".files")
 
     def check_schedule(self, stored: pathlib.Path) -> None:
         old = ["backup-20200101T030000Z.gavel", "backup-20200102T030000Z.gavel", "backup-by-hand.gavel"]
@@ -190,6 +191,14 @@ class Backups(RecoveryTest):
         stored.write_bytes(contents)
         kept = self.scheduled()
         self.assertEqual((len(kept), kept[0], kept[2:]), (4, old[1], [old[2], partial]))
+        for _ in range(2):
+            time.sleep(1)  # A backup is named after its second.
+            kept = self.scheduled()
+        copies = self.directory.glob(f"scheduled/backup-*.files/{stored.name}")
+        self.assertEqual([copy.stat().st_nlink for copy in copies], [2, 2])
+        self.typed(f"cluster verify --file scheduled/{kept[0]}")
+        shutil.copy(self.directory / "scheduled" / kept[0], self.directory / "alone.gavel")
+        self.assertIn("alone.gavel.files", self.typed("cluster verify --file alone.gavel", CORRUPT))
 
     def old_backup(self, samples: pathlib.Path, works: bool) -> None:
         """A released client either writes a good backup, or reports that it is too old."""
