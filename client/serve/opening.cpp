@@ -44,6 +44,33 @@ void check_folder(const House& house) {
           root + " is not empty and has no house.toml; name a new or empty folder, or copy house.toml from a backup");
 }
 
+/// Another user who can write to the folder could supply the keys, or settings that run a program as root.
+void protect_folder(const House& house) {
+  fs::permissions(house.root, fs::perms::group_write | fs::perms::others_write, fs::perm_options::remove);
+  for (const fs::path& path : {house.settings_file(), house.keys(), house.bootstrap_file(), house.peers_file()})
+    if (struct stat status{}; ::lstat(path.c_str(), &status) == 0 && status.st_uid != 0 && status.st_uid != ::geteuid())
+      fail_with(Exit::usage,
+                path.string() + " belongs to another user; check its contents, and take it over with chown -R");
+}
+
+/// The node's user can write backups. Through a link, root would copy any file of this machine to that user.
+void refuse_links_in(const fs::path& backup) {
+  if (!fs::is_directory(backup)) return;
+  for (const auto& entry : fs::recursive_directory_iterator(backup, fs::directory_options::skip_permission_denied))
+    if (entry.is_symlink())
+      fail_with(Exit::rejected, "cannot restore: " + cli::harmless(entry.path().string()) +
+                                    " is a symbolic link; replace it with a copy, or choose another backup");
+}
+
+Config settings_in_backup(const House& house, const fs::path& file) {
+  const Config config(read_file(file), file);
+  for (const char* name : {"users.node", "users.web", "users.mail", "users.caddy"})
+    if (const auto user = find_user(config[name]); user && user->uid == 0)
+      fail_with(Exit::rejected, "cannot restore: " + file.string() + " runs a program as root (" + name +
+                                    "). If you intend that, copy the file to " + house.root.string() + " first");
+  return config.for_another_machine();
+}
+
 /// A machine that cannot reach the cluster, or whose name is taken, must not start a node.
 void check_admission(const House& house, const Invitation& invitation) {
   cli::Settings settings = house.operator_settings();
@@ -120,8 +147,9 @@ void restore_house(House& house, const Opening& opening) {
               "to the backup, first run: mv " +
                   data + " " + data + ".old");
   const fs::path backup = find_backup(opening.backup.empty() ? house.backups() : fs::path(opening.backup));
+  refuse_links_in(backup);
   if (!fs::exists(house.settings_file()) && fs::exists(backup / "house.toml"))
-    house.config = Config(read_file(backup / "house.toml"), backup / "house.toml").for_another_machine();
+    house.config = settings_in_backup(house, backup / "house.toml");
   configure(house, opening);
   plan_bootstrap(house, backup);
 }
@@ -149,6 +177,7 @@ OpenHouse open_house(const Opening& opening, bool may_be_running) {
   fs::create_directories(house.root.parent_path());
   ::umask(mask);
   fs::create_directories(house.keys());
+  protect_folder(house);
   Descriptor lock = try_lock(house.root);
   if (!lock && (!may_be_running || opening.restore || !opening.invitation.empty()))
     fail_with(Exit::rejected, "another gavel serve is running in " + house.root.string() + "; stop it first");

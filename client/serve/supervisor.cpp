@@ -38,6 +38,8 @@ Words environment_for(const Program& program) {
   Words variables = program.environment;
   for (char** entry = environ; *entry != nullptr; ++entry) {
     const std::string_view variable(*entry);
+    // These open the file store, which has invoices and archived bids.
+    if (variable.starts_with("AWS_") && program.name != "node") continue;
     if (!variable.starts_with("GAVEL_") && !variable.starts_with("XDG_") && !variable.starts_with("HOME="))
       variables.emplace_back(variable);
   }
