@@ -8,6 +8,7 @@
 #include "client/office/people/person_json.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/remote_sale.hpp"
+#include "common/requests/people.hpp"
 
 namespace gavel::staff {
 namespace {
@@ -99,11 +100,23 @@ void add_documents(const std::vector<ledger::Statement>& statements, Row& data) 
   }
 }
 
+/// Only admins can read a bank account, so any other user's export omits it.
+ClusterResult<void> add_bank_account(cli::Cluster& cluster, people::PersonId person, Row& data) {
+  const auto stored = cli::empty_before_upgrade(cluster.call(people::AskBankAccount{person}));
+  if (!stored && stored.error().kind != cli::ErrorKind::not_allowed) return cli::fail(stored.error());
+  if (!stored || stored->bank_account == people::BankAccount{}) return {};
+  const auto& [holder, number, bank] = stored->bank_account;
+  data["bank_account"] = SaleRow().text("holder", holder).text("number", number).text("bank", bank).row;
+  return {};
+}
+
 }  // namespace
 
 ClusterResult<Row> person_data(cli::Cluster& cluster, const people::Person& person, bool own) {
   Row data = Row::object();
   data["person"] = office::person_json(person);
+  if (!own && person.id != 0)
+    if (auto added = add_bank_account(cluster, person.id, data); !added) return cli::fail(added.error());
   data["sales"] = Row::array();
   const auto sales = cluster.sales();
   if (!sales) return cli::fail(sales.error());
