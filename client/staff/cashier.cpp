@@ -5,6 +5,7 @@
 #include "client/documents/renderer.hpp"
 #include "common/ledger/standing_lines.hpp"
 #include "common/ledger/totals.hpp"
+#include "common/ledger/write_offs.hpp"
 #include "common/requests/ledger.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/text/tax_ids.hpp"
@@ -42,7 +43,7 @@ std::vector<CashierLine> CashierAccount::lines() const {
     const ledger::Document& invoice = standing.statement->document;
     CashierLine& line = add(*standing.line);
     line.invoice = invoice.number;
-    line.paid = ledger::balance_of(*standing.statement) <= 0;
+    line.paid = ledger::balance_of(*standing.statement) <= 0 && !ledger::is_bad_debt(*standing.statement);
     for (const ledger::Delivery& delivery : books.deliveries)
       if (line.kind == ledger::LineKind::lot && delivery.lot == line.lot && delivery.paddle == invoice.paddle)
         line.handover = delivery.state;

@@ -6,7 +6,7 @@ import { eur, inHouse } from './house.js';
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
   const api = '/api/sales/live';
-  await house.sale('live', 8, '--premium', '20');
+  await house.sale('live', 8, '--premium', '20', '--patience', '1h');
   writeFileSync(`${house.directory}/terms.csv`, 'lot,seller,reserve\n1,Selma,110\n3,Selma,\n');
   await house.gavel('sale import live terms.csv');
   await house.gavel('sale start live --live');
@@ -58,6 +58,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, '#no', '2');
     await inDialog('c', '17');
     await shows(page, 'dialog output', 'Bo Berg');
+    await look(page, 'desk-correction');
     await submit(page, { 'Hammer price': '150' });
     assert.deepEqual([await resultOf(1), await resultOf(2)], ['sold 17 150', 'open 0 100']);
   });
@@ -65,6 +66,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await claim('results are typed with the number pad, and imported after a preview', async () => {
     await page.goto(`${url}/office#/sales/live/absentee`);
     await shows(page, 'tbody', /ann.*€300/);
+    await look(page, 'office-absentee');
     await follow(page, 'Sale day');
     await follow(page, 'Enter results');
     await page.focus('[name=lot]');
@@ -110,8 +112,8 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.deepEqual(documents.map(one => [one.paddle, one.balance.minor, one.payments[0].amount]), [[17, 0, 50000]]);
   });
 
-  await claim('a cashier cannot read the books, reduce a debt or release unpaid lots', async () => {
-    for (const path of [`${api}/documents`, `${api}/bill`, '/api/ledger/settings', '/api/ledger/entries?sale=live'])
+  await claim('a cashier cannot read the books, refund, discount or release unpaid lots', async () => {
+    for (const path of [`${api}/documents`, '/api/ledger/settings', '/api/ledger/entries?sale=live'])
       await assert.rejects(cleo.get(path), { status: 403 });
     for (const [path, fields] of [['payments', { document: 'live-0001', amount: 100, refund: true }], ['extras/remove', { sale: 'live', id: 1 }],
       ['extras', { extra: { sale: 'live', paddle: 71, party: { person: ids[1] }, kind: 'discount', amount: 100 } }],
@@ -155,5 +157,17 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.match(String(readFileSync(`${house.directory}/71.pdf`)), /^%PDF/);
     const audit = await house.gavel('sale audit live');
     assert.deepEqual([audit.entered, audit.lots[0].proof], [5, 'entered by staff']);
+  });
+
+  await claim('a walk-in who is refused at the hammer and entered again has one record', async () => {
+    await admin.command(`${api}/lots/2/bids`, { bidder: '', via: 'floor', amount: eur(100) });
+    await page.goto(`${url}/sales/live/desk`);
+    await read(page, '#have', '€100');
+    await inDialog('h', '99999\tEve Ek\n');
+    await shows(page, 'dialog .wrong', 'paddle number must be between');
+    await page.keyboard.press('Escape');
+    await inDialog('h', '9\tEve Ek\n');
+    await shows(page, '#who', 'Paddle 9, Eve Ek');
+    assert.equal((await admin.get('/api/people')).people.filter(one => one.details.name === 'Eve Ek').length, 1);
   });
 });

@@ -66,12 +66,12 @@ DraftSummaries preview_shop_settling(TaskCall& call, const NoFields& /*none*/) {
 }  // namespace
 
 void add_preview_tasks(Routes& routes) {
-  routes.push_back(task<preview_billing>("GET", "/api/sales/{sale}/bill", Access::admin,
+  routes.push_back(task<preview_billing>("POST", "/api/sales/{sale}/bill/preview", Access::admin,
                                          "Preview the invoices and credit notes that are due"));
-  routes.push_back(
-      task<preview_settling>("GET", "/api/sales/{sale}/settle", Access::admin, "Preview the settlements that are due"));
-  routes.push_back(
-      task<preview_shop_settling>("GET", "/api/ledger/shop/settle", Access::admin, "Preview the shop's settlements"));
+  routes.push_back(task<preview_settling>("POST", "/api/sales/{sale}/settle/preview", Access::admin,
+                                          "Preview the settlements that are due"));
+  routes.push_back(task<preview_shop_settling>("POST", "/api/ledger/shop/settle/preview", Access::admin,
+                                               "Preview the shop's settlements"));
 }
 
 }  // namespace gavel::web

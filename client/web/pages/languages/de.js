@@ -1464,4 +1464,7 @@ export default {
   'Clerk and cashier': 'Protokollführer und Kassierer',
   'A clerk registers bidders and runs the desk. A cashier also takes payments. An admin can do everything.':
     'Ein Protokollführer registriert Bieter und führt das Pult. Ein Kassierer nimmt auch Zahlungen an. Ein Admin darf alles.',
+  'Issue the invoice before you take the payment.': 'Stellen Sie die Rechnung aus, bevor Sie kassieren.',
+  'This buyer has no e-mail address, so print the receipt.':
+    'Dieser Käufer hat keine E-Mail-Adresse. Drucken Sie die Quittung.',
 };

@@ -258,6 +258,8 @@ class CashiersDesk {
         ],
         [t('Lots to hand over'), buyer.lines.filter(isReady).length],
       ]),
+      buyer.balance > 0 && next?.key === 'i' && h('p', null, t('Issue the invoice before you take the payment.')),
+      !buyer.email && h('p.quiet', null, t('This buyer has no e-mail address, so print the receipt.')),
       buyer.leading.length > 0 &&
         h('p', null, status('watch', t('Still leading on lots: {0}', buyer.leading.join(', ')))),
       h(

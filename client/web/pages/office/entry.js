@@ -35,7 +35,8 @@ class TypedResults {
     const form = /** @type {HTMLFormElement} */ (event.target);
     const missing = Object.entries(this.typed).find(([, value]) => !value.trim());
     if (missing) return form[missing[0]].focus();
-    if (this.isSaving) return;
+    if (this.isSaving)
+      return this.stop(form, t('The server was still busy with the previous key. Press the key again.'));
     const { sale, typed, force } = this;
     // The next sheet can be typed while this one is saved. A refusal brings this one back.
     Object.assign(this, {
@@ -60,12 +61,21 @@ class TypedResults {
       for (const lot of sale.lots) if (lot.terms.number === done.lot.number) lot.view = done.lot;
       if (!this.paddles.names.has(result.paddle)) void this.paddles.refresh().then(screen.draw);
     } catch (error) {
-      Object.assign(this, { typed, problem: explain(error) });
+      this.typed = typed;
+      this.stop(form, explain(error));
     }
     this.isSaving = false;
     screen.draw();
-    // Keys that were meant for the next sheet must not change the refused one.
-    if (this.problem) /** @type {HTMLElement} */ (form.querySelector('.wrong')).focus();
+  }
+
+  /**
+   * Takes the focus away, so that keys for the next sheet do not change the unsaved one.
+   * @param {HTMLFormElement} form @param {string} problem
+   */
+  stop(form, problem) {
+    this.problem = problem;
+    screen.draw();
+    /** @type {HTMLElement} */ (form.querySelector('.wrong')).focus();
   }
 
   /** @param {keyof TypedResults['typed']} name @param {string} label @param {View} [hint] @param {object} [more] */
@@ -142,11 +152,10 @@ class ImportedResults {
   /** @type {Api['ResultImportPlan'] | undefined} */
   plan;
   list = new ListState();
-  /** @type {Omit<Api['ResultImport'], 'commit'>} */
   request = {
     file: '',
-    map: [],
-    skipped: [],
+    map: /** @type {string[]} */ ([]),
+    skipped: /** @type {number[]} */ ([]),
     sheet: '',
     decimal_mark: '',
     reason: t('Imported results'),

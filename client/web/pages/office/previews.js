@@ -1,6 +1,6 @@
 // Billing and settling. An issued document cannot be changed, so each dialog first shows what it would issue.
 import { el } from '../all/dom.js';
-import { ask, explain, gavel, notice } from '../all/site.js';
+import { ask, explain, notice } from '../all/site.js';
 import { money, t } from '../all/words.js';
 import { listPeople, personFinder, sum } from './data.js';
 import { tick } from './forms.js';
@@ -38,7 +38,7 @@ function draftTable(drafts) {
 }
 
 /**
- * GET on the path previews, and POST issues. Returns false if the user cancels.
+ * Returns false if the user cancels.
  * @param {string} title @param {string} path
  * @param {object} [options]
  * @param {Record<string, Field<unknown>>} [options.selection] the fields that decide which documents are due
@@ -54,7 +54,7 @@ export async function issueWithPreview(title, path, { selection = {}, others = {
   /** Returns whether the same documents were already shown. @param {Record<string, unknown>} values */
   const refresh = async values => {
     /** @type {Api['DraftSummaries']} */
-    const { drafts } = await gavel.get(path, values);
+    const { drafts } = await runTask(`${path}/preview`, values);
     const lacking = drafts.filter(one => !one.corrects && !findPerson(`person:${one.person}`)?.details.billing.street);
     const warnings = [
       warning(drafts),
