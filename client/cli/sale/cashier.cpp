@@ -53,7 +53,7 @@ class CashiersDesk {
 
   /// A later step can fail, so each one reports at once.
   void finish_step(const std::string& what) {
-    if (context_.output().for_people()) context_.output().text(what + "\n");
+    if (context_.output().for_people()) context_.output().text(what);
     refresh();
   }
 

@@ -85,7 +85,7 @@ void import_sale_results(Context& context, const TypedWords& typed) {
     need(staff::import_results(opened.sale, plan, options,
                                [&progress](std::size_t done, std::size_t all) { progress.show(done, all); }));
   }
-  if (context.output().for_people()) context.output().text("recorded " + plural(changes, "result") + "\n");
+  if (context.output().for_people()) context.output().text("recorded " + plural(changes, "result"));
 }
 
 }  // namespace
