@@ -1,0 +1,51 @@
+"""Default and standing terms, bank accounts, drafts and rescheduling, from the CLI."""
+
+import shlex
+from typing import Any
+
+import mail_test
+from processes import wait_until
+
+IBAN = "DE89370400440532013000"
+USAGE, REJECTED = 2, 3
+
+
+class Preparation(mail_test.MailTest):
+    NODES = 1
+    LANE = "patient"
+
+    def office(self, line: str, code: int = 0) -> Any:
+        return self.typed("office", *shlex.split(line), code=code)
+
+    def test_from_stock_to_settlement(self) -> None:
+        """lots go from stock to a sale, bidders and consignors get e-mail about changes, and a standing commission survives a merge"""
+        self.start_adapter()
+        for line in ("account add office --role house", "login office", "sale defaults --premium 25 --commission 20",
+                     "person add --name 'Sue Miller' --email sue@example.org", "person add --name 'S. Miller'",
+                     "person terms 2 --commission 10", f"person bank 2 --holder 'Sue Miller' --number {IBAN}", "person merge 2 1 --yes",
+                     "sale add stock Stock --draft", "sale add winter Winter --draft --premium 22 --viewing 'Friday, 10 to 6'",
+                     "lot add stock/1 --title Clock --start 1000 --seller person:1", "lot add winter/1 --title Lamp --start 10",
+                     "lot add winter/2 --title Duplicate --start 10", "lot assign stock 1 --to winter", "lot delete winter/2 --yes",
+                     "lot renumber winter/1 7", "sale start winter --duration 9d", "sale start winter --duration 1d"):
+            self.office(line)
+        self.assertEqual(self.office("lot reorder winter 3 --before 7"), [{"lot": "3", "to": "1"}, {"lot": "7", "to": "2"}])
+        sale = self.office("sale publish winter")
+        self.assertEqual([sale["premium"], sale["commission"], sale["viewing"]], ["22%", "20%", "Friday, 10 to 6"])
+        self.assertIn("the sale is published", self.office("lot delete winter/2 --yes", REJECTED))
+
+        self.assertIn("check digits", self.office(f"person bank 1 --holder Sue --number {IBAN[:-1]}1", USAGE))
+        self.assertEqual(self.office("person bank 1")["number"], IBAN)
+        self.assertNotIn(IBAN, self.inbox.wait_for("sue@example.org", "bank details")["text"])
+        self.assertIn(("office", "change_bank_account"), [(row["account"], row["action"]) for row in self.office("account log")])
+
+        self.office("person add --name 'Ann Lee' --email ann@example.org --sale winter")
+        self.office("bid winter/1 1000 --bidder person:3")
+        self.assertIn("cannot close earlier", self.office("sale reschedule winter --duration 1h --reason Storm", REJECTED))
+        self.office("sale reschedule winter --duration 2d --reason Storm")
+        self.assertIn("The first lot closes on", self.inbox.wait_for("ann@example.org", "New times for Winter")["text"])
+
+        wait_until("the ledger knows of the merge", lambda: self.office("person terms 1")["commission"], 30)
+        self.office("sale end winter --reason Done --yes")
+        self.office("sale bill winter")
+        for line in ("ledger settle winter --preview", "ledger settle winter"):
+            self.assertIn("900.00", str(self.office(line)))
