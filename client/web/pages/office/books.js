@@ -78,7 +78,7 @@ function cardActions(card) {
   return h(
     'div.line',
     null,
-    card.state === 'paid' && !card.document && rowAction(t('Assign to an invoice'), name, assign),
+    card.flag === 'unmatched' && rowAction(t('Assign to an invoice'), name, assign),
     card.state === 'paid' && rowAction(t('Refund to the card'), name, refund),
     card.flag !== 'none' && rowAction(t('Mark as resolved'), name, resolve),
   );
