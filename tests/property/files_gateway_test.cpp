@@ -47,12 +47,16 @@ class HouseWithFiles : public GuardedHouse {
     if (!hangs) run_tasks();
     return world.next<wire::Answer>(visitor.routing_id).value_or(wire::Answer{});
   }
-  Response ask(const Visitor& visitor, const Request& request) {
+  wire::Answer call_until_decided(const Visitor& visitor, const Request& request) {
     wire::Answer answer = call(visitor, request);
     for (int tries = 0; tries < 100 && answer.status == wire::AnswerStatus::busy; ++tries) {
       world.run(answer.retry_after);
       answer = call(visitor, request);
     }
+    return answer;
+  }
+  Response ask(const Visitor& visitor, const Request& request) {
+    const wire::Answer answer = call_until_decided(visitor, request);
     INFO(answer.message);
     REQUIRE(answer.status == wire::AnswerStatus::ok);
     return wire::decode_any<Response>(answer.body).value();
@@ -136,7 +140,7 @@ TEST_CASE("a draft's file is served to staff only, and never by its hash or thro
       CHECK(problem_in(house.ask(other, ReadFile{wrong})) == Problem::start_again);
     for (const Request& request :
          {Request(ExportFile{hash}), Request(ListFiles{}), Request(AskFilesUsed{draft, {}, {}})})
-      CHECK(house.call(other, request).status == wire::AnswerStatus::forbidden);
+      CHECK(house.call_until_decided(other, request).status == wire::AnswerStatus::forbidden);
   }
 
   auto clerk = staff;
