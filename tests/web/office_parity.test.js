@@ -1,0 +1,79 @@
+// Staff can send each of their requests from a page, apart from the listed exceptions.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { programs, root } from './house.js';
+
+/** The requests without a route of their own, by the task that sends them. @type {Record<string, string[]>} */
+const sentByTasks = {
+  '/api/sales': ['directory::AddSale'],
+  '/api/sales/{sale}/publish': ['directory::PublishSale'],
+  '/api/sales/{sale}/import': ['sale::Import', 'handover::AskMatchingLots'],
+  '/api/sales/{sale}/bill': ['sale::IssueInvoices', 'sale::PassResults'],
+  '/api/sales/{sale}/settle': ['sale::IssueSettlements'],
+  '/api/sales/{sale}/documents': ['ledger::AskDocuments'],
+  '/api/sales/{sale}/archive': ['sale::Archive', 'filing::AskUnfiled', 'filing::AttachFile'],
+  '/api/sales/{sale}/exports/{file}': ['people::AskListedPeople'],
+  '/api/sales/{sale}/parties/confirm': ['sale::ConfirmParty'],
+  '/api/sales/{sale}/moves': ['handover::AskMoves'],
+  '/api/sales/{sale}/lots/{lot}/move': ['handover::MoveLots'],
+  '/api/sales/{sale}/lots/{lot}/recall': ['handover::RecallLot'],
+  '/api/sales/{sale}/lots/{lot}/shop': ['products::ListLot'],
+  '/api/sales/{sale}/lots/{lot}/photos': ['files::PutPiece', 'files::FinishPut'],
+  '/api/sales/{sale}/cashier/{paddle}': ['ledger::AskBuyerAccount'],
+  '/api/settings/readiness': ['directory::AskDeployment'],
+  '/api/ledger/default-terms': ['ledger::AskDefaultTerms'],
+  '/api/ledger/shop/settle': ['consigned::SettleShop'],
+  '/api/ledger/shop/proceeds': ['consigned::AskShopProceeds'],
+};
+
+/** The requests that no page sends, by the reason. @type {Record<string, string[]>} */
+const exceptions = {
+  'The web UI has only sales, and no single auctions.': ['directory::AddItem', 'directory::StartAuction', 'auction::Close'],
+  'This is about the cluster\'s machines, which an operator manages.': ['directory::SetReplicas', 'directory::SetSaleReplicas'],
+  'The pages use the request that replaced this one.': ['sale::PutPicture', 'sale::EnterPayment'],
+  'A node sends this to maintain a chat room.': ['chat::Sweep', 'chat::Call'],
+  'An archived sale has no screen.': ['sale::AskArchivedDocuments', 'ledger::AskRecipients', 'ledger::ConfirmRecipient'],
+  'This is a one-time report for the upgrade to version 1.2.0.': ['products::AskSalesForOthers'],
+  'The CLI asks this to notice a command that was typed twice. A page retries in its session instead.': ['ledger::AskLastBooked'],
+};
+
+/** @param {string} folder @param {string} ending */
+const sourceOf = (folder, ending) => readdirSync(root + folder, { recursive: true }).filter(name => name.endsWith(ending))
+  .map(name => String(readFileSync(`${root}${folder}/${name}`))).join('\n');
+const pages = sourceOf('client/web/pages', '.js');
+const { paths } = JSON.parse(execFileSync(`${programs}/gavel-web`, ['--openapi']));
+const rows = sourceOf('common/requests', '.hpp').split('\nGAVEL_REQUEST(').slice(1).map(row => row.split(');\n')[0]);
+const ofStaff = rows.filter(row => /Role::(?!everybody|guest|bidder|operators|owners|nodes)/.test(row))
+  .map(row => ({ name: row.split(',')[0].trim(), path: row.match(/"(\/api\/[^"]*)"/)?.[1] }));
+
+/** The pages keep the address of a sale or a lot in a variable. @param {string} path */
+function isUsedByPage(path) {
+  const pattern = path.replace(/^\/api\/sales\/\{sale\}(\/lots\/\{lot\})?/, '}').replace(/\{\w+\}/g, '\\$[^/]+');
+  return path in paths && RegExp(`${pattern}['\`?]`).test(pages);
+}
+
+test('each staff request in the table is sent by a page, or has a reason why not', () => {
+  const taskOf = (/** @type {string} */ name) => Object.keys(sentByTasks).find(path => sentByTasks[path].includes(name));
+  assert.ok(ofStaff.length > 80);
+  const unreachable = ofStaff.filter(({ name, path = taskOf(name) }) => !path || !isUsedByPage(path)).map(({ name }) => name);
+  assert.deepEqual(unreachable.sort(), Object.values(exceptions).flat().sort());
+});
+
+test('the list of tasks has only staff requests without a route', () => {
+  assert.deepEqual(Object.values(sentByTasks).flat().filter(name => !ofStaff.some(one => one.name === name && !one.path)), []);
+});
+
+test('no page names a command or an option, not even in an error from the cluster', async () => {
+  const commandLine = / --[a-z]|\bgavel [a-z]/;
+  assert.deepEqual([...pages.matchAll(/\bt\(\s*'([^']+)'/g)].map(found => found[1]).filter(text => commandLine.test(text)), []);
+  globalThis.document = { getElementById: () => ({ textContent: JSON.stringify({ base: '', house: {}, languages: [] }) }) };
+  Object.defineProperty(globalThis, 'navigator', { value: { languages: ['en-GB'] }, configurable: true });
+  const { wordsFor } = await import(`${root}client/web/pages/all/words.js`);
+  for (const [message, shown] of [
+    ['lot 1 is unpaid. Record the payment first, or release the lot with --unpaid', 'Lot 1 is unpaid. Record the payment first.'],
+    ['12.50 EUR is not flagged; see gavel ledger card list --flagged', '12.50 EUR is not flagged.'],
+    ['it is sold. Run gavel lot cancel, or use --force. Then retry', 'It is sold. Then retry.'],
+  ]) assert.equal(wordsFor({ message }), shown);
+});
