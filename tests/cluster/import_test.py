@@ -87,7 +87,7 @@ class Commands(sales_test.SaleTest):
         stopped = self.run_line(f"-o json sale import winter {SAMPLES}/saleroom.csv --yes", REJECTED)
         self.assertIn("unmapped", [column["status"] for column in json.loads(stopped.stdout)[0]["columns"]])
         self.assertEqual(self.data("sale show winter")["lots"], 0)
-        self.typed(f"sale import winter {SAMPLES}/saleroom.csv " + stopped.stderr.split("columns, add: ")[1])
+        self.typed(f"sale import winter {SAMPLES}/saleroom.csv " + stopped.stderr.split("columns, add: ")[1].splitlines()[0])
 
         self.typed(f"sale import winter {SAMPLES}/name.csv --map Name=colour", USAGE)
         self.typed(f"sale import winter {SAMPLES}/name.csv --ignore Colour", USAGE)

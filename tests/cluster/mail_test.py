@@ -97,12 +97,12 @@ class Notices(MailTest):
         outbid = self.inbox.wait_for(ANN, "outbid")
         self.say(outbid["text"])
         self.assertEqual((outbid["subject"], outbid["defects"]), ("You have been outbid on 2 lots", []))
-        self.assertEqual(outbid["links"][:2], [f"{SITE}/sales/winter/lots/1", f"{SITE}/sales/winter/lots/2"])
+        self.assertEqual(outbid["links"][:3], [f"{SITE}/sales/winter{page}" for page in ("/lots/1", "/lots/2", "")])
         self.assertRegex(outbid["text"], re.escape(TITLE) + r".*\nPrice: 1,200.00 EUR\n.*\nCloses: .* CES?T\n")
         self.assertIn("Vase &lt;b&gt;{{house}}&lt;/b&gt; &amp; Łódź 花瓶", outbid["html"])
         self.assertEqual({name: outbid["headers"][name] for name in ("from", "to", "reply-to", "list-unsubscribe")},
                          {"from": "Lindqvist & Söhne <bids@example.org>", "to": f'"Ann \\"Bcc: x\\" Lée" <{ANN}>',
-                          "reply-to": "office@example.org", "list-unsubscribe": f"<{outbid['links'][2]}>"})
+                          "reply-to": "office@example.org", "list-unsubscribe": f"<{outbid['links'][3]}>"})
         self.assertIn("Preis: 1.500,00 EUR", self.inbox.wait_for(BEN, "bei Los 3 überboten")["text"])
         self.inbox.wait_for(ANN, "Lot 4 has been withdrawn")
 
