@@ -32,6 +32,7 @@ const sentByTasks = {
 const exceptions = {
   'The web UI has only sales, and no single auctions.': ['directory::AddItem', 'directory::StartAuction', 'auction::Close'],
   'This is about the cluster\'s machines, which an operator manages.': ['directory::SetReplicas', 'directory::SetSaleReplicas'],
+  'This repairs the file store, which an operator manages.': ['filing::ReplaceLostFile'],
   'The pages use the request that replaced this one.': ['sale::PutPicture', 'sale::EnterPayment'],
   'A node sends this to maintain a chat room.': ['chat::Sweep', 'chat::Call'],
   'An archived sale has no screen.': ['sale::AskArchivedDocuments', 'ledger::AskRecipients', 'ledger::ConfirmRecipient'],
