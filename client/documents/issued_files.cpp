@@ -26,11 +26,7 @@ ClusterResult<Wanted> ledger_response(const client::Outcome& outcome) {
   return cli::expect<Wanted, Family>(outcome);
 }
 
-/// Unlike a refused permit or a store that does not respond. FileRefused has no code that distinguishes these.
-bool is_lost_file(const ClusterResult<Bytes>& read) {
-  return !read && (read.error().message.find(" is missing from the file store") != std::string::npos ||
-                   read.error().message.find(" is corrupt in the file store") != std::string::npos);
-}
+bool is_lost_file(const ClusterResult<Bytes>& read) { return !read && read.error().code == "file_lost"; }
 
 }  // namespace
 

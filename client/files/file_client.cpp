@@ -89,6 +89,8 @@ class FileClient::Impl {
         reply = read(offset, former);
       }
       const auto piece = reply.as<files::FilePiece>();
+      if (!piece && reply.is(files::Problem::not_found))
+        return fail("file_lost"_code, ErrorKind::not_found, piece.error().message);
       if (!piece) return fail(piece.error());
       if (piece->bytes.empty() || piece->size > files::kMaxFileBytes) break;
       if (!sink(piece->bytes, piece->size)) return fail(ErrorKind::interrupted, "the download was cancelled");
@@ -97,8 +99,9 @@ class FileClient::Impl {
       if (offset >= piece->size) break;
     }
     if (received.finish() == hash) return {};
-    return fail(ErrorKind::internal, "file " + files::to_hex(hash) +
-                                         " is corrupt in the file store; upload it again, or restore it from a backup");
+    return fail(
+        "file_lost"_code, ErrorKind::internal,
+        "file " + files::to_hex(hash) + " is corrupt in the file store; upload it again, or restore it from a backup");
   }
 
  private:
