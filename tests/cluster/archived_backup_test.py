@@ -1,0 +1,94 @@
+"""Archived sales in backups, restores and clean-ups."""
+
+import os
+import pathlib
+import subprocess
+
+import upgrade_test
+from examples_test import commands
+from local_cluster import LocalCluster
+from processes import plain_environment, wait_until
+from sales_test import SaleTest
+from upgrade_test import MixedCluster, released
+
+PARTIAL = 5
+
+
+class ArchivedSaleTest(SaleTest):
+    NODES = 1
+    RECORDS = False
+
+    def archive_winter(self) -> None:
+        self.winter()
+        for line in ("sale start winter --for 1h", "bid winter/12A 1200 --as bob", "sale end winter --reason due"):
+            self.typed(line)
+        self.bids = self.data("sale export winter bids")
+        self.assertEqual(len(self.bids), 1)
+        self.typed("sale archive winter --unsettled")
+        wait_until("the sale is listed as archived", lambda: self.data("sale list") == [], 30, interval=0.1)
+
+    def check_bids(self, file: str) -> None:
+        self.assertEqual(self.data(f"sale export winter bids --file {file}"), self.bids)
+
+    def stored_files(self) -> set[pathlib.Path]:
+        return set(self.directory.glob("**/files/??/*"))
+
+
+class RecentArchive(ArchivedSaleTest):
+    def test_restore(self) -> None:
+        """a sale that was just archived keeps its bids through a restore, and is in the next backup too"""
+        self.archive_winter()
+        self.typed("cluster backup --to first.gavel")
+        self.cluster.kill_all()
+        self.cluster = LocalCluster(self.directory / "restored", name=self.cluster.name, tied=True, options=self.cluster.options)
+        self.addCleanup(self.cluster.kill_all)
+        self.cluster.start_from(self.directory / "first.gavel", 1)
+        self.assertNotIn("archived sale", self.typed("cluster backup --to backup.gavel"))
+        for command in commands("tools/docs/how-to/back-up-and-restore.md", "Archived sales"):
+            self.typed(command.removeprefix("gavel "))
+        for file in ("backup.gavel", "winter.gavel"):
+            self.check_bids(file)
+
+
+class ReleasedArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
+    OPTIONS = (*SaleTest.OPTIONS, "--retain-closed", "1")
+
+    def make_cluster(self) -> MixedCluster:
+        return MixedCluster(self.directory, self.OPTIONS, released.FORMAT_3)
+
+    def clean_with_released_client(self) -> None:
+        before = self.stored_files()
+        for file in before:
+            os.utime(file, (1e9, 1e9))
+        subprocess.run([str(self.cluster.released / "gavel"), *self.command("files clean --yes")[1:]],
+                       capture_output=True, timeout=90, check=True, env=plain_environment())
+        self.assertEqual(self.stored_files(), before)
+
+    def test_upgrade(self) -> None:
+        """a backup stores an archive of 1.1.0 once it is intact, and no clean-up removes it or its photographs"""
+        self.archive_winter()
+        node = self.cluster.nodes[0]
+        archive = node.data / "archive" / "winter.gavel"
+        wait_until("the archive is written", archive.exists, 30)
+        self.assertIn("once every node is upgraded", self.typed("cluster backup --to old.gavel"))
+        self.upgrade(node)
+        wait_until("the level has risen", lambda: all(row["level"] > 3 for row in self.data("status")["groups"]), 60, interval=0.2)
+        photographs = self.stored_files()
+        self.assertTrue(photographs)
+        self.clean_with_released_client()
+
+        intact = archive.read_bytes()
+        archive.write_bytes(intact[:-20])
+        self.assertIn("the archived sale winter is missing", self.typed("cluster backup --to partial.gavel", PARTIAL))
+        archive.unlink()
+        self.assertIn("no node has the archived sale winter", self.typed("cluster backup --to lost.gavel"))
+        archive.write_bytes(intact)
+        self.typed("cluster backup --to backup.gavel")
+        self.check_bids("backup.gavel")
+        self.clean_with_released_client()
+        self.assertEqual(self.data("files clean --dry-run")["removed"], 0)
+
+        for file in self.stored_files() - photographs:
+            file.unlink()
+        self.typed("cluster backup --to repaired.gavel")
+        self.check_bids("repaired.gavel")
