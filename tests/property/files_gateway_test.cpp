@@ -182,7 +182,7 @@ TEST_CASE("sellers and staff may upload, and only operators may change or clean 
   const Piece piece{Bytes(kUploadIdBytes, 'u'), 0, "a"};
   for (const Visitor& other : {house.visit(2, 'c', house.account("bea", AccountRole::bidder)), house.visit(2, 'd')})
     for (const Request& request : {Request(PutPiece{piece}), Request(FinishPut{{piece.upload, 1, hash}})})
-      CHECK(house.call(other, request).status == wire::AnswerStatus::forbidden);
+      CHECK(house.call_until_decided(other, request).status == wire::AnswerStatus::forbidden);
   for (const Request& request : {Request(RestoreFilePiece{piece}), Request(RemoveFile{hash, {}}),
                                  Request(PrepareStore{}), Request(CloseFormerStore{})})
     CHECK(house.call(staff, request).status == wire::AnswerStatus::forbidden);
