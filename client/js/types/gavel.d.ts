@@ -3,8 +3,11 @@ export { Watch };
 /** @typedef {import('../types/api.js').components['schemas']} Api */
 /** Something was not done; with the verdict `unknown`, that is not known. */
 export class Refusal extends Error {
-    /** @param {number} status of HTTP; 0: no server answered @param {Api['Refusal'] & Record<string, any>} body */
-    constructor(status: number, body: Api["Refusal"] & Record<string, any>);
+    /** @param {number} status of HTTP; 0: no server answered @param {{verdict: string, message: string} & Record<string, any>} body */
+    constructor(status: number, body: {
+        verdict: string;
+        message: string;
+    } & Record<string, any>);
     status: number;
     verdict: string;
     /** The stable reason, such as `payment_exceeds_balance`. An older server sends only the verdict. @type {string} */
