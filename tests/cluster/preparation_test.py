@@ -35,6 +35,7 @@ class Preparation(mail_test.MailTest):
 
         self.assertIn("check digits", self.office(f"person bank 1 --holder Sue --number {IBAN[:-1]}1", USAGE))
         self.assertEqual(self.office("person bank 1")["number"], IBAN)
+        self.assertEqual(self.office("person export 1")["bank_account"]["number"], IBAN)
         self.assertNotIn(IBAN, self.inbox.wait_for("sue@example.org", "bank details")["text"])
         self.assertIn(("office", "change_bank_account"), [(row["account"], row["action"]) for row in self.office("account log")])
 
@@ -49,3 +50,7 @@ class Preparation(mail_test.MailTest):
         self.office("sale bill winter")
         for line in ("ledger settle winter --preview", "ledger settle winter"):
             self.assertIn("900.00", str(self.office(line)))
+
+        for line in ("person add --name 'Tom Gone'", f"person bank 4 --holder Tom --number {IBAN}", "person delete 4 --yes"):
+            self.office(line)
+        wait_until("the bank account is deleted with the person", lambda: not self.office("person bank 4")["number"], 60)

@@ -2,10 +2,12 @@
 
 import json
 import os
+import pathlib
 import shutil
 import signal
 import ssl
 import subprocess
+from unittest import mock
 
 from processes import Process, stat_of
 from served import DOMAIN, Served, ServeTest, until
@@ -14,7 +16,10 @@ from served import DOMAIN, Served, ServeTest, until
 class OneMachine(ServeTest):
     def test_life_of_a_house(self) -> None:
         """gavel serve starts a secure house, restarts its programs, and survives a move and a restore"""
-        house = Served(self, "north").start("--set backups.every=0")
+        with mock.patch.dict(os.environ, AWS_SECRET_ACCESS_KEY="for-the-node"):
+            house = Served(self, "north").start("--set backups.every=0")
+        self.assertEqual([b"for-the-node" in pathlib.Path(f"/proc/{house.children()[name]}/environ").read_bytes()
+                          for name in ("gavel-node", "gavel-web", "gavel-mail")], [True, False, False])
         house.refuses("sale add may May", 7, "log", "stranger")
         house.refuses(f"serve {house.folder}", 3, "another gavel serve is running")
         house.refuses(f"cluster invite {house.folder}", 3, "machine.address")
@@ -92,6 +97,29 @@ class OneMachine(ServeTest):
         for text, words in (("[site]\nlisten = 80", "house.toml:2: site.listen must be text"), ("[site", "house.toml:1: invalid TOML")):
             file.write_text(text)
             house.refuses(check, 2, words)
+
+    def test_files_of_other_users(self) -> None:
+        """gavel serve refuses settings and links that another user may have planted"""
+        house = Served(self, "north")
+        house.folder.mkdir()
+        house.folder.chmod(0o777)
+        house.ask(house.arguments("--check"))
+        self.assertEqual(house.folder.stat().st_mode & 0o022, 0)
+        if os.geteuid() == 0:
+            os.chown(house.folder / "house.toml", 1, 1)
+            house.refuses(house.arguments("--check"), 2, "house.toml belongs to another user")
+
+        backup, restored = self.directory / "backup", Served(self, "south")
+        backup.mkdir()
+        (backup / "cluster.gavel").touch()
+        (backup / "house.toml").write_text('[users]\nweb = "root"\n')
+        restore = restored.arguments(f"--restore {backup} --check")
+        restored.refuses(restore, 3, "runs a program as root")
+        (backup / "house.toml").write_text("")
+        (backup / "setup-token").symlink_to(house.folder / "keys/cluster.key")
+        restored.refuses(restore, 3, "is a symbolic link")
+        (backup / "setup-token").unlink()
+        restored.ask(restore)
 
     def test_separate_services(self) -> None:
         """health --production also checks programs that were started by hand"""
