@@ -32,11 +32,13 @@ namespace {
 /// Also bounds how often a node restarts on a disk that reports free space but rejects writes.
 constexpr Duration kRestartAfterFullDisk = 3s;
 
-bool has_room_to_restart(const std::string& path) {
-  constexpr std::uint64_t kBytes = 64U << 20U;
+constexpr std::uint64_t kRoomToRestart = 64U << 20U;
+constexpr std::uint64_t kRoomOfFullDisk = 1U << 20U;
+
+bool disk_has_room(const std::string& path, std::uint64_t bytes) {
   constexpr std::uint64_t kInodes = 64;
   struct statvfs disk {};
-  return ::statvfs(path.c_str(), &disk) == 0 && disk.f_bavail * disk.f_frsize >= kBytes &&
+  return ::statvfs(path.c_str(), &disk) == 0 && disk.f_bavail * disk.f_frsize >= bytes &&
          (disk.f_files == 0 || disk.f_favail >= kInodes);
 }
 
@@ -315,7 +317,7 @@ void Runtime::look_around() {
   if (disk_watch_ && !storage_failed_) look_at_disk(now);
   // A failed sync may have dropped its data, so it is never retried. Only a recovery shows what the log contains.
   if (!exit_ && disk_full_since_ && now.at > *disk_full_since_ + kRestartAfterFullDisk &&
-      has_room_to_restart(directory_.path))
+      disk_has_room(directory_.path, kRoomToRestart))
     exit_ = host::Exit{.reason = "the disk has room again; restarting to recover the log", .restarts = true};
   if (const auto* known = node_->directory()) payments_.follow(known->state().deployment.payment.address);
   if (const auto* known = node_->directory())
@@ -336,6 +338,16 @@ void Runtime::look_around() {
 void Runtime::look_at_disk(Now now) {
   disk_watch_->on_log_progress(now.at, syncs_.count(), storage_->queue().batches > 0);
   auto loss = disk_watch_->loss();
+  // The log's space is allocated in advance, so a database usually fails first. It needs the same restart.
+  const auto has_lost_state = [this](GroupId group) { return node_->replica(group)->retakes_state(); };
+  if (!loss && std::ranges::any_of(node_->groups(), has_lost_state) && ::access(directory_.path.c_str(), F_OK) == 0 &&
+      !disk_has_room(directory_.path, kRoomOfFullDisk)) {
+    disk_full_since_ = now.at;
+    loss = wire::Alarm{
+        wire::finding::kDiskFailed,
+        "the disk of " + directory_.path +
+            " is full, so this node no longer acknowledges writes. Free at least 64 MiB, and the node resumes"};
+  }
   if (!loss) return;
   storage_failed_ = true;
   unsubmitted_.clear();
