@@ -163,10 +163,12 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await admin.command(`${api}/lots/2/bids`, { bidder: '', via: 'floor', amount: eur(100) });
     await page.goto(`${url}/sales/live/desk`);
     await read(page, '#have', '€100');
-    await inDialog('h', '99999\tEve Ek\n');
+    await inDialog('h', '99999');
+    await page.locator('dialog [name=name]').pressSequentially('Eve Ek\n');
     await shows(page, 'dialog .wrong', 'paddle number must be between');
     await page.keyboard.press('Escape');
-    await inDialog('h', '9\tEve Ek\n');
+    await inDialog('h', '9');
+    await page.locator('dialog [name=name]').pressSequentially('Eve Ek\n');
     await shows(page, '#who', 'Paddle 9, Eve Ek');
     assert.equal((await admin.get('/api/people')).people.filter(one => one.details.name === 'Eve Ek').length, 1);
   });
