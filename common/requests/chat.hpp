@@ -24,7 +24,9 @@ GAVEL_REQUEST(chat::OpenRoom, chat::RoomReply, Group::room, needs(Role::bidder, 
 GAVEL_REQUEST(chat::Invite, chat::RoomReply, Group::room, needs(Role::bidder, "managing a room"),
               kSubject<&chat::Invite::who>, kNotLogged, secret_except("room who name invited"), kNoRoute);
 GAVEL_REQUEST(chat::Mute, chat::RoomReply, Group::room, needs(Role::bidder, "managing a room"),
-              kSubject<&chat::Mute::who>, kNotLogged, secret_except("room who name length"),
+              kSubject<&chat::Mute::who>,
+              log_as(request.length > Duration{} ? "mute_user" : "unmute_user", request.name),
+              secret_except("room who name length"),
               post("/api/sales/{sale}/room/mute", "Mute a chat user (staff only)"));
 GAVEL_REQUEST(chat::Appoint, chat::RoomReply, Group::room, needs(Role::bidder, "managing a room"),
               kSubject<&chat::Appoint::who>, kNotLogged, secret_except("room who name moderator"), kNoRoute);

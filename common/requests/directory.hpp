@@ -52,8 +52,10 @@ GAVEL_REQUEST(directory::PublishSale, directory::Done, Group::directory, needs(R
               kNoSubject, log_as("publish_sale", {}, request.sale), secret_except("sale"), kNoRoute);
 GAVEL_REQUEST(directory::ReportMachine, directory::Done, Group::directory,
               needs(Role::owners, "reporting a machine's setup"), kNoSubject, kNotLogged, kAllSecret, kNoRoute);
+// Only a move has no address. A machine that reports its address is not logged.
 GAVEL_REQUEST(directory::SetPaymentHost, directory::Done, Group::directory,
-              needs(Role::owners, "moving the payment service"), kNoSubject, kNotLogged, kAllSecret, kNoRoute);
+              needs(Role::owners, "moving the payment service"), kNoSubject,
+              log_as(request.host.address.empty() ? "move_payment" : "", request.host.node), kAllSecret, kNoRoute);
 
 // Queries.
 
