@@ -43,6 +43,14 @@ Account account_of(Method method) {
   return kByMethod[static_cast<std::size_t>(method)];
 }
 
+Account account_of(const Payment& payment) {
+  if (payment.is_write_off()) return Account::write_offs;
+  // An offset that names an account rebooks a shop lot whose ownership was corrected.
+  for (const Account account : {Account::unsettled, Account::shop})
+    if (payment.method == Method::offset && payment.reference == words_for(account)) return account;
+  return account_of(payment.method);
+}
+
 void post(std::vector<JournalRow>& rows, JournalRow row, Account account, Amount amount, TaxRate rate = {},
           TaxSide side = TaxSide::output) {
   if (amount == 0) return;
@@ -93,10 +101,10 @@ void post_statement(std::vector<JournalRow>& rows, const Statement& statement) {
     row.time = payment.time;
     row.transaction += "/" + std::to_string(position);
     row.description = payment.is_write_off() ? payment.reason : payment.reference;
-    const Account account = payment.is_write_off() ? Account::write_offs : account_of(payment.method);
+    const Account account = account_of(payment);
     if (account == Account::write_offs)
       row.entry = kWriteOff;
-    else if (account == Account::transfers)
+    else if (account == Account::transfers || payment.method == Method::offset)
       row.entry = words_for(payment.method);
     else if (is_consignors)
       row.entry = payment.amount < 0 ? "repayment" : "payout";

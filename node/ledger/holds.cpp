@@ -4,6 +4,7 @@
 #include <set>
 
 #include "common/ledger/standing_lines.hpp"
+#include "common/ledger/write_offs.hpp"
 
 namespace gavel::ledger {
 namespace {
@@ -48,6 +49,9 @@ std::string hold_on_payout(const Books& books, const cards::Cards& cards, const 
       return held("lot " + settled.line->lot + " has no current invoice. Bill it or cancel its sale");
     if (const std::string& invoice = billed->second.statement->document.number; cards.is_disputed(invoice))
       return held(disputed_payment_of(invoice));
+    if (is_bad_debt(*billed->second.statement))
+      return held("lot " + settled.line->lot + " is on invoice " + billed->second.statement->document.number +
+                  ", which was written off and not paid. Cancel its sale");
   }
   return {};
 }

@@ -75,7 +75,7 @@ Bytes LedgerService::execute_consigned(const Context& context, BytesView bytes) 
   if (const auto* record = command.get_if<consigned::RecordMoves>()) {
     Bytes reply = moves_.on(*record);
     for (const handover::LotMove& move : record->moves) {
-      proceeds_.on_corrected(move.key);
+      proceeds_.on_corrected(context, move.key);
       shop_.on_corrected(context, move.key);
     }
     return reply;

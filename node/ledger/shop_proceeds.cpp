@@ -4,9 +4,11 @@
 #include <utility>
 
 #include "common/ledger/drafts.hpp"
+#include "common/ledger/journal.hpp"
 #include "common/ledger/lines.hpp"
 #include "common/ledger/shop_documents.hpp"
 #include "common/ledger/totals.hpp"
+#include "common/ledger/write_offs.hpp"
 #include "common/sale/mistakes.hpp"
 #include "common/sale/parties.hpp"
 #include "common/wire/family.hpp"
@@ -123,15 +125,36 @@ void ProceedsBook::add(const shop::Purchase& purchase, const Document& invoice, 
                 billed.ownership == Ownership::consigned ? ProceedsState::due : ProceedsState::own});
 }
 
-void ProceedsBook::on_corrected(const std::string& move) {
+void ProceedsBook::on_corrected(const Context& context, const std::string& move) {
   for (const Row& row : of_move_.all(move))
-    if (row.state == ProceedsState::due || row.state == ProceedsState::own) reopen(row);
+    if (row.state == ProceedsState::due || row.state == ProceedsState::own) reopen(context, row);
 }
 
 /// Makes the proceeds due, unless the goods are now known to be the house's.
-void ProceedsBook::reopen(const Row& row) {
+void ProceedsBook::reopen(const Context& context, const Row& row) {
   const handover::Consignment goods = moves_.corrected(decoded<consigned::ShopProceeds>(row.record).goods);
   set_state(row.id, is_owed_to_seller(goods.lot) ? ProceedsState::due : ProceedsState::own);
+  rebook_own_lots(context, row.invoice);
+}
+
+/// An invoice never changes. If it has booked the house's own lots as consigned, two offsets that add up to zero move
+/// their price to the shop's income. Each names its account.
+void ProceedsBook::rebook_own_lots(const Context& context, DocumentId id) {
+  const Statement invoice = store_.documents().statement(store_.documents().row(id).value());
+  Amount due = 0;
+  for (std::uint32_t line = 0; line < invoice.document.lines.size(); ++line)
+    if (const auto row = of_line_.first(id, line);
+        row && row->state == ProceedsState::own && invoice.document.lines[line].ownership == Ownership::consigned)
+      due += row->amount;
+  for (const Payment& earlier : invoice.payments)
+    if (earlier.method == Method::offset && earlier.reference == words_for(Account::unsettled)) due -= earlier.amount;
+  if (due == 0) return;
+  for (const Account account : {Account::unsettled, Account::shop})
+    store_.documents().put(Payment{.document = id,
+                                   .time = context.time,
+                                   .amount = account == Account::unsettled ? due : -due,
+                                   .method = Method::offset,
+                                   .reference = std::string(words_for(account))});
 }
 
 /// Whether the buyer's bank has taken the payment back, or may do so.
@@ -184,7 +207,7 @@ Reply ProceedsBook::on(const Context& context, const consigned::IssueShopSettlem
     consigned::ShopProceeds sold = current(row, cache);
     Party& owner = sold.goods.lot.consignor;
     if (!is_owed_to_seller(sold.goods.lot)) {
-      reopen(row);
+      reopen(context, row);
     } else if (const auto known = std::ranges::find(issue.parties, owner.key, &Party::key);
                known != issue.parties.end()) {
       owner = *known;
@@ -230,7 +253,7 @@ Result<Document> ProceedsBook::cancel_rows(const Context& context, const std::ve
     if (std::ranges::count(rows, line.extra, &Row::id) > 0) draft.lines.push_back(negated(line));
   auto issued = store_.issue(context, std::move(draft));
   if (!issued) return issued;
-  for (const Row& row : rows) reopen(row);
+  for (const Row& row : rows) reopen(context, row);
   offset_settlements(context);
   return issued;
 }
@@ -254,6 +277,7 @@ void ProceedsBook::on_credited(const Context& context, DocumentId invoice, std::
     now.unreported = !decoded<consigned::ShopProceeds>(now.record).goods.terms.sale.empty();
   }
   rows_.update(before, now);
+  rebook_own_lots(context, invoice);
 }
 
 void ProceedsBook::on(const consigned::ReturnReported& reported) {
@@ -294,10 +318,15 @@ std::string ProceedsBook::hold_on_payout(const Document& settlement) const {
       return "cannot pay out " + settlement.number + ": the owner of lot " + lot.lot +
              " was corrected. Cancel the settlement with gavel ledger credit and settle again, or use --force";
   }
-  for (const Row& row : of_settlement_.all(settlement.id))
-    if (const std::string invoice = store_.documents().row(row.invoice).value().number; is_contested(invoice))
+  for (const Row& row : of_settlement_.all(settlement.id)) {
+    const std::string invoice = store_.documents().row(row.invoice).value().number;
+    if (is_contested(invoice))
       return "cannot pay out " + settlement.number + ": the payment of invoice " + invoice +
              " is disputed or was taken back. Wait for the outcome, credit that invoice, or use --force";
+    if (is_bad_debt(store_.find(invoice).value()))
+      return "cannot pay out " + settlement.number + ": invoice " + invoice +
+             " was written off and not paid. Credit that invoice, or use --force";
+  }
   return {};
 }
 

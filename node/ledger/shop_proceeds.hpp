@@ -26,7 +26,7 @@ class ProceedsBook {
   /// Call it for each such line once the invoice is issued.
   void add(const shop::Purchase& purchase, const Document& invoice, std::uint32_t line, handover::Consignment goods);
   /// Staff may have corrected whether the lot of this move is the house's own.
-  void on_corrected(const std::string& move);
+  void on_corrected(const Context& context, const std::string& move);
   /// A credit note has left only `rest` of this line. If the line was settled, that settlement is corrected.
   void on_credited(const Context& context, DocumentId invoice, std::uint32_t line, const Line& rest,
                    const std::string& reason);
@@ -71,7 +71,8 @@ class ProceedsBook {
   void follow_sale(handover::Consignment& goods, bool is_invoiced, SaleBooks& cache) const;
   consigned::ShopProceeds current(const Row& row, SaleBooks& cache) const;
   bool is_contested(const std::string& invoice) const;
-  void reopen(const Row& row);
+  void reopen(const Context& context, const Row& row);
+  void rebook_own_lots(const Context& context, DocumentId id);
   void set_state(std::uint64_t id, consigned::ProceedsState state, DocumentId settlement = 0);
   Result<Document> cancel_rows(const Context& context, const std::vector<Row>& rows, const std::string& reason);
   void offset_settlements(const Context& context);

@@ -450,6 +450,13 @@ TEST_CASE("a lot whose invoice was written off as a bad debt counts as unpaid") 
   CHECK_THAT(room.to_ledger(wire::encode_as<ledger::OfficeCommand>(release)), Catch::Contains("was written off"));
   release.allow_unpaid = true;
   room.in_office(release);
+
+  room.done(IssueSettlements{});
+  ledger::RecordPayment payout{"winter-S0001"};
+  CHECK_THAT(room.to_ledger(wire::encode_as<ledger::Command>(payout)), Catch::Contains("was written off"));
+  payout.force = true;
+  room.to_ledger(wire::encode_as<ledger::Command>(payout));
+  CHECK(ledger::balance_of(room.statements().back()) == 0);
 }
 
 TEST_CASE("the documents of a sale that was archived before the upgrade follow merges and confirmations") {

@@ -129,4 +129,22 @@ TEST_CASE("a refused shop invoice is issued and settled once it balances", "[han
 }
 #endif
 
+TEST_CASE("a shop lot that turns out to be the house's own is rebooked as income", "[handover]") {
+  HouseWithShopLot house;
+  const std::string payment = house.buy({1});
+  house.correct_seller("");
+  CHECK(house.payouts().empty());
+  CHECK(house.summary().income == 1000'00);
+  SECTION("the buyer gets a refund") {
+    house.refund(payment, 400'00);
+    CHECK(house.summary().income == 600'00);
+  }
+  SECTION("it was consigned after all") {
+    house.correct_seller("person:7");
+    CHECK(house.payouts() == "person:7 gets 900");
+    CHECK(house.summary().income == 100'00);
+  }
+  CHECK(house.summary().unsettled == 0);
+}
+
 }  // namespace gavel::sale
