@@ -15,7 +15,31 @@ bool has_sealed_bid(const SaleBook& book, Paddle paddle) {
   return std::ranges::any_of(book.lots_of(paddle), [&book](LotIndex index) { return book.lot(index).is_sealed(); });
 }
 
+/// Includes the paddle itself. After a merge, a person can have several.
+std::vector<Paddle> paddles_of_same_person(const SaleBook& book, Paddle paddle) {
+  const std::uint64_t person = person_behind(book, book.bidder(paddle));
+  if (person == 0) return {paddle};
+  std::vector<Paddle> paddles;
+  for (Paddle other = 1; other <= book.bidders(); ++other)
+    if (person_behind(book, book.bidder(other)) == person) paddles.push_back(other);
+  return paddles;
+}
+
+void set_blocked(SaleBook& book, const std::vector<Paddle>& paddles, bool blocked) {
+  for (const Paddle paddle : paddles) {
+    Bidder bidder = book.bidder(paddle);
+    bidder.blocked = blocked;
+    book.set_bidder(paddle, std::move(bidder));
+  }
+}
+
 }  // namespace
+
+void share_block(SaleBook& book, Paddle paddle) {
+  const std::vector<Paddle> paddles = paddles_of_same_person(book, paddle);
+  if (std::ranges::any_of(paddles, [&book](Paddle one) { return book.bidder(one).blocked; }))
+    set_blocked(book, paddles, true);
+}
 
 Result<Admission> admission_for(SaleBook& book, const Register& registration) {
   const auto& [entered, links, by_clerk] = registration.identified;
@@ -77,15 +101,14 @@ void complete_admission(SaleBook& book, Paddle paddle, const Admission& admissio
     book.set_bidder(paddle, std::move(bidder));
   }
   assign_paddle(book, paddle, admission.key);
+  if (!admission.is_new) share_block(book, paddle);
 }
 
 Reply SaleService::on(const Context& /*context*/, const BlockBidder& block, Events& /*events*/) {
   if (!book_->has_paddle(block.paddle))
     return refused("unknown_paddle"_code,
                    "paddle " + std::to_string(block.paddle) + " is not registered; check the number");
-  Bidder bidder = book_->bidder(block.paddle);
-  bidder.blocked = block.blocked;
-  book_->set_bidder(block.paddle, std::move(bidder));
+  set_blocked(*book_, paddles_of_same_person(*book_, block.paddle), block.blocked);
   return Done{};
 }
 

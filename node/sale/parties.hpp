@@ -28,6 +28,9 @@ void enter_sellers(SaleBook& book, const std::vector<LotTerms>& lots, const Sell
 /// differs from `name` if that already stands for another party.
 std::string adopt_seller(SaleBook& book, const std::string& name, const PartyKey& key, const std::string& from_sale);
 
+/// If any paddle of this paddle's person is blocked, blocks all of them.
+void share_block(SaleBook& book, Paddle paddle);
+
 /// How to carry out a registration.
 struct Admission {
   std::string name = {};

@@ -87,6 +87,7 @@ Result<void> confirm_paddle(SaleBook& book, Paddle paddle, const PartyKey& key, 
     return fail("party_required"_code,
                 "cannot reassign " + which + ": it has no typed name. Specify the person who holds it");
   assign_paddle(book, paddle, key.is_set() ? key : PartyKey::of_name(holder.name));
+  share_block(book, paddle);
   const Paddle of_account = book.paddle_of(account);
   if (!account.empty() && (of_account == 0 || of_account == paddle))
     rename_paddle(book, paddle, account, true);
@@ -110,6 +111,7 @@ void follow_person(SaleBook& book, const PersonLinks& links) {
     if (person_behind(book, book.bidder(paddle)) == links.person) own.push_back(paddle);
   if (!own.empty() && book.paddle_of_person(links.person) == 0)
     assign_paddle(book, own.front(), PartyKey::of_person(links.person));
+  if (own.size() > 1) share_block(book, own.front());
   // The paddle of a deleted account keeps its name, which no other account can get.
   if (links.deleted) return;
   remember_account(record, links);

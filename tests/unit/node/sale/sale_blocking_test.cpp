@@ -49,4 +49,19 @@ TEST_CASE("a blocked paddle cannot accept an offer") {
   room.done(Respond{"1", "ann", false});
 }
 
+TEST_CASE("a block covers both paddles of a merged person") {
+  Saleroom room;
+  room.put_up(lot_from("1", 100));
+  const Paddle first = room.done(Register{.bidder = "person:7", .person = 7}).paddle;
+  const Paddle second = room.done(Register{.bidder = "person:8", .person = 8}).paddle;
+  const bool blocks_first = GENERATE(false, true);
+  if (blocks_first) room.done(BlockBidder{second});
+  room.apply(FollowPeople{{0, 1, {{7, {}, {8}}}}});
+  if (!blocks_first) room.done(BlockBidder{second});
+  CHECK(room.bid("1", "person:7", 100).code == "bidder_blocked");
+  CHECK(room.bid("1", "ann", 100).verdict == Verdict::accepted);
+  room.done(BlockBidder{first, false});
+  CHECK(room.bid("1", "person:8", 110).verdict == Verdict::accepted);
+}
+
 }  // namespace gavel::sale
