@@ -222,7 +222,7 @@ Reply SaleService::put_lots(const Context& context, std::vector<LotTerms> lots, 
   bool changed = added > 0;
   for (const LotTerms& lot : lots) {
     const auto known = book_->find(lot.number);
-    if (!known) book_->add(lot);
+    if (!known) identify_new_lot(*book_, book_->add(lot), context.time);
     if (!known || book_->lot(*known).terms() == lot) continue;
     Note note{context.slot, context.time, words_for_correction(book_->lot(*known).terms(), lot), reason};
     book_->change(*known, [&](Lot& one) { one.correct(lot); });

@@ -77,6 +77,9 @@ Reply SaleService::on(const Context& context, const Desk& desk, Events& events) 
     while (!record.steps.empty() && !still_stands(*book_, record.steps.back())) record.steps.pop_back();
     if (record.steps.empty()) return refused("nothing_to_undo"_code, "there is nothing to undo");
     lot = record.steps.back().lot;
+    if (desk.by_clerk && has(context.level, Feature::sale_day))
+      if (const auto allowed = check_clerk_may_change(*book_, book_->lot(*lot).record()); !allowed)
+        return refused(allowed.error());
     undone = words_for(record.steps.back());
     result = book_->lot(*lot).record().notes.size() < kMaxNotes
                  ? undo(context, record.steps.back())

@@ -106,29 +106,51 @@ void apply_new_numbers(SaleBook& book, const NewNumbers& numbers) {
   book.billing().link().touch();
 }
 
+std::uint64_t lasting_identity(const Lot& lot) {
+  return lot.record().identity != 0 ? lot.record().identity : digest_of(lot_key(lot.terms().number)).value;
+}
+
+std::string identity_in_key(const Lot& lot) { return '#' + std::to_string(lasting_identity(lot)) + '#'; }
+std::string fingerprint_in_key(const Lot& lot) { return std::to_string(fingerprint_of(lot.terms()).value); }
+
+std::optional<LotIndex> find_moved_lot(const SaleBook& book, const std::string& key) {
+  for (LotIndex index = 0; index < book.size(); ++index)
+    if (key.find(identity_in_key(book.lot(index))) != std::string::npos) return index;
+  // Staff may have deleted the lot and entered it again.
+  for (LotIndex index = 0; index < book.size(); ++index)
+    if (const Lot& lot = book.lot(index);
+        key.ends_with('#' + fingerprint_in_key(lot)) && why_gone(book, lot.terms().number).empty())
+      return index;
+  return {};
+}
+
+bool can_start_afresh(const Lot& lot) {
+  return lot.record().offers == 0 && lot.state() != State::sold && lot.state() != State::paused;
+}
+
 }  // namespace
 
-std::string move_key_suffix(const Lot& lot) { return '#' + std::to_string(fingerprint_of(lot.terms()).value); }
+void identify_new_lot(SaleBook& book, LotIndex index, WallTime now) {
+  if (!book.record().moves.renumbered) return;
+  const std::string origin =
+      std::to_string(now.micros) + '/' + std::to_string(book.record().edition) + '/' + std::to_string(index);
+  book.change(index, [&origin](Lot& lot) { lot.set_identity(digest_of(origin).value); });
+}
 
-void restore_number_for(SaleBook& book, const handover::LotMove& move) {
-  if (move.key.find('#') == std::string::npos || book.notices().last() != 0 || book.record().live) return;
-  const auto is_moved_lot = [&](LotIndex index) {
-    const Lot& lot = book.lot(index);
-    return move.key.ends_with(move_key_suffix(lot)) && why_gone(book, lot.terms().number).empty();
-  };
+std::string move_key_suffix(const Lot& lot) { return identity_in_key(lot) + fingerprint_in_key(lot); }
+
+std::optional<LotIndex> restore_number_for(SaleBook& book, const handover::LotMove& move) {
   const auto holder = book.find(move.lot);
-  if (holder && is_moved_lot(*holder)) return;
-  for (LotIndex index = 0; index < book.size(); ++index) {
-    if (!is_moved_lot(index)) continue;
-    const std::string number = book.lot(index).terms().number;
-    EditLots edit{.renumber = {NewLotNumber{number, move.lot}}};
-    // A withdrawn lot cannot be renumbered, so staff must have deleted it.
-    if (holder && book.lot(*holder).state() == State::withdrawn)
-      edit.remove = {move.lot};
-    else if (holder)
-      edit.renumber.push_back({move.lot, number});
-    if (const auto numbers = new_numbers(book, edit)) return apply_new_numbers(book, *numbers);
-  }
+  if (move.key.find('#') == std::string::npos) return holder;
+  const auto moved = find_moved_lot(book, move.key);
+  if (!moved || moved == holder || book.notices().last() != 0 || book.record().live ||
+      !can_start_afresh(book.lot(*moved)) || (holder && !can_start_afresh(book.lot(*holder))))
+    return moved;
+  NewNumbers numbers{{*moved, move.lot}};
+  // A withdrawn lot cannot be renumbered, so staff must have deleted it.
+  if (holder) numbers[*holder] = book.lot(*holder).state() == State::withdrawn ? "" : book.lot(*moved).terms().number;
+  apply_new_numbers(book, numbers);
+  return book.find(move.lot);
 }
 
 void SaleBook::renumber(const std::map<LotIndex, std::string>& numbers) {
@@ -145,10 +167,14 @@ void SaleBook::renumber(const std::map<LotIndex, std::string>& numbers) {
       if (change->second.empty()) continue;
       // The keys of a lot's proof depend on its number, so the lot starts afresh.
       LotRecord former = one->record();
+      former.identity = lasting_identity(*one);
       former.terms.number = change->second;
       one = std::make_unique<Lot>(std::move(former.terms), record_.terms);
       one->schedule(former.start, former.end);
       if (former.state == State::open) one->open(former.start, former.end);
+      if (former.state == State::passed) one->pass(former.closed);
+      if (former.state == State::withdrawn) one->withdraw(former.closed);
+      one->set_identity(former.identity);
     }
     const auto index = static_cast<LotIndex>(lots_.size());
     by_number_.emplace(one->terms().number, index);

@@ -76,7 +76,7 @@ class ResultChecks {
                   "a clerk can correct only live and entered results of the last 24 hours; ask an admin");
     if (result.paddle == 0 && lot.offers > 0)
       return fail("admin_required"_code, "it has bids; ask an admin to cancel its sale");
-    return {};
+    return check_clerk_may_change(book_, lot);
   }
 
   Result<void> check_price(const Lot& lot, const EnteredResult& result) {

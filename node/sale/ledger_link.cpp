@@ -64,6 +64,16 @@ Result<void> check_cancellable(const LotRecord& lot, const CancelSale& cancel) {
   return {};
 }
 
+/// Paddle 0 stands for all buyers. A clerk can change only live and entered results, so the others need no mark.
+void mark_billed_results(SaleBook& book, Paddle paddle) {
+  const PartyKey buyer = book.has_paddle(paddle) ? holder_of(book, paddle).key : PartyKey();
+  for (LotIndex index = 0; index < book.size(); ++index) {
+    const LotRecord& lot = book.lot(index).record();
+    if (lot.billed || (!lot.live && !lot.entered) || !book.has_paddle(lot.buyer)) continue;
+    if (paddle == 0 || holder_of(book, lot.buyer).key == buyer) book.change(index, [](Lot& one) { one.mark_billed(); });
+  }
+}
+
 void keep_piece(LedgerLink& link, const KeepDocuments& keep) {
   if (link.requests.empty() || link.requests.front().ticket != keep.ticket || keep.offset > link.documents.size())
     return;
@@ -153,6 +163,9 @@ void SaleService::finish_request(const Context& context, const RequestFinished& 
   LedgerLink& link = book_->billing().link();
   if (link.requests.empty() || link.requests.front().ticket != finished.ticket) return;
   const bool archives = wire::claimed_kind(link.requests.front().command) == Archive::kKind;
+  const bool bills = wire::claimed_kind(link.requests.front().command) == IssueInvoices::kKind;
+  // A refused request may have issued some of its invoices.
+  if (bills && has(context.level, Feature::sale_day)) mark_billed_results(*book_, link.requests.front().paddle);
   Done refusal = refused(RefusalCode{finished.code.c_str()}, finished.refusal);
   if (archives && refusal.message.empty()) {
     // If the results or the copy have changed meanwhile, the request stays queued and the leader runs it again.
@@ -164,7 +177,6 @@ void SaleService::finish_request(const Context& context, const RequestFinished& 
     link.documents.clear();
     return link.finish(context.level, refusal);
   }
-  const bool bills = wire::claimed_kind(link.requests.front().command) == IssueInvoices::kKind;
   link.finish(
       context.level,
       {Verdict::accepted, {}, {}, bills ? link.requests.front().paddle : 0, finished.first, finished.remaining});
@@ -176,6 +188,14 @@ void SaleService::finish_request(const Context& context, const RequestFinished& 
 }
 
 // Queries.
+
+Result<void> check_clerk_may_change(const SaleBook& book, const LotRecord& lot) {
+  if (lot.state != State::sold) return {};
+  if (lot.billed) return fail("admin_required"_code, "a clerk cannot change a result that is invoiced; ask an admin");
+  if (const auto& restores = book.record().restores; !restores.empty() && lot.closed < restores.back().time)
+    return fail("admin_required"_code, "a clerk cannot change a result from before the sale's restore; ask an admin");
+  return {};
+}
 
 bool has_invoices_in_ledger(const SaleBook& book) {
   const Billing& billing = book.billing();

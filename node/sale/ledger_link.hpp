@@ -14,6 +14,7 @@ struct AskSaleInvoices;
 namespace gavel::sale {
 
 class SaleBook;
+struct LotRecord;
 
 struct LedgerRequest {
   std::uint64_t ticket = 0;
@@ -53,6 +54,8 @@ struct LedgerLink {
   void abandon();
 };
 
+/// Fails if the result may have an invoice. It may then be paid or collected, which only the ledger knows.
+Result<void> check_clerk_may_change(const SaleBook& book, const LotRecord& lot);
 /// Whether the ledger serves the sale's invoices.
 bool has_invoices_in_ledger(const SaleBook& book);
 /// The response to AskInvoices if has_invoices_in_ledger().

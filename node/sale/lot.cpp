@@ -273,7 +273,7 @@ void Lot::open(WallTime now, WallTime end) {
   record.latest = sale_->cap == Duration{} || record.live ? WallTime{} : end + sale_->cap;
   record.closed = record.paused = {};
   record.buyer = record.offered_to = 0;
-  record.unsold = record.offered_on = record.entered = false;
+  record.unsold = record.offered_on = record.entered = record.billed = false;
   record.until = {};
   record.price = record.ask = 0;
   record.calls = 0;

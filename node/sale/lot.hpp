@@ -68,12 +68,15 @@ struct LotRecord {
   std::vector<std::uint64_t> voided;  ///< ascending
   std::vector<Note> notes;
   std::uint64_t offers = 0;
-  std::uint32_t round = 0;  ///< how often it was opened again after it had ended
-  Bytes chain;              ///< the proof so far (common/sale/proof.hpp)
-  bool entered = false;     ///< As in Outcome.
+  std::uint32_t round = 0;     ///< how often it was opened again after it had ended
+  Bytes chain;                 ///< the proof so far (common/sale/proof.hpp)
+  bool entered = false;        ///< As in Outcome.
+  bool billed = false;         ///< Its buyer was invoiced after this live or entered result.
+  std::uint64_t identity = 0;  ///< Survives edits and renumbering. While it is 0, the number identifies the lot.
   GAVEL_FIELDS(terms, state, live, start, end, latest, paused, closed, buyer, price, floor, floor_bid, unsold,
-               offered_on, offered_to, until, out, ask, calls, voided, notes, offers, round, chain, entered);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::sale_day) ? 25 : 24; }
+               offered_on, offered_to, until, out, ask, calls, voided, notes, offers, round, chain, entered, billed,
+               identity);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::sale_day) ? 27 : 24; }
 };
 
 class Lot {
@@ -141,6 +144,8 @@ class Lot {
   void withdraw(WallTime now);
   /// The lot must be sold. It becomes passed, and the buyer's bids become void so that they cannot win it again.
   void cancel_sale();
+  void mark_billed() { touch().billed = true; }
+  void set_identity(std::uint64_t identity) { touch().identity = identity; }
   /// Sells a lot that is planned, sold or passed, whatever its bids are.
   void enter_result(WallTime now, Paddle buyer, Amount price);
   /// Pauses the lot until it ends or resumes.

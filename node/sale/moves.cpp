@@ -246,7 +246,7 @@ class SaleService::Mover {
 
   void release(const Departure& departure) {
     const auto index = book_.find(departure.move.lot);
-    if (!index || !why_gone(book_, departure.move.lot).empty()) return;
+    if (!index || departure.detached || !why_gone(book_, departure.move.lot).empty()) return;
     if (departure.was_planned && !is_archived())
       book_.change(*index, [this](Lot& lot) {
         const WallTime start = lot.record().start;
@@ -280,12 +280,21 @@ class SaleService::Mover {
     if (departure.move.state == MoveState::moved) advance(departure, MoveState::moving);
   }
 
+  /// The move's number does not name its lot here. The lot must not sell, and a lot with that number must stay.
+  void recover_detached(const LotMove& move, std::optional<LotIndex> moved) {
+    if (moved) take_off_sale(*moved, move.to.sale.empty() ? "moved to the shop" : "moved to another sale");
+    Departure& departure =
+        moves_.departures.emplace_back(Departure{.move = move, .recorded = move.version, .detached = true});
+    if (move.state == MoveState::moving) advance(departure, MoveState::recalling);
+  }
+
   void recover_departure(const LotMove& move) {
     Departure* known = with_move_key(moves_.departures, move.key);
     if (known != nullptr && known->detached) return;
     if (known == nullptr && is_away(move.state) && !is_archived()) {
       sale_.prefetched_ = {};
-      restore_number_for(book_, move);
+      if (const auto moved = restore_number_for(book_, move); moved != book_.find(move.lot))
+        return recover_detached(move, moved);
     }
     const bool lacks_terms = known == nullptr || known->move.consignment != move.consignment;
     const bool was_away = known != nullptr && is_away(known->move.state);

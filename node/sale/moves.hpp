@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -74,10 +75,13 @@ std::string epoch_of(const SaleBook& book);
 bool knows_its_moves(const SaleBook& book);
 /// Why this sale can no longer change or sell the lot with this number. Empty if it can.
 std::string why_gone(const SaleBook& book, const std::string& number);
-/// The end of a move's key in a renumbered sale. It identifies the lot by its seller, title and description.
+/// Distinguishes a new lot from any that had its number before.
+void identify_new_lot(SaleBook& book, std::uint32_t index, WallTime now);
+/// The end of a move's key in a renumbered sale. It identifies the lot in a backup that has other numbers.
 std::string move_key_suffix(const Lot& lot);
-/// After a restore, gives the lot of this move the number that it had when it left. May invalidate every LotIndex.
-void restore_number_for(SaleBook& book, const handover::LotMove& move);
+/// After a restore, finds the lot of this move and tries to give it the number that it had when it left. Returns its
+/// index, or nothing if the backup lacks the lot. May invalidate every other LotIndex.
+std::optional<std::uint32_t> restore_number_for(SaleBook& book, const handover::LotMove& move);
 /// Why unfinished moves prevent archiving. Empty if there are none.
 std::string why_still_moving(const SaleBook& book);
 /// Returns an encoded handover::Answer, or a refusal.

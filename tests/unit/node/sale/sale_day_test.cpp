@@ -176,4 +176,25 @@ TEST_CASE("sale day: a cashier sees one buyer's documents, and a correction move
   CHECK(audited_story(room, "2").outcome->state == State::passed);
 }
 
+TEST_CASE("sale day: only an admin changes a result that is invoiced") {
+  MovingHouse house;
+  Saleroom& room = house.winter;
+  open_with_floor_bid(room);
+  room.done(clerk(Call::hammer, "1", 0, 1));
+  room.done(sold_to("2", 1, 200));
+  room.done(sold_to("3", 3, 300));
+  room.done(IssueInvoices{"ann"});
+  house.pay("winter-0001");
+  REQUIRE(room.sale.restore(*room.sale.snapshot().joined()));
+  const auto as_clerk = [&room](auto command) {
+    command.by_clerk = true;
+    return room.ask(command).code;
+  };
+  CHECK(as_clerk(sold_to("2", 1, 100, true)) == "admin_required");
+  CHECK(as_clerk(sold_to("2", 0, 0, true)) == "admin_required");
+  CHECK(as_clerk(clerk(Call::undo)) == "admin_required");
+  CHECK(as_clerk(sold_to("3", 3, 200, true)).empty());
+  room.done(sold_to("2", 1, 100, true));
+}
+
 }  // namespace gavel::sale

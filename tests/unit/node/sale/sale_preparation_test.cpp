@@ -153,4 +153,42 @@ TEST_CASE("a late lot opens soon and closes with the lot before it, but not at l
   CHECK(room.view("3").end == (joins ? room.view("2").end : WallTime{}));
 }
 
+TEST_CASE("a restored draft recognizes a lot that was renumbered, edited and moved", "[preparation]") {
+  MovingHouse house;
+  Saleroom& room = house.winter;
+  add_titled_lots(room, {"1", "2"});
+  room.done(Schedule{room.now, room.now + 1h, {}});
+  const Bytes backup = *room.sale.snapshot().joined();
+  room.done(EditLots{{}, {NewLotNumber{"1", "2"}, NewLotNumber{"2", "1"}}});
+  room.done(PutLot{lot_from("1", 100), "a better title"});
+  house.complete(handover::MoveLots{{"1"}, {"spring"}});
+  house.restore(room, backup);
+  SECTION("the lot gets its new number, even if it has closed") {
+    room.pass(GENERATE(0h, 2h));
+    house.run_jobs();
+    CHECK(stored_titles(room) == "1 was 2; 2 was 1; ");
+    CHECK_THAT(why_gone(room.sale.book(), "1"), Catch::Contains("has moved"));
+    CHECK(room.view("2").state != State::withdrawn);
+  }
+  SECTION("after a bid, the lot is withdrawn under its old number") {
+    REQUIRE(room.bid("1", "ann", 100).verdict == Verdict::accepted);
+    house.run_jobs();
+    CHECK(room.view("2").state == State::withdrawn);
+    CHECK(room.lead("1") == Lead{"ann", 100});
+  }
+}
+
+TEST_CASE("a restored draft keeps a lot whose number a later lot has moved under", "[preparation]") {
+  MovingHouse house;
+  add_titled_lots(house.winter, {"1"});
+  const Bytes backup = *house.winter.sale.snapshot().joined();
+  house.winter.done(renumbering("1", "2"));
+  house.winter.done(PutLot{lot_from("1", 100), {}});
+  house.complete(handover::MoveLots{{"1"}, {"spring"}});
+  house.restore(house.winter, backup);
+  house.run_jobs();
+  CHECK(house.winter.view("1").state == State::planned);
+  CHECK(house.spring.view("1").state == State::planned);
+}
+
 }  // namespace gavel::sale
