@@ -10,7 +10,9 @@ Invitation invite_to(const House& house) {
     fail_with(Exit::rejected,
               "other machines cannot reach this house, because its node listens on loopback. Set machine.address in " +
                   house.settings_file().string() + " to this machine's IP address, and restart gavel serve");
-  Invitation invitation{keys::text_of(house.cluster_key()), {}, house.config.for_another_machine()};
+  // The node's user can edit the running copy of the settings, and must not choose another machine's users.
+  const Config trusted(read_file(house.settings_file()), house.settings_file());
+  Invitation invitation{keys::text_of(house.cluster_key()), {}, trusted.for_another_machine()};
   cli::Cluster cluster = cli::need(cli::Cluster::at(house.operator_settings()));
   invitation.nodes = cluster.settings().nodes;
   for (const directory::NodeRecord& node : cli::need(cluster.nodes_now()))

@@ -62,12 +62,18 @@ void refuse_links_in(const fs::path& backup) {
                                     " is a symbolic link; replace it with a copy, or choose another backup");
 }
 
+/// The first setting that runs a program as root, or an empty string.
+std::string setting_for_root(const Config& config) {
+  for (const char* name : {"users.node", "users.web", "users.mail", "users.caddy"})
+    if (const auto user = find_user(config[name]); user && user->uid == 0) return name;
+  return {};
+}
+
 Config settings_in_backup(const House& house, const fs::path& file) {
   const Config config(read_file(file), file);
-  for (const char* name : {"users.node", "users.web", "users.mail", "users.caddy"})
-    if (const auto user = find_user(config[name]); user && user->uid == 0)
-      fail_with(Exit::rejected, "cannot restore: " + file.string() + " runs a program as root (" + name +
-                                    "). If you intend that, copy the file to " + house.root.string() + " first");
+  if (const std::string name = setting_for_root(config); !name.empty())
+    fail_with(Exit::rejected, "cannot restore: " + file.string() + " runs a program as root (" + name +
+                                  "). If you intend that, copy the file to " + house.root.string() + " first");
   return config.for_another_machine();
 }
 
@@ -111,7 +117,12 @@ void join_house(House& house, const Opening& opening) {
     if (fs::exists(key) && read_file(key) == invitation.cluster_key) return configure(house, opening);
     fail_with(Exit::rejected, house.root.string() + " contains another house; join with a new folder");
   }
-  if (!fs::exists(house.settings_file())) house.config = invitation.config;
+  if (!fs::exists(house.settings_file())) {
+    if (const std::string name = setting_for_root(invitation.config); !name.empty())
+      fail_with(Exit::rejected, "cannot join: the invitation runs a program as root (" + name +
+                                    "). If you intend that, write " + house.settings_file().string() + " first");
+    house.config = invitation.config;
+  }
   configure(house, opening);
   if (house.config.list("machine.address").empty())
     house.config.set("machine.address",
