@@ -140,6 +140,11 @@ void list_duplicates(Context& context, const TypedWords& /*typed*/) {
 void merge_people(Context& context, const TypedWords& typed) {
   const people::Person duplicate = typed_person(context, typed, "DUPLICATE");
   const people::Person into = typed_person(context, typed, "INTO");
+  if (duplicate.id == into.id && !into.merged_ids.empty() && typed["DUPLICATE"] != typed["INTO"]) {
+    context.output().record(office::person_json(into),
+                            "these records are already merged into " + describe_person(into));
+    return update_paddles(context, into);
+  }
   confirm(context, "merge " + describe_person(duplicate) + " into " + describe_person(into) + " permanently?");
   update_paddles(context, change_person(context, people::MergePeople{duplicate.id, into.id},
                                         "merged person " + std::to_string(duplicate.id) + " into {}"));

@@ -5,9 +5,11 @@
 #include "client/cli/person/person_commands.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/office/import/cell_values.hpp"
+#include "client/remote/ledger_queries.hpp"
 #include "client/remote/people_queries.hpp"
 #include "client/staff/lot_order.hpp"
 #include "client/staff/new_sale.hpp"
+#include "common/ledger/standing_lines.hpp"
 #include "common/requests/ledger.hpp"
 #include "common/requests/people.hpp"
 
@@ -40,6 +42,25 @@ void reorder_draft_lots(Context& context, const TypedWords& typed) {
   context.output().list(section);
 }
 
+/// The sales in which this person has sold lots that are not settled and have no commission of their own.
+std::vector<std::string> sales_awaiting_settlement(Context& context, const people::Person& person) {
+  std::vector<std::string> sales;
+  for (const directory::Sale& listed : need(context.cluster().sales())) {
+    if (listed.archived) continue;
+    RemoteSale remote(context.cluster(), listed);
+    const ledger::Books books = need(read_books(context.cluster(), remote));
+    const ledger::StandingLines settled = ledger::standing_lines(books.statements, ledger::DocumentKind::settlement);
+    const auto awaits_settlement = [&](const ledger::LotResult& lot) {
+      const std::uint64_t seller = lot.consignor.key.is_set() ? lot.consignor.key.person : lot.consignor.person;
+      return seller == person.id && lot.state == sale::State::sold && !lot.billing.commission &&
+             lot.billing.ownership == sale::Ownership::consigned &&
+             !settled.contains({ledger::LineKind::lot, lot.lot, 0});
+    };
+    if (std::ranges::any_of(books.results, awaits_settlement)) sales.push_back(listed.id);
+  }
+  return sales;
+}
+
 void show_or_set_standing_terms(Context& context, const TypedWords& typed) {
   if (typed.has("--currency") && !typed.has("--commission")) fail_with(Exit::usage, "--currency requires --commission");
   const people::Person person = need(find_person(context.cluster(), person_named(typed["PERSON"])));
@@ -50,7 +71,11 @@ void show_or_set_standing_terms(Context& context, const TypedWords& typed) {
     terms.currency = currency.code();
     if (typed["--commission"] != "default")
       terms.commission = typed_right("--commission", office::parse_bands(typed["--commission"], currency));
+    const std::vector<std::string> unsettled = sales_awaiting_settlement(context, person);
     need(context.cluster().call(ledger::SetStandingTerms{terms}));
+    if (!unsettled.empty())
+      std::cerr << "gavel: this also applies to lots that are sold but not settled in: " << harmless(joined(unsettled))
+                << ". To keep their commission, set it for each of those sales with gavel ledger consignor\n";
   } else if (const auto stored = need(context.cluster().call(ledger::AskStandingTerms{person.id})).terms;
              !stored.empty()) {
     terms = stored.front();

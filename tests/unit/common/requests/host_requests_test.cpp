@@ -6,6 +6,8 @@
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/office.hpp"
 #include "common/wire/people/mail.hpp"
+#include "common/wire/services/chat.hpp"
+#include "common/wire/services/directory.hpp"
 
 namespace gavel::requests {
 
@@ -33,6 +35,20 @@ TEST_CASE("a row describes a staff command for the log, but not a malformed one 
   CHECK(log_entry_for(command).sale == "winter");
   CHECK(log_entry_for(command.substr(0, command.size() - 1)).action.empty());
   CHECK(log_entry_for(wire::encode_as<mail::Command>(mail::TakeMail{})).action.empty());
+}
+
+TEST_CASE("the staff log has muting and a payment move, but not a machine's report of its address") {
+  const auto payment_at = [](const char* address) {
+    return log_entry_for(wire::encode_as<directory::Command>(directory::SetPaymentHost{{1, "south", address}}));
+  };
+  CHECK(payment_at("").action == "move_payment");
+  CHECK(payment_at("").subject == "south");
+  CHECK(payment_at("127.0.0.1:7410").action.empty());
+  const auto mute_for = [](Duration length) {
+    return log_entry_for(wire::encode_as<chat::Command>(chat::Mute{"winter", {}, "ann", length}));
+  };
+  CHECK(mute_for(std::chrono::hours(1)).action == "mute_user");
+  CHECK(mute_for({}).action == "unmute_user");
 }
 
 }  // namespace gavel::requests
