@@ -687,6 +687,7 @@ export default {
   'Viewing and collection': 'Besichtigung und Abholung',
   'Edit viewing and collection': 'Besichtigung und Abholung ändern',
   'Released held e-mail': 'Zurückgehaltene E-Mails freigegeben',
+  'Repayment due': 'Rückzahlung offen',
   'Replaced a lost PDF': 'Verlorenes PDF ersetzt',
   'Held messages: {0}': 'Zurückgehaltene Nachrichten: {0}',
   'E-mail is held after a restore': 'E-Mails werden nach einer Wiederherstellung zurückgehalten',

@@ -12,6 +12,13 @@ import { h, orEmpty, rowAction, section, table } from './view.js';
 export const readAgreements = async sale =>
   (await orEmpty(whole('/api/ledger/entries', 'agreements', 'from', { sale: sale.id }), { agreements: [] })).agreements;
 
+/** A charge without a description is named after its kind. @param {{kind: string, description: string}} line */
+export function titleOf({ kind, description }) {
+  /** @type {Record<string, string>} */
+  const kinds = { donation: t('Donation'), shipping: t('Shipping'), discount: t('Discount') };
+  return description || (kinds[kind] ?? t('Fee'));
+}
+
 /** @param {Sale} sale @param {number} paddle */
 async function buyerWith(sale, paddle) {
   const bidder = (await sale.bidders()).find(one => one.paddle === paddle);
@@ -120,6 +127,22 @@ const setCommission = (sale, seller, name, agreed) =>
 const isSeller = (party, seller) =>
   party.key.person ? party.key.person === seller.key.person : party.account === seller.name;
 
+/**
+ * A sale remembers every name that a consignor has had. Keep one for each person, preferably one that a lot uses.
+ * @param {Sale} sale
+ * @param {Api['SaleParty'][]} parties
+ */
+function distinctConsignors(sale, parties) {
+  const used = new Set(sale.lots.map(lot => lot.terms.seller));
+  /** @type {Map<number | string, Api['SaleParty']>} */
+  const consignors = new Map();
+  for (const seller of parties.filter(one => !one.paddle)) {
+    const id = seller.key.person || seller.name;
+    if (!consignors.has(id) || used.has(seller.name)) consignors.set(id, seller);
+  }
+  return [...consignors.values()];
+}
+
 /** @param {Sale} sale */
 export async function consignorsSection(sale) {
   const [{ parties }, agreements, people] = await Promise.all([
@@ -130,13 +153,11 @@ export async function consignorsSection(sale) {
     listPeople(),
   ]);
   const findPerson = personFinder(people);
-  const rows = /** @type {Api['SaleParty'][]} */ (parties)
-    .filter(one => !one.paddle)
-    .map(seller => {
-      const person = findPerson(`person:${seller.key.person}`);
-      const agreed = agreements.find(one => !one.paddle && isSeller(one.party, seller))?.commission;
-      return { seller, name: person ? nameOf(person) : seller.name, agreed };
-    });
+  const rows = distinctConsignors(sale, parties).map(seller => {
+    const person = findPerson(`person:${seller.key.person}`);
+    const agreed = agreements.find(one => !one.paddle && isSeller(one.party, seller))?.commission;
+    return { seller, name: person ? nameOf(person) : seller.name, agreed };
+  });
   return () =>
     rows.length > 0 &&
     section(

@@ -3,6 +3,7 @@ import { url } from '../all/config.js';
 import { $, el, fill } from '../all/dom.js';
 import { ask, gavel, notice } from '../all/site.js';
 import { money, t } from '../all/words.js';
+import { titleOf } from './agreements.js';
 import { amount, choice, edit, text, tick } from './forms.js';
 import { figures, h, report, rowAction, screen, status, table } from './view.js';
 
@@ -11,13 +12,6 @@ import { figures, h, report, rowAction, screen, status, table } from './view.js'
 /** @typedef {{key: string, label: string, possible: unknown, run: () => unknown}} Step */
 
 const isReady = (/** @type {Line} */ line) => line.kind === 'lot' && line.paid && line.handover === 'waiting';
-
-/** @param {Line} line */
-function titleOf({ kind, description }) {
-  /** @type {Record<string, string>} */
-  const kinds = { donation: t('Donation'), shipping: t('Shipping'), discount: t('Discount') };
-  return description || (kinds[kind] ?? t('Fee'));
-}
 
 /** @param {Line} line */
 function stateOf({ handover, invoice, paid, total }) {

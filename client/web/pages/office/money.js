@@ -4,7 +4,7 @@ import { el } from '../all/dom.js';
 import { confirmed, gavel, notice, whole } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { cancelSettlement, credit, lotsIn, paymentMethods, reverse, reversible } from './adjustments.js';
-import { addExtra, consignorsSection, readAgreements, setTaxStatus, taxStatuses } from './agreements.js';
+import { addExtra, consignorsSection, readAgreements, setTaxStatus, taxStatuses, titleOf } from './agreements.js';
 import { Sale, listPeople, nameOf, personFinder } from './data.js';
 import { amount, calendarDay, choice, count, edit, reason, required, text, tick } from './forms.js';
 import { billWithPreview, issueWithPreview, settleWithPreview } from './previews.js';
@@ -24,7 +24,7 @@ const isOverdue = (/** @type {Issued} */ one) =>
 function stateOf(one) {
   if (isCorrection(one)) return status('done', isSettlement(one) ? t('Correction') : t('Credit note'));
   if (one.payments.some(payment => payment.state === 'pending')) return status('move', t('Processing'));
-  if (one.balance.minor < 0) return status('out', t('Refund due'));
+  if (one.balance.minor < 0) return status('out', isSettlement(one) ? t('Repayment due') : t('Refund due'));
   const paid = one.payments.reduce((all, payment) => all + (payment.state === 'made' ? payment.amount : 0), 0);
   if (one.balance.minor === 0) return status('lead', paid > 0 ? t('Paid') : t('Nothing due'));
   return isOverdue(one) ? status('out', t('Overdue')) : status('watch', t('Unpaid'));
@@ -200,12 +200,12 @@ async function archive(sale) {
 
 /** @param {Sale} sale @param {Api['Extra'][]} extras */
 function extrasSection(sale, extras, findPerson = personFinder([])) {
-  const remove = async (/** @type {Api['Extra']} */ { id, description }) =>
+  const remove = async (/** @type {Api['Extra']} */ extra) =>
     (await confirmed(
-      description,
+      titleOf(extra),
       [el('p', t('If this charge is on a document, bill or settle again to credit it.'))],
       t('Remove'),
-    )) && gavel.command('/api/ledger/extras/remove', { sale: sale.id, id });
+    )) && gavel.command('/api/ledger/extras/remove', { sale: sale.id, id: extra.id });
   return (
     extras.length > 0 &&
     section(
@@ -219,9 +219,9 @@ function extrasSection(sale, extras, findPerson = personFinder([])) {
             return paddle ? t('Paddle {0}', paddle) : person ? nameOf(person) : party.account;
           },
         ],
-        [t('Description'), one => one.description],
+        [t('Description'), titleOf],
         [t('Amount before tax'), one => sale.money(one.kind === 'discount' ? -one.amount : one.amount), 'num fig'],
-        ['', one => rowAction(t('Remove'), one.description, () => remove(one)), 'num'],
+        ['', one => rowAction(t('Remove'), titleOf(one), () => remove(one)), 'num'],
       ]),
     )
   );

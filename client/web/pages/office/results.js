@@ -48,6 +48,7 @@ function chart(sale, sold) {
 export function results(sale, invoices) {
   const sold = sale.lots.filter(lot => lot.view.state === 'sold');
   const offered = sale.lots.filter(lot => lot.view.state === 'sold' || lot.view.state === 'passed').length;
+  const hasEstimates = sold.some(({ terms }) => terms.estimate_low || terms.estimate_high);
   const share = offered ? sold.length / offered : 0;
   return section(
     t('Results'),
@@ -59,10 +60,11 @@ export function results(sale, invoices) {
         [
           t('Hammer total'),
           sale.money(sale.view.hammer),
-          t(
-            'Estimate {0}',
-            `${sale.money(sum(sold, lot => lot.terms.estimate_low))}–${sale.money(sum(sold, lot => lot.terms.estimate_high || lot.terms.estimate_low))}`,
-          ),
+          hasEstimates &&
+            t(
+              'Estimate {0}',
+              `${sale.money(sum(sold, lot => lot.terms.estimate_low))}–${sale.money(sum(sold, lot => lot.terms.estimate_high || lot.terms.estimate_low))}`,
+            ),
         ],
         [
           t('Still to collect'),
@@ -75,7 +77,7 @@ export function results(sale, invoices) {
           [h('span.share', { style: { '--at': percent(share) } }), t('{0} of {1}', sold.length, offered)],
         ],
       ]),
-      sold.length > 0 && chart(sale, sold),
+      hasEstimates && chart(sale, sold),
     ),
   );
 }
