@@ -735,6 +735,8 @@ export default {
     'Jede neue Auktion beginnt mit diesen Konditionen. Bestehende behalten ihre.',
   'Standing terms': 'Feste Konditionen',
   'Use each sale’s commission instead': 'Stattdessen die Provision der jeweiligen Auktion verwenden',
+  'It also applies to lots that are sold but not settled in: {0}.':
+    'Es gilt auch für verkaufte, noch nicht abgerechnete Lose in: {0}.',
   'This applies to all future settlements, unless you agree on another commission for a sale or a lot.':
     'Das gilt für alle künftigen Abrechnungen, sofern Sie für eine Auktion oder ein Los nichts anderes vereinbaren.',
   'Bank account': 'Bankverbindung',
@@ -808,6 +810,9 @@ export default {
   'Took a backup': 'Sicherung erstellt',
   'Started a restore': 'Wiederherstellung gestartet',
   'Started the recovery of a group': 'Rettung einer Gruppe gestartet',
+  'Moved the payment service': 'Zahlungsdienst verlegt',
+  'Muted a chat user': 'Person im Chat stummgeschaltet',
+  'Unmuted a chat user': 'Stummschaltung im Chat aufgehoben',
   'Changed the file store': 'Dateispeicher geändert',
   'Removed unused files': 'Ungenutzte Dateien entfernt',
   'Changed the log level': 'Protokollstufe geändert',
