@@ -2,6 +2,7 @@
 import { url } from '../all/config.js';
 import { gavel, whole } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
+import { listPeople, nameOf, personFinder } from './data.js';
 import { amount, choice, edit, required, text } from './forms.js';
 import { documentTable } from './money.js';
 import { ListState, action, facts, h, heading, orEmpty, rowAction, section, status, table } from './view.js';
@@ -84,15 +85,19 @@ function cardActions(card) {
   );
 }
 
-/** @param {Api['CardPayment'][]} cards */
-function cardsSection(cards) {
+/** @param {Api['CardPayment'][]} cards @param {ReturnType<typeof personFinder>} findPerson */
+function cardsSection(cards, findPerson) {
+  const payerOf = (/** @type {Api['CardPayment']} */ { payer }) => {
+    const person = findPerson(payer);
+    return person ? nameOf(person) : payer;
+  };
   const isFlagged = (/** @type {Api['CardPayment']} */ card) => card.flag !== 'none';
   const shown = [...cards.filter(card => !isFlagged(card)), ...cards.filter(isFlagged)].reverse();
   return section(
     t('Card payments'),
     cardList.search(t('Search card payments')),
     cardList.paged(
-      shown.filter(card => cardList.matches(card.document, card.payer, card.key)),
+      shown.filter(card => cardList.matches(card.document, payerOf(card), card.payer, card.key)),
       some =>
         table(
           t('Card payments'),
@@ -102,7 +107,7 @@ function cardsSection(cards) {
               t('Invoice'),
               card => [card.document || card.description || card.key, h('span.cap', null, day(card.started))],
             ],
-            [t('Name'), card => card.payer],
+            [t('Name'), payerOf],
             [t('Status'), card => [cardState(card), h('span.cap', null, card.note || card.reason)]],
             [t('Amount'), card => money(card.amount, true), 'num fig'],
             ['', cardActions],
@@ -157,6 +162,7 @@ export async function booksScreen() {
     orEmpty(whole('/api/ledger/cards', 'payments', 'after'), { payments: [] }),
     orEmpty(gavel.get('/api/ledger/accounts'), { numbers: [] }),
   ]);
+  const findPerson = personFinder(payments.length ? await listPeople() : []);
   return () => [
     heading(t('Books'), t('All sales and the shop'), action(t('Export the journal'), exportJournal, 'button.main')),
     totals.map(totalsOf),
@@ -170,7 +176,7 @@ export async function booksScreen() {
           )
         : h('p', null, status('lead', t('Every balance is zero.'))),
     ),
-    cardsSection(payments),
+    cardsSection(payments, findPerson),
     section(
       t('Account numbers'),
       action(t('Set an account number'), () => editAccountNumber(accounts)),
