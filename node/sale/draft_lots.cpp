@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "common/base/digest.hpp"
 #include "common/ledger/fingerprint.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
