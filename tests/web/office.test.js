@@ -170,6 +170,7 @@ await inHouse({}, async (house, claim) => {
     await fillIn(page, 'Issue settlements');
     await fillIn(page, /^Record payout: .*S0001/);
     await shows(page, 'tr', /suePaid/);
+    assert.equal(await page.getByRole('button', { name: 'Set commission: sue' }).count(), 1);
     await follow(page, 'People');
     await follow(page, 'Bo Berg');
     await shows(page, 'tr', /Brass.*Won/);
