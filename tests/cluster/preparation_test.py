@@ -1,10 +1,11 @@
 """Default and standing terms, bank accounts, drafts and rescheduling, from the CLI."""
 
 import shlex
+import subprocess
 from typing import Any
 
 import mail_test
-from processes import wait_until
+from processes import plain_environment, wait_until
 
 IBAN = "DE89370400440532013000"
 USAGE, REJECTED = 2, 3
@@ -16,6 +17,10 @@ class Preparation(mail_test.MailTest):
 
     def office(self, line: str, code: int = 0) -> Any:
         return self.typed("office", *shlex.split(line), code=code)
+
+    def warnings(self, line: str) -> str:
+        return subprocess.run(self.client.command("--timeout", 30, *shlex.split(line)), capture_output=True, text=True, timeout=120,
+                              check=True, env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / "office")}).stderr
 
     def test_from_stock_to_settlement(self) -> None:
         """lots go from stock to a sale, bidders and consignors get e-mail about changes, and a standing commission survives a merge"""
@@ -29,6 +34,8 @@ class Preparation(mail_test.MailTest):
                      "lot renumber winter/1 7", "sale start winter --duration 9d", "sale start winter --duration 1d"):
             self.office(line)
         self.assertEqual(self.office("lot reorder winter 3 --before 7"), [{"lot": "3", "to": "1"}, {"lot": "7", "to": "2"}])
+        self.assertEqual(self.office("person merge 2 1")["id"], 1)
+        self.assertIn("given twice", self.office("person merge 1 1 --yes", REJECTED))
         sale = self.office("sale publish winter")
         self.assertEqual([sale["premium"], sale["commission"], sale["viewing"]], ["22%", "20%", "Friday, 10 to 6"])
         self.assertIn("the sale is published", self.office("lot delete winter/2 --yes", REJECTED))
@@ -47,9 +54,11 @@ class Preparation(mail_test.MailTest):
 
         wait_until("the ledger knows of the merge", lambda: self.office("person terms 1")["commission"], 30)
         self.office("sale end winter --reason Done --yes")
+        self.assertIn("not settled in: winter.", self.warnings("person terms 1 --commission 10"))
         self.office("sale bill winter")
         for line in ("ledger settle winter --preview", "ledger settle winter"):
             self.assertIn("900.00", str(self.office(line)))
+        self.assertNotIn("winter", self.warnings("person terms 1 --commission 12"))
 
         for line in ("person add --name 'Tom Gone'", f"person bank 4 --holder Tom --number {IBAN}", "person delete 4 --yes"):
             self.office(line)

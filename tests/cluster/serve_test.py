@@ -121,6 +121,18 @@ class OneMachine(ServeTest):
         (backup / "setup-token").unlink()
         restored.ask(restore)
 
+    def test_users_in_an_invitation(self) -> None:
+        """an invitation ignores edits by the node's user, and cannot name root"""
+        house, joining = Served(self, "north").start("--address 127.0.0.1 --set backups.every=0"), Served(self, "south")
+        running, file = house.folder / "run/house.toml", self.directory / "house.invite"
+        edited = running.read_text().replace("[users]", '[users]\nweb = "root"')
+        running.write_text(edited)
+        house.ask(f"cluster invite {house.folder} --to {file}")
+        invitation = json.loads(file.read_text())
+        self.assertNotIn('web = "root"', invitation["settings"])
+        file.write_text(json.dumps({**invitation, "settings": edited}))
+        joining.refuses(joining.arguments(f"--join {file} --check"), 3, "runs a program as root (users.web)")
+
     def test_separate_services(self) -> None:
         """health --production also checks programs that were started by hand"""
         node = f"127.0.0.1:{self.first_port}"

@@ -79,4 +79,13 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.doesNotMatch(JSON.stringify(await clerk.get('/api/people')), /DE89/);
     await assert.rejects(clerk.get('/api/people/bank-account', { person: 1 }), { status: 403 });
   });
+
+  await claim('a change of the commission names the sales that are not settled', async () => {
+    await house.gavel('sale add autumn Autumn');
+    await house.gavel('lot add autumn/1 --title Clock --start 100 --seller person:1');
+    await house.gavel('person add --name Ann --sale autumn');
+    await house.gavel('lot sell autumn/1 --paddle 1 --price 100 --reason Paper');
+    await page.getByRole('button', { name: 'Set the commission' }).click();
+    await shows(page, 'dialog', /not settled in: Autumn/);
+  });
 });
