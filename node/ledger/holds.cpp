@@ -56,16 +56,15 @@ std::string hold_on_payout(const Books& books, const cards::Cards& cards, const 
   return {};
 }
 
-std::vector<Statement> without_disputed_settlements(const std::vector<Statement>& statements,
-                                                    const cards::Cards& cards) {
-  std::set<const Statement*> disputed;
+std::vector<Statement> without_held_settlements(const std::vector<Statement>& statements, const cards::Cards& cards) {
+  std::set<const Statement*> unpaid;
   for (const Statement& one : statements)
-    if (one.document.kind == DocumentKind::invoice && cards.is_disputed(one.document.number)) disputed.insert(&one);
+    if (one.document.kind == DocumentKind::invoice && (cards.is_disputed(one.document.number) || is_bad_debt(one)))
+      unpaid.insert(&one);
   const StandingLines invoiced = standing_lines(statements, DocumentKind::invoice);
   std::set<const Statement*> held;
   for (const auto& [item, settled] : standing_lines(statements, DocumentKind::settlement))
-    if (const auto billed = invoiced.find(item);
-        billed != invoiced.end() && disputed.contains(billed->second.statement))
+    if (const auto billed = invoiced.find(item); billed != invoiced.end() && unpaid.contains(billed->second.statement))
       held.insert(settled.statement);
   std::vector<Statement> others;
   std::ranges::copy_if(statements, std::back_inserter(others),

@@ -147,7 +147,7 @@ Reply SaleRequests::settle(const Context& context, const RunSaleRequest& run, co
   if (!command.net || outcome == nullptr || !outcome->refusal.empty()) return reply;
   std::vector<Statement> statements = store_.documents().of_sale(run.stamp.sale);
   if (has(context.level, Feature::ledger_corrections))
-    statements = without_disputed_settlements(statements, store_.cards());
+    statements = without_held_settlements(statements, store_.cards());
   for (const Payment& payment : nettings_due(statements, options.only, context.time)) store_.add_payment(payment);
   return reply;
 }

@@ -439,6 +439,18 @@ TEST_CASE("cancelling both sides of a netting leaves nothing to refund or reclai
   for (const ledger::Statement& one : room.statements()) CHECK(ledger::balance_of(one) == 0);
 }
 
+TEST_CASE("the proceeds of a bad debt do not pay the consignor's own invoice") {
+  PartyRoom room;
+  room.add_person("Dora");
+  room.trade("1", "", "person:1");
+  room.trade("2", "person:1", "bob");
+  room.done(IssueInvoices{});
+  room.to_ledger(wire::encode_as<ledger::Command>(ledger::WriteOff{"winter-0002", 100'00, "bad debt"}));
+  room.done(IssueSettlements{.net = true});
+  REQUIRE(room.statements().size() == 3);
+  CHECK(room.statements().front().payments.empty());
+}
+
 TEST_CASE("a lot whose invoice was written off as a bad debt counts as unpaid") {
   PartyRoom room;
   room.trade("1", "miller", "bob");

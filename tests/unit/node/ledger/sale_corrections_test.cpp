@@ -221,7 +221,7 @@ TEST_CASE("lots, payouts and netting are held back while a payment is disputed, 
   report(0, payment::DisputeState::open);
   CHECK_THAT(house.tell(MarkLots{"winter", {"1"}}), Contains("disputed"));
   CHECK_THAT(house.tell(RecordPayment{"winter-S0001"}), Contains("disputed"));
-  CHECK(without_disputed_settlements(house.statements(), house.ledger->store().cards()).back().document.number ==
+  CHECK(without_held_settlements(house.statements(), house.ledger->store().cards()).back().document.number ==
         "winter-0003");
   report(1, payment::DisputeState::won);
   house.accept(MarkLots{"winter", {"1"}});
