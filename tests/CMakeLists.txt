@@ -78,7 +78,7 @@ endfunction()
 function(gavel_add_tests_by_layer label)
   foreach(layer IN ITEMS base wire order store database bus keys group services host outbox client sniffer payment web)
     gavel_find_tests(sources ${layer})
-    list(FILTER sources EXCLUDE REGEX "/host_(cluster|small_world)\\.cpp$")
+    list(FILTER sources EXCLUDE REGEX "/host_(cluster|small_world)\\.cpp$|/property/house/")
     if(sources AND TARGET gavel_${layer})
       # Tests of real sockets and disks have deadlines, and would meet in them: one at a time.
       if(layer MATCHES "bus|store|database|group|payment")

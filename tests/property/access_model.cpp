@@ -42,7 +42,7 @@ class AccessPlay {
   };
 
   std::string on_paper(const Person& person) const {
-    const auto& [role, own_limit, alias, clerk] = person.profile;
+    const auto& [role, own_limit, alias, clerk, cashier] = person.profile;
     if (!rules_.accounts_required) return "mallory";
     if (!person.logged_in || role == shop::AccountRole::guest) return "nobody";
     if (role == shop::AccountRole::usual && rules_.bidders_approved) return "nobody";
