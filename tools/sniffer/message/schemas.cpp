@@ -32,7 +32,8 @@ const Schema* schema_of_kind(std::uint64_t kind) { return kind < wire::kKindLimi
 bool is_frame(std::uint64_t kind) {
   // The messages of the file store have numbers of the bus, but travel in calls like those of a service.
   constexpr wire::KindRange kFileStore{1040, 1070};
-  return wire::kServiceKinds.front().contains(kind) && !kFileStore.contains(kind);
+  constexpr wire::KindRange kFurtherFileStore{1450, 1500};
+  return wire::kServiceKinds.front().contains(kind) && !kFileStore.contains(kind) && !kFurtherFileStore.contains(kind);
 }
 
 const Schema* schema_claimed_by(BytesView message) {
