@@ -24,6 +24,7 @@ LIST = ROOT / "tests/lint/released.txt"
 SUFFIXES = (".cpp", ".hpp", ".py")
 TOGETHER = 300  # files in one run of clang-tidy
 APART = ("tests/install/",)  # projects of their own, which include the installed headers
+ALONE = ("common/requests/table.cpp",)  # defines a macro that changes the headers that it includes
 # Each takes about as long as all others together; `make lint LINT_TIDY=1` has them.
 FASTER = "-clang-analyzer-*,-performance-unnecessary-value-param"
 HARMLESS = r"using [\w: ]+;|static_assert|TEST_CASE|#|//"  # lines that define no name
@@ -77,6 +78,8 @@ def opened(name: str) -> set[str]:
 
 def side_of(name: str) -> str:
     """Files of one side include much the same."""
+    if name in ALONE:
+        return name
     top = name.split("/")[0]
     return {"common": "node", "tools": "client"}.get(top, top)
 
