@@ -507,7 +507,7 @@ Answer answer(const DirectoryState& state, const directory::AskPlacement& /*ask*
 }
 
 Answer answer(const DirectoryState& state, const directory::AskFileStore& /*ask*/) {
-  return files::shown(state.file_store);
+  return files::without_secret(state.file_store);
 }
 
 Answer answer(const DirectoryState& state, const directory::AskDeployment& /*ask*/) {

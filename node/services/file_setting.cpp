@@ -17,7 +17,7 @@ directory::Reply change(Setting& setting, const directory::SetFileStore& command
   if (command.former && (command.former != setting.current || setting.former || command.former->id == to.id))
     return Refused{Refusal::conflict, "files can move only from the current store to another, one move at a time"};
   setting = {setting.revision + 1, to, command.former, secret};
-  return shown(setting);
+  return without_secret(setting);
 }
 
 bool is_valid(const Setting& setting) {
@@ -26,7 +26,7 @@ bool is_valid(const Setting& setting) {
          setting.secret.size() == kSecretBytes;
 }
 
-directory::FileStoreNow shown(Setting setting) {
+directory::FileStoreNow without_secret(Setting setting) {
   setting.secret.clear();
   return {std::move(setting)};
 }

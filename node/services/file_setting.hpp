@@ -8,7 +8,6 @@ namespace gavel::files {
 directory::Reply change(Setting& setting, const directory::SetFileStore& command);
 /// Whether a setting from a snapshot is one that change() could have produced.
 bool is_valid(const Setting& setting);
-/// The setting without its secret.
-directory::FileStoreNow shown(Setting setting);
+directory::FileStoreNow without_secret(Setting setting);
 
 }  // namespace gavel::files
