@@ -17,6 +17,7 @@
 #include "common/sale/terms.hpp"
 #include "node/ledger/buyer_account.hpp"
 #include "node/ledger/holds.hpp"
+#include "node/ledger/recipients.hpp"
 
 namespace gavel::ledger {
 
@@ -160,7 +161,7 @@ void Office::complete(Books& books) const {
   books.extras = tables_->all<Extra>("extra", books.terms.sale);
   books.agreements = tables_->all<Agreement>("agreement", books.terms.sale);
   const sale::Roster roster = store_.results().roster_of(books.terms.sale);
-  const ResolveKey resolve = store_.parties().resolver();
+  const ResolveKey resolve = resolver_for(store_, books, roster);
   if (has(books.level, Feature::party_ids) &&
       !store_.results().sale(books.terms.sale).value_or(SaleState()).epoch.empty())
     postpone_orphaned_extras(books, roster, resolve);

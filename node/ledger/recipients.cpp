@@ -53,6 +53,23 @@ void follow_roster(Store& store, const std::string& sale_id) {
   follow_into_shop(store, sale_id, roster);
 }
 
+ResolveKey resolver_for(const Store& store, const Books& books, const sale::Roster& roster) {
+  ResolveKey resolve = store.parties().resolver();
+  if (!store.results().sale(books.terms.sale).value_or(SaleState()).closed) return resolve;
+  std::map<std::string, PartyKey> owners;
+  for (const Statement& one : books.statements) {
+    const Document& document = one.document;
+    if (document.corrects != 0 || !document.party.key.is_set()) continue;
+    const SaleParty* party =
+        is_for_consignor(document.kind) ? roster.seller(document.party.account) : roster.holder(document.paddle);
+    if (party != nullptr && party->key.kind == PartyKind::account) owners[party->key.text()] = document.party.key;
+  }
+  return [owners = std::move(owners), resolve = std::move(resolve)](const PartyKey& key) {
+    const auto owner = owners.find(key.text());
+    return owner == owners.end() ? resolve(key) : owner->second;
+  };
+}
+
 Reply accept_results(Store& store, const OfferResults& offer) {
   const auto is_complete = [&] { return store.results().sale(offer.stamp.sale).value_or(SaleState()).complete; };
   const bool was_complete = is_complete();

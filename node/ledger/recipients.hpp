@@ -14,6 +14,9 @@ namespace gavel::ledger {
 PartyKey key_in_shop(PartyKey key, const std::string& sale_id);
 /// Makes the sale's documents, and the shop's settlements of its lots, follow the parties that the sale has passed.
 void follow_roster(Store& store, const std::string& sale_id);
+/// Resolves the keys of the sale's parties. An archived sale learns of no link, so there an account stands for the
+/// party that owns its documents, even after staff have unlinked it.
+ResolveKey resolver_for(const Store& store, const Books& books, const sale::Roster& roster);
 /// Handles an offer, and calls follow_roster() once all changed pages have arrived.
 Reply accept_results(Store& store, const OfferResults& offer);
 Recipients recipients_of(const Store& store, const std::string& sale_id);

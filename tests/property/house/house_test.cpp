@@ -71,6 +71,10 @@ TEST_CASE("every cent reaches the right person, whatever staff, visitors and job
   }
 }
 
+TEST_CASE("the consignors of an archived sale are paid after an account is unlinked") {
+  for (const std::uint64_t seed : {442U, 795U, 1527U}) CHECK(run({seed}).failure == "");
+}
+
 TEST_CASE("a run ends the same whether or not new leaders start from snapshots") {
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
     CAPTURE(seed);
