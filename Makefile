@@ -9,7 +9,7 @@ PREFIX  ?= /usr/local
 HOUSE   ?= $(HOME)/.local/share/gavel-house
 
 # The CPU time of a first `make demo` on a 2 GHz Xeon. The demo derives its estimate from it.
-DEMO_CPU_SECONDS = 540
+DEMO_CPU_SECONDS = 420
 
 sources  = $(shell find common node client tools tests -name node_modules -prune -o -name '*.[ch]pp' -print)
 slow     = ^(sim|cluster|fuzz|toolchain)$$
