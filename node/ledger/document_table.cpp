@@ -21,7 +21,7 @@ constexpr const char* kDocumentIndexes =
 constexpr const char* kRecipientCandidates =
     "WHERE +id > ?3 AND id IN (WITH "
     "ids AS (SELECT nullif(?2, 0) UNION SELECT id FROM merged_people WHERE person = ?2), "
-    "names AS (SELECT nullif(?1, '') UNION SELECT account FROM linked_accounts WHERE person = ?2) "
+    "names AS (SELECT nullif(?1, '') UNION SELECT account FROM linked_accounts WHERE person = nullif(?2, 0)) "
     "SELECT id FROM documents WHERE person IN ids UNION SELECT id FROM documents WHERE account IN names UNION "
     "SELECT id FROM document_owners WHERE person IN ids UNION SELECT id FROM document_owners WHERE name IN names) "
     "ORDER BY id";

@@ -10,6 +10,9 @@
 namespace gavel::ledger {
 namespace {
 
+/// The person in the row of an account that staff have unlinked.
+constexpr std::uint64_t kUnlinkedPerson = 0;
+
 bool is_of_seller(const DocumentRow& row) { return row.paddle == 0 && !row.for_account; }
 
 /// Below level 4, a typed name got the person of any account with that name. So that person is not trusted.
@@ -42,7 +45,7 @@ std::uint64_t PartyTable::survivor(std::uint64_t person) const {
 PartyKey PartyTable::resolve(const PartyKey& key) const {
   if (key.kind == PartyKind::person) return PartyKey::of_person(survivor(key.person));
   const auto linked = key.kind == PartyKind::account ? accounts_.find(key.name) : std::nullopt;
-  return linked ? PartyKey::of_person(linked->person) : key;
+  return linked && linked->person != kUnlinkedPerson ? PartyKey::of_person(linked->person) : key;
 }
 
 ResolveKey PartyTable::resolver() const {
@@ -64,9 +67,10 @@ void PartyTable::merge(std::uint64_t duplicate, std::uint64_t into) {
 
 void PartyTable::link(std::uint64_t person, const std::string& account) {
   const std::uint64_t id = survivor(person);
+  if (id == kUnlinkedPerson) return;
   for (const AccountRow& row : accounts_of_.all(id)) {
-    accounts_.remove(row);
     if (row.account == account) continue;
+    accounts_.update(row, {row.account, kUnlinkedPerson});
     // An archived sale has not learned of the link, so its documents still have the account's key.
     for (const OwnerRow& owner : owned_by_.all(row.account, PartyKind::account))
       if (!owner.unconfirmed) assign(owner.id, PartyKey::of_person(id));
@@ -147,6 +151,9 @@ void PartyTable::follow(const DocumentRow& row, const sale::Roster& roster) {
     std::vector<PartyKey> keys{owner};
     if (is_older && row.for_account) keys.push_back(PartyKey::of_account(row.account));
     party = roster.bidder(row.paddle, keys);
+    // An account's former person still lists its key, but has no claim to what the account bought after the unlink.
+    const bool was_linked = !is_older && owner.kind == PartyKind::account && accounts_.find(owner.name);
+    if (party != nullptr && was_linked && resolve(party->key) != resolve(owner)) party = nullptr;
   }
   assign(row.id, party != nullptr ? party->key : owner, is_older && (party == nullptr || party->unconfirmed));
 }
