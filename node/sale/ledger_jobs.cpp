@@ -6,6 +6,7 @@
 #include "node/sale/ledger_jobs.hpp"
 
 #include <deque>
+#include <set>
 #include <utility>
 
 #include "common/base/digest.hpp"
@@ -41,6 +42,16 @@ std::vector<ledger::ResultsPage> pages_of(const SaleBook& book) {
     if (const LotRecord& lot = book.lot(index).record(); has_ended(lot.state))
       pages[index / ledger::kLotsPerPage].lots.push_back(passed_lot(book, lot));
   return pages;
+}
+
+/// A recalled lot belongs to its earlier sale. Staff can correct its seller only there, so no settlement here lists it.
+void clear_recalled_consignors(std::vector<ledger::ResultsPage>& pages, const SaleBook& book) {
+  std::set<std::string> recalled;
+  for (const Arrival& arrival : book.record().moves.arrivals)
+    if (!arrival.refusal.empty()) recalled.insert(arrival.lot);
+  for (ledger::ResultsPage& page : pages)
+    for (ledger::PassedLot& lot : page.lots)
+      if (lot.result.state != State::sold && recalled.contains(lot.result.lot)) lot.result.consignor = {};
 }
 
 void append_party_pages(std::vector<ledger::ResultsPage>& pages, const SaleBook& book) {
@@ -92,6 +103,7 @@ class LedgerJobs final : public outbox::Sequence {
     if (offer_.terms.zone.empty()) offer_.terms.zone = outbox::cluster_zone(view);
     offer_.restored_cluster = outbox::is_restored_cluster(view);
     pages_ = pages_of(book());
+    if (has(view.level, Feature::lot_handover)) clear_recalled_consignors(pages_, book());
     if (has(view.level, Feature::party_ids)) append_party_pages(pages_, book());
     for (const auto& page : pages_) offer_.pages.push_back(digest_of(wire::encode(page)));
     invoices_ = own_invoices(book());

@@ -75,6 +75,8 @@ TEST_CASE("the consignors of an archived sale are paid after an account is unlin
   for (const std::uint64_t seed : {442U, 795U, 1527U}) CHECK(run({seed}).failure == "");
 }
 
+TEST_CASE("a settlement does not list a recalled lot under its former seller") { CHECK(run({560}).failure == ""); }
+
 TEST_CASE("a run ends the same whether or not new leaders start from snapshots") {
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
     CAPTURE(seed);
