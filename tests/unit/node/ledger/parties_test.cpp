@@ -427,6 +427,26 @@ TEST_CASE("an unlinked account's invoice stays with the person in a restored or 
   CHECK(room.listed_by(ledger::AskDocuments{.person = 1}) == Numbers{"winter-0001"});
 }
 
+TEST_CASE("an unlinked account keeps its new invoice when a restore loses its paddle") {
+  PartyRoom room;
+  room.add_person("Dora");
+  room.sign_up("dora");
+  room.enrol("dora");
+  for (const char* account : {"dora", ""}) {
+    room.change(people::LinkAccount{1, account});
+    room.catch_up();
+  }
+  const Bytes backup = *room.sale.snapshot().joined();
+  room.trade("1", "", "dora");
+  room.bill_and_settle();
+  room.restore_sale(backup, 1);
+  room.pass(2min);
+  room.catch_up();
+  room.bill_and_settle();
+  CHECK(room.documents_of("dora") == Numbers{"winter-0001", "winter-0002"});
+  CHECK(room.listed_by(ledger::AskDocuments{.person = 1}).empty());
+}
+
 TEST_CASE("cancelling both sides of a netting leaves nothing to refund or reclaim") {
   PartyRoom room;
   room.add_person("Dora");
