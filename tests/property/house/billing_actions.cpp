@@ -80,6 +80,9 @@ Customer pick_consignor(World& world) {
   const ListedLot listed = world.pick_lot([](const ListedLot& one) { return !one.object->needs_new_match; });
   const std::string& seller = listed.lot->terms().seller;
   Customer consignor{listed.in->id(), listed.object->owner, 0, {people::id_in(seller), seller}};
+  const auto& uncorrected = listed.object->uncorrected_sellers;
+  if (const auto named = uncorrected.find({listed.text(), seller}); named != uncorrected.end())
+    consignor.identity = named->second;
   if (has(world.options.level, Feature::party_ids)) consignor.party.key = seller_key(listed.in->book(), seller);
   return consignor;
 }

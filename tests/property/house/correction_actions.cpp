@@ -24,6 +24,9 @@ bool enter_real_owner(World& world, const ListedLot& listed) {
     return false;
   in.facts.sellers[sale::folded_seller(owner.name)] = &owner;
   object.mistaken_owners.emplace(read_papers(world).size(), object.owner);
+  for (const ListedLot& other : world.lots())
+    if (other.object == &object && other.text() != listed.text())
+      object.uncorrected_sellers.try_emplace({other.text(), other.lot->terms().seller}, object.owner);
   object.owner = &owner;
   object.settlement_may_change = true;
   world.come_to_rest();

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "common/wire/ledger/records.hpp"
@@ -65,6 +66,8 @@ struct Object {
 
   /// The owners that staff had entered by mistake, by the last document that was issued before the correction.
   std::map<ledger::DocumentId, Identity*> mistaken_owners = {};
+  /// A correction changes one lot. These are the owners that the object's other lots still name, by lot and seller.
+  std::map<std::pair<std::string, std::string>, Identity*> uncorrected_sellers = {};
 
   Identity* owner_on(ledger::DocumentId document) const {
     const auto mistaken = mistaken_owners.lower_bound(document);
