@@ -37,4 +37,14 @@ void ConfirmedNames::recall(const std::string& sale_id, SaleParty& party) const 
     if (!sale::has_had(party, key) && party.former.size() < kMostRecalledKeys) party.former.push_back(key);
 }
 
+void ConfirmedNames::follow_links(const ResolveKey& resolve) {
+  for (const Row& row : all_.all()) {
+    auto party = decoded<SaleParty>(row.party);
+    if (party.key.kind != PartyKind::account || resolve(party.key) == party.key) continue;
+    party.former.push_back(party.key);
+    party.key = resolve(party.key);
+    rows_.update(row, {row.sale, row.paddle, row.name, {wire::encode(party)}});
+  }
+}
+
 }  // namespace gavel::ledger

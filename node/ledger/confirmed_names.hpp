@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "common/ledger/parties.hpp"
 #include "common/wire/party.hpp"
 #include "node/services/sql/table.hpp"
 
@@ -14,12 +15,15 @@ namespace gavel::ledger {
 
 class ConfirmedNames {
  public:
-  ConfirmedNames(SQLite::Database& database, shop::RowSum& sum) : rows_(database, sum) {}
+  ConfirmedNames(SQLite::Database& database, shop::RowSum& sum)
+      : rows_(database, sum), all_(database, "ORDER BY sale, paddle, name") {}
 
   /// Takes the parties as the sale has passed them. There are none below feature level 4.
   void remember(const std::string& sale_id, const std::vector<SaleParty>& parties);
   /// Adds the keys that the sale has lost. A newer confirmation takes precedence.
   void recall(const std::string& sale_id, SaleParty& party) const;
+  /// Replaces each linked account with its person, so that the name stays with the person after an unlink.
+  void follow_links(const ResolveKey& resolve);
 
   std::uint64_t count() const { return rows_.count(); }
 
@@ -36,6 +40,7 @@ class ConfirmedNames {
   };
 
   shop::Table<Row> rows_;
+  shop::Selection<Row> all_;
 };
 
 }  // namespace gavel::ledger

@@ -97,7 +97,11 @@ Reply LedgerService::execute(const Context& context, BytesView bytes) {
   if (const auto* confirm = command.get_if<ConfirmRecipient>())
     return confirm_recipient(store_, *confirm, context.session != SessionId{});
   if (context.session) return with_code("nodes_only"_code, Refused{"only a node can send this command to the ledger"});
-  if (const auto* links = command.get_if<FollowLinks>()) return LinksFollowed{store_.parties().follow(links->changes)};
+  if (const auto* links = command.get_if<FollowLinks>()) {
+    if (store_.parties().may_end_link(links->changes))
+      store_.results().confirmed_names().follow_links(store_.parties().resolver());
+    return LinksFollowed{store_.parties().follow(links->changes)};
+  }
   if (const auto* offer = command.get_if<OfferResults>()) {
     if (moves_.has_ended(offer->stamp.sale, offer->stamp.epoch)) return Stale{};
     if (offer->restored_cluster) store_.numbering().on_restored_cluster(context);

@@ -89,6 +89,12 @@ std::uint64_t PartyTable::follow(const LinkChanges& changes) {
   return changes.through;
 }
 
+bool PartyTable::may_end_link(const LinkChanges& changes) const {
+  return std::ranges::any_of(changes.people, [this](const PersonLinks& links) {
+    return !links.merged_ids.empty() || !accounts_of_.all(survivor(links.person)).empty();
+  });
+}
+
 // A merge is final, so late news of one is still true. That does not hold for a link, which only follow() records.
 void PartyTable::learn(const Party& looked_up) {
   if (looked_up.key.kind == PartyKind::person && looked_up.person != 0) merge(looked_up.key.person, looked_up.person);

@@ -24,6 +24,8 @@ class PartyTable {
   ResolveKey resolver() const;
   /// Returns the version of the people group that the ledger has reached.
   std::uint64_t follow(const LinkChanges& changes);
+  /// Whether follow() may separate an account from its person. A sign-up never does.
+  bool may_end_link(const LinkChanges& changes) const;
   /// Records what a look-up of details has shown, so that billing need not wait for the people group's job.
   void learn(const Party& looked_up);
 

@@ -77,6 +77,10 @@ TEST_CASE("the consignors of an archived sale are paid after an account is unlin
 
 TEST_CASE("a settlement does not list a recalled lot under its former seller") { CHECK(run({560}).failure == ""); }
 
+TEST_CASE("a confirmed name stays with its person through a restore and an unlink") {
+  CHECK(run({1959}).failure == "");
+}
+
 TEST_CASE("a run ends the same whether or not new leaders start from snapshots") {
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
     CAPTURE(seed);
