@@ -339,7 +339,7 @@ class SaleService::Mover {
     return matches ? index : std::nullopt;
   }
 
-  /// The lot keeps its imported terms. Its seller is the original's, whoever has that name today.
+  /// The lot keeps its imported terms, but takes the original's seller, even if another party now has that name.
   void adopt(const handover::TakeLot& take, LotIndex index) {
     LotTerms terms = book_.lot(index).terms();
     const PartyKey& owner = take.consignment.lot.consignor.key;

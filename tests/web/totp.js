@@ -1,4 +1,4 @@
-// Stands in for an authenticator app.
+// Computes one-time codes as an authenticator app does.
 import { createHmac } from 'node:crypto';
 
 /** The current code of RFC 6238, as an authenticator app computes it. @param {string} secret in base32 */
