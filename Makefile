@@ -197,9 +197,10 @@ fuzz: fuzz-programs ## fuzz each parser for MINUTES (default 10) or SECONDS
 	@$(call ctest,build/fuzz)
 
 tsan: export TSAN_OPTIONS = ignore_noninstrumented_modules=1:halt_on_error=1
-asan tsan: deps modules ## run the quick tests and a few seeds under AddressSanitizer and UBSan, or ThreadSanitizer
+asan tsan: deps modules ## run the quick tests, a few seeds and the services' cluster tests under AddressSanitizer and UBSan, or ThreadSanitizer
 	@$(call compile,$@)
 	@$(call ctest,build/$@) -LE '^(cluster|fuzz|lint|toolchain)$$'
+	@tests/sanitized build/$@/reports ctest --test-dir build/$@ --output-on-failure --no-tests=error -L '^services$$'
 
 lint: tidy ## check formatting, architecture and new files (LINT_TIDY=1 runs clang-tidy on all files)
 	@clang-format --dry-run -Werror $(sources)

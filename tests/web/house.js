@@ -38,7 +38,8 @@ export const freeAddress = () => new Promise(resolve => {
 export class House {
   directory = mkdtempSync(`${tmpdir()}/gavel-web-test-`);
   env = {
-    PATH: process.env.PATH, TSAN_OPTIONS: process.env.TSAN_OPTIONS, HOME: this.directory,
+    ...Object.fromEntries(Object.entries(process.env).filter(([name]) => name.endsWith('SAN_OPTIONS'))),
+    PATH: process.env.PATH, HOME: this.directory,
     GAVEL_CLUSTER: `web-${randomInt(1e9)}`, GAVEL_BEACON_PORT: randomInt(20000, 30000),
   };
   /** @type {Record<string, import('node:child_process').ChildProcess>} */
