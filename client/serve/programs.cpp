@@ -30,6 +30,7 @@ void create_folders(const House& house) {
   create(house.data(), "node");
   create(house.backups(), "node");
   create(house.root / "mail", "mail");
+  create(house.root / "search", "web");
   if (house.config.has("site.domain")) create(house.root / "caddy", "caddy");
   fs::remove_all(house.run());
   fs::create_directory(house.run());
@@ -104,6 +105,7 @@ Program web_program(const House& house) {
   web.binds_low_ports = config.web_address().port < kFirstOpenPort;
   web.add({"--key", house.run() / "web.key", "--listen", config["site.listen"]});
   web.add({"--webhooks", bus::to_text(config.address(Port::webhook_relay))});
+  web.environment = {"GAVEL_SEARCH_INDEX=" + (house.root / "search").string()};
   add_nodes(house, web);
   if (config.has("site.domain")) web.add({"--proxy", address_towards(config.web_address())});
   if (config.has("site.certificate")) web.add({"--certificate", house.root / config["site.certificate"]});

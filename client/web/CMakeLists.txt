@@ -1,5 +1,6 @@
 # The program `gavel-web`, with its pages inside.
 find_package(OpenSSL REQUIRED)
+find_package(SQLiteCpp REQUIRED)
 find_package(ZLIB REQUIRED)
 
 file(GLOB_RECURSE embedded CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} pages/* api/*.json ../js/src/*.js
@@ -16,10 +17,11 @@ target_compile_options(gavel_pages PRIVATE -Wno-overlength-strings)
 gavel_library(gavel_http http)
 target_link_libraries(gavel_http PRIVATE gavel_bus gavel_web OpenSSL::SSL ZLIB::ZLIB)
 
-gavel_library(gavel_web . api feed house storefront photos customer office)
-gavel_units(gavel_web "api" "storefront" "photos" "customer" "office")
+gavel_library(gavel_web . api feed house storefront search photos customer office)
+gavel_units(gavel_web "api" "search" "storefront" "photos" "customer" "office")
 target_link_libraries(gavel_web PUBLIC gavel_http gavel_sniffer_core gavel_remote gavel_requests sodium
-                                PRIVATE gavel_documents gavel_pages gavel_photo gavel_staff gavel_threads gavel_totp curl icuuc qrencode ZLIB::ZLIB)
+                                PRIVATE gavel_documents gavel_pages gavel_photo gavel_staff gavel_threads gavel_totp curl icuuc qrencode
+                                        SQLiteCpp sqlite3 ZLIB::ZLIB)
 
 add_executable(gavel-web main.cpp)
 target_link_libraries(gavel-web PRIVATE gavel_web)

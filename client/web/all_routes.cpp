@@ -9,6 +9,7 @@
 #include "client/web/office/tasks.hpp"
 #include "client/web/options.hpp"
 #include "client/web/photos/photo_routes.hpp"
+#include "client/web/search/routes.hpp"
 #include "client/web/storefront/pages.hpp"
 #include "client/web/storefront/routes.hpp"
 #include "common/bus/clock.hpp"
@@ -170,9 +171,9 @@ const Routes& all_routes() {
     Routes routes = request_routes(forward_request);
     for (const auto add :
          {add_session_routes, add_server_routes, add_sale_routes, add_house_routes, ProfileCache::add_routes,
-          Pages::add_routes, add_sale_list_route, add_lot_routes, add_search_route, add_account_routes,
-          add_crawler_routes, add_total_routes, add_download_routes, add_upload_routes, add_document_routes,
-          add_person_routes, add_webhook_route, add_office_routes})
+          Pages::add_routes, add_sale_list_route, add_lot_routes, add_search_route, add_lot_search_route,
+          add_account_routes, add_crawler_routes, add_total_routes, add_download_routes, add_upload_routes,
+          add_document_routes, add_person_routes, add_webhook_route, add_office_routes})
       add(routes);
     return routes;
   }();

@@ -85,6 +85,9 @@ void declare(args::Command& app, WebOptions& options, std::string& listen, std::
       ->capture_default_str();
   option("Site", "--pages", options.pages, "Prefer the files in this directory to the built-in pages", "DIR")
       ->check(is_directory_of_pages);
+  option("Site", "--search-index", options.search_index,
+         "Keep the index of all lots in this directory (default: a temporary file, rebuilt after each start)", "DIR")
+      ->envname("GAVEL_SEARCH_INDEX");
   const char* house = "Cluster page (/house)";
   option(house, "--house", options.house, "Choose who can view the page; staff means accounts with the role house",
          "WHO")

@@ -15,9 +15,10 @@ struct WebOptions {
   std::string certificate;
   std::string certificate_key;
   std::vector<AddressRange> proxies;
-  std::string webhooks;   ///< ADDRESS:PORT to which Stripe's webhooks are forwarded.
-  std::string base_path;  ///< Empty, or a path such as "/auction".
-  std::string pages;      ///< A directory that replaces the built-in pages.
+  std::string webhooks;      ///< ADDRESS:PORT to which Stripe's webhooks are forwarded.
+  std::string base_path;     ///< Empty, or a path such as "/auction".
+  std::string pages;         ///< A directory that replaces the built-in pages.
+  std::string search_index;  ///< A directory. Empty for a temporary file.
   std::vector<std::string> origins;
   std::uint32_t connections = 20'000;
   std::uint32_t per_address = 2'000;

@@ -1,6 +1,7 @@
 #include "client/web/site.hpp"
 
 #include "client/web/api/calls.hpp"
+#include "client/web/search/routes.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::web {
@@ -14,6 +15,7 @@ Site::Site(const WebOptions& options, Loop& loop, Door& door, Link* link, House*
       services_{options, for_visitors(options.settings), loop, door, link, house, profile_, pages_} {
   for (const Route& route : all_routes())
     if (link || !route.needs_cluster) routes_.push_back(route);
+  if (link && !options.search_index.empty()) prepare_lot_search(services_);
 }
 
 /// A proxy may have removed the base path already.

@@ -91,6 +91,7 @@ Route task(std::string_view method, std::string_view path, Access access, std::s
 void add_draft_tasks(Routes& routes);
 void add_sale_tasks(Routes& routes);
 void add_party_tasks(Routes& routes);
+void add_people_tasks(Routes& routes);
 void add_ledger_tasks(Routes& routes);
 void add_books_tasks(Routes& routes);
 void add_preview_tasks(Routes& routes);

@@ -4,6 +4,7 @@
 #include "client/web/http/headers.hpp"
 #include "client/web/reader.hpp"
 #include "client/web/storefront/html.hpp"
+#include "client/web/storefront/pictures.hpp"
 
 namespace gavel::web {
 namespace {
@@ -12,15 +13,6 @@ namespace {
 constexpr Duration kPagePatience = 3s;
 /// The widest layout has this many lots in a row.
 constexpr std::uint32_t kFirstRow = 4;
-
-std::string api_of(const std::string& sale) { return "/api/sales/" + url_segment(sale); }
-
-/// An address without the base path, an https URL, or nothing.
-std::string picture_of(const std::string& sale, const sale::LotEntry& lot, const std::string& size) {
-  if (!lot.terms.picture_hash.empty()) return api_of(sale) + "/pictures/" + in_hex(lot.terms.picture_hash);
-  if (lot.terms.picture.starts_with("https://")) return lot.terms.picture;
-  return lot.photos.empty() ? "" : api_of(sale) + "/photos/" + in_hex(lot.photos.front().hash) + '/' + size;
-}
 
 std::string meta_tag(std::string_view name, std::string_view content) {
   if (content.empty()) return {};
@@ -91,7 +83,7 @@ void Pages::add_routes(Routes& routes) {
     routes.push_back(
         {.method = "GET", .path = path, .access = Access::anyone, .handle = handle, .needs_cluster = needs_cluster});
   };
-  for (const char* path : {"/", "/shop", "/account", "/account/settings", "/office", "/house"})
+  for (const char* path : {"/", "/search", "/shop", "/account", "/account/settings", "/office", "/house"})
     add(path, serve_plain, false);
   for (const char* path : {"/legal", "/privacy"}) add(path, serve_legal, false);
   for (const char* path : {"/account/verify", "/account/reset", "/unsubscribe", "/pay"}) add(path, serve_link, true);
@@ -103,6 +95,7 @@ void Pages::add_routes(Routes& routes) {
 void Pages::serve_plain(const Call& call) {
   const auto page = std::make_shared<Page>(call.visit, call.route.path == "/" ? "home" : page_name(call));
   if (page->file == "home" || page->file == "shop") page->path = call.route.path;
+  if (page->file == "search") page->heading = "Search all sales";
   if (page->file == "shop") page->heading = "Shop";
   if (page->file == "account" || page->file == "settings") page->heading = "Your account";
   if (page->file == "house") page->heading = "Cluster";

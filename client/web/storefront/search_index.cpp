@@ -64,11 +64,13 @@ void append_decomposed(std::string& words, UChar32 letter) {
   }
 }
 
+/// English and German endings of a plural, each with that of its singular.
+constexpr std::array<std::pair<std::string_view, std::string_view>, 6> kPlurals{
+    {{"s", ""}, {"es", ""}, {"ies", "y"}, {"ves", "fe"}, {"n", ""}, {"en", ""}}};
+constexpr std::size_t kShortestStem = 3;
+
 /// The word as a prefix, and as a whole word each singular of which it could be the English or German plural.
 std::vector<std::string> patterns_for(std::string_view word) {
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 6> kPlurals{
-      {{"s", ""}, {"es", ""}, {"ies", "y"}, {"ves", "fe"}, {"n", ""}, {"en", ""}}};
-  constexpr std::size_t kShortestStem = 3;
   std::vector<std::string> patterns{' ' + std::string(word)};
   for (const auto& [plural, singular] : kPlurals)
     if (word.ends_with(plural) && word.size() >= kShortestStem + plural.size())
@@ -108,6 +110,19 @@ std::string search_words(std::string_view text) {
   }
   end_word(words);
   return words;
+}
+
+std::vector<std::string> singulars_and_plurals(std::string_view word) {
+  std::vector<std::string> forms;
+  const auto replace = [&](std::string_view ending, std::string_view other) {
+    if (word.ends_with(ending) && word.size() >= kShortestStem + ending.size())
+      forms.emplace_back(word.substr(0, word.size() - ending.size())).append(other);
+  };
+  for (const auto& [plural, singular] : kPlurals) {
+    replace(plural, singular);
+    replace(singular, plural);
+  }
+  return forms;
 }
 
 void SearchIndex::add(const std::string& number, std::string_view heading, std::string_view description) {

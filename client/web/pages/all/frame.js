@@ -56,6 +56,7 @@ function drawMasthead(current) {
     'nav',
     entry(t('Sales'), '/'),
     entry(t('Results'), '/#past'),
+    entry(t('Search'), '/search'),
     set(entry(t('Shop'), '/shop'), { id: 'to-shop' }),
     (house.address || house.email || house.phone) && link('a.wide', t('Contact'), '#contact'),
     set(entry(t('Back office'), '/office'), { id: 'to-office', hidden: '' }),

@@ -881,6 +881,16 @@ export default {
   'Sealed bids': 'Verdeckte Gebote',
   'Search': 'Suchen',
   'Search by keyword or lot number': 'Nach Stichwort oder Losnummer suchen',
+  'Search all sales': 'Alle Auktionen durchsuchen',
+  'Find current lots and the prices of past ones.': 'Finden Sie aktuelle Lose und frühere Ergebnisse.',
+  'Keyword or maker': 'Stichwort oder Hersteller',
+  'Newest first': 'Neueste zuerst',
+  'Oldest first': 'Älteste zuerst',
+  'Some sales are still being added to the search. These results may be incomplete.':
+    'Einige Auktionen werden noch in die Suche aufgenommen. Die Ergebnisse sind möglicherweise unvollständig.',
+  'No lot matches. Check the spelling, or try fewer words.':
+    'Kein Los gefunden. Prüfen Sie die Schreibweise, oder verwenden Sie weniger Wörter.',
+  '{0} or more lots': 'Mindestens {0} Lose',
   'Search lots': 'Lose suchen',
   'Search people': 'Personen suchen',
   'Seconds between the lots’ closing times': 'Sekunden zwischen den Enden der Lose',

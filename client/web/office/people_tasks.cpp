@@ -1,0 +1,69 @@
+// Tasks that find people and their lots, so that the back office loads only what it shows.
+#include <algorithm>
+
+#include "client/office/people/person_search.hpp"
+#include "client/remote/people_queries.hpp"
+#include "client/web/office/tasks.hpp"
+
+namespace gavel::web {
+namespace {
+
+constexpr std::size_t kMostNamesToFind = 1'000;
+
+struct PeopleSearch {
+  std::string q = {};
+  people::PersonId after = 0;
+  std::uint32_t limit = 100;
+  GAVEL_FIELDS(q, after, limit);
+};
+
+people::People search_people(TaskCall& call, const PeopleSearch& search) {
+  if (search.limit == 0 || search.limit > people::kPage)
+    throw TaskFailure(cli::ErrorKind::misused,
+                      "invalid limit: expected a number from 1 to " + std::to_string(people::kPage));
+  people::People found;
+  people::PersonId after = search.after;
+  do {
+    people::People page = must(call.cluster.call(people::AskPeople{after}));
+    for (people::Person& person : page.people) {
+      if (!office::matches_search(person, search.q)) continue;
+      if (found.people.size() == search.limit) {
+        found.next = found.people.back().id;
+        return found;
+      }
+      found.people.push_back(std::move(person));
+    }
+    after = page.next;
+  } while (after != 0);
+  return found;
+}
+
+struct PeopleLookup {
+  std::vector<std::string> names = {};
+  GAVEL_FIELDS(names);
+  static constexpr FieldNote kNotes[]{{"names", "Up to 1000 account names, or IDs in the form person:12"}};
+};
+
+people::People look_up_people(TaskCall& call, const PeopleLookup& lookup) {
+  if (lookup.names.size() > kMostNamesToFind)
+    throw TaskFailure(cli::ErrorKind::misused,
+                      "too many names: send at most " + std::to_string(kMostNamesToFind) + " in one request");
+  std::vector<people::PersonRef> refs;
+  refs.reserve(lookup.names.size());
+  for (const std::string& name : lookup.names) refs.push_back({.name = name});
+  people::People found{must(cli::find_people(call.cluster, refs))};
+  std::erase_if(found.people,
+                [](const people::Person& one) { return one.id == 0 || one.state == people::State::deleted; });
+  return found;
+}
+
+}  // namespace
+
+void add_people_tasks(Routes& routes) {
+  routes.push_back(task<search_people>("GET", "/api/people/search", Access::clerk,
+                                       "List a page of the people whose records contain every word of `q`"));
+  routes.push_back(task<look_up_people>("POST", "/api/people/lookup", Access::clerk,
+                                        "Get the records of several people; unknown names are left out"));
+}
+
+}  // namespace gavel::web
