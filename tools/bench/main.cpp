@@ -95,6 +95,7 @@ int main(int argc, char** argv) {
   add_limits_command(app, context);
   add_failover_command(app, context);
   add_idle_command(app, context);
+  add_pool_command(app, context);
   add_soak_command(app, context);
   add_growth_command(app, context);
   add_shop_command(app, context);

@@ -246,6 +246,12 @@ std::vector<pid_t> OwnCluster::pids() const {
   return all;
 }
 
+void OwnCluster::add_node() {
+  const std::string name = "n" + std::to_string(++options_.nodes);
+  launch(nodes_.emplace_back(Node{name, directory_ / name, {}, {}}), false);
+  wait_serving(nodes_.back());
+}
+
 void OwnCluster::kill(std::size_t node) { nodes_.at(node).process->kill(); }
 
 void OwnCluster::freeze(std::size_t node) { ::kill(nodes_.at(node).process->pid(), SIGSTOP); }

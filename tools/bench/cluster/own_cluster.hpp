@@ -54,6 +54,8 @@ class OwnCluster {
   std::size_t size() const { return nodes_.size(); }
   /// Where the node takes clients: "tcp://127.0.0.1:port".
   std::string endpoint(std::size_t node) const { return "tcp://" + nodes_.at(node).address; }
+  /// Starts one more node, and waits until it serves. The cluster must have no failure domains.
+  void add_node();
   /// SIGKILL; returns when it is dead.
   void kill(std::size_t node);
   /// Sends SIGSTOP. The node falls silent without closing its connections, as if its site had lost power.

@@ -40,6 +40,7 @@ void add_likes_command(args::Command& app, Context& context);
 void add_limits_command(args::Command& app, Context& context);
 void add_failover_command(args::Command& app, Context& context);
 void add_idle_command(args::Command& app, Context& context);
+void add_pool_command(args::Command& app, Context& context);
 void add_soak_command(args::Command& app, Context& context);
 void add_growth_command(args::Command& app, Context& context);
 void add_shop_command(args::Command& app, Context& context);
