@@ -166,7 +166,7 @@ await inHouse({}, async (house, claim) => {
     await shows(ann, 'dialog', 'Payments on this site are simulated.');
     await press(ann, 'Simulate payment');
     await shows(ann, '.invoice', 'Paid in full');
-    await press(ann, 'Log out (ann)');
+    await press(ann, 'Log out');
     await until(async () => (await ann.context().cookies()).length === 0);
     await shows(ann, '#anonymous', 'Log in to see your bids');
   });

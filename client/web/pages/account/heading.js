@@ -1,7 +1,8 @@
 // The heading and the tabs that the account's pages share.
-import { $, fill, set } from '../all/dom.js';
+import { $, button, fill, set } from '../all/dom.js';
 import { setTitle } from '../all/frame.js';
-import { accountButton, logIn } from '../all/login.js';
+import { logIn, logOut } from '../all/login.js';
+import { readPerson } from '../all/person.js';
 import { account } from '../all/site.js';
 import { t } from '../all/words.js';
 
@@ -15,12 +16,22 @@ function markTab() {
   current.parentElement?.scrollTo({ left: current.offsetLeft - innerWidth / 3 });
 }
 
+/** A bidder who signed up with only an e-mail address would not recognize the user name that Gavel generated. */
+async function drawName() {
+  const name = account.me?.account;
+  fill($('who'));
+  if (!name) return;
+  const person = /^bidder-\d{9}$/.test(name) ? await readPerson().catch(() => undefined) : undefined;
+  if (account.me?.account === name)
+    fill($('who'), t('Logged in as {0}', person?.details.name || person?.details.email || name));
+}
+
 /** Hides the previous account's data. Call this after each login and logout. */
 export function drawHeading() {
   $('own').hidden = true;
   $('anonymous').hidden = Boolean(account.me);
-  fill($('who'), account.me && t('Logged in as {0}', account.me.account));
-  fill($('leave'), account.me && accountButton());
+  void drawName();
+  fill($('leave'), account.me && button('button.link', t('Log out'), logOut));
 }
 
 /** The section that the address names was hidden while the page loaded, so the browser could not scroll to it. */

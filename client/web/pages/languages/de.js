@@ -698,6 +698,7 @@ export default {
   'This sale is paused after a restore': 'Diese Auktion ist nach einer Wiederherstellung angehalten',
   'Bids placed after the backup are lost. Check the lots under Sale day, then resume or end the sale.':
     'Gebote nach der Sicherung sind verloren. Prüfen Sie die Lose unter Auktionstag, und setzen Sie die Auktion dann fort oder beenden Sie sie.',
+  'Schedule late lots': 'Nachgereichte Lose planen',
   'Reschedule': 'Termin ändern',
   'The sale has bids, so its lots can only close later. Registered bidders get an e-mail.':
     'Es gibt Gebote, daher können die Lose nur später enden. Registrierte Bieter erhalten eine E-Mail.',

@@ -237,7 +237,9 @@ export async function overviewTab(sale) {
   const [documents, settings] = await Promise.all([sale.documents(), readLedgerSettings()]);
   const { terms, presentation, start, first_end, last_end } = sale.view;
   const waiting = sale.lots.filter(lot => lot.view.state === 'planned');
-  const canSchedule = !start || (waiting.length > 0 && !waiting.some(lot => lot.has_bids));
+  const timed = sale.lots.filter(({ view }) => !hasEnded(view) && view.end > 0);
+  const isRunning = timed.some(lot => lot.view.state !== 'planned');
+  const hasLateLots = isRunning && waiting.length > 0 && !waiting.some(lot => lot.has_bids);
   return () => [
     stages(sale, documents),
     h(
@@ -247,7 +249,8 @@ export async function overviewTab(sale) {
       section(
         t('Schedule and publish'),
         [
-          canSchedule && action(t('Schedule'), () => schedule(sale, false)),
+          !start && action(t('Schedule'), () => schedule(sale, false)),
+          start > 0 && hasLateLots && action(t('Schedule late lots'), () => schedule(sale, false)),
           start > 0 && action(t('Reschedule'), () => schedule(sale, true)),
           sale.isDraft && action(t('Publish'), () => publish(sale), 'button.main'),
         ],
