@@ -1,15 +1,30 @@
-// Keeps the tokens of links, and the addresses of strangers, out of the people group's log.
+// Keeps the tokens of links, and the addresses of strangers, out of the replicated logs.
 #pragma once
 
 #include <variant>
 
+#include "common/sale/proof.hpp"
 #include "common/text/link_keys.hpp"
+#include "common/wire/ledger/files.hpp"
 #include "common/wire/people/links.hpp"
 
 namespace gavel::access {
 
+template <class Family, class Message>
+void hash_payment_token(Bytes& body) {
+  auto message = wire::decode_any<Family>(body);
+  if (!message) return;
+  std::string& token = std::get<Message>(*message).token;
+  token = sale::hash_of(token);
+  body = wire::encode_any(*message);
+}
+
 /// Replaces the token and the address in a command with their hashes. Other messages are left as they are.
 inline void hash_link_secrets(Bytes& body) {
+  const auto kind = wire::claimed_kind(body);
+  if (kind == filing::PayByLink::kKind) return hash_payment_token<filing::Command, filing::PayByLink>(body);
+  if (kind == filing::AskLinkedInvoice::kKind)
+    return hash_payment_token<filing::Question, filing::AskLinkedInvoice>(body);
   if (!wire::claims_to_be<people::LinkCommand>(body)) return;
   auto command = wire::decode_any<people::LinkCommand>(body);
   if (!command) return;

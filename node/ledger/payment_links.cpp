@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "common/ledger/totals.hpp"
-#include "common/sale/proof.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/services/refusals.hpp"
 
@@ -87,8 +86,8 @@ filing::Reply PaymentLinks::pay(const Context& context, const filing::PayByLink&
   return view_of(store_.find(invoice->document.number).value_or(*invoice));
 }
 
-std::optional<Statement> PaymentLinks::invoice_for(const std::string& token, WallTime now) const {
-  const auto link = links_.find(shop::Blob{sale::hash_of(token)});
+std::optional<Statement> PaymentLinks::invoice_for(const Bytes& token_hash, WallTime now) const {
+  const auto link = links_.find(shop::Blob{token_hash});
   return link && now < link->expires ? store_.find(link->number) : std::nullopt;
 }
 

@@ -35,7 +35,7 @@ class PaymentLinks {
  private:
   filing::Reply add(const Context& context, const filing::AddPaymentLink& link);
   filing::Reply pay(const Context& context, const filing::PayByLink& command);
-  std::optional<Statement> invoice_for(const std::string& token, WallTime now) const;
+  std::optional<Statement> invoice_for(const Bytes& token_hash, WallTime now) const;
   filing::LinkedInvoice view_of(const Statement& invoice) const;
 
   const Store& store_;

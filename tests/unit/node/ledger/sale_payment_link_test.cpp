@@ -1,5 +1,6 @@
 // The link in an invoice's e-mail pays that invoice once, for the amount that the payer saw, until it expires.
 #include "common/sale/proof.hpp"
+#include "node/access/link_access.hpp"
 #include "tests/unit/node/ledger/ledger_driver.hpp"
 
 namespace gavel::sale {
@@ -17,15 +18,18 @@ struct LinkedRoom : BilledRoom {
     to_ledger(wire::encode_as<filing::Command>(filing::AddPaymentLink{"winter-0001", job, hash_of(token)}));
   }
   std::optional<filing::LinkedInvoice> linked(const std::string& token) const {
-    const wire::Decoded<filing::Answer> response(
-        ask_ledger(wire::encode_as<filing::Question>(filing::AskLinkedInvoice{token})));
+    Bytes question = wire::encode_as<filing::Question>(filing::AskLinkedInvoice{token});
+    access::hash_link_secrets(question);
+    const wire::Decoded<filing::Answer> response(ask_ledger(question));
     const auto* invoice = response.get_if<filing::LinkedInvoice>();
     return invoice != nullptr ? std::optional(*invoice) : std::nullopt;
   }
   /// Returns the code of the refusal, or nothing.
   std::string pay_by_link(const std::string& token, Amount amount) {
-    const wire::Decoded<filing::Reply> reply(
-        to_ledger(wire::encode_as<filing::Command>(filing::PayByLink{token, amount})));
+    Bytes logged = wire::encode_as<filing::Command>(filing::PayByLink{token, amount});
+    access::hash_link_secrets(logged);
+    CHECK(logged.find(token) == Bytes::npos);
+    const wire::Decoded<filing::Reply> reply(to_ledger(logged));
     const auto* refused = reply.get_if<filing::FilingRefused>();
     return refused != nullptr ? refused->code : "";
   }
