@@ -48,6 +48,8 @@ void back_up_cluster(const House& house, const fs::path& file) {
   supervisor.start(command);
   while (supervisor.has("backup") && !cli::interrupted()) supervisor.turn(50ms);
   if (code != 0) fail_with(Exit::no_quorum, "gavel cluster backup failed" + errors);
+  if (errors.find("previous backup") != std::string::npos)
+    log("backup", "the file store has lost files, so this backup has their previous copies. Run: gavel files verify");
 }
 
 void back_up_journals(const House& house, cli::Cluster& cluster, const fs::path& to) {
@@ -121,7 +123,18 @@ fs::path find_backup(const fs::path& place) {
   if (names.empty())
     fail_with(Exit::not_found, "there is no complete backup in " + place.string() +
                                    "; name a backup, or the folder that contains it, after --restore");
+  // An outage can make every backup partial for weeks, and the complete one then lacks all of those weeks.
+  const Words partial = backups_in(place, kPartialPrefix);
+  const auto time_in = [](const std::string& name) { return name.substr(name.find('-')); };
+  if (!partial.empty() && time_in(partial.front()) > time_in(names.front()))
+    fail_with(Exit::rejected, "the latest backup is partial. After --restore, name either " +
+                                  (place / partial.front()).string() + " or the older, complete " +
+                                  (place / names.front()).string());
   return fs::canonical(place / names.front());
+}
+
+bool has_backups(const House& house) {
+  return !backups_in(house.backups(), kCompletePrefix).empty() || !backups_in(house.backups(), kPartialPrefix).empty();
 }
 
 fs::path stage_backup(const House& house, const fs::path& backup) {

@@ -16,6 +16,7 @@ bool is_backup_due(const House& house, WallTime now);
 
 /// `place` is a backup, a folder of backups, or a file from `gavel cluster backup`. Of several, it returns the latest.
 fs::path find_backup(const fs::path& place);
+bool has_backups(const House& house);
 /// Fills the empty data folder from a backup, and returns the file that the node must restore.
 fs::path stage_backup(const House& house, const fs::path& backup);
 /// The copy that stage_backup() makes if the node runs as another user.

@@ -170,7 +170,7 @@ void create_or_continue(House& house, const Opening& opening) {
   if (has_data(house) || fs::exists(house.peers_file())) return;
   if (fs::exists(house.bootstrap_file())) return plan_bootstrap(house, read_file(house.bootstrap_file()));
   // An empty house would replace the backups one by one.
-  if (house.has_secret("cluster.key") || failure_of([&] { find_backup(house.backups()); }).empty())
+  if (house.has_secret("cluster.key") || has_backups(house))
     fail_with(Exit::usage, "this house has keys or backups, but " + house.data().string() +
                                " is missing or empty. Mount it, or add --restore for the latest backup, or --join FILE "
                                "if other machines still run");

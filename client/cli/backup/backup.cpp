@@ -32,6 +32,22 @@ std::string backup_written(const std::string& file) {
   return "backup written to " + file + "; for restore instructions, run: gavel cluster restore " + file;
 }
 
+/// Takes a file that the store has lost from the previous backup, so that its last copy does not expire.
+FileSource with_previous_files(FileSource source, const std::string& previous) {
+  if (previous.empty()) return source;
+  source.read = [read = source.read, previous](const files::Hash& hash) -> ClusterResult<Bytes> {
+    auto contents = read(hash);
+    if (contents || (contents.error().kind != ErrorKind::not_found && contents.error().kind != ErrorKind::internal))
+      return contents;
+    auto kept = survivor::read_linked_file(previous, hash);
+    if (!kept || !check_file(hash, *kept)) return contents;
+    std::cerr << "gavel: " << contents.error().message
+              << "; using the previous backup's copy. To repair the store, run: gavel cluster restore BACKUP --files\n";
+    return *std::move(kept);
+  };
+  return source;
+}
+
 /// Returns false if the backup got another name. See ArchiveFile::finish.
 bool write_backup(const std::string& file, wire::Archive& archive, const DatabaseCopies& databases,
                   const FileSource& files, const BackupOptions& options) {
@@ -49,7 +65,8 @@ bool write_backup(const std::string& file, wire::Archive& archive, const Databas
   const wire::TakeFile write_beside = [&](BytesView hash, BytesView contents) {
     return survivor::write_linked_file(file, options.previous, hash, contents);
   };
-  write_files(files, out, archive, options.separate_files ? write_beside : nullptr);
+  write_files(with_previous_files(files, options.previous), out, archive,
+              options.separate_files ? write_beside : nullptr);
   if (options.separate_files && archive.files > 0)
     if (const auto synced = survivor::sync_linked_files(file); !synced)
       fail_with(Exit::internal, synced.error().message);
