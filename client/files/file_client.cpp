@@ -275,12 +275,13 @@ std::vector<std::string> FileClient::users_of(const std::vector<files::Hash>& ha
   return users;
 }
 
-ClusterResult<void> FileClient::close_former() {
-  return success_of(impl_->link.at_any_node([&] {
+ClusterResult<bool> FileClient::close_former() {
+  const FileReply reply = impl_->link.at_any_node([&] {
     Slot slot;
     if (FileReply caught_up = impl_->link.catch_up(kDirectoryGroup, slot); caught_up.error) return caught_up;
     return impl_->link.ask(files::CloseFormerStore{});
-  }));
+  });
+  return reply.as<files::Done>().map([](const files::Done& done) { return done.changed; });
 }
 
 }  // namespace gavel::cli

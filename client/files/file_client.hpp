@@ -62,7 +62,8 @@ class FileClient {
   /// For each file, a text such as "lot winter/7". It is empty if the cluster cannot tell.
   std::vector<std::string> users_of(const std::vector<files::Hash>& hashes);
   /// Makes the former store refuse further uploads.
-  ClusterResult<void> close_former();
+  /// Returns false if the store stays open, because the original of a copied data directory may use it.
+  ClusterResult<bool> close_former();
 
  private:
   class Impl;

@@ -4,6 +4,7 @@
 // being given anew (directory_staff.hpp). A group's number is given out once, and so is an auction's id.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 
 #include "common/base/digest.hpp"
@@ -46,6 +47,14 @@ class DirectoryService {
   /// The only files of the directory are those of the house's logo.
   bool shows_file(const std::string& /*key*/, const files::Hash& hash, bool /*staff*/) const {
     return state_.profile.logo && state_.profile.logo->has_file(hash);
+  }
+  std::string user_of_file(const files::Hash& hash) const {
+    for (const auto& [id, one] : state_.sales)
+      if (const auto stored = state_.archives.find(one.group);
+          stored != state_.archives.end() &&
+          (stored->second.file_list == hash || std::ranges::count(stored->second.pieces, hash) > 0))
+        return "the archive of sale " + id;
+    return shows_file({}, hash, true) ? "the house's logo" : "";
   }
   void for_each_file(const files::HashVisitor& visit) const {
     if (state_.profile.logo) state_.profile.logo->for_each_file(visit);

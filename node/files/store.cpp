@@ -13,6 +13,7 @@ constexpr const char* kTakenOverKey = "taken-over";
 constexpr const char* kLabelFormat = "gavel-store-1";
 
 std::string random_name() { return to_hex(bus::random_bytes(kUploadIdBytes)); }
+std::string kept_key(const Hash& hash) { return "kept/" + key_of(hash); }
 std::string marker_prefix(const Hash& hash) { return "removing/" + to_hex(hash); }
 
 }  // namespace
@@ -118,11 +119,23 @@ Result<FileList> Store::list(const Hash& after) {
   return page;
 }
 
-Result<bool> Store::protects(const Hash& hash, WallTime written) {
-  constexpr std::string_view kPdfStart = "%PDF-";
+Result<bool> Store::is_inherited(const Hash& hash) {
+  const auto kept = backend_.list(kept_key(hash), "", 1);
+  if (!kept) return failed(kept.error());
+  if (!kept->objects.empty()) return true;
   const auto taken = backend_.list(kTakenOverKey, "", 1);
   if (!taken) return failed(taken.error());
-  if (!taken->objects.empty() && written <= taken->objects.front().written) return true;
+  if (taken->objects.empty()) return false;
+  const auto file = backend_.list(key_of(hash), "", 1);
+  if (!file) return failed(file.error());
+  return !file->objects.empty() && file->objects.front().written <= taken->objects.front().written;
+}
+
+Result<void> Store::keep(const Hash& hash) { return backend_.write(kept_key(hash), Contents::of("kept\n")); }
+
+Result<bool> Store::protects(const Hash& hash) {
+  constexpr std::string_view kPdfStart = "%PDF-";
+  if (auto inherited = is_inherited(hash); !inherited || *inherited) return inherited;
   const auto start = backend_.read(key_of(hash), 0, kPdfStart.size());
   if (!start && start.error().code != ErrorCode::not_found) return failed(start.error());
   return start && start->bytes == kPdfStart;

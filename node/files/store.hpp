@@ -2,6 +2,7 @@
 //
 //   gavel-store           the store's ID, its cluster, and whether it accepts uploads
 //   taken-over            written when the store passed to another cluster, such as a restored one
+//   kept/files/ab/abcd... a marker for each file that moved here from before a take-over of its former store
 //   files/ab/abcd...      each file, named by its hash
 //   removing/abcd...-N    a marker for each removal in progress
 //
@@ -35,7 +36,11 @@ class Store {
   Result<FileList> list(const Hash& after);
   /// Whether the file must stay although no group refers to it. A restored cluster has forgotten the later documents
   /// and archives, so this holds for every PDF, and for every file from before a take-over.
-  Result<bool> protects(const Hash& hash, WallTime written);
+  Result<bool> protects(const Hash& hash);
+  /// Whether the file is from before a take-over of this store or of a former one.
+  Result<bool> is_inherited(const Hash& hash);
+  /// Marks a file as inherited.
+  Result<void> keep(const Hash& hash);
   /// Returns whether it removed the file.
   Result<bool> remove(const Hash& hash, WallTime written);
 

@@ -49,7 +49,12 @@ Bytes TaskRunner::run(const host::FileTask& task) {
   if (const auto* put = request.get_if<PutPiece>()) return add_piece(task.store, put->piece);
   if (const auto* put = request.get_if<RestoreFilePiece>()) return add_piece(task.store, put->piece);
   if (const auto* put = request.get_if<FinishPut>()) return finish(task.store, put->whole);
-  if (const auto* put = request.get_if<FinishRestore>()) return finish(task.store, put->whole);
+  if (const auto* put = request.get_if<FinishRestore>()) {
+    // A node that cannot read the former store cannot tell, and keeping a file is the safe choice.
+    if (task.former && store_at(*task.former).is_inherited(put->whole.hash).value_or(true))
+      if (const auto kept = store_at(task.store).keep(put->whole.hash); !kept) return refusal_for(kept.error());
+    return finish(task.store, put->whole);
+  }
   if (const auto* get = request.get_if<ExportArchive>()) {
     const auto piece = read_own_archive(paths_.data_directory, *get);
     if (piece) return encoded(*piece);
@@ -62,7 +67,7 @@ Bytes TaskRunner::run(const host::FileTask& task) {
   Store store = store_at(task.store);
   if (const auto* prepare = request.get_if<PrepareStore>()) {
     const auto prepared = store.prepare(task.cluster, prepare->take_over);
-    if (prepared && prepare->take_over) forget_store_claim(paths_.data_directory);
+    if (prepared && prepare->take_over) take_over_store(paths_.data_directory, task.store);
     if (prepared) return encoded(Prepared{*prepared});
     const bool is_taken = prepared.error().code == ErrorCode::unspecified;
     return encoded(FileRefused{is_taken ? Problem::invalid : Problem::failed, prepared.error().message});
@@ -75,13 +80,15 @@ Bytes TaskRunner::run(const host::FileTask& task) {
   if (const auto* file = request.get_if<RemoveFile>()) return remove(task, store, *file, false);
   if (const auto* file = request.get_if<AskRemovable>()) return remove(task, store, {file->hash, file->written}, true);
   GAVEL_CHECK(request.get_if<CloseFormerStore>(), "the gateway responds to all other requests itself");
+  // The original of a copied data directory must still be able to upload.
+  if (!claim_store(paths_.data_directory, task.store)) return encoded(Done{false});
   return done_or_refusal(store.close());
 }
 
 Bytes TaskRunner::remove(const host::FileTask& task, Store& store, const RemoveFile& file, bool dry_run) {
   if (const auto own = claim_store(paths_.data_directory, task.store); !own) return refusal_for(own.error());
   auto keeps = archived_.contains(store, task.file_lists, file.hash);
-  if (keeps && !*keeps) keeps = store.protects(file.hash, file.written);
+  if (keeps && !*keeps) keeps = store.protects(file.hash);
   if (!keeps) return refusal_for(keeps.error());
   if (*keeps || dry_run) return encoded(Done{!*keeps});
   const auto removed = store.remove(file.hash, file.written);

@@ -289,6 +289,7 @@ void FileRequests::take(Now now, BytesView routing_id, const Client& client, wir
         staff_log_.entry_for(now, *guard_.actor(), requests::log_entry_for(call.body), client.id, 0, effects);
   effects.file_tasks.push_back({last_task_, host::FileTask::Kind::request, placement_.directory()->cluster(),
                                 std::move(call.body), *std::move(decision.store)});
+  effects.file_tasks.back().former = setting()->former;
   effects.file_tasks.back().file_lists = std::move(decision.file_lists);
 }
 

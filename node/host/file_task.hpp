@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "common/base/bytes.hpp"
@@ -22,6 +23,7 @@ struct FileTask {
   Bytes request = {};  ///< An encoded files::Request that the gateway has authorized and validated.
   files::Location store = {};
   std::vector<Bytes> file_lists = {};  ///< For RemoveFile: each StoredArchive::file_list, whose files must stay.
+  std::optional<files::Location> former = {};  ///< The store from which the files are moving.
 };
 
 /// Every task gets exactly one.

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string_view>
 
 #include "common/wire/shop/products.hpp"
@@ -28,6 +29,7 @@ class ItemGalleries {
     return row ? photos_in(*row) : Photos();
   }
   void set(std::uint64_t item, const Photos& photos) {
+    items_by_file_.clear();
     if (const auto before = rows_.find(item)) rows_.remove(*before);
     if (!photos.empty()) rows_.insert({item, {wire::encode(products::ItemGallery{item, photos})}});
   }
@@ -36,6 +38,16 @@ class ItemGalleries {
     all_.each([&visit](const ItemPhotosRow& row) {
       for (const Photo& photo : photos_in(row)) visit(photo);
     });
+  }
+  /// The first item that shows the file, or 0.
+  std::uint64_t item_with(const files::Hash& hash) const {
+    if (items_by_file_.empty())
+      all_.each([this](const ItemPhotosRow& row) {
+        for (const Photo& photo : photos_in(row))
+          photo.for_each_file([&](const files::Hash& file) { items_by_file_.emplace(file, row.item); });
+      });
+    const auto found = items_by_file_.find(hash);
+    return found == items_by_file_.end() ? 0 : found->second;
   }
 
   std::uint64_t count() const { return rows_.count(); }
@@ -50,6 +62,7 @@ class ItemGalleries {
 
   Table<ItemPhotosRow> rows_;
   Selection<ItemPhotosRow> all_;
+  mutable std::map<files::Hash, std::uint64_t> items_by_file_;  ///< Saves a scan for each lost file.
 };
 
 }  // namespace gavel::shop

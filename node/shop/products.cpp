@@ -467,6 +467,11 @@ bool ProductsService::shows_file(const std::string& key, const files::Hash& hash
   return has_file(galleries_.of(item), hash);
 }
 
+std::string ProductsService::user_of_file(const files::Hash& hash) const {
+  const std::uint64_t item = galleries_.item_with(hash);
+  return item == 0 ? "" : "shop item " + std::to_string(item);
+}
+
 void ProductsService::for_each_file(const files::HashVisitor& visit) const {
   galleries_.each_photo([&visit](const Photo& photo) { photo.for_each_file(visit); });
 }

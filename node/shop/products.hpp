@@ -58,6 +58,7 @@ class ProductsService {
 
   /// Whether the item whose ID is `key` has this file.
   bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const;
+  std::string user_of_file(const files::Hash& hash) const;
   void for_each_file(const files::HashVisitor& visit) const;
 
  private:

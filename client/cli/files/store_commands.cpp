@@ -201,7 +201,7 @@ void move_store(Context& context, const StoreChoice& choice) {
   std::vector<files::Entry> entries;
   std::string text = "the file store is now at " + harmless(wanted.address);
   if (setting.former && setting.current) {
-    need(client.close_former());
+    const bool is_closed = need(client.close_former());
     entries = files_to_copy(client);
     std::atomic<std::size_t> bad = 0;
     for_each_stored(context, "copied", entries.size(), [&](FileClient& worker, std::size_t i) -> ClusterResult<void> {
@@ -222,7 +222,7 @@ void move_store(Context& context, const StoreChoice& choice) {
                                     harmless(wanted.address));
     set_store(context, {setting.revision, *setting.current});
     text = "copied " + files_and_size(entries.size(), bytes_of_all(entries)) + "; " + text;
-    if (!(wanted.address + "/").starts_with(setting.former->address + "/"))
+    if (is_closed && !(wanted.address + "/").starts_with(setting.former->address + "/"))
       text += "\nIf gavel files verify succeeds, you can delete " + harmless(setting.former->address);
   }
   context.output().record({{"location", wanted.address}, {"copied", entries.size()}, {"bytes", bytes_of_all(entries)}},

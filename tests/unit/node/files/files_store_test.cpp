@@ -74,13 +74,13 @@ struct StoreWithOldFile {
 
 TEST_CASE_METHOD(StoreWithOldFile, "a store protects PDFs, and the files from before a take-over") {
   store.prepare(kOwnCluster, true).value();
-  CHECK_FALSE(store.protects(file.sha256, written).value());
+  CHECK_FALSE(store.protects(file.sha256).value());
   store.prepare(ClusterId{0xc2}, true).value();
-  CHECK(store.protects(file.sha256, written).value());
+  CHECK(store.protects(file.sha256).value());
   backend.now = backend.now + 1s;
   for (const BytesView text : {"%PDF-1.7", "new"}) {
     store.put(Contents::of(text)).value();
-    CHECK(store.protects(Contents::of(text).sha256, backend.now).value() == (text != "new"));
+    CHECK(store.protects(Contents::of(text).sha256).value() == (text != "new"));
   }
 }
 
