@@ -168,7 +168,10 @@ client::CallId Connection::begin_local(GroupId group, Bytes body, Duration timeo
 }
 
 client::CallId Connection::begin_for(wire::VisitorCall visit, Duration timeout, Done done) {
-  return begin(client_.call_for(bus::steady_now(), std::move(visit), timeout), std::move(done));
+  // The next turn sends these calls together, so that they share a packet, a log entry and a sync.
+  const client::CallId call = client_.call_for(bus::steady_now(), std::move(visit), timeout);
+  begun_.emplace_hint(begun_.end(), call, std::move(done));
+  return call;
 }
 
 client::CallId Connection::begin_status(Duration timeout, Done done) {
@@ -230,6 +233,10 @@ client::Outcome Connection::wait(client::CallId call) {
 void Connection::turn(TimePoint until) {
   // A signal that comes just before the wait would be slept through: never sleep for long.
   constexpr Duration kLongestSleep = 250ms;
+  if (!client_.effects().empty()) {
+    carry_out();
+    until = kLongAgo;  // That may have completed a call.
+  }
   const TimePoint now = bus::steady_now();
   socket_.poll(std::min({until, client_.next_deadline(), now + kLongestSleep}), *this);
   client_.tick(bus::steady_now());

@@ -25,4 +25,5 @@ target_link_libraries(gavel_web PUBLIC gavel_http gavel_sniffer_core gavel_remot
 
 add_executable(gavel-web main.cpp)
 target_link_libraries(gavel-web PRIVATE gavel_web)
+gavel_fast_malloc(gavel-web)
 install(TARGETS gavel-web)

@@ -32,6 +32,8 @@ class PageFiles {
   std::string html(std::string_view name) const;
   /// The names of the files in pages/languages, without their extensions.
   std::vector<std::string> languages() const;
+  /// Whether the files come from a directory, where they may change while the server runs.
+  bool may_change() const { return !directory_.empty(); }
 
  private:
   std::optional<std::string> from_directory(std::string_view name) const;

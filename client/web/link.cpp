@@ -127,6 +127,7 @@ bool Link::would_share(GroupId group, const Bytes& question, Duration age) const
 }
 
 void Link::forget(GroupId group, const Bytes& question) {
+  if (group == kDirectoryGroup) recent_sales_.clear();
   if (const auto kept = kept_.find({group, question}); kept != kept_.end()) kept->second.outcome.reset();
 }
 
@@ -135,6 +136,7 @@ void Link::sweep() {
   std::multimap<TimePoint, decltype(kept_)::iterator, std::greater<>> by_use;
   for (auto each = kept_.begin(); each != kept_.end(); ++each) by_use.emplace(each->second.used, each);
   kept_bytes_ = 0;
+  recent_sales_.clear();
   for (const auto& [used, each] : by_use) {
     const Kept& kept = each->second;
     if (kept.outcome && at < kept.until && kept_bytes_ < kMostKeptBytes / 4 * 3)
@@ -156,12 +158,22 @@ void Link::sales(const Found<std::vector<directory::Sale>>& found, Duration age)
        });
 }
 
+std::optional<GroupId> Link::recent_sale(const std::string& id) const {
+  const auto found = recent_sales_.find(id);
+  if (found == recent_sales_.end() || bus::steady_now() >= found->second.second + kJustNow) return {};
+  return found->second.first;
+}
+
 void Link::find_sale(const std::string& id, const Found<GroupId>& found, Duration age) {
+  if (const auto known = recent_sale(id); known && age > kJustNow) return found(*known);
   sales(
       [this, id, found, age](const auto& listed) {
         if (!listed) return found(tl::unexpected(listed.error()));
         const auto sale = std::ranges::find(*listed, id, &directory::Sale::id);
-        if (sale != listed->end()) return found(sale->group);
+        if (sale != listed->end()) {
+          recent_sales_[id] = {sale->group, bus::steady_now()};
+          return found(sale->group);
+        }
         if (age > kJustNow) return find_sale(id, found, kJustNow);
         found(tl::unexpected(
             refusal(404, "unknown_sale", "sale not found or archived; GET /api/sales lists the current sales")));

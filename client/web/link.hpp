@@ -5,6 +5,7 @@
 #include <map>
 
 #include "client/remote/connection.hpp"
+#include "client/web/api/spare_sessions.hpp"
 #include "client/web/http/exchange.hpp"
 #include "client/web/http/loop.hpp"
 #include "common/requests/row.hpp"
@@ -38,6 +39,7 @@ class Link {
 
   /// To begin something with, at once.
   cli::Connection& connection();
+  SpareSessions& spare_sessions() { return spare_sessions_; }
   WallTime now() const;
   /// False only if the cluster is known to run at a lower feature level.
   bool has_level(Level level) const {
@@ -57,6 +59,8 @@ class Link {
   using Found = std::function<void(tl::expected<T, Response>)>;
   void sales(const Found<std::vector<directory::Sale>>& found, Duration age = 1s);
   void find_sale(const std::string& id, const Found<GroupId>& found, Duration age = 1s);
+  /// The group of a sale that find_sale() has found within the last 50 ms. This spares a bid the list of all sales.
+  std::optional<GroupId> recent_sale(const std::string& id) const;
   /// `opens` it if it is not there yet.
   void find_standing(requests::Group which, bool opens, const Found<GroupId>& found);
 
@@ -84,6 +88,8 @@ class Link {
   std::string trouble_;  ///< that was last told
   std::map<std::pair<GroupId, Bytes>, Kept> kept_;
   std::size_t kept_bytes_ = 0;
+  std::map<std::string, std::pair<GroupId, TimePoint>> recent_sales_;  ///< With the time of the lookup.
+  SpareSessions spare_sessions_;
 };
 
 }  // namespace gavel::web

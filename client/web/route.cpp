@@ -45,7 +45,10 @@ std::optional<Fields> Route::match(std::span<const std::string> segments) const 
 }
 
 bool Route::is_in_path(std::string_view field) const {
-  return path.find(std::string("{").append(field).append("}")) != std::string_view::npos;
+  for (auto open = path.find('{'); open != std::string_view::npos; open = path.find('{', open + 1))
+    if (const auto rest = path.substr(open + 1); rest.starts_with(field) && rest.substr(field.size()).starts_with('}'))
+      return true;
+  return false;
 }
 
 bool Route::accepts(std::string_view field) const { return !row || !(is_in_path(field) || is_filled_in(*row, field)); }

@@ -14,7 +14,7 @@ Site::Site(const WebOptions& options, Loop& loop, Door& door, Link* link, House*
       pages_(loop, link, files_, profile_),
       services_{options, for_visitors(options.settings), loop, door, link, house, profile_, pages_} {
   for (const Route& route : all_routes())
-    if (link || !route.needs_cluster) routes_.push_back(route);
+    if (link || !route.needs_cluster) routes_[split(route.path, '/').size()].push_back(route);
   if (link && !options.search_index.empty()) prepare_lot_search(services_);
 }
 
@@ -26,9 +26,14 @@ std::vector<std::string> Site::without_base(std::vector<std::string> path) const
   return path;
 }
 
+std::span<const Route> Site::routes_for(const std::vector<std::string>& path) const {
+  const auto found = routes_.find(path.size());
+  return found == routes_.end() ? std::span<const Route>() : found->second;
+}
+
 bool Site::streams(const Request& request) const {
   const auto path = without_base(request.path);
-  return std::ranges::any_of(routes_, [&](const Route& route) {
+  return std::ranges::any_of(routes_for(path), [&](const Route& route) {
     return route.streams && route.method == request.method && route.match(path);
   });
 }
@@ -43,7 +48,7 @@ void Site::handle(const Visit& visit) {
   if (request.method == "GET")
     if (auto file = files_.asset(request.path)) return visit->answer(*std::move(file));
   std::string allowed;
-  for (const Route& route : routes_) {
+  for (const Route& route : routes_for(request.path)) {
     auto named = route.match(request.path);
     if (!named) continue;
     allowed.append(allowed.empty() ? "" : ", ").append(route.method);

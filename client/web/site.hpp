@@ -17,6 +17,7 @@ class Site {
 
  private:
   std::vector<std::string> without_base(std::vector<std::string> path) const;
+  std::span<const Route> routes_for(const std::vector<std::string>& path) const;
 
   Door& door_;
   const std::string base_;
@@ -24,7 +25,7 @@ class Site {
   ProfileCache profile_;
   Pages pages_;
   Services services_;
-  Routes routes_;
+  std::map<std::size_t, Routes> routes_;  ///< By the number of segments in their paths.
 };
 
 }  // namespace gavel::web

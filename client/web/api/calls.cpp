@@ -45,20 +45,32 @@ Result<Json> fields_given(const Route& route, const Request& request) {
   return json;
 }
 
-Result<Bytes> message_for(const Route& route, Fields named, const Request& request, const LogIn& log_in) {
+std::string path_value(const Fields& named, std::string_view name) {
+  const auto found = named.find(name);
+  return found == named.end() ? std::string() : found->second;
+}
+
+/// The value that this server puts into a field that the visitor has left out. It is null for most fields.
+Json own_value(const Route& route, std::string_view field, const Fields& named, const LogIn& log_in) {
+  // Staff may name another bidder, so the login is only the default for that field.
+  if (field == "bidder" || (field == "account" && !route.accepts(field))) return log_in.account;
+  if (field == "by" && !route.accepts(field)) return {{"account", log_in.account}, {"session", in_hex(log_in.id)}};
+  if (field == "session" && !route.accepts(field)) return in_hex(log_in.id);
+  if (field == "thing" && !route.accepts(field)) return path_value(named, "sale") + "/" + path_value(named, "lot");
+  return {};
+}
+
+Result<Bytes> message_for(const Route& route, const Fields& named, const Request& request, const LogIn& log_in) {
   auto json = fields_given(route, request);
   if (!json) return tl::unexpected(json.error());
-  const Json own{{"by", {{"account", log_in.account}, {"session", in_hex(log_in.id)}}},
-                 {"session", in_hex(log_in.id)},
-                 {"account", log_in.account},
-                 {"bidder", log_in.account},
-                 {"thing", named["sale"] + "/" + named["lot"]}};
+  // An object copies all its values when it grows.
+  json->get_ref<Json::object_t&>().reserve(route.request.shape->parts.size());
   for (const Shape& part : route.request.shape->parts) {
-    const std::string field(part.field);
-    if (route.is_in_path(field)) (*json)[field] = from_parameter(part, named[field]);
-    // Staff may name another bidder, so the login is only the default for that field.
-    const bool is_own = own.contains(field) && (field == "bidder" || !route.accepts(field));
-    if (is_own && (*json)[field].is_null()) (*json)[field] = own[field];
+    if (route.is_in_path(part.field)) {
+      (*json)[std::string(part.field)] = from_parameter(part, path_value(named, part.field));
+    } else if (Json own = own_value(route, part.field, named, log_in); !own.is_null()) {
+      if (Json& given = (*json)[std::string(part.field)]; given.is_null()) given = std::move(own);
+    }
   }
   Bytes message;
   wire::Writer writer(message);
@@ -68,7 +80,7 @@ Result<Bytes> message_for(const Route& route, Fields named, const Request& reque
   return message;
 }
 
-unsigned status_of(const std::string& verdict) {
+unsigned status_of(std::string_view verdict) {
   static constexpr std::pair<std::string_view, unsigned> kStatus[]{{"accepted", 200},
                                                                    {"outbid", 200},
                                                                    {"done", 200},
@@ -133,7 +145,34 @@ Response refusal_in(bool of_query, std::uint64_t kind, wire::Value body, const s
   return refusal(status_of(verdict), verdict, said["message"].get<std::string>(), code);
 }
 
+/// Whether the encoded record has no verdict, or one that means success.
+bool reports_success(const Shape& shape, wire::Cursor record) {
+  const auto field = std::ranges::find(shape.parts, std::string_view("verdict"), &Shape::field);
+  if (field == shape.parts.end()) return true;
+  std::size_t count = 0;
+  if (field->form != Form::word || !record.array(count)) return false;
+  for (auto before = shape.parts.begin(); before != field; ++before)
+    if (!record.skip()) return false;
+  std::int64_t verdict = 0;
+  return record.signed_number(verdict) && status_of(field->word(verdict)) == 200;
+}
+
+/// The JSON of a successful reply to which this server adds nothing.
+std::optional<std::string> plain_success(const Route& route, BytesView reply) {
+  wire::Cursor cursor(reply);
+  std::size_t count = 0;
+  std::uint64_t kind = 0;
+  if (!cursor.array(count) || !cursor.number(kind) || kind != route.row->reply_kind) return {};
+  if (kind == mail::MailDone::kKind || route.logs_in() || route.row->kind == customers::LogOut::kKind) return {};
+  if (!reports_success(*route.reply.shape, cursor)) return {};
+  std::string json;
+  json.reserve(4 * reply.size());
+  if (!append_json(json, *route.reply.shape, reply.substr(reply.size() - cursor.left()))) return {};
+  return json;
+}
+
 Response response_to(const Route& route, const Request& request, LogIn log_in, const client::Outcome& outcome) {
+  if (auto json = plain_success(route, outcome.body)) return {200, {kJson, share(*std::move(json))}};
   const auto document = wire::Document::parse(outcome.body);
   const auto kind = wire::claimed_kind(outcome.body);
   if (!document || !kind) return refusal_for(outcome);
@@ -165,8 +204,11 @@ Response response_to(const Route& route, const Request& request, LogIn log_in, c
 void in_group(Link& link, requests::Group group, const Fields& named, const Visit& visit,
               const std::function<void(const Reader&)>& go_on) {
   const std::string_view standing = requests::standing_name(group);
-  if (group != requests::Group::directory && standing.empty() && named.contains("sale"))
-    return find_sale(link, visit, named.at("sale"), or_refuse(visit, go_on));
+  if (group != requests::Group::directory && standing.empty() && named.contains("sale")) {
+    const std::string& id = named.at("sale");
+    if (const auto known = link.recent_sale(id)) return go_on({&link, *known, id});
+    return find_sale(link, visit, id, or_refuse(visit, go_on));
+  }
   if (standing.empty()) return go_on({&link, kDirectoryGroup});
   // A visitor without a login has no data in the people group, and so no reason to create it.
   const bool opens = visit->request.method == "POST" && (group != requests::Group::people || LogIn::of(visit->request));
@@ -182,6 +224,22 @@ void open_for(Link& link, const wire::Visitor& visitor, GroupId group, Link::Don
 Duration timeout_for(const wire::Call& call) {
   constexpr Duration kSignUpTimeout = 14s;
   return wire::claims_to_be<std::variant<desk::SignUp, desk::Enrol>>(call.body) ? kSignUpTimeout : Link::kTimeout;
+}
+
+/// Sends a bid that has no request number, in a spare session if the login has one.
+void send_unnumbered_bid(Link& link, wire::VisitorCall bid, Link::Done done) {
+  Bytes key = SpareSessions::key_of(bid);
+  const bool reuses = link.spare_sessions().take(bus::steady_now(), key, bid.call);
+  auto finish = [&link, bid, reuses, key = std::move(key),
+                 done = std::move(done)](const client::Outcome& outcome) mutable {
+    using enum client::OutcomeKind;
+    if (outcome.kind == ok) link.spare_sessions().put(bus::steady_now(), key, outcome.session, outcome.number);
+    // The session may have been evicted, or lost in a restore. Both outcomes guarantee that the bid was not placed.
+    if (!reuses || (outcome.kind != refused && outcome.kind != malformed)) return done(outcome);
+    bid.call.session = {};
+    call_for(link, std::move(bid), done);
+  };
+  call_for(link, std::move(bid), std::move(finish));
 }
 
 /// False: the header is there, and names none.
@@ -306,14 +364,17 @@ void carry_out(Link& link, const Route& route, const Fields& named, const Visit&
   if (route.row->route.manner == Manner::command && !take_request_name(request, made))
     return visit->answer(
         refusal(400, "malformed", "invalid Gavel-Request header: expected SESSION/NUMBER, both 1 or greater"));
-  in_group(link, route.row->group, named, visit, [&link, &route, visit, log_in, made](const Reader& reader) mutable {
-    const auto done = [&route, visit, log_in](const client::Outcome& outcome) {
-      visit->answer(response_to(route, visit->request, *log_in, outcome));
-    };
-    if (route.row->route.manner == Manner::look) return reader.look(made.body, Reader::kFresh, done);
-    made.group = reader.group;
-    call_for(link, {log_in->visitor(visit->request), std::move(made)}, done);
-  });
+  in_group(link, route.row->group, named, visit,
+           [&link, &route, visit, log_in, made = std::move(made)](const Reader& reader) mutable {
+             const auto done = [&route, visit, log_in](const client::Outcome& outcome) {
+               visit->answer(response_to(route, visit->request, *log_in, outcome));
+             };
+             if (route.row->route.manner == Manner::look) return reader.look(made.body, Reader::kFresh, done);
+             made.group = reader.group;
+             if (route.row->kind == sale::Bid::kKind && !made.session)
+               return send_unnumbered_bid(link, {log_in->visitor(visit->request), std::move(made)}, done);
+             call_for(link, {log_in->visitor(visit->request), std::move(made)}, done);
+           });
 }
 
 void forward_request(const Call& call) {

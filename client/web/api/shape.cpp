@@ -10,8 +10,6 @@
 namespace gavel::web {
 namespace {
 
-constexpr std::int64_t kMicrosInMilli = 1000;
-
 tl::unexpected<Error> expects(const Shape& shape, const std::string& what) {
   return fail("invalid " + std::string(shape.field.empty() ? "body" : shape.field) + ": expected " + what);
 }
@@ -21,7 +19,7 @@ Result<void> write_number(const Shape& shape, const Json& json, wire::Writer& ou
                     json.get<double>() <= static_cast<double>(shape.most);
   if (!json.is_null() && !fits)
     return expects(shape, "a whole number from " + std::to_string(shape.least) + " to " + std::to_string(shape.most));
-  out.signed_number(fits ? json.get<std::int64_t>() * (shape.form == Form::number ? 1 : kMicrosInMilli)
+  out.signed_number(fits ? json.get<std::int64_t>() * (shape.form == Form::number ? 1 : Shape::kMicrosInMilli)
                          : shape.initial);
   return {};
 }
@@ -45,7 +43,7 @@ Result<void> write_string(const Shape& shape, const Json& json, wire::Writer& ou
 }
 
 bool has_initial_value(const Shape& part, const Json& record) {
-  const auto found = record.find(std::string(part.field));
+  const auto found = record.find(part.field);
   if (found == record.end()) return true;
   Bytes given;
   Bytes initial;
@@ -55,9 +53,8 @@ bool has_initial_value(const Shape& part, const Json& record) {
 }
 
 Result<void> write_record(const Shape& shape, const Json& json, wire::Writer& out) {
-  const auto is_field = [&](const auto& given) { return shape.has_field(given.key()); };
-  const auto given = json.items();
-  if (!json.is_null() && !(json.is_object() && std::all_of(given.begin(), given.end(), is_field))) {
+  const auto is_field = [&](const auto& given) { return shape.has_field(given.first); };
+  if (!json.is_null() && !(json.is_object() && std::ranges::all_of(json.get_ref<const Json::object_t&>(), is_field))) {
     std::vector<std::string> fields;
     for (const Shape& part : shape.parts) fields.emplace_back(part.field);
     return expects(shape, "an object with only these keys: " + cli::joined(fields));
@@ -68,7 +65,7 @@ Result<void> write_record(const Shape& shape, const Json& json, wire::Writer& ou
   while (count > shape.parts.size() - shape.new_parts && has_initial_value(shape.parts[count - 1], json)) --count;
   out.array(count);
   for (const Shape& part : std::span(shape.parts).first(count)) {
-    const auto found = json.find(std::string(part.field));
+    const auto found = json.find(part.field);
     if (auto written = write_as(part, found == json.end() ? kAbsent : *found, out); !written) return written;
   }
   return {};
@@ -87,6 +84,11 @@ bool is_binary(std::string_view record, std::string_view field) {
 }  // namespace
 
 bool Shape::has_field(std::string_view name) const { return std::ranges::count(parts, name, &Shape::field) > 0; }
+
+std::string_view Shape::word(std::int64_t value) const {
+  const auto index = static_cast<std::size_t>(value);
+  return index < words.size() ? std::string_view(words[index]) : "unknown";
+}
 
 Shape shape_from(const cli::Schema& schema, std::string_view field, std::string_view owner) {
   using enum cli::FieldType;
@@ -178,14 +180,13 @@ Json read_as(const Shape& shape, std::optional<wire::Value> value) {
       return std::to_string(value ? value->number().value_or(0) : 0);
     case Form::time:
     case Form::duration:
-      return number / kMicrosInMilli;
+      return number / Shape::kMicrosInMilli;
     case Form::text:
       return bytes;
     case Form::bytes:
       return in_hex(bytes);
     case Form::word:
-      return static_cast<std::size_t>(number) < shape.words.size() ? shape.words[static_cast<std::size_t>(number)]
-                                                                   : "unknown";
+      return shape.word(number);
     case Form::optional:
       return value && !value->is_nil() ? read_as(shape.parts.front(), value) : json;
     case Form::wrapper:
@@ -201,10 +202,6 @@ Json read_as(const Shape& shape, std::optional<wire::Value> value) {
       break;
   }
   return json;
-}
-
-std::string json_from(const Shape& shape, const Bytes& encoded) {
-  return text_of(read_as(shape, wire::Document::parse(encoded, wire::kAtRest)->root()));
 }
 
 }  // namespace gavel::web

@@ -48,7 +48,10 @@ struct Shape {
   std::span<const FieldNote> notes = {};
 
   bool has_field(std::string_view name) const;
+  /// The name of an enumeration's value, or "unknown".
+  std::string_view word(std::int64_t value) const;
 
+  static constexpr std::int64_t kMicrosInMilli = 1000;
   static constexpr std::int64_t kMaxExact = (std::int64_t{1} << 53) - 1;
 };
 
@@ -91,6 +94,16 @@ Result<void> write_as(const Shape& shape, const Json& json, wire::Writer& out);
 Json from_parameter(const Shape& shape, const std::string& text);
 /// What does not fit the shape has its initial value.
 Json read_as(const Shape& shape, std::optional<wire::Value> value);
+
+/// Appends the text of read_as() without building a tree. Returns false, and appends nothing, if `encoded` is corrupt.
+bool append_json(std::string& out, const Shape& shape, BytesView encoded);
+/// Appends a quoted and escaped string, as text_of() writes it.
+void append_json_string(std::string& out, std::string_view text);
+
+template <wire::Fielded T>
+void append_json(std::string& out, const T& message) {
+  append_json(out, default_shape<T>(), wire::encode(message));
+}
 
 /// `encoded` must be a value of this shape.
 std::string json_from(const Shape& shape, const Bytes& encoded);

@@ -77,8 +77,11 @@ Content compressed(std::string_view type, SharedBytes plain) {
 
 Response json_response(std::string json, unsigned status) {
   constexpr std::size_t kWorthCompressing = 2048;
+  // Larger responses mostly come from worker threads, and compressing them later would delay the serving thread.
+  constexpr std::size_t kMostDeferred = std::size_t{256} << 10U;
   const SharedBytes plain = share(std::move(json));
-  return {status, plain->size() < kWorthCompressing ? Content{kJson, plain} : compressed(kJson, plain)};
+  if (plain->size() > kMostDeferred) return {status, compressed(kJson, plain)};
+  return {status, {kJson, plain, {}, plain->size() >= kWorthCompressing}};
 }
 
 }  // namespace gavel::web

@@ -44,6 +44,7 @@ struct Content {
   std::string_view type;
   SharedBytes plain;
   SharedBytes gzip = {};
+  bool compresses = false;  ///< Without `gzip`, the server compresses it for each client that accepts that.
 };
 Content compressed(std::string_view type, SharedBytes plain);
 inline constexpr std::string_view kJson = "application/json";

@@ -20,6 +20,7 @@ constexpr Duration kToTakeLeave = 2s;
 /// An upload may wait this long for its turn to be converted and stored.
 constexpr Duration kUploadPatience = 10min;
 constexpr std::size_t kUploadPiece = std::size_t{64} << 10U;
+constexpr std::size_t kUsualHead = 600;
 
 /// Removes the scheme and the authority from a target in absolute form, and returns the authority.
 std::optional<std::string> take_authority(std::string& target) {
@@ -30,6 +31,13 @@ std::optional<std::string> take_authority(std::string& target) {
   std::string authority = target.substr(begin, end - begin);
   target.replace(0, end, "/");
   return authority;
+}
+
+const std::string& current_http_date() {
+  static std::time_t formatted_at = 0;
+  static std::string text;
+  if (const std::time_t now = std::time(nullptr); std::exchange(formatted_at, now) != now) text = http_date(now);
+  return text;
 }
 
 class HttpConnection final : public Exchange, public std::enable_shared_from_this<HttpConnection> {
@@ -63,18 +71,21 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
       response.status = 304;
       response.content = {};
     }
-    const Content& content = response.content;
-    const bool gzip = content.gzip && accepts_gzip(request.header("accept-encoding"));
+    Content& content = response.content;
+    const bool gzip = (content.gzip || content.compresses) && accepts_gzip(request.header("accept-encoding"));
+    if (gzip && !content.gzip) content = compressed(content.type, content.plain);
     body_ = gzip ? content.gzip : content.plain ? content.plain : share({});
     Fields& fields = response.headers;
-    fields.merge(headers);
-    fields["Date"] = http_date(std::time(nullptr));
+    fields.empty() ? fields.swap(headers) : fields.merge(headers);
     if (!content.type.empty()) fields["Content-Type"] = content.type;
     if (gzip) fields["Content-Encoding"] = "gzip";
     if (response.status != 204 && response.status != 304) fields["Content-Length"] = std::to_string(body_->size());
     if (!goes_on_) fields["Connection"] = "close";
     const auto reason = http::obsolete_reason(http::int_to_status(response.status));
-    head_ = "HTTP/1.1 " + std::to_string(response.status) + ' ' + std::string(reason) + "\r\n";
+    head_.clear();
+    head_.reserve(kUsualHead);
+    head_.append("HTTP/1.1 ").append(std::to_string(response.status)).append(" ").append(reason.data(), reason.size());
+    head_.append("\r\nDate: ").append(current_http_date()).append("\r\n");
     for (const auto& [name, value] : fields) head_.append(name).append(": ").append(value).append("\r\n");
     head_ += "\r\n";
     if (parser_->get().method() == http::verb::head) body_ = share({});
@@ -84,6 +95,7 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
 
   void upgrade(std::function<void(const std::shared_ptr<Channel>&)> opened) override {
     timer_.cancel();
+    timer_runs_ = false;
     seats.push_back(seat_);
     std::make_shared<WebSocket>(std::move(transport_), std::move(seats))->accept(parser_->get(), std::move(opened));
   }
@@ -128,19 +140,37 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
     goes_on_ = parser_->get().keep_alive() && parser_->get().version() > 10;
     request.streams = serving_.streams(request);
     if (request.streams) return serving_.handle(shared_from_this());
+    if (take_buffered_body()) {
+      end_in(kHttpPatience);
+      return serving_.handle(shared_from_this());
+    }
     read_body(kMaxBody,
               std::make_shared<BodyReader>(BodyReader{{},
                                                       [this](std::string_view piece) { request.body += piece; },
                                                       [this] { serving_.handle(shared_from_this()); }}));
   }
 
+  /// Returns true if the whole body has arrived with the header, as most do.
+  bool take_buffered_body() {
+    if (parser_->is_done()) return true;
+    const auto length = parser_->content_length();
+    if (!length || *length > std::min(buffer_.size(), kMaxBody) || expects_continue()) return false;
+    IoError error;
+    buffer_.consume(parser_->put(buffer_.data(), error));
+    request.body = std::exchange(parser_->get().body(), {});
+    return !error && parser_->is_done();
+  }
+
   /// Copies the header to `request`. Returns the response to an invalid header.
   std::optional<Response> fill_request() {
     const auto& message = parser_->get();
     for (const auto& field : message) {
-      const std::string name = lower_case(std::string(field.name_string()));
+      const std::string name = lower_case({field.name_string().data(), field.name_string().size()});
       auto& value = request.headers[name];
-      value.append(value.empty() ? "" : name == "cookie" ? ";" : ",").append(std::string(field.value()));
+      value.append(value.empty()      ? ""
+                   : name == "cookie" ? ";"
+                                      : ",")
+          .append(field.value().data(), field.value().size());
     }
     std::string target(message.target());
     const std::size_t hosts = message.count(http::field::host);
@@ -233,10 +263,19 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
                                });
   }
 
+  /// Each request postpones the deadline several times, so the timer follows only when it fires.
   void end_in(Duration time) {
-    timer_.expires_after(time);
+    deadline_ = std::chrono::steady_clock::now() + time;
+    if (!timer_runs_ || deadline_ < timer_.expiry()) start_timer();
+  }
+
+  void start_timer() {
+    timer_runs_ = true;
+    timer_.expires_at(deadline_);
     timer_.async_wait([weak = weak_from_this()](IoError error) {
-      if (const auto self = weak.lock(); self && !error) self->transport_.close();
+      const auto self = weak.lock();
+      if (!self || error || !std::exchange(self->timer_runs_, false)) return;
+      std::chrono::steady_clock::now() < self->deadline_ ? self->start_timer() : self->transport_.close();
     });
   }
 
@@ -246,6 +285,8 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
   Seat seat_;
   std::optional<Response> turned_away_;
   asio::steady_timer timer_{transport_.get_executor()};
+  std::chrono::steady_clock::time_point deadline_;
+  bool timer_runs_ = false;
   beast::flat_buffer buffer_{2 * kMaxBody};
   std::optional<http::request_parser<http::string_body>> parser_;
   std::string head_;

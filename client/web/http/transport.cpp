@@ -18,6 +18,7 @@ Result<TlsContext> read_certificate(const std::string& certificate, const std::s
   SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION);
   SSL_CTX_set_options(context.get(), SSL_OP_NO_RENEGOTIATION);
   SSL_CTX_set_mode(context.get(), SSL_MODE_RELEASE_BUFFERS | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
+  SSL_CTX_set_read_ahead(context.get(), 1);  // Reads a record with one system call instead of two.
   if (SSL_CTX_use_certificate_chain_file(context.get(), certificate.c_str()) != 1)
     return unreadable(certificate, "a certificate");
   if (SSL_CTX_use_PrivateKey_file(context.get(), key.c_str(), SSL_FILETYPE_PEM) != 1 ||
@@ -49,8 +50,13 @@ void Transport::close() {
 
 void Transport::read(asio::mutable_buffer into, Done done) {
   if (!ssl_ || into.size() == 0) return socket_.async_read_some(into, std::move(done));
-  attempt([this, into](std::size_t* size) { return SSL_read_ex(ssl_.get(), into.data(), into.size(), size); },
-          std::move(done));
+  const auto operation = [this, into](std::size_t* size) {
+    return SSL_read_ex(ssl_.get(), into.data(), into.size(), size);
+  };
+  // Directly after a response, the next request has rarely arrived, and an attempt would waste a system call.
+  if (std::exchange(has_written_, false) && socket_.is_open() && SSL_has_pending(ssl_.get()) == 0)
+    return attempt_when(Socket::wait_read, operation, std::move(done));
+  attempt(operation, std::move(done));
 }
 
 void Transport::push(std::string_view bytes, const std::weak_ptr<void>& owner) {
@@ -80,7 +86,7 @@ void Transport::write(const std::vector<asio::const_buffer>& from, Done done) {
     after_push_ = [this, from, done = std::move(done)] { write(from, done); };
     return;
   }
-  is_writing_ = true;
+  is_writing_ = has_written_ = true;
   done = [this, then = std::move(done)](IoError error, std::size_t size) {
     is_writing_ = false;
     then(error, size);
@@ -95,17 +101,21 @@ void Transport::write(const std::vector<asio::const_buffer>& from, Done done) {
 
 void Transport::attempt(std::function<int(std::size_t*)> operation, Done done) {
   std::size_t size = 0;
-  ERR_clear_error();
+  if (ERR_peek_error() != 0) ERR_clear_error();
   // Once it is closed, the descriptor that OpenSSL has may be somebody else's.
   const int wants = socket_.is_open() ? SSL_get_error(ssl_.get(), operation(&size)) : SSL_ERROR_SYSCALL;
   if (wants != SSL_ERROR_WANT_READ && wants != SSL_ERROR_WANT_WRITE) {
     const IoError error = wants == SSL_ERROR_NONE ? IoError() : asio::error::eof;
     return asio::post(get_executor(), [done = std::move(done), error, size] { done(error, size); });
   }
-  socket_.async_wait(wants == SSL_ERROR_WANT_READ ? Socket::wait_read : Socket::wait_write,
-                     [this, operation = std::move(operation), done = std::move(done)](IoError error) mutable {
-                       error ? done(error, 0) : attempt(std::move(operation), std::move(done));
-                     });
+  attempt_when(wants == SSL_ERROR_WANT_READ ? Socket::wait_read : Socket::wait_write, std::move(operation),
+               std::move(done));
+}
+
+void Transport::attempt_when(Socket::wait_type ready, std::function<int(std::size_t*)> operation, Done done) {
+  socket_.async_wait(ready, [this, operation = std::move(operation), done = std::move(done)](IoError error) mutable {
+    error ? done(error, 0) : attempt(std::move(operation), std::move(done));
+  });
 }
 
 }  // namespace gavel::web

@@ -62,10 +62,12 @@ class Transport {
   void push_rest(const std::shared_ptr<void>& owner);
   /// A read or a write of OpenSSL, again whenever the socket is ready for it.
   void attempt(std::function<int(std::size_t*)> operation, Done done);
+  void attempt_when(Socket::wait_type ready, std::function<int(std::size_t*)> operation, Done done);
 
   Socket socket_;
   std::unique_ptr<SSL, void (*)(SSL*)> ssl_{nullptr, SSL_free};
   bool is_writing_ = false;
+  bool has_written_ = false;          ///< Since the last read began.
   std::string unsent_;                ///< The rest of a push.
   std::function<void()> after_push_;  ///< A write that waits for it. Beast starts only one at a time.
 };

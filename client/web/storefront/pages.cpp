@@ -203,25 +203,37 @@ std::string Pages::head_of(const Page& page, const Request& request, const std::
          meta_tag("twitter:card", page.picture.empty() ? "summary" : "summary_large_image");
 }
 
-Response Pages::render(const Page& page, const Request& request) const {
+std::string Pages::data_of(const Page& page, const Request& request) {
+  if (languages_.empty() || files_.may_change()) languages_ = text_of(files_.languages());
+  std::string data = R"({"base":)";
+  const auto add = [&data](std::string_view key, std::string_view text) {
+    if (!text.empty()) append_json_string(data.append(",\"").append(key).append("\":"), text);
+  };
+  append_json_string(data, request.base);
+  data.append(R"(,"house":)").append(profile_.json());
+  add("shop", profile_.shop());
+  data.append(R"(,"languages":)").append(languages_);
+  add("sale", page.sale);
+  add("lot", page.lot);
+  add("page", page.text_name);
+  add("missing", page.missing);
+  return data + '}';
+}
+
+Response Pages::render(const Page& page, const Request& request) {
   const std::string house = profile_.profile().name.empty() ? "Gavel" : profile_.profile().name;
-  Json data;
-  data["base"] = request.base;
-  data["house"] = Json::parse(profile_.json());
-  data["shop"] = profile_.shop();
-  data["languages"] = files_.languages();
-  if (!page.sale.empty()) data["sale"] = page.sale;
-  if (!page.lot.empty()) data["lot"] = page.lot;
-  if (!page.text_name.empty()) data["page"] = page.text_name;
-  if (!page.missing.empty()) data["missing"] = page.missing;
   const Fields markup{{"base", request.base},
                       {"title", html_escaped(page.heading.empty() ? house : page.heading + " – " + house)},
                       {"head", head_of(page, request, page.heading.empty() ? house : page.heading)},
                       {"house", html_escaped(house)},
                       {"heading", html_escaped(page.heading)},
                       {"text", html_paragraphs(page.text)},
-                      {"data", script_escaped(text_of(data))}};
-  Response response = revalidated("text/html; charset=utf-8", filled_in(with_shared_parts(files_, page.file), markup));
+                      {"data", script_escaped(data_of(page, request))}};
+  const auto assemble = [&] {
+    return revalidated("text/html; charset=utf-8", filled_in(with_shared_parts(files_, page.file), markup));
+  };
+  Response response =
+      files_.may_change() || !page.missing.empty() ? assemble() : cache_.get(page.file, markup, assemble);
   if (!page.missing.empty()) response.status = 404;
   if (page.draft || !page.missing.empty()) response.headers.clear();
   return response;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "client/web/files.hpp"
+#include "client/web/storefront/page_cache.hpp"
 #include "client/web/storefront/profile.hpp"
 
 namespace gavel::web {
@@ -30,12 +31,16 @@ class Pages {
   /// Responds, unless the page has been sent already.
   void send(const PendingPage& page);
   std::string head_of(const Page& page, const Request& request, const std::string& title) const;
-  Response render(const Page& page, const Request& request) const;
+  /// The JSON that the page's script reads.
+  std::string data_of(const Page& page, const Request& request);
+  Response render(const Page& page, const Request& request);
 
   Loop& loop_;
   Link* link_;
   const PageFiles& files_;
   ProfileCache& profile_;
+  PageCache cache_;
+  std::string languages_;  ///< As JSON.
 };
 
 }  // namespace gavel::web
