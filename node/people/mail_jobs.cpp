@@ -71,7 +71,9 @@ JobTable::JobTable(SQLite::Database& database, shop::RowSum& sum)
       keys_of_(database, "WHERE person = ? ORDER BY request"),
       expired_keys_(database, "WHERE expires <= ? ORDER BY expires, person, request LIMIT 2"),
       hold_(database, sum),
-      count_of_priority_(database, "SELECT count(*) FROM mail_jobs WHERE priority = ?") {}
+      count_of_priority_(database, "SELECT count(*) FROM mail_jobs WHERE priority = ?"),
+      series_(database, sum),
+      all_unattempted_(database, "WHERE person = ? AND kind = ? AND attempts = 0 ORDER BY id") {}
 
 void JobTable::hold_if_restored(Slot slot) {
   const auto before = hold_.find(0);
@@ -169,6 +171,15 @@ bool JobTable::record_key(WallTime now, std::uint64_t person, const std::string&
   for (const KeyRow& expired : expired_keys_.all(now)) keys_.remove(expired);
   keys_.insert({person, key, now + kKeyLifetime});
   return true;
+}
+
+std::uint64_t JobTable::advance_series(const std::string& series, std::uint64_t notice) {
+  const auto before = series_.find(series);
+  if (!before)
+    series_.insert({series, notice});
+  else if (notice > before->notice)
+    series_.update(*before, {series, notice});
+  return before ? before->notice : 0;
 }
 
 void JobTable::move_keys(std::uint64_t person, std::uint64_t into) {

@@ -60,6 +60,16 @@ struct KeyRow {
   GAVEL_FIELDS(person, request, expires);
 };
 
+/// The highest outbid notice that the queue has accepted from a sale.
+struct SeriesRow {
+  static constexpr std::string_view kTable = "mail_series";
+  static constexpr std::size_t kKeys = 1;
+  static constexpr std::size_t kFixed = 1;
+  std::string series = {};
+  std::uint64_t notice = 0;
+  GAVEL_FIELDS(series, notice);
+};
+
 struct HoldRow {
   static constexpr std::string_view kTable = "mail_hold";
   static constexpr std::size_t kKeys = 1;
@@ -87,6 +97,10 @@ class JobTable {
   std::optional<JobRow> find(std::uint64_t id) const { return jobs_.find(id); }
   /// The person's newest job of that kind that has not been attempted.
   std::optional<JobRow> unattempted(std::uint64_t person, Kind kind) const { return unattempted_.first(person, kind); }
+  /// All such jobs, oldest first.
+  std::vector<JobRow> all_unattempted(std::uint64_t person, Kind kind) const {
+    return all_unattempted_.all(person, kind);
+  }
   std::vector<JobRow> of_person(std::uint64_t person) const { return of_person_.all(person); }
   std::optional<JobRow> most_urgent(WallTime now) const;
   /// The due job that best shows whether a pause can end. Jobs take turns, and documents go first, because a visitor
@@ -113,8 +127,12 @@ class JobTable {
   bool record_key(WallTime now, std::uint64_t person, const std::string& key);
   /// Gives the person's keys to another person, or removes them if `into` is 0.
   void move_keys(std::uint64_t person, std::uint64_t into);
+  /// Raises the highest accepted notice of the series, and returns the previous one.
+  std::uint64_t advance_series(const std::string& series, std::uint64_t notice);
 
-  std::uint64_t count() const { return jobs_.count() + totals_.count() + keys_.count() + hold_.count(); }
+  std::uint64_t count() const {
+    return jobs_.count() + totals_.count() + keys_.count() + hold_.count() + series_.count();
+  }
 
  private:
   shop::Table<JobRow> jobs_;
@@ -130,6 +148,8 @@ class JobTable {
   shop::Selection<KeyRow> expired_keys_;
   shop::Table<HoldRow> hold_;
   shop::Statement count_of_priority_;
+  shop::Table<SeriesRow> series_;
+  shop::Selection<JobRow> all_unattempted_;
 };
 
 }  // namespace gavel::mail

@@ -1,6 +1,7 @@
 #include "node/people/mail_queue.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "common/base/plain_text.hpp"
@@ -84,6 +85,41 @@ bool Queue::add(WallTime now, const Request& request) {
   return true;
 }
 
+bool Queue::add_outbid(WallTime now, const std::string& sale_id, const OutbidBidder& bidder, std::uint64_t accepted) {
+  std::set<std::string_view> unlisted;
+  for (const OutbidLot& one : bidder.lots)
+    if (one.notice > accepted) unlisted.insert(one.lot);
+  if (unlisted.empty()) return false;
+  const auto person = records_.find(people::PersonRef{bidder.person, bidder.account});
+  const WallTime happened = std::min(bidder.time, now);
+  if (!person || !receives(person, Kind::outbid) || happened + kClockSlack < person->created) return false;
+
+  // A lot waits in only one message, so a bidding war cannot grow the queue.
+  const std::vector<JobRow> waiting = jobs_.all_unattempted(person->id, Kind::outbid);
+  std::vector<LotId> newest;
+  for (const JobRow& row : waiting) {
+    newest = lots_in(row);
+    for (const LotId& listed : newest)
+      if (listed.sale == sale_id && listed.bidder == bidder.account) unlisted.erase(listed.lot);
+    if (unlisted.empty()) return true;
+  }
+  auto next = bidder.lots.begin();
+  const auto filled = [&](JobRow row, std::vector<LotId> lots) {
+    for (; !unlisted.empty() && lots.size() < kMaxLotsInMessage; ++next)
+      if (unlisted.erase(next->lot) != 0) lots.push_back({sale_id, next->lot, bidder.account});
+    set_lots(row, std::move(lots));
+    return row;
+  };
+  if (!waiting.empty() && newest.size() < kMaxLotsInMessage)
+    jobs_.update(waiting.back(), filled(waiting.back(), std::move(newest)));
+  if (waiting.empty() && jobs_.totals().waiting == 0) pauses_.resume(now);  // An empty queue has nothing to pause.
+  for (WallTime due = waiting.empty() ? choices_.last_outbid(person->id) : waiting.back().due; !unlisted.empty();) {
+    due = std::max(happened + kBurst, due + kOutbidGap);
+    jobs_.add(filled({.kind = Kind::outbid, .person = person->id, .queued = now, .started = now, .due = due}, {}));
+  }
+  return true;
+}
+
 bool Queue::add_for_address(WallTime now, people::PersonId person, const std::string& address,
                             std::string_view notice) {
   JobRow row{.kind = Kind::verify,
@@ -145,10 +181,20 @@ void Queue::on_merge(const Context& /*context*/, people::PersonId duplicate, peo
 Reply Queue::on(WallTime now, const QueueMail& queue) {
   if (queue.requests.size() > kMaxBatch)
     return MailDone{Verdict::invalid, "one command can queue at most " + std::to_string(kMaxBatch) + " messages"};
-  if (jobs_.totals().waiting + queue.requests.size() > kMaxWaiting)
+  std::size_t most_jobs = queue.requests.size();
+  std::uint64_t last_notice = 0;
+  for (const OutbidBidder& bidder : queue.outbid.bidders) {
+    most_jobs += 1 + bidder.lots.size() / kMaxLotsInMessage;
+    for (const OutbidLot& one : bidder.lots) last_notice = std::max(last_notice, one.notice);
+  }
+  if (jobs_.totals().waiting + most_jobs > kMaxWaiting)
     return MailDone{Verdict::full, "the mail queue is full; check that gavel-mail is running"};
   MailDone done;
   for (const Request& request : queue.requests) done.jobs += add(now, request) ? 1U : 0U;
+  if (last_notice == 0) return done;
+  const std::uint64_t accepted = jobs_.advance_series(queue.outbid.series, last_notice);
+  for (const OutbidBidder& bidder : queue.outbid.bidders)
+    done.jobs += add_outbid(now, queue.outbid.sale, bidder, accepted) ? 1U : 0U;
   return done;
 }
 

@@ -67,6 +67,8 @@ class Queue final : public people::Part {
   Answer on(const AskMailPreferences& ask) const;
   Answer on(const AskMailRecipient& ask) const;
 
+  /// Adds the bidder's notices after the number `accepted`. Returns false if there is nothing to send.
+  bool add_outbid(WallTime now, const std::string& sale_id, const OutbidBidder& bidder, std::uint64_t accepted);
   bool receives(const std::optional<people::Person>& person, Kind kind) const;
   void record_failure(WallTime now, const JobRow& row, Outcome outcome, const std::string& reason);
   std::string checked_reason(const std::string& reason) const;

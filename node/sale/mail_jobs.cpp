@@ -11,6 +11,7 @@
 #include "common/base/digest.hpp"
 #include "common/base/print.hpp"
 #include "common/wire/family.hpp"
+#include "common/wire/limits.hpp"
 #include "common/wire/people/mail.hpp"
 #include "common/wire/people/notices.hpp"
 #include "common/wire/shop/customers.hpp"
@@ -48,7 +49,7 @@ bool has_queued_mail(BytesView reply) {
 
 /// Continues with `after` once the mail queue has accepted the requests. Otherwise the job starts again.
 outbox::Job queue_mail(const std::string& key, mail::QueueMail requests, outbox::Command after) {
-  if (requests.requests.empty()) return {key, std::move(after)};
+  if (requests.requests.empty() && requests.outbid.bidders.empty()) return {key, std::move(after)};
   auto then = [key, after = std::move(after)](const outbox::View& /*view*/, BytesView reply, outbox::Jobs& next) {
     if (has_queued_mail(reply)) next.push_back({key, after});
   };
@@ -82,6 +83,41 @@ class NoticeBatch {
  private:
   /// Bounds the work of one batch, which shares the leader's thread with bids.
   static constexpr std::size_t kMostNotices = 16'384;
+  static constexpr std::size_t kMostJoinedBidders = 300;
+  /// Upper bounds for the encoded size of each part, without its strings.
+  static constexpr std::size_t kRequestOverhead = 64;
+  static constexpr std::size_t kBidderOverhead = 32;
+  static constexpr std::size_t kLotOverhead = 12;
+
+  /// Returns false if the command has no room for that many more bytes.
+  bool reserve(std::size_t bytes) { return (bytes_ += bytes) < wire::kMaxRequestBytes - 1024; }
+
+  /// The queue relies on getting joined notices in order, and a live session holds some of them back.
+  bool joins_outbid() const { return has(level_, Feature::bidder_messages) && book_.record().clerk == WallTime{}; }
+
+  bool join_outbid(const MailBacklog::Item& item, Paddle paddle) {
+    std::vector<mail::OutbidBidder>& bidders = queue.outbid.bidders;
+    auto joined = joined_.find(paddle);
+    if (joined == joined_.end()) {
+      const PartyKey party = holder_of(book_, paddle).key;
+      if (party.kind == PartyKind::name) return true;
+      const std::string& account = party.name.empty() ? book_.bidder(paddle).name : party.name;
+      if (bidders.size() == kMostJoinedBidders || !reserve(kBidderOverhead + account.size())) return false;
+      if (bidders.empty()) queue.outbid = {prefix_, book_.terms().sale};
+      joined = joined_.emplace(paddle, bidders.size()).first;
+      bidders.push_back({party.person, account});
+    }
+    mail::OutbidBidder& bidder = bidders[joined->second];
+    const auto [listed, is_new] = outbid_.try_emplace({item.lot, paddle}, bidder.lots.size());
+    if (is_new) {
+      const std::string& number = book_.lot(item.lot).terms().number;
+      if (!reserve(kLotOverhead + number.size())) return false;
+      bidder.lots.push_back({number});
+    }
+    bidder.lots[listed->second].notice = item.number;
+    bidder.time = item.time;
+    return true;
+  }
 
   /// Returns false if the batch filled up before the notice's last recipient.
   bool add(const MailBacklog::Item& item) {
@@ -117,6 +153,7 @@ class NoticeBatch {
   }
 
   bool add(const MailBacklog::Item& item, mail::Kind kind, Paddle paddle) {
+    if (kind == mail::Kind::outbid && joins_outbid()) return join_outbid(item, paddle);
     const bool is_live_result = live_.due != WallTime{} && book_.lot(item.lot).record().live &&
                                 (item.occasion == Occasion::won || item.occasion == Occasion::outbid);
     // A buyer's summary lists what they have won. Any other bidder's lists where they were outbid.
@@ -132,7 +169,9 @@ class NoticeBatch {
         return true;
       }
     }
-    if (queue.requests.size() == mail::kMaxBatch) return false;
+    const std::size_t strings = prefix_.size() + std::max(party.name.size(), bidder.name.size()) +
+                                book_.terms().sale.size() + book_.lot(item.lot).terms().number.size();
+    if (queue.requests.size() == mail::kMaxBatch || !reserve(kRequestOverhead + strings)) return false;
     if (kind == mail::Kind::outbid) outbid_[{item.lot, paddle}] = queue.requests.size();
     queue.requests.push_back({.key = prefix_ + std::to_string(item.number),
                               .kind = kind,
@@ -150,7 +189,10 @@ class NoticeBatch {
   Level level_;
   LiveResults live_;
   std::map<Paddle, bool> live_buyers_;
-  std::map<std::pair<LotIndex, Paddle>, std::size_t> outbid_;  ///< Values are positions in `queue`.
+  /// Values are positions in the requests, or in a joined bidder's lots.
+  std::map<std::pair<LotIndex, Paddle>, std::size_t> outbid_;
+  std::map<Paddle, std::size_t> joined_;  ///< Values are positions in the joined bidders.
+  std::size_t bytes_ = 0;
 };
 
 class NoticeMail final : public outbox::Source {
@@ -173,8 +215,11 @@ class NoticeMail final : public outbox::Source {
     }
     // A batch must not grow while it is pending, because the reply to its shorter form could confirm all of it.
     if (!job_ || from_ != backlog.position()) {
+      if (view.time < gather_until_) return true;
       from_ = backlog.position();
       NoticeBatch batch(book, from_, view.level, {session_end});
+      if (batch.reached.notices == book.notices().last() && batch.reached.notices - from_.first > kBusyNotices)
+        gather_until_ = view.time + kGatherTime;
       if (cluster::broken(cluster::Mistake::mail_skips_a_notice) && !batch.queue.requests.empty())
         batch.queue.requests.pop_back();
       const std::string key = "notices " + std::to_string(from_.first) + " " + std::to_string(from_.second);
@@ -185,6 +230,11 @@ class NoticeMail final : public outbox::Source {
   }
 
  private:
+  /// A batch costs the queue a row for each bidder, so a busy sale sends fewer and larger ones. This delays no message
+  /// by more than kGatherTime.
+  static constexpr std::uint64_t kBusyNotices = 100;
+  static constexpr Duration kGatherTime = 1s;
+
   /// Queues everything but the live results, and leaves the backlog's position where it is. All notices are therefore
   /// read again after the session, also by a new leader, and the mail queue ignores the keys that it already has.
   void list_during_session(Level level, WallTime session_end, outbox::Jobs& due) {
@@ -207,6 +257,7 @@ class NoticeMail final : public outbox::Source {
   std::optional<outbox::Job> early_job_;
   std::pair<std::uint64_t, Paddle> from_;
   std::optional<outbox::Job> job_;
+  WallTime gather_until_;
 };
 
 /// Sends each registered bidder one message about a new schedule.

@@ -59,6 +59,32 @@ struct Request {
   std::string document = {};  ///< The ID of a document in the ledger.
   WallTime time = {};         ///< When the event happened. 0: now.
   GAVEL_FIELDS(key, kind, person, account, sale, lot, document, time);
+  bool operator==(const Request&) const = default;
+};
+
+struct OutbidLot {
+  std::string lot = {};
+  std::uint64_t notice = 0;  ///< The number of the bidder's latest notice about the lot.
+  GAVEL_FIELDS(lot, notice);
+  bool operator==(const OutbidLot&) const = default;
+};
+/// `person` and `account` are as in Request.
+struct OutbidBidder {
+  std::uint64_t person = 0;
+  std::string account = {};
+  WallTime time = {};  ///< Of the latest notice.
+  std::vector<OutbidLot> lots = {};
+  GAVEL_FIELDS(person, account, time, lots);
+  bool operator==(const OutbidBidder&) const = default;
+};
+/// Consecutive outbid notices of a sale, joined for each bidder. The queue remembers the highest number in each series,
+/// and ignores repeated notices up to that number.
+struct OutbidNotices {
+  std::string series = {};
+  std::string sale = {};
+  std::vector<OutbidBidder> bidders = {};
+  GAVEL_FIELDS(series, sale, bidders);
+  bool operator==(const OutbidNotices&) const = default;
 };
 
 struct LotId {
@@ -109,7 +135,9 @@ struct QueueMail {
   static constexpr std::uint64_t kKind = 6700;
   static constexpr Level kSince = 3;
   std::vector<Request> requests = {};
-  GAVEL_FIELDS(requests);
+  OutbidNotices outbid = {};
+  GAVEL_FIELDS(requests, outbid);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::bidder_messages) ? 2 : 1; }
 };
 /// Takes the most urgent job that is due. It is due again after `lease` unless it is reported. The reply is MailTaken.
 struct TakeMail {

@@ -300,6 +300,7 @@ TEST_CASE("a person gets no message about what happened before the record was ma
 
 TEST_CASE("a new leader repeats what the queue has accepted, and only later notices are sent") {
   MailingSale room;
+  room.level = room.office.level = GENERATE(Level{3}, kLevel);
   room.put_up(sale::lot_from("1", 100));
   room.bid("1", "ann", 100);
   room.bid("1", "bob", 110);
@@ -311,6 +312,67 @@ TEST_CASE("a new leader repeats what the queue has accepted, and only later noti
   room.bid("1", "bob", 130);
   room.drain();
   CHECK(room.office.status().waiting == 2);
+}
+
+TEST_CASE_METHOD(MailingSale, "a bidding war takes one batch, and each lot waits in one message for each bidder") {
+  constexpr int kLots = 120;
+  for (int number = 1; number <= kLots; ++number) put_up(sale::lot_from(std::to_string(number), 100));
+  sale::Amount amount = 1'000;
+  for (int war = 0; war < 2; ++war) {
+    for (const char* bidder : {"ann", "bob", "ann", "bob"}) {
+      amount += 100;
+      for (int number = 1; number <= kLots; ++number) bid(std::to_string(number), bidder, amount);
+    }
+    now = now + 1s;
+    drain();
+  }
+  CHECK(commands == 4);
+  CHECK(office.status().waiting == 6);
+  std::set<std::pair<std::uint64_t, std::string>> mailed;
+  for (const Duration wait : {kBurst, kOutbidGap, kOutbidGap}) {
+    for (const Job& job : {office.take_after(wait).value(), office.take_after({}).value()}) {
+      for (const LotId& one : job.lots) mailed.emplace(job.person, one.lot);
+      office.report(job, Outcome::sent);
+    }
+    CHECK_FALSE(office.take_after({}));
+  }
+  CHECK(mailed.size() == 2 * std::size_t{kLots});
+  CHECK(office.service.digest() == office.service.count_digest());
+}
+
+TEST_CASE_METHOD(MailingSale, "joined notices that exceed one command all reach the queue") {
+  constexpr int kLots = 60;
+  constexpr int kBidders = 70;
+  const auto number_of = [](int index) { return std::to_string(10'000 + index); };
+  for (int index = 0; index < kLots; ++index) put_up(sale::lot_from(number_of(index), 100));
+  for (sale::Amount bidder = 0; bidder <= kBidders; ++bidder) {
+    const std::string name = "bidder" + std::to_string(bidder);
+    office.add_person(name);
+    done(sale::Register{name});
+    for (int index = 0; index < kLots; ++index)
+      apply(sale::Bid{number_of(index), name, sale::euros(1'000 + 100 * bidder), false, true});
+  }
+  drain();
+  CHECK(commands == 4);
+  std::size_t listed = 0;
+  for (const ListedJob& one : office.ask<MailJobs>(AskMailJobs{}).jobs) listed += one.job.lots.size();
+  CHECK(listed == std::size_t{kLots} * kBidders);
+}
+
+TEST_CASE("joined notices are ignored only if their own series has had them, or if the bidder turned them off") {
+  PostOffice office;
+  const auto queue = [&](const char* series, std::vector<OutbidLot> lots) {
+    return office.tell(QueueMail{{}, {series, "winter", {{0, "ann", office.now, std::move(lots)}}}}).jobs;
+  };
+  queue("first", {{"1", 7}});
+  office.report(office.take_after(kBurst).value(), Outcome::sent);
+  CHECK(queue("first", {{"1", 5}}) == 0);
+  queue("first", {{"1", 7}, {"2", 8}});
+  queue("restored", {{"3", 1}});
+  CHECK(office.take_after(kOutbidGap).value().lots ==
+        std::vector<LotId>{{"winter", "2", "ann"}, {"winter", "3", "ann"}});
+  office.tell<MailPreferences>(SetMailPreferences{"ann", {}, {Kind::outbid}});
+  CHECK(queue("first", {{"4", 9}}) == 0);
 }
 
 TEST_CASE("notices that the board drops while the queue is unreachable are still queued, also after a snapshot") {
