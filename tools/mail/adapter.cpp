@@ -2,13 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <csignal>
 #include <iostream>
 #include <utility>
 
-#include "client/documents/background_filer.hpp"
 #include "client/print/advice.hpp"
 #include "client/remote/people_queries.hpp"
+#include "client/remote/uninterrupted.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
 #include "common/requests/directory.hpp"
@@ -29,8 +28,9 @@ constexpr Duration kRenewalInterval = 10s;
 constexpr Duration kLeaseMargin = 10s;
 /// The cluster's clock may be corrected while the adapter waits.
 constexpr Duration kLongestWait = 5s;
-
-void log_line(const std::string& text) { std::cerr << "gavel-mail: " + cli::harmless(text) + "\n"; }
+/// Messages share content for at most this long, and only while they follow each other closely.
+constexpr Duration kLongestSharing = 30s;
+constexpr Duration kSharingGap = 1s;
 
 std::string host_of(const std::string& site) {
   const auto scheme = site.find("://");
@@ -50,22 +50,20 @@ std::string reason_for_staff(const Delivery& delivery, Level level) {
 
 }  // namespace
 
-void Adapter::run() {
-  const documents::BackgroundFiler filer(options_.settings, log_line);
-  std::string trouble;
-  while (!cli::interrupted()) {
-    const auto sent = send_next();
-    if (!sent && sent.error().kind == cli::ErrorKind::not_allowed) cli::fail_with(sent.error());
-    if (cli::interrupted()) break;
-    const std::string now = sent ? "" : sent.error().message;
-    if (now != trouble)
-      log_line(sent ? "the mail queue is reachable again" : "cannot reach the mail queue, retrying: " + now);
-    trouble = now;
-    if (!sent) queue_.reset();  // A restore gives the group a new number.
-    if (sent && bus::steady_now() >= report_setup_at_) report_setup();
-    was_busy_ = sent.value_or(false);
-    if (!was_busy_) pause();
-  }
+void log_line(const std::string& text) { std::cerr << "gavel-mail: " + cli::harmless(text) + "\n"; }
+
+bool Adapter::step() {
+  const auto sent = send_next();
+  if (!sent && sent.error().kind == cli::ErrorKind::not_allowed) cli::fail_with(sent.error());
+  if (cli::interrupted()) return false;
+  const std::string now = sent ? "" : sent.error().message;
+  if (now != trouble_)
+    log_line(sent ? "the mail queue is reachable again" : "cannot reach the mail queue, retrying: " + now);
+  trouble_ = now;
+  if (!sent) queue_.reset();  // A restore gives the group a new number.
+  if (sent && bus::steady_now() >= report_setup_at_) report_setup();
+  was_busy_ = sent.value_or(false);
+  return was_busy_;
 }
 
 void Adapter::report_setup() {
@@ -104,13 +102,19 @@ cli::ClusterResult<bool> Adapter::send_next() {
       return cli::fail(accepted.error());
     can_pause_ = static_cast<bool>(accepted);
   }
-  const auto taken = cluster_.call(TakeMail{lease()});
+  const auto taken = call_queue(cluster_, queue_.value(), TakeMail{lease()});
   if (!taken) return cli::fail(taken.error());
   const TimePoint now = bus::steady_now();
   take_at_ = now + std::clamp(next_due_ - taken->now, Duration{}, kLongestWait);
   if (!taken->job) return false;
   const Job& job = taken->job.value();
   lease_end_ = now + lease();
+  // Only notices about lots come in such numbers that sharing pays.
+  if (now > std::exchange(last_taken_, now) + kSharingGap || now > shared_since_ + kLongestSharing ||
+      job.lots.empty()) {
+    shared_ = {};
+    shared_since_ = now;
+  }
   const auto delivery = deliver(job, taken->now);
   report(job, delivery ? *delivery
                        : Delivery{Outcome::deferred, "cannot read the message's content: " + delivery.error().message});
@@ -118,32 +122,36 @@ cli::ClusterResult<bool> Adapter::send_next() {
 }
 
 cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {
-  const auto found = cluster_.call(AskMailRecipient{job.id});
+  const auto found = call_queue(cluster_, queue_.value(), AskMailRecipient{job.id});
   if (!found) return cli::fail(found.error());
   if (!found->recipient) return Delivery{Outcome::obsolete};
   const Recipient& to = found->recipient.value();
   if (!is_address(to.email)) return Delivery{Outcome::rejected, "the person's e-mail address is not valid"};
-  const auto house = cli::expect<directory::HouseProfileNow, directory::Answer>(
-      cluster_.connection().local(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskHouseProfile{})));
-  if (!house) return cli::fail(house.error());
+  if (!shared_.house) {
+    const auto read = cli::expect<directory::HouseProfileNow, directory::Answer>(cluster_.connection().local(
+        kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskHouseProfile{})));
+    if (!read) return cli::fail(read.error());
+    shared_.house = read->profile;
+  }
+  const directory::HouseProfile& house = shared_.house.value();
 
   const std::string name(template_of(job));
   // Anyone can enter a stranger's address, so the first message to it carries no text of theirs.
   const bool is_stranger = job.kind == Kind::verify && !is_notice(job);
-  Content content{{house_fields(house->profile, options_.site)}};
+  Content content{{house_fields(house, options_.site)}};
   content.values.fields["name"] = is_stranger ? "" : to.name;
   content.values.fields["account"] = is_stranger ? "" : to.account;
   const Gathering from{cluster_, queue_.value(), job, to, options_.site, templates_.language_for(name, to.language),
-                       files_};
+                       files_,   shared_};
   if (const auto gathered = gather(from, content); !gathered) return cli::fail(gathered.error());
   if (content.obsolete) return Delivery{Outcome::obsolete};
 
   Message message{.id = std::to_string(job.queued.micros) + "." + std::to_string(job.id) + "." + name + "@" +
                         host_of(options_.site),
                   .date = now,
-                  .from = {house->profile.name, options_.from},
+                  .from = {house.name, options_.from},
                   .to = {content.values.fields["name"], to.email},
-                  .reply_to = is_address(house->profile.email) ? house->profile.email : "",
+                  .reply_to = is_address(house.email) ? house.email : "",
                   .unsubscribe_url = content.values.fields["unsubscribe_url"],
                   .attachments = std::move(content.attachments)};
   templates_.render(name, to.language, std::move(content.values), message);
@@ -179,25 +187,25 @@ void Adapter::report(const Job& job, const Delivery& delivery) {
                                              "will be retried: ", "failed: "};
   log_line("message " + std::to_string(job.id) + " (" + std::string(template_of(job)) + ") " +
            kWhat[static_cast<std::size_t>(delivery.outcome)] + delivery.reason);
-  // Without the report, the message would be sent again. A request to stop therefore waits for one attempt.
-  const bool stops = cli::interrupted();
-  cli::forget_interrupt();
   const std::string reason =
       reason_for_staff(delivery, can_pause_ ? level_of(Feature::mail_pauses) : ReportMail::kSince);
+  // Without the report, the message would be sent again. A request to stop therefore waits for one attempt.
+  const auto attempt = [&] {
+    const cli::Uninterrupted finishing;
+    return can_pause_ && delivery.scope != Scope::message
+               ? cluster_.call(ReportMailTrouble{job.id, job.attempts, delivery.scope == Scope::account, reason})
+               : cluster_.call(ReportMail{job.id, job.attempts, delivery.outcome, reason});
+  };
   for (;;) {
-    const auto done =
-        can_pause_ && delivery.scope != Scope::message
-            ? cluster_.call(ReportMailTrouble{job.id, job.attempts, delivery.scope == Scope::account, reason})
-            : cluster_.call(ReportMail{job.id, job.attempts, delivery.outcome, reason});
+    const auto done = attempt();
     if (done || done.error().kind == cli::ErrorKind::not_found) break;
-    if (stops || cli::interrupted() || bus::steady_now() >= lease_end_) {
+    if (cli::interrupted() || bus::steady_now() >= lease_end_) {
       log_line("cannot record the result of message " + std::to_string(job.id) +
                ", so it will be attempted again: " + done.error().message);
       break;
     }
     pause();
   }
-  if (stops) static_cast<void>(std::raise(SIGTERM));
 }
 
 Delivery send_test_message(const Options& options, const Templates& templates, Transport& transport) {

@@ -7,6 +7,7 @@
 
 #include "client/documents/issued_files.hpp"
 #include "client/remote/people_queries.hpp"
+#include "tools/mail/content.hpp"
 #include "tools/mail/options.hpp"
 #include "tools/mail/templates.hpp"
 #include "tools/mail/transport.hpp"
@@ -18,8 +19,10 @@ class Adapter {
   Adapter(const Options& options, cli::Cluster& cluster, const Templates& templates, Transport& transport)
       : options_(options), cluster_(cluster), templates_(templates), transport_(transport) {}
 
-  /// Runs until a signal interrupts it. It waits out outages, but throws cli::Failure if it lacks permission.
-  void run();
+  /// Sends the next due message, and returns false if it got none. Throws cli::Failure if it lacks permission.
+  bool step();
+  /// Waits until it is worth looking for a message again.
+  void pause();
 
  private:
   /// Returns true if it took a job, so that another may be due.
@@ -29,7 +32,6 @@ class Adapter {
   Delivery transmit(const Job& job, const Message& message);
   void report(const Job& job, const Delivery& delivery);
   Duration lease() const;
-  void pause();
   /// Tells the cluster once whether messages are really sent, for gavel health --production.
   void report_setup();
 
@@ -39,6 +41,10 @@ class Adapter {
   Transport& transport_;
   documents::IssuedFiles files_{options_.settings, documents::Access::operator_key};
   std::optional<GroupId> queue_;
+  std::string trouble_;  ///< Why the queue is unreachable, as last logged.
+  SharedContent shared_;
+  TimePoint shared_since_ = kLongAgo;
+  TimePoint last_taken_ = kLongAgo;
   bool can_pause_ = false;  ///< The queue has Feature::mail_pauses.
   TimePoint report_setup_at_ = kLongAgo;
   TimePoint lease_end_;
@@ -46,6 +52,8 @@ class Adapter {
   WallTime next_due_;  ///< As the queue last reported it.
   TimePoint take_at_;  ///< When that time comes, by this machine's clock.
 };
+
+void log_line(const std::string& text);
 
 /// Sends the test message, without the cluster.
 Delivery send_test_message(const Options& options, const Templates& templates, Transport& transport);

@@ -66,24 +66,31 @@ ClusterResult<void> add_sale(const Gathering& from, const std::string& sale_id, 
     return {};
   }
   if (!remote) return cli::fail(remote.error());
-  const auto view = remote->view();
-  if (!view) return cli::fail(view.error());
+  remote->read_in_bulk();
   const auto mine = remote->call(ask);
   if (!mine) return cli::fail(mine.error());
-  std::string zone = view->terms.zone;
-  if (zone.empty()) zone = from.cluster.house_rules_near().value_or({}).zone;
+  if (!from.shared.sales.contains(sale_id)) {
+    const auto view = remote->view();
+    if (!view) return cli::fail(view.error());
+    from.shared.sales[sale_id] = {view->terms.title, view->terms.zone.empty()
+                                                         ? from.cluster.house_rules_near().value_or({}).zone
+                                                         : view->terms.zone};
+  }
+  SharedContent::Sale& shared = from.shared.sales.at(sale_id);
   for (const sale::MyLot& lot : mine->lots) {
     if (!is_about_voided_bid(from.job) && !is_still_true(from.job.kind, lot)) continue;
     Fields fields = lot_id_fields(from, sale_id, lot.view.number);
     const bool is_over = sale::has_ended(lot.view.state) && lot.fate != sale::Fate::offered;
-    fields["sale_title"] = view->terms.title;
+    fields["sale_title"] = shared.title;
     fields["title"] = lot.title;
-    fields["picture_url"] = picture_url_of(from, *remote, sale_id, lot.view.number);
+    const auto [picture, is_new] = shared.picture_urls.try_emplace(lot.view.number);
+    if (is_new) picture->second = picture_url_of(from, *remote, sale_id, lot.view.number);
+    fields["picture_url"] = picture->second;
     fields["closed"] = is_over ? "yes" : "";
     fields["price"] = lot.view.price.minor == 0 ? "" : money_text(lot.view.price, from.language);
     fields["minimum_bid"] =
         lot.view.enough == 0 ? "" : money_text({lot.view.enough, lot.view.price.currency}, from.language);
-    fields["end"] = is_over || lot.view.end == WallTime{} ? "" : time_text(lot.view.end, zone, from.language);
+    fields["end"] = is_over || lot.view.end == WallTime{} ? "" : time_text(lot.view.end, shared.zone, from.language);
     content.values.lots.push_back(std::move(fields));
   }
   return {};
@@ -157,7 +164,7 @@ ClusterResult<void> add_account_link(const Gathering& from, Content& content) {
 
 ClusterResult<void> add_unsubscribe_link(const Gathering& from, Content& content) {
   const std::string token = new_token();
-  const auto added = from.cluster.call(AddUnsubscribeLink{from.job.id, sale::hash_of(token)});
+  const auto added = call_queue(from.cluster, from.queue, AddUnsubscribeLink{from.job.id, sale::hash_of(token)});
   if (!added) return cli::fail(added.error());
   content.values.fields["unsubscribe_url"] = from.site + "/unsubscribe?token=" + token;
   if (!from.recipient.account.empty())

@@ -1,6 +1,7 @@
 // Fetches what a message shows from the cluster, at the time when it is sent.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -21,6 +22,30 @@ struct Content {
   bool obsolete = false;
 };
 
+/// What a burst of messages reads only once. Prices and a bidder's standing are always read afresh.
+struct SharedContent {
+  struct Sale {
+    std::string title = {};
+    std::string zone = {};
+    std::map<std::string, std::string> picture_urls = {};  ///< By lot number.
+  };
+  std::optional<directory::HouseProfile> house = {};
+  std::map<std::string, Sale> sales = {};
+};
+
+/// Like Cluster::call(), but saves the round trip that looks up the queue's group.
+template <class Message>
+cli::ClusterResult<requests::ReplyTo<Message>> call_queue(cli::Cluster& cluster, GroupId queue,
+                                                          const Message& message) {
+  const requests::Row& row = requests::row_of(Message::kKind);
+  const Bytes body = cli::encode_request({&message, Message::kKind});
+  const client::Outcome outcome = row.mode == requests::Mode::query ? cluster.connection().query(queue, body)
+                                                                    : cluster.connection().command(queue, body);
+  requests::ReplyTo<Message> reply;
+  if (const auto read = cli::read_reply(row, outcome, {}, &reply); !read) return cli::fail(read.error());
+  return reply;
+}
+
 /// What the functions that gather a message's content share.
 struct Gathering {
   cli::Cluster& cluster;
@@ -30,6 +55,7 @@ struct Gathering {
   std::string site;      ///< The site's address, without a final slash.
   std::string language;  ///< Of the template.
   documents::IssuedFiles& files;
+  SharedContent& shared;
 };
 
 Fields house_fields(const directory::HouseProfile& house, const std::string& site);

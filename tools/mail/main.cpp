@@ -4,7 +4,7 @@
 #include "client/print/advice.hpp"
 #include "common/base/quick_build.hpp"
 #include "common/bus/standard_streams.hpp"
-#include "tools/mail/adapter.hpp"
+#include "tools/mail/senders.hpp"
 
 namespace gavel::mail {
 namespace {
@@ -24,8 +24,7 @@ void run(const Options& options) {
   }
   const auto templates = value_or_exit(Templates::load(options.templates, options.language), cli::Exit::usage);
   const bool uses_smtp = !options.smtp.url.empty();
-  const auto transport =
-      uses_smtp ? smtp_transport(options.smtp) : value_or_exit(folder_transport(options.folder), cli::Exit::internal);
+  const auto transport = transport_for(options);
   const std::string destination = uses_smtp ? options.smtp.url : options.folder;
   if (options.action == Options::Action::test) {
     const Delivery delivery = send_test_message(options, templates, *transport);
@@ -45,7 +44,7 @@ void run(const Options& options) {
               (uses_smtp ? "gavel-mail sends through " : "gavel-mail writes messages to the folder ") + destination);
   std::cout.flush();
   if (kIsQuickBuild) std::cerr << "gavel-mail: " << kQuickBuildNotice << '\n';
-  Adapter(options, cluster, templates, *transport).run();
+  run_senders(options, cluster, templates, *transport);
 }
 
 }  // namespace

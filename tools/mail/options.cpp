@@ -67,6 +67,11 @@ void add_mail_options(args::Command& app, Options& options, std::string& passwor
       ->envname("GAVEL_MAIL_SMTP_TIMEOUT")
       ->check(cli::timeout_given)
       ->type_name("DURATION");
+  app.add_option("--connections", options.connections, "Send up to N messages at once when many are waiting")
+      ->envname("GAVEL_MAIL_CONNECTIONS")
+      ->check(args::Range(1, 64).description(""))
+      ->capture_default_str()
+      ->type_name("N");
   app.add_flag("--no-tls", options.smtp.without_tls, "Send unencrypted, for example to a relay on this machine")
       ->envname("GAVEL_MAIL_NO_TLS");
   text("--folder", options.folder, "GAVEL_MAIL_FOLDER", "DIR", "Without --smtp, write .eml files to this folder")

@@ -22,6 +22,7 @@ struct Options {
   std::string templates = {};
   std::string language = "en";
   std::string test_address = {};
+  std::size_t connections = 3;
 };
 
 /// Returns the exit code if the program has nothing more to do.
