@@ -93,7 +93,7 @@ class NoticeBatch {
   bool reserve(std::size_t bytes) { return (bytes_ += bytes) < wire::kMaxRequestBytes - 1024; }
 
   /// The queue relies on getting joined notices in order, and a live session holds some of them back.
-  bool joins_outbid() const { return has(level_, Feature::bidder_messages) && book_.record().clerk == WallTime{}; }
+  bool joins_outbid() const { return has(level_, Feature::bidder_messages) && live_.due == WallTime{}; }
 
   bool join_outbid(const MailBacklog::Item& item, Paddle paddle) {
     std::vector<mail::OutbidBidder>& bidders = queue.outbid.bidders;
