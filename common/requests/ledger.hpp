@@ -95,6 +95,8 @@ GAVEL_REQUEST(ledger::SetStandingTerms, ledger::OfficeDone, Group::ledger, needs
 
 GAVEL_REQUEST(ledger::AskDocuments, ledger::Documents, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, kNotLogged, secret_except("sale number after"), kNoRoute);
+GAVEL_REQUEST(ledger::AskChangedSales, ledger::ChangedSales, Group::ledger, needs(Role::house, "keeping the books"),
+              kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(ledger::AskOwnDocuments, ledger::Documents, Group::ledger, needs(Role::guest, "using an account"),
               kSubject<&ledger::AskOwnDocuments::account>, kNotLogged, secret_except("after"), kNoRoute);
 GAVEL_REQUEST(ledger::AskLastBooked, ledger::LastBooked, Group::ledger, needs(Role::house, "keeping the books"),
@@ -117,6 +119,9 @@ GAVEL_REQUEST(ledger::AskAccountNumbers, ledger::AccountNumbers, Group::ledger, 
 GAVEL_REQUEST(cards::AskCardPayments, cards::CardPayments, Group::ledger, needs(Role::house, "managing card payments"),
               kNoSubject, kNotLogged, secret_except("flagged"),
               get("/api/ledger/cards", "List card payments (admins only)"));
+GAVEL_REQUEST(cards::AskLatestCardPayments, cards::CardPayments, Group::ledger,
+              needs(Role::house, "managing card payments"), kNoSubject, kNotLogged, secret_except("before"),
+              get("/api/ledger/cards/latest", "List card payments, newest first (admins only)"));
 GAVEL_REQUEST(cards::AskMyCheckouts, cards::CardPayments, Group::ledger, needs(Role::guest, "using an account"),
               kSubject<&cards::AskMyCheckouts::account>, kNotLogged, kAllSecret,
               get("/api/ledger/checkouts", "Get the addresses at which you can pay your invoices"));

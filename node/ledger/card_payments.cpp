@@ -52,6 +52,7 @@ class Cards::State {
         disputes_(database, sum),
         service_(database, sum),
         page_(database, "WHERE position > ? ORDER BY position LIMIT ?"),
+        latest_(database, "WHERE position < ? ORDER BY position DESC LIMIT ?"),
         flagged_(database, "WHERE flags > 0 AND position > ? ORDER BY position LIMIT ?"),
         of_document_(database, "WHERE document = ? AND document != '' ORDER BY position"),
         under_way_(database, "WHERE state < 2 ORDER BY position"),
@@ -276,7 +277,15 @@ class Cards::State {
       std::erase_if(rows, [&ask](const PaymentRow& row) { return ask.flagged && row.flags == 0; });
       return CardPayments{whole(rows)};
     }
-    auto rows = (ask.flagged ? flagged_ : page_).all(ask.after, kPage + 1);
+    return page_of((ask.flagged ? flagged_ : page_).all(ask.after, kPage + 1));
+  }
+
+  Answer on(const AskLatestCardPayments& ask) const {
+    return page_of(latest_.all(ask.before == 0 ? std::uint64_t{INT64_MAX} : ask.before, kPage + 1));
+  }
+
+  /// One row more than kPage shows that another page follows.
+  CardPayments page_of(std::vector<PaymentRow> rows) const {
     if (rows.size() <= kPage) return CardPayments{whole(rows)};
     rows.pop_back();
     return CardPayments{whole(rows), rows.back().position};
@@ -590,6 +599,7 @@ class Cards::State {
   shop::Table<DisputeRow> disputes_;
   shop::Table<ServiceRow> service_;
   shop::Selection<PaymentRow> page_;
+  shop::Selection<PaymentRow> latest_;
   shop::Selection<PaymentRow> flagged_;
   shop::Selection<PaymentRow> of_document_;
   shop::Selection<PaymentRow> under_way_;

@@ -16,6 +16,16 @@ constexpr const char* kDocumentIndexes =
     "CREATE INDEX IF NOT EXISTS documents_by_position ON documents (sale, position);"
     "CREATE INDEX IF NOT EXISTS documents_by_account ON documents (account);"
     "CREATE INDEX IF NOT EXISTS documents_by_person ON documents (person);";
+static_assert(static_cast<int>(Method::service) == 2 && static_cast<int>(PaymentState::made) == 0);
+constexpr const char* kPaymentIndexes =
+    "CREATE INDEX IF NOT EXISTS payments_by_document ON payments (document, id);"
+    "CREATE INDEX IF NOT EXISTS payments_by_card ON payments (time) WHERE method = 2 AND state = 0;";
+
+/// Every change of an amount adds a row, except that a completed card payment replaces its attempt, with a new time.
+constexpr const char* kChangedSales =
+    "SELECT DISTINCT +sale FROM documents WHERE id IN (SELECT id FROM documents WHERE id > ?1 UNION ALL "
+    "SELECT document FROM payments WHERE id > ?2 UNION ALL "
+    "SELECT document FROM payments WHERE method = 2 AND state = 0 AND time >= ?3) ORDER BY 1";
 
 /// The documents that mention the account ?1, the person ?2, or an ID or account of that person.
 constexpr const char* kRecipientCandidates =
@@ -40,7 +50,7 @@ DocumentTable::DocumentTable(SQLite::Database& database, shop::RowSum& sum)
     : parties_(database, sum),
       rows_(database, sum, kDocumentIndexes),
       contents_(database, sum),
-      payments_(database, sum, "CREATE INDEX IF NOT EXISTS payments_by_document ON payments (document, id);"),
+      payments_(database, sum, kPaymentIndexes),
       by_number_(database, "WHERE number = ?1 COLLATE NOCASE ORDER BY number = ?1 DESC, id"),
       in_sale_(database, "WHERE sale = ?4 AND " + document_filter()),
       anywhere_(database, "WHERE " + document_filter()),
@@ -52,7 +62,9 @@ DocumentTable::DocumentTable(SQLite::Database& database, shop::RowSum& sum)
       payments_of_(database, "WHERE document = ? ORDER BY id"),
       last_document_(database, "SELECT max(id) FROM documents"),
       last_position_(database, "SELECT max(position) FROM documents WHERE sale = ?"),
-      last_payment_(database, "SELECT max(id) FROM payments") {}
+      last_payment_(database, "SELECT max(id) FROM payments"),
+      last_card_paid_(database, "SELECT max(time) FROM payments WHERE method = 2 AND state = 0 AND time <= ?"),
+      changed_sales_(database, kChangedSales) {}
 
 std::optional<Statement> DocumentTable::find(const std::string& number) const {
   const auto found = row(number);
@@ -182,6 +194,29 @@ void DocumentTable::put(Payment payment) {
   put_row(payments_, payments_.find(payment.id),
           PaymentRow{payment.id, payment.document, payment.time, payment.amount, payment.method, payment.state,
                      std::move(payment.reference), std::move(payment.reason)});
+}
+
+HistoryMark DocumentTable::mark_at(DocumentId document, std::uint64_t payment, WallTime time) const {
+  const auto content = contents_.find(document);
+  const PaymentRow paid = payments_.find(payment).value_or(PaymentRow{});
+  return {content ? document : 0,
+          content ? decoded<Document>(content->content).issued : WallTime{},
+          paid.id,
+          paid.document,
+          paid.amount,
+          last_card_paid_.value_or(WallTime{}, time)};
+}
+
+ChangedSales DocumentTable::changed_since(const HistoryMark& mark) const {
+  ChangedSales changed;
+  changed.now =
+      mark_at(last_document_.value_or(DocumentId{0}), last_payment_.value_or(std::uint64_t{0}), WallTime{INT64_MAX});
+  changed.is_complete = mark.document != 0 && mark == mark_at(mark.document, mark.payment, mark.card_paid);
+  if (changed.is_complete)
+    changed_sales_.each(
+        [&changed](const SQLite::Statement& found) { changed.sales.push_back(found.getColumn(0).getString()); },
+        mark.document, mark.payment, mark.card_paid);
+  return changed;
 }
 
 }  // namespace gavel::ledger

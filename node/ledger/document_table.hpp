@@ -68,6 +68,9 @@ class DocumentTable {
   /// Adds a payment whose ID is 0, and replaces any other.
   void put(Payment payment);
 
+  /// The sales whose totals or balances may have changed.
+  ChangedSales changed_since(const HistoryMark& mark) const;
+
   const PartyTable& parties() const { return parties_; }
   PartyTable& parties() { return parties_; }
 
@@ -97,6 +100,8 @@ class DocumentTable {
     GAVEL_FIELDS(id, document, time, amount, method, state, reference, reason);
   };
 
+  HistoryMark mark_at(DocumentId document, std::uint64_t payment, WallTime time) const;
+
   PartyTable parties_;
   shop::Table<DocumentRow> rows_;
   shop::Table<ContentRow> contents_;
@@ -111,6 +116,8 @@ class DocumentTable {
   shop::Statement last_document_;
   shop::Statement last_position_;
   shop::Statement last_payment_;
+  shop::Statement last_card_paid_;
+  shop::Statement changed_sales_;
 };
 
 }  // namespace gavel::ledger

@@ -184,6 +184,8 @@ Bytes LedgerService::query(BytesView question) const {
     return wire::encode_as<Answer>(LastBooked{booked_.last_booked(last->command)});
   if (asked.get_if<AskUnbalanced>() != nullptr) return wire::encode_as<Answer>(store_.balance_guard().refusals());
   if (const auto* ask = asked.get_if<AskRecipients>()) return wire::encode_as<Answer>(recipients_of(store_, ask->sale));
+  if (const auto* ask = asked.get_if<AskChangedSales>())
+    return wire::encode_as<Answer>(store_.documents().changed_since(ask->since));
   if (const auto* own = asked.get_if<AskOwnDocuments>()) return wire::encode_as<Answer>(own_documents(*own));
   return wire::encode_as<Answer>(store_.page_of(store_.documents().select(std::get<AskDocuments>(*asked))));
 }

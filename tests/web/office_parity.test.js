@@ -23,6 +23,7 @@ const sentByTasks = {
   '/api/sales/{sale}/lots/{lot}/photos': ['files::PutPiece', 'files::FinishPut'],
   '/api/sales/{sale}/cashier/{paddle}': ['ledger::AskBuyerAccount'],
   '/api/settings/readiness': ['directory::AskDeployment'],
+  '/api/ledger/summary': ['ledger::AskChangedSales'],
   '/api/ledger/default-terms': ['ledger::AskDefaultTerms'],
   '/api/ledger/shop/settle': ['consigned::SettleShop'],
   '/api/ledger/shop/proceeds': ['consigned::AskShopProceeds'],

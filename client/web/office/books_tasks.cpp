@@ -37,7 +37,8 @@ struct BookTotals {
 BookTotals book_totals(TaskCall& call, const TotalsRequest& request) {
   BookTotals all;
   for (const ledger::Summary& one :
-       ledger::summaries_of(must(cli::read_statements(call.cluster, {.sale = request.sale}))))
+       request.sale ? ledger::summaries_of(must(cli::read_statements(call.cluster, {.sale = request.sale})))
+                    : must(call.books.totals(call.cluster)))
     all.totals.push_back({std::string(one.currency.code()), one.invoiced, one.settled, one.unsettled, one.income,
                           one.tax, one.royalties, one.buyers_owe, one.owed_to_consignors, one.written_off});
   for (std::size_t i = 0; i < ledger::kAccounts; ++i)

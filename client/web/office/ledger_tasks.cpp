@@ -65,9 +65,9 @@ struct DocumentSummaries {
   GAVEL_FIELDS(documents);
 };
 
-DocumentSummaries summaries_of(TaskCall& call, const ledger::AskDocuments& filter) {
+DocumentSummaries without_lines(const std::vector<ledger::Statement>& statements) {
   DocumentSummaries all;
-  for (const ledger::Statement& one : must(cli::read_statements(call.cluster, filter))) {
+  for (const ledger::Statement& one : statements) {
     const ledger::Document& document = one.document;
     all.documents.push_back({document.number, document.kind, document.sale, ledger::display_name(document.party),
                              document.paddle, document.issued, document.due,
@@ -79,6 +79,10 @@ DocumentSummaries summaries_of(TaskCall& call, const ledger::AskDocuments& filte
   return all;
 }
 
+DocumentSummaries summaries_of(TaskCall& call, const ledger::AskDocuments& filter) {
+  return without_lines(must(cli::read_statements(call.cluster, filter)));
+}
+
 DocumentSummaries documents_of_sale(TaskCall& call, const NoFields& /*none*/) {
   return summaries_of(call, {.sale = call.open_sale().id()});
 }
@@ -87,14 +91,9 @@ DocumentSummaries documents_of_shop(TaskCall& call, const NoFields& /*none*/) {
   return summaries_of(call, {.sale = ""});
 }
 
-/// This includes archived sales, which have no screen of their own.
+/// This includes archived sales.
 DocumentSummaries open_documents(TaskCall& call, const NoFields& /*none*/) {
-  DocumentSummaries all = summaries_of(call, {});
-  std::erase_if(all.documents, [](const DocumentSummary& one) {
-    return one.balance.minor == 0 ||
-           (one.kind != ledger::DocumentKind::invoice && one.kind != ledger::DocumentKind::settlement);
-  });
-  return all;
+  return without_lines(must(call.books.open_documents(call.cluster)));
 }
 
 DocumentSummaries documents_of_person(TaskCall& call, const NoFields& /*none*/) {

@@ -84,17 +84,14 @@ Result<void> read_body(const PendingTask& pending, TaskCall& call) {
 }
 
 /// Runs on a worker thread.
-Response run_task(const PendingTask& pending, const cli::Settings& settings) {
+Response run_task(const PendingTask& pending, const cli::Settings& settings, staff::BookTotalsCache& books) {
   try {
     thread_local cli::Cluster cluster = must(cli::Cluster::at(settings));
     cluster.connection().act_for(pending.visitor);
-    TaskCall call{cluster,
-                  file_client(settings, pending.visitor),
-                  settings,
-                  pending.visitor,
-                  pending.named,
-                  pending.site,
-                  {pending.visitor.credential.account, {pending.visitor.credential.log_in}}};
+    TaskCall call{cluster,      file_client(settings, pending.visitor),
+                  settings,     pending.visitor,
+                  books,        pending.named,
+                  pending.site, {pending.visitor.credential.account, {pending.visitor.credential.log_in}}};
     must(read_body(pending, call));
     return pending.run(call);
   } catch (const TaskFailure& failure) {
@@ -121,7 +118,7 @@ class TaskRunner {
         call.route, respond, seats_, call.named, request.query, request.origin() + request.base, visitor_of(request)});
     const auto run = [this, pending, visit] {
       visit->allow(kLongestTask);
-      workers_.run([this, pending] { pending->response = run_task(*pending, settings_); },
+      workers_.run([this, pending] { pending->response = run_task(*pending, settings_, books_); },
                    [pending, visit] { visit->answer(pending->response); });
     };
     if (!request.streams) {
@@ -139,6 +136,7 @@ class TaskRunner {
   Link& link_;
   const cli::Settings settings_;
   Seat seats_ = std::make_shared<int>();
+  staff::BookTotalsCache books_;
   Workers workers_;
 };
 

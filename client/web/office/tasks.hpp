@@ -8,6 +8,7 @@
 
 #include "client/files/file_client.hpp"
 #include "client/remote/remote_sale.hpp"
+#include "client/staff/book_totals.hpp"
 #include "client/web/api/shape.hpp"
 #include "client/web/link.hpp"
 #include "client/web/route.hpp"
@@ -41,6 +42,7 @@ struct TaskCall {
   cli::FileClient& files;
   const cli::Settings& settings;  ///< For further connections, which must act for `visitor`.
   const wire::Visitor& visitor;
+  staff::BookTotalsCache& books;
   Fields named = {};         ///< The values in the path.
   std::string site = {};     ///< The site's address, without a slash at the end.
   shop::Caller caller = {};  ///< The visitor's login, for the shop's messages.

@@ -203,7 +203,14 @@ struct AskCardWork {
   static constexpr Level kSince = 3;
   GAVEL_FIELDS();
 };
-using Question = std::variant<AskCardPayments, AskMyCheckouts, AskCardProvider, AskCardWork>;
+/// For staff: the payments before a position, newest first. 0 starts at the newest. The response is CardPayments.
+struct AskLatestCardPayments {
+  static constexpr std::uint64_t kKind = 7234;
+  static constexpr Level kSince = level_of(Feature::stored_archives);
+  std::uint64_t before = 0;
+  GAVEL_FIELDS(before);
+};
+using Question = std::variant<AskCardPayments, AskMyCheckouts, AskCardProvider, AskCardWork, AskLatestCardPayments>;
 
 struct CardPayments {
   static constexpr std::uint64_t kKind = 7240;

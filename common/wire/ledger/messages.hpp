@@ -11,6 +11,7 @@
 
 #include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
+#include "common/wire/ledger/changes.hpp"
 #include "common/wire/ledger/files.hpp"
 #include "common/wire/ledger/parties.hpp"
 #include "common/wire/ledger/records.hpp"
@@ -298,9 +299,9 @@ struct Unbalanced {
   std::vector<std::string> refusals = {};  ///< The first few. They name no party and no amount.
   GAVEL_FIELDS(refusals);
 };
-using Question =
-    std::variant<AskDocuments, AskOwnDocuments, AskSaleInvoices, AskLastBooked, AskUnbalanced, AskRecipients>;
-using Answer = std::variant<Refused, Documents, LastBooked, Unbalanced, Recipients>;
+using Question = std::variant<AskDocuments, AskOwnDocuments, AskSaleInvoices, AskLastBooked, AskUnbalanced,
+                              AskRecipients, AskChangedSales>;
+using Answer = std::variant<Refused, Documents, LastBooked, Unbalanced, Recipients, ChangedSales>;
 
 // The shop's queue of paid purchases that the ledger has not recorded. These go to shop/products, from nodes only.
 

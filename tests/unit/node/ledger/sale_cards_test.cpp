@@ -62,6 +62,47 @@ struct CardRoom : BilledRoom {
 
 }  // namespace
 
+TEST_CASE("cards: the ledger reports a sale as changed after a document, a payment or a completed card payment") {
+  CardRoom room;
+  ledger::HistoryMark mark;
+  const auto changes = [&mark](const CardRoom& in) {
+    const Bytes answer = in.ledger->query(wire::encode_as<ledger::Question>(ledger::AskChangedSales{mark}));
+    const auto changed = std::get<ledger::ChangedSales>(*wire::decode_any<ledger::Answer>(answer));
+    mark = changed.now;
+    return !changed.is_complete ? "all" : changed.sales.empty() ? "none" : changed.sales.front();
+  };
+  CHECK(changes(room) == "all");
+  CHECK(changes(room) == "none");
+  room.credit("winter-0001", 100);
+  CHECK(changes(room) == "winter");
+  room.done(Pay{1, "ann"});
+  CHECK(changes(room) == "winter");
+  CHECK(changes(room) == "none");
+  room.end_card_payment(room.ledger->store().cards().under_way("winter-0001").value().key, cards::CardState::paid);
+  CHECK(changes(room) == "winter");
+  const CardRoom restored;
+  CHECK(changes(restored) == "all");
+}
+
+TEST_CASE("cards: the latest payments come first, in pages") {
+  CardRoom room;
+  std::vector<std::string> started;
+  while (started.size() <= cards::kPage) {
+    room.status = {"found-" + std::to_string(started.size()), "ann", "A payment", Money{100, {}}};
+    room.report(true);
+    started.insert(started.begin(), room.status.key);
+  }
+  std::vector<std::string> listed;
+  for (std::optional<std::uint64_t> before = 0; before;) {
+    const Bytes answer = room.ledger->query(wire::encode_any(cards::Question(cards::AskLatestCardPayments{*before})));
+    const auto page = std::get<cards::CardPayments>(*wire::decode_any<cards::Answer>(answer));
+    CHECK(page.payments.size() <= cards::kPage);
+    for (const cards::CardPayment& payment : page.payments) listed.push_back(payment.key);
+    before = page.next;
+  }
+  CHECK(listed == started);
+}
+
 TEST_CASE("cards: from level 4, money that went back by bank cannot go back to the card too") {
   CardRoom room(GENERATE(3U, 4U));
   room.pay_by_card();
