@@ -1,0 +1,261 @@
+#!/usr/bin/env python3
+"""Compares a house that has many archived sales with a house that has none, and measures the search across sales.
+
+Each house is one temporary node and one web server. tools/bench/README.md describes the method.
+"""
+
+import argparse
+import concurrent.futures
+import ctypes
+import http.client
+import itertools
+import json
+import pathlib
+import random
+import re
+import shutil
+import socket
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from typing import Any
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
+sys.dont_write_bytecode = True
+
+import web_server  # noqa: E402
+from local_cluster import ROOT, LocalCluster  # noqa: E402
+from processes import Failure, Process, plain_environment, wait_until  # noqa: E402
+
+PATIENCE = 300  # seconds
+PASSWORD = "correct horse battery"
+CACHE_SECONDS = 2.1  # The web server shares a node's response for up to two seconds.
+STALE_SECONDS = 10.5  # After this time, a search waits for an update of the index.
+METRICS_SECONDS = 0.11  # A node reuses its metrics for 100 ms.
+OPEN_SALES = 2
+CATALOGUES = 20
+MATERIALS = "brass oak silver walnut porcelain bronze glass mahogany pewter marble".split()
+THINGS = "chair table clock vase lamp mirror bowl chest figure print ring globe".split()
+PAGES = {
+    "home page": ("", ["/", "/api/sales?state=current", "/api/sales?state=past&archived=include&limit=10"]),
+    "my bids, without bids": ("newcomer", ["/api/account/bids?limit=5"]),
+    "my bids, with a lot in every sale": ("regular", ["/api/account/bids?limit=5"]),
+    "my bids, refreshed": ("regular", ["/api/account/bids?archived=exclude&limit=5", "/api/account/watchlist"]),
+    "office: sales": ("office", ["/api/sales?archived=include&limit=25"]),
+    "office: people": ("office", ["/api/people/search", "/api/people/duplicates", "/api/people/invalid-tax"]),
+    "office: a person's lots": ("office", ["/api/people/1/lots"]),
+}
+SEARCHES = {
+    "no words": "",
+    "a rare word": "q=word9000",
+    "two words": "q=brass+clocks",
+    "a word in every lot": "q=antique",
+    "three words in every lot, by price": "q=antique+good+condition&sort=highest&status=sold",
+    "two common words, never together": "q=english+french",
+}
+
+
+def cpu_ms(process: Process) -> float:
+    """The CPU time of all threads. The counters in /proc are too coarse for one request."""
+    clock = ctypes.c_int()
+    if ctypes.CDLL(None).clock_getcpuclockid(process.pid, ctypes.byref(clock)) != 0:
+        raise Failure(f"process {process.pid} has exited")
+    return 1000 * time.clock_gettime(clock.value)
+
+
+def resident_mb(process: Process) -> float:
+    return int(re.findall(r"VmRSS:\s*(\d+)", pathlib.Path(f"/proc/{process.pid}/status").read_text())[0]) * 1024 / 1e6
+
+
+def free_address() -> str:
+    with socket.socket() as probe:
+        probe.bind(("127.0.0.1", 0))
+        return f"127.0.0.1:{probe.getsockname()[1]}"
+
+
+def fetch(address: str, path: str, token: str = "", body: Any = None) -> str:
+    connection = http.client.HTTPConnection(address, timeout=PATIENCE)
+    headers = {"Content-Type": "application/json", "Gavel-Token": "1"} | ({"Authorization": f"Bearer {token}"} if token else {})
+    try:
+        connection.request("POST" if body else "GET", path, body and json.dumps(body), headers)
+        response = connection.getresponse()
+        text = response.read().decode()
+    finally:
+        connection.close()
+    if response.status != 200:
+        raise Failure(f"{path} returned {response.status}: {text}")
+    return text
+
+
+def write_spreadsheets(directory: pathlib.Path, lots: int) -> None:
+    """Each description has 30 words, of which 25 follow Zipf's law. Four lots in five are sold, the first to paddle 1."""
+    chance = random.Random(1)
+    words = [f"word{rank}" for rank in range(1, 20_001)]
+    weights = list(itertools.accumulate(1 / rank for rank in range(1, len(words) + 1)))
+    for number in range(CATALOGUES):
+        (directory / f"lots{number}.csv").write_text("lot,title,start,description\n" + "".join(
+            f"{lot},{chance.choice(MATERIALS)} {chance.choice(THINGS)} {lot},100,{('English', 'French')[lot % 2]} antique in good "
+            f"condition {' '.join(chance.choices(words, cum_weights=weights, k=25))}\n" for lot in range(1, lots + 1)))
+        (directory / f"results{number}.csv").write_text("lot,paddle,price\n" + "".join(
+            f"{lot},{min(lot, 2)},{chance.randrange(100, 900, 10)}\n" for lot in range(1, lots + 1) if lot % 5))
+
+
+class House:
+    def __init__(self, directory: pathlib.Path) -> None:
+        self.metrics, self.site = free_address(), free_address()
+        self.cluster = LocalCluster(directory, tied=True, options=["--metrics", self.metrics, "--retain-closed", "1s"])
+        self.tokens = {"": ""}
+        self.figures: dict[str, list[float]] = {}
+
+    @property
+    def node(self) -> Process:
+        return self.cluster.node(1).process
+
+    def record(self, name: str, value: float) -> None:
+        self.figures.setdefault(name, []).append(value)
+
+    def ask(self, *arguments: object) -> Any:
+        return self.cluster.client().ask("--timeout", 60, *arguments, timeout=PATIENCE)
+
+    def fill(self, archived: int, current: int) -> None:
+        self.cluster.start(1)
+        self.cluster.wait_joined()
+        self.ask("person", "add", "--name", "Dealer")
+        for name, role in (("office", "house"), ("regular", "bidder"), ("newcomer", "bidder")):
+            subprocess.run(self.cluster.client().command("account", "add", name, "--role", role), input=PASSWORD + "\n", text=True,
+                           capture_output=True, env=plain_environment(), check=True)
+        with concurrent.futures.ThreadPoolExecutor(8) as pool:
+            for done, _ in enumerate(pool.map(lambda age: self.add_sale(age, age >= current), reversed(range(archived + current))), 1):
+                if done % 50 == 0:
+                    print(f"created {done} of {archived + current} sales", file=sys.stderr)
+        wait_until("the archived sales have left the node", lambda: self.hosted_sales() == current, PATIENCE, 0.5)
+
+    def add_sale(self, age: int, archives: bool) -> None:
+        sale, files = f"week{age}", self.cluster.directory.parent
+        self.ask("sale", "add", sale, f"Weekly sale {age}")
+        self.ask("sale", "import", sale, files / f"lots{age % CATALOGUES}.csv")
+        self.ask("sale", "register", sale, "--bidder", "regular")
+        self.ask("sale", "register", sale, "--person", 1)
+        if age < OPEN_SALES:
+            self.ask("sale", "start", sale, "--duration", "24h")
+            self.ask("bid", f"{sale}/1", 100, "--bidder", "regular")
+            return
+        self.ask("sale", "import-results", sale, files / f"results{age % CATALOGUES}.csv", "--reason", "Sold in the room", "--yes")
+        self.ask("sale", "end", sale, "--reason", "The sale is over", "--yes")
+        if archives:
+            self.ask("sale", "archive", sale, "--unsettled", "--yes")
+
+    def hosted_sales(self) -> int:
+        return len(set(re.findall(r'group="(week\d+)"', fetch(self.metrics, "/metrics"))))
+
+    def requests(self) -> float:
+        time.sleep(METRICS_SECONDS)
+        return float(re.findall(r"^gavel_calls_total (\S+)", fetch(self.metrics, "/metrics"), re.M)[0])
+
+    def measure_start(self) -> None:
+        self.node.end(PATIENCE)
+        self.cluster.launch(self.cluster.node(1))
+        self.cluster.wait_serving(self.cluster.nodes, PATIENCE)
+        self.ask("lot", "show", "week0/1")
+        time.sleep(1)
+        self.record("node: start-up, CPU ms", cpu_ms(self.node))
+        self.record("node: memory after start-up, MB", resident_mb(self.node))
+
+    def start_site(self) -> None:
+        log = self.cluster.directory / "web.log"
+        self.cluster.web = Process.start([*web_server.command(self.cluster, False), "--node", self.cluster.node(1).address(),
+                                          "--listen", self.site, "--rate", "100000"], log, tied=True)
+        wait_until("gavel-web listens", lambda: "serves" in log.read_text(), PATIENCE)
+        for name in ("office", "regular", "newcomer"):
+            self.tokens[name] = json.loads(fetch(self.site, "/api/account/login", body={"name": name, "password": PASSWORD}))["token"]
+
+    def measure_page(self, name: str) -> None:
+        visitor, paths = PAGES[name]
+        requests = self.requests()
+        before = cpu_ms(self.node) + cpu_ms(self.cluster.web)
+        for path in paths:
+            fetch(self.site, path, self.tokens[visitor])
+        self.record(f"{name}, CPU ms", cpu_ms(self.node) + cpu_ms(self.cluster.web) - before)
+        self.record(f"{name}, requests", self.requests() - requests)
+
+    def measure_health(self) -> None:
+        before = cpu_ms(self.node)
+        self.cluster.client().run("health")
+        self.record("node: gavel health, CPU ms", cpu_ms(self.node) - before)
+
+    def search(self, query: str) -> tuple[float, Any]:
+        """The milliseconds until the response, and the response."""
+        start = time.monotonic()
+        text = fetch(self.site, f"/api/lots?{query}")
+        return 1000 * (time.monotonic() - start), json.loads(text)
+
+
+def compare(young: House, old: House, rounds: int) -> None:
+    houses = (young, old)
+    for house in houses:
+        for _ in range(rounds):
+            house.measure_start()
+        house.start_site()
+    for _, page in itertools.product(range(rounds), PAGES):
+        before = [cpu_ms(house.node) for house in houses]
+        time.sleep(CACHE_SECONDS)
+        for house, earlier in zip(houses, before):
+            house.record("node: idle, CPU ms per second", (cpu_ms(house.node) - earlier) / CACHE_SECONDS)
+        for house in houses:
+            house.measure_page(page)
+    for _, house in itertools.product(range(rounds), houses):
+        house.measure_health()
+        house.record("node: memory after these pages, MB", resident_mb(house.node))
+    print(f"{'':46}{'YOUNG':>9}{'OLD':>9}{'RATIO':>9}")
+    for name in young.figures:
+        first, second = (statistics.median(house.figures[name]) for house in houses)
+        print(f"{name:46}{first:9.1f}{second:9.1f}" + (f"{second / first:9.2f}" if first else ""), flush=True)
+
+
+def measure_search(house: House, lots: int) -> None:
+    start = time.monotonic()
+    wait_until("all sales are indexed", lambda: house.search("limit=1")[1]["pending_sales"] == 0, PATIENCE, 0.5)
+    print(f"\nIndexed {lots} lots in {time.monotonic() - start:.1f} s. "
+          f"The web server uses {resident_mb(house.cluster.web):.0f} MB, and the node {resident_mb(house.node):.0f} MB.")
+    print(f"{'SEARCH':46}{'COUNTED':>9}{'P50 ms':>9}{'MAX ms':>9}")
+    for name, query in SEARCHES.items():
+        times, pages = zip(*(house.search(query) for _ in range(20)))
+        print(f"{name:46}{pages[0]['count']:9}{statistics.median(times):9.1f}{max(times):9.1f}", flush=True)
+    time.sleep(STALE_SECONDS)
+    took, page = house.search("q=antique")
+    print(f"{'the first after a pause':46}{page['count']:9}{took:9.1f}")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--sales", type=int, default=500, help="the number of sales in the old house (500)")
+    parser.add_argument("--current", type=int, default=25, help="the number of sales that are not archived, in both houses (25)")
+    parser.add_argument("--lots", type=int, default=600, help="the number of lots in each sale (600)")
+    parser.add_argument("--rounds", type=int, default=3, help="print the median of this many measurements (3)")
+    parser.add_argument("--dir", type=pathlib.Path, default=ROOT / "build", help="where the temporary files go (build)")
+    options = parser.parse_args()
+    if not OPEN_SALES <= options.current <= options.sales or options.lots < 5 or options.rounds < 1:
+        parser.error(f"--current must be from {OPEN_SALES} to --sales, --lots at least 5, and --rounds at least 1")
+    directory = pathlib.Path(tempfile.mkdtemp(prefix="old-house.", dir=options.dir)).resolve()
+    young, old = House(directory / "young"), House(directory / "old")
+    try:
+        start = time.monotonic()
+        write_spreadsheets(directory, options.lots)
+        young.fill(0, options.current)
+        old.fill(options.sales - options.current, options.current)
+        print(f"created both houses in {time.monotonic() - start:.0f} s", file=sys.stderr)
+        compare(young, old, options.rounds)
+        measure_search(old, options.sales * options.lots)
+    finally:
+        for house in (young, old):
+            house.cluster.kill_all()
+        shutil.rmtree(directory, ignore_errors=True)
+
+
+if __name__ == "__main__":
+    try:
+        main()
+    except Failure as failure:
+        sys.exit(f"old_house.py: {failure}")
