@@ -6,6 +6,7 @@
 namespace gavel {
 
 enum class Feature : Level {
+  quiet_learners = 4,      ///< The metadata group's learners exchange heartbeats only with its voters.
   party_ids = 4,           ///< Sales and the ledger identify a party by an ID, and follow merges.
   lot_handover = 4,        ///< A lot is for sale in one place, and the shop's sellers are settled.
   ledger_corrections = 4,  ///< Cancelled lots, stable invoices, tax for each rate, payment dates and write-offs.

@@ -9,6 +9,7 @@ add_library(gavel_bus STATIC
   gatekeeper.cpp
   gateway_link.cpp
   interfaces.cpp
+  keepalive.cpp
   link_watch.cpp
   listener.cpp
   peers.cpp

@@ -152,6 +152,12 @@ void Beacon::send_now(TimePoint now) {
   tick(now);
 }
 
+void Beacon::set_interval(Duration interval) {
+  Sockets& s = *sockets_;
+  s.options.interval = interval;
+  if (s.next != kNever) s.next = std::min(s.next, s.last_sent + interval);
+}
+
 bool Beacon::send(BytesView bytes) { return sockets_->send(bytes); }
 
 TimePoint Beacon::next_deadline() const { return sockets_->next; }

@@ -46,6 +46,8 @@ class Beacon {
   /// Sends the announced bytes early, for instance to answer a probe; at most once in 20 ms, however often it is
   /// called.
   void send_now(TimePoint now);
+  /// Replaces BeaconOptions::interval.
+  void set_interval(Duration interval);
   /// Sends other bytes once, for instance a client's probe. False if the system refused them.
   bool send(BytesView bytes);
   /// When tick() has something to send; kNever if nothing is announced.

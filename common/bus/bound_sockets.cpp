@@ -44,6 +44,8 @@ BoundSockets::BoundSockets(zmq::context_t& context, const BusOptions& options)
   // A peer that reconnects before its old connection is known to be dead takes its place.
   peer_router.set(zmq::sockopt::router_handover, true);
   client_router.set(zmq::sockopt::router_mandatory, true);
+  at_pub.expect_nodes();
+  at_peer_router.expect_nodes();
 }
 
 int BoundSockets::bind_at(const Endpoints& door, const Lock* lock) {

@@ -13,6 +13,7 @@
 #include "common/bus/bound_sockets.hpp"
 #include "common/bus/fewer_acks.hpp"
 #include "common/bus/gatekeeper.hpp"
+#include "common/bus/keepalive.hpp"
 #include "common/bus/peers.hpp"
 #include "common/bus/poll_set.hpp"
 #include "common/bus/socket.hpp"
@@ -81,6 +82,8 @@ class Bus::Impl {
   std::string beacon_trouble;
   std::vector<Bytes> left;  ///< clients whose connections ended
   BusCounters counters;
+  ActiveSubscriptions active;
+  bool many_peers = false;  ///< Some connections may have the long probe interval.
 
   /// A socket that is received from. Its descriptor tells of new commands only, and whatever else is done with the
   /// socket may have taken those in: after that, and until a receive finds nothing, there may be something. Each
@@ -184,6 +187,7 @@ int Bus::Impl::drain_published(Sink& sink) {
   return take(published, [&](int frames) {
     if (frames == 2) {
       fewer_acks_.on_message(frames_.connection());
+      if (many_peers) active.on_message(frames_.connection());
       sink.on_published(frames_[0], frames_[1]);
     } else {
       ++counters.malformed;
@@ -302,6 +306,7 @@ Result<void> Bus::connect(Uid peer, const Endpoints& endpoints) {
   impl_->published.may_have_more = true;
   auto connected = impl_->peers.connect(peer, endpoints);
   if (connected) impl_->linked.insert(peer);
+  if (impl_->linked.size() >= kCloselyProbed) impl_->many_peers = true;
   return connected;
 }
 void Bus::disconnect(Uid peer) {
@@ -346,6 +351,9 @@ bool Bus::send_client(BytesView routing_id, BytesView payload) {
 void Bus::announce(Bytes beacon) {
   if (impl_->beacon) impl_->beacon->announce(std::move(beacon), steady_now());
 }
+void Bus::stretch_beacons(std::uint32_t factor) {
+  if (impl_->beacon) impl_->beacon->set_interval(impl_->options.beacon.interval * factor);
+}
 void Bus::send_beacon_now() {
   if (impl_->beacon) impl_->beacon->send_now(steady_now());
 }
@@ -369,6 +377,7 @@ void Bus::poll(TimePoint deadline, Sink& sink) {
   impl_->dispatch_ready(sink);
   if (!found) impl_->drain(sink);
   impl_->tell_who_left(sink);
+  if (impl_->many_peers) impl_->active.sweep(steady_now());
   impl_->tick_beacon();
 }
 

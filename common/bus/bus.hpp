@@ -140,6 +140,8 @@ class Bus {
   void announce(Bytes beacon);
   /// Sends it early: an answer to somebody's probe.
   void send_beacon_now();
+  /// Sends beacons at this multiple of BeaconOptions::interval, which must be at least 1.
+  void stretch_beacons(std::uint32_t factor);
 
   /// Waits for another descriptor too (POLLIN): Sink::on_fd at every poll() as long as it is readable.
   void watch_fd(int fd);

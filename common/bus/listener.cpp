@@ -14,6 +14,7 @@
 
 #include "common/base/check.hpp"
 #include "common/bus/clock.hpp"
+#include "common/bus/keepalive.hpp"
 #include "common/bus/socket.hpp"
 
 namespace gavel::bus {
@@ -79,6 +80,7 @@ void Listener::take_events() {
 void Listener::on_accepted(int descriptor) {
   on_ended(descriptor);  // if nobody told
   connected_.emplace(descriptor, Connection{{}, steady_now()});
+  if (for_nodes_ && connected_.size() > kCloselyProbed) probe_after(descriptor, kLongProbeSeconds);
   if (connected_.size() > most_) end(descriptor);
 }
 

@@ -30,6 +30,8 @@ class Listener {
     take_events();
     listening_.clear();
   }
+  /// Its connections come from nodes, so it may probe most of them less often (keepalive.hpp).
+  void expect_nodes() { for_nodes_ = true; }
   /// Counts them, and shuts or opens the door.
   void take_events();
   std::size_t connections() const { return connected_.size(); }
@@ -66,6 +68,7 @@ class Listener {
   std::size_t named_ = 0;  ///< of them
   std::vector<Bytes> gone_;
   bool shut_ = false;
+  bool for_nodes_ = false;
 };
 
 }  // namespace gavel::bus

@@ -5,6 +5,7 @@
 
 #include "common/bus/clock.hpp"
 #include "common/bus/gatekeeper.hpp"
+#include "common/bus/keepalive.hpp"
 
 namespace gavel::bus {
 namespace {
@@ -62,6 +63,9 @@ void Peers::open(Link& link) {
   const auto peer = beyond(link.endpoints.peer, door);
   const auto pub = beyond(link.endpoints.pub, door);
   link.door = {{}, peer.value_or(link.endpoints.peer), pub.value_or(link.endpoints.pub)};
+  for (zmq::socket_t* socket : {&link.dealer, &subscriber_})
+    socket->set(zmq::sockopt::tcp_keepalive_idle,
+                links_.size() < kCloselyProbed ? kShortProbeSeconds : kLongProbeSeconds);
   set_pass(link.dealer, pass ? &*pass : nullptr);
   bus::connect(link.dealer, link.door.peer);
   if (++heard_[link.door.pub] > 1) return;

@@ -9,6 +9,7 @@
 #include <chrono>
 
 #include "common/base/check.hpp"
+#include "common/bus/keepalive.hpp"
 
 #ifdef __SANITIZE_THREAD__
 /// ZeroMQ is not built for the thread sanitizer, which therefore does not see how its threads hand over to each other.
@@ -23,7 +24,7 @@ namespace {
 /// the others no more than that. One lost packet is no silence.
 constexpr int kUnansweredMs = 3'000;
 /// A connection on which nothing comes is probed so often; without that, who only listens never learns of a dead end.
-constexpr int kProbeS = 1;
+constexpr int kProbeS = kShortProbeSeconds;
 /// What encryption adds to a message, at most.
 constexpr std::int64_t kSealBytes = 64;
 constexpr int kHandshakeMs = 10'000;

@@ -34,6 +34,7 @@ void Announcer::beat() {
   // Of a new group's first beats some are lost: the others have not subscribed yet.
   core_.beat.set(core_.now.at +
                  (core_.founding() ? core_.options.hop_timeout / 3 : core_.rest.beat(core_.now.at) + slack));
+  if (pool_.postpone_beat()) return;
   wire::Beat beat;
   beat.promised = core_.promised;
   beat.role = core_.role();
@@ -65,7 +66,7 @@ void Announcer::beat() {
   }
   spoken_at_ = core_.now.at;
   spoken_ = beat;
-  core_.cast(Lane::beat, std::move(beat));
+  pool_.send(std::move(beat));
 }
 
 bool Announcer::may_be_left_out(const wire::Beat& beat) const {

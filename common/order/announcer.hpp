@@ -4,6 +4,7 @@
 #pragma once
 
 #include "common/order/core.hpp"
+#include "common/order/pool.hpp"
 
 namespace gavel::order {
 
@@ -14,6 +15,7 @@ class Announcer {
   void on_time();
   /// Multicasts an ack if there is more to say than in the last one.
   void ack();
+  Pool& pool() { return pool_; }
 
  private:
   void look_round();
@@ -30,6 +32,7 @@ class Announcer {
   bool others_hold(Slot slot) const;
 
   Core& core_;
+  Pool pool_{core_};
   bool heard_leader_ = false;
   wire::Beat spoken_;
   TimePoint spoken_at_ = kLongAgo;

@@ -140,9 +140,11 @@ bool Commitment::compare(const wire::Ack& ack) {
   }
   if (is_majority(agreeing, core_.config())) core_.disputed = false;
   if (same) return false;
+  core_.digest_differed_at = core_.now.at;
   // While voters are down, two that agree outvote one that stands alone: two replicas do not fail in the same way.
   const bool alone = awaited == 0 && agreeing <= 1 && against >= 2;
   if (!is_majority(against, core_.config()) && !alone) {
+    if (core_.quiet()) return false;  // Its next report asks for the other voters' digests.
     if (against == 0 || against < agreeing || awaited > 0 || std::exchange(core_.disputed, true)) return false;
     core_.say(NoteKind::diverged,
               core_.config().voters.size() == 2

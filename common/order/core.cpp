@@ -280,6 +280,9 @@ void Core::forget_before(Slot slot) {
 
 void Core::send(Uid to, wire::OrderMessage message) { out->unicasts.push_back({to, std::move(message)}); }
 
-void Core::cast(Lane lane, wire::OrderMessage message) { out->multicasts.push_back({lane, std::move(message)}); }
+void Core::cast(Lane lane, wire::OrderMessage message) {
+  const bool commits = lane == Lane::ack && pooled() && is_voter();
+  out->multicasts.push_back({lane, std::move(message), commits ? Audience::pool : Audience::group});
+}
 
 }  // namespace gavel::order

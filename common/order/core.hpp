@@ -82,6 +82,8 @@ struct Core {
   std::size_t log_room = options.compact_bytes;
   std::uint32_t rank = 0;
   TimePoint ranked_since = kLongAgo;
+  SetPool pool;
+  TimePoint digest_differed_at = kLongAgo;  ///< A quiet learner then needs the digests of all voters.
 
   std::string unsaid;     ///< what was wrong when it started, until it can be said
   bool diverged = false;  ///< the applied state differs from the majority's; it is not served
@@ -116,6 +118,9 @@ struct Core {
   bool takes_orders() const { return follows() || (leads() && log.derived().view.rotation.size() > 1); }
   const wire::Config& config() const;
   bool is_voter() const { return config().is_voter(self()); }
+  bool pooled() const { return pool.pace > Duration{}; }
+  /// This member is a learner in a pool.
+  bool quiet() const { return pooled() && follows() && config().is_learner(self()); }
   bool wants_to_leave() const;
   bool hears_leader() const;
   /// It is led, and nothing waits.

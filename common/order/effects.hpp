@@ -17,10 +17,19 @@ namespace gavel::order {
 /// PUB/SUB topics are group id + lane (PROTOCOL.md §2).
 enum class Lane : char { batch = 'b', order = 'o', ack = 'a', beat = 'h' };
 
+/// Who needs a heartbeat or an ack in a pool (SetPool). A host may also deliver it to others.
+enum class Audience : std::uint8_t {
+  group,     ///< Every member, except that quiet learners need only its batches and order messages.
+  pool,      ///< Every member, including the quiet learners.
+  voters,    ///< The voters and the sender's partners.
+  partners,  ///< The nodes that share a resting group with the sender.
+};
+
 /// To every node that subscribes to the group's lane; not to the sender itself.
 struct Multicast {
   Lane lane;
   wire::OrderMessage message;
+  Audience audience = Audience::group;
 };
 struct Unicast {
   Uid to;

@@ -96,9 +96,16 @@ struct PeerSilent {
 struct StoodStill {
   Duration time{};
 };
+/// Makes the group a pool, whose learners are quiet (PROTOCOL.md §2, "The pool"). This requires the `sequencer` policy
+/// and Feature::quiet_learners.
+struct SetPool {
+  Duration pace{};       ///< The interval between a learner's reports. 0 ends the pool.
+  bool watched = false;  ///< Partners need this node's heartbeats at the usual rate.
+  bool operator==(const SetPool&) const = default;
+};
 
 using Event = std::variant<Received, Persisted, StorageFailed, Submit, PeerLost, SetGoal, SetDraining, SetLoad, SetRank,
                            SetLogRoom, SetNarration, TransferTo, LetIn, Tick, BeatEarly, SetRest, PeerSilent,
-                           StoodStill, TakeSnapshot>;
+                           StoodStill, TakeSnapshot, SetPool>;
 
 }  // namespace gavel::order

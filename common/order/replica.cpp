@@ -106,7 +106,14 @@ struct Replica::Parts {
     core.draining = event.draining;
     core.beat_now();
   }
-  void on(const SetLoad& load) { core.load = load.clients; }
+  void on(const SetLoad& load) {
+    core.load = load.clients;
+    if (core.quiet()) core.beat_now();
+  }
+  void on(const SetPool& pool) {
+    core.pool = pool;
+    core.beat_now();
+  }
   void on(const SetLogRoom& room) {
     core.log_room = room.bytes;
     commitment.compact();
@@ -141,6 +148,7 @@ struct Replica::Parts {
   void on_message(const wire::Member& from, wire::Ack& ack) { on_ack(from.uid, ack); }
   void on_message(const wire::Member& from, wire::Beat& beat) {
     const auto ack = beat.ack;
+    announcer.pool().on_beat(from.uid, beat);
     follower.on_beat(from, beat);
     if (ack) on_ack(from.uid, *ack);
     for (const auto& mark : beat.held) repair.notice(mark.publisher, mark.incarnation, mark.number);
@@ -226,6 +234,10 @@ struct Replica::Parts {
 
   // Lets follow what follows from what happened, until nothing more does.
   void settle() {
+    if (std::exchange(was_quiet, core.quiet()) && !was_quiet) {  // A voter detects failures at the usual speed.
+      for (const auto& [uid, peer] : core.peers.all()) follower.doubt(uid, core.now.at);
+      core.beat_now();
+    }
     follower.forget_former_terms();
     if (const auto& awaited = follower.awaited())
       repair.notice(awaited->publisher, awaited->incarnation, awaited->number);
@@ -264,6 +276,7 @@ struct Replica::Parts {
   Leadership leadership{core, [this](wire::Entry entry) { sequencer.put(std::move(entry)); }};
   Commitment commitment{core};
   Announcer announcer{core};
+  bool was_quiet = false;
   Alarm publishing{core.alarms};  ///< requests have gathered for long enough, or a batch is to be offered again
 };
 
@@ -291,6 +304,9 @@ Progress progress_of(const Core& core) {
 
 void Replica::step(Now now, Event event, Effects& effects) {
   auto& parts = *parts_;
+  if (const auto* received = std::get_if<Received>(&event);
+      received && parts.announcer.pool().absorb(*received, now.at))
+    return;
   const Progress before = progress_of(parts.core);
   Duration since = now.at - std::exchange(parts.core.now, now).at;
   if (rests()) since = now.at - parts.core.beat.at();
@@ -343,6 +359,7 @@ bool Replica::blank() const { return parts_->core.log.blank(); }
 Slot Replica::last() const { return parts_->core.log.last(); }
 wire::Term Replica::last_term() const { return parts_->core.log.last_term(); }
 bool Replica::rests() const { return parts_->core.rest.resting(); }
+bool Replica::quiet() const { return parts_->core.quiet(); }
 bool Replica::held() const { return parts_->core.held; }
 Acquaintance Replica::acquaintance(Uid uid) const {
   return order::acquaintance(parts_->core.log, parts_->core.peers, uid);
@@ -360,7 +377,11 @@ const StateMachine& Replica::machine() const { return parts_->core.applier.machi
 WallTime Replica::time(Now now) const { return parts_->core.time(now); }
 Slot Replica::heard_of() const {
   Slot newest = last();
-  for (const auto& [uid, peer] : parts_->core.peers.all()) newest = std::max(newest, peer.beat.last);
+  const auto& core = parts_->core;
+  // A quiet learner gets no further heartbeat from a former leader, whose last entries may have been discarded.
+  const bool only_live = core.quiet();
+  for (const auto& [uid, peer] : core.peers.all())
+    if (!only_live || core.peers.hears(uid, core.now.at)) newest = std::max(newest, peer.beat.last);
   return newest;
 }
 wire::Policy Replica::policy() const { return parts_->core.policy(); }
@@ -454,6 +475,7 @@ wire::GroupStatus Replica::status(TimePoint at) const {
   };
   for (const auto uid : status.config.voters) add(uid, true);
   for (const auto uid : status.config.learners) add(uid, false);
+  parts_->announcer.pool().complete(status);
   status.way = parts_->election->way();
   return status;
 }

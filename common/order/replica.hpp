@@ -65,6 +65,8 @@ class Replica {
   wire::Role role() const;
   /// Its group is idle, and it beats seldom (SetRest).
   bool rests() const;
+  /// It is a learner in a pool (SetPool).
+  bool quiet() const;
   bool leads() const { return role() == wire::Role::leader; }
   /// Whether it leads by the operator's word.
   bool appointed() const;

@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/base/rope.hpp"
 #include "common/wire/limits.hpp"
 #include "common/wire/order_types.hpp"
@@ -49,6 +50,16 @@ struct Ack {
   bool operator==(const Ack&) const = default;
 };
 
+/// What the leader knows about one member, for the quiet learners, which receive no heartbeats from that member.
+struct RosterEntry {
+  Uid uid;
+  bool heard = true;
+  bool draining = false;
+  std::uint32_t load = 0;
+  GAVEL_FIELDS(uid, heard, draining, load);
+  bool operator==(const RosterEntry&) const = default;
+};
+
 /// Lane `beat`: every member to all, at every heartbeat (with nothing new to say, at every other one) and at once when
 /// the sender stops hearing its leader.
 struct Beat {
@@ -68,9 +79,13 @@ struct Beat {
   std::uint32_t rank = 0;        ///< who has a higher one is elected first, whatever the uids (idle nodes, §4)
   Slot wanted;                   ///< of a rotation (§5): the leader wants its turn there, though nothing else waits
   Duration rest{};               ///< its group is idle, and its next beat may take so long (§2)
+  /// From the leader of a pool (§2): the members that are silent, are draining or have clients, in ascending order.
+  std::vector<RosterEntry> roster = {};
   GAVEL_FIELDS(promised, role, following, last, hears, heard_promise, draining, eligible, commit, ack, held, load, rank,
-               wanted, rest);
-  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 13 : 15; }
+               wanted, rest, roster);
+  static constexpr std::size_t fields_at(Level level) {
+    return level < 2 ? 13 : has(level, Feature::quiet_learners) ? 16 : 15;
+  }
   bool operator==(const Beat&) const = default;
 };
 

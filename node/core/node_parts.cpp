@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/check.hpp"
+#include "common/base/features.hpp"
 #include "common/base/print.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "common/wire/standstill.hpp"
@@ -100,7 +101,11 @@ void Node::Parts::on_opened(Now now, const wire::Opened& opened, NodeEffects& ef
   const auto* hosted = knows_no_cluster ? replicas.find(envelope.group) : nullptr;
   if (hosted && is_of_former_life(*hosted->replica, *message)) return leave_former_life(envelope.group, effects);
   mesh.on_heard(now, envelope.from, envelope.incarnation);
-  if (opened.kind == wire::Beat::kKind) rest_watch.on_beat(now.at, envelope.from);
+  if (const auto* beat = std::get_if<wire::Beat>(&*message)) {
+    rest_watch.on_beat(now.at, envelope.group, envelope.from, *beat, effects);
+    if (replicas.quiet() && envelope.group == kDirectoryGroup && beat->role == wire::Role::leader)
+      mesh.on_leader_beat(now.at);
+  }
   if (!group_recovery.admits(now, envelope.group, envelope.from, *message, effects)) return;
   const wire::Member from{envelope.from, envelope.incarnation};
   if (!replicas.step(now, envelope.group, order::Received{from, *std::move(message)}, effects))
@@ -164,7 +169,12 @@ bool Node::Parts::on_return(Now now, const wire::Member& from, const wire::Disco
 void Node::Parts::on_discovery(Now now, const wire::Discovery& message, Uid unicast_from, NodeEffects& effects) {
   const auto* beacon = std::get_if<wire::Beacon>(&message);
   if (!beacon && !unicast_from) {
-    effects.beacon_now = effects.beacon_now || std::holds_alternative<wire::Probe>(message);
+    if (!std::holds_alternative<wire::Probe>(message)) return;
+    effects.beacon_now = true;
+    if (replicas.quiet()) {
+      mesh.on_search();
+      mesh.announce(now, member(), gateway.clients(), effects);
+    }
     return;
   }
   if (std::holds_alternative<wire::Probe>(message)) return mesh.on_probe(unicast_from, effects);
@@ -174,7 +184,7 @@ void Node::Parts::on_discovery(Now now, const wire::Discovery& message, Uid unic
   const bool newcomer = !mesh.has_heard_of(beacon->uid) && beacon->uid != setup.self.uid;
   mesh.on_beacon(now, *beacon, unicast_from, effects);
   if (!restart_check.takes_part()) restart_check.on_met(now);
-  if (newcomer) effects.beacon_now = true;  // so that it need not wait to hear of this node
+  if (newcomer && !replicas.quiet()) effects.beacon_now = true;  // so that it need not wait to hear of this node
   if (found_at != kNever && beacon->member && beacon->uid != setup.self.uid) {
     found_at = kNever;
     exiting = true;
@@ -191,6 +201,7 @@ void Node::Parts::settle(Now now, NodeEffects& effects) {
   deliver(now, effects);
   const bool let_in = mesh.returning() && restart_check.takes_part();  // the others are to know at once
   directory_changed = directory_changed || let_in;
+  if (upkeep_slowed && (!has_no_work() || !effects.links.empty())) kept_up_until = now.at;
   for (int round = 0; round < kMostPasses && (directory_changed || kept_up_until <= now.at); ++round) {
     keep_up(now, effects);
     deliver(now, effects);
@@ -236,6 +247,7 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
     if (directory->cluster() && directory->cluster() != kept_cluster) belong_to(now, directory->cluster(), effects);
     mesh.on_listed(now, directory->nodes(), replicas.find(kDirectoryGroup)->replica->held(), effects);
     if (changed) rest_watch.on_directory(now, *directory, effects);
+    keep_pool(now, *directory, effects);
     node_deaths.run(now, directory->nodes(), effects);
     if (!exiting) leave_if_unwanted(*directory, effects);
   }
@@ -272,8 +284,26 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
                         " has entries from this node that its data directory lacks",
                     effects);
   }
-  kept_up_until = leader_tasks.next_deadline(now, kUpkeep);
-  upkeep_wakes_at = leader_tasks.next_deadline(now, kUpkeep + kUpkeep / 2);
+  upkeep_slowed = has_no_work() && is_registered && now.sure && placement.settled(now.at) && !mesh.introducing(now.at);
+  const Duration interval = upkeep_slowed ? std::clamp<Duration>(3 * replicas.pool_pace(), kUpkeep, 1s) : kUpkeep;
+  kept_up_until = leader_tasks.next_deadline(now, interval);
+  upkeep_wakes_at = leader_tasks.next_deadline(now, interval + interval / 2);
+}
+
+bool Node::Parts::has_no_work() const {
+  return replicas.quiet() && replicas.all().size() == 1 && gateway.clients() == 0 && !replicas.storage_failed();
+}
+
+/// A cluster has a pool if some of its nodes will stay learners. A restarted node has applied nothing yet, so the
+/// configuration in its log counts too.
+void Node::Parts::keep_pool(Now now, const DirectoryService& directory, NodeEffects& effects) {
+  const auto& replica = *replicas.find(kDirectoryGroup)->replica;
+  const auto& config = replica.config();
+  const bool has_learners =
+      !config.learners.empty() && (config.voters.size() + config.learners.size() > directory::kMaxVoters ||
+                                   directory.nodes().size() > directory.voters_wanted().size());
+  replicas.set_pooled(now, has_learners && has(replica.level(), Feature::quiet_learners), effects);
+  mesh.set_quiet(replicas.quiet() ? &replica.config() : nullptr, effects);
 }
 
 void Node::Parts::keep_time(Now now, NodeEffects& effects) {
@@ -444,9 +474,10 @@ Company Node::Parts::company(Now now) const {
   out.member = member();
   for (const auto& [uid, peer] : mesh.peers()) {
     ++out.known;
-    if (now.at > peer.heard + kRecent) continue;
+    const TimePoint heard = mesh.heard(uid);
+    if (now.at > heard + kRecent) continue;
     ++out.heard;
-    if (peer.introduced && now.at < peer.heard + 2s)
+    if (peer.introduced && now.at < heard + 2s)
       out.callers.push_back({uid, peer.name, peer.endpoints.client.substr(peer.endpoints.client.rfind('/') + 1)});
     if (peer.introduced)
       ++out.spoken;

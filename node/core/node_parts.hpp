@@ -75,6 +75,9 @@ struct Node::Parts {
   void settle(Now now, NodeEffects& effects);
   void deliver(Now now, NodeEffects& effects);
   void keep_up(Now now, NodeEffects& effects);
+  void keep_pool(Now now, const DirectoryService& directory, NodeEffects& effects);
+  /// This node is a spare without clients, so it needs upkeep less often.
+  bool has_no_work() const;
   void keep_time(Now now, NodeEffects& effects);
   /// It must not go on, nor be started again, from these data.
   void leave_as_copy(std::string why, NodeEffects& effects);
@@ -122,6 +125,7 @@ struct Node::Parts {
   TimePoint kept_up_until = kLongAgo;
   TimePoint upkeep_wakes_at = kLongAgo;
   bool directory_changed = true;
+  bool upkeep_slowed = false;
   std::uint32_t load_told = 0;
   TimePoint drain_until = kNever;
   bool exiting = false;

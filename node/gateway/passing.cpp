@@ -151,7 +151,7 @@ void Passing::send_again(std::uint64_t id, Passed& passed) {
 bool Passing::is_there(TimePoint at, Uid uid) const {
   const auto peer = mesh_.peers().find(uid);
   if (peer == mesh_.peers().end() || mesh_.is_behind(uid, wire::PassedCalls::kSince)) return false;
-  const TimePoint heard = peer->second.heard;
+  const TimePoint heard = mesh_.heard(uid);
   return heard > peer->second.lost && at <= heard + std::max(kSilent, 2 * setup_.options.suspicion);
 }
 

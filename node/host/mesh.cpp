@@ -195,8 +195,11 @@ void Mesh::tell_former_life(const wire::Beacon& beacon, NodeEffects& effects) {
 void Mesh::on_probe(Uid from, NodeEffects& effects) {
   if (!peers_.contains(from)) return;
   effects.peers.push_back({from, sealed(own_)});
+  // If every node listed all others, one join would cost the square of the cluster's size. The voters list them.
+  if (!own_.member && peers_.at(from).member && peers_.size() > 2 * directory::kMaxVoters) return;
   for (const auto& [uid, peer] : peers_)
-    if (uid != from && peer.endpoints != directory::Endpoints{})
+    if (uid != from && peer.endpoints != directory::Endpoints{} &&
+        (!quiet() || !settled_ || std::ranges::binary_search(voters_, uid)))
       effects.peers.push_back({from, sealed(beacon_of(uid, peer))});
 }
 
@@ -204,9 +207,18 @@ void Mesh::on_listed(Now now, const std::map<Uid, directory::NodeRecord>& nodes,
   for (auto& [uid, peer] : peers_) peer.listed = nodes.contains(uid);
   for (const auto& [uid, record] : nodes) {
     if (uid == setup_.self.uid) continue;
+    // A quiet learner cannot tell a duplicate from a restart. It returns to the listed process if the other has gone.
+    if (const auto it = peers_.find(uid); quiet() && !held && it != peers_.end()) {
+      Peer& known = it->second;
+      if (known.returning && record.incarnation < known.incarnation && now.at > known.heard + kReintroduce) {
+        known.incarnation = {};
+        known.returning = false;
+      }
+    }
     Peer* peer = learn(now, uid, held ? Incarnation{} : record.incarnation, record.endpoints, false, effects);
     if (!peer) continue;
     peer->listed = true;
+    peer->up = record.life == directory::Life::up;
     peer->member = true;
     if (peer->name.empty()) peer->name = record.name;
   }
@@ -234,7 +246,7 @@ Mesh::Peer* Mesh::learn(Now now, Uid uid, Incarnation incarnation, const directo
   }
   peer.incarnation = incarnation;
   if (own_word) take_address(uid, endpoints, effects);
-  if (own_word || !is_taken(uid, endpoints)) move(uid, peer, endpoints, effects);
+  if (peer.endpoints != endpoints && (own_word || !is_taken(uid, endpoints))) move(uid, peer, endpoints, effects);
   peer.spoke = own_word || peer.spoke;
   return &peer;
 }
@@ -293,10 +305,23 @@ void Mesh::forget_gone(Now now, NodeEffects& effects) {
   });
 }
 
+// All learners together send as many beacons as one voter.
+void Mesh::set_quiet(const wire::Config* config, NodeEffects& effects) {
+  voters_ = config ? config->voters : std::vector<Uid>();
+  const auto stretch = static_cast<std::uint32_t>(config && !returning_ ? config->learners.size() : 1);
+  if (std::exchange(beacon_stretch_, stretch) != stretch) effects.beacon_stretch = stretch;
+}
+
+bool Mesh::introducing(TimePoint at) const {
+  return std::ranges::any_of(
+      peers_, [at](const auto& entry) { return !entry.second.introduced && at <= entry.second.heard + kReintroduce; });
+}
+
 void Mesh::announce(Now now, bool member, std::uint32_t clients, NodeEffects& effects) {
   const bool let_in = told_returning_ && !returning_;
+  const bool searched = std::exchange(searched_, false);
   const bool news = !own_.uid || own_.member != member || told_cluster_ != cluster_ || let_in ||
-                    (own_.clients != clients && now.at >= announced_ + 1s);
+                    (own_.clients != clients && (quiet() ? searched : now.at >= announced_ + 1s));
   if (!news) return;
   announced_ = now.at;
   told_cluster_ = cluster_;
@@ -316,7 +341,11 @@ void Mesh::announce(Now now, bool member, std::uint32_t clients, NodeEffects& ef
 
 TimePoint Mesh::heard(Uid uid) const {
   const auto it = peers_.find(uid);
-  return it == peers_.end() ? kLongAgo : it->second.heard;
+  if (it == peers_.end()) return kLongAgo;
+  const Peer& peer = it->second;
+  // The metadata group needs some time to record an exit that this node has seen itself.
+  const bool vouched = peer.listed && peer.up && vouched_at_ > peer.lost + kReintroduce + 4 * setup_.options.suspicion;
+  return vouched ? std::max(peer.heard, vouched_at_) : peer.heard;
 }
 
 bool Mesh::is_behind(Uid uid, Level level) const {
@@ -333,7 +362,7 @@ std::vector<std::string> Mesh::gateways(TimePoint at, Level least) const {
   std::vector<std::string> out{setup_.endpoints.client};
   for (const bool lately : {true, false})
     for (const auto& [uid, peer] : peers_)
-      if ((at <= peer.heard + 2s) == lately && peer.member && !peer.endpoints.client.empty() && !is_behind(uid, least))
+      if ((at <= heard(uid) + 2s) == lately && peer.member && !peer.endpoints.client.empty() && !is_behind(uid, least))
         out.push_back(peer.endpoints.client);
   return out;
 }

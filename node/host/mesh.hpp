@@ -28,6 +28,7 @@ class Mesh {
     bool returning = false;         ///< it started again, and takes no part yet: a life that does goes before it
     bool member = false;            ///< it says that it belongs to the cluster
     bool listed = false;            ///< the directory knows it
+    bool up = false;                ///< The metadata group lists it as up.
     bool introduced = false;        ///< it told by unicast where it is, so it knows where this node is
     bool spoke = false;             ///< that it is at `endpoints` is its own word
     TimePoint lost = kLongAgo;      ///< when the transport said that its process is gone
@@ -80,6 +81,15 @@ class Mesh {
   /// Introduces this node to those who may not know it, and forgets those who are gone. At least every 200 ms.
   void run(Now now, bool settled, NodeEffects& effects);
 
+  /// `config` is the metadata group's if this node is one of its quiet learners, and otherwise null.
+  void set_quiet(const wire::Config* config, NodeEffects& effects);
+  /// A quiet learner has received the metadata leader's heartbeat, which stands for all nodes that are listed as up.
+  void on_leader_beat(TimePoint at) { vouched_at_ = at; }
+  /// A client is looking for nodes. The next announce() updates the number of clients.
+  void on_search() { searched_ = true; }
+  /// This node is waiting for a live peer to respond to its introduction.
+  bool introducing(TimePoint at) const;
+
   /// What this node says of itself from now on; sent when it changed.
   void announce(Now now, bool member, std::uint32_t clients, NodeEffects& effects);
 
@@ -91,7 +101,7 @@ class Mesh {
   /// For clients: the cluster goes on without this node, which belongs to an earlier one of its name, and how it comes
   /// in. Empty: no other is heard, or this one has a leader.
   std::string kept_out(TimePoint at) const;
-  /// When the node was last heard; long ago if never.
+  /// When the node was last heard, on a quiet learner also through the metadata leader; long ago if never.
   TimePoint heard(Uid uid) const;
   /// What that node's program can do, by its own word in that life; 0 if it has not spoken.
   Level level_of(Uid uid, Incarnation incarnation) const;
@@ -133,6 +143,7 @@ class Mesh {
   void tell_of_strangers(Now now, NodeEffects& effects);
   std::string words_for(const Stranger& stranger) const;
   void on_twin(const wire::Beacon& beacon, NodeEffects& effects) const;
+  bool quiet() const { return !voters_.empty(); }
   bool may_greet(const std::string& endpoint);
   void take_address(Uid uid, const directory::Endpoints& endpoints, NodeEffects& effects);
   bool is_taken(Uid uid, const directory::Endpoints& endpoints) const;
@@ -156,6 +167,10 @@ class Mesh {
   bool told_returning_ = false;
   std::set<std::string> former_;  ///< endpoints of lives that are over, and were told so
   wire::Beacon own_;
+  std::vector<Uid> voters_;  ///< The metadata group's voters. Empty unless this node is a quiet learner.
+  std::uint32_t beacon_stretch_ = 1;
+  TimePoint vouched_at_ = kLongAgo;
+  bool searched_ = false;
   TimePoint announced_ = kLongAgo;
   TimePoint seeds_told_ = kLongAgo;
 };

@@ -4,7 +4,6 @@
 // once, because the core holds back whatever must wait for the disk.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -29,7 +28,8 @@ namespace gavel::host {
 using DiskTicket = std::uint64_t;
 
 /// PUB/SUB topics: 8 bytes of group id, the highest first, then the lane (PROTOCOL.md §2).
-using Topic = std::array<char, 9>;
+/// A pool has longer topics, which also end with the lane (pool_topics.hpp).
+using Topic = Bytes;
 Topic topic_of(GroupId group, order::Lane lane);
 /// What begins all topics of a group.
 Bytes topic_prefix(GroupId group);
@@ -124,7 +124,8 @@ struct NodeEffects {
   bool takes_part = false;
   /// The data are an old copy, and why: to be kept too, for they must not be run again under this uid.
   std::optional<std::string> overtaken;
-  bool beacon_now = false;  ///< say it early: somebody asked
+  bool beacon_now = false;                      ///< say it early: somebody asked
+  std::optional<std::uint32_t> beacon_stretch;  ///< From now on, the beacon interval is multiplied by this.
   std::optional<Exit> exit;
   /// For the payment service; asked again while the answer is missing, so that none needs to be kept.
   std::vector<payment::Call> payments;
@@ -150,6 +151,7 @@ struct NodeEffects {
     takes_part = false;
     overtaken.reset();
     beacon_now = false;
+    beacon_stretch.reset();
     exit.reset();
     payments.clear();
   }

@@ -14,6 +14,7 @@
 #include "common/wire/envelope.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "node/host/node_setup.hpp"
+#include "node/host/pool_topics.hpp"
 
 namespace gavel::host {
 namespace {
@@ -34,9 +35,9 @@ EventHistory::Bounds bounds_beside(std::size_t log_room) {
   return bounds;
 }
 
-bool is_beat(const order::Event& event) {
+const wire::Beat* beat_in(const order::Event& event) {
   const auto* received = std::get_if<order::Received>(&event);
-  return received && std::holds_alternative<wire::Beat>(received->message);
+  return received ? std::get_if<wire::Beat>(&received->message) : nullptr;
 }
 
 }  // namespace
@@ -45,7 +46,10 @@ bool leads_surely(const order::Replica& replica) {
   return replica.leads() && replica.view().slot && replica.commit() >= replica.view().slot;
 }
 
-Topic topic_of(GroupId group, order::Lane lane) { return hosting::topic_of(group, lane); }
+Topic topic_of(GroupId group, order::Lane lane) {
+  const auto topic = hosting::topic_of(group, lane);
+  return {topic.data(), topic.size()};
+}
 Bytes topic_prefix(GroupId group) { return hosting::topic_prefix(group); }
 
 Replicas::Replicas(const NodeSetup& setup, Counters& counters)
@@ -155,6 +159,10 @@ void Replicas::retire(GroupId group, std::string name, Bytes archive, NodeEffect
 void Replicas::drop(GroupId group, std::optional<store::Operation> last_write, NodeEffects& effects) {
   const bool durable = last_write.has_value();
   if (last_write) write(*std::move(last_write), effects);
+  if (group == kDirectoryGroup) {
+    pool_ = {};
+    if (std::exchange(quiet_, false)) narrow_subscription(false, effects);
+  }
   effects.subscriptions.push_back({topic_prefix(group), false});
   if (const auto* hosted = find(group)) deadlines_.erase({hosted->deadline, group});
   in_upkeep_.erase(group);
@@ -233,10 +241,16 @@ void Replicas::step(Now now, Hosted& hosted, order::Event&& event, NodeEffects& 
   const Slot applied = hosted.replica->commit();
   const Slot last = hosted.replica->last();
   const wire::Role role = hosted.replica->role();
-  beats_pass_ = beats_pass_ || is_beat(event);
+  const bool metadata = hosted.group == kDirectoryGroup;
+  // Reports arrive at a voter all the time, and would double the rate of its heartbeats.
+  if (const auto* beat = beat_in(event); beat && (!metadata || quiet_ || beat->rest == Duration{})) beats_pass_ = true;
   scratch_.clear();
   hosted.replica->step(now, std::move(event), scratch_);
   note_deadline(hosted);
+  if (metadata && quiet_ != hosted.replica->quiet()) {
+    quiet_ = !quiet_;
+    narrow_subscription(quiet_, effects);
+  }
   count_verdicts(hosted, applied);
   time_commits(now, hosted, last);
   note_beat(now, hosted);
@@ -270,7 +284,8 @@ void Replicas::note_beat(Now now, Hosted& hosted) {
 void Replicas::emit(Hosted& hosted, NodeEffects& effects) {
   const wire::Envelope envelope{setup_.cluster, hosted.group, hosted.self.uid, hosted.self.incarnation};
   for (const auto& multicast : scratch_.multicasts) {
-    effects.publishes.push_back({topic_of(hosted.group, multicast.lane), wire::seal(envelope, multicast.message)});
+    effects.publishes.push_back(
+        {topic_for(hosted.group, multicast, hosted.self.uid), wire::seal(envelope, multicast.message)});
     counters_.count_out(effects.publishes.back().frame);
   }
   for (const auto& unicast : scratch_.unicasts) {
@@ -343,6 +358,15 @@ void Replicas::set_rest(Now now, Duration pace, NodeEffects& effects) {
   if (std::exchange(rest_, pace) == pace) return;
   for (auto& [group, hosted] : hosted_)
     if (group != kDirectoryGroup) step(now, hosted, order::SetRest{pace}, effects);
+}
+
+void Replicas::set_pooled(Now now, bool pooled, NodeEffects& effects) {
+  constexpr Duration kLongestPace = 500ms;  // Several parts of a node expect a sign of life every second.
+  order::SetPool pool;
+  if (pooled)
+    pool = {std::max(setup_.options.heartbeat, std::min(setup_.options.suspicion, kLongestPace)),
+            rest_ > Duration{} && hosted_.size() > 1};
+  if (std::exchange(pool_, pool) != pool) step(now, kDirectoryGroup, pool, effects);
 }
 
 void Replicas::set_log_level(Now now, LogLevel level, NodeEffects& effects) {

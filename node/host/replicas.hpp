@@ -112,6 +112,12 @@ class Replicas {
   void set_draining(Now now, bool draining, NodeEffects& effects);
   /// For all but the directory's, and those that start later (order::SetRest).
   void set_rest(Now now, Duration pace, NodeEffects& effects);
+  /// Turns the metadata group's pool on or off (order::SetPool). Call it regularly.
+  void set_pooled(Now now, bool pooled, NodeEffects& effects);
+  /// The interval between the reports of a quiet learner, or 0 if there is no pool.
+  Duration pool_pace() const { return pool_.pace; }
+  /// This node is a quiet learner of the metadata group.
+  bool quiet() const { return quiet_; }
   /// What is logged from now on; at trace, replicas narrate every slot.
   void set_log_level(Now now, LogLevel level, NodeEffects& effects);
   LogLevel log_level() const { return log_level_; }
@@ -166,6 +172,8 @@ class Replicas {
   bool draining_ = false;
   TimePoint stepped_at_ = kLongAgo;  ///< any of them
   Duration rest_{};
+  order::SetPool pool_;
+  bool quiet_ = false;
   bool holds_new_ = false;
   bool beats_pass_ = false;  ///< some came or went
   LogLevel log_level_;

@@ -569,6 +569,7 @@ void Runtime::carry_out_sends() {
   }
   for (auto& password : effects_.hashing) hashing_.give(std::move(password));
   for (auto& task : effects_.file_tasks) files_.give(std::move(task));
+  if (effects_.beacon_stretch) bus_->stretch_beacons(*effects_.beacon_stretch);
   if (effects_.beacon) bus_->announce(proofs_.sign(*std::move(effects_.beacon)));
   if (effects_.beacon_now) bus_->send_beacon_now();
 }

@@ -64,10 +64,15 @@ namespace gavel::cluster {
   X(mail_leaves_when_taken, "a job leaves the mail queue when an adapter takes it") \
   X(mail_skips_a_notice, "a sale counts the last notice of a batch as queued without sending it")
 
+// Of the pool of idle nodes: tests/sim/pool_test.cpp looks for them.
+#define GAVEL_POOL_MISTAKES(X)                                                     \
+  X(spares_receive_all, "a spare stays subscribed to the heartbeats of all nodes") \
+  X(partners_unwatched, "a pool's nodes do not detect failures for their resting groups")
+
 enum class Mistake {
 #define X(name, text) name,
   GAVEL_CLUSTER_MISTAKES(X) GAVEL_ACCESS_MISTAKES(X) GAVEL_RECOVERY_MISTAKES(X) GAVEL_DRAFT_MISTAKES(X)
-      GAVEL_MAIL_MISTAKES(X)
+      GAVEL_MAIL_MISTAKES(X) GAVEL_POOL_MISTAKES(X)
 #undef X
           none
 };

@@ -17,7 +17,7 @@ add_library(gavel_simulator_cluster OBJECT
   cluster/kept_replicas.cpp cluster/likes_checks.cpp cluster/market_machine.cpp cluster/meeting.cpp cluster/payment_house.cpp
   cluster/purchase_aims.cpp cluster/purchase_checks.cpp cluster/room_checks.cpp cluster/service_checks.cpp
   cluster/cluster_sale.cpp cluster/sale_checks.cpp cluster/domain_checks.cpp cluster/domain_drill.cpp cluster/cluster_mail.cpp
-  cluster/ledger_checks.cpp)
+  cluster/ledger_checks.cpp cluster/pool_drill.cpp)
 target_link_libraries(gavel_simulator_cluster PUBLIC gavel_wire)
 
 gavel_unity(gavel_simulator_parts gavel_simulator_cluster)
@@ -35,8 +35,9 @@ gavel_link_mutants(gavel_simulator_mutants common node)
 gavel_add_test(sim_checkers LABEL sim SOURCES checkers_test.cpp directory_replay_test.cpp cluster_checks_test.cpp cluster_moments_test.cpp cluster_placement_test.cpp purchase_checks_test.cpp room_checks_test.cpp LIBRARIES gavel_simulator)
 gavel_add_test(sim_distance LABEL sim SOURCES distance_test.cpp LIBRARIES gavel_simulator PROPERTIES TIMEOUT 300)
 gavel_add_test(sim_domains LABEL sim SOURCES domains_test.cpp LIBRARIES gavel_simulator PROPERTIES TIMEOUT 300)
+gavel_add_test(sim_pool LABEL sim SOURCES pool_test.cpp LIBRARIES gavel_simulator_mutants PROPERTIES TIMEOUT 300)
 gavel_add_test(sim_mutants LABEL sim SOURCES mutants_test.cpp mail_test.cpp LIBRARIES gavel_simulator_mutants PROPERTIES TIMEOUT 300)
 
 # The sniffer's watch over what simulated nodes send.
 gavel_add_test(sim_watch LABEL sim SOURCES watch_test.cpp LIBRARIES gavel_simulator_mutants gavel_sniffer PROPERTIES TIMEOUT 300)
-gavel_fast_malloc(sim_checkers sim_distance sim_domains sim_mutants sim_watch)
+gavel_fast_malloc(sim_checkers sim_distance sim_domains sim_mutants sim_pool sim_watch)

@@ -64,7 +64,7 @@ Result<wire::Policy> parse_policy(const std::string& name);
 struct RunOptions {
   std::uint64_t seed = 1;
   std::optional<Mode> mode;
-  std::optional<std::size_t> nodes;  ///< founding voters, 1 to 7
+  std::optional<std::size_t> nodes;  ///< founding voters, 1 to 7, or up to 9 nodes of a cluster
   std::optional<wire::Policy> policy;
   FaultSet faults = FaultSet().set();
   bool narrate = false;          ///< the notes of the replicas and what happens to them, on stdout

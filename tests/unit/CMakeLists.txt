@@ -13,6 +13,7 @@ gavel_add_test(unit_program LABEL unit SOURCES node/process/program_proofs_test.
 gavel_find_tests(bench_tests bench peers)
 gavel_add_test(unit_bench LABEL sim SOURCES ${bench_tests} LIBRARIES gavel_bench gavel_peers)
 target_link_libraries(unit_host PRIVATE gavel_small_world gavel_survivor)
+gavel_add_test(unit_pool LABEL unit SOURCES node/host/pool_test.cpp LIBRARIES gavel_small_world)
 # A program of its own, for it counts all that is allocated.
 gavel_add_test(unit_counts LABEL unit SOURCES node/core/counts_test.cpp LIBRARIES gavel_small_world)
 # The node's way to the payment service.

@@ -94,6 +94,8 @@ Result<void> read(Arguments& arguments) {
     if (!policy) return tl::unexpected<Error>(policy.error());
     campaign.run.policy = *policy;
   }
+  if (arguments.nodes > 7 && !(campaign.run.mode && is_cluster(*campaign.run.mode)))
+    return fail("a group has at most 7 voters; for more nodes, choose a cluster mode, such as --mode house");
   if (arguments.nodes > 0) campaign.run.nodes = arguments.nodes;
   if (campaign.run.narrate) campaign.jobs = 1;
   return arguments.mistake.empty() ? Result<void>{} : read_mistake(arguments.mistake);
@@ -156,8 +158,8 @@ int main(int argc, char** argv) {
   app.set_version_flag("--version", std::string("gavel-sim ") + gavel::kVersion);
   app.footer(gavel::sim::kExamples);
   app.add_option("--seeds", arguments.seeds, "Run the seeds A..B")->capture_default_str();
-  app.add_option("--nodes", arguments.nodes, "Start with N voters (default: chosen by the seed)")
-      ->check(gavel::args::Range(1, 7));
+  app.add_option("--nodes", arguments.nodes, "Start with N nodes, of which up to 7 vote (default: chosen by the seed)")
+      ->check(gavel::args::Range(1, 9));
   app.add_option("--faults", arguments.faults, "Inject these faults: all, none, or a comma-separated list (see --list)")
       ->capture_default_str();
   app.add_option("--mode", arguments.mode, "Choose what the faults target (see --list)")->capture_default_str();

@@ -21,6 +21,8 @@ void Chronicle::show(const sniffer::Seen& seen) {
   if (seen.lane == sniffer::Lane::beacon) return;
   now_ = seen.at;
   if (names_.nodes().contains(seen.from)) heard_[seen.from] = seen.at;
+  if (const auto* beat = seen.as<wire::Beat>(); beat && seen.group == kDirectoryGroup && heard_.contains(seen.from))
+    pace_[seen.from] = std::clamp<Duration>(beat->rest, 0s, kNoMember);
   if (way_) way_->take(seen);
   if (const auto answered = groups_.find(account_.take(seen)); answered != groups_.end()) {
     Group& group = answered->second;
@@ -87,10 +89,11 @@ Json Chronicle::named(const std::vector<Uid>& uids) const {
 
 Json Chronicle::nodes() const {
   const auto heard = [this](Uid uid) { return heard_.contains(uid) ? heard_.at(uid) : WallTime{}; };
+  const auto pace = [this](Uid uid) { return pace_.contains(uid) ? pace_.at(uid) : Duration{}; };
   Json nodes = Json::array();
   for (const auto& [uid, name] : names_.nodes())
     if (std::ranges::max(names_.nodes_called(name), {}, heard) == uid)  // a node with a new disk has a new uid
-      nodes.push_back({{"name", name}, {"alive", now_ - heard(uid) < kSilent}});
+      nodes.push_back({{"name", name}, {"alive", now_ - heard(uid) < kSilent + pace(uid)}});
   return nodes;
 }
 

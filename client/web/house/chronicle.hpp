@@ -77,6 +77,7 @@ class Chronicle final : public sniffer::View {
   BidAccount account_;
   std::map<GroupId, Group> groups_;
   std::map<Uid, WallTime> heard_;
+  std::map<Uid, Duration> pace_;  ///< The interval between a quiet learner's reports.
   std::optional<sniffer::RequestWay> way_;
   WallTime now_;
   WallTime moment_at_;

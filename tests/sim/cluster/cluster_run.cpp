@@ -13,6 +13,7 @@
 #include "tests/sim/cluster/cluster_users.hpp"
 #include "tests/sim/cluster/domain_drill.hpp"
 #include "tests/sim/cluster/meeting.hpp"
+#include "tests/sim/cluster/pool_drill.hpp"
 #include "tests/sim/cluster/purchase_aims.hpp"
 #include "tests/sim/outage.hpp"
 #include "tests/sim/run_frame.hpp"
@@ -31,14 +32,14 @@ void found(ClusterWorld& world, std::size_t founders) {
   world.run_until(TimePoint(100ms));
   for (Index i = 1; i < founders; ++i) world.start(world.nodes[i]);
   const auto joined = [&] {
-    return std::all_of(world.nodes.begin(), world.nodes.begin() + static_cast<std::ptrdiff_t>(founders),
-                       [&](const ClusterNode& n) {
-                         const auto* replica = n.node->replica(kDirectoryGroup);
-                         if (world.plan.mode == Mode::domains)  // Its domains may allow fewer voters.
-                           return replica != nullptr && n.node->directory()->nodes().size() == founders &&
-                                  replica->config().voters == n.node->directory()->voters_wanted();
-                         return replica != nullptr && replica->config().voters.size() == founders;
-                       });
+    return std::all_of(
+        world.nodes.begin(), world.nodes.begin() + static_cast<std::ptrdiff_t>(founders), [&](const ClusterNode& n) {
+          const auto* replica = n.node->replica(kDirectoryGroup);
+          if (world.plan.mode == Mode::domains)  // Its domains may allow fewer voters.
+            return replica != nullptr && n.node->directory()->nodes().size() == founders &&
+                   replica->config().voters == n.node->directory()->voters_wanted();
+          return replica != nullptr && replica->config().voters.size() == std::min(founders, directory::kMaxVoters);
+        });
   };
   while (!joined()) {
     world.run_until(world.timeline.now() + 20ms);
@@ -166,6 +167,13 @@ void play(ClusterWorld& world, ClusterWorld* other, const RunOptions& options, S
   come_to_rest(world, liveness, missing);
   if (world.plan.mode == Mode::domains && options.faults.test(static_cast<std::size_t>(Fault::domain_loss))) {
     drill_domain_loss(world);
+    Liveness after_drill(kLivenessBound, 500ms);
+    after_drill.healed(world.timeline.now());
+    come_to_rest(world, after_drill, missing);
+  }
+  if (world.plan.founders == kClusterNodes) {
+    check_pool_traffic(world);
+    drill_silent_partner(world);
     Liveness after_drill(kLivenessBound, 500ms);
     after_drill.healed(world.timeline.now());
     come_to_rest(world, after_drill, missing);

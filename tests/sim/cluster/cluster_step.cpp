@@ -107,10 +107,9 @@ void ClusterWorld::publish(ClusterNode& node, const host::NodeEffects& effects) 
     return other != nullptr && other->node && other->endpoints().peer == link->second ? other : nullptr;
   };
   for (const auto& one : effects.publishes) {
-    const Bytes prefix(one.topic.begin(), one.topic.end() - 1);
     const auto frame = tagged(Tag::peer, {}, one.frame);
     for (auto& other : nodes) {
-      if (!other.node || other.index == node.index || !other.subscriptions.contains(prefix)) continue;
+      if (!other.node || other.index == node.index || !other.subscribes_to(one.topic)) continue;
       const auto link = other.links.find(node.uid);
       if (link != other.links.end() && link->second == node.endpoints().peer)
         network.send(node.index, other.index, path_of(one.topic.back()), frame);
@@ -123,6 +122,7 @@ void ClusterWorld::publish(ClusterNode& node, const host::NodeEffects& effects) 
     if (auto* other = at_endpoint(one.endpoint))
       network.send(node.index, other->index, Path::unicast, tagged(Tag::peer, {}, one.frame));
   if (on_sent) on_sent(node, effects);
+  if (effects.beacon_stretch) node.beacon_stretch = *effects.beacon_stretch;
   if (effects.beacon) node.beacon = *effects.beacon;
   if (effects.beacon || effects.beacon_now) say_beacon(node);
 }

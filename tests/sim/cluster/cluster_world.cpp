@@ -29,6 +29,10 @@ directory::Endpoints ClusterNode::endpoints() const {
   return {"tcp://127.0.0.1:3" + port, "tcp://127.0.0.1:2" + port, "tcp://127.0.0.1:1" + port};
 }
 
+bool ClusterNode::subscribes_to(const host::Topic& topic) const {
+  return std::ranges::any_of(subscriptions, [&](const Bytes& prefix) { return topic.starts_with(prefix); });
+}
+
 ClusterWorld::ClusterWorld(const Plan& the_plan, const ClusterPlan& the_cluster, Random the_random, Narrator::Line line,
                            Statistics& the_statistics)
     : statistics(the_statistics),
@@ -135,7 +139,7 @@ void ClusterWorld::start(ClusterNode& node, bool bootstrap) {
 
 void ClusterWorld::beacon(ClusterNode& node, std::uint64_t life) {
   if (!node.node || node.starts != life) return;
-  if (node.paused_until <= timeline.now()) say_beacon(node);
+  if (node.paused_until <= timeline.now() && ++node.beacon_turns % node.beacon_stretch == 0) say_beacon(node);
   timeline.after(500ms, [this, &node, life] { beacon(node, life); });
 }
 
@@ -143,6 +147,7 @@ void ClusterWorld::stop(ClusterNode& node) {
   node.node.reset();
   node.links.clear();
   node.subscriptions.clear();
+  node.beacon_stretch = 1;
   node.effects.clear();
   node.tick_at = kNever;
   node.disk->crash(random);

@@ -42,6 +42,8 @@ struct ClusterNode {
   std::map<Uid, std::string> links;  ///< to which endpoint it is connected
   std::multiset<Bytes> subscriptions;
   Bytes beacon;
+  std::uint32_t beacon_stretch = 1;
+  std::uint64_t beacon_turns = 0;
   wire::Config directory_config;  ///< of the directory's group, the last that it held
   std::vector<Uid> retired;
   ClusterId belongs_to;  ///< as it was told to keep
@@ -54,6 +56,7 @@ struct ClusterNode {
 
   Incarnation life() const { return Incarnation{starts << 40U | uid.value << 24U}; }
   directory::Endpoints endpoints() const;
+  bool subscribes_to(const host::Topic& topic) const;
 };
 
 /// A client program: the production core, and what it is connected to.

@@ -36,8 +36,7 @@ void Meeting::carry(const ClusterNode& from, const host::NodeEffects& effects, C
     const auto link = node.links.find(from.uid);
     const bool listens = link != node.links.end() && link->second == from.endpoints().peer;
     for (const auto& one : effects.publishes)
-      if (listens && node.subscriptions.contains(Bytes(one.topic.begin(), one.topic.end() - 1)))
-        to.hear_from_beyond(node, one.frame, false);
+      if (listens && node.subscribes_to(one.topic)) to.hear_from_beyond(node, one.frame, false);
     for (const auto& one : effects.peers)
       if (one.to == node.uid && from.links.contains(node.uid)) to.hear_from_beyond(node, one.frame, false);
   }

@@ -82,8 +82,11 @@ void Pipe::step(std::uint64_t uid, Event event) {
   auto effects = effects_;
   if (const auto* name = seat.replica->overfull()) overfull_ = name;
   for (auto& cast : effects.multicasts)
-    for (const auto& [other, other_seat] : seats_)
-      if (other != uid) post(uid, other, cast.message);
+    for (const auto& [other, other_seat] : seats_) {
+      const bool for_all = cast.audience == Audience::pool || cast.lane == Lane::batch || cast.lane == Lane::order;
+      const bool quiet = other_seat.replica && other_seat.replica->quiet();
+      if (other != uid && (for_all || !quiet)) post(uid, other, cast.message);
+    }
   for (auto& send : effects.unicasts) post(uid, send.to.value, send.message);
   for (auto& persist : effects.persists) seat.syncing.push_back(std::move(persist));
   for (auto& answer : effects.answers) seat.answers.push_back(std::move(answer));

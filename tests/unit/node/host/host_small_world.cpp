@@ -143,7 +143,7 @@ void SmallWorld::carry_out(Member& m) {
   for (const auto& publish : effects.publishes)
     for (auto& [uid, other] : members_)
       if (uid != m.uid && other.linked.contains(m.uid) && reaches(m, other) &&
-          other.subscribed.contains(Bytes(publish.topic.begin(), publish.topic.end() - 1)))
+          std::ranges::any_of(other.subscribed, [&](const Bytes& prefix) { return publish.topic.starts_with(prefix); }))
         to_peer(uid, publish.frame);
   for (const auto& send : effects.peers)
     if (m.linked.contains(send.to) && reaches(m, members_[send.to])) to_peer(send.to, send.frame);
