@@ -189,6 +189,12 @@ class Bench(BenchTest):
             self.assertLess(row["cpu_percent"], 50)
             self.assertGreater(row["rss_mb"], 1)
 
+    def test_a_pool_reports_its_cost_and_both_failovers(self):
+        found = self.ask("pool", "--sizes", 9, "--auctions", 1, "--runs", 1, "--for", "1s", "--warm-up", "500ms")
+        messages = {row["role"]: row["messages"] for row in found["idle"] if row["auctions"] == 0}
+        self.assertLess(messages["learner"], messages["voter"])
+        self.assertEqual([(row["leader"], row["lost"]) for row in found["failover"]], [("metadata", None), ("auction", 0)])
+
     def test_a_soak_that_passes_its_limit_says_so(self):
         found = self.ask("soak", "--for", "2s", "--every", "500ms", "--limit", 1, code=3)
         self.assertGreaterEqual(len(found["memory"]), 2)

@@ -29,6 +29,7 @@ class Usage(unittest.TestCase):
         self.refused("bids", "-o", "xml", words=["'xml'", "jsonl", "csv"])
         self.refused("bids", "--amounts", "falling", words=["'falling'", "race", "rising"])
         self.refused("bids", "--through", "two", words=["'two'", "all", "one", "leader"])
+        self.refused("pool", "--sizes", "50,25", words=["--sizes", "ascending"])
         self.refused("idle", "--placement", "0", words=["'0'", "spread", "any"])
 
     def test_more_under_way_than_a_session_allows(self):
@@ -69,7 +70,7 @@ class Usage(unittest.TestCase):
         self.refused("goals", "--peers", "/nowhere/p.json", code=4, words=["--peers", "/nowhere"])
 
     def test_help_leads_with_examples(self):
-        for command in ("bids", "likes", "limits", "failover", "idle", "soak", "growth", "shop", "goals"):
+        for command in ("bids", "likes", "limits", "failover", "idle", "pool", "soak", "growth", "shop", "goals"):
             run = bench(command, "--help")
             self.assertEqual(run.returncode, 0)
             self.assertIn("Examples:", run.stdout)
