@@ -25,7 +25,8 @@ Result<std::unique_ptr<Node>> Node::start(NodeSetup setup, const store::Image& k
                 " groups; start without --bootstrap to use this data, or bootstrap in an empty directory");
   RestoredCluster restored;
   if (setup.bootstrap && setup.restore) {
-    auto planned = restored_cluster(setup.services, *setup.restore, setup.self.uid, drawn_cluster(setup), now.wall);
+    auto planned =
+        restored_cluster(setup.services, *setup.restore, setup.self.uid, drawn_cluster(setup), now.wall, setup.level);
     if (!planned) return fail("the backup " + planned.error().message);
     restored = *std::move(planned);
     setup.restore.reset();

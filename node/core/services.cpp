@@ -67,7 +67,7 @@ class SaleMachine final : public MachineOf<sale::SaleService> {
     return judges ? std::optional(static_cast<std::uint8_t>(verdict)) : std::nullopt;
   }
   void hold_overdue(Slot slot, WallTime now) override { state().hold_overdue(slot, now); }
-  bool is_held() const override { return service() && service()->book().is_held(); }
+  bool is_held() const override { return service() && service()->book().waits_after_restore(); }
   bool mark_restored(std::uint64_t identity, Slot slot, WallTime now) override {
     state().mark_restored(identity, slot, now);
     return true;

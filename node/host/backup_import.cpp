@@ -9,6 +9,7 @@
 #include "common/order/applier.hpp"
 #include "common/wire/codec.hpp"
 #include "node/host/listed_group.hpp"
+#include "node/services/restored_slots.hpp"
 
 namespace gavel::host {
 namespace {
@@ -90,15 +91,18 @@ Result<Opened> open(const Catalogue& services, const wire::ArchivedGroup& group,
 }
 
 /// What a service gave out after the backup, such as invoice numbers, must not be given out again.
-void mark_restored(const Catalogue& services, Opened& opened, std::uint64_t identity, WallTime now) {
+/// A hold must apply from the group's first entry, so an older backup moves to `level` here.
+void mark_restored(const Catalogue& services, Opened& opened, std::uint64_t identity, WallTime now, Level level) {
+  if (opened.snapshot.service == static_cast<std::uint16_t>(ServiceKind::people))
+    opened.state.level = std::max(opened.state.level, level);
   const auto machine = services.blank(opened.snapshot.service, {});
   if (machine->keeps_file()) return;
   const auto readable = machine->restore(*opened.state.machine.joined());
   GAVEL_CHECK(readable, "what was read once can be read again");
   if (!machine->mark_restored(identity, opened.snapshot.slot, now)) return;
+  opened.state.level = std::max({opened.state.level, kMarksRestores, level});
   if (has(opened.state.level, Feature::restore_holds)) machine->hold_overdue(opened.snapshot.slot, now);
   opened.state.machine = machine->snapshot();
-  opened.state.level = std::max(opened.state.level, kMarksRestores);
 }
 
 /// With this node as its only voter. The promise keeps its terms above all that the former life may have had, and the
@@ -109,6 +113,8 @@ RestoredGroup alone(GroupId group, Opened opened, Uid self, WallTime now) {
   const Slot filed = opened.snapshot.slot;
   const Duration age = std::clamp(now - opened.snapshot.stamp, Duration(), kYear);
   opened.snapshot.slot.value += wire::kSlotsSkipped + static_cast<std::uint64_t>(age / kShortestSlot);
+  if (opened.snapshot.service == static_cast<std::uint16_t>(ServiceKind::people) && filed < kRestoredPeopleSlot)
+    opened.snapshot.slot.value += kRestoredPeopleSlot.value;
   opened.snapshot.config = {{self}, {}};
   // The founder may come from an image of its machine, and have started less often than the backup remembers.
   std::erase_if(opened.snapshot.last_ordered, [self](const auto& mark) { return mark.publisher == self; });
@@ -123,7 +129,7 @@ RestoredGroup alone(GroupId group, Opened opened, Uid self, WallTime now) {
 }  // namespace
 
 Result<HandedOverGroup> restored_group(const Catalogue& services, ServiceKind kind, BytesView state, Uid self,
-                                       WallTime now, std::optional<std::uint64_t> identity) {
+                                       WallTime now, std::optional<std::uint64_t> identity, Level cluster_level) {
   if (const auto form = wire::Document::parse(state, kFromOutside); !form)
     return fail("is corrupt: " + form.error().message);
   auto snapshot = wire::decode<wire::SnapshotRecord>(state);
@@ -133,7 +139,7 @@ Result<HandedOverGroup> restored_group(const Catalogue& services, ServiceKind ki
   const auto machine = services.blank(opened->snapshot.service, {});
   const auto readable = machine->restore(*opened->state.machine.joined());
   GAVEL_CHECK(readable, "what was read once can be read again");
-  if (identity) mark_restored(services, *opened, *identity, now);
+  if (identity) mark_restored(services, *opened, *identity, now, cluster_level);
   auto voters = opened->snapshot.config.voters;
   // No batch of before is on its way to a new group; and nobody's life is an old one for having started less often
   // since.
@@ -144,7 +150,7 @@ Result<HandedOverGroup> restored_group(const Catalogue& services, ServiceKind ki
 }
 
 Result<RestoredCluster> restored_cluster(const Catalogue& services, const wire::Archive& archive, Uid self,
-                                         ClusterId cluster, WallTime now) {
+                                         ClusterId cluster, WallTime now, Level node_level) {
   const auto* kept = archive.find(kDirectoryGroup);
   if (!kept)
     return fail("has no cluster metadata. Restore a cluster from a full backup, not from the archive of one auction");
@@ -166,7 +172,7 @@ Result<RestoredCluster> restored_cluster(const Catalogue& services, const wire::
     }
     auto opened_group = open(services, group, listed->service, now);
     if (!opened_group) return tl::unexpected<Error>(opened_group.error());
-    mark_restored(services, *opened_group, cluster.value, now);
+    mark_restored(services, *opened_group, cluster.value, now, node_level);
     kept_groups.insert(group.group);
     out.groups.push_back(alone(group.group, *std::move(opened_group), self, now));
     out.notes.push_back((listed->service == ServiceKind::auction ? "auction " : "") + listed->title +

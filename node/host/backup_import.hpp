@@ -41,11 +41,12 @@ struct HandedOverGroup {
 /// Error: it cannot be read, or is another service's; in words, to be put after what it is.
 /// `identity`: a random number that names this restore. Pass none while the cluster is below kMarksRestores.
 Result<HandedOverGroup> restored_group(const Catalogue& services, ServiceKind kind, BytesView state, Uid self,
-                                       WallTime now, std::optional<std::uint64_t> identity = {});
+                                       WallTime now, std::optional<std::uint64_t> identity = {},
+                                       Level cluster_level = kMarksRestores);
 
 /// `cluster`: the identity of what is founded. Error: the archive is damaged, or holds no directory; in words, to be
 /// put after the file's name.
 Result<RestoredCluster> restored_cluster(const Catalogue& services, const wire::Archive& archive, Uid self,
-                                         ClusterId cluster, WallTime now);
+                                         ClusterId cluster, WallTime now, Level node_level = kLevel);
 
 }  // namespace gavel::host

@@ -79,9 +79,10 @@ void GroupRestore::complete(Now now, Restoration& one) {
   if (!listed || listed->standing)
     return fail(one, "this cluster has no auction or sale in group " + print(one.whole.group));
   std::optional<std::uint64_t> identity;
-  if (replicas_.find(kDirectoryGroup)->replica->level() >= kMarksRestores)
+  const Level level = replicas_.find(kDirectoryGroup)->replica->level();
+  if (level >= kMarksRestores)
     identity = digest_of(std::to_string(setup_.seed) + " " + std::to_string(now.wall.micros)).value;
-  auto restored = restored_group(setup_.services, listed->service, state, setup_.self.uid, now.wall, identity);
+  auto restored = restored_group(setup_.services, listed->service, state, setup_.self.uid, now.wall, identity, level);
   if (!restored) return fail(one, "the state " + restored.error().message);
   if (restored->terms != listed->terms)
     return fail(one, "the backup of " + restored->title + " does not match the terms of " + listed->title + " (group " +

@@ -211,7 +211,8 @@ class DocumentFiles::State {
                                 .person = row.person,
                                 .account = row.account,
                                 .sale = row.sale,
-                                .document = row.number});
+                                .document = row.number,
+                                .time = row.time});
       batch.through = row.id;
     }
     return filing_answer(batch);

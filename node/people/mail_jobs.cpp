@@ -1,10 +1,12 @@
 #include "node/people/mail_jobs.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "common/base/features.hpp"
 #include "common/wire/archive.hpp"
 #include "common/wire/people/notices.hpp"
+#include "node/services/restored_slots.hpp"
 
 namespace gavel::mail {
 namespace {
@@ -23,12 +25,8 @@ std::uint8_t priority_of(const JobRow& row) {
   return row.document.empty() ? 1 : 2;
 }
 
-JobRow held_unless_about_account(JobRow row) {
-  if (row.kind <= Kind::approved && !row.document.starts_with(kRescheduled)) return row;
-  row.priority = kHeld;
-  row.state = State::queued;
-  row.reason = "held after a restore";
-  return row;
+bool is_about_account(const JobRow& row) {
+  return row.kind <= Kind::approved && !row.document.starts_with(kRescheduled);
 }
 
 std::uint64_t& total_for(TotalsRow& totals, const JobRow& row) {
@@ -36,6 +34,13 @@ std::uint64_t& total_for(TotalsRow& totals, const JobRow& row) {
 }
 
 }  // namespace
+
+JobRow on_hold(JobRow row) {
+  row.priority = kHeld;
+  row.state = State::queued;
+  row.reason = "held after a restore";
+  return row;
+}
 
 std::vector<LotId> lots_in(const JobRow& row) {
   return wire::decode<StoredLots>(row.lots.bytes).value_or(StoredLots{}).lots;
@@ -71,25 +76,45 @@ JobTable::JobTable(SQLite::Database& database, shop::RowSum& sum)
       keys_of_(database, "WHERE person = ? ORDER BY request"),
       expired_keys_(database, "WHERE expires <= ? ORDER BY expires, person, request LIMIT 2"),
       hold_(database, sum),
+      restored_sales_(database, sum),
+      held_sales_(database, "WHERE held ORDER BY sale"),
       count_of_priority_(database, "SELECT count(*) FROM mail_jobs WHERE priority = ?"),
       series_(database, sum),
       all_unattempted_(database, "WHERE person = ? AND kind = ? AND attempts = 0 ORDER BY id") {}
 
-void JobTable::hold_if_restored(Slot slot) {
+void JobTable::hold_if_restored(Slot slot, WallTime now) {
   const auto before = hold_.find(0);
-  if (!before) {
-    hold_.insert({.log_index = slot.value});
-    return;
-  }
-  if (slot.value < before->log_index + wire::kSlotsSkipped / 256) return;
-  const bool restored = wire::went_on_from_backup(Slot{before->log_index}, slot);
-  hold_.update(*before, {.log_index = slot.value, .active = restored || before->active});
+  if (before && slot.value < before->log_index + wire::kSlotsSkipped / 256) return;
+  const bool restored = before ? wire::went_on_from_backup(Slot{before->log_index}, slot) : slot >= kRestoredPeopleSlot;
+  const HoldRow after{.log_index = slot.value, .since = restored ? now : before.value_or(HoldRow{}).since};
+  before ? hold_.update(*before, after) : hold_.insert(after);
   if (!restored) return;
   for (const JobRow& row : page(0, false, totals().waiting + totals().failed))
-    if (row.state != State::failed) update(row, held_unless_about_account(row));
+    if (row.state != State::failed && !is_about_account(row)) update(row, on_hold(row));
+}
+
+void JobTable::hold_sale(const std::string& sale, WallTime restored) {
+  const auto before = restored_sales_.find(sale);
+  if (before && before->restored == restored) return;
+  const RestoredSaleRow after{sale, restored, true};
+  before ? restored_sales_.update(*before, after) : restored_sales_.insert(after);
+  for (std::uint8_t priority = 0; priority < kPriorities; ++priority)
+    for (const JobRow& row : page_of_priority_.all(priority, 0, totals().waiting))
+      if (std::ranges::count(lots_in(row), sale, &LotId::sale) > 0) update(row, on_hold(row));
+}
+
+bool JobTable::must_hold(const Request& request, WallTime happened) const {
+  const bool is_document = request.kind >= Kind::invoice;
+  // New outbid and closing notices are true, and bidders need them to bid again in time.
+  if (const auto sale = restored_sales_.find(request.sale); sale && sale->held)
+    return is_document || request.kind == Kind::won || happened < sale->restored;
+  if (!is_document) return false;
+  const WallTime since = hold_.find(0).value_or(HoldRow{}).since;
+  return since != WallTime{} && (happened < since || request.kind == Kind::reminder);
 }
 
 std::uint64_t JobTable::release(WallTime now, bool discard) {
+  for (const RestoredSaleRow& sale : held_sales_.all()) restored_sales_.update(sale, {sale.sale, sale.restored, false});
   if (const auto before = hold_.find(0)) hold_.update(*before, {.log_index = before->log_index});
   const auto rows = page_of_priority_.all(kHeld, 0, totals().waiting);
   for (const JobRow& row : rows) {
@@ -132,7 +157,6 @@ MailStatus JobTable::status() const {
 }
 
 void JobTable::add(JobRow row) {
-  if (hold_.find(0).value_or(HoldRow{}).active) row = held_unless_about_account(std::move(row));
   TotalsRow all = totals();
   row.id = ++all.last_job;
   row.priority = priority_of(row);

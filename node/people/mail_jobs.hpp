@@ -76,10 +76,22 @@ struct HoldRow {
   static constexpr std::size_t kFixed = 1;
   std::uint64_t id = 0;         ///< The table has at most one row.
   std::uint64_t log_index = 0;  ///< A recent one. A restore shows as a jump from it.
-  bool active = false;
-  GAVEL_FIELDS(id, log_index, active);
+  WallTime since = {};          ///< When the group noticed its restore. 0 after the release.
+  GAVEL_FIELDS(id, log_index, since);
 };
 
+struct RestoredSaleRow {
+  static constexpr std::string_view kTable = "mail_restored_sales";
+  static constexpr std::size_t kKeys = 1;
+  static constexpr std::size_t kFixed = 1;
+  std::string sale = {};
+  WallTime restored = {};
+  bool held = false;
+  GAVEL_FIELDS(sale, restored, held);
+};
+
+/// The job as it waits for staff.
+JobRow on_hold(JobRow row);
 std::vector<LotId> lots_in(const JobRow& row);
 void set_lots(JobRow& row, std::vector<LotId> lots);
 /// Empty if the message goes to whichever address its person has when it is sent.
@@ -117,8 +129,12 @@ class JobTable {
   void remove(const JobRow& row);
   void save(const TotalsRow& totals);
 
-  /// If the group was restored since the last call, holds all present and future jobs about sales and documents.
-  void hold_if_restored(Slot slot);
+  /// If the group was restored since the last call, holds the backup's jobs about sales and documents.
+  void hold_if_restored(Slot slot, WallTime now);
+  /// Holds the sale's jobs, unless this restore is already known.
+  void hold_sale(const std::string& sale, WallTime restored);
+  /// Whether the message may have been sent before a restore, or may depend on bids or payments that it lost.
+  bool must_hold(const Request& request, WallTime happened) const;
   /// Ends the hold, and returns the number of jobs that it affected.
   std::uint64_t release(WallTime now, bool discard);
   std::uint64_t held() const;
@@ -131,7 +147,7 @@ class JobTable {
   std::uint64_t advance_series(const std::string& series, std::uint64_t notice);
 
   std::uint64_t count() const {
-    return jobs_.count() + totals_.count() + keys_.count() + hold_.count() + series_.count();
+    return jobs_.count() + totals_.count() + keys_.count() + hold_.count() + restored_sales_.count() + series_.count();
   }
 
  private:
@@ -147,6 +163,8 @@ class JobTable {
   shop::Selection<KeyRow> keys_of_;
   shop::Selection<KeyRow> expired_keys_;
   shop::Table<HoldRow> hold_;
+  shop::Table<RestoredSaleRow> restored_sales_;
+  shop::Selection<RestoredSaleRow> held_sales_;
   shop::Statement count_of_priority_;
   shop::Table<SeriesRow> series_;
   shop::Selection<JobRow> all_unattempted_;

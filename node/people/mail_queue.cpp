@@ -54,17 +54,18 @@ bool Queue::add(WallTime now, const Request& request) {
   if (!person || !receives(person, request.kind) || request.key.size() > kMaxKey) return false;
   const WallTime happened = request.time == WallTime{} ? now : std::min(request.time, now);
   // A sale hands over all its notices when the people group first opens. An import must not mail those.
-  if (happened + kClockSlack < person->created) return false;
+  if (request.kind < Kind::invoice && happened + kClockSlack < person->created) return false;
   if (!request.key.empty() && !jobs_.record_key(now, person->id, request.key)) return false;
+  const bool held = jobs_.must_hold(request, happened);
   // Only nodes at level 4 request notices. An unverified address may be a stranger's, so it gets none about the
   // account.
   if (is_notice(request))
     return (person->email_verified || request.document.starts_with(kRescheduled)) &&
-           add_for_address(now, person->id, person->details.email, request.document);
+           add_for_address(now, person->id, person->details.email, request.document, held);
 
   const LotId lot{request.sale, request.lot, request.kind == Kind::closing ? "" : request.account};
   const auto open = request.document.empty() ? jobs_.unattempted(person->id, request.kind) : std::nullopt;
-  if (open) {
+  if (open && (open->priority == kHeld) == held) {
     auto lots = lots_in(*open);
     if (lot.lot.empty() || std::ranges::count(lots, lot) != 0) return true;
     if (lots.size() < kMaxLotsInMessage) {
@@ -81,7 +82,7 @@ bool Queue::add(WallTime now, const Request& request) {
   set_lots(row, lot.lot.empty() ? std::vector<LotId>() : std::vector{lot});
   row.due = lot.lot.empty() ? now : happened + kBurst;
   if (request.kind == Kind::outbid) row.due = std::max(row.due, choices_.last_outbid(person->id) + kOutbidGap);
-  jobs_.add(std::move(row));
+  jobs_.add(held ? on_hold(std::move(row)) : std::move(row));
   return true;
 }
 
@@ -95,7 +96,9 @@ bool Queue::add_outbid(WallTime now, const std::string& sale_id, const OutbidBid
   if (!person || !receives(person, Kind::outbid) || happened + kClockSlack < person->created) return false;
 
   // A lot waits in only one message, so a bidding war cannot grow the queue.
-  const std::vector<JobRow> waiting = jobs_.all_unattempted(person->id, Kind::outbid);
+  std::vector<JobRow> waiting = jobs_.all_unattempted(person->id, Kind::outbid);
+  const bool held = jobs_.must_hold({.kind = Kind::outbid, .sale = sale_id}, happened);
+  std::erase_if(waiting, [held](const JobRow& row) { return (row.priority == kHeld) != held; });
   std::vector<LotId> newest;
   for (const JobRow& row : waiting) {
     newest = lots_in(row);
@@ -108,7 +111,7 @@ bool Queue::add_outbid(WallTime now, const std::string& sale_id, const OutbidBid
     for (; !unlisted.empty() && lots.size() < kMaxLotsInMessage; ++next)
       if (unlisted.erase(next->lot) != 0) lots.push_back({sale_id, next->lot, bidder.account});
     set_lots(row, std::move(lots));
-    return row;
+    return held ? on_hold(std::move(row)) : std::move(row);
   };
   if (!waiting.empty() && newest.size() < kMaxLotsInMessage)
     jobs_.update(waiting.back(), filled(waiting.back(), std::move(newest)));
@@ -120,8 +123,8 @@ bool Queue::add_outbid(WallTime now, const std::string& sale_id, const OutbidBid
   return true;
 }
 
-bool Queue::add_for_address(WallTime now, people::PersonId person, const std::string& address,
-                            std::string_view notice) {
+bool Queue::add_for_address(WallTime now, people::PersonId person, const std::string& address, std::string_view notice,
+                            bool held) {
   JobRow row{.kind = Kind::verify,
              .person = person,
              .document = std::string(notice),
@@ -133,7 +136,7 @@ bool Queue::add_for_address(WallTime now, people::PersonId person, const std::st
   for (const JobRow& other : jobs_.of_person(person))
     if (other.attempts == 0 && other.document == notice && fixed_address_in(other) == address) jobs_.remove(other);
   if (jobs_.totals().waiting >= kMaxWaiting) return false;
-  jobs_.add(std::move(row));
+  jobs_.add(held ? on_hold(std::move(row)) : std::move(row));
   return true;
 }
 
@@ -146,7 +149,7 @@ std::optional<Bytes> Queue::apply(const Context& context, BytesView command) {
   level_ = context.level;
   const auto decoded = wire::decode_any<Command>(command, context.level);
   if (!decoded) return wire::encode_any(Reply(Refused{"invalid mail command: " + decoded.error().message}));
-  if (has(context.level, Feature::restore_holds)) jobs_.hold_if_restored(context.slot);
+  if (has(context.level, Feature::restore_holds)) jobs_.hold_if_restored(context.slot, context.time);
   return wire::encode_any(std::visit([&](const auto& one) { return on(context.time, one); }, *decoded));
 }
 
@@ -158,7 +161,7 @@ std::optional<Bytes> Queue::query(BytesView question) const {
 }
 
 void Queue::on_change(const Context& context, const people::Person& before, const people::Person& after) {
-  if (has(context.level, Feature::restore_holds)) jobs_.hold_if_restored(context.slot);
+  if (has(context.level, Feature::restore_holds)) jobs_.hold_if_restored(context.slot, context.time);
   if (after.state == people::State::deleted) {
     for (const JobRow& row : jobs_.of_person(after.id)) jobs_.remove(row);
     jobs_.move_keys(after.id, 0);
@@ -187,6 +190,7 @@ Reply Queue::on(WallTime now, const QueueMail& queue) {
     most_jobs += 1 + bidder.lots.size() / kMaxLotsInMessage;
     for (const OutbidLot& one : bidder.lots) last_notice = std::max(last_notice, one.notice);
   }
+  if (!queue.restored_sale.empty()) jobs_.hold_sale(queue.restored_sale, queue.restored);
   if (jobs_.totals().waiting + most_jobs > kMaxWaiting)
     return MailDone{Verdict::full, "the mail queue is full; check that gavel-mail is running"};
   MailDone done;

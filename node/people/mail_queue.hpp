@@ -39,7 +39,8 @@ class Queue final : public people::Part {
   /// Adds a job, or merges the request into a job that has not been attempted. Returns false if it did neither.
   bool add(WallTime now, const Request& request);
   /// Adds a verification link, or the security notice of that name, for an address that need not be the person's own.
-  bool add_for_address(WallTime now, people::PersonId person, const std::string& address, std::string_view notice = {});
+  bool add_for_address(WallTime now, people::PersonId person, const std::string& address, std::string_view notice = {},
+                       bool held = false);
   MailPreferences preferences_of(people::PersonId person) const { return choices_.preferences_of(person); }
 
   std::optional<Bytes> apply(const Context& context, BytesView command) override;

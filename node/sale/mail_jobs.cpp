@@ -37,6 +37,12 @@ std::string mail_key_prefix(const SaleBook& book) {
          "/";
 }
 
+/// Each batch names the sale's restore, so that none can reach the queue before the hold does.
+mail::QueueMail empty_mail_batch(const SaleBook& book) {
+  const WallTime restored = book.record().hold.restored;
+  return {{}, {}, restored == WallTime{} ? "" : book.terms().sale, restored};
+}
+
 outbox::Command record_in_sale(const MailQueued& queued) {
   return {.to = ServiceKind::sale, .body = wire::encode_as<Command>(queued)};
 }
@@ -66,7 +72,7 @@ struct LiveResults {
 class NoticeBatch {
  public:
   NoticeBatch(const SaleBook& book, std::pair<std::uint64_t, Paddle> from, Level level, LiveResults live)
-      : book_(book), prefix_(mail_key_prefix(book)), level_(level), live_(live) {
+      : queue(empty_mail_batch(book)), book_(book), prefix_(mail_key_prefix(book)), level_(level), live_(live) {
     const NoticeBoard& board = book.notices();
     std::tie(reached.notices, reached.paddle) = from;
     std::size_t left = kMostNotices;
@@ -271,7 +277,7 @@ class ScheduleMail final : public outbox::Source {
     if (progress.next == 0 || book.record().archived != WallTime{} || !sends_mail(book, view)) return true;
     const std::string change = "schedule/" + std::to_string(progress.changed.micros);
     const std::string job = change + " " + std::to_string(progress.next);
-    mail::QueueMail queue;
+    mail::QueueMail queue = empty_mail_batch(book);
     for (; progress.next <= book.bidders() && queue.requests.size() < mail::kMaxBatch; ++progress.next) {
       if (!book.has_paddle(progress.next)) continue;
       const PartyKey party = holder_of(book, progress.next).key;
@@ -279,6 +285,7 @@ class ScheduleMail final : public outbox::Source {
       queue.requests.push_back({.key = mail_key_prefix(book) + change,
                                 .person = party.person,
                                 .account = party.name.empty() ? book.bidder(progress.next).name : party.name,
+                                .sale = book.terms().sale,
                                 .document = std::string(mail::kRescheduled) + book.terms().sale,
                                 .time = progress.changed});
     }
@@ -289,6 +296,27 @@ class ScheduleMail final : public outbox::Source {
 
  private:
   const SaleService& sale_;
+};
+
+/// Reports a restore to the mail queue even if the sale has nothing to send. Each new leader repeats it.
+class RestoreMail final : public outbox::Source {
+ public:
+  explicit RestoreMail(const SaleService& sale) : Source({.interval = 1s}), sale_(sale) {}
+
+  bool list(const outbox::View& view, outbox::Jobs& due) override {
+    const SaleBook& book = sale_.book();
+    if (is_reported_ || book.record().hold.restored == WallTime{} || !sends_mail(book, view)) return true;
+    const auto then = [this](const outbox::View& /*view*/, BytesView reply, outbox::Jobs& /*next*/) {
+      is_reported_ = has_queued_mail(reply);
+    };
+    due.push_back({"restore",
+                   outbox::Command{ServiceKind::people, wire::encode_as<mail::Command>(empty_mail_batch(book)), then}});
+    return true;
+  }
+
+ private:
+  const SaleService& sale_;
+  bool is_reported_ = false;
 };
 
 /// Lots whose watchers are notified together.
@@ -378,6 +406,7 @@ outbox::Sources with_mail_sources(const SaleService& sale, outbox::Sources sourc
   sources.push_back(std::make_unique<NoticeMail>(sale));
   sources.push_back(std::make_unique<ClosingMail>(sale));
   sources.push_back(std::make_unique<ScheduleMail>(sale));
+  sources.push_back(std::make_unique<RestoreMail>(sale));
   return sources;
 }
 

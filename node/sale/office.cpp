@@ -165,6 +165,11 @@ Reply SaleService::intervene_in_sale(const Context& context, const Intervene& in
   if (intervene.action == Action::pause) {
     if (book_->is_paused()) return refused("sale_paused"_code, "the sale is paused already");
     record.paused = context.time;
+  } else if (intervene.action == Action::resume && !book_->is_paused() && book_->waits_after_restore()) {
+    for (const LotIndex index : book_->held_lots()) {
+      book_->change(index, [&](Lot& lot) { lot.resume(context.time); });
+      tell(context, index, events, Note{context.slot, context.time, what_happens(Action::resume), intervene.reason});
+    }
   } else if (intervene.action == Action::resume) {
     if (!book_->is_paused()) return refused("sale_not_paused"_code, "the sale is not paused");
     // Time stood still: what was to come comes so much later.
@@ -297,6 +302,9 @@ Reply SaleService::on(const Context& context, const Respond& response, Events& e
   const Paddle paddle = book_->paddle_of(response.bidder);
   if (paddle == 0 || lot.offered_to != paddle)
     return refused("not_offered"_code, "the lot is not offered to " + gavel::quoted(response.bidder));
+  // The offer may have expired since the backup, and the lot may have another buyer.
+  if (book_->is_held())
+    return refused("sale_paused"_code, "the sale is paused; respond when the auction house resumes it");
   if (response.takes && book_->bidder(paddle).blocked)
     return refused("bidder_blocked"_code, "this paddle is blocked; contact the auction house");
   if (response.takes && has(context.level, Feature::party_ids) && is_own_lot(*book_, paddle, lot.terms))

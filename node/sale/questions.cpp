@@ -122,6 +122,7 @@ Answer answer(const SaleBook& book, const Query& reader, const AskSale& /*ask*/)
   view.signer = book.signer();
   view.start = record.start;
   view.paused = record.paused;
+  view.held = book.waits_after_restore();
   view.archived = record.archived;
   view.lots.resize(static_cast<std::size_t>(State::withdrawn) + 1);
   for (LotIndex i = 0; i < book.size(); ++i) {

@@ -53,6 +53,14 @@ struct DeskStep {
   GAVEL_FIELDS(call, lot, offers);
 };
 
+/// What the latest restore from a backup has paused. A recovery pauses nothing.
+struct RestoreHold {
+  WallTime restored = {};
+  std::vector<LotIndex> lots = {};  ///< Those that it paused one by one. Staff may have released them since.
+  GAVEL_FIELDS(restored, lots);
+  bool operator==(const RestoreHold&) const = default;
+};
+
 /// What a sale is besides its bidders and lots, as it stands in snapshots.
 struct SaleRecord {
   Terms terms;
@@ -75,10 +83,11 @@ struct SaleRecord {
   Moves moves;
   PartyRecord parties;
   ScheduleAnnounced schedule_mail;  ///< Which bidders have yet to learn of the latest rescheduling.
+  RestoreHold hold;
   GAVEL_FIELDS(terms, paused, notes, live, clerk, steps, lots, now, founded, revision, edition, start, archived, import,
-               restores, presentation, galleries, moves, parties, schedule_mail);
+               restores, presentation, galleries, moves, parties, schedule_mail, hold);
   static constexpr std::size_t fields_at(Level level) {
-    return level < 3 ? 14 : has(level, Feature::lot_handover) ? 20 : 17;
+    return level < 3 ? 14 : has(level, Feature::lot_handover) ? 21 : 17;
   }
 };
 
@@ -110,10 +119,11 @@ class SaleBook {
   /// Of all lots, voided ones too.
   std::size_t offers() const { return offers_; }
   bool is_paused() const { return record_.paused != WallTime{}; }
-  /// Whether the sale has been paused ever since its latest restore.
-  bool is_held() const {
-    return is_paused() && !record_.restores.empty() && record_.paused < record_.restores.back().time;
-  }
+  /// Whether the whole sale has been paused ever since its latest restore.
+  bool is_held() const { return is_paused() && record_.paused < record_.hold.restored; }
+  /// The lots that a restore has paused one by one, and that staff have not released.
+  std::vector<LotIndex> held_lots() const;
+  bool waits_after_restore() const { return is_held() || !held_lots().empty(); }
   /// The time of its lots, which stands still while the sale is paused.
   WallTime now() const { return is_paused() ? record_.paused : record_.now; }
 

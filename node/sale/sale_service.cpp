@@ -249,19 +249,6 @@ void SaleService::mark_restored(std::uint64_t identity, Slot slot, WallTime now)
   digest_ = fold(digest_, {slot, now, {}, {}}, series, {});
 }
 
-void SaleService::hold_overdue(Slot slot, WallTime now) {
-  bool overdue = false;
-  for (LotIndex i = 0; i < book_->size() && !overdue; ++i) {
-    const Lot& lot = book_->lot(i);
-    const auto due = lot.due();
-    overdue = due && (lot.state() == State::planned ? lot.record().end : *due) <= now;
-  }
-  if (!overdue || book_->is_paused()) return;
-  book_->record().paused = book_->record().now;
-  Events unsent;
-  push_note({slot, now, {}, {}}, "paused", "restored from a backup; later bids may be lost", unsent);
-}
-
 // ---- bids -------------------------------------------------------------------------------------------------------
 
 const BidReply& SaleService::on(const Context& context, const Bid& bid, Events& events) {
@@ -299,8 +286,7 @@ bool SaleService::place_bid(const Context& context, const Bid& bid, Events& even
   }
   auto judged = judge(*book_, lot, bid, offer);
   // An ordinary pause still accepts maximum bids for lots that have not opened.
-  if (book_->is_held() && lot.state() == State::planned && has(context.level, Feature::restore_holds))
-    judged = {Verdict::paused, {}};
+  if (book_->is_held() && lot.state() == State::planned) judged = {Verdict::paused, {}};
   reply.verdict = judged.verdict;
   if (reply.verdict != Verdict::accepted) {
     reply.message = std::move(judged.message);

@@ -34,7 +34,7 @@ class SaleService {
   Bytes query(BytesView question) const;
   /// Starts a new series of invoices, named after the restore's random identity. The state needs level 3 afterwards.
   void mark_restored(std::uint64_t identity, Slot slot, WallTime now);
-  /// Pauses a restored sale as of its backup if a lot or an offer would have ended since then.
+  /// Pauses the lots of a restored sale that would have ended since its backup, and holds its e-mail.
   void hold_overdue(Slot slot, WallTime now);
 
   std::optional<WallTime> next_deadline() const;

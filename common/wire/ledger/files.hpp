@@ -102,7 +102,7 @@ struct AddPaymentLink {
 struct PayByLink {
   static constexpr std::uint64_t kKind = 7341;
   static constexpr Level kSince = level_of(Feature::bidder_messages);
-  std::string token = {};
+  std::string token = {};   ///< The gateway replaces it with its hash, so that no log contains it.
   std::int64_t amount = 0;  ///< The balance that the payer has seen, in minor units.
   GAVEL_FIELDS(token, amount);
 };
@@ -196,7 +196,7 @@ struct AskUnqueuedMail {
 struct AskLinkedInvoice {
   static constexpr std::uint64_t kKind = 7343;
   static constexpr Level kSince = level_of(Feature::bidder_messages);
-  std::string token = {};
+  std::string token = {};  ///< The gateway replaces it with its hash.
   GAVEL_FIELDS(token);
 };
 using Question =

@@ -136,8 +136,11 @@ struct QueueMail {
   static constexpr Level kSince = 3;
   std::vector<Request> requests = {};
   OutbidNotices outbid = {};
-  GAVEL_FIELDS(requests, outbid);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::bidder_messages) ? 2 : 1; }
+  /// Set by a sale that was restored from a backup. The first command with a new time holds that sale's messages.
+  std::string restored_sale = {};
+  WallTime restored = {};
+  GAVEL_FIELDS(requests, outbid, restored_sale, restored);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::restore_holds) ? 4 : 1; }
 };
 /// Takes the most urgent job that is due. It is due again after `lease` unless it is reported. The reply is MailTaken.
 struct TakeMail {

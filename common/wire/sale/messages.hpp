@@ -589,10 +589,11 @@ struct SaleView {
   WallTime first_end = {};
   WallTime last_end = {};
   WallTime closed = {};  ///< When the last lot really closed. 0 until all lots have ended.
+  bool held = false;     ///< A restore has paused the sale or some of its lots, and they wait for staff.
   GAVEL_FIELDS(terms, revision, edition, signer, start, paused, archived, lots, bidders, hammer, live, notices, notes,
-               restores, presentation, first_end, last_end, closed);
+               restores, presentation, first_end, last_end, closed, held);
   static constexpr std::size_t fields_at(Level level) {
-    return level < 3 ? 13 : has(level, Feature::sale_day) ? 18 : 17;
+    return level < 3 ? 13 : has(level, Feature::sale_day) ? 19 : 17;
   }
 };
 struct Lots {

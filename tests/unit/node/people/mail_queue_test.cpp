@@ -12,6 +12,7 @@
 #include "node/people/people_service.hpp"
 #include "node/sale/live_session.hpp"
 #include "node/sale/mail_jobs.hpp"
+#include "node/services/restored_slots.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::mail {
@@ -19,7 +20,7 @@ namespace {
 
 /// A people service in which ann is person 1 and bob is person 2.
 struct PostOffice {
-  PostOffice() {
+  explicit PostOffice(Level first = kLevel) : level(first) {
     for (const char* name : {"ann", "bob"}) add_person(name);
   }
 
@@ -27,7 +28,7 @@ struct PostOffice {
   people::PeopleService service{database};
   WallTime now = WallTime{} + 1h;
   Slot slot;
-  Level level = kLevel;
+  Level level;
   people::PersonId people_added = 0;
 
   Bytes apply(const Bytes& command) {
@@ -117,6 +118,7 @@ TEST_CASE("after a restore, mail about sales waits for staff, and account links 
   REQUIRE(office.take_after(1min));
   office.slot.value += wire::kSlotsSkipped;
   CHECK_FALSE(office.take_after(1h));
+  office.tell(QueueMail{{}, {}, "winter", office.now});
   office.queue(Kind::won, "2", {}, "bob");
   office.queue(Kind::reset, "");
   const Job link = office.take_after(1min).value();
@@ -134,6 +136,93 @@ TEST_CASE("after a restore, mail about sales waits for staff, and account links 
   CHECK(office.pause().held == 0);
   CHECK(office.status().waiting == (discard ? 1U : 3U));
   CHECK(office.service.digest() == office.service.count_digest());
+}
+
+TEST_CASE("a backup from before level 4 holds its mail, and an upgrade after an old restore does not") {
+  PostOffice office(3);
+  office.queue(Kind::won, "1");
+  const bool restored = GENERATE(false, true);
+  office.slot.value += wire::kSlotsSkipped + (restored ? kRestoredPeopleSlot.value : 0);
+  office.level = kLevel;
+  CHECK(office.take_after(1min).has_value() == !restored);
+}
+
+TEST_CASE("after a restore, new outbid notices and mail about new sales go out") {
+  PostOffice office;
+  const WallTime before = office.now;
+  office.queue(Kind::outbid, "1");
+  office.slot.value += wire::kSlotsSkipped;
+  office.now = office.now + 1h;
+  office.tell(QueueMail{{}, {}, "winter", office.now});
+  const auto goes_out = [&](Request request) {
+    request.account = "ann";
+    REQUIRE(office.tell(QueueMail{{request}}).jobs == 1);
+    const auto job = office.take_after(1h);
+    if (job) CHECK(job->lots.size() <= 1);
+    if (job) office.report(*job, Outcome::sent);
+    return job.has_value();
+  };
+  CHECK(goes_out({.kind = Kind::outbid, .sale = "winter", .lot = "2"}));
+  CHECK_FALSE(goes_out({.kind = Kind::outbid, .sale = "winter", .lot = "3", .time = before}));
+  CHECK_FALSE(goes_out({.kind = Kind::won, .sale = "winter", .lot = "2"}));
+  CHECK(goes_out({.kind = Kind::won, .sale = "spring", .lot = "2"}));
+  CHECK_FALSE(goes_out({.kind = Kind::invoice, .sale = "winter", .document = "winter-0001"}));
+  CHECK(goes_out({.kind = Kind::invoice, .document = "shop-0002"}));
+  CHECK_FALSE(goes_out({.kind = Kind::invoice, .document = "shop-0001", .time = before}));
+  CHECK_FALSE(goes_out({.kind = Kind::reminder, .document = "shop-0001"}));
+}
+
+TEST_CASE("restoring one sale holds its results until staff release them") {
+  MailingSale room;
+  room.put_up(sale::lot_from("1", 100));
+  room.bid("1", "ann", 100);
+  room.office.queue(Kind::won, "1", {}, "bob");
+  const WallTime restored = room.office.now = room.now;
+  room.sale.hold_overdue(room.slot, restored);
+  room.pass(1h);
+  room.drain();
+  CHECK_FALSE(room.office.take_after(2h));
+  CHECK(room.office.tell(ReleaseMail{}).jobs == 2);
+  room.office.tell(QueueMail{{}, {}, "winter", restored});  // A new leader reports the same restore.
+  CHECK(room.office.take_after(1s));
+  CHECK(room.office.service.digest() == room.office.service.count_digest());
+}
+
+TEST_CASE("a restore holds the overdue lots and those right behind them, while later lots take bids") {
+  sale::Saleroom room;
+  const std::map<std::string, Duration> ends{{"1", 10min}, {"2", 64min}, {"3", 68min}, {"4", 3h}};
+  for (const auto& [number, end] : ends) {
+    room.done(sale::PutLot{sale::lot_from(number, 100), {}});
+    room.done(sale::Schedule{room.now, room.now + end, {}});
+  }
+  const WallTime last_end = room.sale.book().lot(3).record().end;
+  room.now = room.now + 1h;
+  room.sale.hold_overdue(room.slot, room.now);
+  REQUIRE(room.sale.restore(*room.sale.snapshot().joined()));
+  for (const char* number : {"1", "2", "3"}) CHECK(room.bid(number, "bob", 200).verdict == sale::Verdict::paused);
+  CHECK(room.bid("4", "bob", 200).verdict == sale::Verdict::accepted);
+  room.done(sale::Intervene{"2", sale::Action::end, {}, "checked"});
+  CHECK(room.sale.book().waits_after_restore());
+  room.done(sale::Intervene{"", sale::Action::resume, {}, "checked"});
+  CHECK_FALSE(room.sale.book().waits_after_restore());
+  CHECK(room.bid("1", "bob", 200).verdict == sale::Verdict::accepted);
+  CHECK(room.bid("2", "bob", 200).verdict == sale::Verdict::closed);
+  CHECK(room.sale.book().lot(3).record().end == last_end);
+}
+
+TEST_CASE("an offer that expired after the backup cannot be accepted until staff resume the sale") {
+  sale::Saleroom room;
+  room.put_up(sale::lot_from("1", 100));
+  room.bid("1", "ann", 100);
+  room.bid("1", "bob", 200);
+  room.pass(1h);
+  room.done(sale::Intervene{"1", sale::Action::offer_next, room.now + 1h, "unpaid"});
+  room.now = room.now + 2h;
+  room.sale.hold_overdue(room.slot, room.now);
+  const sale::Respond accept{"1", "ann", true};
+  CHECK(std::get<sale::Done>(room.apply(accept)).verdict == sale::Verdict::refused);
+  room.done(sale::Intervene{"", sale::Action::resume, {}, "checked"});
+  room.done(accept);
 }
 
 TEST_CASE("a recovery holds no mail, and neither does a restore below level 4") {
