@@ -73,6 +73,11 @@ GAVEL_REQUEST(directory::AskHouseRules, directory::HouseRulesNow, Group::directo
               kAllSecret, get("/api/settings", "Get the cluster settings"));
 GAVEL_REQUEST(directory::AskSales, directory::Sales, Group::directory, kPublic, kNoSubject, kNotLogged,
               secret_except("sale"), kNoRoute);
+GAVEL_REQUEST(directory::AskSaleSummaries, directory::SaleSummaries, Group::directory, kPublic, kNoSubject, kNotLogged,
+              kAllSecret, kNoRoute);
+// It names no account. The gateway responds for the connection's login.
+GAVEL_REQUEST(directory::AskOwnSales, directory::OwnSales, Group::directory, kPublic, kNoSubject, kNotLogged,
+              kAllSecret, kNoRoute);
 GAVEL_REQUEST(directory::AskPlacement, directory::PlacementNow, Group::directory, kPublic, kNoSubject, kNotLogged,
               kAllSecret, kNoRoute);
 GAVEL_REQUEST(directory::AskFileStore, directory::FileStoreNow, Group::directory,

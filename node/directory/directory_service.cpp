@@ -514,6 +514,13 @@ Answer answer(const DirectoryState& state, const directory::AskDeployment& /*ask
   return directory::DeploymentNow{current_deployment(state), state.last_backup};
 }
 
+/// A gateway responds to these itself once it has the metadata (gateway/sale_lists.hpp).
+template <class Ask>
+requires std::same_as<Ask, directory::AskSaleSummaries> || std::same_as<Ask, directory::AskOwnSales> Answer
+answer(const DirectoryState& /*state*/, const Ask& /*ask*/) {
+  return Refused{Refusal::unknown_node, "this node cannot read across sales yet; query each sale instead"};
+}
+
 Answer answer(const DirectoryState& state, const directory::AskStanding& /*ask*/) {
   directory::Standing standing;
   for (const auto& [name, group] : state.standing) standing.groups.push_back(group);

@@ -466,7 +466,9 @@ struct AskMine {
   std::string bidder;
   std::uint32_t from = 0;
   bool vouched = false;
-  GAVEL_FIELDS(bidder, from, vouched);
+  std::vector<std::string> lots = {};  ///< If not empty, only the lots with these numbers.
+  GAVEL_FIELDS(bidder, from, vouched, lots);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::large_catalogues) ? 4 : 3; }
 };
 struct AskNotices {
   static constexpr std::uint64_t kKind = 541;

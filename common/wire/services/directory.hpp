@@ -15,6 +15,7 @@
 #include "common/wire/services/directory_records.hpp"
 #include "common/wire/services/house_profile.hpp"
 #include "common/wire/services/placement.hpp"
+#include "common/wire/services/sale_lists.hpp"
 #include "common/wire/services/stored_archives.hpp"
 
 namespace gavel::directory {
@@ -310,8 +311,9 @@ struct AskSales {
   GAVEL_FIELDS(sale, staff_level);
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 1 : 2; }
 };
-using Question = std::variant<AskNodes, AskItems, AskAuctions, AskAuction, AskStanding, AskHouseRules, AskSales,
-                              AskPlacement, AskFileStore, AskHouseProfile, AskDeployment>;
+using Question =
+    std::variant<AskNodes, AskItems, AskAuctions, AskAuction, AskStanding, AskHouseRules, AskSales, AskPlacement,
+                 AskFileStore, AskHouseProfile, AskDeployment, AskSaleSummaries, AskOwnSales>;
 
 /// Items or auctions in one answer.
 inline constexpr std::size_t kPage = 256;
@@ -350,7 +352,7 @@ struct Standing {
   GAVEL_FIELDS(groups);
 };
 using Answer = std::variant<Refused, Nodes, Items, Auctions, AuctionAnswer, Standing, HouseRulesNow, Sales,
-                            PlacementNow, FileStoreNow, HouseProfileNow, DeploymentNow>;
+                            PlacementNow, FileStoreNow, HouseProfileNow, DeploymentNow, SaleSummaries, OwnSales>;
 
 // Events, pushed to those who watch, in the order in which they came about.
 
