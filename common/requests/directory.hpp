@@ -41,7 +41,11 @@ GAVEL_REQUEST(directory::SetSaleReplicas, directory::Done, Group::directory, nee
 GAVEL_REQUEST(directory::RecordBackup, directory::Done, Group::directory, needs(Role::operators, "a backup"),
               kNoSubject, log_as("back_up"), kAllSecret, kNoRoute);
 GAVEL_REQUEST(directory::RecordArchive, directory::Done, Group::directory, needs(Role::operators, "a backup"),
-              kNoSubject, log_as("store_archive", {}, request.archive.sale), kAllSecret, kNoRoute);
+              kNoSubject, log_as("store_archive", {}, request.archive.sale), kAllSecret.erase(kKeys), kNoRoute);
+GAVEL_REQUEST(directory::SetArchiving, directory::Done, Group::directory,
+              needs(Role::managers, "changing the cluster settings"), kNoSubject, log_as("change_settings"),
+              secret_except("after"),
+              post("/api/settings/archiving", "Set when settled sales are archived (admins only)"));
 GAVEL_REQUEST(directory::SetFileStore, directory::FileStoreNow, Group::directory,
               needs(Role::owners, "moving or removing files"), kNoSubject, log_as("change_file_store"),
               secret_except("revision").erase(kKeys), kNoRoute);
@@ -78,6 +82,10 @@ GAVEL_REQUEST(directory::AskSaleSummaries, directory::SaleSummaries, Group::dire
 // It names no account. The gateway responds for the connection's login.
 GAVEL_REQUEST(directory::AskOwnSales, directory::OwnSales, Group::directory, kPublic, kNoSubject, kNotLogged,
               kAllSecret, kNoRoute);
+GAVEL_REQUEST(directory::AskArchives, directory::Archives, Group::directory, kPublic, kNoSubject, kNotLogged,
+              secret_except("offset limit sale own"), kNoRoute);
+GAVEL_REQUEST(directory::AskArchiving, directory::ArchivingNow, Group::directory, kPublic, kNoSubject, kNotLogged,
+              kAllSecret, get("/api/settings/archiving", "Get when settled sales are archived"));
 GAVEL_REQUEST(directory::AskPlacement, directory::PlacementNow, Group::directory, kPublic, kNoSubject, kNotLogged,
               kAllSecret, kNoRoute);
 GAVEL_REQUEST(directory::AskFileStore, directory::FileStoreNow, Group::directory,
@@ -103,7 +111,7 @@ GAVEL_REQUEST(directory::AuctionLed, directory::Done, Group::directory, needs(Ro
               kNoSubject, kNotLogged, secret_except("auction active since group"), kNoRoute);
 GAVEL_REQUEST(directory::RestoreAuction, directory::Done, Group::directory,
               needs(Role::operators, "an internal message"), kNoSubject, kNotLogged,
-              secret_except("auction uid former"), kNoRoute);
+              secret_except("auction uid former").erase(kKeys), kNoRoute);
 GAVEL_REQUEST(directory::IdentifyCluster, directory::Done, Group::directory,
               needs(Role::operators, "an internal message"), kNoSubject, kNotLogged, secret_except("cluster"),
               kNoRoute);

@@ -89,4 +89,13 @@ struct NamedAccount {
   GAVEL_FIELDS(name, person, created, deleted);
 };
 
+/// Whom a login stands for now. An archived sale learns of no merge or link, so the gateway adds this to a query.
+struct AccountLinks {
+  std::string account = {};
+  WallTime created = {};
+  std::vector<std::uint64_t> people = {};  ///< The account's person, and then the IDs that were merged into it.
+  GAVEL_FIELDS(account, created, people);
+  bool operator==(const AccountLinks&) const = default;
+};
+
 }  // namespace gavel

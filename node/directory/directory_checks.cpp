@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/sale/terms.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "node/directory/directory_staff.hpp"
@@ -112,6 +113,15 @@ Objection check_item(const DirectoryState& state, const directory::AddItem& add)
   return check_prices(add);
 }
 
+static Objection check_room_for_sale(const DirectoryState& state) {
+  const auto kept = std::ranges::count_if(state.sales, [](const auto& entry) { return !entry.second.archived; });
+  if (static_cast<std::size_t>(kept) < directory::kMaxSales) return {};
+  return refused(
+      Refusal::limit_exceeded,
+      worded(released::kTooManySales, "the cluster has reached its limit of {0} sales; archive a settled sale first",
+             {directory::kMaxSales}));
+}
+
 Objection check_sale(const DirectoryState& state, const std::string& id) {
   if (!is_item_id(id))
     return refused(Refusal::bad_id, worded(released::kInvalidSaleId,
@@ -128,13 +138,11 @@ Objection check_sale(const DirectoryState& state, const std::string& id) {
     return refused(Refusal::bad_id,
                    worded(released::kSaleIdTaken,
                           "the ID {0} is already used by an item or a built-in group; choose another ID", {id}));
-  const auto kept = std::ranges::count_if(state.sales, [](const auto& entry) { return !entry.second.archived; });
-  if (static_cast<std::size_t>(kept) >= directory::kMaxSales)
-    return refused(
-        Refusal::limit_exceeded,
-        worded(released::kTooManySales, "the cluster has reached its limit of {0} sales; archive a settled sale first",
-               {directory::kMaxSales}));
-  return {};
+  if (state.sales.size() >= directory::kMaxStoredArchives)
+    return refused(Refusal::limit_exceeded,
+                   "the cluster has reached its limit of " + std::to_string(directory::kMaxStoredArchives) +
+                       " sales, including archived ones; use another cluster for further sales");
+  return check_room_for_sale(state);
 }
 
 Objection check_removal(const DirectoryState& state, const directory::RemoveNode& remove) {
@@ -162,12 +170,14 @@ Objection check_restoration(const DirectoryState& state, const directory::Restor
       return refused(Refusal::bad_node,
                      worded(released::kRestoreSaleOnUnfitNode,
                             "cannot restore the sale on that node; choose a node that is up and not drained"));
-    if (sale->second.archived || sale->second.group != restore.former)
+    const auto terms = sale::read_terms(restore.terms);
+    const bool reopens = terms && terms->sale == sale->first;
+    if ((sale->second.archived && !reopens) || sale->second.group != restore.former)
       return refused(Refusal::conflict,
                      worded(released::kRestoreMovedSale,
                             "cannot restore sale {0}: it is archived, or has already been restored into another group",
                             {sale->first}));
-    return {};
+    return sale->second.archived ? check_room_for_sale(state) : Objection();
   }
   const auto known = state.auctions.find(restore.auction);
   if (known == state.auctions.end())

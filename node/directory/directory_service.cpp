@@ -8,6 +8,7 @@
 #include "common/text/photo_rules.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
+#include "node/directory/archives.hpp"
 #include "node/directory/deployment.hpp"
 #include "node/directory/directory_checks.hpp"
 #include "node/directory/directory_staff.hpp"
@@ -276,6 +277,7 @@ Reply DirectoryService::on(const Context& /*context*/, const directory::AuctionL
 Reply DirectoryService::on(const Context& /*context*/, const directory::RestoreAuction& restore, Events& events) {
   if (auto objection = check_restoration(state_, restore)) return *objection;
   if (const auto sale = state_.sales.find(restore.auction); sale != state_.sales.end()) {
+    if (std::exchange(sale->second.archived, std::nullopt)) sale->second.terms = restore.terms;
     reseat(state_, sale->second, restore.uid);
   } else {
     reseat(state_, restore.auction, restore.uid);
@@ -298,7 +300,7 @@ Reply DirectoryService::on(const Context& context, const directory::AddSale& add
                    worded(released::kNoNodeForSale,
                           "cannot create the sale: all nodes are down or drained; start or undrain a node")};
   const directory::Sale added{terms->sale, GroupId{++state_.groups}, add.terms, members, members, false, context.time};
-  state_.add(added);
+  state_.add(added, context.level);
   state_.set_replicas(added.id, add.replicas);
   if (add.draft) state_.drafts.insert(added.id);
   return directory::Sales{{for_clients(added)}};
@@ -314,21 +316,14 @@ Reply DirectoryService::on(const Context& context, const directory::SaleArchived
   return Done{true};
 }
 
-Reply DirectoryService::on(const Context& /*context*/, const directory::RecordArchive& record, Events& /*events*/) {
-  const directory::StoredArchive& archive = record.archive;
-  const auto* sale = sale_of(state_, archive.group);
-  if (sale == nullptr || !sale->archived || sale->id != archive.sale)
-    return Refused{Refusal::conflict, "cannot record the archive: its group is not that of an archived sale"};
-  const auto is_hash = [](const files::Hash& hash) { return hash.size() == files::kHashBytes; };
-  if (archive.pieces.size() > directory::kMaxArchivePieces || !std::ranges::all_of(archive.pieces, is_hash) ||
-      (!archive.file_list.empty() && !is_hash(archive.file_list)))
-    return Refused{Refusal::conflict, "cannot record the archive: its list of files is invalid"};
-  const bool is_known = state_.archives.contains(archive.group);
-  if (is_known && archive.pieces.empty()) return Done{false};
-  if (!is_known && state_.archives.size() >= directory::kMaxStoredArchives)
-    return Refused{Refusal::conflict, "cannot record the archive: the cluster has reached its limit of archives"};
-  state_.archives[archive.group] = archive;
-  return Done{true};
+Reply DirectoryService::on(const Context& context, const directory::RecordArchive& record, Events& /*events*/) {
+  return record_archive(state_, record.archive, !context.session);
+}
+
+Reply DirectoryService::on(const Context& /*context*/, const directory::SetArchiving& set, Events& /*events*/) {
+  if (set.after < Duration() || set.after > directory::kMaxArchiveDelay)
+    return Refused{Refusal::bad_time, "the time until a sale is archived must be between 0 (never) and 3650 days"};
+  return Done{std::exchange(state_.archive_after, set.after) != set.after};
 }
 
 // ---- the number of replicas -------------------------------------------------------------------------------------
@@ -485,13 +480,22 @@ Answer answer(const DirectoryState& state, const directory::AskAuction& ask) {
 
 Answer answer(const DirectoryState& state, const directory::AskSales& ask) {
   directory::Sales found;
-  for (const auto& [id, sale] : state.sales) {
+  const auto [first, last] =
+      ask.sale.empty() ? std::pair(state.sales.begin(), state.sales.end()) : state.sales.equal_range(ask.sale);
+  for (auto at = first; at != last; ++at) {
+    const auto& [id, sale] = *at;
     const bool is_draft = state.drafts.contains(id);
-    if ((!ask.sale.empty() && ask.sale != id) || (is_draft && ask.staff_level == 0)) continue;
+    if (is_draft ? ask.staff_level == 0 : ask.without_cards && summary_of(state, sale.group) != nullptr) continue;
     found.sales.push_back(for_clients(sale));
     if (is_draft && ask.staff_level >= directory::PublishSale::kSince) found.drafts.push_back(id);
   }
   return found;
+}
+
+Answer answer(const DirectoryState& state, const directory::AskArchives& ask) { return list_archives(state, ask); }
+
+Answer answer(const DirectoryState& state, const directory::AskArchiving& /*ask*/) {
+  return directory::ArchivingNow{state.archive_after};
 }
 
 Answer answer(const DirectoryState& state, const directory::AskHouseProfile& /*ask*/) {

@@ -97,7 +97,8 @@ class DirectoryService {
   directory::Reply on(const Context&, const directory::SetReplicas& set, Events& events);
   directory::Reply on(const Context&, const directory::SetSaleReplicas& set, Events& events);
   directory::Reply on(const Context& context, const directory::RecordBackup& backup, Events& events);
-  directory::Reply on(const Context&, const directory::RecordArchive& record, Events& events);
+  directory::Reply on(const Context& context, const directory::RecordArchive& record, Events& events);
+  directory::Reply on(const Context&, const directory::SetArchiving& set, Events& events);
   directory::Reply on(const Context&, const directory::SetFileStore& set, Events& events);
   directory::Reply on(const Context&, const directory::ReportMachine& report, Events& events);
   directory::Reply on(const Context&, const directory::SetPaymentHost& set, Events& events);

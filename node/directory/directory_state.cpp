@@ -38,10 +38,11 @@ struct StateHeader {
   Bytes setup_token = {};
   directory::Deployment deployment = {};
   std::uint64_t archives = 0;
+  Duration archive_after = {};
   GAVEL_FIELDS(nodes, items, auctions, standing, joined, lots, groups, rises, cluster, seats, rules, sales, placement,
-               last_backup, file_store, profile, drafts, setup_token, deployment, archives);
+               last_backup, file_store, profile, drafts, setup_token, deployment, archives, archive_after);
   static constexpr std::size_t fields_at(Level level) {
-    return level < 2 ? 7 : level < 3 ? 12 : !has(level, Feature::deployments) ? 18 : 20;
+    return level < 2 ? 7 : level < 3 ? 12 : !has(level, Feature::deployments) ? 18 : 21;
   }
 };
 
@@ -200,7 +201,8 @@ void DirectoryState::append_to(Bytes& snapshot) const {
                                                    std::vector(drafts.begin(), drafts.end()),
                                                    token,
                                                    machines,
-                                                   with_archives ? archives.size() : 0}));
+                                                   with_archives ? archives.size() : 0,
+                                                   with_archives ? archive_after : Duration()}));
   append_all(snapshot, nodes);
   append_all(snapshot, items);
   append_auctions(snapshot, auctions);
@@ -214,7 +216,7 @@ Result<DirectoryState> DirectoryState::read_from(RecordReader& reader) {
   if (!header) return tl::unexpected<Error>(header.error());
   if (header->nodes > directory::kMaxNodes || header->items > directory::kMaxItems ||
       header->auctions > directory::kMaxAuctions || header->standing > kStandingServices.size() ||
-      header->sales > directory::kMaxSalesKnown || header->archives > directory::kMaxStoredArchives)
+      header->sales > directory::kMaxStoredArchives || header->archives > directory::kMaxStoredArchives)
     return fail("the snapshot exceeds the limits of the metadata group");
   Result<DirectoryState> state{DirectoryState{}};
   state->joined = header->joined;
@@ -229,6 +231,7 @@ Result<DirectoryState> DirectoryState::read_from(RecordReader& reader) {
   state->file_store = header->file_store;
   state->profile = header->profile;
   state->deployment = header->deployment;
+  state->archive_after = std::clamp(header->archive_after, Duration(), directory::kMaxArchiveDelay);
   state->drafts = {header->drafts.begin(), header->drafts.end()};
   state->setup_token = header->setup_token;
   auto read = read_all(reader, header->nodes, &directory::NodeRecord::uid, state->nodes);
@@ -290,8 +293,8 @@ void DirectoryState::close(directory::Auction& auction, const auction::Outcome& 
   ended.emplace(outcome.closed_at, auction.id);
 }
 
-void DirectoryState::add(const directory::Sale& sale) {
-  if (sales.size() >= directory::kMaxSalesKnown) {
+void DirectoryState::add(const directory::Sale& sale, Level level) {
+  if (!has(level, Feature::stored_archives) && sales.size() >= directory::kMaxSalesKnown) {
     const auto first = std::ranges::min_element(
         sales, {}, [](const auto& entry) { return entry.second.archived.value_or(WallTime{INT64_MAX}); });
     sale_by_group.erase(first->second.group);

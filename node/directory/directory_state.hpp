@@ -51,8 +51,9 @@ struct DirectoryState {
   files::Setting file_store;
   directory::HouseProfile profile;
   directory::Deployment deployment;
-  /// A record outlives its entry in `sales`, so that its files stay protected.
+  /// A restored sale keeps the record of its former group until it is stored again, so that those files stay protected.
   std::map<GroupId, directory::StoredArchive> archives;
+  Duration archive_after{};      ///< See directory::SetArchiving.
   std::set<std::string> drafts;  ///< The IDs of the sales that only staff see.
   Bytes setup_token;             ///< The hash of the token for the first admin account. Empty in an upgraded cluster.
 
@@ -80,8 +81,8 @@ struct DirectoryState {
   /// It runs no longer; its seats are free.
   void close(directory::Auction& auction, const auction::Outcome& outcome);
 
-  /// A new sale; the one that was archived first is forgotten if there is no room.
-  void add(const directory::Sale& sale);
+  /// Adds a sale. See directory::kMaxSalesKnown for what older feature levels do if there is no room.
+  void add(const directory::Sale& sale, Level level = kLevel);
 
   /// Whether it is one of the last kRecentlyEnded that ended.
   bool is_recent(const directory::Auction& auction) const;

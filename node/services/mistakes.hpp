@@ -69,10 +69,15 @@ namespace gavel::cluster {
   X(spares_receive_all, "a spare stays subscribed to the heartbeats of all nodes") \
   X(partners_unwatched, "a pool's nodes do not detect failures for their resting groups")
 
+// Of archived sales: tests/property/archive_model.cpp looks for them.
+#define GAVEL_ARCHIVE_MISTAKES(X)                                                    \
+  X(retires_unstored, "the replicas of an archived sale retire before it is stored") \
+  X(keeps_outdated_card, "a sale that was restored keeps the card of its former archive")
+
 enum class Mistake {
 #define X(name, text) name,
   GAVEL_CLUSTER_MISTAKES(X) GAVEL_ACCESS_MISTAKES(X) GAVEL_RECOVERY_MISTAKES(X) GAVEL_DRAFT_MISTAKES(X)
-      GAVEL_MAIL_MISTAKES(X) GAVEL_POOL_MISTAKES(X)
+      GAVEL_MAIL_MISTAKES(X) GAVEL_ARCHIVE_MISTAKES(X) GAVEL_POOL_MISTAKES(X)
 #undef X
           none
 };

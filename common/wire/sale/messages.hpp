@@ -559,8 +559,10 @@ struct Query {
   bool house = false;    ///< The client may see the sale's secrets.
   /// An older client is auditing a lot. It would mistake what it cannot see for tampering.
   bool released_audit = false;
-  bool clerk = false;  ///< The client has the role clerk.
-  GAVEL_FIELDS(question, level, house, released_audit, clerk);
+  bool clerk = false;                        ///< The client has the role clerk.
+  std::optional<AccountLinks> account = {};  ///< The client's login, if the sale is archived.
+  GAVEL_FIELDS(question, level, house, released_audit, clerk, account);
+  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::stored_archives) ? 6 : 5; }
 };
 using Question =
     std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices, AskReceipt,

@@ -113,7 +113,9 @@ struct RestoreAuction {
   std::string auction;  ///< or a sale
   Uid uid;
   GroupId former;
-  GAVEL_FIELDS(auction, uid, former);
+  Bytes terms = {};  ///< For an archived sale: its Sale::terms, which the metadata group no longer has.
+  GAVEL_FIELDS(auction, uid, former, terms);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::stored_archives) ? 4 : 3; }
 };
 /// Opens the group of the standing service of that name (kinds.hpp), if it is not open yet; said again, it changes
 /// nothing.
@@ -166,7 +168,7 @@ struct RecordBackup {
 using Command = std::variant<RegisterNode, NodeState, LeaveNode, AddItem, StartAuction, AuctionClosed, AuctionLed,
                              DrainNode, RemoveNode, RestoreAuction, OpenStanding, IdentifyCluster, SetHouseRules,
                              AddSale, SaleArchived, SetReplicas, SetSaleReplicas, RecordBackup, SetFileStore,
-                             SetHouseProfile, PublishSale, ReportMachine, SetPaymentHost, RecordArchive>;
+                             SetHouseProfile, PublishSale, ReportMachine, SetPaymentHost, RecordArchive, SetArchiving>;
 
 /// What a client may ask for; everything else is for the nodes of the cluster to say.
 inline bool clients_may(const Command& command) {
@@ -177,7 +179,8 @@ inline bool clients_may(const Command& command) {
          std::holds_alternative<SetSaleReplicas>(command) || std::holds_alternative<RecordBackup>(command) ||
          std::holds_alternative<SetFileStore>(command) || std::holds_alternative<SetHouseProfile>(command) ||
          std::holds_alternative<PublishSale>(command) || std::holds_alternative<ReportMachine>(command) ||
-         std::holds_alternative<SetPaymentHost>(command) || std::holds_alternative<RecordArchive>(command);
+         std::holds_alternative<SetPaymentHost>(command) || std::holds_alternative<RecordArchive>(command) ||
+         std::holds_alternative<SetArchiving>(command);
 }
 
 // Replies to commands.
@@ -308,12 +311,15 @@ struct AskSales {
   std::string sale;  ///< empty: all
   /// The gateway sets this to the feature level of a staff member's client, and otherwise to 0, which hides drafts.
   Level staff_level = 0;
-  GAVEL_FIELDS(sale, staff_level);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 1 : 2; }
+  bool without_cards = false;  ///< Leaves out the sales that AskArchives lists.
+  GAVEL_FIELDS(sale, staff_level, without_cards);
+  static constexpr std::size_t fields_at(Level level) {
+    return level < 3 ? 1 : has(level, Feature::stored_archives) ? 3 : 2;
+  }
 };
-using Question =
-    std::variant<AskNodes, AskItems, AskAuctions, AskAuction, AskStanding, AskHouseRules, AskSales, AskPlacement,
-                 AskFileStore, AskHouseProfile, AskDeployment, AskSaleSummaries, AskOwnSales>;
+using Question = std::variant<AskNodes, AskItems, AskAuctions, AskAuction, AskStanding, AskHouseRules, AskSales,
+                              AskPlacement, AskFileStore, AskHouseProfile, AskDeployment, AskArchives, AskArchiving,
+                              AskSaleSummaries, AskOwnSales>;
 
 /// Items or auctions in one answer.
 inline constexpr std::size_t kPage = 256;
@@ -351,8 +357,9 @@ struct Standing {
   std::vector<StandingGroup> groups;
   GAVEL_FIELDS(groups);
 };
-using Answer = std::variant<Refused, Nodes, Items, Auctions, AuctionAnswer, Standing, HouseRulesNow, Sales,
-                            PlacementNow, FileStoreNow, HouseProfileNow, DeploymentNow, SaleSummaries, OwnSales>;
+using Answer =
+    std::variant<Refused, Nodes, Items, Auctions, AuctionAnswer, Standing, HouseRulesNow, Sales, PlacementNow,
+                 FileStoreNow, HouseProfileNow, DeploymentNow, Archives, ArchivingNow, SaleSummaries, OwnSales>;
 
 // Events, pushed to those who watch, in the order in which they came about.
 

@@ -27,8 +27,9 @@ inline constexpr std::size_t kMaxNodes = 512;
 /// At these numbers the auction that ended first goes for a new one, and a sold item with its last auction.
 inline constexpr std::size_t kMaxItems = 16384;
 inline constexpr std::size_t kMaxAuctions = 16384;
-/// Sales that are not archived; and all that are remembered, beyond which the one goes that was archived first.
+/// The most sales that are not archived.
 inline constexpr std::size_t kMaxSales = 256;
+/// Without Feature::stored_archives, a further sale replaces the one that was archived first.
 inline constexpr std::size_t kMaxSalesKnown = 4096;
 /// So many of the auctions that ended last keep their replicas for questions, as long as nodes retain them at all.
 inline constexpr std::size_t kRecentlyEnded = 32;

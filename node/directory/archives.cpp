@@ -1,0 +1,109 @@
+#include "node/directory/archives.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "common/base/digest.hpp"
+#include "node/services/mistakes.hpp"
+
+namespace gavel {
+namespace {
+
+// Stored filters depend on the number of probes and on probes_for(), so neither can change.
+using FilterProbes = std::array<std::uint64_t, 8>;
+constexpr std::size_t kFilterBytesPerKey = 2;
+constexpr std::size_t kMinFilterBytes = 16;
+constexpr std::size_t kMaxFilterBytes = wire::kMaxRequestBytes / 2;
+
+FilterProbes probes_for(const PartyKey& key) {
+  FilterProbes probes{};
+  for (std::size_t i = 0; i < probes.size(); ++i) probes[i] = digest_of(std::to_string(i) + key.text()).value;
+  return probes;
+}
+
+bool filter_contains(BytesView filter, const FilterProbes& probes) {
+  return !filter.empty() && std::ranges::all_of(probes, [filter](std::uint64_t probe) {
+    return (static_cast<unsigned char>(filter[probe / 8 % filter.size()]) & (1U << (probe % 8))) != 0;
+  });
+}
+
+bool closed_later(const directory::ArchiveCard* a, const directory::ArchiveCard* b) {
+  return std::pair(a->closed, a->group) > std::pair(b->closed, b->group);
+}
+
+}  // namespace
+
+Bytes bidder_filter(const std::vector<PartyKey>& holders) {
+  Bytes filter(std::clamp(kFilterBytesPerKey * holders.size(), kMinFilterBytes, kMaxFilterBytes), '\0');
+  for (const PartyKey& key : holders) {
+    for (const std::uint64_t probe : probes_for(key)) {
+      char& byte = filter[probe / 8 % filter.size()];
+      byte = static_cast<char>(static_cast<unsigned char>(byte) | (1U << (probe % 8)));
+    }
+  }
+  return filter;
+}
+
+const directory::ArchiveSummary* summary_of(const DirectoryState& state, GroupId group) {
+  const auto found = state.archives.find(group);
+  if (found == state.archives.end()) return nullptr;
+  const auto& summary = found->second.summary;
+  return summary ? &*summary : nullptr;
+}
+
+directory::Reply record_archive(DirectoryState& state, directory::StoredArchive archive, bool from_node) {
+  const auto conflict = [](const std::string& why) {
+    return directory::Refused{directory::Refusal::conflict, "cannot record the archive: " + why};
+  };
+  const GroupId group = archive.group;
+  const auto* sale = sale_of(state, group);
+  if (sale == nullptr || !sale->archived || sale->id != archive.sale)
+    return conflict("its group is not that of an archived sale");
+  const auto is_hash = [](const files::Hash& hash) { return hash.size() == files::kHashBytes; };
+  if (archive.pieces.size() > directory::kMaxArchivePieces || !std::ranges::all_of(archive.pieces, is_hash) ||
+      (!archive.file_list.empty() && !is_hash(archive.file_list)))
+    return conflict("its list of files is invalid");
+
+  const auto* summary = summary_of(state, group);
+  const bool is_known = state.archives.contains(group);
+  if ((is_known && archive.pieces.empty()) || (from_node && summary != nullptr)) return directory::Done{false};
+  if (!from_node) archive.summary = summary != nullptr ? std::optional(*summary) : std::nullopt;
+  if (!archive.pieces.empty())
+    std::erase_if(state.archives, [sale](const auto& entry) { return entry.second.sale == sale->id; });
+  if (state.archives.size() >= directory::kMaxStoredArchives)
+    return conflict("the cluster has reached its limit of archives");
+  state.archives[group] = std::move(archive);
+  return directory::Done{true};
+}
+
+directory::Archives list_archives(const DirectoryState& state, const directory::AskArchives& ask) {
+  std::vector<FilterProbes> own;
+  if (!ask.account.account.empty()) own.push_back(probes_for(PartyKey::of_account(ask.account.account)));
+  for (const std::uint64_t person : ask.account.people) own.push_back(probes_for(PartyKey::of_person(person)));
+
+  std::vector<const directory::ArchiveCard*> cards;
+  Digest version;
+  for (const auto& [group, archive] : state.archives) {
+    const bool is_current =
+        state.sale_by_group.contains(group) || cluster::broken(cluster::Mistake::keeps_outdated_card);
+    const auto& summary = archive.summary;
+    if (!summary || !is_current || state.drafts.contains(archive.sale)) continue;
+    version = digest_of(version, std::to_string(group.value));
+    const auto has_paddle = [&bidders = summary->bidders](const auto& probes) {
+      return filter_contains(bidders, probes);
+    };
+    if ((ask.sale.empty() || ask.sale == archive.sale) && (!ask.own || std::ranges::any_of(own, has_paddle)))
+      cards.push_back(&summary->card);
+  }
+
+  directory::Archives page{{}, static_cast<std::uint32_t>(cards.size()), version.value};
+  const auto end = std::min(cards.size(), std::size_t{ask.offset} + std::min(ask.limit, directory::kMaxCardsInPage));
+  // Later groups have mostly closed later, so this leaves the sort little to do.
+  std::ranges::reverse(cards);
+  std::ranges::partial_sort(cards, cards.begin() + static_cast<std::ptrdiff_t>(end), closed_later);
+  for (std::size_t i = ask.offset; i < end; ++i) page.cards.push_back(*cards[i]);
+  return page;
+}
+
+}  // namespace gavel

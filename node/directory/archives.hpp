@@ -1,0 +1,19 @@
+// The metadata group's records of archived sales: where their files are, their cards, and who bid in them.
+#pragma once
+
+#include <vector>
+
+#include "node/directory/directory_state.hpp"
+
+namespace gavel {
+
+directory::Reply record_archive(DirectoryState& state, directory::StoredArchive archive, bool from_node);
+directory::Archives list_archives(const DirectoryState& state, const directory::AskArchives& ask);
+
+/// Null until a node has stored and verified the archive of this group.
+const directory::ArchiveSummary* summary_of(const DirectoryState& state, GroupId group);
+
+/// Makes ArchiveSummary::bidders.
+Bytes bidder_filter(const std::vector<PartyKey>& holders);
+
+}  // namespace gavel
