@@ -433,8 +433,8 @@ std::vector<wire::Alarm> Node::Parts::current_alarms(Now now) const {
     const std::string id = hosted.machine().title();
     out.push_back({finding::kSaleHeld,
                    "sale " + id +
-                       " is paused after a restore, because its latest bids may be lost. Check its lots, then run "
-                       "gavel sale resume or gavel sale end",
+                       " has lots on hold after a restore, because their latest bids may be lost. Check them, then run "
+                       "gavel sale resume or gavel lot end",
                    id});
   }
   add(finding::kClockOffset, clock.trouble());

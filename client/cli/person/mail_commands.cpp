@@ -191,7 +191,7 @@ void add_mail_commands(args::Command& app, Context& context) {
   auto* release = noun->add_subcommand("release",
                                        "Send the e-mail that is held after a restore (staff only)\n\n"
                                        "Examples:\n  gavel mail release\n  gavel mail release --discard\n\n"
-                                       "After a restore, messages about sales and documents wait for this command.");
+                                       "Messages about restored sales and documents wait for this command.");
   auto* drops = app.keep<bool>(false);
   release->add_flag("--discard", *drops, "Remove the held messages, and send only new ones");
   release->callback(context.deferred([&context, drops] {

@@ -695,9 +695,9 @@ export default {
   'Discard held e-mail': 'E-Mails verwerfen',
   'These messages may be outdated, or your customers may have received them already.':
     'Diese Nachrichten können veraltet oder bereits zugestellt sein.',
-  'This sale is paused after a restore': 'Diese Auktion ist nach einer Wiederherstellung angehalten',
-  'Bids placed after the backup are lost. Check the lots under Sale day, then resume or end the sale.':
-    'Gebote nach der Sicherung sind verloren. Prüfen Sie die Lose unter Auktionstag, und setzen Sie die Auktion dann fort oder beenden Sie sie.',
+  'Lots are paused after a restore': 'Lose sind nach einer Wiederherstellung angehalten',
+  'Bids placed after the backup are lost. Check the lots under Sale day, then resume or end them.':
+    'Gebote nach der Sicherung sind verloren. Prüfen Sie die Lose unter Auktionstag, und setzen Sie die Auktion dann fort oder beenden Sie die Lose.',
   'Schedule late lots': 'Nachgereichte Lose planen',
   'Reschedule': 'Termin ändern',
   'The sale has bids, so its lots can only close later. Registered bidders get an e-mail.':

@@ -2,9 +2,8 @@
 import { el } from '../all/dom.js';
 import { confirmed, gavel, isStaff } from '../all/site.js';
 import { t } from '../all/words.js';
+import { correctSale } from './corrections.js';
 import { action, h, section } from './view.js';
-
-/** @import { Api } from '../all/words.js' */
 
 /** @returns {Promise<number>} */
 export const countHeldMail = async () =>
@@ -34,16 +33,15 @@ export const heldMailSection = held =>
     ),
   );
 
-/** @param {Api['SaleView']} view */
-export const heldSaleSection = ({ paused, restores }) =>
-  paused > 0 &&
-  paused < (restores?.at(-1)?.time ?? 0) &&
+/** @param {Parameters<typeof correctSale>[0]} sale */
+export const heldSaleSection = sale =>
+  sale.view.held &&
   section(
-    t('This sale is paused after a restore'),
-    null,
+    t('Lots are paused after a restore'),
+    [action(t('Resume the sale'), () => correctSale(sale, 'resume', t('Resume the sale')))],
     h(
       'p',
       null,
-      t('Bids placed after the backup are lost. Check the lots under Sale day, then resume or end the sale.'),
+      t('Bids placed after the backup are lost. Check the lots under Sale day, then resume or end them.'),
     ),
   );

@@ -132,7 +132,7 @@ export async function saleScreen(id, tab) {
           h('a', { href: `#/sales/${sale.id}/${name}`, 'aria-current': name === current ? 'page' : undefined }, label),
       ),
     ),
-    heldSaleSection(sale.view),
+    heldSaleSection(sale),
     draw(),
   ];
 }
