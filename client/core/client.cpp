@@ -699,7 +699,7 @@ void Client::on(TimePoint now, wire::Answer& answer) {
       return;
     case wire::AnswerStatus::unknown_group:
       --call->uncertain;
-      return on_unknown_group(now, *call);
+      return on_unknown_group(now, *call, answer);
     case wire::AnswerStatus::malformed:
       --call->uncertain;
       if (call->is_own) fail_waiting(call->group, OutcomeKind::malformed, answer.message);
@@ -754,20 +754,23 @@ void Client::on_session_over(Call& call, const std::string& why) {
   call.number = {};
 }
 
-void Client::on_unknown_group(TimePoint now, Call& call) {
+void Client::on_unknown_group(TimePoint now, Call& call, const wire::Answer& answer) {
   call.not_before = now + options_.retry_pause;
   if (call.unknown_since == kNever) call.unknown_since = now;
-  if (now - call.unknown_since < options_.unknown_group_patience) return;
-  const std::string message = "group " + std::to_string(call.group.value) + " was not found on any node";
-  if (call.is_own) fail_waiting(call.group, OutcomeKind::unknown_group, message);
-  fail_with(call, call.once() && call.uncertain > 0 ? OutcomeKind::unknown : OutcomeKind::unknown_group, message);
+  // A gateway that gives a code knows the group, so there is no reason to wait for it.
+  if (answer.code.empty() && now - call.unknown_since < options_.unknown_group_patience) return;
+  const std::string message =
+      answer.code.empty() ? "group " + std::to_string(call.group.value) + " was not found on any node" : answer.message;
+  if (call.is_own) fail_waiting(call.group, OutcomeKind::unknown_group, message, answer.code);
+  if (call.once() && call.uncertain > 0) return fail_with(call, OutcomeKind::unknown, message);
+  fail_with(call, OutcomeKind::unknown_group, message, false, answer.code);
 }
 
-void Client::fail_waiting(GroupId group, OutcomeKind kind, const std::string& message) {
+void Client::fail_waiting(GroupId group, OutcomeKind kind, const std::string& message, const std::string& code) {
   std::vector<CallId> waiting;
   for (const auto& [id, call] : calls_)
     if (call.group == group && call.once() && !call.number) waiting.push_back(id);
-  for (const CallId id : waiting) fail_with(*calls_.find(id), kind, message);
+  for (const CallId id : waiting) fail_with(*calls_.find(id), kind, message, false, code);
 }
 
 void Client::on(TimePoint now, wire::Pushed& pushed) {

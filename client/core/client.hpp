@@ -150,7 +150,7 @@ class Client {
   void on_ok(const Call& call, wire::Answer& answer);
   /// The call's session takes no new commands: this attempt did nothing.
   void on_session_over(Call& call, const std::string& why);
-  void on_unknown_group(TimePoint now, Call& call);
+  void on_unknown_group(TimePoint now, Call& call, const wire::Answer& answer);
 
   // The link.
   bool anything_wanted() const { return calls_.size() > 0 || watches_.size() > 0; }
@@ -186,7 +186,7 @@ class Client {
   void fail_with(const Call& call, OutcomeKind kind, std::string message, bool needs_log_in = false,
                  std::string code = {});
   /// Completes the commands that wait for a session in the group.
-  void fail_waiting(GroupId group, OutcomeKind kind, const std::string& message);
+  void fail_waiting(GroupId group, OutcomeKind kind, const std::string& message, const std::string& code = {});
 
   template <class Message>
   void send(const Message& message) {

@@ -63,8 +63,14 @@ ClusterResult<void> RemoteSale::in_its_group(const std::function<client::Outcome
     const auto now = cluster_->sales(id());
     if (!now) return fail(now.error());
     if (now->empty()) return fail(ErrorKind::not_found, "sale " + id() + " no longer exists");
-    listed_ = now->front();
-    if (!listed_.archived) outcome_ = make(listed_.group);
+    const GroupId former = std::exchange(listed_, now->front()).group;
+    if (!listed_.archived || listed_.group != former) outcome_ = make(listed_.group);
+  }
+  if (outcome_.kind == client::OutcomeKind::unknown_group && !outcome_.code.empty()) {
+    ClusterError error{outcome_.code == "sale_archived"_code ? ErrorKind::rejected : ErrorKind::not_found,
+                       harmless(outcome_.message)};
+    error.code = outcome_.code;
+    return fail(error);
   }
   if (listed_.archived &&
       (outcome_.kind == client::OutcomeKind::unknown_group || outcome_.kind == client::OutcomeKind::no_answer))

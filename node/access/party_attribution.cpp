@@ -37,6 +37,14 @@ class PartyFinder {
     return found;
   }
 
+  AccountLinks login(const std::string& account) {
+    const auto found = accounts({account});
+    PersonLinks links = links_of({0, account});
+    if (found.empty()) return {};
+    if (links.person != 0) links.merged_ids.insert(links.merged_ids.begin(), links.person);
+    return {account, found.front().created, std::move(links.merged_ids)};
+  }
+
   void complete(sale::Enrol& enrol) {
     if (log_in_ != nullptr)
       enrol.identified = {PartyKey::of_account(log_in_->account, log_in_->eligibility.person)};
@@ -188,6 +196,13 @@ Identification identify_parties(Bytes& body, const customers::SessionNow* log_in
   if (identified.size() > wire::kMaxRequestBytes) return {false, "the request is too large; send fewer lots at once"};
   body = std::move(identified);
   return {};
+}
+
+std::optional<AccountLinks> account_links(const std::string& account, const PartyLookup& lookup) {
+  PartyFinder finder(nullptr, lookup);
+  AccountLinks links = finder.login(account);
+  if (finder.result().pending) return {};
+  return links;
 }
 
 void clear_parties(Bytes& body) {

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "common/wire/party.hpp"
 #include "common/wire/services/kinds.hpp"
 #include "common/wire/shop/customers.hpp"
 
@@ -30,6 +31,8 @@ bool names_party(std::uint64_t kind);
 /// Writes the decision into a command for a group that has Feature::party_ids. `log_in` is null without a login.
 Identification identify_parties(Bytes& body, const customers::SessionNow* log_in, const PartyLookup& lookup,
                                 const SaleLookup& in_sale = {});
+/// Returns nothing while a response is missing.
+std::optional<AccountLinks> account_links(const std::string& account, const PartyLookup& lookup);
 /// Removes any decision that a client wrote into the command itself.
 void clear_parties(Bytes& body);
 

@@ -158,7 +158,7 @@ void Node::on_hashed(Now machine, Hashed hashed, NodeEffects& effects) {
 
 void Node::on_file_result(Now machine, FileResult result, NodeEffects& effects) {
   const Now now = parts_->clock.tell(machine);
-  parts_->gateway.on_file_result(now, std::move(result));
+  parts_->gateway.on_file_result(now, std::move(result), effects);
   parts_->settle(now, effects);
 }
 

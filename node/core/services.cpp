@@ -12,6 +12,7 @@
 #include "node/people/jobs.hpp"
 #include "node/people/people_service.hpp"
 #include "node/rooms/rooms.hpp"
+#include "node/sale/archive.hpp"
 #include "node/sale/invoice_jobs.hpp"
 #include "node/sale/mail_jobs.hpp"
 #include "node/sale/sale_service.hpp"
@@ -67,6 +68,10 @@ class SaleMachine final : public MachineOf<sale::SaleService> {
     return judges ? std::optional(static_cast<std::uint8_t>(verdict)) : std::nullopt;
   }
   void hold_overdue(Slot slot, WallTime now) override { state().hold_overdue(slot, now); }
+  void reopen(Slot slot, WallTime now) override { state().reopen(slot, now); }
+  std::optional<directory::ArchiveSummary> archive_summary(GroupId group) const override {
+    return service() ? sale::summarize_archive(*service(), group) : std::nullopt;
+  }
   bool is_held() const override { return service() && service()->book().waits_after_restore(); }
   bool mark_restored(std::uint64_t identity, Slot slot, WallTime now) override {
     state().mark_restored(identity, slot, now);

@@ -94,9 +94,8 @@ void FileService::give(host::FileTask task) {
   const TimePoint deadline = bus::steady_now() + kQueueTimeout;
   try {
     workers_.give([shared = shared_, queued = std::move(task), deadline](const std::stop_token& /*stop*/) {
-      shared->deliver({queued.id, bus::steady_now() < deadline
-                                      ? shared->runner().run(queued)
-                                      : failure_response("the file store is too slow, or does not respond")});
+      if (bus::steady_now() < deadline) return shared->deliver(shared->runner().result_of(queued));
+      shared->deliver({queued.id, failure_response("the file store is too slow, or does not respond")});
     });
   } catch (const std::system_error& error) {
     // The node keeps serving bids, and tries again with the next task.

@@ -8,21 +8,18 @@
 #include "common/store/file.hpp"
 
 namespace gavel::files {
-namespace {
 
-Result<Bytes> read_file_list(Store& store, const Hash& hash) {
-  Bytes list;
+Result<Bytes> read_verified(Store& store, const Hash& hash) {
+  Bytes whole;
   for (bool more = true; more;) {
-    const auto piece = store.read(hash, list.size());
+    const auto piece = store.read(hash, whole.size());
     if (!piece) return fail(piece.error().message);
-    list += piece->bytes;
-    more = !piece->bytes.empty() && list.size() < piece->size;
+    whole += piece->bytes;
+    more = !piece->bytes.empty() && whole.size() < piece->size;
   }
-  if (Contents::of(list).sha256 != hash) return fail("file " + to_hex(hash) + " is corrupt");
-  return list;
+  if (Contents::of(whole).sha256 != hash) return fail("file " + to_hex(hash) + " is corrupt");
+  return whole;
 }
-
-}  // namespace
 
 Result<FilePiece> read_own_archive(const std::string& data_directory, const ExportArchive& request) {
   const std::string path = data_directory + "/archive/" + request.sale + ".gavel";
@@ -41,7 +38,7 @@ Result<bool> ArchivedFiles::contains(Store& store, const std::vector<Hash>& file
   if (file_lists != file_lists_) {
     std::vector<std::uint64_t> digests;
     for (const Hash& name : file_lists) {
-      const auto list = read_file_list(store, name);
+      const auto list = read_verified(store, name);
       if (!list)
         return fail(ErrorCode::io, "cannot check the photographs of archived sales: " + list.error().message +
                                        ". Run: gavel files verify");

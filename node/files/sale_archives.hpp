@@ -9,6 +9,9 @@
 
 namespace gavel::files {
 
+/// Reads a whole file, and checks it against its hash.
+Result<Bytes> read_verified(Store& store, const Hash& hash);
+
 /// Reads a piece of an archive in the node's own data directory. The error is `not_found` if the node has none.
 Result<FilePiece> read_own_archive(const std::string& data_directory, const ExportArchive& request);
 

@@ -9,6 +9,7 @@
 #include "node/files/default_store.hpp"
 #include "node/files/s3_backend.hpp"
 #include "node/files/store_claim.hpp"
+#include "node/host/archive_task.hpp"
 
 namespace gavel::files {
 namespace {
@@ -41,6 +42,13 @@ Store TaskRunner::store_at(const Location& location) {
 Result<void> TaskRunner::check(const Location& location) {
   std::ignore = claim_store(paths_.data_directory, location);  // Only a removal depends on the result.
   return store_at(location).check();
+}
+
+host::FileResult TaskRunner::result_of(const host::FileTask& task) {
+  if (!task.archive) return {task.id, run(task)};
+  auto opened = task.kind == host::FileTask::Kind::load_archive ? load_archive(task) : store_archive(task);
+  if (!opened) return {task.id, refusal_for(opened.error())};
+  return {task.id, encoded(Done{true}), std::make_shared<host::OpenedArchive>(*std::move(opened))};
 }
 
 Bytes TaskRunner::run(const host::FileTask& task) {

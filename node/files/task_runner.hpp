@@ -23,7 +23,8 @@ class TaskRunner {
   TaskRunner(NodePaths paths, Uploads& uploads, const std::atomic<bool>& stop)
       : paths_(std::move(paths)), uploads_(uploads), stop_(stop) {}
 
-  /// Returns an encoded Response.
+  host::FileResult result_of(const host::FileTask& task);
+  /// For tasks other than those for archives. Returns an encoded Response.
   Bytes run(const host::FileTask& task);
   Result<void> check(const Location& location);
 
@@ -34,6 +35,9 @@ class TaskRunner {
   Bytes finish(const Location& location, const Whole& whole);
   Bytes read(const Location& location, const Hash& hash, std::uint64_t offset);
   Bytes set_up_default(const host::FileTask& task) const;
+  Result<Bytes> read_stored_archive(const host::FileTask& task);
+  Result<host::OpenedArchive> load_archive(const host::FileTask& task);
+  Result<host::OpenedArchive> store_archive(const host::FileTask& task);
 
   NodePaths paths_;
   Uploads& uploads_;

@@ -5,12 +5,6 @@
 #include "node/host/node_setup.hpp"
 
 namespace gavel::gateway {
-namespace {
-
-/// No call, login check or proposal of the host has this ID, so the reply is dropped.
-constexpr order::SubmitId kUnansweredProposal{std::uint64_t{1} << 61U};
-
-}  // namespace
 
 bool DefaultStore::is_first_node() const {
   const directory::NodeRecord* first = nullptr;

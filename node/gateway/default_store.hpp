@@ -11,6 +11,9 @@
 
 namespace gavel::gateway {
 
+/// No call, login check or proposal of the host has this ID, so the reply is dropped.
+inline constexpr order::SubmitId kUnansweredProposal{std::uint64_t{1} << 61U};
+
 class DefaultStore {
  public:
   /// The ID of its FileTask. It runs one at a time.

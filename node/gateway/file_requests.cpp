@@ -79,7 +79,7 @@ class FileRequests::Decision {
   void operator()(const files::AskRemovable& ask) { (*this)(files::RemoveFile{ask.hash, ask.written}); }
   void operator()(const files::AskFileUsers& ask) {
     if (ask.hashes.size() > files::kListPage) return refuse(Problem::invalid, "a request may name at most 1000 files");
-    const auto* machine = state_of(ask.group, {});
+    const auto* machine = state_or_archive_of(ask.group);
     if (!machine) return;
     files::FileUsers found;
     for (const files::Hash& hash : ask.hashes) {
@@ -212,6 +212,20 @@ class FileRequests::Decision {
     return nullptr;
   }
 
+  /// As state_of(), but it also loads an archived sale.
+  const host::ServiceMachine* state_or_archive_of(GroupId group) {
+    if (requests_.archives_.archived_sale(group) == nullptr ||
+        requests_.placement_.reach(now_, group, effects_) != host::Placement::Reach::unknown)
+      return state_of(group, {});
+    const auto [archive, failed] = requests_.archives_.find(now_.at, group, effects_);
+    if (archive != nullptr) return archive->machine.get();
+    if (failed)
+      refuse(Problem::unreachable, "this node cannot read the archived sale");
+    else
+      wait = "this node is loading the archived sale";
+    return nullptr;
+  }
+
   void permit(const files::Owner& owner, const files::Hash& hash) {
     if (!is_hash(hash) || !has_store()) return;
     const Guard::Staff staff = requests_.guard_.is_staff(now_, client_, effects_);
@@ -219,9 +233,11 @@ class FileRequests::Decision {
       wait = staff.doubt;
       return refuse(Problem::not_found, kNoSuchFile);
     }
-    const auto* machine = state_of(owner.group, {});
-    if (!machine) return;
-    if (!machine->shows_file(owner.key, hash, staff.yes)) return refuse(Problem::not_found, kNoSuchFile);
+    if (const Photo* cover = requests_.archives_.cover_of(owner.group); cover == nullptr || !cover->has_file(hash)) {
+      const auto* machine = state_or_archive_of(owner.group);
+      if (!machine) return;
+      if (!machine->shows_file(owner.key, hash, staff.yes)) return refuse(Problem::not_found, kNoSuchFile);
+    }
     const WallTime expires = now_.wall + files::kPermitLifetime;
     response = file_response(access::sealed_permit(setting_.secret, hash, expires));
   }
@@ -243,6 +259,12 @@ const files::Setting* FileRequests::setting() const {
   const bool ready =
       directory && directory->cluster() && replicas_.find(kDirectoryGroup)->replica->level() >= files::kFilesSince;
   return ready ? &directory->state().file_store : nullptr;
+}
+
+bool FileRequests::is_setting_up() const {
+  const auto* known = setting();
+  return known != nullptr && !known->current && default_store_.is_pending() &&
+         (placement_.directory()->nodes().empty() || default_store_.is_first_node());
 }
 
 void FileRequests::take(Now now, BytesView routing_id, const Client& client, wire::Call& call,

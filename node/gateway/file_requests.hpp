@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "common/wire/stored_file.hpp"
+#include "node/gateway/archive_cache.hpp"
 #include "node/gateway/clients.hpp"
 #include "node/gateway/default_store.hpp"
 #include "node/gateway/gathered.hpp"
@@ -21,12 +22,13 @@ class FileRequests {
   static constexpr std::size_t kMaxTasksOfClient = 8;
 
   FileRequests(const host::NodeSetup& setup, const host::Replicas& replicas, host::Placement& placement, Guard& guard,
-               Gathered& gathered, StaffLog& staff_log)
+               Gathered& gathered, StaffLog& staff_log, ArchiveCache& archives)
       : replicas_(replicas),
         placement_(placement),
         guard_(guard),
         gathered_(gathered),
         staff_log_(staff_log),
+        archives_(archives),
         default_store_(setup, placement, gathered) {}
 
   static bool is_request(const wire::Call& call);
@@ -36,6 +38,10 @@ class FileRequests {
   /// The response to a command if one of its receipts was not issued for this cluster's store.
   std::optional<wire::Answer> check_receipts(Now now, const wire::Call& call);
   void run(Now now, host::NodeEffects& effects);
+
+  DefaultStore& default_store() { return default_store_; }
+  /// Whether this node may be about to give the cluster its store, as it does after a restore.
+  bool is_setting_up() const;
 
  private:
   class Decision;
@@ -59,6 +65,7 @@ class FileRequests {
   Guard& guard_;
   Gathered& gathered_;
   StaffLog& staff_log_;
+  ArchiveCache& archives_;
   std::map<std::uint64_t, Task> tasks_;
   std::uint64_t last_task_ = 0;
   DefaultStore default_store_;

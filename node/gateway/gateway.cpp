@@ -248,6 +248,8 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
   if (!passed_here)
     if (auto refusal = files_.check_receipts(now, call)) return answer(routing_id, *std::move(refusal));
   const auto reach = placement_.reach(now, call.group, effects);
+  if (reach == host::Placement::Reach::unknown && archives_.archived_sale(call.group) != nullptr)
+    return take_for_archive(now, routing_id, client, call, passed_here, effects);
   if (passed_here && (reach != host::Placement::Reach::here || ends_))
     return answer(routing_id,
                   declined(call, wire::AnswerStatus::unknown_group, "this node has no replica of the group"));
@@ -700,6 +702,8 @@ void Gateway::run(Now now, host::NodeEffects& effects) {
   staff_log_.run(now, effects);
   guard_.run(now, clients_, effects);
   files_.run(now, effects);
+  archiver_.run(now, effects);
+  serve_archives(now, effects);
   nodes_.forget_idle(now.at);
   for (const GroupId group : watches_.groups()) placement_.reach(now, group, effects);
   for (const auto& routing_id : clients_.forget_idle(now.at)) {

@@ -9,6 +9,7 @@
 #include <functional>
 #include <string>
 
+#include "node/gateway/archiver.hpp"
 #include "node/gateway/balancer.hpp"
 #include "node/gateway/calls.hpp"
 #include "node/gateway/clients.hpp"
@@ -47,7 +48,7 @@ class Gateway {
   void on_peer_lost(Uid peer) { passing_.on_peer_lost(peer); }
   /// A password was hashed, or compared.
   void on_hashed(Now now, host::Hashed hashed, host::NodeEffects& effects);
-  void on_file_result(Now now, host::FileResult result) { files_.on_result(now, std::move(result)); }
+  void on_file_result(Now now, host::FileResult result, host::NodeEffects& effects);
   /// The group's replica went, with whatever was submitted to it.
   void on_group_gone(Now now, GroupId group);
   /// The group's state changed.
@@ -155,6 +156,12 @@ class Gateway {
   void report_stall(Now now, BytesView routing_id, GroupId group, host::NodeEffects& effects);
   Duration time_to_wait() const;
 
+  // Archived sales (gateway_archives.cpp).
+  void take_for_archive(Now now, BytesView routing_id, Client& client, wire::Call& call, bool passed_here,
+                        host::NodeEffects& effects);
+  void finish_archive_read(Now now, ArchiveCache::Finished finished);
+  void serve_archives(Now now, host::NodeEffects& effects);
+
   static constexpr std::size_t kSentAwayAtOnce = 8;
 
   const host::NodeSetup& setup_;
@@ -177,7 +184,9 @@ class Gateway {
   Desk desk_;
   PasswordRequests passwords_{replicas_, placement_, passing_, gathered_};
   StaffLog staff_log_{replicas_, placement_, passing_, gathered_, log_ins_};
-  FileRequests files_{setup_, replicas_, placement_, guard_, gathered_, staff_log_};
+  ArchiveCache archives_{setup_, placement_};
+  FileRequests files_{setup_, replicas_, placement_, guard_, gathered_, staff_log_, archives_};
+  Archiver archiver_{setup_, replicas_, placement_, gathered_, files_.default_store()};
   LedgerRelay ledger_{replicas_, placement_, passing_, gathered_};
   bool hashing_fails_ = false;  ///< The last password failed, and the log says so already.
   bool ends_ = false;           ///< the node does

@@ -240,6 +240,7 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   // These say nothing to a service. An empty question shows whether a group orders.
   if (call.kind == wire::CallKind::open || call.kind == wire::CallKind::mark || call.body.empty()) return {};
   const std::uint64_t kind = wire::claimed_kind(call.body).value_or(0);
+  if (kind == directory::AskArchives::kKind) return check_archives_query(now, client, call, effects);
   if (kind == directory::AskSales::kKind) return check_sales_query(now, client, call, effects);
   if (const auto* metadata = call.group == kDirectoryGroup ? placement_.directory() : nullptr)
     if (auto known = standing_for(metadata->state(), replicas_.find(call.group)->replica->commit(), client.level, call))
@@ -337,6 +338,8 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
     wrap_sale_question(client, kind, call.body,
                        access::objection_to({access::Role::house, {}}, sender, state.rules).empty(),
                        sender.log_in && sender.log_in->profile.clerk, target_has(Feature::sale_day));
+  if (asks_sale && sender.log_in && row.subject.type == requests::Subject::Type::name)
+    return add_account_if_archived(now, sender.log_in->account, call, effects);
   return {};
 }
 

@@ -77,6 +77,13 @@ class Guard {
   /// A node that has just started may not have applied yet that accounts are required.
   bool knows_rules(TimePoint at);
 
+  // Archived sales (guard_archives.cpp).
+  std::optional<wire::Answer> check_archives_query(Now now, const Client& client, wire::Call& call,
+                                                   host::NodeEffects& effects);
+  /// The call is a sale::Query.
+  std::optional<wire::Answer> add_account_if_archived(Now now, const std::string& account, wire::Call& call,
+                                                      host::NodeEffects& effects);
+
   // Draft sales (guard_drafts.cpp).
   /// After a restart, a sale can serve before the metadata that says whether it is a draft. It counts as one until
   /// then.

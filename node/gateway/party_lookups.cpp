@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/digest.hpp"
 #include "common/base/features.hpp"
 
 namespace gavel::gateway {
@@ -25,6 +26,19 @@ access::Identification PartyLookups::identify(Now now, wire::Call& call, const c
   auto result = access::identify_parties(call.body, log_in, look_up, look_up);
   if (!result.pending || entry->second.queries.empty()) waiting_.erase(entry);
   return result;
+}
+
+std::optional<AccountLinks> PartyLookups::links_of(Now now, GroupId group, const std::string& account,
+                                                   host::NodeEffects& effects) {
+  std::erase_if(waiting_, [&now](const auto& entry) { return now.at >= entry.second.since + kKept; });
+  // A query has no session or request number, so the account takes their place.
+  const auto entry =
+      waiting_.try_emplace({group, SessionId(), RequestNumber{digest_of(account).value}}, Waiting{now.at}).first;
+  auto links = access::account_links(account, [&](ServiceKind service, const Bytes& question) {
+    return read(now, service, question, entry->second, effects);
+  });
+  if (links || entry->second.queries.empty()) waiting_.erase(entry);
+  return links;
 }
 
 std::optional<Bytes> PartyLookups::read(Now now, ServiceKind service, const Bytes& question, Waiting& waiting,

@@ -20,6 +20,8 @@ class PartyLookups {
   /// Completes a command for which access::names_party() is true.
   access::Identification identify(Now now, wire::Call& call, const customers::SessionNow* log_in,
                                   host::NodeEffects& effects);
+  /// For a query to `group`. Returns nothing while a response is missing.
+  std::optional<AccountLinks> links_of(Now now, GroupId group, const std::string& account, host::NodeEffects& effects);
   /// Returns false if this is not the response to one of this object's queries.
   bool on_answer(order::SubmitId id, const wire::Answer& answer);
 

@@ -76,7 +76,7 @@ std::vector<wire::Answer> Passing::send(Now now, host::Counters& counters, host:
   for (const auto id : std::exchange(waiting_, {})) {
     const auto at = under_way_.find(id);
     if (at == under_way_.end() || at->second.to) continue;
-    auto& [passed, since, to, sent, refused, over] = at->second;
+    auto& [passed, since, to, sent, refused, over, asked_last] = at->second;
     const GroupId group = passed.call.group;
     const auto [listed, fresh] = groups.try_emplace(group);
     if (const auto* directory = fresh ? placement_.directory() : nullptr)
@@ -86,7 +86,18 @@ std::vector<wire::Answer> Passing::send(Now now, host::Counters& counters, host:
       continue;
     }
     const auto& members = listed->second->members;
-    to = refused < members.size() ? choose(now.at, members) : Uid{};
+    if (listed->second->ended) {
+      to = asked_last = next_for_archive(now.at, asked_last);
+      if (!to) {
+        decline(at, wire::AnswerStatus::unknown_group,
+                "no node can read the archived sale " + listed->second->title +
+                    ". Check the file store with gavel files verify");
+        declined.back() = with_code("archive_unavailable"_code, std::move(declined.back()));
+        continue;
+      }
+    } else {
+      to = refused < members.size() ? choose(now.at, members) : Uid{};
+    }
     if (!to) {
       decline(at, wire::AnswerStatus::busy, words_for(*listed->second));
       continue;
@@ -107,7 +118,7 @@ bool Passing::settles(TimePoint at, Uid from, const wire::Answer& answer) {
       answer.status == wire::AnswerStatus::unknown_group || answer.status == wire::AnswerStatus::lost;
   if (elsewhere) {
     if (passed.to != from) return false;  // another one was asked meanwhile
-    avoided_[from] = at + kAvoided;
+    if (!passed.asked_last) avoided_[from] = at + kAvoided;
     ++passed.refused;
     send_again(answer.id, passed);
     return false;
@@ -137,7 +148,8 @@ void Passing::run(TimePoint at) {
   std::erase_if(avoided_, [&](const auto& each) { return each.second <= at; });
   for (auto& [id, passed] : under_way_) {
     passed.over = at > passed.since + kGivenUp;
-    if (!passed.to || (!passed.over && is_there(at, passed.to) && at <= passed.sent + kPatience)) continue;
+    const Duration patience = passed.asked_last ? kArchivePatience : kPatience;
+    if (!passed.to || (!passed.over && is_there(at, passed.to) && at <= passed.sent + patience)) continue;
     if (is_there(at, passed.to)) avoided_[passed.to] = at + kAvoided;
     send_again(id, passed);
   }
@@ -169,6 +181,13 @@ Uid Passing::choose(TimePoint at, const std::vector<Uid>& members) {
     if (!last_resort || avoided_.at(uid) < avoided_.at(last_resort)) last_resort = uid;
   }
   return last_resort;
+}
+
+Uid Passing::next_for_archive(TimePoint at, Uid after) const {
+  const auto& nodes = placement_.directory()->nodes();
+  for (auto node = nodes.upper_bound(after); node != nodes.end(); ++node)
+    if (node->first != setup_.self.uid && is_there(at, node->first)) return node->first;
+  return {};
 }
 
 std::string Passing::words_for(const host::ListedGroup& listed) const {

@@ -44,6 +44,7 @@ class Passing {
   static constexpr Duration kSilent = 1s;
   /// One that is heard and does not answer may have lost its majority: another is asked.
   static constexpr Duration kPatience = 2s;
+  static constexpr Duration kArchivePatience = 10s;  ///< The node may have to download the archive first.
   static constexpr Duration kAvoided = 5s;
   static constexpr Duration kGivenUp = 30s;
 
@@ -54,11 +55,14 @@ class Passing {
     TimePoint sent;
     std::size_t refused = 0;  ///< by nodes that have no state of the group
     bool over = false;        ///< given up
+    Uid asked_last = {};      ///< For an archived sale.
   };
 
   bool is_there(TimePoint at, Uid uid) const;
   /// Who is to answer calls to a group that these serve; 0: none of them is there.
   Uid choose(TimePoint at, const std::vector<Uid>& members);
+  /// Any node may be the one that can read an archived sale, so each is asked in turn. 0: none is left.
+  Uid next_for_archive(TimePoint at, Uid after) const;
   void send_again(std::uint64_t id, Passed& passed);
   std::string words_for(const host::ListedGroup& listed) const;
 

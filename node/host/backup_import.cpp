@@ -140,13 +140,20 @@ Result<HandedOverGroup> restored_group(const Catalogue& services, ServiceKind ki
   const auto readable = machine->restore(*opened->state.machine.joined());
   GAVEL_CHECK(readable, "what was read once can be read again");
   if (identity) mark_restored(services, *opened, *identity, now, cluster_level);
+  const auto summary = machine->archive_summary({});
+  if (summary && has(cluster_level, Feature::stored_archives)) {
+    const auto marked = machine->restore(*opened->state.machine.joined());
+    GAVEL_CHECK(marked, "a state that was just written can be read");
+    machine->reopen(opened->snapshot.slot, now);
+    opened->state.machine = machine->snapshot();
+  }
   auto voters = opened->snapshot.config.voters;
   // No batch of before is on its way to a new group; and nobody's life is an old one for having started less often
   // since.
   opened->snapshot.last_ordered.clear();
   for (auto& owner : opened->snapshot.view.rotation) owner.incarnation = {};
   return HandedOverGroup{machine->terms(), machine->title(), alone({}, *std::move(opened), self, now),
-                         std::move(voters)};
+                         std::move(voters), summary ? summary->card.archived : WallTime()};
 }
 
 Result<RestoredCluster> restored_cluster(const Catalogue& services, const wire::Archive& archive, Uid self,

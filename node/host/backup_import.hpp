@@ -37,9 +37,11 @@ struct HandedOverGroup {
   std::string title;
   RestoredGroup group;      ///< its number is yet to be given
   std::vector<Uid> voters;  ///< when the backup was made
+  WallTime archived = {};   ///< Set if the state is that of an archived sale.
 };
 /// Error: it cannot be read, or is another service's; in words, to be put after what it is.
 /// `identity`: a random number that names this restore. Pass none while the cluster is below kMarksRestores.
+/// With Feature::stored_archives, an archived sale accepts commands again.
 Result<HandedOverGroup> restored_group(const Catalogue& services, ServiceKind kind, BytesView state, Uid self,
                                        WallTime now, std::optional<std::uint64_t> identity = {},
                                        Level cluster_level = kMarksRestores);

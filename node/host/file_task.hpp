@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -11,9 +12,14 @@
 
 namespace gavel::host {
 
+struct ArchiveTask;
+struct OpenedArchive;
+
 struct FileTask {
   enum class Kind : std::uint8_t {
     request,         ///< Carry out `request` on `store`.
+    load_archive,    ///< Read an archived sale from this node's data or from `store`.
+    store_archive,   ///< Copy an archived sale to `store`, and read it back.
     create_default,  ///< Set up the directory beside this node's data.
     adopt_default    ///< The same, but only if a restore has left files there.
   };
@@ -24,12 +30,14 @@ struct FileTask {
   files::Location store = {};
   std::vector<Bytes> file_lists = {};  ///< For RemoveFile: each StoredArchive::file_list, whose files must stay.
   std::optional<files::Location> former = {};  ///< The store from which the files are moving.
+  std::shared_ptr<const ArchiveTask> archive = {};
 };
 
 /// Every task gets exactly one.
 struct FileResult {
   std::uint64_t id = 0;
-  Bytes response;  ///< An encoded files::Response.
+  Bytes response;                                     ///< An encoded files::Response.
+  std::shared_ptr<const OpenedArchive> archive = {};  ///< Set if a task for an archive has succeeded.
 };
 
 }  // namespace gavel::host

@@ -5,6 +5,7 @@
 
 #include "common/base/digest.hpp"
 #include "common/base/print.hpp"
+#include "node/directory/archives.hpp"
 #include "node/directory/directory_checks.hpp"
 #include "node/host/cut_off.hpp"
 #include "node/host/node_setup.hpp"
@@ -84,16 +85,28 @@ void GroupRestore::complete(Now now, Restoration& one) {
     identity = digest_of(std::to_string(setup_.seed) + " " + std::to_string(now.wall.micros)).value;
   auto restored = restored_group(setup_.services, listed->service, state, setup_.self.uid, now.wall, identity, level);
   if (!restored) return fail(one, "the state " + restored.error().message);
-  if (restored->terms != listed->terms)
+  const bool reopens = listed->ended && listed->service == ServiceKind::sale && placement_.keeps_archives();
+  if (reopens ? restored->title != listed->title : restored->terms != listed->terms)
     return fail(one, "the backup of " + restored->title + " does not match the terms of " + listed->title + " (group " +
                          print(one.whole.group) + "). Check that you chose the right backup");
+  if (reopens) {
+    const auto* latest = summary_of(directory->state(), listed->group);
+    if (!one.whole.force && (latest == nullptr || latest->card.archived != restored->archived))
+      return fail(one,
+                  "cannot restore sale " + listed->title + ": " +
+                      (latest == nullptr ? "its archive is not in the file store yet, so the file cannot be checked"
+                                         : "the file does not have its latest archive") +
+                      ". Download that with gavel cluster backup " + listed->title +
+                      ", or add --force to discard all changes since the file was made");
+    one.terms = restored->terms;
+  }
   for (const auto& [client, other] : all_)
     if (other.under_way() && other.title == listed->title)
       return fail(one, "auction " + listed->title + " is already being restored on this node: " + other.word);
   one.title = listed->title;
   one.opened = std::move(restored->group);
   one.voters = std::move(restored->voters);
-  one.stage = one.whole.force ? Stage::asking : Stage::looking;
+  one.stage = one.whole.force || reopens ? Stage::asking : Stage::looking;
   one.heard = now.at;
   one.word = "checking that its group has lost its quorum";
 }
@@ -118,11 +131,11 @@ void GroupRestore::go_on(Now now, Restoration& one, NodeEffects& effects) {
   const auto listed = listed_group(*directory, one.title);
   if (!listed) return fail(one, "auction " + one.title + " no longer exists");
   if (listed->group != one.whole.group) return found(now, one, *listed, effects);
-  const directory::RestoreAuction command{one.title, setup_.self.uid, one.whole.group};
+  const directory::RestoreAuction command{one.title, setup_.self.uid, one.whole.group, one.terms};
   // (What was proposed may be taken all the same: this node's state is not the one that it will be decided by.)
   const bool proposed = proposals_.under_way(kDirectoryGroup, Proposals::About::restoration, one.whole.group.value);
   const auto objection = check_restoration(directory->state(), command);
-  if (objection && (listed->ended || !proposed)) return fail(one, objection->message);
+  if (objection && ((listed->ended && one.terms.empty()) || !proposed)) return fail(one, objection->message);
   if (one.stage == Stage::looking) look(now, one, *listed, effects);
   if (one.stage != Stage::asking) return;
   one.word = "the metadata group has not accepted the restore yet. Check its leader with gavel status";

@@ -43,6 +43,7 @@ class GroupRestore {
     Bytes state;
     Stage stage = Stage::receiving;
     TimePoint heard;  ///< a piece; or when its stage began
+    Bytes terms;      ///< Set only for an archived sale.
     std::string title;
     RestoredGroup opened;     ///< while looking and asking
     std::vector<Uid> voters;  ///< of the group when the backup was made

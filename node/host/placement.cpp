@@ -5,6 +5,7 @@
 
 #include "common/base/print.hpp"
 #include "common/wire/archive.hpp"
+#include "node/directory/archives.hpp"
 #include "node/host/group_recovery.hpp"
 #include "node/host/node_setup.hpp"
 #include "node/services/mistakes.hpp"
@@ -51,6 +52,11 @@ bool Placement::caught_up(TimePoint at) {
   if (!settled(at) || !current()) return false;
   const auto& replica = *replicas_.find(kDirectoryGroup)->replica;
   return replica.commit() >= replica.heard_of();
+}
+
+bool Placement::keeps_archives() const {
+  return setup_.runs_file_tasks && directory() != nullptr &&
+         has(replicas_.find(kDirectoryGroup)->replica->level(), Feature::stored_archives);
 }
 
 Placement::Reach Placement::reach(Now now, GroupId group, NodeEffects& effects) {
@@ -188,6 +194,7 @@ void Placement::archive(Now now, const Hosted& hosted, const std::string& name, 
 bool Placement::may_go(Now now, const ListedGroup& listed, const Hosted& hosted) {
   static constexpr int kEnoughSuspicions = 100;
   static constexpr int kSilentSuspicions = 10;
+  if (awaits_store(listed, hosted)) return false;
   if (hosted.observer || saw_the_end(hosted)) return true;
   if (!is_deserted(now, listed, hosted))
     deserted_.erase(listed.group);
@@ -214,8 +221,28 @@ bool Placement::is_deserted(Now now, const ListedGroup& listed, const Hosted& ho
   return 2 * static_cast<std::size_t>(gone) >= listed.members.size();
 }
 
+/// A sale's replica stays until the stored copy is verified, unless the others have retired and it cannot make one.
+bool Placement::awaits_store(const ListedGroup& listed, const Hosted& hosted) const {
+  if (listed.service != ServiceKind::sale || hosted.observer || hosted.replica->blank() || !keeps_archives())
+    return false;
+  const DirectoryState& metadata = directory()->state();
+  return summary_of(metadata, listed.group) == nullptr && !broken(Mistake::retires_unstored) &&
+         (saw_the_end(hosted) || !metadata.archives.contains(listed.group));
+}
+
 bool Placement::is_retired(Now now, const ListedGroup& listed) const {
-  return listed.ended && (now.wall - *listed.ended > setup_.retain_closed || !listed.recent);
+  if (!listed.ended) return false;
+  const bool is_due = now.wall - *listed.ended > setup_.retain_closed || !listed.recent;
+  if (listed.service != ServiceKind::sale || !keeps_archives() || broken(Mistake::retires_unstored)) return is_due;
+  const auto remaining = std::ranges::count_if(listed.members, [&nodes = directory()->nodes()](Uid uid) {
+    const auto node = nodes.find(uid);
+    return node != nodes.end() && node->second.life != directory::Life::lost;
+  });
+  const bool has_quorum = 2 * static_cast<std::size_t>(remaining) > listed.members.size();
+  // Nothing replaces the replicas of an archived sale, and a restored cluster has none. The stored copy serves instead.
+  if (directory()->state().archives.contains(listed.group)) return is_due || !has_quorum;
+  // The replicas wait for the store, so other nodes can observe them. Those of an older sale may be gone already.
+  return is_due && !(has_quorum && has(listed.level, Feature::stored_archives));
 }
 
 }  // namespace gavel::host

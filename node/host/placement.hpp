@@ -32,6 +32,8 @@ class Placement {
   bool settled(TimePoint at) const;
   /// Settled and current, and it has applied all of the directory that it has heard of.
   bool caught_up(TimePoint at);
+  /// Whether the nodes put archived sales into the file store, and read them from there.
+  bool keeps_archives() const;
 
   enum class Reach { here, elsewhere, unknown, not_yet };
   /// Makes the group reachable for a client of this node, by observing it if it lives elsewhere. `elsewhere`: it is not
@@ -47,6 +49,7 @@ class Placement {
  private:
   void observe(Now now, const ListedGroup& listed, NodeEffects& effects);
   bool is_retired(Now now, const ListedGroup& listed) const;
+  bool awaits_store(const ListedGroup& listed, const Hosted& hosted) const;
   bool may_go(Now now, const ListedGroup& listed, const Hosted& hosted);
   bool is_deserted(Now now, const ListedGroup& listed, const Hosted& hosted) const;
   void start_what_is_new(Now now, const DirectoryService& directory, std::vector<GroupId>& gone, NodeEffects& effects);

@@ -46,6 +46,10 @@ class ServiceMachine : public order::StateMachine {
   virtual bool mark_restored(std::uint64_t /*identity*/, Slot /*slot*/, WallTime /*now*/) { return false; }
   /// Follows mark_restored() for a backup, but not for a recovery. Stops what has become due since the backup.
   virtual void hold_overdue(Slot /*slot*/, WallTime /*now*/) {}
+  /// Lets an archived state that is being restored accept commands again.
+  virtual void reopen(Slot /*slot*/, WallTime /*now*/) {}
+  /// Returns nothing unless this is an archived sale.
+  virtual std::optional<directory::ArchiveSummary> archive_summary(GroupId /*group*/) const { return {}; }
   /// Whether the service waits for staff after a restore.
   virtual bool is_held() const { return false; }
 

@@ -243,6 +243,7 @@ host::NodeSetup Runtime::setup() const {
     out.operators.push_back(keys::pass_of(key).own.open);
     out.web_servers.push_back(keys::pass_of(keys::share_of(key, keys::Holder::web)).own.open);
   }
+  out.runs_file_tasks = true;
   out.draw_secret = [] { return bus::random_bytes(keys::kKeyBytes); };
   if (!settings_.keys.empty()) out.sign = [this](BytesView words) { return keys::sign(settings_.keys.front(), words); };
   out.key_required = settings_.key_required;

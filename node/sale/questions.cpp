@@ -12,6 +12,7 @@
 #include "common/sale/public_fields.hpp"
 #include "common/sale/receipt.hpp"
 #include "common/text/text.hpp"
+#include "node/sale/archive.hpp"
 #include "node/sale/mail_jobs.hpp"
 #include "node/sale/obligations.hpp"
 #include "node/sale/parties.hpp"
@@ -399,6 +400,19 @@ void name_by_paddles(const SaleBook& book, chat::RoomState& room) {
   }
 }
 
+/// Replaces a login's name with that of its paddle. A login that may see none gets a space, which is nobody's name.
+template <class Ask>
+void name_own_paddle(const SaleBook& book, const Query& reader, Ask& ask) {
+  // The ledger knows the current links itself.
+  const bool asks_ledger = std::same_as<Ask, AskInvoices> && has_invoices_in_ledger(book);
+  if (reader.account && !asks_ledger) {
+    const Paddle own = archived_paddle_of(book, *reader.account);
+    ask.bidder = own == 0 ? std::string(" ") : book.bidder(own).name;
+  } else if (book.has_no_account(ask.bidder)) {
+    ask.bidder.assign(1, ' ');
+  }
+}
+
 Answer answer_to(const SaleBook& book, const Query& reader) {
   auto asked = wire::decode_any<Question>(reader.question);
   if (!asked) return with_code("malformed"_code, Refused{"invalid sale query: " + asked.error().message});
@@ -408,9 +422,8 @@ Answer answer_to(const SaleBook& book, const Query& reader) {
                              ", which this client does not know. Upgrade the client"});
   return std::visit(
       [&](auto& ask) {
-        // A namesake is answered as somebody who is not registered: no name is a space.
         if constexpr (requires { ask.vouched; })
-          if (ask.vouched && book.has_no_account(ask.bidder)) ask.bidder.assign(1, ' ');
+          if (ask.vouched) name_own_paddle(book, reader, ask);
         return answer(book, reader, ask);
       },
       *asked);

@@ -36,6 +36,8 @@ class SaleService {
   void mark_restored(std::uint64_t identity, Slot slot, WallTime now);
   /// Pauses the lots of a restored sale that would have ended since its backup, and holds its e-mail.
   void hold_overdue(Slot slot, WallTime now);
+  /// Lets a restored sale accept commands again if it was archived.
+  void reopen(Slot slot, WallTime now);
 
   std::optional<WallTime> next_deadline() const;
   Bytes deadline_command() const;

@@ -1,0 +1,116 @@
+#include "node/sale/archive.hpp"
+
+#include <algorithm>
+
+#include "common/wire/family.hpp"
+#include "node/directory/archives.hpp"
+#include "node/outbox/sequence.hpp"
+#include "node/sale/parties.hpp"
+#include "node/sale/party_keys.hpp"
+#include "node/sale/sale_service.hpp"
+
+namespace gavel::sale {
+namespace {
+
+std::string card_description(const std::string& text) {
+  constexpr std::string_view kEllipsis = "…";
+  if (text.size() <= directory::kMaxCardDescription) return text;
+  std::size_t end = directory::kMaxCardDescription - kEllipsis.size();
+  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xc0U) == 0x80U) --end;
+  return text.substr(0, end).append(kEllipsis);
+}
+
+/// When the last lot closed, or the sale was last restored. Returns nothing until a lot has closed and all have ended.
+std::optional<WallTime> finished_at(const SaleBook& book) {
+  WallTime last;
+  for (LotIndex i = 0; i < book.size(); ++i) {
+    const LotRecord& lot = book.lot(i).record();
+    if (!has_ended(lot.state)) return {};
+    if (lot.state != State::withdrawn) last = std::max(last, lot.closed);
+  }
+  if (last == WallTime{}) return {};
+  return book.record().restores.empty() ? last : std::max(last, book.record().restores.back().time);
+}
+
+/// Sends the same command as staff do, so the sale and the ledger refuse it until everything is settled.
+class ArchiveJobs final : public outbox::Sequence {
+ public:
+  explicit ArchiveJobs(const SaleService& sale) : Sequence({1s}), sale_(sale) {}
+
+ private:
+  static constexpr Duration kCheckInterval = 6h;
+
+  void begin(const outbox::View& view) override {
+    if (!has(view.level, Feature::stored_archives) || view.directory == nullptr) return;
+    const Duration after = view.directory->archive_after;
+    if (after == Duration() || view.time < checked_ + std::min(after, kCheckInterval)) return;
+    checked_ = view.time;
+    const SaleBook& book = sale_.book();
+    if (book.record().archived != WallTime{} || !book.billing().link().requests.empty()) return;
+    if (const auto finished = finished_at(book); finished && *finished + after <= view.time)
+      send(ServiceKind::sale, wire::encode_as<Command>(Archive{}),
+           [](const outbox::View& /*view*/, BytesView /*reply*/) {});
+  }
+
+  const SaleService& sale_;
+  WallTime checked_;
+};
+
+}  // namespace
+
+std::optional<directory::ArchiveSummary> summarize_archive(const SaleService& sale, GroupId group) {
+  // The card comes from the public view, so it cannot show more than the sale does.
+  const wire::Decoded<Answer> response(
+      sale.query(wire::encode_as<Question>(Query{wire::encode_as<Question>(AskSale{})})));
+  const auto* view = response.get_if<SaleView>();
+  if (view == nullptr || view->archived == WallTime{}) return {};
+  const SaleBook& book = sale.book();
+  directory::ArchiveCard card{.sale = view->terms.sale,
+                              .group = group,
+                              .title = view->terms.title,
+                              .description = card_description(view->presentation.description),
+                              .start = view->start,
+                              .first_end = view->first_end,
+                              .last_end = view->last_end,
+                              .closed = view->closed,
+                              .archived = view->archived,
+                              .lots = static_cast<std::uint32_t>(book.size()),
+                              .sold = view->lots.at(static_cast<std::size_t>(State::sold)),
+                              .hammer = {view->hammer, view->terms.limit.currency},
+                              .zone = view->terms.zone,
+                              .cover = view->presentation.cover};
+  if (!card.cover && book.size() > 0)
+    if (const Photos& photos = book.galleries().of(book.by_number().begin()->second); !photos.empty())
+      card.cover = photos.front();
+  std::vector<PartyKey> holders;
+  for (Paddle paddle = 1; paddle <= book.bidders(); ++paddle)
+    if (book.has_paddle(paddle)) holders.push_back(holder_of(book, paddle).key);
+  return directory::ArchiveSummary{std::move(card), bidder_filter(holders)};
+}
+
+Paddle archived_paddle_of(const SaleBook& book, const AccountLinks& login) {
+  const auto is_own = [&](Paddle paddle) {
+    if (!book.has_paddle(paddle)) return false;
+    const PartyKey key = after_merges(book, stored_key(book.bidder(paddle)));
+    if (key.kind == PartyKind::person) return std::ranges::count(login.people, key.person) > 0;
+    // A paddle from before feature level 4 may have only a name, which somebody else could register later.
+    return key == PartyKey::of_account(login.account) &&
+           (!rests_on_name(book.bidder(paddle)) || login.created <= book.record().archived);
+  };
+  if (const Paddle named = book.paddle_of(login.account); is_own(named)) return named;
+  for (Paddle paddle = 1; paddle <= book.bidders(); ++paddle)
+    if (is_own(paddle)) return paddle;
+  return 0;
+}
+
+void SaleService::reopen(Slot slot, WallTime now) {
+  if (std::exchange(book_->record().archived, {}) == WallTime{}) return;
+  book_->billing().link().documents.clear();
+  book_->billing().link().touch();
+  Events unsent;
+  push_note({slot, now, {}, {}}, "reopened", "restored from the archive", unsent);
+}
+
+std::unique_ptr<outbox::Source> archive_jobs(const SaleService& sale) { return std::make_unique<ArchiveJobs>(sale); }
+
+}  // namespace gavel::sale
