@@ -11,6 +11,7 @@
 namespace gavel::serve {
 namespace {
 
+constexpr Duration kNewHouseArchivesAfter = 90 * 24h;
 constexpr Duration kJobRetry = 10min;
 
 class Agent {
@@ -48,6 +49,9 @@ class Agent {
     if (house_.config.has("files.store") && !is_in_place) move_files_at_ = kLongAgo;
     const bool needs_admin =
         !cli::need(cluster_.standing("shop/customers")) || cli::need(cluster_.call(customers::AskSetup{})).needed;
+    // Once the house has an admin, this setting is theirs to change.
+    if (needs_admin && cli::need(cluster_.call(directory::AskArchiving{})).after == Duration())
+      cli::need(cluster_.call(directory::SetArchiving{kNewHouseArchivesAfter}));
     std::cout << (needs_admin ? kAgentReadyForSetup : kAgentReady) << std::endl;
     is_ready_ = true;
   }

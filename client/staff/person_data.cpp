@@ -6,6 +6,7 @@
 #include "client/office/books/sale_row.hpp"
 #include "client/office/people/person_import.hpp"
 #include "client/office/people/person_json.hpp"
+#include "client/remote/archive_cards.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/remote_sale.hpp"
 #include "common/requests/people.hpp"
@@ -120,11 +121,12 @@ ClusterResult<Row> person_data(cli::Cluster& cluster, const people::Person& pers
   data["sales"] = Row::array();
   const auto sales = cluster.sales();
   if (!sales) return cli::fail(sales.error());
+  const auto archived = cli::archive_cards(cluster, own);
+  if (!archived) return cli::fail(archived.error());
   for (const directory::Sale& listed : *sales) {
-    if (listed.archived) continue;
-    auto remote = cli::RemoteSale::open(cluster, listed.id);
-    if (!remote) return cli::fail(remote.error());
-    if (auto added = add_paddles_of(*remote, person, own, data["sales"]); !added) return cli::fail(added.error());
+    if (listed.archived && !archived->contains(listed.id)) continue;
+    cli::RemoteSale remote(cluster, listed);
+    if (auto added = add_paddles_of(remote, person, own, data["sales"]); !added) return cli::fail(added.error());
   }
   const auto statements = own ? cli::own_statements(cluster) : documents_of(cluster, person);
   if (!statements) return cli::fail(statements.error());

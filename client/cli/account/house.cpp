@@ -4,16 +4,19 @@
 #include "client/print/times.hpp"
 #include "client/print/zones.hpp"
 #include "client/remote/account_queries.hpp"
+#include "client/remote/pages.hpp"
 #include "client/remote/placement.hpp"
 #include "client/remote/shop_rows.hpp"
 #include "client/remote/sign_in.hpp"
+#include "common/base/duration_text.hpp"
+#include "common/requests/directory.hpp"
 #include "common/unicode/unicode.hpp"
 
 namespace gavel::cli {
 namespace {
 
 struct HouseOptions {
-  std::string name, role, limit, accounts, bidders, zone, replicas;
+  std::string name, role, limit, accounts, bidders, zone, replicas, archive_after;
 };
 
 /// Nothing if none was typed; 0 for the word that takes a limit away.
@@ -51,6 +54,22 @@ void describe_replicas(const directory::Placement& placement, Row& all, std::str
   }
 }
 
+std::optional<Duration> typed_archive_delay(const std::string& text) {
+  if (text.empty()) return {};
+  if (text == "never") return Duration();
+  const auto delay = read_duration(text);
+  // A bare number would mean seconds, and archive every settled sale at once.
+  if (!delay || text.find_first_of("smhd") == std::string::npos || *delay > directory::kMaxArchiveDelay)
+    fail_with(Exit::usage, "--archive-after must be 'never', or a time with its unit, such as 90d");
+  return *delay;
+}
+
+void describe_archiving(Cluster& cluster, Row& all, std::string& text) {
+  const Duration after = need(empty_before_upgrade(cluster.call(directory::AskArchiving{}))).after;
+  all["archive_after_ms"] = after == Duration() ? Row() : Row(after / 1ms);
+  if (after != Duration()) text += "\narchive   settled sales " + print(after) + " after they close";
+}
+
 void house_rules(Context& context, const HouseOptions& options) {
   directory::SetHouseRules change{.limit = typed_limit(options.limit, "none")};
   if (!options.accounts.empty()) change.accounts_required = options.accounts == "required";
@@ -59,6 +78,8 @@ void house_rules(Context& context, const HouseOptions& options) {
     if (const auto known = check_zone(options.zone); !known) fail_with(Exit::usage, "--zone: " + known.error().message);
     change.zone = options.zone;
   }
+  if (const auto after = typed_archive_delay(options.archive_after))
+    need(context.cluster().call(directory::SetArchiving{*after}));
   const bool changes = change.accounts_required || change.bidders_approved || change.limit || change.zone;
   const auto rules = need(changes ? context.cluster().set(change) : context.cluster().house_rules());
   if (!options.replicas.empty()) need(set_replicas(context.cluster(), {}, parse_replicas(options.replicas).value()));
@@ -78,6 +99,7 @@ void house_rules(Context& context, const HouseOptions& options) {
   all["zone"] = rules.zone.empty() ? Row() : Row(rules.zone);
   if (!rules.zone.empty()) text += "\nzone      " + harmless(rules.zone);
   describe_replicas(need(placement_now(context.cluster())), all, text);
+  describe_archiving(context.cluster(), all, text);
   context.output().record(all, text);
 }
 
@@ -176,6 +198,7 @@ void add_house_command(args::Command& app, Context& context) {
                            "Examples:\n"
                            "  gavel cluster settings\n"
                            "  gavel cluster settings --accounts required --bidders approved\n"
+                           "  gavel cluster settings --archive-after 90d\n"
                            "  gavel cluster settings --replicas 5");
   house.app->add_option("--accounts", house.options->accounts, "Set whether users must log in to bid, chat and like")
       ->check(args::IsMember({"required", "free"}));
@@ -188,6 +211,11 @@ void add_house_command(args::Command& app, Context& context) {
                    "Set the number of replicas of each auction and sale, including running ones. The default is 4, or "
                    "5 or 3 if the failure domains require it")
       ->check(args::IsMember({"3", "5", "7", "default"}));
+  house.app
+      ->add_option("--archive-after", house.options->archive_after,
+                   "Archive each settled sale this long after it closed, or 'never'")
+      ->type_name("TIME")
+      ->check(given);
   house.takes_limit("Set the default bidding limit, or 'none'");
 }
 

@@ -14,11 +14,6 @@
 namespace gavel::cli {
 namespace {
 
-struct CheckedSaleArchive {
-  wire::ArchivedGroup state;
-  UnpackedGroup parts;
-};
-
 /// Throws Failure unless this is the intact state of that sale after it was archived.
 CheckedSaleArchive check_sale_archive(BytesView bytes, const std::string& id, GroupId group) {
   const std::string subject = "the archive of sale " + id + ' ';
@@ -179,7 +174,7 @@ std::vector<directory::Sale> unstored_sales(const UnpackedDirectory& metadata) {
   return sales;
 }
 
-UnpackedGroup archived_sale_in(const std::string& backup, const directory::StoredArchive& stored) {
+CheckedSaleArchive archived_sale_in(const std::string& backup, const directory::StoredArchive& stored) {
   if (backup == kStandardStream)
     fail_with(Exit::usage, "cannot read an archived sale from the standard input; save the backup to a file first");
   std::map<files::Hash, Bytes> pieces;
@@ -194,7 +189,7 @@ UnpackedGroup archived_sale_in(const std::string& backup, const directory::Store
                 backup + " lacks the files of the archived sale " + stored.sale + "; use a complete backup");
     whole += pieces.at(hash);
   }
-  return check_sale_archive(whole, stored.sale, stored.group).parts;
+  return check_sale_archive(whole, stored.sale, stored.group);
 }
 
 }  // namespace gavel::cli

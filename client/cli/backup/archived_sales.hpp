@@ -1,4 +1,5 @@
-// Copies archived sales into the file store, from which every full backup takes them, and reads them back.
+// Reads archived sales from the file store, and copies those into it that the nodes have not stored. That is the case
+// if the store has lost a sale, or if no node that has the sale can reach the store.
 #pragma once
 
 #include <map>
@@ -12,6 +13,11 @@
 #include "client/remote/node_answers.hpp"
 
 namespace gavel::cli {
+
+struct CheckedSaleArchive {
+  wire::ArchivedGroup state;
+  UnpackedGroup parts;
+};
 
 /// Every function throws Failure if the user interrupts it or lacks the operator key.
 class ArchivedSales {
@@ -44,6 +50,6 @@ class ArchivedSales {
 /// The archived sales of which the file store has no record.
 std::vector<directory::Sale> unstored_sales(const UnpackedDirectory& metadata);
 /// Reads an archived sale from the files of a backup. Throws Failure.
-UnpackedGroup archived_sale_in(const std::string& backup, const directory::StoredArchive& stored);
+CheckedSaleArchive archived_sale_in(const std::string& backup, const directory::StoredArchive& stored);
 
 }  // namespace gavel::cli

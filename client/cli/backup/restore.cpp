@@ -4,6 +4,7 @@
 #include <set>
 
 #include "client/cli/backup/archive_file.hpp"
+#include "client/cli/backup/archived_sales.hpp"
 #include "client/cli/backup/stored_files.hpp"
 #include "client/cli/backup/unpacked_group.hpp"
 #include "client/cli/commands.hpp"
@@ -85,6 +86,7 @@ struct Listed {
   GroupId group;
   std::vector<Uid> genesis;
   std::vector<Uid> members;
+  bool archived = false;
 };
 
 Listed listed_now(Cluster& cluster, const UnpackedGroup& filed) {
@@ -94,9 +96,11 @@ Listed listed_now(Cluster& cluster, const UnpackedGroup& filed) {
   if (found.empty())
     fail_with(Exit::not_found, "cannot restore " + harmless(filed.title()) +
                                    ": this cluster has no such sale; check --cluster, or restore the whole cluster");
-  if (found.front().archived)
-    fail_with(Exit::rejected, "cannot restore " + filed.title() + ": the sale is archived, which is final");
-  return seats(found.front());
+  Listed listed = seats(found.front());
+  listed.archived = found.front().archived.has_value();
+  if (listed.archived && !has(need(cluster.level()), Feature::stored_archives))
+    fail_with(Exit::rejected, "cannot restore " + filed.title() + ": the sale is archived. Upgrade all nodes first");
+  return listed;
 }
 
 /// A group of the file, and as the directory has it.
@@ -115,9 +119,13 @@ Task task_for(Cluster& cluster, const wire::Archive& archive, const RestoreOptio
   const auto meant = cluster.auction(id);
   const std::string title = meant ? meant->id : id;
   std::set<std::string> ids;
+  std::optional<directory::StoredArchive> stored;
   for (const auto& group : archive.groups) {
     auto parts = take_apart(group);
     if (!parts) fail_with(Exit::internal, options.file + ": " + parts.error().message);
+    if (parts->directory)
+      for (const auto& [number, one] : parts->directory->archives)
+        if (one.sale == title && !one.pieces.empty()) stored = one;
     if (!parts->auction && !parts->sale) continue;
     ids.insert(harmless(parts->title()));
     if (parts->title() != title) continue;
@@ -132,6 +140,10 @@ Task task_for(Cluster& cluster, const wire::Archive& archive, const RestoreOptio
                                     exact_moment(parts->auction->terms.start) + "; the running auction started at " +
                                     exact_moment(now.terms.start));
     return {group, *parts, listed_now(cluster, *parts)};
+  }
+  if (stored) {
+    const CheckedSaleArchive found = archived_sale_in(options.file, *stored);
+    return {found.state, found.parts, listed_now(cluster, found.parts)};
   }
   // Only the cluster knows which of an item's auctions its ID means.
   if (!meant && auction_meant(id, ids)) fail_with(meant.error());
@@ -214,7 +226,7 @@ void restore_one(Context& context, const Task& task, const RestoreOptions& optio
   Cluster& cluster = context.cluster();
   const auto nodes = need(ask_nodes(cluster));
   const Names names = need(cluster.names());
-  if (!options.force) require_lost(nodes, task.listed, names);
+  if (!options.force && !task.listed.archived) require_lost(nodes, task.listed, names);
   const auto node = target_for(nodes, task.listed, options.to, !task.unpacked.sale);
   const std::string id = harmless(task.listed.id);
   std::cerr << "gavel: " << id << ": sending " << task.state.state->size() << " bytes to " << harmless(node.name)
@@ -228,7 +240,9 @@ void restore_one(Context& context, const Task& task, const RestoreOptions& optio
          {"former", task.listed.group.value},
          {"time", iso(task.unpacked.stamp)}},
         "restored " + id + " on " + harmless(node.name) + " as of " + exact_moment(task.unpacked.stamp) +
-            "; later bids are lost, and so are later invoices and payments that are not in the ledger");
+            (task.listed.archived && !options.force
+                 ? "; after your correction, archive it again with gavel sale archive " + id
+                 : "; later bids are lost, and so are later invoices and payments that are not in the ledger"));
   need(cluster.show(need(cluster.auction(now.id))));
   const auto& unpacked = *task.unpacked.auction;
   const bool over = need(context.cluster().now()) >= unpacked.terms.end;
@@ -309,7 +323,8 @@ void add_restore_command(args::Command& app, Context& context) {
                                  "  gavel cluster restore backup.gavel lot-7 --to n3\n"
                                  "  gavel cluster restore backup.gavel --files restore the photographs\n\n"
                                  "Use this command when no replica of an auction or a sale has survived. If one\n"
-                                 "has, `gavel cluster recover` loses less.\n"
+                                 "has, `gavel cluster recover` loses less. Restoring an archived sale reopens it\n"
+                                 "for a correction.\n"
                                  "The target node must run with --allow-restore. Bids that were acknowledged\n"
                                  "after the backup are lost.\n"
                                  "Exit code 1: the file is corrupt.\n"
@@ -319,7 +334,8 @@ void add_restore_command(args::Command& app, Context& context) {
   use->add_option("AUCTION", options->auctions, "Restore these auctions or sales (default: none)");
   use->add_option("--to", options->to, "Restore onto this node (default: a surviving member, or the least busy node)")
       ->type_name("NODE");
-  use->add_flag("--force", options->force, "Restore even if the group still has a leader");
+  use->add_flag("--force", options->force,
+                "Restore even if the group still has a leader, or the sale has a later archive");
   use->add_flag("--files", options->files, "Restore only the files of the file store, such as photographs");
   use->callback(context.deferred([&context, options] { restore(context, *options); }));
 }

@@ -6,6 +6,7 @@
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
 #include "client/remote/account_queries.hpp"
+#include "client/remote/archive_cards.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/people_queries.hpp"
 #include "common/sale/charges.hpp"
@@ -186,8 +187,9 @@ void show_mine(Context& context, const TypedWords& typed) {
   std::vector<std::string> ids{typed["SALE"]};
   if (!typed.has("SALE")) {
     ids.clear();
+    const ArchiveCards own = need(archive_cards(context.cluster(), true));
     for (const auto& listed : need(context.cluster().sales()))
-      if (!listed.archived) ids.push_back(listed.id);
+      if (!listed.archived || own.contains(listed.id)) ids.push_back(listed.id);
   }
   Section lots = sale_section("lots", "sale lot title standing price my_bid reserve total", "you have not bid yet");
   lots.ink = [](const Row& one, const std::string& key) {

@@ -100,7 +100,7 @@ RemoteSale sale_in_file(const std::string& file, const std::string& id) {
   }
   for (const auto& [group, stored] : archives) {
     if (stored.pieces.empty()) continue;
-    if (stored.sale == id) return open(archived_sale_in(file, stored));
+    if (stored.sale == id) return open(archived_sale_in(file, stored).parts);
     others.push_back(harmless(stored.sale));
   }
   fail_with(Exit::not_found, file + " contains no sale " + gavel::quoted(id) +

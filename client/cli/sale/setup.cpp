@@ -6,6 +6,7 @@
 #include "client/cli/site/site_commands.hpp"
 #include "client/office/new_sale.hpp"
 #include "client/print/zones.hpp"
+#include "client/remote/archive_cards.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/placement.hpp"
 #include "client/sheet/text_file.hpp"
@@ -209,15 +210,32 @@ void publish_sale(Context& context, const TypedWords& typed) {
                           changed ? "published sale " + opened.id() : "sale " + opened.id() + " is already published");
 }
 
+Row archived_sale_row(const std::string& id, const ArchiveCards& cards) {
+  const auto found = cards.find(id);
+  if (found == cards.end()) return SaleRow().text("sale", id).text("state", "archived").row;
+  const directory::ArchiveCard& card = found->second;
+  return SaleRow(card.hammer.currency)
+      .text("sale", id)
+      .text("title", card.title)
+      .text("state", "archived")
+      .time("starts", card.start)
+      .count("lots", card.lots)
+      .count("open", 0)
+      .count("sold", card.sold)
+      .money("hammer", card.hammer.minor)
+      .row;
+}
+
 void list_sales(Context& context, const TypedWords& typed) {
   Section section = sale_section("sales", "sale title state lots open sold hammer starts", "there are no sales yet");
   const auto all = need(context.cluster().sales());
   const auto drafts = draft_sales(context);
+  const auto cards = typed.has("--all") ? need(archive_cards(context.cluster())) : ArchiveCards();
   {
     ProgressLine progress("reading the sales");
     for (const auto& listed : all) {
       if (listed.archived) {
-        if (typed.has("--all")) section.rows.push_back(SaleRow().text("sale", listed.id).text("state", "archived").row);
+        if (typed.has("--all")) section.rows.push_back(archived_sale_row(listed.id, cards));
         continue;
       }
       const auto view = RemoteSale(context.cluster(), listed).view();
@@ -335,9 +353,8 @@ void archive_sale(Context& context, const TypedWords& typed) {
       opened.view.archived == WallTime{} && std::ranges::all_of(unended, [](auto lots) { return lots == 0; }))
     done.error().message += ". To archive a sale that is not fully billed and paid, add --unsettled";
   need(done);
-  context.output().record(
-      SaleRow().text("sale", opened.id()).text("state", "archived").row,
-      opened.id() + " is archived. Each of its replicas will save it as archive/" + opened.id() + ".gavel");
+  context.output().record(SaleRow().text("sale", opened.id()).text("state", "archived").row,
+                          opened.id() + " is archived, and is now read-only");
 }
 
 }  // namespace
@@ -385,7 +402,7 @@ void add_sale_setup(const SaleGroups& under, Context& context) {
   defaults.takes("--currency CODE", "Use this currency, such as USD")
       .flag("--reset", "Return to the built-in defaults");
   takes_bidding_terms(defaults);
-  SaleCommand(under.sale, context, archive_sale, "archive", "Close a sale's books permanently (staff only)",
+  SaleCommand(under.sale, context, archive_sale, "archive", "Close a sale's books and make it read-only (staff only)",
               "sale archive winter")
       .of_sale()
       .flag("--unsettled", "Archive it even if lots are unbilled, invoices unpaid or consignors unsettled");

@@ -27,7 +27,7 @@ void SaleFeed::serve_when_read(const Visit& visit) {
 }
 
 bool SaleFeed::is_wanted() const {
-  return !denied_ && (watchers() > 0 || bus::steady_now() < wanted_at_ + (is_draft() ? 10s : 60s));
+  return !denied_ && (watchers() > 0 || bus::steady_now() < wanted_at_ + (is_draft() || archived_ ? 10s : 60s));
 }
 
 Link::Done SaleFeed::while_here(Link::Done done) {
@@ -39,7 +39,7 @@ Link::Done SaleFeed::while_here(Link::Done done) {
 void SaleFeed::ask(const Bytes& question, Link::Done done) { reader_.ask(question, while_here(std::move(done))); }
 
 void SaleFeed::watch(Slot after, const Bytes& topic) {
-  if (is_draft() || watches_.contains(topic)) return;
+  if (is_draft() || archived_ || watches_.contains(topic)) return;
   // From the beginning of that slot: the question may have stood in its middle.
   watches_[topic] = link_.connection().watch(reader_.group, after, 0, topic,
                                              {[this](const client::Event& event) { on_event(event); },
@@ -49,6 +49,7 @@ void SaleFeed::watch(Slot after, const Bytes& topic) {
 // ---- reading ----------------------------------------------------------------------------------------------------
 
 void SaleFeed::put_view(const sale::SaleView& view) {
+  archived_ = view.archived != WallTime{};
   put("sale", {}, json_of(view));
   put("decimals", {}, std::to_string(view.terms.limit.currency.exponent()));
   put("zone", {}, text_of(link_.zone_of(view.terms.zone)));
@@ -122,6 +123,8 @@ void SaleFeed::end_reading(const client::Outcome* failure) {
 }
 
 void SaleFeed::check() {
+  // Polling would keep an archived sale in the node's memory.
+  if (is_final()) return confirm(bus::steady_now(), nullptr);
   stale_ = stale_ || (is_draft() && !reading_);
   read();
   if (reading_ || std::exchange(asking_, true)) return;

@@ -22,6 +22,8 @@ class SaleFeed final : public Feed {
   /// Once a second: asks for what no event tells.
   void refresh();
   GroupId group() const { return reader_.group; }
+  /// The sale was read after it was archived, so it cannot change.
+  bool is_final() const { return archived_ && place_ && !stale_ && !reading_ && !is_draft(); }
   bool is_draft() const { return reader_.visitor.has_value(); }
   bool is_wanted() const;
 
@@ -60,6 +62,7 @@ class SaleFeed final : public Feed {
   bool stale_ = true;
   bool reading_ = false;
   bool asking_ = false;
+  bool archived_ = false;
   bool denied_ = false;  ///< The login with which a draft is read has ended, or has lost its role.
   std::uint64_t edition_ = 0;
   Slot heard_;                             ///< all events before it have come

@@ -21,15 +21,16 @@ void Sales::keep_up() {
   if (feeds_.empty()) return;
   upkeep_.within(1s);
   for (const auto& [id, feed] : feeds_) feed->refresh();
-  // One that was archived is over, and one that was restored has another group: its watchers come again.
-  link_.sales([this](const auto& listed) {
-    if (listed)
-      std::erase_if(feeds_, [&](const auto& each) {
-        // The watchers of a draft that was published come again, too, and share the public feed.
-        return (std::ranges::count(*listed, each.second->group(), &directory::Sale::group) > 0) ==
-               each.second->is_draft();
-      });
-  });
+  // The watchers of a sale that was restored come again for its new group. So do those of a draft that was published.
+  std::vector<decltype(feeds_)::key_type> keys;
+  for (const auto& [key, feed] : feeds_) keys.push_back(key);
+  for (const auto& key : keys) {
+    link_.find_sale(key.first, [this, key](const auto& group) {
+      const auto feed = feeds_.find(key);
+      if (feed == feeds_.end() || (!group && group.error().status != 404)) return;
+      if ((group && *group == feed->second->group()) == feed->second->is_draft()) feeds_.erase(feed);
+    });
+  }
 }
 
 void Sales::picture(const std::string& sale, const std::string& hash, const Visit& visit) {

@@ -67,8 +67,8 @@ Response download_person(TaskCall& call, const NoFields& /*none*/) {
 void add_books_tasks(Routes& routes) {
   routes.push_back(task<book_totals>("GET", "/api/ledger/summary", Access::admin,
                                      "Add up all documents, or those of one `sale`; an empty `sale` is the shop"));
-  routes.push_back(
-      task<archive_with_files>("POST", "/api/sales/{sale}/archive", Access::admin, "Close a sale's books permanently"));
+  routes.push_back(task<archive_with_files>("POST", "/api/sales/{sale}/archive", Access::admin,
+                                            "Close a sale's books and make it read-only"));
   routes.push_back(
       task<download_person>("GET", "/api/people/{person}/export", Access::admin, "Download all data about a person"));
 }
