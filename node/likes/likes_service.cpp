@@ -5,6 +5,7 @@
 #include <limits>
 #include <utility>
 
+#include "common/base/features.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
@@ -14,6 +15,11 @@
 
 namespace gavel {
 namespace {
+
+/// The lots of archived sales keep their likes.
+constexpr std::size_t max_liked_things(Level level) {
+  return has(level, Feature::stored_archives) ? 16 * likes::kMaxThings : likes::kMaxThings;
+}
 
 struct LikesHeader {
   std::uint64_t things = 0;
@@ -70,11 +76,11 @@ likes::Liked LikesService::on_like(const likes::Like& like, Level level, Events&
                   worded(released::kInvalidLikeCount, "cannot add {0} likes in one request; send 1 to {1}",
                          {like.count, likes::kMostAtOnce}));
   const auto before = total_of(like.thing);
-  if (before == 0 && totals_.size() >= likes::kMaxThings)
+  if (before == 0 && totals_.size() >= max_liked_things(level))
     return refuse(
         likes::Verdict::limit_exceeded, like.thing,
         worded(released::kTooManyLiked, "cannot count the like: the cluster has reached its limit of {0} liked items",
-               {likes::kMaxThings}));
+               {max_liked_things(level)}));
   const auto room = std::numeric_limits<std::uint64_t>::max() - before;
   if (like.count > room)
     return refuse(
@@ -136,7 +142,7 @@ Result<void> LikesService::restore(BytesView snapshot) {
   if (!head) return tl::unexpected<Error>(head.error());
   const auto header = reader.next_as<LikesHeader>();
   if (!header) return tl::unexpected<Error>(header.error());
-  if (header->things > likes::kMaxThings) return fail("the snapshot contains too many like counters");
+  if (header->things > max_liked_things(kLevel)) return fail("the snapshot contains too many like counters");
   std::map<std::string, std::uint64_t> totals;
   for (std::uint64_t i = 0; i < header->things; ++i) {
     auto count = reader.next_as<likes::Count>();

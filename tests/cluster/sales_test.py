@@ -136,7 +136,7 @@ class Week(SaleTest):
         self.typed("sale archive winter --unsettled")
         archive = self.cluster.live()[0].data / "archive" / "winter.gavel"
         wait_until("its archive is written", archive.exists, 20)
-        self.assertIn("--file", self.typed("sale show winter", NOT_FOUND))
+        self.assertEqual(self.data("sale show winter")["state"], "archived")
         self.assertIn("a slip", self.typed(f"audit winter/7.1 --file {archive}"))
         self.assertIn("They include the receipt's bid", self.typed(f"audit winter/12A --file {archive} --receipt {receipt}"))
         self.typed(f"receipt verify {receipt} --signer " + self.data(f"sale show winter --file {archive}")["signer"])

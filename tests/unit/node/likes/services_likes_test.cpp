@@ -92,12 +92,15 @@ TEST_CASE("a count that would overflow is refused, and stays what it is") {
 
 TEST_CASE("a bounded number of things has likes") {
   LikesDriver service;
+  service.level = 3;
   for (std::size_t i = 0; i < kMaxThings; ++i) {
     service.events.clear();
     REQUIRE(service.like("t" + std::to_string(i)).verdict == Verdict::counted);
   }
   CHECK(service.like("one-more").verdict == Verdict::limit_exceeded);
   CHECK(service.like("t0").total == 2);
+  service.level = kLevel;
+  CHECK(service.like("one-more").verdict == Verdict::counted);
 }
 
 TEST_CASE("counts are read in pages") {
