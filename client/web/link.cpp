@@ -18,6 +18,8 @@ std::size_t weight_of(const Bytes& question, const client::Outcome& outcome) {
 }  // namespace
 
 Response refusal_for(const client::Outcome& outcome) {
+  if (outcome.code == "sale_archived"_code) return refusal(409, "closed", outcome.message, outcome.code);
+  if (outcome.code == "archive_unavailable"_code) return refusal(503, "unavailable", outcome.message, outcome.code);
   switch (outcome.kind) {
     case client::OutcomeKind::ok:
       return refusal(503, "unavailable", "the cluster cannot handle this request now; retry in a moment");
