@@ -1,9 +1,11 @@
 # The program `gavel-bench`. Everything but main() is a library, so that its parts can be tested without a cluster.
 find_package(nlohmann_json REQUIRED)
+find_package(OpenSSL REQUIRED)
 
-gavel_library(gavel_bench . cluster commands figures goals limits load report runs shop)
-gavel_units(gavel_bench "commands" "cluster|figures|goals|limits|report")
+gavel_library(gavel_bench . cluster commands figures goals limits load report runs shop site)
+gavel_units(gavel_bench "commands" "site" "cluster|figures|goals|limits|report")
 target_link_libraries(gavel_bench PUBLIC gavel_remote gavel_bus gavel_bus_bench gavel_wire gavel_args nlohmann_json::nlohmann_json)
+target_link_libraries(gavel_bench PRIVATE OpenSSL::SSL)
 add_executable(gavel-bench main.cpp)
 target_link_libraries(gavel-bench PRIVATE gavel_bench)
 target_link_libraries(gavel-bench PRIVATE gavel_own_pid)

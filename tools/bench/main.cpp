@@ -102,6 +102,8 @@ int main(int argc, char** argv) {
   add_keys_command(app, context);
   add_sales_command(app, context);
   add_web_command(app, context);
+  add_https_command(app, context);
+  add_rush_command(app, context);
   add_released_command(app, context);
   add_goals_command(app, context);
   if (const auto stop = app.parse(argc, argv))

@@ -47,6 +47,8 @@ void add_shop_command(args::Command& app, Context& context);
 void add_keys_command(args::Command& app, Context& context);
 void add_sales_command(args::Command& app, Context& context);
 void add_web_command(args::Command& app, Context& context);
+void add_https_command(args::Command& app, Context& context);
+void add_rush_command(args::Command& app, Context& context);
 void add_released_command(args::Command& app, Context& context);
 void add_goals_command(args::Command& app, Context& context);
 

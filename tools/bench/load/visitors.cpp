@@ -15,7 +15,6 @@
 #include "client/print/failure.hpp"
 
 namespace gavel::bench {
-namespace {
 
 std::int64_t highest_price_in(std::string_view text) {
   constexpr std::string_view kPrice = R"(price":{"minor":)";
@@ -27,8 +26,6 @@ std::int64_t highest_price_in(std::string_view text) {
   }
   return highest;
 }
-
-}  // namespace
 
 Visitors::Visitors(std::uint16_t port, std::string sale, Told told)
     : port_(port), sale_(std::move(sale)), told_(std::move(told)), epoll_(::epoll_create1(EPOLL_CLOEXEC)) {

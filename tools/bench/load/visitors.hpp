@@ -4,11 +4,15 @@
 
 #include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "common/base/time.hpp"
 
 namespace gavel::bench {
+
+/// The highest price in a piece of a board or an update. 0 if it has none.
+std::int64_t highest_price_in(std::string_view text);
 
 class Visitors {
  public:

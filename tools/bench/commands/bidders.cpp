@@ -1,0 +1,170 @@
+// https and rush: the path that bidders take, through gavel-web with logins and e-mail.
+#include "tools/bench/commands/commands.hpp"
+#include "tools/bench/figures/median.hpp"
+#include "tools/bench/site/closing_rush.hpp"
+#include "tools/bench/site/request_costs.hpp"
+
+namespace gavel::bench {
+namespace {
+
+constexpr const char* kHttpsAbout =
+    "Measure bids, a bidder's lists and lot pages over HTTPS, with logins and e-mail\n\n"
+    "Examples:\n"
+    "  gavel-bench https --runs 1\n"
+    "  gavel-bench https --against old/bin     compare with an earlier release";
+
+constexpr const char* kRushAbout =
+    "Measure a closing rush: a crowd bids over HTTPS while the sale's leader is killed\n\n"
+    "Examples:\n"
+    "  gavel-bench rush\n"
+    "  gavel-bench rush --bidders 500 --rate 50 --for 30s --strict";
+
+struct HttpsTyped {
+  SiteOptions site{.bidders = 200};
+  std::string against;
+  std::size_t runs = 5;
+  std::size_t connections = 256;
+  std::string length = "6s";
+};
+
+struct RushTyped {
+  SiteOptions site{.bidders = 2000};
+  std::size_t per_address = 1;
+  std::size_t rate = 200;
+  std::string length = "60s";
+  bool strict = false;
+};
+
+cli::Exit measure_https(const Context& context, const HttpsTyped& typed) {
+  const Duration length = length_option("--for", typed.length);
+  const auto measure = [&](std::size_t run, bool today) {
+    context.say("run " + std::to_string(run) + " of " + std::to_string(typed.runs) + (today ? "" : ", older version"));
+    return measure_request_costs({context.target, today ? typed.site.programs : typed.against, typed.site.bidders},
+                                 typed.connections, length);
+  };
+  if (!typed.against.empty()) {
+    context.show({compare_in_turns("https", {"released", "RELEASED"}, {"today", "TODAY"}, typed.runs, measure)});
+    return cli::Exit::ok;
+  }
+  NamedFigures last;
+  std::map<std::string, std::vector<double>> values;
+  for (std::size_t run = 1; run <= typed.runs; ++run) {
+    last = measure(run, true);
+    for (const auto& [what, value] : last) values[what].push_back(value);
+  }
+  cli::Section section{"https", {{"what", "WHAT"}, {"today", "MEDIAN"}}, {}, ""};
+  for (const auto& [what, value] : last)
+    section.rows.push_back({{"what", what}, {"today", rounded(median(values[what]))}});
+  context.show({section});
+  return cli::Exit::ok;
+}
+
+cli::Row rush_row(const RushFigures& rush, Duration length) {
+  const auto in = [](Duration unit, Duration time) { return rounded(1.0 * time / unit); };
+  const auto percent = [length](double seconds) { return rounded(100 * seconds * 1s / length); };
+  return {{"bids", rush.bids.count()},
+          {"accepted", rush.accepted},
+          {"too_low", rush.too_low},
+          {"p50_ms", in(1ms, rush.bids.percentile(50))},
+          {"p99_ms", in(1ms, rush.bids.percentile(99))},
+          {"max_ms", in(1ms, rush.bids.max())},
+          {"requests", rush.requests},
+          {"limited", rush.limited},
+          {"retried", rush.retried},
+          {"failed", rush.failed},
+          {"outbid", rush.outbid},
+          {"mailed", rush.first_mails.count()},
+          {"mail_p50_s", in(1s, rush.first_mails.percentile(50))},
+          {"mail_p99_s", in(1s, rush.first_mails.percentile(99))},
+          {"mail_max_s", in(1s, rush.first_mails.max())},
+          {"web_percent", percent(rush.used.web)},
+          {"nodes_percent", percent(rush.used.nodes)},
+          {"mail_percent", percent(rush.used.mail)},
+          {"client_percent", percent(rush.used.bench)}};
+}
+
+cli::Exit measure_rush(const Context& context, const RushTyped& typed) {
+  const Duration length = length_option("--for", typed.length);
+  const std::size_t bidders = typed.site.bidders;
+  const auto rate = static_cast<std::int64_t>(typed.rate);
+  if (length > 1h) cli::fail_with(cli::Exit::usage, "--for: the duration must not exceed 1h");
+  if (!has_enough_bidders(bidders, rate, length))
+    cli::fail_with(cli::Exit::usage, "too few bidders for that many bids; raise --bidders, or lower --rate or --for");
+  context.say("signing up " + std::to_string(bidders) + " bidders");
+  BidderSite site(
+      {context.target, typed.site.programs, bidders, (bidders + typed.per_address - 1) / typed.per_address});
+  context.say("bidding for " + typed.length);
+  const RushFigures rush = measure_closing_rush(site, rate, length);
+  if (!rush.first_refusal.empty()) context.say("the first refusal was " + cli::harmless(rush.first_refusal));
+  cli::Section section{"rush",
+                       {{"bids", "BIDS"},
+                        {"p50_ms", "P50 ms"},
+                        {"p99_ms", "P99 ms"},
+                        {"max_ms", "MAX ms"},
+                        {"limited", "LIMITED"},
+                        {"failed", "FAILED"},
+                        {"outbid", "OUTBID"},
+                        {"mailed", "MAILED"},
+                        {"mail_p50_s", "MAIL P50 s"},
+                        {"mail_max_s", "MAIL MAX s"}},
+                       {},
+                       ""};
+  section.rows.push_back(rush_row(rush, length));
+  context.show({section});
+  if (!typed.strict) return cli::Exit::ok;
+  if (rush.bids.percentile(99) > 100ms)
+    cli::fail_with(cli::Exit::rejected, "more than 1 % of the bids took over 100 ms");
+  if (rush.limited + rush.failed != 0) cli::fail_with(cli::Exit::rejected, "some requests were refused");
+  if (rush.first_mails.count() < rush.outbid || rush.first_mails.max() > 10s)
+    cli::fail_with(cli::Exit::rejected, "a bidder's first outbid message took over 10 s");
+  return cli::Exit::ok;
+}
+
+void add_bounded_count(args::Command& command, const char* name, std::size_t& value, int least, int most,
+                       const char* help) {
+  command.add_option(name, value, help)
+      ->check(args::Range(least, most).description(""))
+      ->capture_default_str()
+      ->type_name("N");
+}
+
+void add_site_options(args::Command& command, Context& context, SiteOptions& site, std::string& length) {
+  add_bounded_count(command, "--bidders", site.bidders, 4, 9000, "Log in N bidders");
+  command.add_option("--for", length, "Place bids for this long")->capture_default_str()->type_name("DURATION");
+  command.add_option("--programs", site.programs, "Run the servers in this directory (default: that of gavel-bench)")
+      ->type_name("DIR");
+  command
+      .add_option("--dir", context.target.own.place,
+                  "Store the data in this directory (default: the system's temporary directory)")
+      ->type_name("DIR");
+  command.add_flag("--keep", context.target.own.keep, "Keep the data and logs after the run");
+}
+
+}  // namespace
+
+void add_https_command(args::Command& app, Context& context) {
+  auto* command = app.add_subcommand("https", kHttpsAbout);
+  auto typed = std::make_shared<HttpsTyped>();
+  command->add_option("--against", typed->against, "Compare with the servers in this directory, in turns")
+      ->type_name("DIR");
+  add_bounded_count(*command, "--runs", typed->runs, 1, 1000, "Repeat each measurement N times and report the medians");
+  add_bounded_count(*command, "--connections", typed->connections, 1, 500, "Keep N requests in flight");
+  add_site_options(*command, context, typed->site, typed->length);
+  command->callback(
+      [&context, typed] { context.action = [&context, typed] { return measure_https(context, *typed); }; });
+}
+
+void add_rush_command(args::Command& app, Context& context) {
+  auto* command = app.add_subcommand("rush", kRushAbout);
+  auto typed = std::make_shared<RushTyped>();
+  add_bounded_count(*command, "--rate", typed->rate, 1, 2000, "Place N bids per second");
+  add_bounded_count(*command, "--per-address", typed->per_address, 1, 200, "Let N bidders share each IP address");
+  command->add_flag(
+      "--strict", typed->strict,
+      "Exit with code 3 if the p99 exceeds 100 ms, a request is refused, or a first outbid message takes over 10 s");
+  add_site_options(*command, context, typed->site, typed->length);
+  command->callback(
+      [&context, typed] { context.action = [&context, typed] { return measure_rush(context, *typed); }; });
+}
+
+}  // namespace gavel::bench
