@@ -249,6 +249,17 @@ ClusterResult<std::vector<directory::Sale>> Cluster::sales_near(const std::strin
   });
 }
 
+ClusterResult<std::vector<directory::Sale>> Cluster::current_sales(bool near) {
+  const client::Client& client = connection_->client();
+  if (!client.welcomed() || has(client.level(), Feature::stored_archives)) {
+    const Bytes ask = question(directory::AskSales{.sale = {}, .without_cards = true});
+    const auto outcome = near ? connection_->local(kDirectoryGroup, ask) : connection_->query(kDirectoryGroup, ask);
+    if (!may_be_unknown_request(outcome))
+      return expect<directory::Sales, directory::Answer>(outcome).map([](auto all) { return std::move(all.sales); });
+  }
+  return near ? sales_near() : sales();
+}
+
 ClusterResult<directory::Sale> Cluster::add(const directory::AddSale& sale) {
   const auto outcome = connection_->command(kDirectoryGroup, encoded(sale));
   if (is_too_new(outcome) && sale.replicas != 0) return fail(ErrorKind::rejected, kReplicasNeedUpgrade);

@@ -109,6 +109,8 @@ class Cluster {
   ClusterResult<std::vector<directory::Sale>> sales(const std::string& id = {});
   /// As the gateway has them; none if nobody says.
   ClusterResult<std::vector<directory::Sale>> sales_near(const std::string& id = {});
+  /// All sales except those that AskArchives lists. `near` reads the gateway's own copy, which needs no quorum.
+  ClusterResult<std::vector<directory::Sale>> current_sales(bool near = false);
   ClusterResult<directory::Sale> add(const directory::AddSale& sale);
 
   /// The standing services that are open, as the gateway has them.

@@ -210,14 +210,30 @@ ClusterResult<void> read_directory(Cluster& cluster, std::vector<directory::Node
   auto standing = cluster.standing_near();
   if (!standing) return fail(standing.error());
   for (auto& open : *standing) sight.standing[open.group] = std::move(open);
-  const auto sales = cluster.sales_near();
-  if (!sales) return fail(sales.error());
-  for (const auto& sale : *sales) sight.sales[sale.group] = sale;
+  const auto sales = cluster.current_sales(true);
+  if (!sales && sales.error().kind == ErrorKind::interrupted) return fail(sales.error());
+  if (sales) sight.sales.clear();
+  for (const auto& sale : sales.value_or(std::vector<directory::Sale>())) sight.sales[sale.group] = sale;
   if (cluster.connection().client().level() < directory::kPlacementSince) return {};
   auto placement = placement_near(cluster);
   if (!placement) return fail(placement.error());
   sight.placement = *std::move(placement);
   return {};
+}
+
+/// The replicas of an archived sale remain for a while after the list of current sales has dropped it.
+void add_archived_sales(Cluster& cluster, Sight& sight) {
+  std::set<GroupId> unnamed;
+  for (const NodeAnswer& one : sight.nodes)
+    if (one.report)
+      for (const auto& hosted : one.report->groups) unnamed.insert(hosted.group);
+  std::erase_if(unnamed, [&sight](GroupId id) {
+    return id == kDirectoryGroup || sight.sales.contains(id) || sight.standing.contains(id) ||
+           sight.auctions.contains(id);
+  });
+  if (unnamed.empty()) return;
+  for (const auto& sale : cluster.sales_near().value_or(std::vector<directory::Sale>()))
+    if (unnamed.contains(sale.group)) sight.sales[sale.group] = sale;
 }
 
 }  // namespace
@@ -227,6 +243,7 @@ ClusterResult<Sight> look_around(Cluster& cluster, const Sight* before) {
   std::vector<directory::NodeRecord> known;
   if (before != nullptr)
     for (const NodeAnswer& one : before->nodes) known.push_back(one.node);
+  if (before != nullptr) sight.sales = before->sales;
   const auto read = read_directory(cluster, known, sight);
   if (!read && read.error().kind == ErrorKind::interrupted) return fail(read.error());
   const bool somebody_is_there = read || !known.empty() || read.error().kind == ErrorKind::not_found;
@@ -234,8 +251,8 @@ ClusterResult<Sight> look_around(Cluster& cluster, const Sight* before) {
   if (!somebody_is_there && read.error().help.remedy != Remedy::try_later) return fail(read.error());
   if (sight.standing.empty() && before != nullptr) sight.standing = before->standing;
   if (sight.auctions.empty() && before != nullptr) sight.auctions = before->auctions;
-  if (sight.sales.empty() && before != nullptr) sight.sales = before->sales;
   sight.nodes = ask_nodes(cluster, std::move(known));
+  if (read) add_archived_sales(cluster, sight);
   const auto responded = [](const NodeAnswer& one) { return one.report.has_value(); };
   if (!std::ranges::all_of(sight.nodes, responded) || leaders_word(sight.nodes, kDirectoryGroup) == nullptr) {
     sight.joining = ask_elsewhere(cluster, sight.nodes);

@@ -3,6 +3,7 @@
 
 #include "client/office/people/person_search.hpp"
 #include "client/remote/people_queries.hpp"
+#include "client/staff/person_lots.hpp"
 #include "client/web/office/tasks.hpp"
 
 namespace gavel::web {
@@ -57,6 +58,12 @@ people::People look_up_people(TaskCall& call, const PeopleLookup& lookup) {
   return found;
 }
 
+staff::PersonLots lots_of_person(TaskCall& call, const staff::PersonLotsQuery& query) {
+  const people::PersonId id = number_in(call.named.at("person")).value_or(0);
+  if (id == 0) throw TaskFailure(cli::ErrorKind::misused, "invalid person: expected a person's ID");
+  return must(staff::person_lots(call.cluster, must(cli::find_person(call.cluster, {id})), query));
+}
+
 }  // namespace
 
 void add_people_tasks(Routes& routes) {
@@ -64,6 +71,9 @@ void add_people_tasks(Routes& routes) {
                                        "List a page of the people whose records contain every word of `q`"));
   routes.push_back(task<look_up_people>("POST", "/api/people/lookup", Access::clerk,
                                         "Get the records of several people; unknown names are left out"));
+  routes.push_back(
+      task<lots_of_person>("GET", "/api/people/{person}/lots", Access::admin,
+                           "List the lots that a person has bid on or consigned; later pages have the archived sales"));
 }
 
 }  // namespace gavel::web

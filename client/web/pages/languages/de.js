@@ -892,6 +892,11 @@ export default {
   'No lot matches. Check the spelling, or try fewer words.':
     'Kein Los gefunden. Prüfen Sie die Schreibweise, oder verwenden Sie weniger Wörter.',
   '{0} or more lots': 'Mindestens {0} Lose',
+  'Include archived sales': 'Archivierte Auktionen einbeziehen',
+  'Searching…': 'Suche läuft…',
+  'Search sales': 'Auktionen suchen',
+  'Archived': 'Archiviert',
+  'No sale matches.': 'Keine Auktion gefunden.',
   'Search lots': 'Lose suchen',
   'Search people': 'Personen suchen',
   'Seconds between the lots’ closing times': 'Sekunden zwischen den Enden der Lose',

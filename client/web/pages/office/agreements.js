@@ -1,7 +1,7 @@
 // What staff agree with one buyer or consignor in a sale: extra charges, a tax status and a commission.
 import { gavel, whole } from '../all/site.js';
 import { rate, t } from '../all/words.js';
-import { listPeople, nameOf, personFinder, sum } from './data.js';
+import { nameOf, personFinder, readPeople, sum } from './data.js';
 import { amount, choice, count, doubleCheck, edit, required, tick, tiers } from './forms.js';
 import { readLedgerSettings, treatmentOptions } from './tax.js';
 import { h, orEmpty, rowAction, section, table } from './view.js';
@@ -145,15 +145,15 @@ function distinctConsignors(sale, parties) {
 
 /** @param {Sale} sale */
 export async function consignorsSection(sale) {
-  const [{ parties }, agreements, people] = await Promise.all([
+  const [{ parties }, agreements] = await Promise.all([
     whole(`${sale.api}/parties`, 'parties').catch(error =>
       error.verdict === 'needs_upgrade' ? { parties: [] } : Promise.reject(error),
     ),
     readAgreements(sale),
-    listPeople(),
   ]);
-  const findPerson = personFinder(people);
-  const rows = distinctConsignors(sale, parties).map(seller => {
+  const sellers = distinctConsignors(sale, parties);
+  const findPerson = personFinder(await readPeople(sellers.map(seller => seller.key.person)));
+  const rows = sellers.map(seller => {
     const person = findPerson(`person:${seller.key.person}`);
     const agreed = agreements.find(one => !one.paddle && isSeller(one.party, seller))?.commission;
     return { seller, name: person ? nameOf(person) : seller.name, agreed };

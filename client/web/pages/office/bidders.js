@@ -1,10 +1,10 @@
 // The bidders of one sale: approvals, paddles, limits and absentee bids.
 import { gavel, isStaff, notice } from '../all/site.js';
 import { t } from '../all/words.js';
-import { listPeople, nameOf, personFinder } from './data.js';
-import { amount, count, edit, onlyChanged, required, searchable } from './forms.js';
-import { doubts, identify, personOptions, reviewParties } from './parties.js';
-import { approvals, editPerson, personLink, waitingAccounts } from './people.js';
+import { nameOf, personFinder, readPeople } from './data.js';
+import { amount, count, edit, onlyChanged, required } from './forms.js';
+import { doubts, identify, personChoice, reviewParties } from './parties.js';
+import { approvals, editPerson, personLink } from './people.js';
 import { setBlocked } from './rights.js';
 import { ListState, action, h, rowAction, section, status, table } from './view.js';
 
@@ -29,12 +29,12 @@ function registerWalkIn(sale) {
   );
 }
 
-/** @param {Sale} sale @param {Api['Person'][]} people */
-const registerKnown = (sale, people) =>
+/** @param {Sale} sale @param {Set<number | undefined>} registered IDs of people */
+const registerKnown = async (sale, registered) =>
   edit(
     t('Register a returning bidder'),
     {
-      person: searchable(t('Bidder'), personOptions(people)),
+      person: await personChoice(t('Bidder'), one => !registered.has(one.id) && one.state === 'active'),
       paddle: count(t('Paddle (empty: the next free one)'), 0),
       limit: amount(t('Bidding limit'), 0, sale.currency),
     },
@@ -73,24 +73,26 @@ const absenteeBid = (sale, bidder) =>
 
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function biddersTab(sale) {
-  const [bidders, people, review] = await Promise.all([sale.bidders(), listPeople(), reviewParties(sale)]);
-  const waiting = await waitingAccounts(people);
-  const findPerson = personFinder(people);
+  const [bidders, waiting, inDoubt] = await Promise.all([
+    sale.bidders(),
+    approvals(),
+    reviewParties(sale).then(review => doubts(sale, review)),
+  ]);
+  const findPerson = personFinder(await readPeople(bidders.map(one => one.party.person || one.person || one.name)));
   const rows = bidders.map(bidder => {
     const id = bidder.party.person || bidder.person;
     return { bidder, person: bidder.party.kind === 'name' ? undefined : findPerson(id ? `person:${id}` : bidder.name) };
   });
-  const registered = new Set(rows.map(row => row.person));
-  const others = people.filter(person => !registered.has(person) && person.state === 'active');
+  const registered = new Set(rows.map(row => row.person?.id));
   return () => [
-    approvals(waiting, people),
-    doubts(sale, review, people),
+    waiting(),
+    inDoubt(),
     section(
       t('Registered for this sale: {0}', rows.length),
       [
         list.search(t('Search people')),
         h('a.button', { href: `#/people/import/${sale.id}` }, t('Import a spreadsheet')),
-        others.length > 0 && action(t('Register a returning bidder'), () => registerKnown(sale, others)),
+        action(t('Register a returning bidder'), () => registerKnown(sale, registered)),
         action(t('Register a walk-in'), () => registerWalkIn(sale), 'button.main'),
       ],
       list.paged(
@@ -119,12 +121,12 @@ export async function biddersTab(sale) {
                     rowAction(t('Absentee bid'), t('Paddle {0}', bidder.paddle), () => absenteeBid(sale, bidder)),
                     isStaff() &&
                       bidder.party.kind === 'name' &&
-                      rowAction(t('Identify'), t('Paddle {0}', bidder.paddle), () => identify(sale, bidder, people)),
+                      rowAction(t('Identify'), t('Paddle {0}', bidder.paddle), () => identify(sale, bidder)),
                     isStaff() &&
                       rowAction(t('Edit'), t('Paddle {0}', bidder.paddle), () => editPaddle(sale, bidder, person)),
                     isStaff() &&
                       rowAction(bidder.blocked ? t('Unblock') : t('Block'), t('Paddle {0}', bidder.paddle), () =>
-                        setBlocked([{ sale, bidder }], !bidder.blocked),
+                        setBlocked([{ sale: sale.id, bidder }], !bidder.blocked),
                       ),
                   ),
               ],

@@ -2,14 +2,15 @@
 import { url } from '../all/config.js';
 import { gavel, whole } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
-import { listPeople, nameOf, personFinder } from './data.js';
+import { nameOf, personFinder, readPeople } from './data.js';
 import { amount, choice, edit, required, text } from './forms.js';
 import { documentTable } from './money.js';
-import { ListState, action, facts, h, heading, orEmpty, rowAction, section, status, table } from './view.js';
+import { RemoteList } from './remote.js';
+import { ListState, action, facts, h, hasWords, heading, orEmpty, rowAction, section, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
-const [openList, cardList] = [new ListState(), new ListState()];
+const openList = new ListState();
 
 /** @param {Api['CurrencyTotals']} totals */
 function totalsOf(totals) {
@@ -85,35 +86,50 @@ function cardActions(card) {
   );
 }
 
-/** @param {Api['CardPayment'][]} cards @param {ReturnType<typeof personFinder>} findPerson */
-function cardsSection(cards, findPerson) {
-  const payerOf = (/** @type {Api['CardPayment']} */ { payer }) => {
-    const person = findPerson(payer);
-    return person ? nameOf(person) : payer;
-  };
-  const isFlagged = (/** @type {Api['CardPayment']} */ card) => card.flag !== 'none';
-  const shown = [...cards.filter(card => !isFlagged(card)), ...cards.filter(isFlagged)].reverse();
+/** @param {string | number} before @returns {Promise<Api['CardPayments']>} */
+const latestCards = before =>
+  gavel.get('/api/ledger/cards/latest', { before: Number(before) }).catch(async error => {
+    if (error.verdict !== 'needs_upgrade') throw error;
+    return { payments: (await whole('/api/ledger/cards', 'payments', 'after')).payments.reverse(), next: null };
+  });
+
+/** The first page begins with all flagged payments. */
+const cardList = new RemoteList(async (q, before) => {
+  const none = { payments: [], next: null };
+  /** @type {Api['CardPayments'][]} */
+  const [flagged, { payments, next }] = await Promise.all([
+    before ? none : orEmpty(whole('/api/ledger/cards', 'payments', 'after', { flagged: true }), none),
+    orEmpty(latestCards(before), none),
+  ]);
+  const cards = [...flagged.payments.reverse(), ...payments.filter(card => card.flag === 'none')];
+  const findPerson = personFinder(await readPeople(cards.map(card => card.payer)));
+  const rows = cards.map(card => {
+    const person = findPerson(card.payer);
+    return { ...card, name: person ? nameOf(person) : card.payer };
+  });
+  return { rows: rows.filter(card => hasWords(q, card.document, card.name, card.payer, card.key)), next: next ?? 0 };
+});
+
+function cardsSection() {
   return section(
     t('Card payments'),
     cardList.search(t('Search card payments')),
-    cardList.paged(
-      shown.filter(card => cardList.matches(card.document, payerOf(card), card.payer, card.key)),
-      some =>
-        table(
-          t('Card payments'),
-          some,
+    cardList.paged(some =>
+      table(
+        t('Card payments'),
+        some,
+        [
           [
-            [
-              t('Invoice'),
-              card => [card.document || card.description || card.key, h('span.cap', null, day(card.started))],
-            ],
-            [t('Name'), payerOf],
-            [t('Status'), card => [cardState(card), h('span.cap', null, card.note || card.reason)]],
-            [t('Amount'), card => money(card.amount, true), 'num fig'],
-            ['', cardActions],
+            t('Invoice'),
+            card => [card.document || card.description || card.key, h('span.cap', null, day(card.started))],
           ],
-          { props: card => ({ key: card.key }) },
-        ),
+          [t('Name'), card => card.name],
+          [t('Status'), card => [cardState(card), h('span.cap', null, card.note || card.reason)]],
+          [t('Amount'), card => money(card.amount, true), 'num fig'],
+          ['', cardActions],
+        ],
+        { props: card => ({ key: card.key }) },
+      ),
     ),
   );
 }
@@ -155,14 +171,13 @@ const editAccountNumber = (accounts, old) =>
 
 /** @returns {Promise<Draw>} */
 export async function booksScreen() {
-  /** @type {[Api['BookTotals'], Api['DocumentSummaries'], Api['CardPayments'], Api['AccountNumbers']]} */
-  const [{ totals, accounts }, { documents }, { payments }, { numbers }] = await Promise.all([
+  /** @type {[Api['BookTotals'], Api['DocumentSummaries'], Api['AccountNumbers'], void]} */
+  const [{ totals, accounts }, { documents }, { numbers }] = await Promise.all([
     gavel.get('/api/ledger/summary'),
     gavel.get('/api/ledger/open-documents'),
-    orEmpty(whole('/api/ledger/cards', 'payments', 'after'), { payments: [] }),
     orEmpty(gavel.get('/api/ledger/accounts'), { numbers: [] }),
+    cardList.reload(),
   ]);
-  const findPerson = personFinder(payments.length ? await listPeople() : []);
   return () => [
     heading(t('Books'), t('All sales and the shop'), action(t('Export the journal'), exportJournal, 'button.main')),
     totals.map(totalsOf),
@@ -176,7 +191,7 @@ export async function booksScreen() {
           )
         : h('p', null, status('lead', t('Every balance is zero.'))),
     ),
-    cardsSection(payments, findPerson),
+    cardsSection(),
     section(
       t('Account numbers'),
       action(t('Set an account number'), () => editAccountNumber(accounts)),

@@ -1,7 +1,6 @@
 // Reads what several screens need, with all its pages.
 import { gavel, isStaff, whole } from '../all/site.js';
 import { money, t } from '../all/words.js';
-import { orEmpty } from './view.js';
 
 /** @import { Api } from '../all/words.js' */
 
@@ -20,7 +19,10 @@ export class Sale {
   /** @param {string} id */
   static async load(id) {
     const api = `/api/sales/${encodeURIComponent(id)}`;
-    const [view, listed] = await Promise.all([gavel.get(`${api}/terms`), listSales()]);
+    const [view, { sales: listed }] = await Promise.all([
+      gavel.get(`${api}/terms`),
+      /** @type {Promise<Api['SaleList']>} */ (gavel.get('/api/sales', { sale: id })),
+    ]);
     /** @type {Api['LotEntry'][]} */
     const lots = [];
     for (let more = true; more;) {
@@ -64,10 +66,22 @@ export class Sale {
 
 /** @returns {Promise<Api['SaleList']['sales']>} */
 export const listSales = async () => (await gavel.get('/api/sales')).sales;
-/** @returns {Promise<Api['Person'][]>} */
-export const listPeople = async () => (await orEmpty(whole('/api/people', 'people', 'after'), { people: [] })).people;
 /** @returns {Promise<Api['Account'][]>} */
 export const listAccounts = async () => (await whole('/api/accounts', 'accounts', 'after')).accounts;
+
+/** @param {string} q @returns {Promise<Api['People']>} */
+export const searchPeople = (q, after = 0) => gavel.get('/api/people/search', { q, after });
+
+/**
+ * Reads the records of those of the people who exist.
+ * @param {(string | number)[]} wanted IDs, or names in a sale @returns {Promise<Api['Person'][]>}
+ */
+export async function readPeople(wanted) {
+  const names = [...new Set(wanted.filter(Boolean).map(one => (typeof one === 'number' ? `person:${one}` : one)))];
+  const people = [];
+  while (names.length) people.push(...(await gavel.post('/api/people/lookup', { names: names.splice(0, 500) })).people);
+  return people;
+}
 
 export const nameOf = (/** @type {Api['Person']} */ person) =>
   person.details.name || person.details.company || person.account || t('Person {0}', person.id);

@@ -1,7 +1,7 @@
 // The log of changes by staff.
 import { gavel } from '../all/site.js';
 import { date, t } from '../all/words.js';
-import { listPeople, listSales, nameOf, personFinder } from './data.js';
+import { listSales, nameOf, personFinder, readPeople } from './data.js';
 import { action, h, heading, screen, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -100,9 +100,12 @@ const actionNames = () => ({
 
 /** @param {string} [sale] shows only the changes to this sale @returns {Promise<Draw>} */
 export async function logScreen(sale = '') {
-  /** @type {[Api['Changes'], Api['Person'][], Api['SaleList']['sales']]} */
-  const [log, people, sales] = await Promise.all([gavel.get('/api/accounts/log', { sale }), listPeople(), listSales()]);
-  const [names, findPerson] = [actionNames(), personFinder(people)];
+  /** @type {[Api['Changes'], Api['SaleList']['sales']]} */
+  const [log, sales] = await Promise.all([gavel.get('/api/accounts/log', { sale }), listSales()]);
+  const names = actionNames();
+  const readSubjects = async () =>
+    personFinder(await readPeople(log.changes.map(one => one.subject).filter(one => one.startsWith('person:'))));
+  let findPerson = await readSubjects();
   const subjectOf = (/** @type {Api['Change']} */ { subject }) => {
     const person = subject.startsWith('person:') && findPerson(subject);
     return person ? h('a', { href: `#/people/${person.id}` }, nameOf(person)) : subject;
@@ -110,6 +113,7 @@ export async function logScreen(sale = '') {
   const readMore = async () => {
     const page = await gavel.get('/api/accounts/log', { sale, before: log.next });
     Object.assign(log, { changes: [...log.changes, ...page.changes], next: page.next });
+    findPerson = await readSubjects();
     screen.draw();
     return false;
   };

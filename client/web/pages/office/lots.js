@@ -6,10 +6,11 @@ import { t } from '../all/words.js';
 import { lotChooser } from './chosen_lots.js';
 import { linkConsignors, unknownConsignors } from './consignors.js';
 import { corrections, stateOf } from './corrections.js';
-import { listPeople, nameOf, personFinder, sum } from './data.js';
+import { nameOf, personFinder, readPeople, searchPeople, sum } from './data.js';
 import { amount, amountText, choice, count, edit, lines, merged, minorIn, reason, required, text } from './forms.js';
 import { lotsAway, moveActions, movedLot } from './moves.js';
 import { arrangePhotos, dropTarget, pickFiles, upload, uploadByName } from './photos.js';
+import { remoteChoice } from './remote.js';
 import { readLedgerSettings, treatmentOptions } from './tax.js';
 import { ListState, action, h, report, rowAction, screen, section, table } from './view.js';
 
@@ -31,9 +32,17 @@ async function editLot(sale, people, lot) {
   const { currency } = sale;
   const terms = lot?.terms;
   const { tax } = await readLedgerSettings();
+  const findPerson = personFinder(people);
   /** @type {[string, string][]} */
-  const sellers = people.map(person => [`person:${person.id}`, nameOf(person)]);
-  if (terms?.seller && !sellers.some(([name]) => name === terms.seller)) sellers.unshift([terms.seller, terms.seller]);
+  const sellers = [...new Set(sale.lots.map(one => one.terms.seller))].flatMap(name => {
+    const person = name.startsWith('person:') && findPerson(name);
+    return person || (name && name === terms?.seller) ? [[name, person ? nameOf(person) : name]] : [];
+  });
+  const seller = await remoteChoice(
+    t('Consignor'),
+    async q => (await searchPeople(q)).people.map(person => [`person:${person.id}`, nameOf(person)]),
+    { fixed: [['', '–'], ...sellers], value: terms?.seller, searchLabel: t('Search people') },
+  );
   const next = 1 + Math.max(0, ...sale.lots.map(one => parseInt(one.terms.number) || 0));
   return edit(
     terms ? t('Lot {0}', terms.number) : t('Add a lot'),
@@ -46,7 +55,7 @@ async function editLot(sale, people, lot) {
       estimate_high: amount(t('High estimate'), terms?.estimate_high ?? 0, currency),
       reserve: amount(t('Reserve'), terms?.reserve ?? 0, currency),
       buy_now: amount(t('Buy-now price'), terms?.buy_now ?? 0, currency),
-      seller: choice(t('Consignor'), [['', '–'], ...sellers], terms?.seller),
+      seller,
       maker: text(t('Maker'), terms?.maker),
       category: text(t('Category'), terms?.category),
       condition: lines(t('Condition report'), terms?.condition),
@@ -120,7 +129,11 @@ function pictures(sale, lot) {
 
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function lotsTab(sale) {
-  const [people, unknown, away] = await Promise.all([listPeople(), unknownConsignors(sale), lotsAway(sale)]);
+  const [people, unknown, away] = await Promise.all([
+    readPeople(sale.lots.map(lot => lot.terms.seller)),
+    unknownConsignors(sale),
+    lotsAway(sale),
+  ]);
   const findPerson = personFinder(people);
   const sellerOf = (/** @type {Api['LotEntry']} */ { terms }) => {
     const person = findPerson(terms.seller);

@@ -5,7 +5,7 @@ import { confirmed, gavel, notice, whole } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { cancelSettlement, credit, lotsIn, paymentMethods, reverse, reversible } from './adjustments.js';
 import { addExtra, consignorsSection, readAgreements, setTaxStatus, taxStatuses, titleOf } from './agreements.js';
-import { Sale, listPeople, nameOf, personFinder } from './data.js';
+import { Sale, nameOf, personFinder, readPeople } from './data.js';
 import { amount, calendarDay, choice, count, edit, reason, required, text, tick } from './forms.js';
 import { billWithPreview, issueWithPreview, settleWithPreview } from './previews.js';
 import { results } from './results.js';
@@ -302,7 +302,8 @@ export async function invoicesTab(sale) {
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function settlementsTab(sale) {
   const settlements = (await sale.documents()).filter(isSettlement);
-  const [consignors, extras, people] = await Promise.all([consignorsSection(sale), readExtras(sale), listPeople()]);
+  const [consignors, extras] = await Promise.all([consignorsSection(sale), readExtras(sale)]);
+  const people = await readPeople(extras.map(extra => extra.party.person));
   return () => [
     section(
       t('Settlements'),

@@ -2,8 +2,9 @@
 import { el } from '../all/dom.js';
 import { confirmed, gavel, isStaff } from '../all/site.js';
 import { t } from '../all/words.js';
-import { nameOf, personFinder } from './data.js';
-import { edit, searchable } from './forms.js';
+import { nameOf, personFinder, readPeople, searchPeople } from './data.js';
+import { edit } from './forms.js';
+import { remoteChoice } from './remote.js';
 import { h, rowAction, section, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Api } from '../all/words.js' */
@@ -21,11 +22,20 @@ const describe = (/** @type {Api['Person']} */ person) =>
     .filter(Boolean)
     .join(', ');
 
-/** @param {Api['Person'][]} people */
-export const personOptions = people =>
-  people
-    .map(person => /** @type {[string, string]} */ ([String(person.id), describe(person)]))
-    .sort((a, b) => a[1].localeCompare(b[1]));
+/**
+ * A field that reads a person's ID, or the key of a fixed option.
+ * @param {string} label @param {(person: Api['Person']) => boolean} isOffered @param {[string, string][]} [fixed]
+ */
+export const personChoice = (label, isOffered, fixed) =>
+  remoteChoice(
+    label,
+    async q =>
+      (await searchPeople(q)).people
+        .filter(isOffered)
+        .map(person => /** @type {[string, string]} */ ([String(person.id), describe(person)]))
+        .sort((a, b) => a[1].localeCompare(b[1])),
+    { fixed },
+  );
 
 /** Clerks may not see consignors. @param {Sale} sale @returns {Promise<Api['PartyReview']>} */
 export const reviewParties = async sale =>
@@ -33,18 +43,18 @@ export const reviewParties = async sale =>
 
 /**
  * @param {Sale} sale @param {{paddle: number, name: string}} party a seller has the paddle 0
- * @param {Api['Person'][]} people @param {string} [account] an account to offer besides the people
+ * @param {string} [account] an account to offer besides the people
  */
-export const identify = (sale, { paddle, name }, people, account) =>
+export const identify = async (sale, { paddle, name }, account) =>
   edit(
     t('Who is {0}?', name),
     {
-      who: searchable(
+      who: await personChoice(
         t('Lots and documents belong to'),
+        () => true,
         /** @type {[string, string][]} */ ([
           ['', t('A name without an account')],
           ...(account ? [['account', `${t('Account')} ${account}`]] : []),
-          ...personOptions(people),
         ]),
       ),
     },
@@ -56,9 +66,11 @@ export const identify = (sale, { paddle, name }, people, account) =>
       }),
   );
 
-/** @param {Sale} sale @param {Api['PartyReview']} review @param {Api['Person'][]} people */
-export function doubts(sale, { sellers, findings }, people) {
-  const findPerson = personFinder(people);
+/** @param {Sale} sale @param {Api['PartyReview']} review */
+export async function doubts(sale, { sellers, findings }) {
+  const findPerson = personFinder(
+    await readPeople([...findings.flatMap(one => [one.name, one.other]), ...sellers.map(one => one.candidates[0])]),
+  );
   const shown = (/** @type {string} */ name) => {
     const person = name.startsWith('person:') && findPerson(name);
     return person ? nameOf(person) : name;
@@ -77,7 +89,7 @@ export function doubts(sale, { sellers, findings }, people) {
     own_lot: other => t('Has the highest bid on their own lot {0}', other),
   };
   const title = t('Identities to check: {0}', rows.length);
-  return (
+  return () =>
     rows.length > 0 &&
     section(
       title,
@@ -93,13 +105,12 @@ export function doubts(sale, { sellers, findings }, people) {
           row =>
             ['name_only', 'ambiguous'].includes(row.finding) &&
             rowAction(t('Identify'), row.name, () =>
-              identify(sale, row, people, row.finding === 'name_only' ? row.other : undefined),
+              identify(sale, row, row.finding === 'name_only' ? row.other : undefined),
             ),
           'num',
         ],
       ]),
-    )
-  );
+    );
 }
 
 /** @param {Api['Person']} duplicate @param {Api['Person']} into */
@@ -118,10 +129,13 @@ export async function merge(duplicate, into) {
   return gavel.command('/api/people/merge', { duplicate: duplicate.id, into: into.id });
 }
 
-/** @param {Api['LikelyDuplicate'][]} pairs @param {Api['Person'][]} people */
-export function duplicates(pairs, people) {
+export async function duplicates() {
+  /** @type {Api['LikelyDuplicates']} */
+  const { duplicates: pairs } = await gavel.get('/api/people/duplicates');
+  const latest = pairs.slice(-MOST_ROWS).reverse();
+  const people = await readPeople(latest.flatMap(pair => [pair.id, pair.other_id]));
   const byId = new Map(people.map(person => [person.id, person]));
-  const rows = pairs.flatMap(pair => {
+  const rows = latest.flatMap(pair => {
     const [newer, older] = [byId.get(pair.id), byId.get(pair.other_id)];
     return newer && older ? [{ newer, older }] : [];
   });
@@ -129,13 +143,13 @@ export function duplicates(pairs, people) {
     h('a', { href: `#/people/${person.id}` }, describe(person)),
     person.account && h('span.cap', null, person.email_verified ? t('Verified') : t('Not verified')),
   ];
-  const title = t('Possible duplicates: {0}', rows.length);
-  return (
+  const title = t('Possible duplicates: {0}', pairs.length);
+  return () =>
     rows.length > 0 &&
     section(
       title,
       null,
-      table(title, rows.slice(-MOST_ROWS).reverse(), [
+      table(title, rows, [
         [t('Newer record'), row => link(row.newer)],
         [t('Older record'), row => link(row.older)],
         [
@@ -145,6 +159,5 @@ export function duplicates(pairs, people) {
           'num',
         ],
       ]),
-    )
-  );
+    );
 }

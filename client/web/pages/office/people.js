@@ -1,17 +1,22 @@
 // Bidders and consignors: the list, and one person's record and history.
 import { gavel, isStaff, notice } from '../all/site.js';
-import { day, money, t } from '../all/words.js';
-import { Sale, listAccounts, listPeople, listSales, nameOf, personFinder, saleNameOf } from './data.js';
+import { day, t } from '../all/words.js';
+import { listAccounts, nameOf, personFinder, readPeople, saleNameOf, searchPeople } from './data.js';
 import { edit, lines, merged, required, text } from './forms.js';
 import { documentTable } from './money.js';
 import { duplicates } from './parties.js';
 import { personActions } from './person_actions.js';
+import { personLots } from './person_lots.js';
+import { RemoteList } from './remote.js';
 import { consignorSections } from './terms.js';
 import { ListState, action, facts, h, heading, rowAction, section, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
-const list = new ListState();
+const list = new RemoteList(async (q, after) => {
+  const { people, next } = await searchPeople(q, Number(after));
+  return { rows: people, next };
+});
 const taxList = new ListState();
 
 /**
@@ -43,7 +48,7 @@ export function editPerson(title, person, then, further) {
     },
     async ({ street, postcode, city, region, country, reference, notes, ...rest }) => {
       const billing = { street, postcode, city, region, country: country.toUpperCase().replace('UK', 'GB') };
-      const now = person && (await listPeople()).find(one => one.id === id);
+      const now = person && (await readPeople([id])).find(one => one.id === id);
       const put =
         person && now
           ? {
@@ -63,20 +68,14 @@ export function editPerson(title, person, then, further) {
 /** An account that has entered no details has no record yet. @param {string} name @param {boolean} approved */
 export const approve = (name, approved = true) => gavel.command('/api/people/approve', { person: { name }, approved });
 
-/** Returns the names of the accounts that cannot bid until staff approve them. @param {Api['Person'][]} people */
-export async function waitingAccounts(people) {
+/** Lists the accounts that cannot bid until staff approve them. */
+export async function approvals() {
   const { rules } = await gavel.get('/api/settings');
-  if (!rules.bidders_approved) return [];
-  const findPerson = personFinder(people);
-  return (await listAccounts())
-    .filter(({ name, profile }) => profile.role === 'usual' && !findPerson(name)?.approved)
-    .map(({ name }) => name);
-}
-
-/** @param {string[]} names @param {Api['Person'][]} people */
-export function approvals(names, people) {
-  const findPerson = personFinder(people);
-  return (
+  const accounts = rules.bidders_approved ? await listAccounts() : [];
+  const withoutRole = accounts.filter(one => one.profile.role === 'usual').map(one => one.name);
+  const findPerson = personFinder(await readPeople(withoutRole));
+  const names = withoutRole.filter(name => !findPerson(name)?.approved);
+  return () =>
     names.length > 0 &&
     section(
       t('Waiting for approval: {0}', names.length),
@@ -90,8 +89,7 @@ export function approvals(names, people) {
         ],
         ['', name => rowAction(t('Approve'), name, () => approve(name)), 'num'],
       ]),
-    )
-  );
+    );
 }
 
 /** @param {Api['Person'] | undefined} person @param {string} otherwise */
@@ -101,17 +99,17 @@ export const personLink = (person, otherwise = '') =>
     : otherwise;
 
 /**
- * Lists those of the people whose VAT number or tax exemption is a word such as "no".
- * @param {Api['Person'][]} people
+ * Lists the people whose VAT number or tax exemption is a word such as "no".
+ * @param {Api['Person']} [only]
  */
-async function invalidTaxValues(people) {
-  // The server reads every record, so it is asked only if some value has no number in it.
-  if (!people.some(({ details }) => [details.vat_number, details.tax_exemption].some(value => /^[^1-9]+$/.test(value))))
+async function invalidTaxValues(only) {
+  // The server reads every record, so for one person it is asked only if a value has no number in it.
+  if (only && ![only.details.vat_number, only.details.tax_exemption].some(value => /^[^1-9]+$/.test(value)))
     return () => null;
-  const byId = new Map(people.map(person => [person.id, person]));
   /** @type {Api['IgnoredTaxValues']} */
   const { values } = await gavel.get('/api/people/invalid-tax');
-  const rows = values.filter(one => byId.has(one.person));
+  const rows = values.filter(one => !only || one.person === only.id);
+  const byId = new Map((await readPeople(rows.map(one => one.person))).map(person => [person.id, person]));
   const title = t('Invalid tax details: {0}', rows.length);
   return () =>
     rows.length > 0 &&
@@ -132,19 +130,12 @@ async function invalidTaxValues(people) {
 
 /** @returns {Promise<Draw>} */
 export async function peopleScreen() {
-  const [people, similar] = await Promise.all([listPeople(), gavel.get('/api/people/duplicates')]);
-  const waiting = await waitingAccounts(people);
-  const taxWarning = await invalidTaxValues(people);
-  const matches = (/** @type {Api['Person']} */ { details, account, staff }) =>
-    list.matches(
-      details.name,
-      details.company,
-      details.email,
-      details.phone,
-      details.billing.city,
-      account,
-      staff.reference,
-    );
+  const [, waiting, similar, taxWarning] = await Promise.all([
+    list.reload(),
+    approvals(),
+    duplicates(),
+    invalidTaxValues(),
+  ]);
   return () => [
     heading(
       t('People'),
@@ -153,10 +144,10 @@ export async function peopleScreen() {
       h('a.button', { href: '#/people/import' }, t('Import a spreadsheet')),
       action(t('Add a person'), () => editPerson(t('Add a person')), 'button.main'),
     ),
-    approvals(waiting, people),
-    duplicates(similar.duplicates, people),
+    waiting(),
+    similar(),
     taxWarning(),
-    list.paged(people.filter(matches), some =>
+    list.paged(some =>
       table(t('People'), some, [
         [t('Name'), person => personLink(person)],
         [t('Company'), person => person.details.company],
@@ -169,49 +160,15 @@ export async function peopleScreen() {
   ];
 }
 
-/** The lots that a person has bid on or consigned, in the sales that are not archived. @param {Api['Person']} person */
-async function historyOf(person) {
-  const isOwn = personFinder([person]);
-  /** @type {Record<string, string>} */
-  const fates = {
-    waits: t('Bid placed'),
-    leads: t('Highest bid'),
-    outbid: t('Outbid'),
-    won: t('Won'),
-    lost: t('Not won'),
-    offered: t('Offered'),
-  };
-  const rows = [];
-  const registrations = [];
-  for (const listed of await listSales()) {
-    const sale = await Sale.load(listed.sale);
-    const paddles = (await sale.bidders()).filter(
-      one =>
-        one.person === person.id || one.party.person === person.id || (one.party.kind !== 'name' && isOwn(one.name)),
-    );
-    registrations.push(...paddles.map(bidder => ({ sale, bidder })));
-    const [bidder] = paddles;
-    /** @type {Api['MyLot'][]} */
-    const bids = bidder ? (await gavel.get(`${sale.api}/mine`, { bidder: bidder.name })).lots : [];
-    rows.push(
-      ...bids.map(({ title, view, fate }) => ({ sale, title, view, role: fates[fate] })),
-      ...sale.lots
-        .filter(lot => isOwn(lot.terms.seller))
-        .map(({ terms, view }) => ({ sale, title: terms.title, view, role: t('Consigned') })),
-    );
-  }
-  return { history: rows, registrations };
-}
-
 /** @param {number} id @returns {Promise<Draw>} */
 export async function personScreen(id) {
-  const person = (await listPeople()).find(one => one.id === id || one.merged_ids.includes(id));
+  const [person] = await readPeople([id]);
   if (!person) throw new Error(t('This person does not exist.'));
-  const [{ history, registrations }, { documents }] = isStaff()
-    ? await Promise.all([historyOf(person), gavel.get(`/api/people/${person.id}/documents`)])
-    : [{ history: [], registrations: [] }, { documents: [] }];
+  const [{ lots, registrations }, { documents }] = isStaff()
+    ? await Promise.all([personLots(person), gavel.get(`/api/people/${person.id}/documents`)])
+    : [{ lots: () => null, registrations: [] }, { documents: [] }];
   const asConsignor = isStaff() ? await consignorSections(person) : () => null;
-  const taxWarning = await invalidTaxValues([person]);
+  const taxWarning = await invalidTaxValues(person);
   const actions = isStaff() && (await personActions(person, registrations));
   const toggleApproval = async () => {
     await approve(saleNameOf(person), !person.approved);
@@ -246,17 +203,7 @@ export async function personScreen(id) {
       ]),
     ),
     asConsignor(),
-    isStaff() &&
-      section(
-        t('Lots'),
-        null,
-        table(t('Lots'), history, [
-          [t('Sale'), row => h('a', { href: `#/sales/${row.sale.id}` }, row.sale.view.terms.title)],
-          [t('Lot'), row => `${row.view.number} ${row.title}`],
-          [t('Status'), row => row.role],
-          [t('Price'), row => (row.view.bids > 0 || row.view.state === 'sold') && money(row.view.price), 'num fig'],
-        ]),
-      ),
+    lots(),
     isStaff() && section(t('Documents'), null, documentTable(t('Documents'), documents)),
   ];
 }

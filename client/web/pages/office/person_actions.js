@@ -3,9 +3,9 @@ import { url } from '../all/config.js';
 import { el } from '../all/dom.js';
 import { confirmed, gavel } from '../all/site.js';
 import { t } from '../all/words.js';
-import { listAccounts, listPeople, nameOf } from './data.js';
-import { edit, searchable, text } from './forms.js';
-import { merge, personOptions } from './parties.js';
+import { listAccounts, nameOf, readPeople } from './data.js';
+import { edit, text } from './forms.js';
+import { merge, personChoice } from './parties.js';
 import { editRights, setBlocked } from './rights.js';
 import { action, h, status } from './view.js';
 
@@ -13,15 +13,14 @@ import { action, h, status } from './view.js';
 
 /** @param {Api['Person']} person */
 async function mergeInto(person) {
-  const others = (await listPeople()).filter(one => one.id !== person.id && one.state === 'active');
   let id = 0;
   await edit(
     t('Merge into another record'),
-    { into: searchable(t('Record to keep'), personOptions(others)) },
+    { into: await personChoice(t('Record to keep'), one => one.id !== person.id && one.state === 'active') },
     ({ into }) => (id = Number(into)),
     { action: t('Continue') },
   );
-  const into = others.find(one => one.id === id);
+  const [into] = await readPeople([id]);
   return into ? merge(person, into) : false;
 }
 

@@ -2,7 +2,7 @@
 import { el } from '../all/dom.js';
 import { ask, explain, notice } from '../all/site.js';
 import { money, t } from '../all/words.js';
-import { listPeople, personFinder, sum } from './data.js';
+import { personFinder, readPeople, sum } from './data.js';
 import { tick } from './forms.js';
 import { render } from './preact.js';
 import { h, runTask, table } from './view.js';
@@ -48,13 +48,13 @@ function draftTable(drafts) {
 export async function issueWithPreview(title, path, { selection = {}, others = {}, warning = () => false } = {}) {
   const valuesOf = (/** @type {Record<string, Field<unknown>>} */ fields) =>
     Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, field.read()]));
-  const findPerson = personFinder(await listPeople());
   const preview = el('div.preview.stack');
   let shown = '';
   /** Returns whether the same documents were already shown. @param {Record<string, unknown>} values */
   const refresh = async values => {
     /** @type {Api['DraftSummaries']} */
     const { drafts } = await runTask(`${path}/preview`, values);
+    const findPerson = personFinder(await readPeople(drafts.map(one => one.person)));
     const lacking = drafts.filter(one => !one.corrects && !findPerson(`person:${one.person}`)?.details.billing.street);
     const warnings = [
       warning(drafts),

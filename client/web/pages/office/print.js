@@ -1,7 +1,7 @@
 // A sale's printed lists, its exports and its consignors' receipts.
 import { url } from '../all/config.js';
 import { t } from '../all/words.js';
-import { listPeople, nameOf, personFinder } from './data.js';
+import { nameOf, personFinder, readPeople } from './data.js';
 import { choice, edit, text } from './forms.js';
 import { action, h, section, table } from './view.js';
 
@@ -9,7 +9,7 @@ import { action, h, section, table } from './view.js';
 
 /** @param {Sale} sale */
 async function printConsignorReceipt(sale) {
-  const personFor = personFinder(await listPeople());
+  const personFor = personFinder(await readPeople(sale.lots.map(lot => lot.terms.seller)));
   /** @type {Map<string, string>} */
   const consignors = new Map();
   for (const {

@@ -2,12 +2,13 @@
 import { el } from '../all/dom.js';
 import { confirmed, gavel } from '../all/site.js';
 import { t } from '../all/words.js';
+import { Sale } from './data.js';
 import { amount, choice, edit, onlyChanged } from './forms.js';
 
-/** @import { Sale } from './data.js' @import { Api } from '../all/words.js' */
-/** @typedef {{sale: Sale, bidder: Api['BidderEntry']}} Registration */
+/** @import { Api } from '../all/words.js' */
+/** @typedef {{sale: string, bidder: Api['BidderEntry']}} Registration */
 
-/** @param {Registration} registration */
+/** @param {{sale: Sale, bidder: Api['BidderEntry']}} registration */
 const leadingLots = ({ sale, bidder }) =>
   sale.lots
     .filter(({ view }) => view.leader === bidder.paddle && ['open', 'paused'].includes(view.state))
@@ -19,9 +20,11 @@ const leadingLots = ({ sale, bidder }) =>
  */
 export async function setBlocked(registrations, blocked, rights) {
   const title = blocked ? t('Block') : t('Unblock');
-  const leading = registrations.flatMap(leadingLots);
+  const paddles = [];
+  for (const { sale, bidder } of registrations) paddles.push({ sale: await Sale.load(sale), bidder });
+  const leading = paddles.flatMap(leadingLots);
   const content = [
-    ...registrations.map(({ sale, bidder }) => el('p', `${sale.view.terms.title}, ${t('Paddle {0}', bidder.paddle)}`)),
+    ...paddles.map(({ sale, bidder }) => el('p', `${sale.view.terms.title}, ${t('Paddle {0}', bidder.paddle)}`)),
     rights && el('p', t('The account {0}, also in future sales', rights.name)),
     blocked &&
       el(
@@ -32,8 +35,7 @@ export async function setBlocked(registrations, blocked, rights) {
   ];
   if (!(await confirmed(title, content, title))) return false;
   if (rights) await gavel.command('/api/accounts/rights', rights);
-  for (const { sale, bidder } of registrations)
-    await gavel.command(`${sale.api}/block`, { paddle: bidder.paddle, blocked });
+  for (const { sale, bidder } of paddles) await gavel.command(`${sale.api}/block`, { paddle: bidder.paddle, blocked });
   return true;
 }
 

@@ -16,13 +16,14 @@ import { invoicesTab, settlementsTab } from './money.js';
 import { overviewTab } from './overview.js';
 import { labelsTab } from './labels.js';
 import { printTab } from './print.js';
+import { RemoteList } from './remote.js';
 import { action, h, heading, runTask, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
-/** A new sale's currency defaults to that of the house's default limit. @param {Api['SaleList']['sales']} sales */
-async function addSale(sales) {
-  const { rules } = await gavel.get('/api/settings');
+/** A new sale's currency defaults to that of the house's default limit. */
+async function addSale() {
+  const [{ rules }, sales] = await Promise.all([gavel.get('/api/settings'), listSales()]);
   await edit(
     t('New sale'),
     {
@@ -52,37 +53,50 @@ async function addSale(sales) {
 }
 
 /** @param {Api['SaleList']['sales'][number]} sale */
-const stateOf = sale =>
-  sale.draft
-    ? status('watch', t('Draft'))
-    : sale.open
-      ? status('move', t('Bidding'))
-      : sale.planned || !sale.lots
-        ? status('lead', t('Published'))
-        : status('done', t('Ended'));
+function stateOf(sale) {
+  if (sale.archived) return status('done', t('Archived'));
+  if (sale.draft) return status('watch', t('Draft'));
+  if (sale.open) return status('move', t('Bidding'));
+  return sale.planned || !sale.lots ? status('lead', t('Published')) : status('done', t('Ended'));
+}
+
+const list = new RemoteList(async (q, from) => {
+  /** @type {Api['SaleList']} */
+  const { sales, next } = await gavel.get('/api/sales', { q, archived: 'include', from: Number(from), limit: 25 });
+  return { rows: sales, next: next ?? 0 };
+});
 
 /** @returns {Promise<Draw>} */
 export async function salesScreen() {
-  const [sales, held] = await Promise.all([listSales(), countHeldMail()]);
+  const [held] = await Promise.all([countHeldMail(), list.reload()]);
   return () => [
-    heading(t('Sales'), null, isStaff() && action(t('New sale'), () => addSale(sales), 'button.main')),
-    heldMailSection(held),
-    table(
+    heading(
       t('Sales'),
-      sales,
-      [
-        [t('Sale'), sale => h('a', { href: `#/sales/${sale.sale}` }, sale.title)],
-        [t('Status'), stateOf],
-        [t('Opens'), sale => sale.start > 0 && date(sale.start)],
-        [t('Lots'), sale => sale.lots, 'num fig'],
-        [t('Sold'), sale => sale.sold, 'num fig'],
-        [t('Hammer total'), sale => money(sale.hammer), 'num fig'],
-      ],
-      {
-        empty: isStaff()
-          ? t('There are no sales yet. Enter your details under Settings, then create a sale.')
-          : t('No sale is published yet.'),
-      },
+      null,
+      list.search(t('Search sales')),
+      isStaff() && action(t('New sale'), addSale, 'button.main'),
+    ),
+    heldMailSection(held),
+    list.paged(sales =>
+      table(
+        t('Sales'),
+        sales,
+        [
+          [t('Sale'), sale => h('a', { href: `#/sales/${sale.sale}` }, sale.title)],
+          [t('Status'), stateOf],
+          [t('Opens'), sale => sale.start > 0 && date(sale.start)],
+          [t('Lots'), sale => sale.lots, 'num fig'],
+          [t('Sold'), sale => sale.sold, 'num fig'],
+          [t('Hammer total'), sale => money(sale.hammer), 'num fig'],
+        ],
+        {
+          empty: list.text
+            ? t('No sale matches.')
+            : isStaff()
+              ? t('There are no sales yet. Enter your details under Settings, then create a sale.')
+              : t('No sale is published yet.'),
+        },
+      ),
     ),
   ];
 }

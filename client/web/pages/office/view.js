@@ -146,6 +146,25 @@ export function table(
   );
 }
 
+/** Whether every word of the search occurs in the texts. @param {string} search @param {unknown[]} texts */
+export function hasWords(search, ...texts) {
+  const all = texts.join(' ').toLowerCase();
+  return search
+    .toLowerCase()
+    .split(/\s+/)
+    .every(word => all.includes(word));
+}
+
+/** @param {string} label @param {string} value @param {(text: string) => void} onChange */
+export const searchField = (label, value, onChange) =>
+  h('input', {
+    type: 'search',
+    'aria-label': label,
+    placeholder: label,
+    value,
+    onInput: (/** @type {{currentTarget: HTMLInputElement}} */ event) => onChange(event.currentTarget.value),
+  });
+
 /** Keeps a long list's search text, filter and length while its data is reloaded. */
 export class ListState {
   text = '';
@@ -160,23 +179,12 @@ export class ListState {
 
   /** @param {unknown[]} texts */
   matches(...texts) {
-    const all = texts.join(' ').toLowerCase();
-    return this.text
-      .toLowerCase()
-      .split(/\s+/)
-      .every(word => all.includes(word));
+    return hasWords(this.text, ...texts);
   }
 
   /** @param {string} label */
   search(label) {
-    return h('input', {
-      type: 'search',
-      'aria-label': label,
-      placeholder: label,
-      value: this.text,
-      onInput: (/** @type {{currentTarget: HTMLInputElement}} */ event) =>
-        this.set({ text: event.currentTarget.value }),
-    });
+    return searchField(label, this.text, text => this.set({ text }));
   }
 
   /**
