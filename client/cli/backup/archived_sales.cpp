@@ -157,10 +157,16 @@ wire::ArchivedGroup ArchivedSales::read(const directory::Sale& sale) {
   return check_sale_archive(whole, sale.id, sale.group).state;
 }
 
-std::set<files::Hash> ArchivedSales::files_in_use() {
+std::set<files::Hash> ArchivedSales::files_in_use(bool skip_lost) {
   std::set<files::Hash> hashes;
   for (const auto& [group, archive] : stored_) {
-    const Bytes list = archive.file_list.empty() ? Bytes() : download(archive.file_list);
+    if (archive.file_list.empty()) continue;
+    Bytes list;
+    const auto read = [this, &list, &hash = archive.file_list] { list = download(hash); };
+    if (skip_lost)
+      failure_of(read);
+    else
+      read();
     for (std::size_t at = 0; at < list.size(); at += files::kHashBytes)
       hashes.insert(list.substr(at, files::kHashBytes));
   }

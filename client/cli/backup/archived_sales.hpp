@@ -29,8 +29,8 @@ class ArchivedSales {
   std::map<GroupId, std::string> store_missing();
   /// The state of an archived sale, from the file store or from a node. Throws Failure if neither has it.
   wire::ArchivedGroup read(const directory::Sale& sale);
-  /// The photographs and documents of the stored sales.
-  std::set<files::Hash> files_in_use();
+  /// The photographs and documents of the stored sales. `skip_lost` ignores a sale whose list cannot be read.
+  std::set<files::Hash> files_in_use(bool skip_lost = false);
 
  private:
   /// Returns nothing if every node has confirmed that it lacks the sale.

@@ -231,7 +231,10 @@ void move_store(Context& context, const StoreChoice& choice) {
 
 void verify_store(Context& context) {
   store_setting(context);
-  const auto used = need(FileClient(context.settings).used());
+  auto used = need(FileClient(context.settings).used());
+  auto all = ArchivedSales(context.cluster(), survey_nodes(context.cluster())).files_in_use(true);
+  all.insert(used.begin(), used.end());
+  used.assign(all.begin(), all.end());
   std::vector<std::string> problems(used.size());
   for_each_stored(context, "verified", used.size(), [&](FileClient& worker, std::size_t i) -> ClusterResult<void> {
     const auto got = worker.get_any(used[i], [](BytesView /*piece*/, std::uint64_t /*size*/) { return true; });
