@@ -52,6 +52,26 @@ ClusterResult<void> add_details(Cluster& cluster, const std::vector<ledger::Part
   return {};
 }
 
+/// An agreement or an extra line from before level 4 has no key. It may name a person who was merged into another
+/// before the sale began to remember former keys.
+ClusterResult<ledger::ResolveKey> earlier_merges(Cluster& cluster, const ledger::Books& books) {
+  std::vector<people::PersonRef> refs;
+  const auto add = [&refs](const ledger::Party& party) {
+    if (!party.key.is_set() && party.person != 0) refs.push_back({party.person});
+  };
+  for (const ledger::Agreement& one : books.agreements) add(one.party);
+  for (const ledger::Extra& one : books.extras) add(one.party);
+  const auto found = find_people(cluster, refs);
+  if (!found) return fail(found.error());
+  std::map<people::PersonId, people::PersonId> kept;
+  for (std::size_t i = 0; i < refs.size(); ++i)
+    if (const people::PersonId id = (*found)[i].id; id != 0) kept[refs[i].id] = id;
+  return ledger::ResolveKey([ids = std::move(kept)](const PartyKey& key) {
+    const auto now = ids.find(key.person);
+    return now == ids.end() ? key : PartyKey::of_person(now->second);
+  });
+}
+
 }  // namespace
 
 ClusterResult<std::map<std::string, sale::Amount>> totals_won(Cluster& cluster, RemoteSale& sale,
@@ -155,8 +175,10 @@ ClusterResult<ledger::Books> read_books(Cluster& cluster, RemoteSale& sale) {
   if (!in_sale) return fail(in_sale.error());
   const sale::Roster roster(*std::move(in_sale));
   ledger::follow_new_keys(books.statements, roster);
-  // The details that are added below resolve the keys.
-  ledger::identify(books, roster, std::identity());
+  const auto merges = earlier_merges(cluster, books);
+  if (!merges) return fail(merges.error());
+  // The details that are added below resolve all other keys.
+  ledger::identify(books, roster, *merges);
   std::vector<ledger::Party*> parties;
   for (ledger::Agreement& agreement : books.agreements)
     if (agreement.party.key.is_set()) parties.push_back(&agreement.party);
