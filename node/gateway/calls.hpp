@@ -26,6 +26,10 @@ inline wire::Answer declined(const wire::Call& call, wire::AnswerStatus status, 
   return answer;
 }
 
+inline bool is_read(const wire::Call& call) {
+  return call.kind == wire::CallKind::query || call.kind == wire::CallKind::local;
+}
+
 struct Waiter {
   Bytes routing_id;
   std::uint64_t call = 0;
@@ -68,6 +72,8 @@ class Calls {
   std::vector<order::SubmitId> of_group(GroupId group) const;
 
   bool full() const { return size() >= kMost; }
+  /// The last quarter is reserved for commands.
+  bool full_for(const wire::Call& call) const { return size() >= (is_read(call) ? kMost / 4 * 3 : kMost); }
   std::size_t size() const { return places_.size() - free_.size(); }
   /// Of a client that has gone nobody waits for its calls.
   using IsHere = std::function<bool(const Bytes& routing_id)>;

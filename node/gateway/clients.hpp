@@ -17,6 +17,15 @@
 
 namespace gavel::gateway {
 
+/// Reads have a rate limit of their own, so that they never use up the allowance for bids.
+struct Allowances {
+  Allowance reads;
+  Allowance writes;
+
+  Allowance& of(bool is_read) { return is_read ? reads : writes; }
+  bool is_whole(TimePoint at) const { return reads.is_whole(at) && writes.is_whole(at); }
+};
+
 struct Client {
   ClientId id;
   std::string name;
@@ -31,7 +40,7 @@ struct Client {
   Bytes key;                     ///< that it has shown; empty: none
   bool is_operator = false;      ///< by that key
   std::optional<shop::Caller> log_in;  ///< as it says, with the digest of the session's id
-  Allowance allowance;                 ///< of calls
+  Allowances allowances;               ///< of calls
   Allowance attention;                 ///< of frames that are read, and of refusals
   bool for_visitors = false;           ///< it is a web server
   bool uploads = false;                ///< Its previous request was a piece of a file that it may upload.

@@ -274,6 +274,12 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
     staff_log_.take_passed(call);
     return answer(routing_id, declined(call, wire::AnswerStatus::ok, {}));
   }
+  if (!passed_here && SaleLists::is_request(call) && placement_.directory() && placement_.current()) {
+    if (auto response = sale_lists_.take(now, routing_id, client, call, effects))
+      return decline_access(now, routing_id, client, call.group, *std::move(response));
+    ++client.calls;
+    return;
+  }
   Desk::Seen seen;
   if (desk_.serves(call.group)) {
     const auto place = passed_here ? Desk::Place::at_the_replica
@@ -392,7 +398,7 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
       !unavailability_.cause(now, call.group).empty())
     return decline(now, routing_id, client, call.group, busy(call));
   const auto most = node_named(routing_id) || client.for_visitors ? Calls::kMostPassed : Calls::kMostOfOne;
-  const bool no_room = attached == Calls::Attached::refused || client.calls >= most || calls_.full();
+  const bool no_room = attached == Calls::Attached::refused || client.calls >= most || calls_.full_for(call);
   if (no_room || !(replica ? replica->accepts_requests() : passing_.has_room()))
     return decline(now, routing_id, client, call.group, busy(call));
   if (const auto wait = request ? passwords_.wait_for(routing_id, guard_.address_of(client)) : std::nullopt) {
@@ -424,6 +430,7 @@ void Gateway::submit_gathered(Now now, host::NodeEffects& effects) {
     const order::SubmitId id{response.id};
     finish(now, id, std::move(response));
   }
+  sale_lists_.on_submitted();
   for (auto& [group, requests] : gathered_.take_requests())
     replicas_.step(now, group, order::Submit{std::move(requests)}, effects);
   for (auto& answer : passing_.send(now, counters_, effects)) on_passed_answer(now, std::move(answer), effects);
@@ -561,7 +568,13 @@ void Gateway::answer_locally(Now now, BytesView routing_id, const Client& client
   answer(routing_id, std::move(message));
 }
 
+void Gateway::finish_lists(std::vector<SaleLists::Finished> finished) {
+  for (auto& [waiter, response] : finished) answer_waiter(waiter, std::move(response));
+}
+
 void Gateway::on_answer(Now now, order::Answered answered) {
+  if (SaleLists::is_barrier(answered.id))
+    return finish_lists(sale_lists_.on_barrier(answered.id, answered.status == wire::AnswerStatus::ok));
   wire::Answer message;
   message.status = answered.status;
   message.slot = answered.slot;
@@ -699,6 +712,7 @@ void Gateway::run(Now now, host::NodeEffects& effects) {
   end_watches(effects);
   passing_.run(now.at);
   ledger_.tick();
+  finish_lists(sale_lists_.run(now.at));
   staff_log_.run(now, effects);
   guard_.run(now, clients_, effects);
   files_.run(now, effects);

@@ -21,6 +21,7 @@
 #include "node/gateway/operations.hpp"
 #include "node/gateway/passing.hpp"
 #include "node/gateway/password_requests.hpp"
+#include "node/gateway/sale_lists.hpp"
 #include "node/gateway/staff_log.hpp"
 #include "node/gateway/watches.hpp"
 #include "node/host/counters.hpp"
@@ -146,6 +147,7 @@ class Gateway {
   /// The same, for a client whose feature level is already known.
   void answer_at(Level level, BytesView routing_id, wire::Answer&& answer);
   void answer_waiter(const Waiter& waiter, wire::Answer&& message);
+  void finish_lists(std::vector<SaleLists::Finished> finished);
   Watches::Push pusher(Now now, host::NodeEffects& effects);
   /// `level`: as it announced, if the client is not known.
   void refuse(BytesView routing_id, wire::RefusedFor why, std::string reason, host::NodeEffects& effects,
@@ -188,6 +190,7 @@ class Gateway {
   FileRequests files_{setup_, replicas_, placement_, guard_, gathered_, staff_log_, archives_};
   Archiver archiver_{setup_, replicas_, placement_, gathered_, files_.default_store()};
   LedgerRelay ledger_{replicas_, placement_, passing_, gathered_};
+  SaleLists sale_lists_{replicas_, placement_, log_ins_, guard_, gathered_};
   bool hashing_fails_ = false;  ///< The last password failed, and the log says so already.
   bool ends_ = false;           ///< the node does
   TimePoint led_ = kLongAgo;    ///< when it last heard the directory's leader

@@ -16,7 +16,8 @@ void Gateway::take_for_archive(Now now, BytesView routing_id, Client& client, wi
                            "sale " + archives_.archived_sale(call.group)->id +
                                " is archived and cannot change. To correct it, an operator must restore it")));
   const auto most = passed_here || client.for_visitors ? Calls::kMostPassed : Calls::kMostOfOne;
-  if (client.calls >= most || calls_.full() || !gathered_.has_room() || !archives_.has_room() || files_.is_setting_up())
+  if (client.calls >= most || calls_.full_for(call) || !gathered_.has_room() || !archives_.has_room() ||
+      files_.is_setting_up())
     return answer(routing_id, busy(call));
   ++client.calls;
   const auto id = calls_.begin(now.at, {Bytes(routing_id), call.id, client.visit}, call);

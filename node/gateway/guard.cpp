@@ -145,7 +145,7 @@ bool Guard::is_limited(const Client& client) const {
 
 /// Who waits as told stays below it, with all calls refused that a client may have open.
 std::uint32_t Guard::heeded_rate() const {
-  return 2 * setup_.client_rate + 4 * static_cast<std::uint32_t>(Calls::kMostOfOne);
+  return 3 * setup_.client_rate + 4 * static_cast<std::uint32_t>(Calls::kMostOfOne);
 }
 
 bool Guard::heeds(TimePoint at, Client& client, std::size_t bytes) {
@@ -161,11 +161,12 @@ bool Guard::heeds(TimePoint at, Client& client, std::size_t bytes) {
 std::optional<wire::Answer> Guard::charge(TimePoint at, Client& client, const wire::Call& call) {
   if (client.visitor) return charge_visitor(at, client, call);
   if (!is_limited(client)) return {};
-  Allowance* of_key = client.key.empty() ? nullptr : &keys_[client.key];
+  Allowance& own = client.allowances.of(is_read(call));
+  Allowance* of_key = client.key.empty() ? nullptr : &keys_[client.key].of(is_read(call));
   const std::uint32_t key_rate = kClientsOfKey * setup_.client_rate;
-  const bool own_is_spent = client.allowance.is_spent(at);
+  const bool own_is_spent = own.is_spent(at);
   if (!own_is_spent && !(of_key && of_key->is_spent(at))) {
-    client.allowance.spend(at, weight_of(call), setup_.client_rate);
+    own.spend(at, weight_of(call), setup_.client_rate);
     if (of_key) of_key->spend(at, weight_of(call), key_rate);
     return {};
   }
@@ -180,9 +181,9 @@ std::optional<wire::Answer> Guard::charge(TimePoint at, Client& client, const wi
 
 std::optional<wire::Answer> Guard::charge_visitor(TimePoint at, const Client& client, const wire::Call& call) {
   if (setup_.client_rate == 0) return {};
-  Allowance& of_address = keys_["at " + *client.visitor];
-  if (!of_address.is_spent(at) && !keys_[client.owner].is_spent(at)) {
-    keys_[client.owner].spend(at, weight_of(call), setup_.client_rate);
+  Allowance& of_address = keys_["at " + *client.visitor].of(is_read(call));
+  if (!of_address.is_spent(at) && !keys_[client.owner].of(is_read(call)).is_spent(at)) {
+    keys_[client.owner].of(is_read(call)).spend(at, weight_of(call), setup_.client_rate);
     of_address.spend(at, weight_of(call), kClientsOfKey * setup_.client_rate);
     return {};
   }
@@ -219,6 +220,7 @@ bool Guard::knows_rules(TimePoint at) {
 std::optional<wire::Answer> Guard::check(TimePoint at, Client& client, std::uint64_t kind, std::uint64_t id) {
   wire::Call call;
   call.id = id;
+  call.kind = wire::CallKind::local;
   if (auto refusal = charge(at, client, call)) return refusal;
   const requests::Row& row = requests::row_of(kind);
   actor_ = actor_of(row, sender_of(client), client.log_in);

@@ -43,6 +43,8 @@ void Lot::reckon() {
   left_.clear();
   effects_.clear();
   replay_.reset();
+  highest_.clear();
+  highest_from_ = 0;
   for (const auto& offer : offers())
     if (!is_voided(offer.ordinal)) count(offer);
 }
@@ -164,12 +166,18 @@ std::vector<std::pair<Paddle, Amount>> Lot::claims() const {
 }
 
 Amount Lot::highest_of(Paddle paddle) const {
-  Amount highest = 0;
-  for (const auto& offer : offers()) {
-    if (offer.paddle != paddle || is_voided(offer.ordinal)) continue;
-    highest = reckoning_->is_sealed() ? offer.amount : std::max(highest, offer.amount);
+  const auto find = [this](Paddle one) {
+    return std::ranges::lower_bound(highest_, one, {}, &std::pair<Paddle, Amount>::first);
+  };
+  for (; highest_from_ < history_.size(); ++highest_from_) {
+    const Offer& offer = offers()[highest_from_];
+    if (is_voided(offer.ordinal)) continue;
+    auto at = find(offer.paddle);
+    if (at == highest_.end() || at->first != offer.paddle) at = highest_.emplace(at, offer.paddle, 0);
+    at->second = reckoning_->is_sealed() ? offer.amount : std::max(at->second, offer.amount);
   }
-  return highest;
+  const auto at = find(paddle);
+  return at != highest_.end() && at->first == paddle ? at->second : 0;
 }
 
 Fate Lot::fate_of(Paddle paddle) const {

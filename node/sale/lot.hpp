@@ -185,6 +185,9 @@ class Lot {
   /// pay for it.
   mutable std::vector<BidEffect> effects_;
   mutable std::unique_ptr<Reckoning> replay_;
+  /// highest_of() for the first `highest_from_` bids, sorted by paddle. Queries extend it in the same way.
+  mutable std::vector<std::pair<Paddle, Amount>> highest_;
+  mutable std::size_t highest_from_ = 0;
   std::vector<Paddle> paddles_;
   /// Until it opens: the maximum that each has left. All count against their limits, which else would tell who leads.
   std::map<Paddle, Amount> left_;

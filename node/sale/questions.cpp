@@ -2,6 +2,7 @@
 // decides what the public sees. Every answer fits into a frame.
 #include <algorithm>
 #include <array>
+#include <set>
 #include <span>
 #include <string>
 #include <utility>
@@ -284,11 +285,14 @@ Answer answer(const SaleBook& book, const Query& reader, const AskMine& ask) {
   if (mine.paddle == 0) return mine;
   mine.limit = book.limit(mine.paddle);
   mine.committed = book.committed(mine.paddle);
+  std::set<LotIndex> named;
+  for (const std::string& number : ask.lots)
+    if (const auto index = book.find(number)) named.insert(*index);
   for (const LotIndex index : book.lots_of(mine.paddle)) {
     const Lot& lot = book.lot(index);
-    const bool hidden = is_sealed_for(reader, lot) && !ask.vouched;
+    const bool hidden = !ask.vouched && is_sealed_for(reader, lot);
     if (hidden) mine.committed -= lot.claim(mine.paddle);
-    if (index < ask.from || mine.next) continue;
+    if (index < ask.from || mine.next || (!ask.lots.empty() && !named.contains(index))) continue;
     const Fate fate = lot.fate_of(mine.paddle);
     if (mine.lots.size() == kMaxPage)
       mine.next = index;

@@ -22,7 +22,7 @@ gavel_add_test(property_cards LABEL property SOURCES cards_model.cpp cards_resto
 gavel_add_test(property_sale LABEL property SOURCES sale_model.cpp sale_play.cpp LIBRARIES gavel_sale_service)
 # Who may do what, on whole nodes with mistakes that can be switched on.
 gavel_add_test(property_access LABEL property LIBRARIES gavel_small_world
-               SOURCES access_cases.cpp access_drafts.cpp access_model.cpp)
+               SOURCES access_cases.cpp access_drafts.cpp access_lists.cpp access_model.cpp)
 # People, their accounts and a sale, connected by the real outbox jobs over a network that loses and repeats.
 gavel_add_test(property_people LABEL property SOURCES people_model.cpp LIBRARIES gavel_people gavel_shop gavel_sale_service gavel_directory)
 # Passwords, links and second factors, with bugs that can be injected.

@@ -1,0 +1,104 @@
+// Queries across sales, and the separate allowances for reads and bids, on whole nodes.
+#include "common/wire/family.hpp"
+#include "tests/property/access_house.hpp"
+
+namespace gavel::access::lists {
+namespace {
+
+using Ids = std::vector<std::string>;
+
+class ListedHouse : public GuardedHouse {
+ public:
+  ListedHouse() : GuardedHouse(3) { require_accounts(); }
+
+  GroupId add_sale(const std::string& id, bool draft = false) {
+    sale::Terms terms;
+    terms.sale = id;
+    terms.steps = {{0, 100}};
+    terms.secret = Bytes(sale::kHashBytes, 's');
+    directory::AddSale add{wire::encode(terms)};
+    add.draft = draft;
+    const GroupId group = reply<directory::Sales>(tell(ops, kDirectoryGroup, add)).sales.at(0).group;
+    world.run(1s);
+    return group;
+  }
+
+  void give_paddle(GroupId group, const std::string& name) { tell(ops, group, sale::Register{name}); }
+
+  template <class Question>
+  wire::Answer ask(const Visitor& visitor, const Question& question) {
+    send(visitor, wire::Ping{});  // This selects the visitor's key.
+    return world.call(
+        visitor.node, visitor.routing_id,
+        host::asking(kDirectoryGroup, wire::CallKind::local, wire::encode_as<directory::Question>(question)));
+  }
+
+  template <class Reply>
+  static Ids ids_in(const wire::Answer& response) {
+    Ids ids;
+    for (const auto& one : reply<Reply>(response).sales) ids.push_back(one.sale);
+    return ids;
+  }
+
+  Ids own_sales(const Visitor& visitor) { return ids_in<directory::OwnSales>(ask(visitor, directory::AskOwnSales{})); }
+};
+
+TEST_CASE("lists across sales show only the login's own paddles, and no draft") {
+  ListedHouse house;
+  const auto login = house.account("ann");
+  const Visitor ann = house.visit(2, 'a', login);
+  const Visitor ben = house.visit(2, 'b', house.account("ben"));
+  house.add_sale("autumn");
+  house.give_paddle(house.add_sale("spring", true), "ann");
+  house.give_paddle(house.add_sale("winter"), "ann");
+  CHECK(house.own_sales(ann) == Ids{"winter"});
+  CHECK(house.own_sales(ben).empty());
+  CHECK(house.ids_in<directory::SaleSummaries>(house.ask(ben, directory::AskSaleSummaries{})) ==
+        Ids{"autumn", "winter"});
+  for (const shop::Caller& forged : {shop::Caller{}, shop::Caller{"ben", login.session}})
+    CHECK(house.ask(house.visit(2, 'e', forged), directory::AskOwnSales{}).status == wire::AnswerStatus::needs_log_in);
+}
+
+TEST_CASE("lists across sales keep a paddle that the gateway's replica has not received") {
+  ListedHouse house;
+  const auto login = house.account("ann");
+  const GroupId winter = house.add_sale("winter");
+  // At least one of the two is a follower, which still trusts its leader when the query arrives.
+  const std::uint64_t node = GENERATE(2U, 3U);
+  const Visitor ann = house.visit(node, 'a', login);
+  house.give_paddle(winter, "office-bidder");
+  REQUIRE(house.own_sales(ann).empty());
+  house.world.at(node).cut_off = true;
+  house.give_paddle(winter, "ann");
+  house.world.at(node).cut_off = GENERATE(false, true);
+  CHECK(house.own_sales(ann) == Ids{"winter"});
+}
+
+TEST_CASE("reads that exceed the rate limit leave the allowance for bids") {
+  GuardedHouse house(1, true, 10);
+  const bool through_web = GENERATE(false, true);
+  const Visitor client = house.visit(1, through_web ? 'w' : 'e');
+  wire::Hello hello{{999}, "web"};
+  hello.for_visitors = true;
+  if (through_web) house.send(client, hello);
+  std::uint64_t id = 0;
+  const auto limited = [&](wire::Call call, int count) {
+    const auto before = house.world.node(1).counters().calls_limited;
+    for (int i = 0; i < count; ++i) {
+      call.id = ++id;
+      wire::VisitorCall visit{{}, call};
+      visit.who.credential.secret = Bytes(wire::kLeastSecret, 'v');
+      visit.who.address = "192.0.2.1";
+      through_web ? house.send(client, visit) : house.send(client, call);
+    }
+    return house.world.node(1).counters().calls_limited - before;
+  };
+  CHECK(limited(host::asking(house.lot, wire::CallKind::query, {}), 60) == 10);
+  const auto bid =
+      host::command(house.lot, SessionId{1}, 1, wire::encode_as<auction::Command>(auction::Bid{"eve", {}}));
+  CHECK(limited(bid, 50) == 0);
+  CHECK(limited(bid, 1) == 1);
+}
+
+}  // namespace
+}  // namespace gavel::access::lists
