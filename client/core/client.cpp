@@ -110,15 +110,18 @@ CallId Client::operate(TimePoint now, wire::FromClient operation, Duration timeo
 
 CallId Client::add(TimePoint now, Call&& call) {
   const bool too_large = call.body.size() > wire::kMaxRequestBytes;
-  if (too_large || calls_.size() >= options_.max_calls) {
+  // A web server reserves a quarter of its requests for commands, and for the metadata that it needs to route them.
+  const bool is_read = call.kind == wire::CallKind::query || call.kind == wire::CallKind::local;
+  const bool yields = options_.for_visitors && is_read && (call.visitor || call.group != kDirectoryGroup);
+  const std::size_t limit = yields ? options_.max_calls / 4 * 3 : options_.max_calls;
+  if (too_large || calls_.size() >= limit) {
     call.id = calls_.draw_id();
     if (too_large)
       fail_with(call, OutcomeKind::too_large,
                 "the request is too large: it has " + std::to_string(call.body.size()) + " bytes, and the limit is " +
                     std::to_string(wire::kMaxRequestBytes));
     else
-      fail_with(call, OutcomeKind::busy,
-                "this client already has " + std::to_string(options_.max_calls) + " pending requests");
+      fail_with(call, OutcomeKind::busy, "this client already has " + std::to_string(limit) + " pending requests");
     return call.id;
   }
   now_ = now;

@@ -45,8 +45,8 @@ Door::Place& Door::place_of(TimePoint now, const std::string& address) {
     sweep_at_ = now + 10s;
     std::erase_if(places_, [now](const auto& each) {
       const Place& place = each.second;
-      return place.seat.use_count() == 1 && place.allowance.is_whole(now) && place.passwords.is_whole(now) &&
-             place.sign_ups_paid_until <= now;
+      return place.seat.use_count() == 1 && place.reads.is_whole(now) && place.writes.is_whole(now) &&
+             place.passwords.is_whole(now) && place.sign_ups_paid_until <= now;
     });
   }
   return places_[address];
@@ -76,7 +76,8 @@ tl::expected<Seat, Response> Door::admit(TimePoint now, const std::string& peer)
 
 std::optional<Response> Door::charge(TimePoint now, const Request& request, std::size_t weight) {
   if (bus::is_loopback(request.address)) return {};
-  Allowance& allowance = place_of(now, request.address).allowance;
+  Place& place = place_of(now, request.address);
+  Allowance& allowance = request.method == "GET" ? place.reads : place.writes;
   if (allowance.is_spent(now))
     return refusal(429, "busy",
                    "rate limit exceeded: your address is limited to " + std::to_string(options_.rate) +

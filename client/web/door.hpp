@@ -18,7 +18,7 @@ class Door {
   tl::expected<Seat, Response> admit(TimePoint now, const std::string& peer);
   /// Puts the visitor's address into the request, and the site's headers into the response. Nothing: it may go on.
   std::optional<Response> check(TimePoint now, Exchange& exchange);
-  /// As so many calls.
+  /// Counts as `weight` requests. Reads have a limit of their own, so that they never use up the allowance for bids.
   std::optional<Response> charge(TimePoint now, const Request& request, std::size_t weight);
   /// Passwords and sign-ups have limits of their own, so that they cannot keep an address from loading pages.
   std::optional<Response> charge_password(TimePoint now, const Request& request);
@@ -27,7 +27,8 @@ class Door {
  private:
   struct Place {
     Seat seat = std::make_shared<int>();  ///< has one more holder for each connection
-    Allowance allowance;
+    Allowance reads;
+    Allowance writes;
     Allowance passwords;
     TimePoint sign_ups_paid_until = kLongAgo;  ///< As in Allowance, but with a longer burst.
   };

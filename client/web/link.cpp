@@ -150,14 +150,36 @@ void Link::sweep() {
 
 // ---- where groups are -------------------------------------------------------------------------------------------
 
+Bytes Link::sales_query() const {
+  directory::AskSales ask;
+  ask.without_cards = connection_->client().welcomed() && has_level(level_of(Feature::stored_archives));
+  return wire::encode_as<directory::Question>(ask);
+}
+
+void Link::unstored_sales(const Found<std::vector<directory::Sale>>& found, Duration age) {
+  look(kDirectoryGroup, sales_query(), age, [found](const client::Outcome& outcome) {
+    auto listed = answer_in<directory::Sales, directory::Answer>(outcome);
+    listed ? found(std::move(listed->sales)) : found(tl::unexpected(refusal_for(outcome)));
+  });
+}
+
 void Link::sales(const Found<std::vector<directory::Sale>>& found, Duration age) {
-  look(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskSales{}), age,
-       [found](const client::Outcome& outcome) {
-         auto listed = answer_in<directory::Sales, directory::Answer>(outcome);
-         if (!listed) return found(tl::unexpected(refusal_for(outcome)));
-         std::erase_if(listed->sales, [](const directory::Sale& sale) { return sale.archived.has_value(); });
-         found(std::move(listed->sales));
-       });
+  const auto drop_archived = [found](auto listed) {
+    if (listed) std::erase_if(*listed, [](const directory::Sale& sale) { return sale.archived.has_value(); });
+    found(std::move(listed));
+  };
+  unstored_sales(drop_archived, age);
+}
+
+void Link::find_archived_sale(const std::string& id, const Found<GroupId>& found, Duration age) {
+  const auto search = [this, id, found, age](const auto& list) {
+    if (!list) return found(tl::unexpected(list.error()));
+    if (const auto* sale = (*list)->find(id)) return found(sale->group);
+    if (age > kJustNow) return find_sale(id, found, kJustNow);
+    found(tl::unexpected(refusal(404, "unknown_sale", "sale not found; GET /api/sales lists the sales")));
+  };
+  // The last attempt needs a list that is newer than the one from which the sale has just left.
+  archives_.read(search, age > kJustNow ? age : Duration());
 }
 
 std::optional<GroupId> Link::recent_sale(const std::string& id) const {
@@ -168,17 +190,15 @@ std::optional<GroupId> Link::recent_sale(const std::string& id) const {
 
 void Link::find_sale(const std::string& id, const Found<GroupId>& found, Duration age) {
   if (const auto known = recent_sale(id); known && age > kJustNow) return found(*known);
-  sales(
+  unstored_sales(
       [this, id, found, age](const auto& listed) {
         if (!listed) return found(tl::unexpected(listed.error()));
         const auto sale = std::ranges::find(*listed, id, &directory::Sale::id);
-        if (sale != listed->end()) {
+        if (sale != listed->end() && (!sale->archived || has_level(level_of(Feature::stored_archives)))) {
           recent_sales_[id] = {sale->group, bus::steady_now()};
           return found(sale->group);
         }
-        if (age > kJustNow) return find_sale(id, found, kJustNow);
-        found(tl::unexpected(
-            refusal(404, "unknown_sale", "sale not found or archived; GET /api/sales lists the current sales")));
+        find_archived_sale(id, found, age);
       },
       age);
 }

@@ -6,6 +6,7 @@
 
 #include "client/remote/connection.hpp"
 #include "client/web/api/spare_sessions.hpp"
+#include "client/web/archive_list.hpp"
 #include "client/web/http/exchange.hpp"
 #include "client/web/http/loop.hpp"
 #include "common/requests/row.hpp"
@@ -57,7 +58,15 @@ class Link {
   /// What a visitor is to be told, if there is none.
   template <class T>
   using Found = std::function<void(tl::expected<T, Response>)>;
+  /// The archived sales that are in the file store.
+  ArchiveList& archives() { return archives_; }
+  /// The query for all other sales.
+  Bytes sales_query() const;
+  /// The published sales that archives() does not list.
+  void unstored_sales(const Found<std::vector<directory::Sale>>& found, Duration age = 1s);
+  /// The published sales that are not archived.
   void sales(const Found<std::vector<directory::Sale>>& found, Duration age = 1s);
+  /// Also finds an archived sale.
   void find_sale(const std::string& id, const Found<GroupId>& found, Duration age = 1s);
   /// The group of a sale that find_sale() has found within the last 50 ms. This spares a bid the list of all sales.
   std::optional<GroupId> recent_sale(const std::string& id) const;
@@ -78,6 +87,7 @@ class Link {
   void turn();
   void set_clock();
   void sweep();
+  void find_archived_sale(const std::string& id, const Found<GroupId>& found, Duration age);
 
   std::unique_ptr<cli::Connection> connection_;
   Timer turn_;
@@ -88,6 +98,7 @@ class Link {
   std::string trouble_;  ///< that was last told
   std::map<std::pair<GroupId, Bytes>, Kept> kept_;
   std::size_t kept_bytes_ = 0;
+  ArchiveList archives_{*this};
   std::map<std::string, std::pair<GroupId, TimePoint>> recent_sales_;  ///< With the time of the lookup.
   SpareSessions spare_sessions_;
 };

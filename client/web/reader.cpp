@@ -10,8 +10,9 @@ namespace {
 std::vector<Reader> readers_of(Link& link, const directory::Sales& listed, const std::optional<wire::Visitor>& staff) {
   std::map<std::string, Reader> by_id;
   for (const directory::Sale& one : listed.sales)
-    if (!one.archived)
-      by_id[one.id] = {&link, one.group, one.id, std::ranges::count(listed.drafts, one.id) > 0 ? staff : std::nullopt};
+    if (!one.archived || link.has_level(level_of(Feature::stored_archives)))
+      by_id[one.id] = {&link, one.group, one.id, std::ranges::count(listed.drafts, one.id) > 0 ? staff : std::nullopt,
+                       one.archived.has_value()};
   std::vector<Reader> readers;
   for (auto& [id, reader] : by_id) readers.push_back(std::move(reader));
   return readers;
@@ -23,11 +24,10 @@ void find_sales_of_staff(Link& link, const Visit& visit,
   find_session(link, visit->request, [&link, visit, found](const auto& session) {
     if (!session || session->profile.role != shop::AccountRole::house) return found({});
     const Reader metadata{&link, kDirectoryGroup, {}, visitor_of(visit->request)};
-    metadata.ask(wire::encode_as<directory::Question>(directory::AskSales{}),
-                 [metadata, found](const client::Outcome& outcome) {
-                   const auto listed = answer_in<directory::Sales, directory::Answer>(outcome);
-                   listed ? found(readers_of(*metadata.link, *listed, metadata.visitor)) : found({});
-                 });
+    metadata.ask(link.sales_query(), [metadata, found](const client::Outcome& outcome) {
+      const auto listed = answer_in<directory::Sales, directory::Answer>(outcome);
+      listed ? found(readers_of(*metadata.link, *listed, metadata.visitor)) : found({});
+    });
   });
 }
 
@@ -39,6 +39,14 @@ void Reader::ask(const Bytes& question, Link::Done done) const {
                                  std::move(done));
   else
     link->connection().begin_query(group, question, Link::kTimeout, std::move(done));
+}
+
+void Reader::ask_locally(const Bytes& question, Link::Done done) const {
+  if (visitor)
+    link->connection().begin_for({*visitor, {0, group, wire::CallKind::local, {}, {}, question}}, Link::kTimeout,
+                                 std::move(done));
+  else
+    link->connection().begin_local(group, question, Link::kTimeout, std::move(done));
 }
 
 void Reader::look(const Bytes& question, Duration age, Link::Done done) const {
@@ -58,10 +66,16 @@ void Reader::look_current(const Bytes& question, Duration age,
 }
 
 void Reader::view(const Link::Found<sale::SaleView>& found) const {
-  look(wire::encode_as<sale::Question>(sale::AskSale{}), kFresh, [found](const client::Outcome& outcome) {
+  const Bytes question = wire::encode_as<sale::Question>(sale::AskSale{});
+  const auto done = [found](const client::Outcome& outcome) {
     auto answer = answer_in<sale::SaleView, sale::Answer>(outcome);
     answer ? found(*std::move(answer)) : found(tl::unexpected(refusal_for(outcome)));
-  });
+  };
+  const auto is_final = [](const client::Outcome& outcome) {
+    const auto answer = answer_in<sale::SaleView, sale::Answer>(outcome);
+    return answer && answer->archived != WallTime{};
+  };
+  archived ? look_current(question, kArchiveAge, is_final, done) : look(question, kFresh, done);
 }
 
 void Reader::story(const std::string& lot, const Link::Found<StoryAt>& found, std::optional<std::uint64_t> bids) const {
@@ -99,7 +113,8 @@ void find_session(Link& link, const Request& request, const Link::Found<customer
 
 void find_sale(Link& link, const Visit& visit, const std::string& id, const Link::Found<Reader>& found) {
   link.find_sale(id, [&link, visit, id, found](const auto& group) {
-    if (group) return found(Reader{&link, *group, id});
+    const auto* stored = link.archives().latest().find(id);
+    if (group) return found(Reader{&link, *group, id, {}, stored != nullptr && stored->group == *group});
     if (group.error().status != 404) return found(tl::unexpected(group.error()));
     find_sales_of_staff(link, visit, [id, found, unknown = group.error()](const auto& readers) {
       if (readers)
@@ -111,11 +126,13 @@ void find_sale(Link& link, const Visit& visit, const std::string& id, const Link
 }
 
 void find_sales(Link& link, const Visit& visit, const Link::Found<std::vector<Reader>>& found) {
-  find_sales_of_staff(link, visit, [&link, found](const auto& readers) {
-    if (readers) return found(*readers);
-    link.sales([&link, found](const auto& listed) {
-      listed ? found(readers_of(link, {*listed}, {})) : found(tl::unexpected(listed.error()));
-    });
+  find_sales_of_staff(
+      link, visit, [&link, found](const auto& readers) { readers ? found(*readers) : find_public_sales(link, found); });
+}
+
+void find_public_sales(Link& link, const Link::Found<std::vector<Reader>>& found) {
+  link.unstored_sales([&link, found](const auto& listed) {
+    listed ? found(readers_of(link, {*listed}, {})) : found(tl::unexpected(listed.error()));
   });
 }
 

@@ -16,14 +16,19 @@ struct StoryAt : sale::Story {
 struct Reader {
   /// The usual limit for the age of a shared response.
   static constexpr Duration kFresh = 250ms;
+  /// An archive never changes: a restore gives the sale a new group.
+  static constexpr Duration kArchiveAge = 1h;
 
   Link* link = nullptr;
   GroupId group = {};
   std::string sale = {};                      ///< Empty for a built-in group.
   std::optional<wire::Visitor> visitor = {};  ///< Whose login the queries use. find_sale() sets it only for a draft.
+  bool archived = false;
 
   /// Sends a new query.
   void ask(const Bytes& question, Link::Done done) const;
+  /// As ask(), but the gateway responds from its replica, without a log entry.
+  void ask_locally(const Bytes& question, Link::Done done) const;
   /// May use a shared response that is at most `age` old.
   void look(const Bytes& question, Duration age, Link::Done done) const;
   /// As look(). If a shared response fails `is_current`, `done` gets one that was requested after this call.
@@ -39,8 +44,9 @@ struct Reader {
 void find_session(Link& link, const Request& request, const Link::Found<customers::SessionNow>& found);
 /// Finds a sale that the visitor may see. For all but staff, a draft does not exist.
 void find_sale(Link& link, const Visit& visit, const std::string& id, const Link::Found<Reader>& found);
-/// Lists the sales that the visitor may see, ordered by ID.
+/// Lists the sales that the visitor may see, ordered by ID. It omits those of Link::archives().
 void find_sales(Link& link, const Visit& visit, const Link::Found<std::vector<Reader>>& found);
+void find_public_sales(Link& link, const Link::Found<std::vector<Reader>>& found);
 
 /// Adapts `then` to a search that may fail. A failure becomes the response to the request.
 template <class Then>

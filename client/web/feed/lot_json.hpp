@@ -10,6 +10,7 @@ namespace gavel::web {
 /// The lot's terms, and its first photograph as `photo`. Hashes do not compress, so `photo` has only the one that
 /// addresses need.
 std::string listed_lot_json(const sale::LotEntry& lot);
+void append_listed_lot(std::string& json, const sale::LotEntry& lot);
 std::string lot_view_json(const sale::LotView& view);
 
 }  // namespace gavel::web

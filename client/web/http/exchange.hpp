@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "common/base/bytes.hpp"
+#include "common/base/time.hpp"
 
 namespace gavel::web {
 

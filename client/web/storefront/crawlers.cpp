@@ -38,21 +38,21 @@ void list_lots(const Reader& reader, const std::string& address, const std::stri
               });
 }
 
-void serve_sitemap(Link& link, const Visit& visit, std::vector<directory::Sale> sales) {
+void serve_sitemap(const Visit& visit, std::vector<Reader> sales) {
   const std::string site = visit->request.origin() + visit->request.base;
   if (const auto only = visit->request.query.find("sale"); only != visit->request.query.end())
-    std::erase_if(sales, [&](const directory::Sale& one) { return one.id != only->second; });
+    std::erase_if(sales, [&](const Reader& one) { return one.sale != only->second; });
   if (sales.size() > kSalesInOneSitemap) {
     std::string entries;
-    for (const directory::Sale& one : sales)
-      entries += sitemap_entry("sitemap", site + "/sitemap.xml?sale=" + url_segment(one.id));
+    for (const Reader& one : sales)
+      entries += sitemap_entry("sitemap", site + "/sitemap.xml?sale=" + url_segment(one.sale));
     return send_sitemap(visit, "sitemapindex", entries);
   }
   gather(
       sales.size(), "",
       [&](std::size_t at, const TextReady& ready) {
-        const std::string address = site + "/sales/" + url_segment(sales[at].id);
-        list_lots({&link, sales[at].group}, address, {}, sitemap_entry("url", address), ready);
+        const std::string address = site + "/sales/" + url_segment(sales[at].sale);
+        list_lots(sales[at], address, {}, sitemap_entry("url", address), ready);
       },
       [visit, site](const std::string& entries) {
         send_sitemap(visit, "urlset", sitemap_entry("url", site + '/') + entries);
@@ -61,7 +61,13 @@ void serve_sitemap(Link& link, const Visit& visit, std::vector<directory::Sale> 
 
 void find_sales_for_sitemap(const Call& call) {
   call.link().sales(or_refuse(call.visit, [call](const std::vector<directory::Sale>& sales) {
-    serve_sitemap(call.link(), call.visit, sales);
+    call.link().archives().read(or_refuse(call.visit, [call, sales](const ArchiveList::Shared& archives) {
+      std::vector<Reader> readers;
+      for (const directory::Sale& one : sales)
+        if (archives->find(one.id) == nullptr) readers.push_back({&call.link(), one.group, one.id});
+      for (const directory::SaleSummary& one : archives->sales) readers.push_back({&call.link(), one.group, one.sale});
+      serve_sitemap(call.visit, std::move(readers));
+    }));
   }));
 }
 
