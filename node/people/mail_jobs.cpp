@@ -5,6 +5,7 @@
 
 #include "common/base/features.hpp"
 #include "common/wire/archive.hpp"
+#include "common/wire/people/held_mail.hpp"
 #include "common/wire/people/notices.hpp"
 #include "node/services/restored_slots.hpp"
 
@@ -38,7 +39,7 @@ std::uint64_t& total_for(TotalsRow& totals, const JobRow& row) {
 JobRow on_hold(JobRow row) {
   row.priority = kHeld;
   row.state = State::queued;
-  row.reason = "held after a restore";
+  row.reason = kHeldReason;
   return row;
 }
 

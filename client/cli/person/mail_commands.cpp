@@ -6,6 +6,7 @@
 #include "client/cli/terminal/question.hpp"
 #include "client/print/times.hpp"
 #include "client/remote/people_queries.hpp"
+#include "common/wire/people/held_mail.hpp"
 #include "common/wire/people/notices.hpp"
 
 namespace gavel::cli {
@@ -60,6 +61,8 @@ void list_mail(Context& context, bool only_failed, std::uint32_t limit) {
   for (const auto& [job, email, reason] : page.jobs) {
     std::vector<std::string> lots;
     for (const mail::LotId& lot : job.lots) lots.push_back(lot.sale + "/" + lot.lot);
+    // For scripts, a reason means that an attempt has failed.
+    const bool held = reason == mail::kHeldReason;
     section.rows.push_back({{"id", job.id},
                             {"kind", template_of(job)},
                             {"person", job.person},
@@ -69,7 +72,8 @@ void list_mail(Context& context, bool only_failed, std::uint32_t limit) {
                             {"attempts", job.attempts},
                             {"queued", iso(job.queued)},
                             {"due", time_or_null(job.due)},
-                            {"reason", reason}});
+                            {"reason", held && !context.output().for_people() ? "" : reason},
+                            {"held", held}});
   }
   context.output().list(section);
   if (page.more) std::cerr << "gavel: the queue has more messages; raise --limit to list them\n";
