@@ -183,6 +183,11 @@ serve-trials: deps modules ## test gavel serve on three machines, with separate 
 	@GAVEL_BIN=build/release/bin python3 tests/cluster/run.py serve_trial
 	@GAVEL_BIN=$(CURDIR)/build/release/bin node tests/web/serve.trial.js
 
+screenshots: deps modules ## take the screenshots of the README and the manual again
+	@$(install) screenshots
+	@$(call targets,release,$(served))
+	@for test in tutorial sample; do SCREENSHOTS=tools/docs node tests/web/$$test.test.js || exit; done
+
 lintian: package
 	@lintian --allow-root --fail-on error,warning build/package/*.deb
 
@@ -236,4 +241,4 @@ check-package: package ## install, use, upgrade and remove the packages in Debia
 clean: ## remove all build output
 	@rm -rf build $(modules)
 
-.PHONY: help serve serve-trials quick test-programs release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean
+.PHONY: help screenshots serve serve-trials quick test-programs release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean
