@@ -47,15 +47,15 @@ export class House {
   /** @type {(() => unknown)[]} */
   atEnd = [];
 
-  /** Its account `office` has the role house. @param {{nodes?: number, keyed?: boolean, paymentOptions?: string[], withAdmin?: boolean}} options */
-  async open({ nodes = 3, keyed = true, paymentOptions = [], withAdmin = true } = {}) {
+  /** Its account `office` has the role house. @param {{nodes?: number, keyed?: boolean, nodeOptions?: string[], paymentOptions?: string[], withAdmin?: boolean}} options */
+  async open({ nodes = 3, keyed = true, nodeOptions = [], paymentOptions = [], withAdmin = true } = {}) {
     if (keyed) await this.gavel('keygen house.key --operator ops.key --web web.key --payment pay.key');
     this.key = (file, option = '--key') => keyed ? [option, file] : [];
     this.payment = this.start('gavel-payment', '--data-dir', 'pay', '--listen', '127.0.0.1', '--approve', '100', ...this.key('pay.key'),
       ...paymentOptions);
     this.paymentAddress = (await this.card('pay/payment.json')).endpoint.slice('tcp://'.length);
     for (let n = 1; n <= nodes; ++n) {
-      this.startNode(n, ...n === 1 ? ['--bootstrap'] : []);
+      this.startNode(n, ...n === 1 ? ['--bootstrap'] : [], ...nodeOptions);
       await this.card(`n${n}/node.json`);
     }
     await this.allVoteIn('directory');

@@ -7,9 +7,10 @@ import { hasEnded, isCountingDown, nameOf, priceLabel, priceText, standingOf, ti
 import { isBackFromCheckout } from '../all/payment.js';
 import { picturesOf, show } from '../all/photos.js';
 import { swapPaymentLink } from '../all/resume.js';
-import { account, complain, gavel } from '../all/site.js';
+import { account, complain } from '../all/site.js';
 import { readWatchlist, watchlist } from '../all/watchlist.js';
 import { money, t } from '../all/words.js';
+import { bids, isShown, readBids, readMoreBids, restartBids } from './bids.js';
 import { drawHeading, scrollToSection } from './heading.js';
 import { isPayable } from './invoice.js';
 import { drawInvoices, invoices, isBilled, readInvoices } from './invoices.js';
@@ -27,6 +28,8 @@ let sales = [];
 /** The cluster's time minus this page's clock. */
 let clockOffset = 0;
 let readings = 0;
+/** A refresh must not interrupt a search, which can take long. */
+let requested = 0;
 /**
  * Sections, rows and cards are updated in place, so that the focus survives the countdown.
  * @type {Map<string, HTMLElement>}
@@ -37,7 +40,9 @@ const cards = new Map();
 
 const now = () => performance.now() + clockOffset;
 const awaitsInvoice = () =>
-  sales.some(sale => sale.lots.some(own => own.fate === 'won' && !isBilled(sale.sale, own.view.number)));
+  sales.some(
+    sale => !sale.archived && sale.lots.some(own => own.fate === 'won' && !isBilled(sale.sale, own.view.number)),
+  );
 
 /** @param {string} key @param {() => HTMLElement} build */
 function partOf(key, build) {
@@ -144,12 +149,16 @@ function amountsDue() {
 }
 
 function draw() {
+  // Sales that need no attention keep the server's order, which is newest first.
   const rank = (/** @type {Sale} */ sale) =>
-    Math.min(urgency.length, ...sale.lots.map(own => urgency.indexOf(own.fate)));
-  const shown = sales.filter(sale => sale.lots.length > 0 || !sale.available).sort((a, b) => rank(a) - rank(b));
+    Math.min(urgency.indexOf('won'), ...sale.lots.map(own => urgency.indexOf(own.fate)));
+  const shown = sales.filter(isShown).sort((a, b) => rank(a) - rank(b));
   const due = amountsDue();
   arrange($('sales'), shown.map(sectionOf));
-  $('no-bids').hidden = shown.length > 0;
+  fill($('no-bids'), bids.words ? t('No lots match.') : t('You have not placed any bids yet.')).hidden =
+    shown.length > 0;
+  $('more-bids').hidden = !bids.next;
+  if (bids.next || shown.flatMap(sale => sale.lots).length > 10) $('find-bids').hidden = false;
   drawWatchlist();
   drawInvoices(awaitsInvoice());
   $('due').hidden = !due;
@@ -166,9 +175,9 @@ const viewOf = ({ sale, title, currency, restores }) =>
   /** @type {Api['SaleView']} */ ({ terms: { sale, title, limit: { minor: 0, currency } }, restores });
 
 /** Invoices are read once, and then only while one is expected or unpaid. @param {boolean} all */
-async function read(all) {
+async function read(all, readList = readBids) {
   const reading = ++readings;
-  const [bids] = await Promise.all([gavel.get('/api/account/bids'), readWatchlist().catch(complain)]);
+  await Promise.all([readList(), readWatchlist().catch(complain)]);
   if (reading !== readings) return;
   sales = bids.sales;
   clockOffset = bids.now - performance.now();
@@ -178,7 +187,23 @@ async function read(all) {
   $('own').hidden = !account.me;
 }
 
-const refresh = () => account.me && !document.hidden && read($('own').hidden).catch(complain);
+/** Reads the bids that the visitor has asked for. @param {() => Promise<void>} readList */
+async function request(readList) {
+  ++requested;
+  $('sales').ariaBusy = 'true';
+  await read(false, readList).catch(complain);
+  if (--requested === 0) $('sales').ariaBusy = null;
+}
+
+const searchField = /** @type {HTMLInputElement} */ ($('bid-words'));
+$('more-bids').onclick = () => request(readMoreBids);
+$('find-bids').onsubmit = event => {
+  event.preventDefault();
+  restartBids(searchField.value.trim());
+  void request(readBids);
+};
+
+const refresh = () => account.me && !requested && !document.hidden && read($('own').hidden).catch(complain);
 
 // Every checkout returns here, so that the payment provider never sees the token of a payment link.
 const token = swapPaymentLink();
@@ -188,6 +213,7 @@ watchlist.onchange = invoices.onchange = draw;
 startPage(async () => {
   ++readings;
   sales = [];
+  restartBids((searchField.value = ''));
   invoices.forget();
   drawHeading();
   if (!account.me) return;

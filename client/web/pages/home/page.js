@@ -3,10 +3,10 @@ import { Card } from '../all/card.js';
 import { config, saleUrl, url } from '../all/config.js';
 import { $, arrange, el, fill, link, set } from '../all/dom.js';
 import { offerClusterPage, startPage } from '../all/frame.js';
-import { photoAt, show } from '../all/photos.js';
 import { account, complain, gavel } from '../all/site.js';
 import { readWatchlist, watchlist } from '../all/watchlist.js';
-import { closesFrom, countdown, day, money, number, opensAt, t, weekday, zonedTime } from '../all/words.js';
+import { closesFrom, countdown, number, opensAt, t, weekday, zonedTime } from '../all/words.js';
+import { coverOf, hasPastSales, readPast, revealPast } from './past.js';
 
 /** @typedef {import('../all/words.js').Api['SaleBrief']} Sale */
 
@@ -23,15 +23,8 @@ let preview = [];
 const cards = [];
 
 const now = () => performance.now() + clockOffset;
-const isOver = (/** @type {Sale} */ sale) =>
-  sale.available && !sale.draft && sale.lots > 0 && !sale.open && !sale.planned;
-const isRunning = (/** @type {Sale} */ sale) =>
-  !isOver(sale) && (sale.open > 0 || (sale.start > 0 && sale.start <= now()));
+const isRunning = (/** @type {Sale} */ sale) => sale.open > 0 || (sale.start > 0 && sale.start <= now());
 const lotCount = (/** @type {Sale} */ sale) => (sale.lots === 1 ? t('1 lot') : t('{0} lots', number(sale.lots)));
-
-/** @param {string} name @param {Sale} sale @param {string} [sizes] */
-const coverOf = (name, sale, sizes) =>
-  show(set(el(name), { alt: '' }), sale.cover ? photoAt(`/api/sales/${sale.sale}`, sale.cover) : undefined, sizes);
 
 /** @param {Sale} sale */
 function statusOf(sale) {
@@ -85,8 +78,9 @@ function drawHero(sale) {
 
 /** Offers registration only to a visitor who has no paddle in this sale. @param {Sale} sale @param {number} reading */
 async function drawRegistration(sale, reading) {
+  // Naming a lot keeps the others out of the response.
   // If the request fails, the offer stays: registering twice does no harm.
-  const own = account.me && (await gavel.get(`/api/sales/${sale.sale}/mine`).catch(() => null));
+  const own = account.me && (await gavel.get(`/api/sales/${sale.sale}/mine`, { lots: '0' }).catch(() => null));
   if (reading === readings) $('join').hidden = own?.paddle > 0;
 }
 
@@ -112,11 +106,6 @@ async function readPreview(sale, reading) {
   drawPreview();
 }
 
-/** Without past sales, the section appears only for a visitor who has followed the link to the results. */
-function drawPast() {
-  $('past').hidden = !$('ended').querySelector('a') && location.hash !== '#past';
-}
-
 /** @param {Sale} sale */
 const upcomingEntry = sale =>
   el(
@@ -134,45 +123,18 @@ const upcomingEntry = sale =>
     ),
   );
 
-/** @param {Sale} sale */
-const pastEntry = sale =>
-  el(
-    'li',
-    set(
-      el(
-        'a',
-        coverOf('img.thumb', sale),
-        el(
-          'div',
-          el('h3', sale.title),
-          el(
-            'p.small.quiet',
-            sale.last_end > 0 && t('Closed {0}', day(sale.last_end)),
-            sale.last_end > 0 && el('br'),
-            t('{0} of {1} lots sold.', number(sale.sold), number(sale.lots)),
-          ),
-        ),
-        el('p.num', el('span.cap', t('Hammer total')), el('span.fig', money(sale.hammer))),
-      ),
-      { href: `${saleUrl(sale.sale)}/results` },
-    ),
-  );
-
 async function drawSales() {
   const reading = ++readings;
   // The next attempt is scheduled first, so that the page recovers from an outage.
   clearTimeout(nextRead);
   nextRead = setTimeout(refresh, 30000);
-  /** @type {import('../all/words.js').Api['SaleList']} */
-  const { sales, now: clusterTime } = await gavel.get('/api/sales');
+  /** @type {[import('../all/words.js').Api['SaleList'], void]} */
+  const [{ sales, now: clusterTime }] = await Promise.all([gavel.get('/api/sales', { state: 'current' }), readPast()]);
   if (reading !== readings) return;
   clockOffset = clusterTime - performance.now();
   const nextDate = (/** @type {Sale} */ sale) =>
     (isRunning(sale) ? sale.closes || 1 : sale.start) || Number.MAX_SAFE_INTEGER;
-  const current = sales
-    .filter(sale => !isOver(sale))
-    .sort((a, b) => Number(isRunning(b)) - Number(isRunning(a)) || nextDate(a) - nextDate(b));
-  const ended = sales.filter(isOver).sort((a, b) => b.last_end - a.last_end);
+  const current = sales.sort((a, b) => Number(isRunning(b)) - Number(isRunning(a)) || nextDate(a) - nextDate(b));
   featured = current.find(sale => sale.available && !sale.draft && sale.lots > 0);
   const others = current.filter(sale => sale !== featured);
   if (featured) drawHero(featured);
@@ -181,16 +143,10 @@ async function drawSales() {
   drawCountdown();
   fill($('h-sales'), others.some(isRunning) ? t('More sales') : t('Upcoming sales'));
   fill($('sales'), ...others.map(upcomingEntry));
-  fill(
-    $('ended'),
-    ...ended.map(pastEntry),
-    !ended.length && el('li.empty', t('Results appear here when a sale has ended.')),
-  );
   $('hero').hidden = !featured;
   $('upcoming').hidden = !others.length;
-  drawPast();
   $('none').hidden = current.length > 0;
-  set($('to-office'), { href: url('/office') }).hidden = sales.length > 0;
+  set($('to-office'), { href: url('/office') }).hidden = sales.length > 0 || hasPastSales();
   set($('estimate'), { href: `mailto:${config.house.email}` });
   $('sell').hidden = !config.house.email;
   clearTimeout(nextRead);
@@ -212,7 +168,7 @@ startPage(() => {
 }, '/');
 drawSales().then(() => location.hash === '#past' && $('past').scrollIntoView(), complain);
 addEventListener('hashchange', () => {
-  drawPast();
+  revealPast();
   if (location.hash === '#past') $('past').scrollIntoView();
 });
 watchlist.onchange = drawPreview;

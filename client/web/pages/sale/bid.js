@@ -106,15 +106,15 @@ async function send(what, fields) {
   mine.onchange();
   try {
     const { verdict } = await gavel.command(`${api}/lots/${at}/${what}`, fields);
-    await readMine();
+    await readMine([at]);
     if (at === lot) reset();
     if (at === lot && wasConfirmed) $('standing').focus({ preventScroll: true });
     if (verdict === 'outbid') tell(t('Your bid was placed, but an earlier maximum bid has outbid you.'));
   } catch (error) {
-    if (verdictOf(error) === 'limit_exceeded') await readMine();
+    if (verdictOf(error) === 'limit_exceeded') await readMine([at]);
     if (at === lot) reviewed = 0;
     tell(whyNot(error));
-    if (verdictOf(error) === 'unknown') void readMine();
+    if (verdictOf(error) === 'unknown') void readMine([at]);
     if (verdictOf(error) === 'no_session') void logIn().then(done => done && say(''));
   } finally {
     sending.delete(at);

@@ -20,16 +20,28 @@ export const mine = {
 };
 
 let readings = 0;
+/** The latest read of all lots, and the latest that succeeded. */
+let [wholeAsked, wholeRead] = [0, -1];
+/** The latest read that has returned each lot. The key '' stands for the totals. @type {Map<string, number>} */
+const readAt = new Map();
 
-export async function readMine() {
+/** @param {string[]} [lots] reads only these, once all lots are known */
+export async function readMine(lots) {
   const reading = ++readings;
+  if (!lots || lots.length > 50 || wholeRead !== wholeAsked) [lots, wholeAsked] = [undefined, reading];
   /** @type {Api['Mine'] | undefined} */
   const read = account.me
-    ? await whole(`${api}/mine`, 'lots').catch(complain)
+    ? await whole(`${api}/mine`, 'lots', 'from', lots && { lots: String(lots) }).catch(complain)
     : { paddle: 0, limit: 0, committed: 0, lots: [] };
-  if (!read || reading !== readings) return;
-  const lost = read.lots.filter(lot => lot.fate === 'outbid' && mine.lots.get(lot.view.number)?.fate === 'leads');
-  Object.assign(mine, read, { lots: new Map(read.lots.map(lot => [lot.view.number, lot])) });
+  if (reading < wholeAsked) return;
+  if (!read) return void (wholeRead = -1);
+  const isNew = (/** @type {string} */ key) => reading >= (readAt.get(key) ?? 0) && readAt.set(key, reading);
+  const fresh = read.lots.filter(lot => isNew(lot.view.number));
+  const lost = fresh.filter(lot => lot.fate === 'outbid' && mine.lots.get(lot.view.number)?.fate === 'leads');
+  for (const lot of lots ?? mine.lots.keys()) if (isNew(lot)) mine.lots.delete(lot);
+  for (const lot of fresh) mine.lots.set(lot.view.number, lot);
+  if (isNew('')) Object.assign(mine, read, { lots: mine.lots });
+  if (!lots) wholeRead = reading;
   mine.onchange();
   mine.onoutbid(lost.map(lot => lot.view.number));
 }
@@ -55,10 +67,10 @@ export function offeredPrice(view) {
 
 /** @param {Record<string, Api['LotView']>} changed */
 export function noticeChanges(changed) {
-  if (
-    Object.values(changed).some(view => view.number in board.lots && fateAt(view) !== mine.lots.get(view.number)?.fate)
-  )
-    void readMine();
+  const views = Object.values(changed).filter(
+    view => view.number in board.lots && fateAt(view) !== mine.lots.get(view.number)?.fate,
+  );
+  if (views.length) void readMine(views.map(view => view.number));
 }
 
 /** @param {Api['LotView']} view */

@@ -9,6 +9,26 @@ import { rowOf } from './row.js';
 
 /** @import { Api } from '../all/words.js' */
 
+/** Reads the bids and invoices of all sales. It takes a few archived sales at a time, because a node must load each. */
+async function allBids() {
+  /** @type {Map<string, object>} */
+  const sales = new Map();
+  const add = async (/** @type {object} */ query) => {
+    /** @type {Api['AccountBids']} */
+    const page = await gavel.get('/api/account/bids', query);
+    if (page.sales.some(sale => !sale.available))
+      throw new Error(t('The service is temporarily unavailable. Try again in a moment.'));
+    const billed = await Promise.all(page.sales.map(({ sale }) => whole(`/api/sales/${sale}/invoices`, 'invoices')));
+    page.sales.forEach((sale, i) => sales.set(sale.sale, { ...sale, invoices: billed[i].invoices }));
+    return page;
+  };
+  // In this order, a sale that is archived meanwhile cannot be missed.
+  const { now } = await add({ archived: 'exclude' });
+  for (let from = /** @type {number | null} */ (0); from !== null;)
+    from = (await add({ archived: 'only', limit: 8, from })).next;
+  return { now, sales: [...sales.values()] };
+}
+
 /**
  * Reads everything that the cluster stores about the account. It fails if a part is unavailable, so that a download is
  * never incomplete.
@@ -20,23 +40,13 @@ async function allData() {
       readNewEmail(),
       ifThere(gavel.get('/api/person/notifications')),
       ifThere(gavel.get('/api/account/logins')),
-      gavel.get('/api/account/bids'),
+      allBids(),
       gavel.get('/api/account/watchlist'),
       ifThere(whole('/api/ledger/documents', 'documents', 'after')),
       gavel.get('/api/account/cart'),
       ifThere(whole('/api/shop/purchases', 'purchases', 'before')),
       ifThere(whole(`/api/shop/sellers/${encodeURIComponent(account.me?.account ?? '')}`, 'items', 'after')),
     ]);
-  /** @type {Api['AccountBids']['sales']} */
-  const sales = bids.sales;
-  if (sales.some(sale => !sale.available))
-    throw new Error(t('The service is temporarily unavailable. Try again in a moment.'));
-  const withInvoices = await Promise.all(
-    sales.map(async sale => ({
-      ...sale,
-      invoices: (await whole(`/api/sales/${sale.sale}/invoices`, 'invoices')).invoices,
-    })),
-  );
   return {
     house: houseName,
     downloaded: new Date(bids.now).toISOString(),
@@ -44,7 +54,7 @@ async function allData() {
     person: person ? { ...person, new_email } : null,
     notifications,
     logins: logins?.logins ?? [],
-    sales: withInvoices,
+    sales: bids.sales,
     watchlist: watchlist.lots.map((/** @type {Api['WatchedLot']} */ { sale, lot }) => ({ sale, lot })),
     documents: documents?.documents ?? [],
     cart: cart.lines,
