@@ -2,8 +2,8 @@
 
 #include <limits>
 
-#include "common/sale/summary.hpp"
 #include "common/wire/family.hpp"
+#include "common/wire/sale/summary.hpp"
 #include "node/directory/archives.hpp"
 
 namespace gavel::gateway {

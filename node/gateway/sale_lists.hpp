@@ -8,7 +8,7 @@
 #include <map>
 #include <vector>
 
-#include "common/wire/services/sale_lists.hpp"
+#include "common/wire/services/directory.hpp"
 #include "node/gateway/calls.hpp"
 #include "node/gateway/gathered.hpp"
 #include "node/gateway/guard.hpp"

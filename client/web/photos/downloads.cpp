@@ -78,7 +78,7 @@ class Downloads {
     const Bytes hash = hash_in(named);
     if (hash.size() != files::kHashBytes) return visit->answer(photo_not_found());
     reader.look_current(
-        question, kOwnershipAge,
+        question, reader.archived ? Reader::kArchiveAge : kOwnershipAge,
         [finder, hash](const client::Outcome& outcome) { return finder(outcome, hash).has_value(); },
         [this, finder, hash, owner, staff = reader.visitor, size = named.at("size"),
          visit](const client::Outcome& outcome) {

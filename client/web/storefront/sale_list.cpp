@@ -6,7 +6,7 @@
 #include "client/web/reader.hpp"
 #include "client/web/storefront/list_query.hpp"
 #include "client/web/storefront/routes.hpp"
-#include "common/sale/summary.hpp"
+#include "common/wire/sale/summary.hpp"
 
 namespace gavel::web {
 namespace {

@@ -290,6 +290,19 @@ TEST_CASE("client: a group that no gateway knows is believed unknown after some 
   CHECK(s.outcome(bid).kind == OutcomeKind::unknown_group);
 }
 
+TEST_CASE("client: a web server's pending reads leave room for a bid and for finding its sale") {
+  Script s({kA}, [](Options& options) {
+    options.for_visitors = true;
+    options.max_calls = 8;
+  });
+  for (int i = 0; i < 6; ++i) s.client.query(s.now, kGroup, "read", 5s);
+  CHECK(s.outcome(s.client.query(s.now, kGroup, "read", 5s)).kind == OutcomeKind::busy);
+  const CallId sales = s.client.query(s.now, kDirectoryGroup, "sales", 5s);
+  const CallId bid = s.client.call_for(s.now, {{}, {0, kGroup, wire::CallKind::command, {1}, {1}, "bid"}}, 5s);
+  s.take();
+  CHECK(s.outcomes.count(sales) + s.outcomes.count(bid) == 0);
+}
+
 TEST_CASE("client: a command too large for the wire is refused at once") {
   Script s({kA});
   const CallId bid = s.client.command(s.now, kGroup, Bytes(70'000, 'x'), 5s);

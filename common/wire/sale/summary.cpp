@@ -1,4 +1,4 @@
-#include "common/sale/summary.hpp"
+#include "common/wire/sale/summary.hpp"
 
 #include <numeric>
 
