@@ -15,7 +15,8 @@ const sentByTasks = {
   '/api/sales/{sale}/documents': ['ledger::AskDocuments'],
   '/api/sales/{sale}/archive': ['sale::Archive', 'filing::AskUnfiled', 'filing::AttachFile'],
   '/api/sales/{sale}/exports/{file}': ['people::AskListedPeople'],
-  '/api/sales/{sale}/parties/confirm': ['sale::ConfirmParty'],
+  '/api/sales/{sale}/parties/confirm': ['sale::ConfirmParty', 'ledger::ConfirmRecipient'],
+  '/api/sales/{sale}/parties/review': ['ledger::AskRecipients'],
   '/api/sales/{sale}/moves': ['handover::AskMoves'],
   '/api/sales/{sale}/lots/{lot}/move': ['handover::MoveLots'],
   '/api/sales/{sale}/lots/{lot}/recall': ['handover::RecallLot'],
@@ -36,7 +37,7 @@ const exceptions = {
   'This repairs the file store, which an operator manages.': ['filing::ReplaceLostFile'],
   'The pages use the request that replaced this one.': ['sale::PutPicture', 'sale::EnterPayment'],
   'A node sends this to maintain a chat room.': ['chat::Sweep', 'chat::Call'],
-  'An archived sale has no screen.': ['sale::AskArchivedDocuments', 'ledger::AskRecipients', 'ledger::ConfirmRecipient'],
+  'The pages read the documents of an archived sale from the ledger.': ['sale::AskArchivedDocuments'],
   'This is a one-time report for the upgrade to version 1.2.0.': ['products::AskSalesForOthers'],
   'The CLI asks this to notice a command that was typed twice. A page retries in its session instead.': ['ledger::AskLastBooked'],
 };

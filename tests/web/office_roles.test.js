@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { inHouse, root } from './house.js';
 
 /** Routes that a bidder may use although they are documented as needing a login. All others are for staff. */
-const ofBidders = RegExp('^(GET /api/(settings|settings/profile|sales/{sale}/terms)|POST .*/sessions|\\w+ /api/(account|person|shop|likes)(/.*)?'
+const ofBidders = RegExp('^(GET /api/(settings|settings/archiving|settings/profile|sales/{sale}/terms)|POST .*/sessions|\\w+ /api/(account|person|shop|likes)(/.*)?'
   + '|GET /api/ledger/(documents|checkouts).*|\\w+ /api/sales/{sale}/(register|mine|notices|invoices.*|room/.*|lots/{lot}/(bids|respond|receipt)))$');
 const ofClerks = ['GET /api/accounts', 'GET /api/people', 'POST /api/people', 'POST /api/people/approve', 'POST /api/people/import', 'GET /api/people/invalid-tax', 'GET /api/settings/nodes',
   'GET /api/people/duplicates', 'GET /api/people/search', 'POST /api/people/lookup',

@@ -245,7 +245,7 @@ export function wordsFor(error) {
     no_session: t('Your login has ended.'),
     unavailable: t('The service is temporarily unavailable. Try again in a moment.'),
     unknown: t('The server did not respond, but your request may have gone through. Check before you try again.'),
-    unknown_sale: t('This sale does not exist or has been archived.'),
+    unknown_sale: t('This sale does not exist.'),
     closed: t('Bidding on this lot has closed.'),
     paused: t('Bidding on this lot is paused.'),
     withdrawn: t('This lot has been withdrawn.'),
@@ -257,7 +257,7 @@ export function wordsFor(error) {
     given_already: t('You have already rated this item.'),
   };
   return (
-    known[error.verdict] ??
+    (error.code === 'sale_archived' ? t('This sale is archived.') : known[error.verdict]) ??
     known[error.code] ??
     String(error.message)
       // Advice that names a command or an option is for the CLI.

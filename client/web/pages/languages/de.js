@@ -64,6 +64,15 @@ export default {
   'Apply the password rules to older programs too': 'Passwortregeln auch auf ältere Programme anwenden',
   'Approve': 'Freigeben',
   'Archive the sale': 'Auktion archivieren',
+  'Archive settled sales': 'Abgerechnete Auktionen archivieren',
+  Archiving: 'Archivierung',
+  'Edit archiving': 'Archivierung ändern',
+  'After {0} days': 'Nach {0} Tagen',
+  'Days until a settled sale is archived (empty: never)':
+    'Tage bis zur Archivierung einer abgerechneten Auktion (leer: nie)',
+  'This sale is archived.': 'Diese Auktion ist archiviert.',
+  'This sale is archived and read-only. You can still record payments, payouts and pickups.':
+    'Diese Auktion ist archiviert und schreibgeschützt. Zahlungen, Auszahlungen und Abholungen können Sie weiter erfassen.',
   'Artist’s resale right': 'Folgerecht',
   'As in the sale’s terms': 'Wie in den Konditionen der Auktion',
   'Ask a question': 'Frage stellen',
@@ -794,8 +803,8 @@ export default {
   'This applies to the lots of this sale that are not settled and have no commission of their own.':
     'Dies gilt für die Lose dieser Auktion, die nicht abgerechnet sind und keine eigene Provision haben.',
   'This books the opposite entry. No money is sent.': 'Es wird eine Gegenbuchung erfasst. Es fließt kein Geld.',
-  'This cannot be undone. The sale leaves the site and the back office, so first download its lists. Its documents stay in the books.':
-    'Das ist endgültig. Die Auktion verschwindet von der Website und aus der Verwaltung. Laden Sie vorher ihre Listen herunter. Ihre Belege bleiben in der Buchhaltung.',
+  'The sale stays on the site and in the back office, but becomes read-only. Move its unsold lots first. Only an operator can reopen it.':
+    'Die Auktion bleibt auf der Website und in der Verwaltung, ist aber schreibgeschützt. Verschieben Sie vorher ihre unverkauften Lose. Nur der Betreiber kann sie wieder öffnen.',
   'This issues a correction. Change the commission or the fees, then issue settlements again.':
     'Es wird eine Korrektur ausgestellt. Ändern Sie Provision oder Gebühren und rechnen Sie dann erneut ab.',
   'This may not stop their bids. To stop them, an admin selects Block.':
@@ -1064,7 +1073,7 @@ export default {
     'Dies ersetzt Ihre Steuertabelle. Die Beispiele sind keine Steuerberatung. Lassen Sie sie von Ihrem Steuerberater prüfen.',
   'This row would replace a different lot or person. Fix its number, skip it, or allow this in the import options.':
     'Diese Zeile würde ein anderes Los oder eine andere Person ersetzen. Korrigieren Sie die Nummer, überspringen Sie die Zeile oder erlauben Sie es in den Importoptionen.',
-  'This sale does not exist or has been archived.': 'Diese Auktion existiert nicht oder wurde archiviert.',
+  'This sale does not exist.': 'Diese Auktion existiert nicht.',
   'This sale has ended.': 'Diese Auktion ist beendet.',
   'This sale has no live lots to open.': 'Diese Auktion hat keine Lose zum Aufrufen.',
   'This sale has no lot with that number.': 'Diese Auktion hat kein Los mit dieser Nummer.',

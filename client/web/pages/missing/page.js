@@ -14,7 +14,7 @@ startPage(() => {
 
 if (config.missing === 'sale') {
   fill($('heading'), t('Sale not found'));
-  fill($('why'), t('This sale does not exist or has been archived.'));
+  fill($('why'), t('This sale does not exist.'));
 } else if (config.missing === 'lot') {
   fill($('heading'), t('Lot not found'));
   fill($('why'), t('This sale has no lot with that number.'));

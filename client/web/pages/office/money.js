@@ -189,13 +189,12 @@ async function archive(sale) {
   const warning = el(
     'p',
     t(
-      'This cannot be undone. The sale leaves the site and the back office, so first download its lists. Its documents stay in the books.',
+      'The sale stays on the site and in the back office, but becomes read-only. Move its unsold lots first. Only an operator can reopen it.',
     ),
   );
   if (!(await confirmed(t('Archive the sale'), [warning, unsettled.element], t('Archive the sale')))) return false;
   await runTask(`${sale.api}/archive`, { unsettled: unsettled.read() });
-  location.hash = '#/books';
-  return false;
+  return true;
 }
 
 /** @param {Sale} sale @param {Api['Extra'][]} extras */
@@ -282,12 +281,12 @@ export async function invoicesTab(sale) {
     section(
       t('Invoices'),
       [
-        action(t('Add a charge'), () => addExtra(sale)),
-        action(t('Set a tax status'), () => setTaxStatus(sale)),
+        !sale.view.archived && action(t('Add a charge'), () => addExtra(sale)),
+        !sale.view.archived && action(t('Set a tax status'), () => setTaxStatus(sale)),
         invoices.length > 0 && action(t('Hand over lots'), () => handOver(sale)),
         unpaid.length > 0 && action(t('Send reminders'), () => remind(unpaid)),
-        invoices.length > 0 && action(t('Take back a lot'), () => takeBack(sale)),
-        action(t('Issue invoices'), () => billWithPreview(sale), 'button.main'),
+        !sale.view.archived && invoices.length > 0 && action(t('Take back a lot'), () => takeBack(sale)),
+        !sale.view.archived && action(t('Issue invoices'), () => billWithPreview(sale), 'button.main'),
       ],
       filteredTable(invoiceList, t('Invoices'), invoices),
     ),
@@ -308,8 +307,8 @@ export async function settlementsTab(sale) {
     section(
       t('Settlements'),
       [
-        action(t('Archive the sale'), () => archive(sale)),
-        action(t('Issue settlements'), () => settleWithPreview(sale), 'button.main'),
+        !sale.view.archived && action(t('Archive the sale'), () => archive(sale)),
+        !sale.view.archived && action(t('Issue settlements'), () => settleWithPreview(sale), 'button.main'),
       ],
       filteredTable(settlementList, t('Settlements'), settlements),
     ),

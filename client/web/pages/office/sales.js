@@ -123,7 +123,8 @@ export async function saleScreen(id, tab) {
     ['labels', '', labelsTab],
   ];
   const ofClerks = ['bidders', 'day', 'entry', 'absentee', account.me?.profile.cashier && 'cashier'];
-  const allowed = screens.filter(([name]) => isStaff() || ofClerks.includes(name));
+  const hidden = sale.view.archived ? ['day', 'entry', 'absentee', 'import'] : [];
+  const allowed = screens.filter(([name]) => (isStaff() || ofClerks.includes(name)) && !hidden.includes(name));
   const [current, , load] = allowed.find(([name]) => name === tab) ?? allowed[0];
   const draw = await load(sale);
   return () => [
@@ -146,6 +147,8 @@ export async function saleScreen(id, tab) {
           h('a', { href: `#/sales/${sale.id}/${name}`, 'aria-current': name === current ? 'page' : undefined }, label),
       ),
     ),
+    Boolean(sale.view.archived) &&
+      h('p', null, t('This sale is archived and read-only. You can still record payments, payouts and pickups.')),
     heldSaleSection(sale),
     draw(),
   ];

@@ -130,6 +130,14 @@ const editLimit = ({ minor, currency }) =>
     gavel.command('/api/settings', { limit: { ...values, currency } }),
   );
 
+const DAY = 86_400_000;
+
+/** @param {number} after */
+const editArchiving = after =>
+  edit(t('Archiving'), { after: count(t('Days until a settled sale is archived (empty: never)'), after, DAY) }, values =>
+    gavel.command('/api/settings/archiving', values),
+  );
+
 async function editPolicy() {
   /** @type {Api['SignInPolicy']} */
   const policy = await gavel.get('/api/account/policy');
@@ -158,6 +166,7 @@ export async function settingsScreen() {
     gavel.get('/api/ledger/provider'),
   ]);
   const gaps = await readGaps();
+  const archiving = await gavel.get('/api/settings/archiving').catch(() => null);
   config.house.name = profile.name;
   const defaultTerms = await defaultTermsSection(ledger.tax, rules.limit.currency);
   const yesOrNo = (/** @type {boolean} */ value) => (value ? t('Yes') : t('No'));
@@ -193,6 +202,17 @@ export async function settingsScreen() {
         ]),
       ),
       defaultTerms(),
+      archiving &&
+        section(
+          t('Archiving'),
+          action(t('Edit archiving'), () => editArchiving(archiving.after)),
+          facts([
+            [
+              t('Archive settled sales'),
+              archiving.after ? t('After {0} days', Math.round(archiving.after / DAY)) : t('No'),
+            ],
+          ]),
+        ),
       issuerSection(ledger),
       section(
         t('Staff'),
