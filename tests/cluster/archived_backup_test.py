@@ -8,7 +8,7 @@ import upgrade_test
 from examples_test import commands
 from local_cluster import LocalCluster
 from processes import plain_environment, wait_until
-from sales_test import SaleTest
+from sales_test import NOT_FOUND, REJECTED, SaleTest
 from upgrade_test import MixedCluster, released
 
 PARTIAL = 5
@@ -18,9 +18,9 @@ class ArchivedSaleTest(SaleTest):
     NODES = 1
     RECORDS = False
 
-    def archive_winter(self) -> None:
+    def archive_winter(self, *more: str) -> None:
         self.winter()
-        for line in ("sale start winter --for 1h", "bid winter/12A 1200 --as bob", "sale end winter --reason due"):
+        for line in ("sale start winter --for 1h", "bid winter/12A 1200 --as bob", "sale end winter --reason due", *more):
             self.typed(line)
         self.bids = self.data("sale export winter bids")
         self.assertEqual(len(self.bids), 1)
@@ -43,6 +43,7 @@ class RecentArchive(ArchivedSaleTest):
         self.cluster = LocalCluster(self.directory / "restored", name=self.cluster.name, tied=True, options=self.cluster.options)
         self.addCleanup(self.cluster.kill_all)
         self.cluster.start_from(self.directory / "first.gavel", 1)
+        self.assertEqual(self.data("sale export winter bids"), self.bids)
         self.assertNotIn("archived sale", self.typed("cluster backup --to backup.gavel"))
         for command in commands("tools/docs/how-to/back-up-and-restore.md", "Archived sales"):
             self.typed(command.removeprefix("gavel "))
@@ -71,17 +72,18 @@ class ReleasedArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
         archive = node.data / "archive" / "winter.gavel"
         wait_until("the archive is written", archive.exists, 30)
         self.assertIn("once every node is upgraded", self.typed("cluster backup --to old.gavel"))
+        intact = archive.read_bytes()
+        archive.write_bytes(intact[:-20])
         self.upgrade(node)
         wait_until("the level has risen", lambda: all(row["level"] > 3 for row in self.data("status")["groups"]), 60, interval=0.2)
         photographs = self.stored_files()
         self.assertTrue(photographs)
         self.clean_with_released_client()
 
-        intact = archive.read_bytes()
-        archive.write_bytes(intact[:-20])
         self.assertIn("the archived sale winter is missing", self.typed("cluster backup --to partial.gavel", PARTIAL))
         archive.unlink()
         self.assertIn("no node has the archived sale winter", self.typed("cluster backup --to lost.gavel"))
+        self.assertIn("no node can read", self.typed("sale show winter", NOT_FOUND))
         archive.write_bytes(intact)
         self.typed("cluster backup --to backup.gavel")
         self.check_bids("backup.gavel")
@@ -92,3 +94,28 @@ class ReleasedArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
             file.unlink()
         self.typed("cluster backup --to repaired.gavel")
         self.check_bids("repaired.gavel")
+        min(photographs).unlink()
+        self.assertIn("missing: lot winter/7.1", self.typed("files verify", REJECTED))
+
+
+class OldestArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
+    OPTIONS = (*ReleasedArchive.OPTIONS, "--allow-restore")
+
+    def make_cluster(self) -> MixedCluster:
+        return MixedCluster(self.directory, self.OPTIONS, released.FORMAT_2)
+
+    def test_upgrade(self) -> None:
+        """a node stores an archive of 1.0.0 by itself and serves it, and a full backup can reopen the sale"""
+        self.archive_winter("sale bill winter")
+        node = self.cluster.nodes[0]
+        archive = node.data / "archive" / "winter.gavel"
+        wait_until("the archive is written", archive.exists, 30)
+        self.upgrade(node)
+        wait_until("the sale has its card", lambda: self.data("sale list --all")[0].get("title"), 60, interval=0.2)
+        archive.unlink()
+        self.assertEqual(self.data("sale export winter bids"), self.bids)
+        self.assertEqual([row["invoice"] for row in self.data("sale invoices winter")], ["winter-0001"])
+        self.typed("cluster backup --to backup.gavel")
+        self.typed("cluster restore backup.gavel winter")
+        self.assertEqual(self.data("sale bill winter"), [])
+        self.assertIn("nothing is due", self.typed("sale paid winter-0001 --by cash"))

@@ -134,7 +134,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
       await assert.rejects(admin.get('/api/ledger/journal', query), { status: 400 });
     await go('/sales/winter/settlements');
     await fillIn(page, 'Archive the sale');
-    await shows(page, 'h1', 'Books');
+    await shows(page, 'main', 'archived and read-only');
     await until(async () => (await admin.get('/api/sales')).sales.length === 0);
     assert.equal((await house.gavel('ledger pdf --store-missing')).stored, 0);
   });

@@ -92,8 +92,8 @@ export async function biddersTab(sale) {
       [
         list.search(t('Search people')),
         h('a.button', { href: `#/people/import/${sale.id}` }, t('Import a spreadsheet')),
-        action(t('Register a returning bidder'), () => registerKnown(sale, registered)),
-        action(t('Register a walk-in'), () => registerWalkIn(sale), 'button.main'),
+        !sale.view.archived && action(t('Register a returning bidder'), () => registerKnown(sale, registered)),
+        !sale.view.archived && action(t('Register a walk-in'), () => registerWalkIn(sale), 'button.main'),
       ],
       list.paged(
         rows.filter(({ bidder, person }) =>
@@ -118,13 +118,16 @@ export async function biddersTab(sale) {
                   h(
                     'div.line',
                     null,
-                    rowAction(t('Absentee bid'), t('Paddle {0}', bidder.paddle), () => absenteeBid(sale, bidder)),
+                    !sale.view.archived &&
+                      rowAction(t('Absentee bid'), t('Paddle {0}', bidder.paddle), () => absenteeBid(sale, bidder)),
                     isStaff() &&
                       bidder.party.kind === 'name' &&
                       rowAction(t('Identify'), t('Paddle {0}', bidder.paddle), () => identify(sale, bidder)),
                     isStaff() &&
+                      !sale.view.archived &&
                       rowAction(t('Edit'), t('Paddle {0}', bidder.paddle), () => editPaddle(sale, bidder, person)),
                     isStaff() &&
+                      !sale.view.archived &&
                       rowAction(bidder.blocked ? t('Unblock') : t('Block'), t('Paddle {0}', bidder.paddle), () =>
                         setBlocked([{ sale: sale.id, bidder }], !bidder.blocked),
                       ),

@@ -168,15 +168,15 @@ export async function lotsTab(sale) {
       t('Lots: {0}', sale.lots.length),
       [
         list.search(t('Search lots')),
-        action(t('Add a lot'), () => editLot(sale, people)),
-        h('a.button.main', { href: `#/sales/${sale.id}/import` }, t('Import a spreadsheet')),
+        !sale.view.archived && action(t('Add a lot'), () => editLot(sale, people)),
+        !sale.view.archived && h('a.button.main', { href: `#/sales/${sale.id}/import` }, t('Import a spreadsheet')),
       ],
       unknown.length > 0 &&
         h(
           'p.line',
           null,
           t('Consignors without a record or an address: {0}', unknown.length),
-          action(t('Add consignors to People'), () => linkConsignors(sale, unknown)),
+          !sale.view.archived && action(t('Add consignors to People'), () => linkConsignors(sale, unknown)),
         ),
       sale.lots.length > 0 && [
         h(
@@ -223,8 +223,12 @@ export async function lotsTab(sale) {
                   'div.line',
                   null,
                   movedLot(sale, away.get(lot.terms.number)) ?? (lot.view.state !== 'planned' && stateOf(lot.view)),
-                  rowAction(t('Edit'), t('Lot {0}', lot.terms.number), () => editLot(sale, people, lot)),
-                  !away.has(lot.terms.number) && [corrections(sale, lot), moveActions(sale, lot)],
+                  !sale.view.archived &&
+                    rowAction(t('Edit'), t('Lot {0}', lot.terms.number), () => editLot(sale, people, lot)),
+                  !away.has(lot.terms.number) && [
+                    !sale.view.archived && corrections(sale, lot),
+                    moveActions(sale, lot),
+                  ],
                 ),
             ],
           ],

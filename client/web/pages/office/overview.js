@@ -249,9 +249,9 @@ export async function overviewTab(sale) {
       section(
         t('Schedule and publish'),
         [
-          !start && action(t('Schedule'), () => schedule(sale, false)),
+          !sale.view.archived && !start && action(t('Schedule'), () => schedule(sale, false)),
           start > 0 && hasLateLots && action(t('Schedule late lots'), () => schedule(sale, false)),
-          start > 0 && action(t('Reschedule'), () => schedule(sale, true)),
+          !sale.view.archived && start > 0 && action(t('Reschedule'), () => schedule(sale, true)),
           sale.isDraft && action(t('Publish'), () => publish(sale), 'button.main'),
         ],
         facts([
@@ -262,12 +262,12 @@ export async function overviewTab(sale) {
       ),
       section(
         t('Terms of the sale'),
-        action(t('Edit terms'), () => editTerms(sale, settings.tax)),
+        !sale.view.archived && action(t('Edit terms'), () => editTerms(sale, settings.tax)),
         termFacts(terms),
       ),
       section(
         t('Viewing and collection'),
-        action(t('Edit viewing and collection'), () => editVisiting(sale)),
+        !sale.view.archived && action(t('Edit viewing and collection'), () => editVisiting(sale)),
         facts([
           [t('Viewing'), presentation.viewing],
           [t('Collection and shipping'), presentation.collection],
@@ -275,7 +275,7 @@ export async function overviewTab(sale) {
       ),
       section(
         t('On the site'),
-        action(t('Edit summary'), () => editPresentation(sale)),
+        !sale.view.archived && action(t('Edit summary'), () => editPresentation(sale)),
         facts([
           [t('Summary'), presentation.description],
           [t('Video'), presentation.video],

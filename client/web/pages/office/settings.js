@@ -134,8 +134,10 @@ const DAY = 86_400_000;
 
 /** @param {number} after */
 const editArchiving = after =>
-  edit(t('Archiving'), { after: count(t('Days until a settled sale is archived (empty: never)'), after, DAY) }, values =>
-    gavel.command('/api/settings/archiving', values),
+  edit(
+    t('Archiving'),
+    { after: count(t('Days until a settled sale is archived (empty: never)'), after, DAY) },
+    values => gavel.command('/api/settings/archiving', values),
   );
 
 async function editPolicy() {
