@@ -149,8 +149,15 @@ void BidderSite::post_for_all(const std::string& path, const std::function<std::
   clients.drain();
 }
 
+void BidderSite::without_logins(const std::function<void()>& prepare) {
+  cli::need(cluster().set({.accounts_required = false}));
+  prepare();
+  cli::need(cluster().set({.accounts_required = true}));
+}
+
 directory::Sale BidderSite::open_sale(std::size_t lots) {
-  directory::Sale opened = make_sale(cluster(), lots, 0, {}, 48h);
+  directory::Sale opened;
+  without_logins([&] { opened = make_sale(cluster(), lots, 0, {}, 48h); });
   const auto revision = cli::need(cli::RemoteSale(cluster(), opened).view()).revision;
   post_for_all("/api/sales/" + opened.id + "/register",
                [revision](std::size_t /*bidder*/) { return R"({"revision":)" + std::to_string(revision) + "}"; });

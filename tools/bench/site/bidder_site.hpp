@@ -45,6 +45,8 @@ class BidderSite {
   std::filesystem::path mail_folder() const { return directory_ / "mail"; }
   SiteUsage usage() const;
 
+  /// Lets cluster() act under any name while it prepares a measurement. Logins are required again afterwards.
+  void without_logins(const std::function<void()>& prepare);
   /// Opens a sale for which all bidders are registered. Its lots are numbered from 1.
   directory::Sale open_sale(std::size_t lots);
   /// Returns the body of the response that the first bidder gets.

@@ -84,7 +84,7 @@ NamedFigures measure_requests(const BidderSite& site, HttpsClients& clients, con
 NamedFigures measure_request_costs(const SiteOptions& options, std::size_t connections, Duration length) {
   BidderSite site(options);
   const directory::Sale read = site.open_sale(kCostLots);
-  place_earlier_bids(site, read.group);
+  site.without_logins([&] { place_earlier_bids(site, read.group); });
   const std::string mine = "/api/sales/" + read.id + "/mine";
   if (nlohmann::json::parse(site.get(mine)).at("lots").size() != kLotsOfEachBidder)
     cli::fail_with(cli::Exit::internal, "a bidder's list lacks some of the lots that they bid on");
