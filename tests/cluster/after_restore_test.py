@@ -1,8 +1,10 @@
 """What a restored or copied house must not do, and how a house recovers from a lost PDF or a full disk."""
 
 import contextlib
+import hashlib
 import json
 import os
+import pathlib
 import shutil
 import signal
 import subprocess
@@ -11,11 +13,25 @@ import time
 import mail_service
 from file_store_test import REJECTED, UNAVAILABLE, FileStoreTest, stored_files
 from local_cluster import LocalCluster
-from served import PASSWORD, Served, ServeTest, until
+from served import PASSWORD, PHOTO, Served, ServeTest, until
+
+
+def put_file(store: str | pathlib.Path, contents: bytes) -> pathlib.Path:
+    name = hashlib.sha256(contents).hexdigest()
+    file = pathlib.Path(store, "files", name[:2], name)
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_bytes(contents)
+    return make_old(file)
+
+
+def make_old(file: pathlib.Path) -> pathlib.Path:
+    os.utime(file, (time.time() - 7200,) * 2)
+    return file
 
 
 class AfterRestore(FileStoreTest):
     NODES = 1
+    OPTIONS = (*FileStoreTest.OPTIONS, "--allow-restore")
 
     def bill(self, sale: str) -> None:
         for line in ("sale add {} Sale", "lot add {}/1 --title Lamp --start 10", "sale register {} --person 1",
@@ -57,6 +73,36 @@ class AfterRestore(FileStoreTest):
         self.assertEqual(self.holds(), set())
         self.assertIn("1 of 1", self.gavel("files verify"))
 
+    def test_one_sale(self) -> None:
+        """restoring one sale holds its e-mail"""
+        for line in ("person add --name Ann --email ann@example.org", "sale add winter Winter", "lot add winter/1 --title Lamp --start 10",
+                     "sale register winter --person 1", "sale start winter --duration 1h", "bid winter/1 10 --bidder person:1",
+                     f"cluster backup --to {self.directory}/backup.gavel", f"cluster restore {self.directory}/backup.gavel winter --force",
+                     "sale end winter --reason over"):
+            self.gavel(line)
+        until("the winner's message is held", lambda: "1 message held" in self.gavel("mail status"))
+        self.assertIn("1 message released", self.gavel("mail release"))
+
+    def test_lost_photographs(self) -> None:
+        """files verify names a shop item and the logo, and a backup takes their lost files from the previous one"""
+        for verb in ("account create", "login"):
+            subprocess.run(self.client.command(*verb.split(), "sue"), input=PASSWORD, env={"HOME": str(self.directory)}, text=True,
+                           check=True, timeout=120)
+        self.gavel(f"cluster profile --name Moor --logo {PHOTO.with_name('logo.png')}")
+        for line in ("shop add Clock --category Clocks --price 25", f"shop photos 1 {PHOTO}"):
+            subprocess.run(self.client.command(*line.split()), env={"HOME": str(self.directory), "PATH": os.environ["PATH"]},
+                           check=True, timeout=120)
+        first, second = self.directory / "first.gavel", self.directory / "second.gavel"
+        self.gavel(f"cluster backup --to {first} --separate-files")
+        for file in stored_files(self.status()["location"]).values():
+            file.unlink()
+        report = self.gavel("files verify", REJECTED)
+        self.assertEqual({line for line in report.splitlines() if line.startswith("missing")},
+                         {"missing: shop item 1", "missing: the house's logo"})
+        self.assertIn("previous backup's copy", self.gavel(f"cluster backup --to {second} --separate-files --previous {first}"))
+        self.gavel(f"cluster restore {second} --files")
+        self.gavel("files verify")
+
     def test_lost_pdf_and_copy(self) -> None:
         """a lost PDF is rendered again, and a copy of a data directory removes no files"""
         self.gavel("person add --name Ann")
@@ -70,10 +116,7 @@ class AfterRestore(FileStoreTest):
         self.assertIn("1 PDF file stored", self.gavel("ledger pdf --store-missing"))
         self.gavel(f"cluster backup --to {self.directory}/complete.gavel")
 
-        forgotten, unused = (pdf.with_name(pdf.name[:2] + digit * 62) for digit in "01")
-        for file, contents in ((forgotten, original), (unused, b"a photograph")):
-            file.write_bytes(contents)
-            os.utime(file, (time.time() - 7200,) * 2)
+        forgotten, unused = put_file(store, original + b"\n"), put_file(store, b"a photograph")
         plan = json.loads(self.gavel("files clean --dry-run -o json"))
         self.assertEqual((plan["removed"], plan["protected"]), (1, 1))
         node = self.cluster.node(1)
@@ -81,10 +124,30 @@ class AfterRestore(FileStoreTest):
         shutil.copytree(node.data.rename(self.directory / "original"), node.data)
         self.restart(node)
         self.assertIn("is a copy", self.gavel("files clean", UNAVAILABLE))
+        self.assertNotIn("you can delete", self.gavel(f"files move {self.directory}/elsewhere"))
+        self.assertIn(" open", pathlib.Path(store, "gavel-store").read_text())
+        self.gavel(f"files move {store}")
+        for file in (forgotten, unused):
+            make_old(file)
+        self.assertIn("is a copy", self.gavel("files clean", UNAVAILABLE))
         self.assertTrue(unused.exists())
         self.gavel(f"files use --take-over {store}")
         self.gavel("files clean")
         self.assertEqual((forgotten.exists(), unused.exists()), (True, False))
+
+    def test_inherited_files(self) -> None:
+        """the files of a store that was taken over stay protected after a move"""
+        old, new = self.directory / "old", self.directory / "new"
+        key = put_file(old, b"a piece of a forgotten archive").relative_to(old)
+        (old / "gavel-store").write_text("gavel-store-1 1 2 open\n")
+        self.gavel(f"files use --take-over {old}")
+        self.gavel(f"files move {new}")
+        make_old(new / key)
+        self.gavel("files clean")
+        self.assertTrue((new / key).exists())
+        shutil.rmtree(new / "kept")
+        self.gavel("files clean")
+        self.assertFalse((new / key).exists())
 
 
 class FullDisk(ServeTest):

@@ -98,6 +98,16 @@ class OneMachine(ServeTest):
             file.write_text(text)
             house.refuses(check, 2, words)
 
+    def test_newer_partial_backup(self) -> None:
+        """a restore does not choose an old complete backup over a newer partial one"""
+        house = Served(self, "north")
+        for name, options, code, words in (("partial-20260301T000000Z", "", 2, "has keys or backups"),
+                                           ("backup-20260101T000000Z", "--restore", 3, "the latest backup is partial")):
+            (house.folder / "backups" / name).mkdir(parents=True)
+            house.refuses(house.arguments(f"{options} --check"), code, words)
+        (house.folder / "backups/backup-20260302T000000Z").mkdir()
+        house.ask(house.arguments("--restore --check"))
+
     def test_files_of_other_users(self) -> None:
         """gavel serve refuses settings and links that another user may have planted"""
         house = Served(self, "north")
