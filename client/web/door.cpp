@@ -119,13 +119,6 @@ std::optional<Response> Door::check(TimePoint now, Exchange& exchange) {
        heard.pop_back())
     request.address = heard.back();
   request.address = counted_as(request.address);
-  exchange.headers = {
-      {"Cache-Control", "no-store"},
-      {"Content-Security-Policy",
-       "default-src 'self'; img-src 'self' https:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"},
-      {"Referrer-Policy", "same-origin"},
-      {"Vary", "Accept-Encoding, Origin"},
-      {"X-Content-Type-Options", "nosniff"}};
   if (auto refused = check_origin(exchange)) return refused;
   if (!proxied || !request.upgrades) return {};
   auto seat = seat_for(now, request.address);

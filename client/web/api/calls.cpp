@@ -73,6 +73,7 @@ Result<Bytes> message_for(const Route& route, const Fields& named, const Request
     }
   }
   Bytes message;
+  message.reserve(request.body.size());
   wire::Writer writer(message);
   writer.array(2);
   writer.number(route.row->kind);
@@ -239,7 +240,8 @@ void send_unnumbered_bid(Link& link, wire::VisitorCall bid, Link::Done done) {
     bid.call.session = {};
     call_for(link, std::move(bid), done);
   };
-  call_for(link, std::move(bid), std::move(finish));
+  if (!reuses) return call_for(link, std::move(bid), finish);
+  link.connection().begin_for(std::move(bid), Link::kTimeout, std::move(finish));
 }
 
 /// False: the header is there, and names none.
@@ -352,9 +354,9 @@ Result<Json> body_of(const Request& request) {
 
 void carry_out(Link& link, const Route& route, const Fields& named, const Visit& visit) {
   const Request& request = visit->request;
-  const auto log_in = route.row->route.manner == Manner::password ? LogIn::draw()
-                      : route.row->route.manner == Manner::look   ? LogIn()
-                                                                  : LogIn::of(request);
+  auto log_in = route.row->route.manner == Manner::password ? LogIn::draw()
+                : route.row->route.manner == Manner::look   ? LogIn()
+                                                            : LogIn::of(request);
   if (!log_in) return visit->answer(without_log_in());
   if (!link.has_level(route.row->since)) return visit->answer(needs_upgrade("this request"));
   auto message = message_for(route, named, request, *log_in);
@@ -364,17 +366,18 @@ void carry_out(Link& link, const Route& route, const Fields& named, const Visit&
   if (route.row->route.manner == Manner::command && !take_request_name(request, made))
     return visit->answer(
         refusal(400, "malformed", "invalid Gavel-Request header: expected SESSION/NUMBER, both 1 or greater"));
-  in_group(link, route.row->group, named, visit,
-           [&link, &route, visit, log_in, made = std::move(made)](const Reader& reader) mutable {
-             const auto done = [&route, visit, log_in](const client::Outcome& outcome) {
-               visit->answer(response_to(route, visit->request, *log_in, outcome));
-             };
-             if (route.row->route.manner == Manner::look) return reader.look(made.body, Reader::kFresh, done);
-             made.group = reader.group;
-             if (route.row->kind == sale::Bid::kKind && !made.session)
-               return send_unnumbered_bid(link, {log_in->visitor(visit->request), std::move(made)}, done);
-             call_for(link, {log_in->visitor(visit->request), std::move(made)}, done);
-           });
+  auto send = [&link, &route, visit, log_in = *std::move(log_in),
+               made = std::move(made)](const Reader& reader) mutable {
+    Link::Done done = [&route, visit, begun = route.logs_in() ? log_in : LogIn()](const client::Outcome& outcome) {
+      visit->answer(response_to(route, visit->request, begun, outcome));
+    };
+    if (route.row->route.manner == Manner::look) return reader.look(made.body, Reader::kFresh, std::move(done));
+    made.group = reader.group;
+    if (route.row->kind == sale::Bid::kKind && !made.session)
+      return send_unnumbered_bid(link, {log_in.visitor(visit->request), std::move(made)}, std::move(done));
+    call_for(link, {log_in.visitor(visit->request), std::move(made)}, done);
+  };
+  in_group(link, route.row->group, named, visit, std::move(send));
 }
 
 void forward_request(const Call& call) {

@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "client/web/http/certificate.hpp"
+#include "client/web/http/default_headers.hpp"
 #include "client/web/http/headers.hpp"
 #include "client/web/http/websocket.hpp"
 
@@ -20,7 +21,6 @@ constexpr Duration kToTakeLeave = 2s;
 /// An upload may wait this long for its turn to be converted and stored.
 constexpr Duration kUploadPatience = 10min;
 constexpr std::size_t kUploadPiece = std::size_t{64} << 10U;
-constexpr std::size_t kUsualHead = 600;
 
 /// Removes the scheme and the authority from a target in absolute form, and returns the authority.
 std::optional<std::string> take_authority(std::string& target) {
@@ -75,21 +75,13 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
     const bool gzip = (content.gzip || content.compresses) && accepts_gzip(request.header("accept-encoding"));
     if (gzip && !content.gzip) content = compressed(content.type, content.plain);
     body_ = gzip ? content.gzip : content.plain ? content.plain : share({});
-    Fields& fields = response.headers;
-    fields.empty() ? fields.swap(headers) : fields.merge(headers);
-    if (!content.type.empty()) fields["Content-Type"] = content.type;
-    if (gzip) fields["Content-Encoding"] = "gzip";
-    if (response.status != 204 && response.status != 304) fields["Content-Length"] = std::to_string(body_->size());
-    if (!goes_on_) fields["Connection"] = "close";
-    const auto reason = http::obsolete_reason(http::int_to_status(response.status));
-    head_.clear();
-    head_.reserve(kUsualHead);
-    head_.append("HTTP/1.1 ").append(std::to_string(response.status)).append(" ").append(reason.data(), reason.size());
-    head_.append("\r\nDate: ").append(current_http_date()).append("\r\n");
-    for (const auto& [name, value] : fields) head_.append(name).append(": ").append(value).append("\r\n");
-    head_ += "\r\n";
+    response.headers.merge(headers);
+    thread_local std::string text;
+    write_head(text, response, gzip);
     if (parser_->get().method() == http::verb::head) body_ = share({});
     end_in(kHttpPatience * static_cast<std::int64_t>(1 + body_->size() / 65536));
+    if (text.size() + body_->size() <= Transport::kMaxPush) return push(text += *body_);
+    head_ = text;
     write_from(0);
   }
 
@@ -138,9 +130,12 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
     if (turned_away_) return answer(*turned_away_);
     if (auto refused = fill_request()) return answer(*std::move(refused));
     goes_on_ = parser_->get().keep_alive() && parser_->get().version() > 10;
+    // Freeing memory is cheapest while it is in the CPU's cache.
+    if (!request.upgrades) parser_->get().clear();
     request.streams = serving_.streams(request);
     if (request.streams) return serving_.handle(shared_from_this());
     if (take_buffered_body()) {
+      buffer_.shrink_to_fit();
       end_in(kHttpPatience);
       return serving_.handle(shared_from_this());
     }
@@ -231,6 +226,36 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
       end_in(kHttpPatience);
     }
     read_some([this, reader](IoError next) { on_body(next, reader); });
+  }
+
+  void write_head(std::string& text, const Response& response, bool gzip) const {
+    const auto add = [&text](std::string_view name, std::string_view value) {
+      text.append("\r\n").append(name).append(": ").append(value);
+    };
+    const auto reason = http::obsolete_reason(http::int_to_status(response.status));
+    text.assign("HTTP/1.1 ").append(std::to_string(response.status)).append(" ").append(reason.data(), reason.size());
+    add("Date", current_http_date());
+    if (!response.content.type.empty()) add("Content-Type", response.content.type);
+    if (gzip) add("Content-Encoding", "gzip");
+    if (response.status != 204 && response.status != 304) add("Content-Length", std::to_string(body_->size()));
+    if (!goes_on_) add("Connection", "close");
+    for (const auto& [name, value] : response.headers) add(name, value);
+    for (const auto& [name, value] : kDefaultHeaders)
+      if (!response.headers.contains(name)) add(name, value);
+    text += "\r\n\r\n";
+  }
+
+  /// Sends a short response. The next request is read later, because the handler may still be using this one.
+  void push(std::string_view response) {
+    body_.reset();
+    transport_.push(response, weak_from_this());
+    if (!transport_.is_writing())
+      return asio::post(transport_.get_executor(), [self = shared_from_this()] { self->on_written(); });
+    // An empty write completes when the rest of the push has left.
+    transport_.async_write_some(std::array{asio::const_buffer()},
+                                [self = shared_from_this()](IoError error, std::size_t /*size*/) {
+                                  if (!error) self->on_written();
+                                });
   }
 
   /// Beast's serializer would do the same, and take seconds to compile.

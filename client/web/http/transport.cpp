@@ -61,6 +61,7 @@ void Transport::read(asio::mutable_buffer into, Done done) {
 
 void Transport::push(std::string_view bytes, const std::weak_ptr<void>& owner) {
   if (!socket_.is_open()) return;
+  has_written_ = true;
   ssize_t sent = 0;
   if (ssl_)
     sent = SSL_write(ssl_.get(), bytes.data(), static_cast<int>(bytes.size()));
@@ -99,13 +100,14 @@ void Transport::write(const std::vector<asio::const_buffer>& from, Done done) {
           std::move(done));
 }
 
-void Transport::attempt(std::function<int(std::size_t*)> operation, Done done) {
+void Transport::attempt(std::function<int(std::size_t*)> operation, Done done, bool has_waited) {
   std::size_t size = 0;
   if (ERR_peek_error() != 0) ERR_clear_error();
   // Once it is closed, the descriptor that OpenSSL has may be somebody else's.
   const int wants = socket_.is_open() ? SSL_get_error(ssl_.get(), operation(&size)) : SSL_ERROR_SYSCALL;
   if (wants != SSL_ERROR_WANT_READ && wants != SSL_ERROR_WANT_WRITE) {
     const IoError error = wants == SSL_ERROR_NONE ? IoError() : asio::error::eof;
+    if (has_waited) return done(error, size);
     return asio::post(get_executor(), [done = std::move(done), error, size] { done(error, size); });
   }
   attempt_when(wants == SSL_ERROR_WANT_READ ? Socket::wait_read : Socket::wait_write, std::move(operation),
@@ -114,7 +116,7 @@ void Transport::attempt(std::function<int(std::size_t*)> operation, Done done) {
 
 void Transport::attempt_when(Socket::wait_type ready, std::function<int(std::size_t*)> operation, Done done) {
   socket_.async_wait(ready, [this, operation = std::move(operation), done = std::move(done)](IoError error) mutable {
-    error ? done(error, 0) : attempt(std::move(operation), std::move(done));
+    error ? done(error, 0) : attempt(std::move(operation), std::move(done), true);
   });
 }
 

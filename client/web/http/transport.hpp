@@ -61,7 +61,8 @@ class Transport {
   void write(const std::vector<asio::const_buffer>& from, Done done);
   void push_rest(const std::shared_ptr<void>& owner);
   /// A read or a write of OpenSSL, again whenever the socket is ready for it.
-  void attempt(std::function<int(std::size_t*)> operation, Done done);
+  /// Unless it `has_waited`, the caller is still on the stack, and `done` is called later.
+  void attempt(std::function<int(std::size_t*)> operation, Done done, bool has_waited = false);
   void attempt_when(Socket::wait_type ready, std::function<int(std::size_t*)> operation, Done done);
 
   Socket socket_;

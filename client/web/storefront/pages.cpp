@@ -1,6 +1,7 @@
 #include "client/web/storefront/pages.hpp"
 
 #include "client/web/api/json.hpp"
+#include "client/web/http/default_headers.hpp"
 #include "client/web/http/headers.hpp"
 #include "client/web/reader.hpp"
 #include "client/web/storefront/html.hpp"
@@ -178,7 +179,8 @@ void Pages::send(const PendingPage& page) {
     profile_.when_read([this, page, visit] {
       // The house may embed a video stream from any provider, and may set its address while the page is open.
       if (page->file == "sale" || page->file == "hall")
-        visit->headers["Content-Security-Policy"] += "; frame-src https:; media-src 'self' https:";
+        visit->headers["Content-Security-Policy"] =
+            std::string(kDefaultContentPolicy) + "; frame-src https:; media-src 'self' https:";
       visit->answer(render(*page, visit->request));
     });
 }
