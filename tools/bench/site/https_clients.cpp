@@ -148,7 +148,7 @@ void HttpsClients::on_data(Stream& stream, std::string_view data) {
     // A regular pong keeps the connection open, and saves parsing the frames for pings.
     constexpr std::array<char, 6> kPong{'\x8a', '\x80'};
     if (const TimePoint now = bus::steady_now(); now >= stream.pong_at) {
-      stream.pong_at = now + 25s;
+      stream.pong_at = now + 15s;
       SSL_write(stream.tls, kPong.data(), kPong.size());
     }
     return stream.queue.front().done({kUpgraded, data});
