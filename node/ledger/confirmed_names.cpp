@@ -1,5 +1,8 @@
 #include "node/ledger/confirmed_names.hpp"
 
+#include <algorithm>
+#include <utility>
+
 #include "common/sale/parties.hpp"
 #include "node/ledger/stored.hpp"
 
@@ -15,18 +18,41 @@ std::string typed_name_of(const SaleParty& party) {
   return party.key.kind == PartyKind::name ? party.key.name : std::string();
 }
 
+/// No typed name contains a line break.
+std::string name_in_archive(const SaleParty& party) {
+  return '\n' + (party.paddle == 0 ? sale::folded_seller(party.name) : std::string());
+}
+
 }  // namespace
 
 void ConfirmedNames::remember(const std::string& sale_id, const std::vector<SaleParty>& parties) {
   for (SaleParty party : parties) {
     const std::string name = typed_name_of(party);
     if (name.empty() || party.former.empty()) continue;
-    recall(sale_id, party);
+    recall_typed_name(sale_id, party);
     put_row(rows_, rows_.find(sale_id, party.paddle, name), Row{sale_id, party.paddle, name, {wire::encode(party)}});
   }
 }
 
+void ConfirmedNames::remember_for_archive(const std::string& sale_id, const SaleParty& party) {
+  const std::string name = name_in_archive(party);
+  put_row(rows_, rows_.find(sale_id, party.paddle, name), Row{sale_id, party.paddle, name, {wire::encode(party)}});
+}
+
 void ConfirmedNames::recall(const std::string& sale_id, SaleParty& party) const {
+  recall_typed_name(sale_id, party);
+  const auto row = rows_.find(sale_id, party.paddle, name_in_archive(party));
+  if (!row) return;
+  const auto known = decoded<SaleParty>(row->party);
+  if (sale::has_had(known, party.key)) {
+    if (party.key != known.key) party.former.push_back(std::exchange(party.key, known.key));
+    party.unconfirmed = false;
+  } else if (std::ranges::any_of(party.former, [&known](const PartyKey& key) { return sale::has_had(known, key); })) {
+    party.former.push_back(known.key);
+  }
+}
+
+void ConfirmedNames::recall_typed_name(const std::string& sale_id, SaleParty& party) const {
   const std::string name = typed_name_of(party);
   const auto row = name.empty() ? std::nullopt : rows_.find(sale_id, party.paddle, name);
   if (!row) return;

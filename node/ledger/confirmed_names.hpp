@@ -20,6 +20,8 @@ class ConfirmedNames {
 
   /// Takes the parties as the sale has passed them. There are none below feature level 4.
   void remember(const std::string& sale_id, const std::vector<SaleParty>& parties);
+  /// For a confirmation that an archived sale never receives. `party.former` has the keys that it replaces.
+  void remember_for_archive(const std::string& sale_id, const SaleParty& party);
   /// Adds the keys that the sale has lost. A newer confirmation takes precedence.
   void recall(const std::string& sale_id, SaleParty& party) const;
   /// Replaces each linked account with its person, so that the name stays with the person after an unlink.
@@ -38,6 +40,8 @@ class ConfirmedNames {
     shop::Blob party = {};
     GAVEL_FIELDS(sale, paddle, name, party);
   };
+
+  void recall_typed_name(const std::string& sale_id, SaleParty& party) const;
 
   shop::Table<Row> rows_;
   shop::Selection<Row> all_;

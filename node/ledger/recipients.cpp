@@ -39,6 +39,19 @@ void follow_into_shop(Store& store, const std::string& sale_id, const sale::Rost
   }
 }
 
+/// The sale may be reopened. Its next billing must not issue the documents again to their former recipient.
+void remember_confirmation(Store& store, const std::string& sale_id, const DocumentRow& row, const PartyKey& key) {
+  SaleParty party{row.paddle, row.account, key};
+  const sale::Roster roster = store.results().roster_of(sale_id);
+  if (const SaleParty* known = row.paddle == 0 ? roster.seller(row.account) : roster.holder(row.paddle)) {
+    party.former = known->former;
+    party.former.push_back(known->key);
+  } else {
+    party.former = {sale::typed_seller(row.account), PartyKey::of_account(row.account, row.person)};
+  }
+  store.results().confirmed_names().remember_for_archive(sale_id, party);
+}
+
 }  // namespace
 
 PartyKey key_in_shop(PartyKey key, const std::string& sale_id) {
@@ -102,7 +115,7 @@ Reply confirm_recipient(Store& store, const ConfirmRecipient& confirm, bool by_s
     const PartyKey key =
         is_typed ? PartyKey::of_name(row.account) : PartyKey::of_account(confirm.account, confirm.person);
     store.parties().assign(row.id, row.sale.empty() ? key_in_shop(key, confirm.sale) : key);
-    found = true;
+    if (!std::exchange(found, true)) remember_confirmation(store, confirm.sale, row, key);
   }
   if (found) return Done{};
   return with_code("unknown_document"_code,

@@ -178,27 +178,28 @@ export async function lotsTab(sale) {
           t('Consignors without a record or an address: {0}', unknown.length),
           !sale.view.archived && action(t('Add consignors to People'), () => linkConsignors(sale, unknown)),
         ),
-      sale.lots.length > 0 && [
-        h(
-          'p.quiet',
-          null,
-          t(
-            'Total estimate: {0} to {1}. Select a cell to edit it.',
-            sale.money(sum(sale.lots, lot => lot.terms.estimate_low)),
-            sale.money(sum(sale.lots, lot => lot.terms.estimate_high)),
-          ),
-        ),
-        h(
-          'div.drop',
-          dropTarget(addFiles),
-          pickFiles(t('Drop photographs here, or choose files'), addFiles, { multiple: true }),
+      sale.lots.length > 0 &&
+        !sale.view.archived && [
           h(
-            'p.cap',
+            'p.quiet',
             null,
-            t('A file named 7-2.jpg becomes the second picture of lot 7. You can also drop files on a row.'),
+            t(
+              'Total estimate: {0} to {1}. Select a cell to edit it.',
+              sale.money(sum(sale.lots, lot => lot.terms.estimate_low)),
+              sale.money(sum(sale.lots, lot => lot.terms.estimate_high)),
+            ),
           ),
-        ),
-      ],
+          h(
+            'div.drop',
+            dropTarget(addFiles),
+            pickFiles(t('Drop photographs here, or choose files'), addFiles, { multiple: true }),
+            h(
+              'p.cap',
+              null,
+              t('A file named 7-2.jpg becomes the second picture of lot 7. You can also drop files on a row.'),
+            ),
+          ),
+        ],
       chooser.actions(found()),
       list.paged(found(), lots =>
         table(
