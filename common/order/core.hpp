@@ -119,8 +119,8 @@ struct Core {
   const wire::Config& config() const;
   bool is_voter() const { return config().is_voter(self()); }
   bool pooled() const { return pool.pace > Duration{}; }
-  /// This member is a learner in a pool.
-  bool quiet() const { return pooled() && follows() && config().is_learner(self()); }
+  /// This member is a learner in a pool, or is waiting to become one.
+  bool quiet() const { return pooled() && follows() && !is_voter(); }
   bool wants_to_leave() const;
   bool hears_leader() const;
   /// It is led, and nothing waits.

@@ -103,6 +103,9 @@ void Node::Parts::on_opened(Now now, const wire::Opened& opened, NodeEffects& ef
   mesh.on_heard(now, envelope.from, envelope.incarnation);
   if (const auto* beat = std::get_if<wire::Beat>(&*message)) {
     rest_watch.on_beat(now.at, envelope.group, envelope.from, *beat, effects);
+    // A report shows a joining node that there is a pool. Otherwise many joining nodes would flood each other.
+    if (envelope.group == kDirectoryGroup && beat->rest > Duration{} && replicas.find(kDirectoryGroup) && !member())
+      replicas.set_pooled(now, true, effects);
     if (replicas.quiet() && envelope.group == kDirectoryGroup && beat->role == wire::Role::leader)
       mesh.on_leader_beat(now.at);
   }
@@ -177,7 +180,7 @@ void Node::Parts::on_discovery(Now now, const wire::Discovery& message, Uid unic
     }
     return;
   }
-  if (std::holds_alternative<wire::Probe>(message)) return mesh.on_probe(unicast_from, effects);
+  if (std::holds_alternative<wire::Probe>(message)) return mesh.on_probe(now, unicast_from, effects);
   if (!beacon && !mesh.believes(unicast_from)) return;
   if (const auto* ask = std::get_if<wire::AskTime>(&message)) return clock.on(now.at, unicast_from, *ask, effects);
   if (const auto* told = std::get_if<wire::TellTime>(&message)) return clock.on(now.at, unicast_from, *told);
@@ -302,8 +305,9 @@ void Node::Parts::keep_pool(Now now, const DirectoryService& directory, NodeEffe
   const bool has_learners =
       !config.learners.empty() && (config.voters.size() + config.learners.size() > directory::kMaxVoters ||
                                    directory.nodes().size() > directory.voters_wanted().size());
-  replicas.set_pooled(now, has_learners && has(replica.level(), Feature::quiet_learners), effects);
-  mesh.set_quiet(replicas.quiet() ? &replica.config() : nullptr, effects);
+  const bool joins_pool = replicas.quiet() && !member();
+  replicas.set_pooled(now, joins_pool || (has_learners && has(replica.level(), Feature::quiet_learners)), effects);
+  mesh.set_quiet(replicas.quiet() && member() ? &replica.config() : nullptr, effects);
 }
 
 void Node::Parts::keep_time(Now now, NodeEffects& effects) {

@@ -85,7 +85,7 @@ void LeaderTasks::call_the_roll(Now now, const DirectoryService& directory, Node
 /// Who just began to lead may not have heard everybody yet, and knows nothing of what was heard before. Nor does a
 /// process that stood still: others may lead by now, and would take its word for it.
 directory::Life LeaderTasks::life_of(Now now, const directory::NodeRecord& node) const {
-  const bool reports = replicas_.find(kDirectoryGroup)->replica->config().is_learner(node.uid);
+  const bool reports = !replicas_.find(kDirectoryGroup)->replica->config().is_voter(node.uid);
   const Duration patience = setup_.options.suspicion * kDownAfter + (reports ? replicas_.pool_pace() : Duration{});
   // Of a node whose program cannot follow the cluster any more, beacons are all that is heard.
   const bool follows = !mesh_.is_behind(node.uid, replicas_.find(kDirectoryGroup)->replica->level());

@@ -14,6 +14,14 @@ namespace gavel::host {
 using cluster::broken;
 using cluster::Mistake;
 
+namespace {
+
+/// With more peers, introductions are repeated less often. Otherwise they would add to the overload that delays them.
+constexpr std::size_t kManyPeers = 2 * directory::kMaxVoters;
+constexpr Duration kIntroduceAmongMany = 1s;
+
+}  // namespace
+
 Mesh::Mesh(const NodeSetup& setup, Counters& counters)
     : setup_(setup), counters_(counters), seeds_(setup.seeds), cluster_(setup.belongs_to) {}
 
@@ -192,14 +200,18 @@ void Mesh::tell_former_life(const wire::Beacon& beacon, NodeEffects& effects) {
   if (may_greet(beacon.peer)) effects.seeds.push_back({beacon.peer, sealed(beacon_of(beacon.uid, it->second))});
 }
 
-void Mesh::on_probe(Uid from, NodeEffects& effects) {
+void Mesh::on_probe(Now now, Uid from, NodeEffects& effects) {
   if (!peers_.contains(from)) return;
   effects.peers.push_back({from, sealed(own_)});
   // If every node listed all others, one join would cost the square of the cluster's size. The voters list them.
-  if (!own_.member && peers_.at(from).member && peers_.size() > 2 * directory::kMaxVoters) return;
+  if (peers_.size() > kManyPeers) {
+    TimePoint& answered = peers_.at(from).answered;
+    if (!own_.member || now.at < answered + kIntroduceAmongMany) return;
+    answered = now.at;
+  }
   for (const auto& [uid, peer] : peers_)
     if (uid != from && peer.endpoints != directory::Endpoints{} &&
-        (!quiet() || !settled_ || std::ranges::binary_search(voters_, uid)))
+        (!quiet() || std::ranges::binary_search(voters_, uid)))
       effects.peers.push_back({from, sealed(beacon_of(uid, peer))});
 }
 
@@ -281,9 +293,11 @@ void Mesh::run(Now now, bool settled, NodeEffects& effects) {
 }
 
 void Mesh::introduce(Now now, bool settled, NodeEffects& effects) {
+  const bool patient = peers_.size() > kManyPeers && (quiet() || !own_.member);
+  const Duration interval = patient ? kIntroduceAmongMany : kIntroduce;
   for (auto& [uid, peer] : peers_) {
     const bool silent = now.at > peer.heard + kReintroduce;
-    if (peer.introduced || now.at < peer.told + (silent ? kReintroduce : kIntroduce)) continue;
+    if (peer.introduced || now.at < peer.told + (silent ? kReintroduce : interval)) continue;
     peer.told = now.at;
     effects.peers.push_back({uid, sealed(own_)});
     effects.peers.push_back({uid, sealed_probe()});

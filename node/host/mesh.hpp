@@ -34,7 +34,7 @@ class Mesh {
     TimePoint lost = kLongAgo;      ///< when the transport said that its process is gone
     TimePoint heard;                ///< a frame or a beacon of its own, or when it became known
     TimePoint told = kLongAgo;      ///< that this node last introduced itself
-    TimePoint answered = kLongAgo;  ///< that it last did so to a life that it does not go by
+    TimePoint answered = kLongAgo;  ///< that it last did so to a life that it does not go by, or listed its peers
   };
 
   Mesh(const NodeSetup& setup, Counters& counters);
@@ -74,7 +74,7 @@ class Mesh {
   /// From UDP (`unicast_from` is none) or told by that node.
   void on_beacon(Now now, const wire::Beacon& beacon, Uid unicast_from, NodeEffects& effects);
   /// A node that was told of this one by unicast asks who is there.
-  void on_probe(Uid from, NodeEffects& effects);
+  void on_probe(Now now, Uid from, NodeEffects& effects);
   /// What the directory says. While its replica is `held` it may be of another history, whose lives would pass for
   /// later ones: then only the addresses count.
   void on_listed(Now now, const std::map<Uid, directory::NodeRecord>& nodes, bool held, NodeEffects& effects);
