@@ -250,7 +250,7 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
     if (directory->cluster() && directory->cluster() != kept_cluster) belong_to(now, directory->cluster(), effects);
     mesh.on_listed(now, directory->nodes(), replicas.find(kDirectoryGroup)->replica->held(), effects);
     if (changed) rest_watch.on_directory(now, *directory, effects);
-    keep_pool(now, *directory, effects);
+    keep_pool(now, effects);
     node_deaths.run(now, directory->nodes(), effects);
     if (!exiting) leave_if_unwanted(*directory, effects);
   }
@@ -297,16 +297,14 @@ bool Node::Parts::has_no_work() const {
   return replicas.quiet() && replicas.all().size() == 1 && gateway.clients() == 0 && !replicas.storage_failed();
 }
 
-/// A cluster has a pool if some of its nodes will stay learners. A restarted node has applied nothing yet, so the
-/// configuration in its log counts too.
-void Node::Parts::keep_pool(Now now, const DirectoryService& directory, NodeEffects& effects) {
+/// A cluster has a pool if it has more nodes than can vote. A restarted node knows that from its log before it has a
+/// leader.
+void Node::Parts::keep_pool(Now now, NodeEffects& effects) {
   const auto& replica = *replicas.find(kDirectoryGroup)->replica;
   const auto& config = replica.config();
-  const bool has_learners =
-      !config.learners.empty() && (config.voters.size() + config.learners.size() > directory::kMaxVoters ||
-                                   directory.nodes().size() > directory.voters_wanted().size());
+  const bool large = config.voters.size() + config.learners.size() > directory::kMaxVoters;
   const bool joins_pool = replicas.quiet() && !member();
-  replicas.set_pooled(now, joins_pool || (has_learners && has(replica.level(), Feature::quiet_learners)), effects);
+  replicas.set_pooled(now, joins_pool || (large && has(replica.level(), Feature::quiet_learners)), effects);
   mesh.set_quiet(replicas.quiet() && member() ? &replica.config() : nullptr, effects);
 }
 

@@ -75,7 +75,7 @@ struct Node::Parts {
   void settle(Now now, NodeEffects& effects);
   void deliver(Now now, NodeEffects& effects);
   void keep_up(Now now, NodeEffects& effects);
-  void keep_pool(Now now, const DirectoryService& directory, NodeEffects& effects);
+  void keep_pool(Now now, NodeEffects& effects);
   /// This node is a spare without clients, so it needs upkeep less often.
   bool has_no_work() const;
   void keep_time(Now now, NodeEffects& effects);
