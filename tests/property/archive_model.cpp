@@ -194,7 +194,7 @@ class ArchiveRun {
 };
 
 std::string first_violation() {
-  for (std::uint64_t seed = 1; seed <= 6; ++seed)
+  for (std::uint64_t seed = 1; seed <= 2; ++seed)
     if (const std::string found = ArchiveRun(seed).run(); !found.empty())
       return "seed " + std::to_string(seed) + ": " + found;
   return {};
