@@ -9,7 +9,10 @@ using Ids = std::vector<std::string>;
 
 class ListedHouse : public GuardedHouse {
  public:
-  ListedHouse() : GuardedHouse(3) { require_accounts(); }
+  ListedHouse() : GuardedHouse(3) {
+    require_accounts();
+    staff_ = visit(1, 'c', account("office", shop::AccountRole::house));
+  }
 
   GroupId add_sale(const std::string& id, bool draft = false) {
     sale::Terms terms;
@@ -18,12 +21,17 @@ class ListedHouse : public GuardedHouse {
     terms.secret = Bytes(sale::kHashBytes, 's');
     directory::AddSale add{wire::encode(terms)};
     add.draft = draft;
-    const GroupId group = reply<directory::Sales>(tell(ops, kDirectoryGroup, add)).sales.at(0).group;
+    add.replicas = 3;
+    const GroupId group = reply<directory::Sales>(tell(staff_, kDirectoryGroup, add)).sales.at(0).group;
     world.run(1s);
     return group;
   }
 
-  void give_paddle(GroupId group, const std::string& name) { tell(ops, group, sale::Register{name}); }
+  void give_paddle(GroupId group, const std::string& name) {
+    const wire::Answer response = tell(staff_, group, sale::Register{name});
+    INFO(response.message);
+    REQUIRE(response.status == wire::AnswerStatus::ok);
+  }
 
   template <class Question>
   wire::Answer ask(const Visitor& visitor, const Question& question) {
@@ -41,6 +49,9 @@ class ListedHouse : public GuardedHouse {
   }
 
   Ids own_sales(const Visitor& visitor) { return ids_in<directory::OwnSales>(ask(visitor, directory::AskOwnSales{})); }
+
+ private:
+  Visitor staff_;
 };
 
 TEST_CASE("lists across sales show only the login's own paddles, and no draft") {
@@ -66,7 +77,6 @@ TEST_CASE("lists across sales keep a paddle that the gateway's replica has not r
   // At least one of the two is a follower, which still trusts its leader when the query arrives.
   const std::uint64_t node = GENERATE(2U, 3U);
   const Visitor ann = house.visit(node, 'a', login);
-  house.give_paddle(winter, "office-bidder");
   REQUIRE(house.own_sales(ann).empty());
   house.world.at(node).cut_off = true;
   house.give_paddle(winter, "ann");
