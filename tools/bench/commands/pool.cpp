@@ -45,6 +45,7 @@ cli::Exit run_pool(const Context& context, const PoolTyped& typed) {
         cli::Exit::usage,
         "pool kills nodes, so it requires a temporary cluster; omit --node, --cluster and the beacon options");
   auto options = context.target;
+  options.settings.verbose = false;  // Hundreds of connections would hide the progress lines.
   prepare_for_failover(options.own);
   Target target(options);
 
