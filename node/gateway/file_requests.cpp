@@ -198,9 +198,14 @@ class FileRequests::Decision {
     use_store(false);
   }
 
+  host::Placement::Reach reach_of(GroupId group) {
+    if (requests_.placement_.reads_from_archive(now_.at, group)) return host::Placement::Reach::unknown;
+    return requests_.placement_.reach(now_, group, effects_);
+  }
+
   const host::ServiceMachine* state_of(GroupId group, Slot at_least) {
     using Reach = host::Placement::Reach;
-    const auto reach = requests_.placement_.reach(now_, group, effects_);
+    const auto reach = reach_of(group);
     const auto* hosted = reach == Reach::here ? requests_.replicas_.find(group) : nullptr;
     if (hosted && hosted->serves() && hosted->replica->commit() >= at_least) return &hosted->machine();
     if (reach == Reach::elsewhere)
@@ -214,8 +219,7 @@ class FileRequests::Decision {
 
   /// As state_of(), but it also loads an archived sale.
   const host::ServiceMachine* state_or_archive_of(GroupId group) {
-    if (requests_.archives_.archived_sale(group) == nullptr ||
-        requests_.placement_.reach(now_, group, effects_) != host::Placement::Reach::unknown)
+    if (requests_.archives_.archived_sale(group) == nullptr || reach_of(group) != host::Placement::Reach::unknown)
       return state_of(group, {});
     const auto [archive, failed] = requests_.archives_.find(now_.at, group, effects_);
     if (archive != nullptr) return archive->machine.get();

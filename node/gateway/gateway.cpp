@@ -247,7 +247,10 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
   if (!passed_here && FileRequests::is_request(call)) return files_.take(now, routing_id, client, call, effects);
   if (!passed_here)
     if (auto refusal = files_.check_receipts(now, call)) return answer(routing_id, *std::move(refusal));
-  const auto reach = placement_.reach(now, call.group, effects);
+  const bool is_read = call.kind == wire::CallKind::query || call.kind == wire::CallKind::local;
+  const auto reach = is_read && placement_.reads_from_archive(now.at, call.group)
+                         ? host::Placement::Reach::unknown
+                         : placement_.reach(now, call.group, effects);
   if (reach == host::Placement::Reach::unknown && archives_.archived_sale(call.group) != nullptr)
     return take_for_archive(now, routing_id, client, call, passed_here, effects);
   if (passed_here && (reach != host::Placement::Reach::here || ends_))

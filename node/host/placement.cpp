@@ -59,6 +59,12 @@ bool Placement::keeps_archives() const {
          has(replicas_.find(kDirectoryGroup)->replica->level(), Feature::stored_archives);
 }
 
+bool Placement::reads_from_archive(TimePoint at, GroupId group) const {
+  if (!keeps_archives() || summary_of(directory()->state(), group) == nullptr) return false;
+  const auto* hosted = replicas_.find(group);
+  return hosted == nullptr || !hosted->serves() || !hosted->replica->leader(at);
+}
+
 Placement::Reach Placement::reach(Now now, GroupId group, NodeEffects& effects) {
   auto* hosted = replicas_.find(group);
   if (hosted) hosted->used = now.at;

@@ -34,6 +34,8 @@ class Placement {
   bool caught_up(TimePoint at);
   /// Whether the nodes put archived sales into the file store, and read them from there.
   bool keeps_archives() const;
+  /// Whether the group is a stored sale without a working replica here. Its reads then do not wait for the replicas.
+  bool reads_from_archive(TimePoint at, GroupId group) const;
 
   enum class Reach { here, elsewhere, unknown, not_yet };
   /// Makes the group reachable for a client of this node, by observing it if it lives elsewhere. `elsewhere`: it is not

@@ -51,6 +51,19 @@ class RecentArchive(ArchivedSaleTest):
             self.check_bids(file)
 
 
+class LostReplicas(ArchivedSaleTest):
+    NODES = 3
+
+    def test_reads(self) -> None:
+        """a stored sale stays readable when its replicas lose their quorum before they retire"""
+        self.archive_winter()
+        wait_until("the sale has its card", lambda: self.data("sale list --all")[0].get("title"), 60, interval=0.2)
+        self.typed(f"sale list --all --node {self.cluster.nodes[0].address()}")
+        for node in self.cluster.nodes[1:]:
+            self.kill(node)
+        self.assertEqual(self.data("sale show winter")["state"], "archived")
+
+
 class ReleasedArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
     OPTIONS = (*SaleTest.OPTIONS, "--retain-closed", "1")
 
