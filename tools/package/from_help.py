@@ -20,6 +20,10 @@ class Help(NamedTuple):
     lists: dict[str, list[tuple[str, str]]]  # by heading: what is typed, and what it means
     footer: str
 
+    def section(self) -> int:
+        """gavel-mail(1) is the page of `gavel mail`, and two packages must not contain the same file."""
+        return 8 if self.words == ["gavel-mail"] else 1
+
     def typed(self) -> list[str]:
         return [typed for entries in self.lists.values() for typed, _ in entries]
 
@@ -69,7 +73,7 @@ def paragraphs(text: str) -> list[str]:
 
 def man_page(page: Help, version: str) -> str:
     name = "-".join(page.words)
-    lines = [f'.TH {roff(name.upper())} 1 "" "Gavel {version}"', ".ad l", ".nh",
+    lines = [f'.TH {roff(name.upper())} {page.section()} "" "Gavel {version}"', ".ad l", ".nh",
              ".SH NAME", roff(f"{name} - {page.about.splitlines()[0].split('. ')[0].rstrip('.')}"),
              ".SH SYNOPSIS", roff(page.usage), ".SH DESCRIPTION", *paragraphs(page.about)]
     for heading, entries in page.lists.items():
@@ -99,7 +103,7 @@ def main(program: pathlib.Path, share: pathlib.Path) -> None:
     pages = list(helps(program))
     version = output(program, "--version").split()[1]
     for page in pages:
-        write(share / f"man/man1/{'-'.join(page.words)}.1", man_page(page, version))
+        write(share / f"man/man{page.section()}/{'-'.join(page.words)}.{page.section()}", man_page(page, version))
     for shell, file in COMPLETION_FILES.items():
         own = OWN_COMPLETION.get((program.name, shell))
         write(share / file.format(program.name), output(program, *own) if own else completion(shell, pages))
