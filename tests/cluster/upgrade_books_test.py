@@ -5,6 +5,7 @@ import shlex
 import subprocess
 from typing import Any
 
+import past_sale
 import upgrade_test
 from payment_test import Service
 from processes import plain_environment, wait_until
@@ -18,6 +19,7 @@ GROUPS = ("directory", "house/people", "house/ledger", "shop/customers", "shop/p
 class UpgradeWithBooks(upgrade_test.MixedClusterTest):
     LANE = "patient"
     RECORDS = False
+    OPTIONS = (*upgrade_test.MixedClusterTest.OPTIONS, *past_sale.OPTIONS)
     maxDiff = None
 
     def make_cluster(self) -> MixedCluster:
@@ -101,6 +103,8 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         """nodes of 1.1.0 are upgraded one by one while the office works, replicas agree, and no document or balance changes"""
         self.open_house()
         self.work("spring")
+        past = past_sale.PastSale(self, self.gavel)
+        past.archive()
         first, second, third = self.cluster.nodes
 
         self.upgrade(first)
@@ -113,7 +117,7 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         self.assertEqual(self.levels(), {3})
         self.uses_released_client = True
         before = self.books()
-        self.assertEqual([len(before[key]) for key in ("documents", "ann", "sue")], [21, 6, 3])
+        self.assertEqual([len(before[key]) for key in ("documents", "ann", "sue")], [22, 6, 3])
 
         self.upgrade(third)
         wait_until("all groups are at level 4", lambda: self.levels() == {4}, 60)
@@ -126,3 +130,9 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         self.assertEqual(released.lost(before, self.books()), [])
         self.work("winter")
         self.gavel("account set office --role bidder", code=REJECTED)
+
+        self.uses_released_client = False
+        self.assertGreater(self.gavel("ledger show summer-0002")["open_minor"], 0)
+        self.gavel("sale paid summer-0002 --by bank")
+        self.assertEqual(self.gavel("ledger show summer-0002")["open_minor"], 0)
+        past.check()

@@ -1,5 +1,6 @@
 """A cluster of version 1.0.0 is upgraded node by node while it runs a sale."""
 
+import past_sale
 from processes import wait_until
 from sales_test import REJECTED, SaleTest
 import upgrade_test
@@ -7,6 +8,8 @@ from upgrade_test import MixedCluster, released
 
 
 class UpgradeDuringSale(SaleTest, upgrade_test.MixedClusterTest):
+    OPTIONS = (*SaleTest.OPTIONS, *past_sale.OPTIONS)
+
     def make_cluster(self) -> MixedCluster:
         return MixedCluster(self.directory, self.OPTIONS, released.FORMAT_2)
 
@@ -29,6 +32,9 @@ class UpgradeDuringSale(SaleTest, upgrade_test.MixedClusterTest):
         """nodes of 1.0.0 are upgraded one by one during a sale, replicas agree throughout, and new fields wait for the last node"""
         self.winter()
         self.office_work(1)
+        self.typed("sale paid winter-0001 5 --by cash")
+        past = past_sale.PastSale(self, self.data)
+        past.archive()
         first, second, third = self.cluster.nodes
         self.upgrade(first)
         self.lead(first, "winter")
@@ -54,3 +60,6 @@ class UpgradeDuringSale(SaleTest, upgrade_test.MixedClusterTest):
         self.typed("sale add asia Asia --currency HKD --disclosure full")
         self.assertEqual([row["invoice"] for row in self.data("sale invoices winter")], [f"winter-000{n}" for n in range(1, 6)])
         self.assertEqual(self.data("audit winter")["proven"], 10)
+        self.typed("sale paid winter-0001 7.98 --by bank")
+        self.assertEqual([row["open_minor"] for row in self.data("sale invoices winter")], [0, 1298, 1298, 1298, 1298])
+        past.check()
