@@ -61,7 +61,7 @@ class LostReplicas(ArchivedSaleTest):
         self.typed(f"sale list --all --node {self.cluster.nodes[0].address()}")
         for node in self.cluster.nodes[1:]:
             self.kill(node)
-        self.assertEqual(self.data("sale show winter")["state"], "archived")
+        self.assertEqual(self.data("lot show winter/12A")["state"], "sold")
 
 
 class ReleasedArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
