@@ -1,0 +1,234 @@
+#!/usr/bin/env python3
+"""Writes the fixtures of a release with that release's programs. README.md describes the files.
+
+    write_samples.py build/release/bin tests/released/format-4
+"""
+
+import argparse
+import json
+import lzma
+import os
+import pathlib
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+from typing import Any
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(ROOT / "tools/cluster"), str(ROOT / "tests/cluster")]
+
+from local_cluster import LocalCluster  # noqa: E402
+from processes import Failure, Process, wait_until  # noqa: E402
+
+PASSWORD = "correct horse"
+ROLES = {"office": "house", "ann": "bidder", "sue": "seller", "carl": "cashier"}
+KEPT_PROGRAMS = ["gavel", "gavel-node"]
+DATA = ["n1", "n2", "n3", "payment", "house.key", "house.pub", "ops.key", "pay.key", "web.key"]
+
+# Each line is a command of the admin, unless it has --as.
+HOUSE = """
+cluster settings --accounts required --zone Europe/Berlin
+cluster profile --name "Lindqvist & Moor" --email office@example.org
+ledger house --name "Moor GmbH" --address "Musterkai 12|Hamburg" --vat-id DE000000001
+ledger tax use de
+ledger tax treatment local --hammer 8.1875 --premium 8.1875 --commission 19
+ledger tax set --checked
+ledger accounts bank=1800 tax:output-19=3806
+sale defaults --premium 25 --commission 15 --tax-treatment standard
+account details --name "Ann Lee" --email ann@example.org --street "Kai 1" --city Bremen --country DE --as ann
+person add --name "Jörg Weiß" --email weiss@example.org
+person add --name "Mei Chen" --email mei@example.org
+person add --name "M. Chen"
+person terms 2 --commission 12
+person bank 2 --holder "Jörg Weiß" --number DE89370400440532013000
+mail settings --off closing --as ann
+
+sale add autumn "Autumn sale"
+lot add autumn/1 --title "Oak stool" --start 100 --reserve 120 --seller person:2
+lot photos autumn/1 bottle.jpg
+sale start autumn --duration 1h
+sale register autumn --accept --as ann
+bid autumn/1 --max 300 --as ann
+sale end autumn --reason over
+sale bill autumn
+sale paid autumn-0001 --by bank
+ledger settle autumn
+ledger payout autumn-S0001 --by bank
+sale archive autumn
+
+sale add spring "Spring sale" --draft
+sale add winter "Winter sale"
+lot add winter/1 --title Violin --start 100 --seller person:2
+lot add winter/2 --title Painting --start 200 --seller miller --tax-treatment margin-art
+lot add winter/3 --title Rug --start 300 --seller sue --tax-treatment local
+lot add winter/4 --title Vase --start 40 --seller person:2
+lot add winter/5 --title Clock --start 50 --seller person:2
+lot add winter/6 --title Ring --start 60 --seller person:2
+lot photos winter/1 violin.jpg
+sale start winter --duration 1h
+sale register winter --accept --as ann
+sale register winter --person 4 --paddle 17
+sale watchlist --add winter/2 --as ann
+bid winter/1 --max 150 --bidder person:4
+bid winter/1 200 --as ann
+bid winter/2 200 --bidder person:4
+bid winter/6 60 --as ann
+sale reschedule winter --duration 2h --reason storm
+sale end winter --reason over
+lot sell winter/3 --paddle 17 --price 333 --reason After-sale
+sale block winter 17
+lot move winter/4 spring
+lot shop winter/5 --price 119
+ledger consignor winter 2 --commission 10
+ledger extra add winter shipping 48 --paddle 17
+ledger extra add winter discount 20 --paddle 17
+sale bill winter
+person merge 4 3
+sale pay winter-0001 --as ann
+sale paid winter-0002 100 --by cash --idempotency-key till-1
+ledger write-off winter-0002 5 --reason Rounding
+ledger settle winter
+lot cancel winter/6 --reason Returned
+ledger card refund winter-0001 89.25
+ledger payout winter-S0001 --by bank
+ledger collected winter 1
+
+shop add "Silk lamp" --category Lamps --price 25 --units 3 --as sue
+shop photos 2 bottle.jpg --as sue
+shop cart add 1 1 --as ann
+shop cart add 2 1 --as ann
+shop buy --deliver --as ann
+shop ship 1 --tracking "Post 123" --as sue
+"""
+
+# The output of these commands must not depend on the date.
+QUERIES = [
+    "account list", "account log", "cluster profile", "cluster settings", "mail settings --as ann", "sale defaults", "sale moves winter",
+    "sale bidders winter", "sale show spring", "sale watchlist --as ann",
+    *(f"person {what}" for what in ("list", "show 1", "show 3", "terms 2", "bank 2", "review")),
+    *(f"ledger {what}" for what in ("accounts", "agreements winter", "card list", "extra list winter", "house", "journal", "list",
+                                    "pickup winter --all", "shop", "summary", "tax show")),
+    *(f"shop {what}" for what in ("find silk --as ann", "orders --as sue", "photos 2", "purchases --as ann", "sales --as sue")),
+    *(query.format(sale) for sale in ("autumn", "winter")
+      for query in ("sale show {}", "sale audit {}", "lot photos {}/1", "sale export {} bids", "sale export {} catalogue",
+                    "sale export {} invoices", "sale export {} payments", "sale export {} settlements")),
+]
+
+
+def without_restores(record: dict[str, Any]) -> dict[str, Any]:
+    """The answers must also hold for a restored cluster, which counts one more restore."""
+    return {key: value for key, value in record.items() if key != "restores"}
+
+
+class House:
+    """Three encrypted nodes and a payment service."""
+
+    def __init__(self, directory: pathlib.Path) -> None:
+        self.directory = directory
+        self.cluster = LocalCluster(directory, "samples", tied=True, options=("--key", directory / "house.key", "--retain-closed", 1))
+        self.payment: Process | None = None
+
+    def launch(self, line: str) -> "subprocess.Popen[str]":
+        return subprocess.Popen(self.cluster.client().command("-o", "json", "--timeout", 60, *shlex.split(line)), cwd=self.directory,
+                                env={"HOME": str(self.directory), "PATH": os.environ["PATH"]}, text=True,
+                                stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+
+    def gavel(self, line: str) -> Any:
+        process = self.launch(line)
+        output, errors = process.communicate(f"{PASSWORD}\n", timeout=180)
+        if process.returncode != 0:
+            raise Failure(f"gavel {line} exited with code {process.returncode}: {errors}")
+        return json.loads(output or "null", object_hook=without_restores)
+
+    def start(self) -> None:
+        self.gavel("cluster keygen house.key --operator ops.key --web web.key --payment pay.key")
+        self.cluster.operators_key = self.directory / "ops.key"
+        card = self.directory / "payment/payment.json"
+        self.payment = Process.start([str(self.cluster.programs / "gavel-payment"), "--data-dir", str(card.parent), "--cluster", "samples",
+                                      "--listen", "127.0.0.1", "--approve", "100", "--key", str(self.directory / "pay.key")],
+                                     self.directory / "payment.log", tied=True)
+        wait_until("the payment service listens", card.exists, 30)
+        self.cluster.options = [*map(str, self.cluster.options), "--payment", json.loads(card.read_text())["endpoint"][len("tcp://"):]]
+        self.cluster.start(3)
+        self.cluster.wait_joined(60)
+
+    def fill(self) -> None:
+        for photograph in ("bottle.jpg", "violin.jpg"):
+            shutil.copy(ROOT / "tools/docs/sample" / photograph, self.directory)
+        for name, role in ROLES.items():
+            self.gavel(f"account add {name} --role {role}")
+        for name in reversed(ROLES):
+            self.gavel(f"login {name} --remember")
+        for line in filter(None, HOUSE.splitlines()):
+            self.gavel(line)
+        wait_until("the purchase is invoiced", lambda: self.gavel("ledger list --shop"), 60, interval=0.3)
+        self.gavel("ledger settle --shop")
+        self.gavel("ledger pdf --store-missing")
+        wait_until("the archived sale has no replicas", lambda: all(row["group"] != "autumn" for row in self.gavel("status")["groups"]),
+                   120, interval=0.5)
+
+    def enable_second_factor(self) -> str:
+        """Returns a recovery code of the account carl."""
+        from sign_in_test import totp_code  # This import needs $GAVEL_BIN.
+        process = self.launch("account totp enable --as carl")
+        assert process.stdin and process.stderr
+        print(PASSWORD, file=process.stdin, flush=True)
+        output, _ = process.communicate(totp_code(process.stderr.readline().split()[-1]) + "\n", timeout=180)
+        return str(json.loads(output)["recovery_codes"][0])
+
+    def stop(self) -> None:
+        """Kills the third node, so that the samples also have a data directory that was not closed."""
+        for node in self.cluster.live()[2:]:
+            node.process.kill()
+        self.cluster.stop(30)
+        if self.payment:
+            self.payment.end(30)
+
+
+def pack(archive: pathlib.Path, directory: pathlib.Path, names: list[str]) -> None:
+    subprocess.run(["tar", "-cJf", archive, "--sparse", "--exclude=payment.json", "-C", directory, *names], check=True)
+
+
+def write_samples(directory: pathlib.Path, samples: pathlib.Path) -> None:
+    house = House(directory)
+    try:
+        house.start()
+        house.fill()
+        (samples / "recovery-code.txt").write_text(house.enable_second_factor() + "\n")
+        (samples / "receipt.json").write_text(json.dumps(house.gavel("lot receipt get winter/1 --as ann")) + "\n")
+        queries = [*QUERIES, *(f"ledger show {row['document']}" for row in house.gavel("ledger list"))]
+        answers = {query: house.gavel(query) for query in queries}
+        (samples / "answers.json").write_text(json.dumps(answers, indent=1, ensure_ascii=False) + "\n")
+        house.gavel("cluster backup --to house.gavel")
+    finally:
+        house.stop()
+    (samples / "house.gavel.xz").write_bytes(lzma.compress((directory / "house.gavel").read_bytes()))
+    pack(samples / "data.tar.xz", directory, [*DATA, *(store.name for store in directory.glob("n?-files"))])
+    for program in KEPT_PROGRAMS:
+        subprocess.run(["strip", "-o", directory / program, house.cluster.programs / program], check=True)
+    pack(samples / "programs.tar.xz", directory, KEPT_PROGRAMS)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("programs", type=pathlib.Path, help="the directory with gavel, gavel-node, gavel-payment and gavel-pdf")
+    parser.add_argument("samples", type=pathlib.Path, help="the directory to create")
+    arguments = parser.parse_args()
+    if arguments.samples.exists():
+        parser.error(f"{arguments.samples} already exists, and released samples must not change. Name a new directory")
+    os.environ["GAVEL_BIN"] = str(arguments.programs.resolve())
+    with tempfile.TemporaryDirectory(prefix="gavel-samples-") as name:
+        samples = pathlib.Path(name) / "samples"
+        samples.mkdir()
+        try:
+            write_samples(samples.parent, samples)
+        except Failure as failure:
+            sys.exit(f"no samples were written: {failure}")
+        shutil.move(samples, arguments.samples)
+    print(f"samples written to {arguments.samples}")
+
+
+if __name__ == "__main__":
+    main()
