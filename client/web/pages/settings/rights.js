@@ -13,7 +13,7 @@ import { rowOf } from './row.js';
 async function allBids() {
   /** @type {Map<string, object>} */
   const sales = new Map();
-  const add = async (/** @type {object} */ query) => {
+  const add = async (/** @type {Record<string, unknown>} */ query) => {
     /** @type {Api['AccountBids']} */
     const page = await gavel.get('/api/account/bids', query);
     if (page.sales.some(sale => !sale.available))
