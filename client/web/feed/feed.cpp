@@ -1,6 +1,7 @@
 #include "client/web/feed/feed.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "client/web/api/json.hpp"
 #include "common/bus/clock.hpp"
@@ -89,8 +90,12 @@ void Feed::end_round() {
   next_ = 0;
   std::erase_if(watchers_, [](const Watcher& watcher) { return watcher.channel.expired(); });
   if (begun_ >= beat_at_) beat_at_ = begun_ + kHeartbeat;
-  rests_until_ = now + kRest;
-  if (!watchers_.empty()) slice_.within(more_ ? kRest : behind_ ? kForTheSlow : beat_at_ - now);
+  // Above 100 changes a second, rounds over a crowd would take most of the thread just when bids need it.
+  const auto changes = board_.version() - std::exchange(ended_version_, board_.version());
+  const bool is_rush = kRest * static_cast<std::int64_t>(changes) > now - std::exchange(ended_, now);
+  const Duration rest = is_rush ? std::clamp<Duration>(3 * (now - begun_), kRest, kForTheSlow) : kRest;
+  rests_until_ = now + rest;
+  if (!watchers_.empty()) slice_.within(more_ ? rest : behind_ ? kForTheSlow : beat_at_ - now);
 }
 
 }  // namespace gavel::web

@@ -60,6 +60,8 @@ class Feed : public std::enable_shared_from_this<Feed> {
   bool more_ = false;    ///< the board has changed since it began
   bool behind_ = false;  ///< somebody was not ready
 
+  TimePoint ended_;  ///< When the last round ended.
+  Board::Version ended_version_ = 0;
   TimePoint rests_until_ = kLongAgo;
   TimePoint beat_at_ = kLongAgo;
   Content whole_;
