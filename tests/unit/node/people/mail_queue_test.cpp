@@ -410,7 +410,8 @@ TEST_CASE_METHOD(MailingSale, "a bidding war takes one batch, and each lot waits
   for (int war = 0; war < 2; ++war) {
     for (const char* bidder : {"ann", "bob", "ann", "bob"}) {
       amount += 100;
-      for (int number = 1; number <= kLots; ++number) bid(std::to_string(number), bidder, amount);
+      for (int number = 1; number <= kLots; ++number)
+        apply(sale::Bid{std::to_string(number), bidder, sale::euros(amount), false, true});
     }
     now = now + 1s;
     drain();
