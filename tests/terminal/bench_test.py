@@ -142,6 +142,21 @@ class Bench(BenchTest):
         self.assertTrue(0 < crowd["p50_ms"] <= crowd["p99_ms"] <= crowd["max_ms"])
         self.assertLess(crowd["visitor_kb"], 60)
 
+    def test_requests_over_https(self):
+        rows = self.ask("https", "--runs", 1, "--for", "300ms", "--bidders", 4, "--connections", 4)
+        figures = {row["what"]: row["today"] for row in rows}
+        for load in ("accepted bids", "own lots in a sale", "own lots across sales", "lot page"):
+            self.assertGreater(figures[f"{load}: per second"], 0)
+            self.assertGreater(figures[f"{load}: CPU of all servers, us"], figures[f"{load}: CPU of gavel-web, us"])
+        self.assertIn("must contain gavel-node", self.run_bench("https", "--against", self.place, code=2).stderr)
+
+    def test_every_outbid_bidder_of_a_rush_gets_mail(self):
+        [row] = self.ask("rush", "--bidders", 12, "--rate", 10, "--for", "2s")
+        self.assertEqual((row["accepted"] + row["too_low"], row["failed"]), (20, 0))
+        self.assertGreater(row["outbid"], 0)
+        self.assertEqual(row["mailed"], row["outbid"])
+        self.assertIn("too few bidders", self.run_bench("rush", "--bidders", 12, code=2).stderr)
+
     def test_tables_lines_and_values(self):
         table = self.run_bench("bids", "--for", "300ms", "--warm-up", "100ms").stdout
         self.assertIn("OPS/S", table)
