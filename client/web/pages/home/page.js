@@ -78,9 +78,9 @@ function drawHero(sale) {
 
 /** Offers registration only to a visitor who has no paddle in this sale. @param {Sale} sale @param {number} reading */
 async function drawRegistration(sale, reading) {
-  // Naming a lot keeps the others out of the response.
+  // The page after the last lot has only the paddle.
   // If the request fails, the offer stays: registering twice does no harm.
-  const own = account.me && (await gavel.get(`/api/sales/${sale.sale}/mine`, { lots: '0' }).catch(() => null));
+  const own = account.me && (await gavel.get(`/api/sales/${sale.sale}/mine`, { from: 2 ** 32 - 1 }).catch(() => null));
   if (reading === readings) $('join').hidden = own?.paddle > 0;
 }
 

@@ -25,16 +25,17 @@ let [wholeAsked, wholeRead] = [0, -1];
 /** The latest read that has returned each lot. The key '' stands for the totals. @type {Map<string, number>} */
 const readAt = new Map();
 
-/** @param {string[]} [lots] reads only these, once all lots are known */
+/** @param {string[]} [lots] reads only these, once all lots are known @returns {Promise<void>} */
 export async function readMine(lots) {
   const reading = ++readings;
   if (!lots || lots.length > 50 || wholeRead !== wholeAsked) [lots, wholeAsked] = [undefined, reading];
   /** @type {Api['Mine'] | undefined} */
   const read = account.me
-    ? await whole(`${api}/mine`, 'lots', 'from', lots && { lots: String(lots) }).catch(complain)
+    ? await whole(`${api}/mine`, 'lots', 'from', lots && { lots: String(lots) }).catch(lots ? () => {} : complain)
     : { paddle: 0, limit: 0, committed: 0, lots: [] };
   if (reading < wholeAsked) return;
-  if (!read) return void (wholeRead = -1);
+  // A node of version 1.1.0 cannot read single lots.
+  if (!read) return lots && readMine();
   const isNew = (/** @type {string} */ key) => reading >= (readAt.get(key) ?? 0) && readAt.set(key, reading);
   const fresh = read.lots.filter(lot => isNew(lot.view.number));
   const lost = fresh.filter(lot => lot.fate === 'outbid' && mine.lots.get(lot.view.number)?.fate === 'leads');
