@@ -105,8 +105,8 @@ shop ship 1 --tracking "Post 123" --as sue
 
 # The output of these commands must not depend on the date.
 QUERIES = [
-    "account list", "account log", "cluster profile", "cluster settings", "mail settings --as ann", "sale defaults", "sale moves winter",
-    "sale bidders winter", "sale show spring", "sale watchlist --as ann",
+    "account list", "account log --sale winter", "cluster profile", "cluster settings", "mail settings --as ann",
+    "sale defaults", "sale moves winter", "sale bidders winter", "sale show spring", "sale watchlist --as ann",
     *(f"person {what}" for what in ("list", "show 1", "show 3", "terms 2", "bank 2", "review")),
     *(f"ledger {what}" for what in ("accounts", "agreements winter", "card list", "extra list winter", "house", "journal", "list",
                                     "pickup winter --all", "shop", "summary", "tax show")),
