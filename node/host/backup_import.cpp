@@ -8,8 +8,8 @@
 #include "common/base/print.hpp"
 #include "common/order/applier.hpp"
 #include "common/wire/codec.hpp"
+#include "common/wire/restored_slots.hpp"
 #include "node/host/listed_group.hpp"
-#include "node/services/restored_slots.hpp"
 
 namespace gavel::host {
 namespace {

@@ -7,7 +7,7 @@
 #include "common/wire/archive.hpp"
 #include "common/wire/people/held_mail.hpp"
 #include "common/wire/people/notices.hpp"
-#include "node/services/restored_slots.hpp"
+#include "common/wire/restored_slots.hpp"
 
 namespace gavel::mail {
 namespace {

@@ -8,11 +8,11 @@
 #include "common/wire/archive.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/recovery.hpp"
+#include "common/wire/restored_slots.hpp"
 #include "node/outbox/outbox.hpp"
 #include "node/people/people_service.hpp"
 #include "node/sale/live_session.hpp"
 #include "node/sale/mail_jobs.hpp"
-#include "node/services/restored_slots.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::mail {
