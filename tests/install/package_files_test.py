@@ -64,6 +64,8 @@ class Files(unittest.TestCase):
         for program in ("gavel", "gavel-web", "gavel-mail"):
             self.output(sys.executable, "-B", ROOT / "tools/package/from_help.py", PROGRAMS / program, self.place)
         self.assertIn(r"\-\-dry\-run", (self.place / "man/man1/gavel-sale-import.1").read_text())
+        self.assertIn("gavel mail", (self.place / "man/man1/gavel-mail.1").read_text())
+        self.assertIn(r"\-\-smtp", (self.place / "man/man8/gavel-mail.8").read_text())
         zsh = Terminal([shutil.which("zsh") or "", "-f"], **self.environment)
         zsh.type(f"fpath+={self.place}/zsh/vendor-completions; autoload compinit; compinit -u; PS1=rea''dy\r")
         for typed, rest in (("gavel buyer purc", "hase"), ("gavel-web --per-a", "ddress")):

@@ -8,6 +8,7 @@ from typing import Any
 
 import format_2_test
 import released
+from processes import wait_until
 
 CARLS_RECOVERY_CODE = "tcon-a733-jttv-5mot"
 
@@ -28,6 +29,11 @@ class Format3(format_2_test.Format2):
     def test_a_backup_counts_bidders_instead_of_paddle_numbers(self) -> None:
         self.make_cluster(self.directory)
         self.assertIn(", 5 bidders", str(self.gavel("cluster", "verify", "--file", self.backup())))
+
+    def test_a_cluster_is_founded_from_the_backup(self) -> None:
+        super().test_a_cluster_is_founded_from_the_backup()
+        wait_until("the backup's e-mail is held", lambda: self.gavel("mail", "status")["held"] > 0, 60)
+        self.assertEqual({row["kind"] for row in self.gavel("mail", "list") if not row["held"]}, {"verify"})
 
     def start_on_the_data(self) -> None:
         super().start_on_the_data()
