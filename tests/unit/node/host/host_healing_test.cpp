@@ -156,9 +156,9 @@ TEST_CASE("founders that were replaced before anybody led found the group all th
   for (const std::uint64_t uid : {7, 8, 9}) world.at(uid).cut_off = true;
   const auto auction = start_auction(world, 1, 600s);
   REQUIRE(auction.genesis == uids({6, 7, 8, 9}));
-  REQUIRE(world.run_until([&] { return record_of(world, 1, auction.group).members.back() == Uid{6}; }, 30s));
   REQUIRE(world.run_until([&] { return world.node(5).replica(auction.group) != nullptr; }));
   CHECK(world.node(5).replica(auction.group)->blank());
+  REQUIRE(world.run_until([&] { return record_of(world, 1, auction.group).members.back() == Uid{6}; }, 30s));
   for (const std::uint64_t uid : {7, 8, 9}) world.at(uid).cut_off = false;
   const auto whole = [&] {
     const auto* replica = world.node(5).replica(auction.group);
