@@ -171,7 +171,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     const card = async () => (await admin.get('/api/ledger/cards')).payments.find(one => one.state === 'paid');
     const paid = await until(card);
     // The simulated provider never reports an unmatched payment, so only the page sees the flag.
-    await page.route('**/api/ledger/cards', route => route.fulfill({ json: { payments: [{ ...paid, flag: 'unmatched' }] } }));
+    await page.route(/\/api\/ledger\/cards(\/latest)?\?/, route => route.fulfill({ json: { payments: [{ ...paid, flag: 'unmatched' }] } }));
     await page.goto(`${url}/office#/books`);
     await press(page, /^Assign to an invoice/);
     await page.getByLabel('Invoice', { exact: true }).fill('winter-0005');
