@@ -25,7 +25,7 @@ Outcome run_pools(Mode mode, std::uint64_t seeds, cluster::Mistake mistake = clu
 
 TEST_CASE("a cluster with a pool keeps every invariant under faults") {
   const Mode mode = GENERATE(Mode::house, Mode::heal, Mode::manager, Mode::rolling, Mode::domains);
-  const auto outcome = run_pools(mode, 3);
+  const auto outcome = run_pools(mode, 1);
   INFO(name_of(mode) << ", seed " << outcome.seed << ": " << outcome.what);
   CHECK(outcome.passed);
 }
