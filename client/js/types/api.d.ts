@@ -20,6 +20,8 @@ export interface components {
         AccountBids: {
             now: components["schemas"]["Time"];
             sales: components["schemas"]["BidsInSale"][];
+            /** @description Pass it as from to get the next page; null on the last page */
+            next: number | null;
         };
         AccountDone: {
             changed: boolean;
@@ -62,6 +64,9 @@ export interface components {
             party: components["schemas"]["Party"];
             tax_status: string;
             commission: components["schemas"]["Band"][] | null;
+        };
+        ArchivingNow: {
+            after: components["schemas"]["Duration"];
         };
         Band: {
             from: number;
@@ -128,6 +133,7 @@ export interface components {
             limit: number;
             committed: number;
             restores: components["schemas"]["Restore"][];
+            archived: boolean;
             lots: (components["schemas"]["MyLot"] & {
                 terms: components["schemas"]["ListedLot"];
             })[];
@@ -452,6 +458,33 @@ export interface components {
             items: components["schemas"]["ShopItem"][];
             matches: number[];
             next: components["schemas"]["Rank"] | null;
+        };
+        FoundLot: {
+            sale: string;
+            sale_title: string;
+            lot: string;
+            title: string;
+            maker: string;
+            /** @enum {string} */
+            state: "planned" | "open" | "paused" | "sold" | "passed" | "withdrawn";
+            /** @description The hammer price, current bid or starting bid. 0 for an unsold lot, and while a Dutch price falls */
+            price: components["schemas"]["Money"];
+            bids: number;
+            estimate_low: number;
+            estimate_high: number;
+            /** @description When the sale closed, or else the lot's closing time, or else the sale's start. 0 if none is set */
+            date: components["schemas"]["Time"];
+            /** @description A path below the site's address, an https URL, or empty */
+            thumbnail: string;
+        };
+        FoundLots: {
+            lots: components["schemas"]["FoundLot"][];
+            /** @description The number of matches on this page and all later ones. Counting stops at 1000 */
+            count: number;
+            /** @description Pass this as `after` to get the next page. Empty on the last page */
+            next: string;
+            /** @description The number of sales whose lots are not indexed yet, or may be outdated */
+            pending_sales: number;
         };
         GroupSeen: {
             name: string;
@@ -1136,6 +1169,22 @@ export interface components {
             merged_ids: number[];
             waits_for: string;
         };
+        PersonLot: {
+            sale: string;
+            sale_title: string;
+            title: string;
+            view: components["schemas"]["LotView"];
+            fate: ("waits" | "leads" | "outbid" | "won" | "lost" | "offered") | null;
+        };
+        PersonLots: {
+            lots: components["schemas"]["PersonLot"][];
+            registrations: components["schemas"]["PersonPaddle"][];
+            next: number;
+        };
+        PersonPaddle: {
+            sale: string;
+            bidder: components["schemas"]["BidderEntry"];
+        };
         PersonRef: {
             id: number;
             name: string;
@@ -1393,6 +1442,8 @@ export interface components {
             decimals: number;
             /** @description The sale's time zone, or else the cluster's */
             zone: string;
+            /** @description When the sale was archived, or 0 */
+            archived: components["schemas"]["Time"];
         };
         SaleChanged: {
             sale: string;
@@ -1406,6 +1457,10 @@ export interface components {
         SaleList: {
             sales: components["schemas"]["SaleBrief"][];
             now: components["schemas"]["Time"];
+            /** @description The number of matching sales on all pages */
+            total: number;
+            /** @description Pass it as from to get the next page; null on the last page */
+            next: number | null;
         };
         SaleParty: {
             paddle: number;
@@ -1445,6 +1500,7 @@ export interface components {
             first_end: components["schemas"]["Time"];
             last_end: components["schemas"]["Time"];
             closed: components["schemas"]["Time"];
+            held: boolean;
         };
         SalesPayment: {
             id: number;
