@@ -39,9 +39,5 @@ export const heldSaleSection = sale =>
   section(
     t('Lots are paused after a restore'),
     [action(t('Resume the sale'), () => correctSale(sale, 'resume', t('Resume the sale')))],
-    h(
-      'p',
-      null,
-      t('Bids placed after the backup are lost. Check the lots under Sale day, then resume or end them.'),
-    ),
+    h('p', null, t('Bids placed after the backup are lost. Check the lots under Sale day, then resume or end them.')),
   );
