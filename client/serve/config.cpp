@@ -136,6 +136,9 @@ std::string line_for(const Setting& setting, std::string_view value) {
   const std::string key = std::string(setting.name.substr(setting.name.find('.') + 1)) + " = ";
   const std::string text(value);
   if (setting.type != Type::list) return key + (setting.type == Type::number ? text : in_quotes(text));
+  if (text.starts_with("[\"") || text.starts_with("['"))
+    fail_with(Exit::usage, "cannot set " + std::string(setting.name) +
+                               ": separate its items with spaces, without brackets or quotes");
   Words words;
   std::istringstream in(text);
   for (std::string word; in >> word;) words.push_back(in_quotes(word));

@@ -67,7 +67,8 @@ std::optional<Duration> typed_archive_delay(const std::string& text) {
 void describe_archiving(Cluster& cluster, Row& all, std::string& text) {
   const Duration after = need(empty_before_upgrade(cluster.call(directory::AskArchiving{}))).after;
   all["archive_after_ms"] = after == Duration() ? Row() : Row(after / 1ms);
-  if (after != Duration()) text += "\narchive   settled sales " + print(after) + " after they close";
+  const std::string delay = after % 24h == Duration() ? std::to_string(after / 24h) + 'd' : print(after);
+  if (after != Duration()) text += "\narchive   settled sales " + delay + " after they close";
 }
 
 void house_rules(Context& context, const HouseOptions& options) {
