@@ -123,7 +123,10 @@ ClusterResult<Row> person_data(cli::Cluster& cluster, const people::Person& pers
   if (!sales) return cli::fail(sales.error());
   const auto archived = cli::archive_cards(cluster, own);
   if (!archived) return cli::fail(archived.error());
+  const auto stored = own ? cli::archive_cards(cluster) : archived;
+  if (!stored) return cli::fail(stored.error());
   for (const directory::Sale& listed : *sales) {
+    if (listed.archived && !stored->contains(listed.id)) data["unavailable_sales"].push_back(listed.id);
     if (listed.archived && !archived->contains(listed.id)) continue;
     cli::RemoteSale remote(cluster, listed);
     if (auto added = add_paddles_of(remote, person, own, data["sales"]); !added) return cli::fail(added.error());
