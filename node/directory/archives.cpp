@@ -67,8 +67,10 @@ directory::Reply record_archive(DirectoryState& state, directory::StoredArchive 
 
   const auto* summary = summary_of(state, group);
   const bool is_known = state.archives.contains(group);
-  if ((is_known && archive.pieces.empty()) || (from_node && summary != nullptr)) return directory::Done{false};
-  if (!from_node) archive.summary = summary != nullptr ? std::optional(*summary) : std::nullopt;
+  // A node omits the summary when it replaces the copy after a lot has moved.
+  const bool sets_summary = from_node && archive.summary.has_value();
+  if ((is_known && archive.pieces.empty()) || (sets_summary && summary != nullptr)) return directory::Done{false};
+  if (!sets_summary) archive.summary = summary != nullptr ? std::optional(*summary) : std::nullopt;
   if (!archive.pieces.empty())
     std::erase_if(state.archives, [sale](const auto& entry) { return entry.second.sale == sale->id; });
   if (state.archives.size() >= directory::kMaxStoredArchives)

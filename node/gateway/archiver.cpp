@@ -5,6 +5,7 @@
 
 #include "common/wire/family.hpp"
 #include "common/wire/file_messages.hpp"
+#include "common/wire/ledger/handover.hpp"
 #include "node/directory/archives.hpp"
 #include "node/host/archive_task.hpp"
 #include "node/host/node_setup.hpp"
@@ -24,21 +25,57 @@ const directory::Sale* unstored_sale(const DirectoryState& metadata, GroupId gro
   return sale != nullptr && sale->archived ? sale : nullptr;
 }
 
+Digest digest_of_moves(const host::ServiceMachine& sale) {
+  Digest all;
+  for (handover::AskMoves ask;;) {
+    const Bytes bytes = sale.query(wire::encode_as<handover::Question>(ask));
+    all = digest_of(all, bytes);
+    const wire::Decoded<handover::Answer> response(bytes);
+    const auto* page = response.get_if<handover::LotMoves>();
+    if (page == nullptr || page->next == 0) return all;
+    ask.from = page->next;
+  }
+}
+
 }  // namespace
 
 void Archiver::run(Now now, host::NodeEffects& effects) {
   if (!working_on_.empty() || !placement_.keeps_archives() || !placement_.caught_up(now.at)) return;
   const DirectoryState& metadata = placement_.directory()->state();
-  find_unstored(now.at, metadata);
+  if (now.at >= next_search_) {
+    next_search_ = now.at + kArchiveSearchPause;
+    watch_moves(metadata);
+    find_unstored(now.at, metadata);
+  }
   for (auto& [group, attempts] : unstored_)
     if (const auto* sale = attempts.next <= now.at ? unstored_sale(metadata, group) : nullptr)
       return attempt(now, *sale, attempts, effects);
+  for (auto& [group, one] : retained_) {
+    const auto* sale = one.current != one.stored && one.attempts.next <= now.at ? sale_of(metadata, group) : nullptr;
+    if (sale == nullptr || summary_of(metadata, group) == nullptr) continue;
+    one.packed = one.current;
+    one.pieces.clear();
+    return attempt(now, *sale, one.attempts, effects);
+  }
+}
+
+void Archiver::watch_moves(const DirectoryState& metadata) {
+  std::erase_if(retained_, [this](const auto& entry) { return replicas_.find(entry.first) == nullptr; });
+  for (const auto& [group, hosted] : replicas_.all()) {
+    const auto* sale = sale_of(metadata, group);
+    if (sale == nullptr || !sale->archived || !hosted.serves()) continue;
+    const Digest moves = digest_of_moves(hosted.machine());
+    Retained& one = retained_.try_emplace(group, Retained{moves, moves}).first->second;
+    if (std::exchange(one.current, moves) != moves) one.attempts.made = 0;
+    const auto recorded = metadata.archives.find(group);
+    if (!one.pieces.empty() && recorded != metadata.archives.end() && recorded->second.pieces == one.pieces)
+      one.stored = one.packed;
+  }
 }
 
 void Archiver::find_unstored(TimePoint at, const DirectoryState& metadata) {
   const Slot commit = replicas_.find(kDirectoryGroup)->replica->commit();
-  if (at < next_search_ || std::exchange(searched_, commit) == commit) return;
-  next_search_ = at + kArchiveSearchPause;
+  if (std::exchange(searched_, commit) == commit) return;
   std::erase_if(unstored_, [&](const auto& entry) { return unstored_sale(metadata, entry.first) == nullptr; });
   for (const auto& [id, sale] : metadata.sales) {
     if (!sale.archived || summary_of(metadata, sale.group) != nullptr) continue;
@@ -70,6 +107,8 @@ void Archiver::attempt(Now now, const directory::Sale& sale, Attempts& attempts,
   } else if (hosted != nullptr) {
     attempts.next = std::min(attempts.next, now.at + setup_.observer_idle / 2);
   }
+  is_replacing_ = task->known.summary.has_value();
+  if (is_replacing_) task->known.pieces.clear();
   working_on_ = sale.id;
   effects.file_tasks.push_back({.id = kTask,
                                 .kind = host::FileTask::Kind::store_archive,
@@ -82,11 +121,16 @@ void Archiver::on_result(Now now, const host::FileResult& result, host::NodeEffe
   const std::string id = std::exchange(working_on_, {});
   if (result.archive) {
     // If this proposal is lost, the next attempt stores the sale again.
-    const directory::RecordArchive record{result.archive->record};
+    directory::RecordArchive record{result.archive->record};
+    const GroupId group = record.archive.group;
+    if (is_replacing_) {
+      record.archive.summary.reset();
+      retained_.at(group).pieces = record.archive.pieces;
+    }
     gathered_.add(
         kDirectoryGroup,
         {kUnansweredProposal, {wire::RequestKind::proposal, {}, {}, wire::encode_as<directory::Command>(record)}});
-    TimePoint& next = unstored_.at(record.archive.group).next;
+    TimePoint& next = (is_replacing_ ? retained_.at(group).attempts : unstored_.at(group)).next;
     next = std::max(next, now.at + kLeadersHeadStart);
     effects.notes.push_back({{}, {}, "copied the archived sale " + id + " to the file store"});
     return;

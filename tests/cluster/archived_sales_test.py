@@ -94,3 +94,32 @@ class ArchivedSales(people_test.PeopleTest):
         self.wait_until_only_stored()
         self.assertEqual(self.data("guest", "sale show winter")["sold"], 1)
         self.assertIn("latest archive", self.gavel("ops", "cluster restore winter.gavel winter", REJECTED))
+
+
+class MovedAfterArchiving(people_test.PeopleTest):
+    NODES = 3
+    RECORDS = False
+
+    def test_move(self) -> None:
+        """the stored copy of an archived sale records a lot that moves out of it later"""
+        def stored_copies() -> list[bytes]:
+            files = (path.read_bytes() for path in self.path("store").rglob("?" * 64) if path.is_file())
+            return [data for data in files if b"Vase" in data]
+
+        self.gavel("ops", f"files move {self.path('store')}")
+        for line in ("sale add spring Spring", "lot add winter/1 --title Vase --start 10", "sale end winter --reason over --yes",
+                     "sale archive winter --yes"):
+            self.gavel("office", line)
+        wait_until("the sale is stored", stored_copies, 30, interval=0.2)
+        self.gavel("office", "lot move winter/1 spring")
+        wait_until("the sale is stored again", lambda: any(b"spring" in data for data in stored_copies()), 30, interval=0.2)
+        for node in self.cluster.nodes:
+            node.process.end(30)
+            self.cluster.launch(node, ["--retain-closed", "1"])
+            self.cluster.wait_serving([node])
+        for node in self.cluster.nodes:
+            own_copy = node.data / "archive" / "winter.gavel"
+            wait_until("the replica has retired", own_copy.exists, 90)
+            own_copy.unlink()
+        self.gavel("ops", "cluster backup winter --to winter.gavel")
+        self.assertIn(b"spring", self.path("winter.gavel").read_bytes())
