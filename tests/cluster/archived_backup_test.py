@@ -101,7 +101,10 @@ class ReleasedArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
         self.typed("cluster backup --to backup.gavel")
         self.check_bids("backup.gavel")
         self.clean_with_released_client()
-        self.assertEqual(self.data("files clean --dry-run")["removed"], 0)
+        # The archive and its list of files must stay. If the node and the backup stored it at once, one copy is unused.
+        unused = len(self.stored_files() - photographs) - 2
+        self.assertIn(unused, (0, 1))
+        self.assertEqual(self.data("files clean --dry-run")["removed"], unused)
 
         for file in self.stored_files() - photographs:
             file.unlink()
