@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/remote/ledger_queries.hpp"
+#include "common/ledger/totals.hpp"
 
 namespace gavel::staff {
 namespace {
