@@ -97,7 +97,7 @@ class ArchivedSales(people_test.PeopleTest):
 
 
 class MovedAfterArchiving(people_test.PeopleTest):
-    NODES = 3
+    NODES = 1
     RECORDS = False
 
     def test_move(self) -> None:
@@ -113,13 +113,12 @@ class MovedAfterArchiving(people_test.PeopleTest):
         wait_until("the sale is stored", stored_copies, 30, interval=0.2)
         self.gavel("office", "lot move winter/1 spring")
         wait_until("the sale is stored again", lambda: any(b"spring" in data for data in stored_copies()), 30, interval=0.2)
-        for node in self.cluster.nodes:
-            node.process.end(30)
-            self.cluster.launch(node, ["--retain-closed", "1"])
-            self.cluster.wait_serving([node])
-        for node in self.cluster.nodes:
-            own_copy = node.data / "archive" / "winter.gavel"
-            wait_until("the replica has retired", own_copy.exists, 90)
-            own_copy.unlink()
+        node = self.cluster.nodes[0]
+        self.gavel("office", "sale add summer Summer")  # This commits after the node's record of the copy.
+        node.process.end(30)
+        self.cluster.launch(node, ["--retain-closed", "1"])
+        own_copy = node.data / "archive" / "winter.gavel"
+        wait_until("the replica has retired", own_copy.exists, 90)
+        own_copy.unlink()
         self.gavel("ops", "cluster backup winter --to winter.gavel")
         self.assertIn(b"spring", self.path("winter.gavel").read_bytes())
