@@ -100,13 +100,6 @@ class ReleasedArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
         archive.write_bytes(intact)
         self.typed("cluster backup --to backup.gavel")
         self.check_bids("backup.gavel")
-        # If the node and the backup have stored the sale at once, one copy is unused.
-        wait_until("the sale has its card", lambda: self.data("sale list --all")[0].get("title"), 90, interval=0.2)
-        for file in self.stored_files():
-            os.utime(file, (1e9, 1e9))
-        self.typed("files clean --yes")
-        self.assertEqual(len(self.stored_files() ^ photographs), 2, "the archive, its list of files and the photographs stay")
-        self.typed("files verify")
         self.clean_with_released_client()
         self.assertEqual(self.data("files clean --dry-run")["removed"], 0)
 

@@ -116,7 +116,10 @@ void ArchivedSales::store(const directory::Sale& sale) {
   if (const auto bytes = copy_from_nodes(sale)) {
     for (std::size_t at = 0; at < bytes->size(); at += directory::kArchivePieceBytes)
       record.pieces.push_back(upload(BytesView(*bytes).substr(at, directory::kArchivePieceBytes)));
-    const std::string list = joined(check_sale_archive(*bytes, sale.id, sale.group).parts.files, "");
+    // A node writes the same sorted list, so it does not matter whose record counts.
+    const auto used = check_sale_archive(*bytes, sale.id, sale.group).parts.files;
+    std::string list;
+    for (const files::Hash& hash : std::set<files::Hash>(used.begin(), used.end())) list += hash;
     if (!list.empty()) record.file_list = upload(list);
     std::cerr << "gavel: copied the archived sale " << sale.id << " to the file store\n";
   } else {
