@@ -7,6 +7,7 @@
 #include "common/base/digest.hpp"
 #include "common/base/plain_text.hpp"
 #include "common/text/text.hpp"
+#include "common/wire/sale/messages.hpp"
 #include "common/wire/services/auction.hpp"
 #include "common/wire/services/chat.hpp"
 #include "node/access/likeness.hpp"
