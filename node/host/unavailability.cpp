@@ -83,6 +83,9 @@ std::string Unavailability::no_quorum(Now now, GroupId group, const Hosted* host
 // stay empty and never vote, so `members` can look healthy while the group is not.
 std::string Unavailability::no_quorum_by_metadata(Now now, const ListedGroup& listed, const Hosted* hosted) const {
   const bool waited = hosted != nullptr && now.at >= hosted->since + kSureAfter;
+  // Without a metadata leader, a quiet learner knows nothing about other learners until it has observed their group.
+  if (!waited && !listed.standing && replicas_.quiet() && !replicas_.find(kDirectoryGroup)->replica->leader(now.at))
+    return {};
   if (waited && founders_still_vote(now, listed, *hosted)) return no_quorum_among(now, listed.group, listed.founders);
   if (auto words = no_quorum_among(now, listed.group, listed.members); !words.empty() || !waited) return words;
   std::vector<Uid> down;

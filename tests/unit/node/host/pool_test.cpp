@@ -1,4 +1,5 @@
 // The nodes beyond the metadata group's seven voters cost little, and still serve clients and replace replicas.
+#include "common/wire/unavailable.hpp"
 #include "tests/unit/node/host/host_cluster.hpp"
 
 namespace gavel::host {
@@ -104,6 +105,23 @@ TEST_CASE_METHOD(PooledCluster, "a spare knows which voters are up when the meta
   for (std::uint64_t uid = 4; uid <= 7; ++uid) world.at(uid).cut_off = true;
   world.run(3s);
   for (std::uint64_t uid = 1; uid <= 7; ++uid) CHECK(seen_by_spare(uid).heard == (uid < 4));
+}
+
+TEST_CASE_METHOD(PooledCluster, "a spare serves an auction on other learners when the metadata group has no quorum") {
+  grow(20);
+  const auto started = start_auction(world, 1, 600s);
+  REQUIRE(std::ranges::min(started.members) > Uid{8});
+  world.run(1s);
+  for (std::uint64_t uid = 4; uid <= 7; ++uid) world.at(uid).cut_off = true;
+  world.run(5s);
+  const wire::FromClient hello = wire::Hello{{200}, "bob"};
+  world.client_sends_bytes(8, "bob", wire::seal(wire::Envelope{"gavel", {}, {200}, {kLevel}}, hello));
+  world.client_sends(8, "bob", asking(started.group, wire::CallKind::open, {}));
+  const auto first = world.next<wire::Answer>("bob");
+  REQUIRE(first);
+  INFO(first->message);
+  CHECK_FALSE(wire::is_unavailable(*first));
+  CHECK(world.open_session(8, "bob", started.group));
 }
 
 }  // namespace gavel::host
