@@ -177,12 +177,20 @@ void create_or_continue(House& house, const Opening& opening) {
   plan_bootstrap(house, {});
 }
 
+/// Removes a folder that a failed command has created, unless it already contains settings or keys.
+void remove_unused_folder(const House& house) {
+  std::error_code ignored;
+  if (fs::exists(house.settings_file(), ignored)) return;
+  for (const fs::path& path : {house.keys(), house.root / ".lock", house.root}) fs::remove(path, ignored);
+}
+
 }  // namespace
 
 OpenHouse open_house(const Opening& opening, bool may_be_running) {
   House house{fs::weakly_canonical(fs::absolute(opening.folder))};
   if (!house.root.has_filename()) house.root = house.root.parent_path();
   check_folder(house);
+  const bool is_new = !fs::exists(house.root);
   // The programs' users must be able to pass through new parent folders.
   const mode_t mask = ::umask(022);
   fs::create_directories(house.root.parent_path());
@@ -194,12 +202,17 @@ OpenHouse open_house(const Opening& opening, bool may_be_running) {
     fail_with(Exit::rejected, "another gavel serve is running in " + house.root.string() + "; stop it first");
   if (fs::exists(house.settings_file())) house.config = Config(read_file(house.settings_file()), house.settings_file());
   if (lock && house.node_has_started()) fs::remove(house.bootstrap_file());
-  if (opening.restore)
-    restore_house(house, opening);
-  else if (!opening.invitation.empty())
-    join_house(house, opening);
-  else
-    create_or_continue(house, opening);
+  try {
+    if (opening.restore)
+      restore_house(house, opening);
+    else if (!opening.invitation.empty())
+      join_house(house, opening);
+    else
+      create_or_continue(house, opening);
+  } catch (...) {
+    if (is_new && lock) remove_unused_folder(house);
+    throw;
+  }
   save_settings(house);
   return {std::move(house), std::move(lock)};
 }

@@ -24,6 +24,7 @@ class OneMachine(ServeTest):
         house.refuses(f"serve {house.folder}", 3, "another gavel serve is running")
         house.refuses(f"cluster invite {house.folder}", 3, "machine.address")
         self.assertEqual([path for path in (house.folder, *house.folder.glob("keys/*")) if path.stat().st_mode & 0o077], [])
+        until("a new house archives its sales", lambda: "settled sales 90d after" in house.run("cluster settings -o table").stdout)
         admin = house.open_sale()
         killed = house.children()
         for name in ("gavel-web", "gavel"):
@@ -79,6 +80,9 @@ class OneMachine(ServeTest):
         """gavel serve saves options beside the operator's comments, and names each mistake"""
         house = Served(self, "north")
         check, file = house.arguments("--check"), house.folder / "house.toml"
+        for wrong, code, words in (("--restore nowhere", 4, "no complete backup"), ("--set backups.keep=0", 2, "a number")):
+            house.refuses(f"{check} {wrong}", code, words)
+            self.assertFalse(house.folder.exists())
         house.ask(check)
         file.write_text(file.read_text().replace("#keep = 14", "# Ask Ann.\nkeep=3"))
         house.ask(check + " --set backups.keep=30 --set 'mail.from=a\"b@example.org'")
@@ -88,6 +92,7 @@ class OneMachine(ServeTest):
         for wrong, words in (("--set backups.kep=1", "did you mean backups.keep?"), ("--set backups.keep=0", "a number"),
                              ("--domain https://bid.example", "lowercase"), ("--set mail.user=bids", "also needs mail.password"),
                              ("--set payment.stripe-key=pk_test_1", "sk_"), ("--address 0.0.0.0", "one IP address"),
+                             ("--set 'mail.options=[\"--language\", \"de\"]'", "without brackets"),
                              ("--set payment.provider=stripe", "stripe-key"), (f"--join {file}", "not a complete invitation")):
             house.refuses(f"{check} {wrong}", 2, words)
         self.assertEqual(file.read_text(), saved)
