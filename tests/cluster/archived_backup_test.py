@@ -99,12 +99,16 @@ class ReleasedArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
         self.assertIn("no node can read", self.typed("sale show winter", NOT_FOUND))
         archive.write_bytes(intact)
         self.typed("cluster backup --to backup.gavel")
+        self.assertGreaterEqual(self.data("files verify")["files"], len(photographs) + 2)  # The archive and its list of files.
         self.check_bids("backup.gavel")
         self.clean_with_released_client()
         self.assertEqual(self.data("files clean --dry-run")["removed"], 0)
 
         for file in self.stored_files() - photographs:
             file.unlink()
+        report = self.typed("files verify", REJECTED)
+        self.assertIn("missing: the archive of sale winter", report)
+        self.assertIn("not checked: the files of the archived sale winter", report)
         self.typed("cluster backup --to repaired.gavel")
         self.check_bids("repaired.gavel")
         min(photographs).unlink()

@@ -160,16 +160,16 @@ wire::ArchivedGroup ArchivedSales::read(const directory::Sale& sale) {
   return check_sale_archive(whole, sale.id, sale.group).state;
 }
 
-std::set<files::Hash> ArchivedSales::files_in_use(bool skip_lost) {
+std::set<files::Hash> ArchivedSales::files_in_use(std::vector<std::string>* unread) {
   std::set<files::Hash> hashes;
   for (const auto& [group, archive] : stored_) {
     if (archive.file_list.empty()) continue;
     Bytes list;
     const auto read = [this, &list, &hash = archive.file_list] { list = download(hash); };
-    if (skip_lost)
-      failure_of(read);
-    else
+    if (unread == nullptr)
       read();
+    else if (!failure_of(read).empty())
+      unread->push_back(archive.sale);
     for (std::size_t at = 0; at < list.size(); at += files::kHashBytes)
       hashes.insert(list.substr(at, files::kHashBytes));
   }

@@ -29,8 +29,9 @@ class ArchivedSales {
   std::map<GroupId, std::string> store_missing();
   /// The state of an archived sale, from the file store or from a node. Throws Failure if neither has it.
   wire::ArchivedGroup read(const directory::Sale& sale);
-  /// The photographs and documents of the stored sales. `skip_lost` ignores a sale whose list cannot be read.
-  std::set<files::Hash> files_in_use(bool skip_lost = false);
+  /// The photographs and documents of the stored sales. If a sale's list of files cannot be read, this throws
+  /// Failure, or adds the sale's ID to `unread` if that is given.
+  std::set<files::Hash> files_in_use(std::vector<std::string>* unread = nullptr);
 
  private:
   /// Returns nothing if every node has confirmed that it lacks the sale.

@@ -148,10 +148,10 @@ GroupCopy copy_committed(const Settings& settings, const NodeAnswer& node, const
   return copy;
 }
 
-GroupCopy copy_whole_log(const Settings& settings, const NodeAnswer& node, const CopyRequest& request) {
-  if (node.report->level < wire::RecoverGroup::kSince) return copy_committed(settings, node, request, {});
+GroupCopy copy_whole_log(const Settings& settings, const NodeAnswer& node, const CopyRequest& request, Slot at_least) {
+  if (node.report->level < wire::RecoverGroup::kSince) return copy_committed(settings, node, request, at_least);
   Download download(settings, node, request, true);
-  auto log = wire::decode<wire::ReplicaLog>(*download.state({}).state);
+  auto log = wire::decode<wire::ReplicaLog>(*download.state(at_least).state);
   if (!log) fail_with(Exit::internal, "cannot decode its log: " + log.error().message);
   if (is_database(request.title)) download.database(fresh_database_path(request));
   // Replaying verifies the database, both when it opens it and when it copies it.

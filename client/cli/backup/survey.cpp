@@ -47,7 +47,9 @@ survivor::UnpackedDirectory newest_metadata(const Settings& settings, const std:
   std::string refusals;
   for (const LiveReplica& replica : live_replicas(nodes, kDirectoryGroup)) {
     try {
-      auto parts = survivor::take_apart(copy_whole_log(settings, *replica.node, {kDirectoryGroup, "directory"}).state);
+      const auto copy =
+          copy_whole_log(settings, *replica.node, {kDirectoryGroup, "directory"}, replica.status->applied);
+      auto parts = survivor::take_apart(copy.state);
       if (!parts) fail_with(Exit::internal, parts.error().message);
       if (auto& metadata = parts->directory) return *std::move(metadata);
     } catch (const Failure& failure) {

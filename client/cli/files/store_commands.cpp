@@ -232,7 +232,8 @@ void move_store(Context& context, const StoreChoice& choice) {
 void verify_store(Context& context) {
   store_setting(context);
   auto used = need(FileClient(context.settings).used());
-  auto all = ArchivedSales(context.cluster(), survey_nodes(context.cluster())).files_in_use(true);
+  std::vector<std::string> unread;
+  auto all = ArchivedSales(context.cluster(), survey_nodes(context.cluster())).files_in_use(&unread);
   all.insert(used.begin(), used.end());
   used.assign(all.begin(), all.end());
   std::vector<std::string> problems(used.size());
@@ -258,6 +259,10 @@ void verify_store(Context& context) {
     const std::string line = problems[i] + ": " + (user.empty() ? files::to_hex(used[i]) : harmless(user)) + "\n";
     if (text.find(line) == std::string::npos) text += line;  // A photograph has several files.
   }
+  for (const std::string& sale : unread) {
+    result["unchecked_sales"].push_back(sale);
+    text += "not checked: the files of the archived sale " + harmless(sale) + ", because their list is unreadable\n";
+  }
   const std::size_t bad = result["missing"].size() + result["corrupt"].size();
   context.output().record(
       result, text + "intact: " + std::to_string(used.size() - bad) + " of " + plural(used.size(), "file") + " in use");
@@ -265,6 +270,7 @@ void verify_store(Context& context) {
     fail_with(Exit::rejected,
               "restore the files from a backup, or remove those photographs from their lots and add them again. To "
               "render lost documents again, run: gavel ledger pdf --store-missing");
+  if (!unread.empty()) fail_with(Exit::no_quorum, "some files were not checked. Run gavel health, then try again");
 }
 
 void clean_store(Context& context, bool dry_run) {
