@@ -16,7 +16,7 @@ class Door {
 
   /// For a new connection.
   tl::expected<Seat, Response> admit(TimePoint now, const std::string& peer);
-  /// Puts the visitor's address into the request, and the CORS header into the response. Nothing: it may go on.
+  /// Puts the visitor's address into the request, and the CORS header into the response. Returns any refusal.
   std::optional<Response> check(TimePoint now, Exchange& exchange);
   /// Counts as `weight` requests. Reads have a limit of their own, so that they never use up the allowance for bids.
   std::optional<Response> charge(TimePoint now, const Request& request, std::size_t weight);

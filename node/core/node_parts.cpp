@@ -187,7 +187,8 @@ void Node::Parts::on_discovery(Now now, const wire::Discovery& message, Uid unic
   const bool newcomer = !mesh.has_heard_of(beacon->uid) && beacon->uid != setup.self.uid;
   mesh.on_beacon(now, *beacon, unicast_from, effects);
   if (!restart_check.takes_part()) restart_check.on_met(now);
-  if (newcomer && !replicas.quiet()) effects.beacon_now = true;  // so that it need not wait to hear of this node
+  if (newcomer && !replicas.quiet())
+    effects.beacon_now = true;  // The peer then need not wait for this node's next beacon.
   if (found_at != kNever && beacon->member && beacon->uid != setup.self.uid) {
     found_at = kNever;
     exiting = true;

@@ -101,7 +101,7 @@ directory::Archives list_archives(const DirectoryState& state, const directory::
 
   directory::Archives page{{}, static_cast<std::uint32_t>(cards.size()), version.value};
   const auto end = std::min(cards.size(), std::size_t{ask.offset} + std::min(ask.limit, directory::kMaxCardsInPage));
-  // Later groups have mostly closed later, so this leaves the sort little to do.
+  // Sales with higher group IDs usually closed later, so this order is almost sorted.
   std::ranges::reverse(cards);
   std::ranges::partial_sort(cards, cards.begin() + static_cast<std::ptrdiff_t>(end), closed_later);
   for (std::size_t i = ask.offset; i < end; ++i) page.cards.push_back(*cards[i]);

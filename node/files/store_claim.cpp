@@ -54,7 +54,7 @@ Result<void> record_store_claim(const std::string& data_directory, const std::st
   const auto known = std::ranges::find(claims, address, &StoreClaim::address);
   if (known != claims.end() && known->directory == own) return {};
   const bool is_copy = std::ranges::any_of(claims, [&own](const StoreClaim& one) { return one.directory != own; });
-  // The original may have moved its files anywhere since the copy was made, but not to the copy's side.
+  // The original may have moved its files anywhere since the copy was made, except next to the copy.
   const bool is_private = known == claims.end() && address.starts_with(default_store_path(data_directory) + "/");
   if (is_copy && !is_private && !take_over)
     return fail(ErrorCode::not_found,

@@ -103,7 +103,7 @@ class Guard {
   PartyLookups& parties_;
   host::Counters& counters_;
   access::Attribution attribution_;
-  std::map<Bytes, Allowances> keys_;  ///< and visitors, and their addresses: those of the last round
+  std::map<Bytes, Allowances> keys_;  ///< Those of the last round, including visitors and addresses.
   std::optional<Actor> actor_;
   bool knows_rules_ = false;
   TimePoint round_at_ = kLongAgo;

@@ -1,4 +1,4 @@
-// Tells the queries about archived sales whom a login stands for now, because an archive follows no merge or link.
+// Adds a login's current person to queries about archived sales, because merges and links do not update an archive.
 #include "common/wire/family.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/gateway/guard.hpp"

@@ -34,7 +34,7 @@ class Mesh {
     TimePoint lost = kLongAgo;      ///< when the transport said that its process is gone
     TimePoint heard;                ///< a frame or a beacon of its own, or when it became known
     TimePoint told = kLongAgo;      ///< that this node last introduced itself
-    TimePoint answered = kLongAgo;  ///< that it last did so to a life that it does not go by, or listed its peers
+    TimePoint answered = kLongAgo;  ///< When this node last replied to a rejected incarnation, or listed its peers.
   };
 
   Mesh(const NodeSetup& setup, Counters& counters);

@@ -124,7 +124,7 @@ struct NodeEffects {
   bool takes_part = false;
   /// The data are an old copy, and why: to be kept too, for they must not be run again under this uid.
   std::optional<std::string> overtaken;
-  bool beacon_now = false;                      ///< say it early: somebody asked
+  bool beacon_now = false;                      ///< Send the beacon early, in response to a probe.
   std::optional<std::uint32_t> beacon_stretch;  ///< From now on, the beacon interval is multiplied by this.
   std::optional<Exit> exit;
   /// For the payment service; asked again while the answer is missing, so that none needs to be kept.

@@ -57,10 +57,10 @@ struct NodeSetup {
   std::size_t rest_from = 10;           ///< auctions and sales of a house, from which on those that are idle rest
   Duration rest_pace = 1s;              ///< and how often they beat then
   LogLevel log_level = LogLevel::info;
-  bool allow_faults = false;     ///< takes faults to inject from whoever asks (SetFaults)
-  bool allow_restore = false;    ///< takes an auction's state from whoever hands one over (RestorePiece)
+  bool allow_faults = false;     ///< Clients may inject faults (SetFaults).
+  bool allow_restore = false;    ///< Clients may restore a group's state (RestorePiece).
   bool runs_file_tasks = false;  ///< The caller carries out NodeEffects::file_tasks.
-  bool takes_payments = false;   ///< somebody carries NodeEffects::payments to a payment service
+  bool takes_payments = false;   ///< The caller sends NodeEffects::payments to a payment service.
   /// What the outer layer counts, for the status; appends. May be empty.
   std::function<void(std::vector<wire::Counter>&)> more_counters;
   /// What is wrong around the node now, for the status; appends. May be empty.

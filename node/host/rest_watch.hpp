@@ -23,7 +23,7 @@ class RestWatch {
  private:
   const NodeSetup& setup_;
   Replicas& replicas_;
-  std::map<Uid, TimePoint> beaten_;    ///< without those whose silence was told
+  std::map<Uid, TimePoint> beaten_;    ///< Omits nodes that were already reported as silent.
   std::map<Uid, TimePoint> partners_;  ///< The time of the last heartbeat in a shared group.
 };
 

@@ -106,7 +106,7 @@ void JobTable::hold_sale(const std::string& sale, WallTime restored) {
 
 bool JobTable::must_hold(const Request& request, WallTime happened) const {
   const bool is_document = request.kind >= Kind::invoice;
-  // New outbid and closing notices are true, and bidders need them to bid again in time.
+  // New outbid and closing notices are up to date, and bidders need them to bid again in time.
   if (const auto sale = restored_sales_.find(request.sale); sale && sale->held)
     return is_document || request.kind == Kind::won || happened < sale->restored;
   if (!is_document) return false;

@@ -93,7 +93,7 @@ Paddle archived_paddle_of(const SaleBook& book, const AccountLinks& login) {
     if (!book.has_paddle(paddle)) return false;
     const PartyKey key = after_merges(book, stored_key(book.bidder(paddle)));
     if (key.kind == PartyKind::person) return std::ranges::count(login.people, key.person) > 0;
-    // A paddle from before feature level 4 may have only a name, which somebody else could register later.
+    // A paddle from before feature level 4 may have only a name, which another user could register later.
     return key == PartyKey::of_account(login.account) &&
            (!rests_on_name(book.bidder(paddle)) || login.created <= book.record().archived);
   };

@@ -404,7 +404,7 @@ void name_by_paddles(const SaleBook& book, chat::RoomState& room) {
   }
 }
 
-/// Replaces a login's name with that of its paddle. A login that may see none gets a space, which is nobody's name.
+/// Replaces a login's name with that of its paddle. Without a paddle, it becomes a space, which matches no name.
 template <class Ask>
 void name_own_paddle(const SaleBook& book, const Query& reader, Ask& ask) {
   // The ledger knows the current links itself.

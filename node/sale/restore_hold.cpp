@@ -38,7 +38,7 @@ std::vector<LotIndex> SaleBook::held_lots() const {
 
 void SaleService::hold_overdue(Slot slot, WallTime now) {
   SaleRecord& record = book_->record();
-  if (record.archived != WallTime{}) return;  // It has lost nothing.
+  if (record.archived != WallTime{}) return;  // This sale has lost no bids.
   record.hold = {now, book_->held_lots()};
   const auto ends = coming_ends(*book_);
   if (book_->is_paused() || ends.empty() || ends.front().first > now) return;

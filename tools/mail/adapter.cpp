@@ -109,7 +109,7 @@ cli::ClusterResult<bool> Adapter::send_next() {
   if (!taken->job) return false;
   const Job& job = taken->job.value();
   lease_end_ = now + lease();
-  // Only notices about lots come in such numbers that sharing pays.
+  // Only notices about lots are frequent enough to benefit from shared content.
   if (now > std::exchange(last_taken_, now) + kSharingGap || now > shared_since_ + kLongestSharing ||
       job.lots.empty()) {
     shared_ = {};

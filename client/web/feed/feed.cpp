@@ -90,7 +90,7 @@ void Feed::end_round() {
   next_ = 0;
   std::erase_if(watchers_, [](const Watcher& watcher) { return watcher.channel.expired(); });
   if (begun_ >= beat_at_) beat_at_ = begun_ + kHeartbeat;
-  // Above 100 changes a second, rounds over a crowd would take most of the thread just when bids need it.
+  // Above 100 changes a second, updating many watchers would use most of the thread and delay bids.
   const auto changes = board_.version() - std::exchange(ended_version_, board_.version());
   const bool is_rush = kRest * static_cast<std::int64_t>(changes) > now - std::exchange(ended_, now);
   const Duration rest = is_rush ? std::clamp<Duration>(3 * (now - begun_), kRest, kForTheSlow) : kRest;

@@ -21,7 +21,7 @@ void Sales::keep_up() {
   if (feeds_.empty()) return;
   upkeep_.within(1s);
   for (const auto& [id, feed] : feeds_) feed->refresh();
-  // The watchers of a sale that was restored come again for its new group. So do those of a draft that was published.
+  // Watchers reconnect after a restore gives the sale a new group, and after a draft is published.
   std::vector<decltype(feeds_)::key_type> keys;
   for (const auto& [key, feed] : feeds_) keys.push_back(key);
   for (const auto& key : keys) {

@@ -82,7 +82,7 @@ class ClosingRush {
     std::size_t bids = 0;
     bool is_bidding = false;
     std::string session;
-    /// What the page does when its WebSocket delivers that price. All amounts rise, so a price names a bid.
+    /// What the page does when its WebSocket delivers that price. All amounts rise, so a price identifies a bid.
     std::multimap<std::int64_t, std::function<void()>> reactions;
     TimePoint history_at = kLongAgo;
     std::optional<FileTime> first_outbid;
