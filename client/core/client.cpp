@@ -465,8 +465,7 @@ void Client::transmit(TimePoint now, Call& call) {
         },
         *call.operation);
   else if (call.visitor)
-    send(wire::VisitorCall{*call.visitor,
-                           {call.wire_id(), call.group, call.kind, call.session, call.number, call.body}});
+    gather_visit({*call.visitor, {call.wire_id(), call.group, call.kind, call.session, call.number, call.body}});
   else
     gather({call.wire_id(), call.group, call.kind, call.session, call.number, call.body});
 }
@@ -477,11 +476,26 @@ void Client::gather(wire::Call&& call) {
   if (gathered_bytes_ >= wire::kGatheredBytes || gathered_.calls.size() == wire::kMostGathered) send_gathered();
 }
 
+void Client::gather_visit(wire::VisitorCall&& visit) {
+  if (!has(level(), Feature::visitor_batches)) return send(visit);
+  visit_bytes_ += wire::gathered_bytes(visit);
+  visits_.calls.push_back(std::move(visit));
+  if (visit_bytes_ >= wire::kGatheredBytes || visits_.calls.size() == wire::kMostGathered) send_visits();
+}
+
+void Client::send_visits() {
+  if (visits_.calls.empty()) return;
+  visits_.calls.size() == 1 ? send(visits_.calls.front()) : send(visits_);
+  visits_.calls.clear();
+  visit_bytes_ = 0;
+}
+
 bool Client::may_send_gathered() const {
   return calls_.in_flight() <= gathered_.calls.size() || now_ >= frame_left_ + options_.gather;
 }
 
 void Client::send_gathered() {
+  send_visits();
   if (gathered_.calls.empty()) return;
   frame_left_ = now_;
   if (gathered_.calls.size() == 1)
@@ -494,14 +508,17 @@ void Client::send_gathered() {
 
 /// The link is gone, and they never left.
 void Client::forget_gathered() {
-  for (const wire::Call& unsent : gathered_.calls) {
+  const auto forget = [this](const wire::Call& unsent) {
     Call* call = calls_.find_wire(unsent.id);
-    if (call == nullptr || !call->is_latest(unsent.id)) continue;
+    if (call == nullptr || !call->is_latest(unsent.id)) return;
     --call->sends;
     --call->uncertain;
-  }
+  };
+  std::ranges::for_each(gathered_.calls, forget);
+  std::ranges::for_each(visits_.calls, forget, &wire::VisitorCall::call);
   gathered_.calls.clear();
-  gathered_bytes_ = 0;
+  visits_.calls.clear();
+  gathered_bytes_ = visit_bytes_ = 0;
 }
 
 void Client::complete(CallId id, Outcome&& outcome) {

@@ -92,6 +92,7 @@ class Client {
 
   /// In order; the owner carries them out and clears the vector. Whoever makes many calls asks for them once.
   Effects& effects() {
+    send_visits();
     if (may_send_gathered()) send_gathered();
     return effects_;
   }
@@ -179,6 +180,8 @@ class Client {
   void ensure_session(const Call& waiting);
   void transmit(TimePoint now, Call& call);
   void gather(wire::Call&& call);
+  void gather_visit(wire::VisitorCall&& visit);
+  void send_visits();
   bool may_send_gathered() const;
   void send_gathered();
   void forget_gathered();
@@ -205,6 +208,8 @@ class Client {
   Effects effects_;
   wire::Calls gathered_;  ///< leave with the next effects
   std::size_t gathered_bytes_ = 0;
+  wire::VisitorCalls visits_;  ///< These never wait for calls that are in flight.
+  std::size_t visit_bytes_ = 0;
   TimePoint frame_left_ = kLongAgo;  ///< the last one with calls
   TimePoint now_ = kLongAgo;         ///< of the last call or event
 

@@ -24,6 +24,7 @@ enum class Feature : Level {
   restore_holds = 4,       ///< Overdue lots and old mail wait for staff after a restore.
   stored_archives = 4,     ///< Archived sales live in the file store, which protects them.
   named_calls = 4,         ///< The tap says which request a client's call contains.
+  visitor_batches = 4,     ///< A web server sends several visitors' calls in one frame.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }

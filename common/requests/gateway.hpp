@@ -44,6 +44,8 @@ GAVEL_REQUEST(wire::Credential, NoReply, Group::gateway, needs(Role::everybody, 
               kAllSecret, kNoRoute);
 GAVEL_REQUEST(wire::VisitorCall, wire::Answer, Group::gateway, needs(Role::everybody, "connecting"), kNoSubject,
               kNotLogged, kAllSecret, kNoRoute);
+GAVEL_REQUEST(wire::VisitorCalls, wire::Answers, Group::gateway, needs(Role::everybody, "connecting"), kNoSubject,
+              kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(wire::SyncTime, wire::Operated, Group::gateway, needs(Role::operators, "correcting the cluster's time"),
               kNoSubject, log_as("correct_time"), kAllSecret, kNoRoute);
 GAVEL_REQUEST(wire::RecoverGroup, wire::Operated, Group::gateway, needs(Role::operators, "recovering a group"),

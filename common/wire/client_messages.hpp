@@ -174,12 +174,24 @@ struct Answers {
   std::vector<Answer> answers;
   GAVEL_FIELDS(answers);
 };
+/// The calls that a web server made for its visitors in one round. Each is checked as if it had arrived alone.
+struct VisitorCalls {
+  static constexpr std::uint64_t kKind = 88;
+  static constexpr Level kSince = level_of(Feature::visitor_batches);
+  static constexpr bool kHot = true;
+  std::vector<VisitorCall> calls;
+  GAVEL_FIELDS(calls);
+};
 /// In one of these at most; a frame with more is refused.
 inline constexpr std::size_t kMostGathered = 512;
 /// So many bytes in one of these, as gathered_bytes counts, and the next begins: both fit a client's frame with the
 /// largest request that there may be.
 inline constexpr std::size_t kGatheredBytes = 32U << 10U;
 inline std::size_t gathered_bytes(const Call& call) { return call.body.size() + 48; }
+inline std::size_t gathered_bytes(const VisitorCall& visit) {
+  const auto& [secret, account, log_in] = visit.who.credential;
+  return gathered_bytes(visit.call) + secret.size() + account.size() + log_in.size() + visit.who.address.size() + 16;
+}
 inline std::size_t gathered_bytes(const Answer& answer) { return answer.body.size() + answer.message.size() + 64; }
 
 /// Asks for the events of a group's topic, from the one after (`slot`, `index`) on; {0, 0}: from now on. Repeat to
@@ -463,9 +475,9 @@ struct SetLogLevel {
   GAVEL_FIELDS(id, level);
 };
 
-using FromClient =
-    std::variant<Hello, Call, Watch, Unwatch, Ping, StatusQuery, Bye, ClientsQuery, TransferLead, SetFaults,
-                 BackupQuery, RestorePiece, SetLogLevel, Calls, Credential, VisitorCall, SyncTime, RecoverGroup>;
+using FromClient = std::variant<Hello, Call, Watch, Unwatch, Ping, StatusQuery, Bye, ClientsQuery, TransferLead,
+                                SetFaults, BackupQuery, RestorePiece, SetLogLevel, Calls, Credential, VisitorCall,
+                                SyncTime, RecoverGroup, VisitorCalls>;
 using ToClient = std::variant<Welcome, Refused, Answer, Pushed, PushedGap, Pong, StatusReport, Redirect, ClientList,
                               Operated, BackupPiece, Answers, WatchStalled>;
 

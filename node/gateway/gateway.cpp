@@ -29,6 +29,7 @@ constexpr Duration kUnavailablePause = 100ms;
 /// How long a client waits after a failed hash. Memory rarely becomes free sooner.
 constexpr Duration kHashFailurePause = 1s;
 
+constexpr const char* kWebServerOnly = "only a web server may send requests on behalf of visitors";
 constexpr const char* kNoStateYet = "this node has not received the group's state yet";
 
 /// What is wrong with a call as such, whatever its group says of it; empty if nothing is.
@@ -40,6 +41,10 @@ std::string objection_to(const wire::Call& call) {
   if (call.kind == wire::CallKind::command && !named)
     return "a command needs a session and a request number, both at least 1";
   return {};
+}
+
+std::string too_many_in_frame() {
+  return "a frame may contain at most " + std::to_string(wire::kMostGathered) + " requests";
 }
 
 /// Under which a node's calls wait here. ZeroMQ gives connections names of 5 bytes where they begin with a zero.
@@ -214,14 +219,22 @@ void Gateway::on(Now now, BytesView routing_id, wire::VisitorCall& visit, host::
   auto& client = *clients_.find(routing_id);
   if (!client.for_visitors)
     return answer(routing_id, with_code("web_server_only"_code,
-                                        declined(visit.call, wire::AnswerStatus::forbidden,
-                                                 "only a web server may send requests on behalf of visitors")));
+                                        declined(visit.call, wire::AnswerStatus::forbidden, kWebServerOnly)));
   const auto secret = visit.who.credential.secret.size();
   if (secret < wire::kLeastSecret || secret > wire::kMostSecret || visit.who.address.size() > wire::kMaxVisitorAddress)
     return answer(routing_id, declined(visit.call, wire::AnswerStatus::malformed,
                                        "a visitor needs a valid client secret and an address of at most " +
                                            std::to_string(wire::kMaxVisitorAddress) + " bytes"));
   guard_.as_visitor(client, visit.who, [&] { take(now, routing_id, client, visit.call, effects); });
+}
+
+void Gateway::on(Now now, BytesView routing_id, wire::VisitorCalls& gathered, host::NodeEffects& effects) {
+  if (gathered.calls.size() > wire::kMostGathered)
+    return refuse(routing_id, wire::RefusedFor::too_much, too_many_in_frame(), effects);
+  // Any other client gets one refusal, because no rate limit would count a response to each call.
+  if (!clients_.find(routing_id)->for_visitors)
+    return refuse(routing_id, wire::RefusedFor::not_understood, kWebServerOnly, effects);
+  for (auto& visit : gathered.calls) on(now, routing_id, visit, effects);
 }
 
 /// And what may keep it from it, as far as the program around the node knows.
@@ -304,8 +317,7 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
 
 void Gateway::on(Now now, BytesView routing_id, wire::Calls& gathered, host::NodeEffects& effects) {
   if (gathered.calls.size() > wire::kMostGathered)
-    return refuse(routing_id, wire::RefusedFor::too_much,
-                  "a frame may contain at most " + std::to_string(wire::kMostGathered) + " requests", effects);
+    return refuse(routing_id, wire::RefusedFor::too_much, too_many_in_frame(), effects);
   if (!gathered_.has_room()) {  // not even to say no to each of them
     ++counters_.calls_busy;
     return;

@@ -88,6 +88,7 @@ class Gateway {
   void on(Now now, BytesView routing_id, const wire::Credential& credential, host::NodeEffects& effects);
   void on(Now now, BytesView routing_id, wire::Call& call, host::NodeEffects& effects);
   void on(Now now, BytesView routing_id, wire::VisitorCall& visit, host::NodeEffects& effects);
+  void on(Now now, BytesView routing_id, wire::VisitorCalls& gathered, host::NodeEffects& effects);
   void on(Now now, BytesView routing_id, wire::Calls& gathered, host::NodeEffects& effects);
   void on(Now now, BytesView routing_id, const wire::Watch& watch, host::NodeEffects& effects);
   void on(Now now, BytesView routing_id, const wire::Unwatch& unwatch, host::NodeEffects& effects);

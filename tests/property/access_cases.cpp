@@ -89,6 +89,38 @@ TEST_CASE("only the operator key operates a cluster with a key") {
   CHECK(house.world.node(1).log_level() == LogLevel::warn);
 }
 
+TEST_CASE("each visitor in a batch is checked separately, and only a web server may send one") {
+  GuardedHouse house(1, true, 10);
+  const Visitor web = house.visit(1, 'w');
+  wire::VisitorCalls batch;
+  const auto add = [&](Bytes secret, GroupId group, const auto& request) {
+    batch.calls.push_back({{{std::move(secret)}, "192.0.2.1"},
+                           {batch.calls.size() + 1, group, wire::CallKind::local, {}, {}, wire::encode_any(request)}});
+  };
+  const directory::Question nodes = directory::AskNodes{};
+  for (int i = 0; i < 61; ++i) add(Bytes(wire::kLeastSecret, 'a'), kDirectoryGroup, nodes);
+  add("short", kDirectoryGroup, nodes);
+  add(Bytes(wire::kLeastSecret, 'b'), house.lot, auction::Command(auction::Bid{}));
+  add(Bytes(wire::kLeastSecret, 'c'), kDirectoryGroup, nodes);
+
+  const Visitor other = house.visit(1, 'x');
+  house.send(other, batch);
+  CHECK_THAT(house.world.next<wire::Refused>(other.routing_id).value().reason, Contains("only a web server"));
+
+  house.send(web, wire::Hello{{77}, "web", false, 0, true});
+  house.send(web, batch);
+  std::vector<wire::AnswerStatus> statuses;
+  for (const auto& message : house.world.received(web.routing_id))
+    if (const auto* answer = std::get_if<wire::Answer>(&message); answer && answer->id > 60)
+      statuses.push_back(answer->status);
+  using enum wire::AnswerStatus;
+  CHECK(statuses == std::vector{busy, malformed, needs_log_in, ok});
+
+  batch.calls.resize(wire::kMostGathered + 1, batch.calls.front());
+  house.send(web, batch);
+  CHECK_THAT(house.world.next<wire::Refused>(web.routing_id).value().reason, Contains("at most 512"));
+}
+
 TEST_CASE("a web server's visitors have their own rates, and none of its rights") {
   const bool keyed = GENERATE(true, false);
   GuardedHouse house(1, keyed, 10);

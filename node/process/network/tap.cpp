@@ -53,6 +53,8 @@ void Tap::publish_identities(const Message& message, const wire::TappedClient& f
     for (const auto& one : message.answers) publish_one(one, message.answers.size());
   else if constexpr (std::same_as<Message, wire::VisitorCall>)
     publish_one(message.call, 1);
+  else if constexpr (std::same_as<Message, wire::VisitorCalls>)
+    for (const auto& one : message.calls) publish_one(one.call, message.calls.size());
   else
     publish_one(message, 1);
 }

@@ -303,6 +303,33 @@ TEST_CASE("client: a web server's pending reads leave room for a bid and for fin
   CHECK(s.outcomes.count(sales) + s.outcomes.count(bid) == 0);
 }
 
+TEST_CASE("client: visitors' calls share a frame only if the gateway supports it") {
+  Script s({kA, kB}, [](Options& options) { options.for_visitors = true; });
+  const auto bid = [&s](std::uint64_t session, Bytes body = "bid") {
+    s.client.call_for(s.now, {{}, {0, kGroup, wire::CallKind::command, {session}, {1}, std::move(body)}}, 5s);
+  };
+  bid(1);
+  bid(2);
+  s.say(wire::Welcome{Uid{1}, "one", {}, wire::VisitorCalls::kSince});
+  CHECK(s.expect<wire::VisitorCalls>().calls.size() == 2);
+
+  SECTION("large calls are split over several frames") {
+    for (std::uint64_t session = 3; session <= 5; ++session) bid(session, Bytes(wire::kGatheredBytes / 2, 'x'));
+    CHECK(s.expect<wire::VisitorCalls>().calls.size() == 2);
+    CHECK(s.expect<wire::VisitorCall>().call.session == SessionId{5});
+  }
+  SECTION("after a failover to an older gateway, each call is sent once and alone") {
+    bid(3);
+    bid(4);
+    s.lose();
+    s.say(wire::Welcome{Uid{2}, "two", {}, wire::VisitorCalls::kSince - 1});
+    CHECK_FALSE(s.sent_any<wire::VisitorCalls>());
+    for (std::uint64_t session = 1; session <= 4; ++session)
+      CHECK(s.expect<wire::VisitorCall>().call.session == SessionId{session});
+    CHECK_FALSE(s.sent_any<wire::VisitorCall>());
+  }
+}
+
 TEST_CASE("client: a command too large for the wire is refused at once") {
   Script s({kA});
   const CallId bid = s.client.command(s.now, kGroup, Bytes(70'000, 'x'), 5s);
