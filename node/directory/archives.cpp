@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <utility>
 
 #include "common/base/digest.hpp"
-#include "node/services/mistakes.hpp"
 
 namespace gavel {
 namespace {
@@ -26,10 +26,6 @@ bool filter_contains(BytesView filter, const FilterProbes& probes) {
   return !filter.empty() && std::ranges::all_of(probes, [filter](std::uint64_t probe) {
     return (static_cast<unsigned char>(filter[probe / 8 % filter.size()]) & (1U << (probe % 8))) != 0;
   });
-}
-
-bool closed_later(const directory::ArchiveCard* a, const directory::ArchiveCard* b) {
-  return std::pair(a->closed, a->group) > std::pair(b->closed, b->group);
 }
 
 }  // namespace
@@ -79,32 +75,26 @@ directory::Reply record_archive(DirectoryState& state, directory::StoredArchive 
   return directory::Done{true};
 }
 
-directory::Archives list_archives(const DirectoryState& state, const directory::AskArchives& ask) {
+directory::Archives list_archives(const DirectoryState& state, const SaleIndex& index,
+                                  const directory::AskArchives& ask) {
   std::vector<FilterProbes> own;
   if (!ask.account.account.empty()) own.push_back(probes_for(PartyKey::of_account(ask.account.account)));
   for (const std::uint64_t person : ask.account.people) own.push_back(probes_for(PartyKey::of_person(person)));
 
-  std::vector<const directory::ArchiveCard*> cards;
-  Digest version;
-  for (const auto& [group, archive] : state.archives) {
-    const bool is_current =
-        state.sale_by_group.contains(group) || cluster::broken(cluster::Mistake::keeps_outdated_card);
-    const auto& summary = archive.summary;
-    if (!summary || !is_current || state.drafts.contains(archive.sale)) continue;
-    version = digest_of(version, std::to_string(group.value));
-    const auto has_paddle = [&bidders = summary->bidders](const auto& probes) {
-      return filter_contains(bidders, probes);
-    };
-    if ((ask.sale.empty() || ask.sale == archive.sale) && (!ask.own || std::ranges::any_of(own, has_paddle)))
-      cards.push_back(&summary->card);
-  }
+  const auto is_wanted = [&](GroupId group) {
+    const directory::ArchiveSummary& summary = *summary_of(state, group);
+    const auto has_paddle = [&summary](const FilterProbes& probes) { return filter_contains(summary.bidders, probes); };
+    return (ask.sale.empty() || ask.sale == state.archives.at(group).sale) &&
+           (!ask.own || std::ranges::any_of(own, has_paddle));
+  };
+  const bool filters = ask.own || !ask.sale.empty();
+  std::vector<GroupId> wanted;
+  if (filters) std::ranges::copy_if(index.cards, std::back_inserter(wanted), is_wanted);
+  const std::vector<GroupId>& cards = filters ? wanted : index.cards;
 
-  directory::Archives page{{}, static_cast<std::uint32_t>(cards.size()), version.value};
+  directory::Archives page{{}, static_cast<std::uint32_t>(cards.size()), index.version.value};
   const auto end = std::min(cards.size(), std::size_t{ask.offset} + std::min(ask.limit, directory::kMaxCardsInPage));
-  // Sales with higher group IDs usually closed later, so this order is almost sorted.
-  std::ranges::reverse(cards);
-  std::ranges::partial_sort(cards, cards.begin() + static_cast<std::ptrdiff_t>(end), closed_later);
-  for (std::size_t i = ask.offset; i < end; ++i) page.cards.push_back(*cards[i]);
+  for (std::size_t i = ask.offset; i < end; ++i) page.cards.push_back(summary_of(state, cards[i])->card);
   return page;
 }
 

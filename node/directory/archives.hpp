@@ -4,11 +4,13 @@
 #include <vector>
 
 #include "node/directory/directory_state.hpp"
+#include "node/directory/sale_index.hpp"
 
 namespace gavel {
 
 directory::Reply record_archive(DirectoryState& state, directory::StoredArchive archive, bool from_node);
-directory::Archives list_archives(const DirectoryState& state, const directory::AskArchives& ask);
+directory::Archives list_archives(const DirectoryState& state, const SaleIndex& index,
+                                  const directory::AskArchives& ask);
 
 /// Null until a node has stored and verified the archive of this group.
 const directory::ArchiveSummary* summary_of(const DirectoryState& state, GroupId group);

@@ -50,6 +50,7 @@ Bytes DirectoryService::apply(const Context& context, BytesView command, Events&
     state_.count_seats();
   }
   Bytes reply = wire::encode_any(execute(context, command, events));
+  sale_index_.reset();
   digest_ = fold(digest_, context, command, reply);
   return reply;
 }
@@ -478,21 +479,28 @@ Answer answer(const DirectoryState& state, const directory::AskAuction& ask) {
   return Refused{Refusal::unknown_auction, "there is no auction " + quoted(ask.auction)};
 }
 
-Answer answer(const DirectoryState& state, const directory::AskSales& ask) {
+Answer answer(const DirectoryService& service, const directory::AskSales& ask) {
+  const DirectoryState& state = service.state();
   directory::Sales found;
-  const auto [first, last] =
-      ask.sale.empty() ? std::pair(state.sales.begin(), state.sales.end()) : state.sales.equal_range(ask.sale);
-  for (auto at = first; at != last; ++at) {
-    const auto& [id, sale] = *at;
-    const bool is_draft = state.drafts.contains(id);
-    if (is_draft ? ask.staff_level == 0 : ask.without_cards && summary_of(state, sale.group) != nullptr) continue;
+  const auto add = [&](const directory::Sale& sale) {
+    const bool is_draft = state.drafts.contains(sale.id);
+    if (is_draft ? ask.staff_level == 0 : ask.without_cards && summary_of(state, sale.group) != nullptr) return;
     found.sales.push_back(for_clients(sale));
-    if (is_draft && ask.staff_level >= directory::PublishSale::kSince) found.drafts.push_back(id);
+    if (is_draft && ask.staff_level >= directory::PublishSale::kSince) found.drafts.push_back(sale.id);
+  };
+  if (!ask.sale.empty()) {
+    if (const auto named = state.sales.find(ask.sale); named != state.sales.end()) add(named->second);
+  } else if (ask.without_cards) {
+    for (const std::string& id : service.sale_index().without_card) add(state.sales.at(id));
+  } else {
+    for (const auto& [id, sale] : state.sales) add(sale);
   }
   return found;
 }
 
-Answer answer(const DirectoryState& state, const directory::AskArchives& ask) { return list_archives(state, ask); }
+Answer answer(const DirectoryService& service, const directory::AskArchives& ask) {
+  return list_archives(service.state(), service.sale_index(), ask);
+}
 
 Answer answer(const DirectoryState& state, const directory::AskArchiving& /*ask*/) {
   return directory::ArchivingNow{state.archive_after};
@@ -531,13 +539,22 @@ Answer answer(const DirectoryState& state, const directory::AskStanding& /*ask*/
   return standing;
 }
 
+template <class Ask>
+Answer answer(const DirectoryService& service, const Ask& ask) {
+  return answer(service.state(), ask);
+}
+
 }  // namespace
+
+const SaleIndex& DirectoryService::sale_index() const {
+  return sale_index_ ? *sale_index_ : sale_index_.emplace(index_sales(state_));
+}
 
 Bytes DirectoryService::query(BytesView question) const {
   const auto asked = wire::decode_any<directory::Question>(question);
   if (!asked)
     return wire::encode_any(Answer{Refused{Refusal::malformed, "invalid metadata query: " + asked.error().message}});
-  return wire::encode_any(std::visit([this](const auto& one) { return answer(state_, one); }, *asked));
+  return wire::encode_any(std::visit([this](const auto& one) { return answer(*this, one); }, *asked));
 }
 
 // ---- backups ----------------------------------------------------------------------------------------------------
@@ -591,6 +608,7 @@ std::vector<std::string> DirectoryService::found_anew(Uid self, const std::set<G
     sale.genesis = sale.members = {self};
     sale.restored = true;
   }
+  sale_index_.reset();
   digest_ = digest_of(digest_, "founded anew");
   return put_back;
 }
@@ -612,6 +630,7 @@ Result<void> DirectoryService::restore(BytesView snapshot) {
   if (!state) return tl::unexpected<Error>(state.error());
   if (!reader.done()) return fail("the snapshot has unexpected data after its last record");
   state_ = *std::move(state);
+  sale_index_.reset();
   digest_ = head->digest;
   return {};
 }

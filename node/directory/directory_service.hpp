@@ -10,6 +10,7 @@
 #include "common/base/digest.hpp"
 #include "common/wire/services/directory.hpp"
 #include "node/directory/directory_state.hpp"
+#include "node/directory/sale_index.hpp"
 #include "node/services/service.hpp"
 
 namespace gavel {
@@ -65,6 +66,8 @@ class DirectoryService {
   }
 
   const DirectoryState& state() const { return state_; }
+  /// The first call after a change of the state builds it.
+  const SaleIndex& sale_index() const;
   const std::map<Uid, directory::NodeRecord>& nodes() const { return state_.nodes; }
   const std::map<std::string, directory::Item>& items() const { return state_.items; }
   const std::map<std::string, directory::Auction>& auctions() const { return state_.auctions; }
@@ -111,6 +114,7 @@ class DirectoryService {
   void give_up_forerunners(const Context& context, const directory::NodeRecord& newcomer, Events& events);
 
   DirectoryState state_;
+  mutable std::optional<SaleIndex> sale_index_;
   Digest digest_ = digest_of("directory");
 };
 

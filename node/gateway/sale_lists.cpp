@@ -49,7 +49,8 @@ std::optional<wire::Answer> SaleLists::take(Now now, BytesView routing_id, const
 std::vector<SaleLists::Listed> SaleLists::sales_with_replicas(Now now, host::NodeEffects& effects) {
   std::vector<Listed> listed;
   const DirectoryState& state = placement_.directory()->state();
-  for (const auto& [id, one] : state.sales) {
+  for (const std::string& id : placement_.directory()->sale_index().without_card) {
+    const directory::Sale& one = state.sales.at(id);
     if (one.archived && summary_of(state, one.group) != nullptr) continue;
     const bool is_here = placement_.reach(now, one.group, effects) == host::Placement::Reach::here;
     if (one.archived && !is_here) continue;

@@ -59,7 +59,7 @@ class ArchiveRun {
     store_fails_ = false;
     for (auto& [id, one] : sales_)
       if (!one.archived) advance(id);
-    for (int second = 0; second < 300 && list_archives(metadata(), {}).total < sales_.size(); ++second) pass(1s);
+    for (int second = 0; second < 300 && archives().total < sales_.size(); ++second) pass(1s);
     pass(6s);
     for (const auto& [id, one] : sales_) {
       if (has_replica(id)) violation_ = id + " was never stored, or keeps a replica";
@@ -82,6 +82,7 @@ class ArchiveRun {
   }
   std::uint64_t any_node() { return 1 + random_.next() % nodes_; }
   const DirectoryState& metadata() { return world_.node(1).directory()->state(); }
+  directory::Archives archives() { return list_archives(metadata(), world_.node(1).directory()->sale_index(), {}); }
   GroupId group_of(const std::string& id) { return metadata().sales.at(id).group; }
 
   void run_tasks() {
@@ -158,7 +159,7 @@ class ArchiveRun {
   void check_copies_and_cards() {
     for (const auto& [id, one] : sales_)
       if (!has_replica(id) && summary_of(metadata(), group_of(id)) == nullptr) violation_ = id + " is lost";
-    for (const auto& card : list_archives(metadata(), {}).cards)
+    for (const auto& card : archives().cards)
       if (const Expected& one = sales_.at(card.sale); !one.archived || card.description != one.description)
         violation_ = card.sale + " has an outdated card";
   }
@@ -260,12 +261,14 @@ TEST_CASE("the metadata group keeps 5,000 archived sales, and finds those of a b
   RecordReader reader(snapshot);
   state = DirectoryState::read_from(reader).value();
   CHECK_FALSE(check_sale(state, "one-more"));
-  const auto last = list_archives(state, {kSales - 1});
+  const SaleIndex index = index_sales(state);
+  CHECK(index.without_card.empty());
+  const auto last = list_archives(state, index, {kSales - 1});
   CHECK(last.total == kSales);
   CHECK(last.cards.at(0).sale == "sale-1");
-  CHECK(list_archives(state, {kSales + 1}).cards.empty());
-  CHECK(list_archives(state, {.own = true, .account = {"ann", {}, {7, 8}}}).total == 10);
-  CHECK(list_archives(state, {.own = true}).total == 0);
+  CHECK(list_archives(state, index, {kSales + 1}).cards.empty());
+  CHECK(list_archives(state, index, {.own = true, .account = {"ann", {}, {7, 8}}}).total == 10);
+  CHECK(list_archives(state, index, {.own = true}).total == 0);
 }
 
 }  // namespace
