@@ -2,15 +2,63 @@
 // first and remains the fallback for everything unusual.
 #include <algorithm>
 #include <array>
+#include <charconv>
+#include <utility>
 
 #include "client/web/api/shape.hpp"
 
 namespace gavel::web {
 namespace {
 
+bool needs_no_escape(std::string_view text) {
+  return std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; });
+}
+
+/// Collects short pieces, and appends them to a string in blocks. Each append to a std::string is a library call.
+class StagedText {
+ public:
+  explicit StagedText(std::string& out) : out_(out) {}
+
+  [[gnu::always_inline]] void put(char c) { *claim(1) = c; }
+
+  void put(std::string_view text) {
+    if (text.size() <= block_.size()) {
+      std::copy_n(text.data(), text.size(), claim(text.size()));
+    } else {
+      flush();
+      out_ += text;
+    }
+  }
+
+  [[gnu::flatten]] void quote(std::string_view text) {
+    put('"');
+    put(text);
+    put('"');
+  }
+
+  template <class Number>
+  [[gnu::flatten]] void put_digits(Number number) {
+    constexpr std::size_t kMaxLength = 20;
+    char* start = claim(kMaxLength);
+    used_ = static_cast<std::size_t>(std::to_chars(start, start + kMaxLength, number).ptr - block_.data());
+  }
+
+  [[gnu::noinline]] void flush() { out_.append(block_.data(), std::exchange(used_, 0)); }
+
+ private:
+  [[gnu::always_inline]] char* claim(std::size_t size) {
+    if (size > block_.size() - used_) flush();
+    return block_.data() + std::exchange(used_, used_ + size);
+  }
+
+  std::string& out_;
+  std::size_t used_ = 0;
+  std::array<char, 1024> block_{};
+};
+
 class JsonWriter {
  public:
-  JsonWriter(std::string& out, BytesView encoded) : out_(out), in_(encoded, wire::kAtRest) {}
+  JsonWriter(StagedText& out, BytesView encoded) : out_(out), in_(encoded, wire::kAtRest) {}
 
   /// Returns false, after writing a part, if the next value does not have this shape.
   bool write(const Shape& shape) {
@@ -29,7 +77,7 @@ class JsonWriter {
         return write_string(shape);
       case Form::optional:
         if (!in_.nil()) return write(shape.parts.front());
-        out_ += "null";
+        out_.put("null");
         return true;
       case Form::wrapper: {
         std::size_t count = 0;
@@ -46,17 +94,12 @@ class JsonWriter {
   bool done() const { return in_.done(); }
 
  private:
-  template <class Number>
-  void append_digits(Number number) {
-    std::array<char, 24> digits{};
-    const char* end = std::to_chars(digits.data(), digits.data() + digits.size(), number).ptr;
-    out_.append(digits.data(), static_cast<std::size_t>(end - digits.data()));
-  }
+  void write_text(std::string_view text) { needs_no_escape(text) ? out_.quote(text) : out_.put(text_of(text)); }
 
   bool write_boolean() {
     bool value = false;
     if (!in_.boolean(value)) return false;
-    out_ += value ? "true" : "false";
+    out_.put(value ? "true" : "false");
     return true;
   }
 
@@ -64,18 +107,18 @@ class JsonWriter {
     std::int64_t number = 0;
     if (!in_.signed_number(number)) return false;
     if (shape.form == Form::word)
-      append_json_string(out_, shape.word(number));
+      write_text(shape.word(number));
     else
-      append_digits(shape.form == Form::number ? number : number / Shape::kMicrosInMilli);
+      out_.put_digits(shape.form == Form::number ? number : number / Shape::kMicrosInMilli);
     return true;
   }
 
   bool write_id() {
     std::uint64_t id = 0;
     if (!in_.number(id)) return false;
-    out_ += '"';
-    append_digits(id);
-    out_ += '"';
+    out_.put('"');
+    out_.put_digits(id);
+    out_.put('"');
     return true;
   }
 
@@ -83,55 +126,82 @@ class JsonWriter {
     BytesView bytes;
     if (!in_.bin(bytes)) return false;
     if (shape.form == Form::text)
-      append_json_string(out_, bytes);
+      write_text(bytes);
     else
-      out_.append("\"").append(in_hex(bytes)) += '"';
+      out_.quote(in_hex(bytes));
     return true;
   }
 
   bool write_list(const Shape& element) {
     std::size_t count = 0;
     if (!in_.array(count)) return false;
-    out_ += '[';
+    out_.put('[');
     for (std::size_t i = 0; i < count; ++i) {
-      if (i > 0) out_ += ',';
+      if (i > 0) out_.put(',');
       if (!write(element)) return false;
     }
-    out_ += ']';
+    out_.put(']');
     return true;
+  }
+
+  /// A message omits the newer fields at its end if they have their initial values, so this case is common.
+  void write_initial(const Shape& shape) {
+    switch (shape.form) {
+      case Form::boolean:
+        return out_.put(shape.initial != 0 ? "true" : "false");
+      case Form::number:
+        return out_.put_digits(shape.initial);
+      case Form::word:
+        return write_text(shape.word(shape.initial));
+      case Form::text:
+        return write_text(shape.initial_text);
+      case Form::optional:
+        return out_.put("null");
+      case Form::list:
+        return out_.put("[]");
+      case Form::wrapper:
+        return write_initial(shape.parts.front());
+      case Form::record:
+        write_fields(shape, 0);
+        return;
+      default:
+        return out_.put(text_of(read_as(shape, {})));
+    }
   }
 
   /// An older node sends fewer fields, and a newer one may send more.
   bool write_record(const Shape& shape) {
     std::size_t count = 0;
-    if (!in_.array(count)) return false;
-    out_ += '{';
+    return in_.array(count) && write_fields(shape, count);
+  }
+
+  /// `count` fields follow in the message.
+  bool write_fields(const Shape& shape, std::size_t count) {
+    out_.put('{');
     for (std::size_t i = 0; i < shape.parts.size(); ++i) {
       const Shape& part = shape.parts[i];
-      if (i > 0) out_ += ',';
-      out_ += '"';
-      out_ += part.field;
-      out_ += '"';
-      out_ += ':';
+      if (i > 0) out_.put(',');
+      out_.quote(part.field);
+      out_.put(':');
       if (i >= count)
-        out_ += text_of(read_as(part, {}));
+        write_initial(part);
       else if (!write(part))
         return false;
     }
-    out_ += '}';
+    out_.put('}');
     for (std::size_t i = shape.parts.size(); i < count; ++i)
       if (!in_.skip()) return false;
     return true;
   }
 
-  std::string& out_;
+  StagedText& out_;
   wire::Cursor in_;
 };
 
 }  // namespace
 
 void append_json_string(std::string& out, std::string_view text) {
-  if (std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; })) {
+  if (needs_no_escape(text)) {
     out += '"';
     out += text;
     out += '"';
@@ -142,7 +212,11 @@ void append_json_string(std::string& out, std::string_view text) {
 
 bool append_json(std::string& out, const Shape& shape, BytesView encoded) {
   const std::size_t start = out.size();
-  if (JsonWriter writer(out, encoded); writer.write(shape) && writer.done()) return true;
+  StagedText staged(out);
+  if (JsonWriter writer(staged, encoded); writer.write(shape) && writer.done()) {
+    staged.flush();
+    return true;
+  }
   out.resize(start);
   const auto document = wire::Document::parse(encoded, wire::kAtRest);
   if (document) out += text_of(read_as(shape, document->root()));

@@ -5,6 +5,7 @@
 #include "client/web/feed/lot_json.hpp"
 #include "client/web/gather.hpp"
 #include "client/web/reader.hpp"
+#include "client/web/storefront/encoded_lots.hpp"
 #include "client/web/storefront/list_query.hpp"
 #include "client/web/storefront/routes.hpp"
 
@@ -60,6 +61,7 @@ class BidsInSale : public std::enable_shared_from_this<BidsInSale> {
     if (!page) return is_outage(outcome) || reader_.archived ? finish(false) : ready_({});
     if (page->paddle == 0) return ready_({});
     page_ = *std::move(page);
+    encoded_page_ = outcome.body;
     reader_.view([self = shared_from_this()](const auto& view) {
       if (!view) return self->finish(false);
       self->describe(*view);
@@ -68,31 +70,39 @@ class BidsInSale : public std::enable_shared_from_this<BidsInSale> {
   }
 
   void read_terms() {
-    if (!query_.words.empty())
+    if (!query_.words.empty()) {
       std::erase_if(page_.lots, [this](const sale::MyLot& lot) {
         return !query_.matches(heading_.title + ' ' + lot.view.number + ' ' + lot.title);
       });
+      encoded_page_ = wire::encode_as<sale::Answer>(page_);
+    }
     if (page_.lots.empty()) return add_lots({});
     sale::AskListedLots numbers;
     for (const sale::MyLot& lot : page_.lots) numbers.lots.push_back(lot.view.number);
     // The gateway's replica has just applied the previous query, so a second log entry would add nothing.
     reader_.ask_locally(wire::encode_as<sale::Question>(numbers),
                         [self = shared_from_this()](const client::Outcome& listed) {
-                          self->add_lots(answer_in<sale::Lots, sale::Answer>(listed).value_or(sale::Lots{}).lots);
+                          self->add_lots(encoded_lot_entries(listed.body));
                         });
   }
 
   /// `listed` is in the page's order. A cluster that has not been upgraded cannot list lots by number, and their terms
   /// then have only number and title.
-  void add_lots(const std::vector<sale::LotEntry>& listed) {
+  void add_lots(const std::vector<EncodedLotEntry>& listed) {
+    constexpr std::size_t kUsualLotBytes = 1024;
+    const std::vector<BytesView> encoded = encoded_own_lots(encoded_page_);
+    if (encoded.size() != page_.lots.size()) return finish(false);
+    lots_.reserve(lots_.size() + kUsualLotBytes * encoded.size());
     auto entry = listed.begin();
-    for (const sale::MyLot& lot : page_.lots) {
+    for (std::size_t i = 0; i < encoded.size(); ++i) {
+      const sale::MyLot& lot = page_.lots[i];
       if (!lots_.empty()) lots_ += ',';
-      append_json(lots_, lot);
+      append_json(lots_, default_shape<sale::MyLot>(), encoded[i]);
       lots_.back() = ',';
       lots_ += R"("terms":)";
-      if (entry != listed.end() && entry->terms.number == lot.view.number) {
-        append_listed_lot(lots_, *entry++);
+      if (entry != listed.end() && entry->number == lot.view.number) {
+        append_listed_lot(lots_, entry->terms, entry->photo);
+        ++entry;
       } else {
         sale::LotEntry bare;
         bare.terms.number = lot.view.number;
@@ -123,6 +133,7 @@ class BidsInSale : public std::enable_shared_from_this<BidsInSale> {
   const TextReady ready_;
   BidsHeading heading_;
   sale::Mine page_;
+  Bytes encoded_page_;
   std::string lots_;
 };
 
@@ -147,6 +158,8 @@ class OwnBids : public std::enable_shared_from_this<OwnBids> {
   static constexpr std::size_t kMaxArchivesInPage = 32;
   /// A gateway keeps only a few archives in memory.
   static constexpr std::size_t kConcurrentArchives = 4;
+  /// Room for what finish() appends, so that it does not copy the list.
+  static constexpr std::size_t kEndBytes = 64;
 
   void try_every_sale() {
     find_session(link_, visit_->request, or_refuse(visit_, [self = shared_from_this()](const customers::SessionNow&) {
@@ -218,6 +231,7 @@ class OwnBids : public std::enable_shared_from_this<OwnBids> {
       })->read(0);
     };
     gather(batch.size(), ",", read_sale, [self, is_last](const std::string& json) {
+      self->json_.reserve(self->json_.size() + json.size() + kEndBytes);
       if (!json.empty()) self->json_.append(self->json_.ends_with('[') ? "" : ",").append(json);
       is_last ? self->finish(false) : self->advance();
     });
