@@ -103,6 +103,8 @@ GAVEL_REQUEST(ledger::AskLastBooked, ledger::LastBooked, Group::ledger, needs(Ro
               kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(ledger::AskRecipients, ledger::Recipients, Group::ledger,
               needs(Role::house, "identifying bidders and sellers"), kNoSubject, kNotLogged, kAllSecret, kNoRoute);
+GAVEL_REQUEST(ledger::AskReassignedPaddles, ledger::ReassignedPaddles, Group::ledger,
+              needs(Role::house, "identifying bidders and sellers"), kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(ledger::AskSettings, ledger::SettingsNow, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, kNotLogged, kAllSecret,
               get("/api/ledger/settings", "Get the invoice details and the tax table (admins only)"));

@@ -2,6 +2,7 @@
 // or a confirmation by staff changes whom the name stands for.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <string>
@@ -57,6 +58,13 @@ struct SaleParty {
   bool unconfirmed = false;           ///< The name was entered below feature level 4, and may mean an account.
   GAVEL_FIELDS(paddle, name, key, former, unconfirmed);
   bool operator==(const SaleParty&) const = default;
+
+  /// Whether this is a later holder of the same paddle: its former keys include every key that `holder` has had.
+  bool succeeds(const SaleParty& holder) const {
+    const auto is_former = [this](const PartyKey& one) { return std::ranges::count(former, one) > 0; };
+    return paddle == holder.paddle && key != holder.key && is_former(holder.key) &&
+           std::ranges::all_of(holder.former, is_former);
+  }
 };
 
 /// All that other groups need to recognize a person.
@@ -94,7 +102,10 @@ struct AccountLinks {
   std::string account = {};
   WallTime created = {};
   std::vector<std::uint64_t> people = {};  ///< The account's person, and then the IDs that were merged into it.
-  GAVEL_FIELDS(account, created, people);
+  // These two are as in ledger::ReassignedPaddles.
+  std::vector<SaleParty> holders = {};
+  std::vector<std::string> sales = {};
+  GAVEL_FIELDS(account, created, people, holders, sales);
   bool operator==(const AccountLinks&) const = default;
 };
 

@@ -37,12 +37,16 @@ class PartyFinder {
     return found;
   }
 
-  AccountLinks login(const std::string& account) {
+  AccountLinks login(const std::string& account, const std::string& sale_id) {
     const auto found = accounts({account});
     PersonLinks links = links_of({0, account});
-    if (found.empty()) return {};
+    if (found.empty() || pending_) return {};
+    auto reassigned = ask<ledger::ReassignedPaddles, ledger::Answer>(
+        ServiceKind::ledger,
+        wire::encode_as<ledger::Question>(ledger::AskReassignedPaddles{sale_id, account, links.person}));
     if (links.person != 0) links.merged_ids.insert(links.merged_ids.begin(), links.person);
-    return {account, found.front().created, std::move(links.merged_ids)};
+    return {account, found.front().created, std::move(links.merged_ids), std::move(reassigned.holders),
+            std::move(reassigned.sales)};
   }
 
   void complete(sale::Enrol& enrol) {
@@ -198,9 +202,10 @@ Identification identify_parties(Bytes& body, const customers::SessionNow* log_in
   return {};
 }
 
-std::optional<AccountLinks> account_links(const std::string& account, const PartyLookup& lookup) {
+std::optional<AccountLinks> account_links(const std::string& account, const std::string& sale_id,
+                                          const PartyLookup& lookup) {
   PartyFinder finder(nullptr, lookup);
-  AccountLinks links = finder.login(account);
+  AccountLinks links = finder.login(account, sale_id);
   if (finder.result().pending) return {};
   return links;
 }

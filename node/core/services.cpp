@@ -72,6 +72,10 @@ class SaleMachine final : public MachineOf<sale::SaleService> {
   std::optional<directory::ArchiveSummary> archive_summary(GroupId group) const override {
     return service() ? sale::summarize_archive(*service(), group) : std::nullopt;
   }
+  std::uint64_t archive_revision() const override {
+    return service() ? service()->book().record().moves.revision() : 0;
+  }
+  bool has_unfinished_moves() const override { return service() && sale::has_unfinished_moves(service()->book()); }
   bool is_held() const override { return service() && service()->book().waits_after_restore(); }
   bool mark_restored(std::uint64_t identity, Slot slot, WallTime now) override {
     state().mark_restored(identity, slot, now);

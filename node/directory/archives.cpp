@@ -48,6 +48,10 @@ const directory::ArchiveSummary* summary_of(const DirectoryState& state, GroupId
   return summary ? &*summary : nullptr;
 }
 
+bool has_current_copy(const DirectoryState& state, GroupId group) {
+  return summary_of(state, group) != nullptr && !state.archives.at(group).is_outdated();
+}
+
 directory::Reply record_archive(DirectoryState& state, directory::StoredArchive archive, bool from_node) {
   const auto conflict = [](const std::string& why) {
     return directory::Refused{directory::Refusal::conflict, "cannot record the archive: " + why};
@@ -61,12 +65,15 @@ directory::Reply record_archive(DirectoryState& state, directory::StoredArchive 
       (!archive.file_list.empty() && !is_hash(archive.file_list)))
     return conflict("its list of files is invalid");
 
-  const auto* summary = summary_of(state, group);
-  const bool is_known = state.archives.contains(group);
-  // A node omits the summary when it replaces the copy after a lot has moved.
-  const bool sets_summary = from_node && archive.summary.has_value();
-  if ((is_known && archive.pieces.empty()) || (sets_summary && summary != nullptr)) return directory::Done{false};
-  if (!sets_summary) archive.summary = summary != nullptr ? std::optional(*summary) : std::nullopt;
+  if (!from_node) archive.summary.reset();
+  archive.latest = from_node ? std::max(archive.latest, archive.revision) : 0;
+  if (const auto found = state.archives.find(group); found != state.archives.end()) {
+    directory::StoredArchive& known = found->second;
+    archive.latest = known.latest = std::max(known.latest, archive.latest);
+    if (archive.pieces.empty() || (from_node && known.summary && archive.revision <= known.revision))
+      return directory::Done{false};
+    if (known.summary) archive.summary = known.summary;
+  }
   if (!archive.pieces.empty())
     std::erase_if(state.archives, [sale](const auto& entry) { return entry.second.sale == sale->id; });
   if (state.archives.size() >= directory::kMaxStoredArchives)
@@ -85,7 +92,8 @@ directory::Archives list_archives(const DirectoryState& state, const SaleIndex& 
     const directory::ArchiveSummary& summary = *summary_of(state, group);
     const auto has_paddle = [&summary](const FilterProbes& probes) { return filter_contains(summary.bidders, probes); };
     return (ask.sale.empty() || ask.sale == state.archives.at(group).sale) &&
-           (!ask.own || std::ranges::any_of(own, has_paddle));
+           (!ask.own || std::ranges::any_of(own, has_paddle) ||
+            std::ranges::count(ask.account.sales, summary.card.sale) > 0);
   };
   const bool filters = ask.own || !ask.sale.empty();
   std::vector<GroupId> wanted;

@@ -14,6 +14,8 @@ directory::Archives list_archives(const DirectoryState& state, const SaleIndex& 
 
 /// Null until a node has stored and verified the archive of this group.
 const directory::ArchiveSummary* summary_of(const DirectoryState& state, GroupId group);
+/// Whether a node has verified the stored copy, and no replica has reported a later revision.
+bool has_current_copy(const DirectoryState& state, GroupId group);
 
 /// Makes ArchiveSummary::bidders.
 Bytes bidder_filter(const std::vector<PartyKey>& holders);

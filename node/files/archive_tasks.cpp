@@ -65,7 +65,7 @@ Result<Bytes> TaskRunner::read_stored_archive(const host::FileTask& task) {
 Result<host::OpenedArchive> TaskRunner::load_archive(const host::FileTask& task) {
   // The node's own copy is faster to read, and does not depend on the store.
   auto own = open_if_read(*task.archive, whole_own_archive(paths_.data_directory, task.archive->known.sale));
-  if (own) return own;
+  if (own && own->record.revision >= task.archive->known.revision) return own;
   return open_if_read(*task.archive, read_stored_archive(task));
 }
 
@@ -77,6 +77,8 @@ Result<host::OpenedArchive> TaskRunner::store_archive(const host::FileTask& task
         task.archive->pack ? task.archive->pack() : whole_own_archive(paths_.data_directory, task.archive->known.sale);
   auto opened = open_if_read(*task.archive, bytes);
   if (!opened) return opened;
+  if (opened->record.revision < task.archive->known.latest)
+    return fail(ErrorCode::not_found, "this node's copy lacks the latest moves");
   Store store = store_at(task.store);
   for (std::size_t at = 0; at < bytes->size(); at += directory::kArchivePieceBytes) {
     const auto hash = put_and_verify(store, BytesView(*bytes).substr(at, directory::kArchivePieceBytes));

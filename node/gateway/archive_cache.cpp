@@ -25,15 +25,19 @@ const Photo* ArchiveCache::cover_of(GroupId group) const {
 ArchiveCache::Found ArchiveCache::find(TimePoint at, GroupId group, host::NodeEffects& effects) {
   const auto* sale = archived_sale(group);
   if (sale == nullptr) return {.failed = true};
+  const DirectoryState& metadata = placement_.directory()->state();
   if (const auto known = entries_.find(group); known != entries_.end()) {
     Entry& entry = known->second;
-    if (entry.archive) entry.expires = at + kKeepUnused;
-    return {entry.archive.get(), !entry.archive && entry.expires != kNever};
+    if (!entry.archive) return {.failed = entry.expires != kNever};
+    const auto stored = metadata.archives.find(group);
+    if (stored == metadata.archives.end() || entry.archive->record.revision >= stored->second.revision) {
+      entry.expires = at + kKeepUnused;
+      return {entry.archive.get()};
+    }
   }
   if (loads_ >= kMaxLoads) return {};
   ++loads_;
   entries_[group] = {};
-  const DirectoryState& metadata = placement_.directory()->state();
   effects.file_tasks.push_back({.id = kTaskBit + group.value,
                                 .kind = host::FileTask::Kind::load_archive,
                                 .store = metadata.file_store.current.value_or(files::Location()),

@@ -5,7 +5,6 @@
 
 #include "common/wire/family.hpp"
 #include "common/wire/file_messages.hpp"
-#include "common/wire/ledger/handover.hpp"
 #include "node/directory/archives.hpp"
 #include "node/host/archive_task.hpp"
 #include "node/host/node_setup.hpp"
@@ -21,20 +20,8 @@ constexpr unsigned kMaxPauseDoublings = 8;
 constexpr unsigned kAttemptsBeforeObserving = 3;
 
 const directory::Sale* unstored_sale(const DirectoryState& metadata, GroupId group) {
-  const auto* sale = summary_of(metadata, group) == nullptr ? sale_of(metadata, group) : nullptr;
+  const auto* sale = has_current_copy(metadata, group) ? nullptr : sale_of(metadata, group);
   return sale != nullptr && sale->archived ? sale : nullptr;
-}
-
-Digest digest_of_moves(const host::ServiceMachine& sale) {
-  Digest all;
-  for (handover::AskMoves ask;;) {
-    const Bytes bytes = sale.query(wire::encode_as<handover::Question>(ask));
-    all = digest_of(all, bytes);
-    const wire::Decoded<handover::Answer> response(bytes);
-    const auto* page = response.get_if<handover::LotMoves>();
-    if (page == nullptr || page->next == 0) return all;
-    ask.from = page->next;
-  }
 }
 
 }  // namespace
@@ -44,32 +31,25 @@ void Archiver::run(Now now, host::NodeEffects& effects) {
   const DirectoryState& metadata = placement_.directory()->state();
   if (now.at >= next_search_) {
     next_search_ = now.at + kArchiveSearchPause;
-    watch_moves(metadata);
+    report_revisions(metadata);
     find_unstored(now.at, metadata);
   }
   for (auto& [group, attempts] : unstored_)
     if (const auto* sale = attempts.next <= now.at ? unstored_sale(metadata, group) : nullptr)
       return attempt(now, *sale, attempts, effects);
-  for (auto& [group, one] : retained_) {
-    const auto* sale = one.current != one.stored && one.attempts.next <= now.at ? sale_of(metadata, group) : nullptr;
-    if (sale == nullptr || summary_of(metadata, group) == nullptr) continue;
-    one.packed = one.current;
-    one.pieces.clear();
-    return attempt(now, *sale, one.attempts, effects);
-  }
 }
 
-void Archiver::watch_moves(const DirectoryState& metadata) {
-  std::erase_if(retained_, [this](const auto& entry) { return replicas_.find(entry.first) == nullptr; });
+void Archiver::propose(directory::StoredArchive record) {
+  Bytes command = wire::encode_as<directory::Command>(directory::RecordArchive{std::move(record)});
+  gathered_.add(kDirectoryGroup, {kUnansweredProposal, {wire::RequestKind::proposal, {}, {}, std::move(command)}});
+}
+
+void Archiver::report_revisions(const DirectoryState& metadata) {
   for (const auto& [group, hosted] : replicas_.all()) {
-    const auto* sale = sale_of(metadata, group);
-    if (sale == nullptr || !sale->archived || !hosted.serves()) continue;
-    const Digest moves = digest_of_moves(hosted.machine());
-    Retained& one = retained_.try_emplace(group, Retained{moves, moves}).first->second;
-    if (std::exchange(one.current, moves) != moves) one.attempts.made = 0;
-    const auto recorded = metadata.archives.find(group);
-    if (!one.pieces.empty() && recorded != metadata.archives.end() && recorded->second.pieces == one.pieces)
-      one.stored = one.packed;
+    if (summary_of(metadata, group) == nullptr || sale_of(metadata, group) == nullptr || hosted.observer) continue;
+    const directory::StoredArchive& stored = metadata.archives.at(group);
+    if (const auto revision = hosted.machine().archive_revision(); revision > stored.latest)
+      propose({.sale = stored.sale, .group = group, .latest = revision});
   }
 }
 
@@ -78,7 +58,7 @@ void Archiver::find_unstored(TimePoint at, const DirectoryState& metadata) {
   if (std::exchange(searched_, commit) == commit) return;
   std::erase_if(unstored_, [&](const auto& entry) { return unstored_sale(metadata, entry.first) == nullptr; });
   for (const auto& [id, sale] : metadata.sales) {
-    if (!sale.archived || summary_of(metadata, sale.group) != nullptr) continue;
+    if (!sale.archived || has_current_copy(metadata, sale.group)) continue;
     const auto* hosted = replicas_.find(sale.group);
     const bool goes_first = hosted != nullptr ? hosted->replica->leads() : default_store_.is_first_node();
     unstored_.try_emplace(sale.group,
@@ -107,8 +87,7 @@ void Archiver::attempt(Now now, const directory::Sale& sale, Attempts& attempts,
   } else if (hosted != nullptr) {
     attempts.next = std::min(attempts.next, now.at + setup_.observer_idle / 2);
   }
-  is_replacing_ = task->known.summary.has_value();
-  if (is_replacing_) task->known.pieces.clear();
+  if (task->known.is_outdated()) task->known.pieces.clear();
   working_on_ = sale.id;
   effects.file_tasks.push_back({.id = kTask,
                                 .kind = host::FileTask::Kind::store_archive,
@@ -121,16 +100,8 @@ void Archiver::on_result(Now now, const host::FileResult& result, host::NodeEffe
   const std::string id = std::exchange(working_on_, {});
   if (result.archive) {
     // If this proposal is lost, the next attempt stores the sale again.
-    directory::RecordArchive record{result.archive->record};
-    const GroupId group = record.archive.group;
-    if (is_replacing_) {
-      record.archive.summary.reset();
-      retained_.at(group).pieces = record.archive.pieces;
-    }
-    gathered_.add(
-        kDirectoryGroup,
-        {kUnansweredProposal, {wire::RequestKind::proposal, {}, {}, wire::encode_as<directory::Command>(record)}});
-    TimePoint& next = (is_replacing_ ? retained_.at(group).attempts : unstored_.at(group)).next;
+    propose(result.archive->record);
+    TimePoint& next = unstored_.at(result.archive->record.group).next;
     next = std::max(next, now.at + kLeadersHeadStart);
     effects.notes.push_back({{}, {}, "copied the archived sale " + id + " to the file store"});
     return;

@@ -1,11 +1,10 @@
 // Puts archived sales into the file store, one at a time, and records them in the metadata group. Every node tries,
 // because only some may have the sale or reach the store. The sale's leader goes first, and the first record counts.
-// Lots can leave an archived sale until its replicas retire. Each replica then replaces the stored copy.
+// Lots can leave an archived sale until its replicas retire. They report that, and the sale is stored again.
 #pragma once
 
 #include <map>
 #include <string>
-#include <vector>
 
 #include "node/gateway/default_store.hpp"
 
@@ -29,16 +28,8 @@ class Archiver {
     unsigned made = 0;
   };
 
-  /// An archived sale that still has a replica here. Each digest is of the sale's list of moves.
-  struct Retained {
-    Digest current;
-    Digest stored;
-    Digest packed = {};
-    std::vector<files::Hash> pieces = {};  ///< The copy that has `packed`, once it is in the store.
-    Attempts attempts = {};
-  };
-
-  void watch_moves(const DirectoryState& metadata);
+  void propose(directory::StoredArchive record);
+  void report_revisions(const DirectoryState& metadata);
   void find_unstored(TimePoint at, const DirectoryState& metadata);
   void attempt(Now now, const directory::Sale& sale, Attempts& attempts, host::NodeEffects& effects);
 
@@ -49,11 +40,9 @@ class Archiver {
   DefaultStore& default_store_;
 
   std::map<GroupId, Attempts> unstored_;
-  std::map<GroupId, Retained> retained_;
   Slot searched_;  ///< The metadata group's log index when `unstored_` was last updated.
   TimePoint next_search_ = kLongAgo;
   std::string working_on_;  ///< The ID of the sale whose task is running.
-  bool is_replacing_ = false;
 };
 
 }  // namespace gavel::gateway

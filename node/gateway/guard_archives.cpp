@@ -16,7 +16,8 @@ std::optional<wire::Answer> Guard::check_archives_query(Now now, const Client& c
   auto* ask = question.get_if<directory::AskArchives>();
   if (ask == nullptr) return {};
   ask->account = {};
-  if (ask->own && client.log_in) {
+  const auto* metadata = placement_.directory();
+  if (ask->own && client.log_in && (metadata == nullptr || !metadata->state().archives.empty())) {
     const auto [session, doubt] = log_ins_.find(now, *client.log_in, effects);
     if (!doubt.empty()) return wait(call, doubt);
     auto links = session != nullptr ? parties_.links_of(now, call.group, session->account, effects) : AccountLinks();

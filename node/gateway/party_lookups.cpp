@@ -34,9 +34,11 @@ std::optional<AccountLinks> PartyLookups::links_of(Now now, GroupId group, const
   // A query has no session or request number, so the account takes their place.
   const auto entry =
       waiting_.try_emplace({group, SessionId(), RequestNumber{digest_of(account).value}}, Waiting{now.at}).first;
-  auto links = access::account_links(account, [&](ServiceKind service, const Bytes& question) {
-    return read(now, service, question, entry->second, effects);
-  });
+  const auto* metadata = placement_.directory();
+  const auto* listed = metadata != nullptr ? sale_of(metadata->state(), group) : nullptr;
+  auto links = access::account_links(
+      account, listed != nullptr ? listed->id : std::string(),
+      [&](ServiceKind service, const Bytes& question) { return read(now, service, question, entry->second, effects); });
   if (links || entry->second.queries.empty()) waiting_.erase(entry);
   return links;
 }

@@ -22,7 +22,11 @@ Result<OpenedArchive> open_sale_archive(const std::shared_ptr<ServiceMachine>& m
     return fail("is corrupt: " + restored.error().message);
   auto summary = machine->archive_summary(group);
   if (!summary || machine->title() != id) return fail("does not have the sale's final state");
-  return OpenedArchive{machine, found->slot, bytes.size(), {.sale = id, .group = group, .summary = std::move(summary)}};
+  return OpenedArchive{
+      machine,
+      found->slot,
+      bytes.size(),
+      {.sale = id, .group = group, .summary = std::move(summary), .revision = machine->archive_revision()}};
 }
 
 }  // namespace

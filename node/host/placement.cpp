@@ -20,6 +20,15 @@ bool saw_the_end(const Hosted& hosted) {
   return !hosted.replica->blank() && (hosted.machine().ending(hosted.group) || broken(Mistake::archives_anything));
 }
 
+/// False if half of the group's members are lost.
+bool keeps_quorum(const DirectoryService& metadata, const ListedGroup& listed) {
+  const auto remaining = std::ranges::count_if(listed.members, [&nodes = metadata.nodes()](Uid uid) {
+    const auto node = nodes.find(uid);
+    return node != nodes.end() && node->second.life != directory::Life::lost;
+  });
+  return 2 * static_cast<std::size_t>(remaining) > listed.members.size();
+}
+
 }  // namespace
 
 const DirectoryService* Placement::directory() const {
@@ -201,14 +210,19 @@ bool Placement::may_go(Now now, const ListedGroup& listed, const Hosted& hosted)
   static constexpr int kEnoughSuspicions = 100;
   static constexpr int kSilentSuspicions = 10;
   if (awaits_store(listed, hosted)) return false;
-  if (hosted.observer || saw_the_end(hosted)) return true;
+  // After a restart, a lot's move can be in the part of the log that is not applied yet.
+  const bool may_change =
+      listed.service == ServiceKind::sale && keeps_archives() && saw_the_end(hosted) &&
+      (hosted.machine().has_unfinished_moves() || hosted.replica->commit() < hosted.replica->last()) &&
+      keeps_quorum(*directory(), listed);
+  if (hosted.observer || (saw_the_end(hosted) && !may_change)) return true;
   if (!is_deserted(now, listed, hosted))
     deserted_.erase(listed.group);
   else if (now.at >
            deserted_.try_emplace(listed.group, now.at).first->second + kSilentSuspicions * setup_.options.suspicion)
     return true;
   const Duration patience = std::max(setup_.retain_closed, kEnoughSuspicions * setup_.options.suspicion);
-  return now.at > hosted.since + patience;
+  return !may_change && now.at > hosted.since + patience;
 }
 
 /// So many who served the group at its end are up, and say nothing in its group, that the rest is no majority: those
@@ -227,26 +241,27 @@ bool Placement::is_deserted(Now now, const ListedGroup& listed, const Hosted& ho
   return 2 * static_cast<std::size_t>(gone) >= listed.members.size();
 }
 
-/// A sale's replica stays until the stored copy is verified, unless the others have retired and it cannot make one.
+/// A sale's replica stays until a verified copy has its moves, unless the others have retired and it cannot make one.
 bool Placement::awaits_store(const ListedGroup& listed, const Hosted& hosted) const {
   if (listed.service != ServiceKind::sale || hosted.observer || hosted.replica->blank() || !keeps_archives())
     return false;
+  if (broken(Mistake::retires_unstored)) return false;
   const DirectoryState& metadata = directory()->state();
-  return summary_of(metadata, listed.group) == nullptr && !broken(Mistake::retires_unstored) &&
-         (saw_the_end(hosted) || !metadata.archives.contains(listed.group));
+  const auto stored = metadata.archives.find(listed.group);
+  if (stored == metadata.archives.end()) return true;
+  return saw_the_end(hosted) &&
+         (!stored->second.summary || stored->second.revision < hosted.machine().archive_revision());
 }
 
 bool Placement::is_retired(Now now, const ListedGroup& listed) const {
   if (!listed.ended) return false;
   const bool is_due = now.wall - *listed.ended > setup_.retain_closed || !listed.recent;
   if (listed.service != ServiceKind::sale || !keeps_archives() || broken(Mistake::retires_unstored)) return is_due;
-  const auto remaining = std::ranges::count_if(listed.members, [&nodes = directory()->nodes()](Uid uid) {
-    const auto node = nodes.find(uid);
-    return node != nodes.end() && node->second.life != directory::Life::lost;
-  });
-  const bool has_quorum = 2 * static_cast<std::size_t>(remaining) > listed.members.size();
+  const bool has_quorum = keeps_quorum(*directory(), listed);
   // Nothing replaces the replicas of an archived sale, and a restored cluster has none. The stored copy serves instead.
-  if (directory()->state().archives.contains(listed.group)) return is_due || !has_quorum;
+  const auto& archives = directory()->state().archives;
+  if (const auto stored = archives.find(listed.group); stored != archives.end())
+    return (is_due && !stored->second.is_outdated()) || !has_quorum;
   // The replicas wait for the store, so other nodes can observe them. Those of an older sale may be gone already.
   return is_due && !(has_quorum && has(listed.level, Feature::stored_archives));
 }

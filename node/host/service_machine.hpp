@@ -50,6 +50,10 @@ class ServiceMachine : public order::StateMachine {
   virtual void reopen(Slot /*slot*/, WallTime /*now*/) {}
   /// Returns nothing unless this is an archived sale.
   virtual std::optional<directory::ArchiveSummary> archive_summary(GroupId /*group*/) const { return {}; }
+  /// As directory::StoredArchive::revision.
+  virtual std::uint64_t archive_revision() const { return 0; }
+  /// Whether a lot's move still needs this group's jobs.
+  virtual bool has_unfinished_moves() const { return false; }
   /// Whether the service waits for staff after a restore.
   virtual bool is_held() const { return false; }
 

@@ -39,12 +39,24 @@ void ConfirmedNames::remember_for_archive(const std::string& sale_id, const Sale
   put_row(rows_, rows_.find(sale_id, party.paddle, name), Row{sale_id, party.paddle, name, {wire::encode(party)}});
 }
 
+std::vector<SaleParty> ConfirmedNames::reassigned_paddles(const std::string& sale_id) const {
+  std::vector<SaleParty> holders;
+  of_paddles_.each([&holders](const Row& row) { holders.push_back(decoded<SaleParty>(row.party)); }, sale_id,
+                   name_in_archive({}));
+  return holders;
+}
+
+bool ConfirmedNames::is_reassigned(const std::string& sale_id, std::uint32_t paddle) const {
+  return paddle != 0 && rows_.find(sale_id, paddle, name_in_archive({paddle})).has_value();
+}
+
 void ConfirmedNames::recall(const std::string& sale_id, SaleParty& party) const {
   recall_typed_name(sale_id, party);
   const auto row = rows_.find(sale_id, party.paddle, name_in_archive(party));
   if (!row) return;
   const auto known = decoded<SaleParty>(row->party);
-  if (sale::has_had(known, party.key)) {
+  // A reopened sale takes over the new holder of a paddle. Staff can then give the paddle back to its first holder.
+  if (party.paddle == 0 ? sale::has_had(known, party.key) : party.key == known.key || known.succeeds(party)) {
     if (party.key != known.key) party.former.push_back(std::exchange(party.key, known.key));
     party.unconfirmed = false;
   } else if (std::ranges::any_of(party.former, [&known](const PartyKey& key) { return sale::has_had(known, key); })) {

@@ -16,12 +16,17 @@ namespace gavel::ledger {
 class ConfirmedNames {
  public:
   ConfirmedNames(SQLite::Database& database, shop::RowSum& sum)
-      : rows_(database, sum), all_(database, "ORDER BY sale, paddle, name") {}
+      : rows_(database, sum),
+        all_(database, "ORDER BY sale, paddle, name"),
+        of_paddles_(database, "WHERE sale = ? AND paddle > 0 AND name = ? ORDER BY paddle") {}
 
   /// Takes the parties as the sale has passed them. There are none below feature level 4.
   void remember(const std::string& sale_id, const std::vector<SaleParty>& parties);
   /// For a confirmation that an archived sale never receives. `party.former` has the keys that it replaces.
   void remember_for_archive(const std::string& sale_id, const SaleParty& party);
+  /// The bidders that remember_for_archive() has recorded.
+  std::vector<SaleParty> reassigned_paddles(const std::string& sale_id) const;
+  bool is_reassigned(const std::string& sale_id, std::uint32_t paddle) const;
   /// Adds the keys that the sale has lost. A newer confirmation takes precedence.
   void recall(const std::string& sale_id, SaleParty& party) const;
   /// Replaces each linked account with its person, so that the name stays with the person after an unlink.
@@ -45,6 +50,7 @@ class ConfirmedNames {
 
   shop::Table<Row> rows_;
   shop::Selection<Row> all_;
+  shop::Selection<Row> of_paddles_;
 };
 
 }  // namespace gavel::ledger

@@ -97,11 +97,7 @@ Reply LedgerService::execute(const Context& context, BytesView bytes) {
   if (const auto* confirm = command.get_if<ConfirmRecipient>())
     return confirm_recipient(store_, *confirm, context.session != SessionId{});
   if (context.session) return with_code("nodes_only"_code, Refused{"only a node can send this command to the ledger"});
-  if (const auto* links = command.get_if<FollowLinks>()) {
-    if (store_.parties().may_end_link(links->changes))
-      store_.results().confirmed_names().follow_links(store_.parties().resolver());
-    return LinksFollowed{store_.parties().follow(links->changes)};
-  }
+  if (const auto* links = command.get_if<FollowLinks>()) return follow_link_changes(store_, links->changes);
   if (const auto* offer = command.get_if<OfferResults>()) {
     if (moves_.has_ended(offer->stamp.sale, offer->stamp.epoch)) return Stale{};
     if (offer->restored_cluster) store_.numbering().on_restored_cluster(context);
@@ -183,6 +179,8 @@ Bytes LedgerService::query(BytesView question) const {
   if (const auto* last = asked.get_if<AskLastBooked>())
     return wire::encode_as<Answer>(LastBooked{booked_.last_booked(last->command)});
   if (asked.get_if<AskUnbalanced>() != nullptr) return wire::encode_as<Answer>(store_.balance_guard().refusals());
+  if (const auto* ask = asked.get_if<AskReassignedPaddles>())
+    return wire::encode_as<Answer>(reassigned_paddles(store_, *ask));
   if (const auto* ask = asked.get_if<AskRecipients>()) return wire::encode_as<Answer>(recipients_of(store_, ask->sale));
   if (const auto* ask = asked.get_if<AskChangedSales>())
     return wire::encode_as<Answer>(store_.documents().changed_since(ask->since));

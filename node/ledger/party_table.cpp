@@ -65,25 +65,28 @@ void PartyTable::merge(std::uint64_t duplicate, std::uint64_t into) {
   merged_.insert({from, to});
 }
 
-void PartyTable::link(std::uint64_t person, const std::string& account) {
+void PartyTable::link(std::uint64_t person, const std::string& account, std::vector<Unlinked>& unlinked) {
   const std::uint64_t id = survivor(person);
   if (id == kUnlinkedPerson) return;
   for (const AccountRow& row : accounts_of_.all(id)) {
     if (row.account == account) continue;
     accounts_.update(row, {row.account, kUnlinkedPerson});
     // An archived sale has not learned of the link, so its documents still have the account's key.
-    for (const OwnerRow& owner : owned_by_.all(row.account, PartyKind::account))
-      if (!owner.unconfirmed) assign(owner.id, PartyKey::of_person(id));
+    for (const OwnerRow& owner : owned_by_.all(row.account, PartyKind::account)) {
+      if (owner.unconfirmed) continue;
+      assign(owner.id, PartyKey::of_person(id));
+      unlinked.push_back({owner.id, row.account});
+    }
   }
   if (!account.empty()) put_row(accounts_, accounts_.find(account), AccountRow{account, id});
 }
 
-std::uint64_t PartyTable::follow(const LinkChanges& changes) {
+std::uint64_t PartyTable::follow(const LinkChanges& changes, std::vector<Unlinked>& unlinked) {
   const auto before = version_.find(VersionRow{}.id);
   if (const std::uint64_t reached = before ? before->version : 0; !changes.continues(reached)) return reached;
   for (const PersonLinks& links : changes.people) {
     for (const std::uint64_t id : links.merged_ids) merge(id, links.person);
-    if (!links.deleted) link(links.person, links.account);
+    if (!links.deleted) link(links.person, links.account, unlinked);
   }
   put_row(version_, before, VersionRow{.version = changes.through});
   return changes.through;

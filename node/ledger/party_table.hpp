@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/ledger/parties.hpp"
 #include "node/services/sql/table.hpp"
@@ -16,14 +17,20 @@ struct DocumentRow;
 
 class PartyTable {
  public:
+  struct Unlinked {
+    DocumentId document = 0;
+    std::string account = {};
+  };
+
   PartyTable(SQLite::Database& database, shop::RowSum& sum);
 
   /// Follows merges, and replaces an account that has details with its person.
   PartyKey resolve(const PartyKey& key) const;
   /// As resolve(), but reads each key only once. Do not keep it across a change.
   ResolveKey resolver() const;
-  /// Returns the version of the people group that the ledger has reached.
-  std::uint64_t follow(const LinkChanges& changes);
+  /// Returns the version of the people group that the ledger has reached. Adds to `unlinked` the documents that have
+  /// left an account with its person.
+  std::uint64_t follow(const LinkChanges& changes, std::vector<Unlinked>& unlinked);
   /// Whether follow() may separate an account from its person. A sign-up never does.
   bool may_end_link(const LinkChanges& changes) const;
   /// Records what a look-up of details has shown, so that billing need not wait for the people group's job.
@@ -87,7 +94,7 @@ class PartyTable {
 
   std::uint64_t survivor(std::uint64_t person) const;
   void merge(std::uint64_t duplicate, std::uint64_t into);
-  void link(std::uint64_t person, const std::string& account);
+  void link(std::uint64_t person, const std::string& account, std::vector<Unlinked>& unlinked);
 
   shop::Table<MergedRow> merged_;
   shop::Table<AccountRow> accounts_;

@@ -48,8 +48,25 @@ void remember_confirmation(Store& store, const std::string& sale_id, const Docum
     party.former.push_back(known->key);
   } else {
     party.former = {sale::typed_seller(row.account), PartyKey::of_account(row.account, row.person)};
+    if (row.paddle != 0 && row.person != 0) party.former.push_back(PartyKey::of_account(row.account));
   }
   store.results().confirmed_names().remember_for_archive(sale_id, party);
+}
+
+/// The list must fit into a query, so it has only the latest sales.
+std::vector<std::string> sales_with_gained_paddle(const Store& store, const AskReassignedPaddles& ask) {
+  constexpr std::size_t kMostSales = 500;
+  std::vector<std::string> sales;
+  for (DocumentId after = 0;;) {
+    const auto page = store.documents().of_recipient(ask.account, ask.person, after);
+    for (const DocumentRow& row : page) {
+      if (!store.results().confirmed_names().is_reassigned(row.sale, row.paddle)) continue;
+      if (std::ranges::count(sales, row.sale) == 0) sales.push_back(row.sale);
+      if (sales.size() > kMostSales) sales.erase(sales.begin());
+    }
+    if (page.size() < DocumentTable::kPage) return sales;
+    after = page.back().id;
+  }
 }
 
 }  // namespace
@@ -98,6 +115,38 @@ Recipients recipients_of(const Store& store, const std::string& sale_id) {
   for (const DocumentRow& row : documents_about(store, sale_id))
     if (seen.emplace(row.paddle, row.account).second) all.parties.push_back(store.parties().recipient(row));
   return all;
+}
+
+LinksFollowed follow_link_changes(Store& store, const LinkChanges& changes) {
+  if (store.parties().may_end_link(changes)) store.results().confirmed_names().follow_links(store.parties().resolver());
+  std::vector<PartyTable::Unlinked> unlinked;
+  const std::uint64_t version = store.parties().follow(changes, unlinked);
+  for (const auto& [document, account] : unlinked) {
+    const auto row = store.documents().row(document);
+    if (!row || row->paddle == 0 || !store.results().sale(row->sale).value_or(SaleState()).closed) continue;
+    // A restored sale may have given the document's paddle to someone else.
+    const sale::Roster roster = store.results().roster_of(row->sale);
+    if (const SaleParty* holder = roster.holder(row->paddle); holder && holder->key == PartyKey::of_account(account))
+      remember_confirmation(store, row->sale, *row, store.parties().recipient(*row).key);
+  }
+  return {version};
+}
+
+ReassignedPaddles reassigned_paddles(const Store& store, const AskReassignedPaddles& ask) {
+  if (ask.sale.empty()) return {.sales = sales_with_gained_paddle(store, ask)};
+  const PartyTable& parties = store.parties();
+  const PartyKey wanted = parties.resolve(PartyKey::of_account(ask.account, ask.person));
+  ReassignedPaddles found;
+  for (SaleParty& holder : store.results().confirmed_names().reassigned_paddles(ask.sale)) {
+    holder.key = parties.resolve(holder.key);
+    // The former holder may have been merged or linked since.
+    for (const PartyKey& key : std::vector(holder.former))
+      if (PartyKey now = parties.resolve(key); !sale::has_had(holder, now)) holder.former.push_back(std::move(now));
+    if ((ask.account.empty() && ask.person == 0) || sale::has_had(holder, wanted) ||
+        sale::has_had(holder, PartyKey::of_account(ask.account)))
+      found.holders.push_back(std::move(holder));
+  }
+  return found;
 }
 
 Reply confirm_recipient(Store& store, const ConfirmRecipient& confirm, bool by_staff) {

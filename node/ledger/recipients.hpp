@@ -20,6 +20,8 @@ ResolveKey resolver_for(const Store& store, const Books& books, const sale::Rost
 /// Handles an offer, and calls follow_roster() once all changed pages have arrived.
 Reply accept_results(Store& store, const OfferResults& offer);
 Recipients recipients_of(const Store& store, const std::string& sale_id);
+LinksFollowed follow_link_changes(Store& store, const LinkChanges& changes);
+ReassignedPaddles reassigned_paddles(const Store& store, const AskReassignedPaddles& ask);
 /// A job changes only documents that are still unconfirmed, so that it cannot undo a decision by staff.
 Reply confirm_recipient(Store& store, const ConfirmRecipient& confirm, bool by_staff);
 /// In sales that were archived below feature level 4, turns each buyer who has no account into a typed name.

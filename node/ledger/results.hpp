@@ -48,6 +48,7 @@ class Results {
   std::vector<PassedLot> lots_of(const std::string& id) const;
   /// Empty until the sale has passed its results at feature level 4.
   sale::Roster roster_of(const std::string& id) const;
+  const ConfirmedNames& confirmed_names() const { return confirmed_; }
   ConfirmedNames& confirmed_names() { return confirmed_; }
 
   Reply on(const OfferResults& offer);

@@ -88,14 +88,23 @@ std::optional<directory::ArchiveSummary> summarize_archive(const SaleService& sa
   return directory::ArchiveSummary{std::move(card), bidder_filter(holders)};
 }
 
+bool has_unfinished_moves(const SaleBook& book) {
+  return std::ranges::any_of(book.record().moves.departures, [](const Departure& one) {
+    return awaits_target(one.move.state) || one.recorded < one.move.version;
+  });
+}
+
 Paddle archived_paddle_of(const SaleBook& book, const AccountLinks& login) {
   const auto is_own = [&](Paddle paddle) {
     if (!book.has_paddle(paddle)) return false;
-    const PartyKey key = after_merges(book, stored_key(book.bidder(paddle)));
+    const auto later = std::ranges::find(login.holders, paddle, &SaleParty::paddle);
+    const bool is_reassigned = later != login.holders.end() && later->succeeds(holder_of(book, paddle));
+    const PartyKey key = is_reassigned ? later->key : after_merges(book, stored_key(book.bidder(paddle)));
     if (key.kind == PartyKind::person) return std::ranges::count(login.people, key.person) > 0;
     // A paddle from before feature level 4 may have only a name, which another user could register later.
     return key == PartyKey::of_account(login.account) &&
-           (!rests_on_name(book.bidder(paddle)) || login.created <= book.record().archived);
+           (!rests_on_name(book.bidder(paddle)) || (later != login.holders.end() && later->key == key) ||
+            login.created <= book.record().archived);
   };
   if (const Paddle named = book.paddle_of(login.account); is_own(named)) return named;
   for (Paddle paddle = 1; paddle <= book.bidders(); ++paddle)

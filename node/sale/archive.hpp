@@ -16,6 +16,9 @@ class SaleService;
 /// Returns nothing if the sale is not archived.
 std::optional<directory::ArchiveSummary> summarize_archive(const SaleService& sale, GroupId group);
 
+/// Whether the target or the ledger has yet to confirm a move.
+bool has_unfinished_moves(const SaleBook& book);
+
 /// The paddle of an archived sale that belongs to this login now, or 0.
 Paddle archived_paddle_of(const SaleBook& book, const AccountLinks& login);
 

@@ -54,6 +54,14 @@ struct Moves {
   bool renumbered = false;    ///< Staff have deleted or renumbered lots, so a backup may have other numbers.
   GAVEL_FIELDS(departures, arrivals, epoch, changes, imported, checked, renumbered);
   bool operator==(const Moves&) const = default;
+
+  /// As directory::StoredArchive::revision. No command to an archived sale lowers it.
+  std::uint64_t revision() const {
+    std::uint64_t sum = 0;
+    for (const Departure& one : departures) sum += one.move.version;
+    for (const Arrival& one : arrivals) sum += one.photos + (one.refusal.empty() ? 0U : 1U);
+    return sum;
+  }
 };
 
 /// The move that keeps this lot away, if there is one.

@@ -73,6 +73,19 @@ Result<void> confirm_seller(SaleBook& book, const std::string& name, const Party
   return {};
 }
 
+void hand_paddle_to(SaleBook& book, const SaleParty& holder, const PartyKey& key, const std::string& account) {
+  const Paddle paddle = holder.paddle;
+  assign_paddle(book, paddle, key.is_set() ? key : PartyKey::of_name(holder.name));
+  share_block(book, paddle);
+  const Paddle of_account = book.paddle_of(account);
+  if (!account.empty() && (of_account == 0 || of_account == paddle))
+    rename_paddle(book, paddle, account, true);
+  else if (key.kind == PartyKind::person)
+    detach_from_login(book, paddle);
+  else
+    rename_paddle(book, paddle, holder.name, false);
+}
+
 Result<void> confirm_paddle(SaleBook& book, Paddle paddle, const PartyKey& key, const std::string& account) {
   const std::string which = "paddle " + std::to_string(paddle);
   if (!book.has_paddle(paddle))
@@ -86,15 +99,7 @@ Result<void> confirm_paddle(SaleBook& book, Paddle paddle, const PartyKey& key, 
   if (key.kind != PartyKind::person && people::id_in(holder.name) != 0)
     return fail("party_required"_code,
                 "cannot reassign " + which + ": it has no typed name. Specify the person who holds it");
-  assign_paddle(book, paddle, key.is_set() ? key : PartyKey::of_name(holder.name));
-  share_block(book, paddle);
-  const Paddle of_account = book.paddle_of(account);
-  if (!account.empty() && (of_account == 0 || of_account == paddle))
-    rename_paddle(book, paddle, account, true);
-  else if (key.kind == PartyKind::person)
-    detach_from_login(book, paddle);
-  else
-    rename_paddle(book, paddle, holder.name, false);
+  hand_paddle_to(book, holder, key, account);
   return {};
 }
 
@@ -158,6 +163,8 @@ Reply SaleService::on(const Context& /*context*/, const RecordParties& decided, 
   for (const SaleParty& party : decided.parties) {
     if (party.paddle == 0)
       seller_entry(*book_, party.name);
+    else if (book_->has_paddle(party.paddle) && party.succeeds(holder_of(*book_, party.paddle)))
+      hand_paddle_to(*book_, holder_of(*book_, party.paddle), current_key(*book_, party.key), party.name);
     else if (book_->paddle_of(party.name) == party.paddle && rests_on_name(book_->bidder(party.paddle)))
       assign_paddle(*book_, party.paddle, current_key(*book_, party.key));
   }

@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "common/wire/family.hpp"
+#include "common/wire/ledger/messages.hpp"
+#include "common/wire/people/messages.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "node/outbox/sequence.hpp"
 #include "node/sale/parties.hpp"
@@ -22,6 +24,9 @@ class PartyJobs final : public outbox::Sequence {
   void begin(const outbox::View& view) override {
     if (!has(view.level, Feature::party_ids) || view.directory == nullptr) return;
     if (sale_.book().record().archived != WallTime{}) return;
+    if (!asked_ledger_ && !sale_.book().record().restores.empty() && view.is_open(ServiceKind::ledger))
+      return read_reassigned();
+    if (!reassigned_.empty()) return reassign_next();
     if (!std::exchange(listed_, true))
       for (SaleParty& party : parties_of(sale_.book()))
         if (party.unconfirmed) waiting_.push_back(std::move(party));
@@ -38,6 +43,41 @@ class PartyJobs final : public outbox::Sequence {
           const auto* found = answer.get_if<customers::NamedAccounts>();
           found != nullptr ? record(found->accounts) : pause(now);
         });
+  }
+
+  /// While the sale was archived, only the ledger learned of new holders.
+  void read_reassigned() {
+    ask(ServiceKind::ledger, wire::encode_as<ledger::Question>(ledger::AskReassignedPaddles{sale_.book().terms().sale}),
+        [this](const outbox::View& now, BytesView bytes) {
+          const wire::Decoded<ledger::Answer> answer(bytes);
+          const auto* found = answer.get_if<ledger::ReassignedPaddles>();
+          if (found == nullptr) return pause(now);
+          asked_ledger_ = true;
+          for (const SaleParty& one : found->holders)
+            if (sale_.book().has_paddle(one.paddle) && one.succeeds(holder_of(sale_.book(), one.paddle)))
+              reassigned_.push_back(one);
+        });
+  }
+
+  void reassign_next() {
+    const PartyKey& key = reassigned_.back().key;
+    if (key.kind != PartyKind::person) return reassign_to(key.kind == PartyKind::account ? key.name : std::string());
+    ask(ServiceKind::people,
+        wire::encode_as<people::Question>(people::AskListedPeople{{people::PersonRef{key.person}}}),
+        [this](const outbox::View& now, BytesView bytes) {
+          const wire::Decoded<people::Answer> answer(bytes);
+          const auto* found = answer.get_if<people::People>();
+          if (found == nullptr) return pause(now);
+          reassign_to(found->people.empty() ? std::string() : found->people.front().account);
+        });
+  }
+
+  void reassign_to(const std::string& account) {
+    RecordParties decided{{reassigned_.back()}};
+    reassigned_.pop_back();
+    decided.parties.front().name = account;
+    send(ServiceKind::sale, wire::encode_as<Command>(decided),
+         [](const outbox::View& /*view*/, BytesView /*reply*/) {});
   }
 
   std::size_t batch_start() const { return waiting_.size() - std::min(waiting_.size(), kNamesPerStep); }
@@ -59,7 +99,9 @@ class PartyJobs final : public outbox::Sequence {
   }
 
   const SaleService& sale_;
+  bool asked_ledger_ = false;
   bool listed_ = false;
+  std::vector<SaleParty> reassigned_;
   std::vector<SaleParty> waiting_;
 };
 

@@ -116,10 +116,11 @@ void ArchivedSales::store(const directory::Sale& sale) {
   if (const auto bytes = copy_from_nodes(sale)) {
     for (std::size_t at = 0; at < bytes->size(); at += directory::kArchivePieceBytes)
       record.pieces.push_back(upload(BytesView(*bytes).substr(at, directory::kArchivePieceBytes)));
+    const auto parts = check_sale_archive(*bytes, sale.id, sale.group).parts;
+    if (parts.sale) record.revision = parts.sale->book().record().moves.revision();
     // A node writes the same sorted list, so it does not matter whose record counts.
-    const auto used = check_sale_archive(*bytes, sale.id, sale.group).parts.files;
     std::string list;
-    for (const files::Hash& hash : std::set<files::Hash>(used.begin(), used.end())) list += hash;
+    for (const files::Hash& hash : std::set<files::Hash>(parts.files.begin(), parts.files.end())) list += hash;
     if (!list.empty()) record.file_list = upload(list);
     std::cerr << "gavel: copied the archived sale " << sale.id << " to the file store\n";
   } else {
@@ -143,7 +144,7 @@ std::map<GroupId, std::string> ArchivedSales::store_missing() {
     const auto known = stored_.find(sale.group);
     const bool is_stored = known != stored_.end() && !known->second.pieces.empty() &&
                            std::ranges::none_of(known->second.pieces, is_lost) && !is_lost(known->second.file_list);
-    if (is_stored) continue;
+    if (is_stored && (!known->second.is_outdated() || live_replicas(nodes_, sale.group).empty())) continue;
     if (auto why = failure_of([&] { store(sale); }); !why.empty()) failures[sale.group] = std::move(why);
   }
   return failures;

@@ -300,8 +300,8 @@ struct Unbalanced {
   GAVEL_FIELDS(refusals);
 };
 using Question = std::variant<AskDocuments, AskOwnDocuments, AskSaleInvoices, AskLastBooked, AskUnbalanced,
-                              AskRecipients, AskChangedSales>;
-using Answer = std::variant<Refused, Documents, LastBooked, Unbalanced, Recipients, ChangedSales>;
+                              AskRecipients, AskReassignedPaddles, AskChangedSales>;
+using Answer = std::variant<Refused, Documents, LastBooked, Unbalanced, Recipients, ReassignedPaddles, ChangedSales>;
 
 // The shop's queue of paid purchases that the ledger has not recorded. These go to shop/products, from nodes only.
 

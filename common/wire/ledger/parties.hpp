@@ -49,4 +49,22 @@ struct Recipients {
   GAVEL_FIELDS(parties);
 };
 
+/// For admins and nodes: the paddles that a confirmation or an unlink gave to another party while their sale was
+/// archived. With an account or a person, only those that this party has gained or lost.
+struct AskReassignedPaddles {
+  static constexpr std::uint64_t kKind = 7185;
+  static constexpr Level kSince = level_of(Feature::stored_archives);
+  std::string sale = {};
+  std::string account = {};
+  std::uint64_t person = 0;
+  GAVEL_FIELDS(sale, account, person);
+};
+struct ReassignedPaddles {
+  static constexpr std::uint64_t kKind = 7186;
+  static constexpr Level kSince = level_of(Feature::stored_archives);
+  std::vector<SaleParty> holders = {};  ///< Each applies only if it succeeds() the holder that the sale knows.
+  std::vector<std::string> sales = {};  ///< If the query names no sale: those in which the party has gained a paddle.
+  GAVEL_FIELDS(holders, sales);
+};
+
 }  // namespace gavel::ledger

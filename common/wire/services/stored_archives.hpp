@@ -60,11 +60,16 @@ struct StoredArchive {
   /// A file that consists of the hashes of the sale's photographs and documents. Empty if the sale has none.
   files::Hash file_list = {};
   std::optional<ArchiveSummary> summary = {};  ///< Absent until a node has verified the stored copy.
-  GAVEL_FIELDS(sale, group, pieces, file_list, summary);
+  std::uint64_t revision = 0;  ///< Of the stored copy. It rises when a lot moves out of the sale or returns.
+  std::uint64_t latest = 0;    ///< The highest revision that a replica has reported.
+  GAVEL_FIELDS(sale, group, pieces, file_list, summary, revision, latest);
+
+  bool is_outdated() const { return revision < latest; }
 };
 
-/// Sent after the files were stored and read back. The first record from a node counts. An operator's record replaces
-/// the files, but not the summary. The reply is Done.
+/// Sent after the files were stored and read back. For each revision, the first record from a node counts. An
+/// operator's record replaces the files, but not the summary. A replica sends one without files to report `latest`.
+/// The reply is Done.
 struct RecordArchive {
   static constexpr std::uint64_t kKind = 1650;
   static constexpr Level kSince = level_of(Feature::stored_archives);
