@@ -192,18 +192,18 @@ class House:
         return 1000 * (time.monotonic() - start), json.loads(text)
 
 
-def compare(young: House, old: House, rounds: int) -> None:
+def compare(young: House, old: House, rounds: int, samples: int) -> None:
     houses = (young, old)
     for house in houses:
         for _ in range(rounds):
             house.measure_start()
         house.start_site()
-    for _, page in itertools.product(range(rounds), PAGES):
+    for sample, page in itertools.product(range(samples), PAGES):
         before = [cpu_ms(house.node) for house in houses]
         time.sleep(CACHE_SECONDS)
         for house, earlier in zip(houses, before):
             house.record("node: idle, CPU ms per second", (cpu_ms(house.node) - earlier) / CACHE_SECONDS)
-        for house in houses:
+        for house in reversed(houses) if sample % 2 else houses:
             house.measure_page(page)
     for _, house in itertools.product(range(rounds), houses):
         house.measure_health()
@@ -233,11 +233,12 @@ def main() -> None:
     parser.add_argument("--sales", type=int, default=500, help="the number of sales in the old house (500)")
     parser.add_argument("--current", type=int, default=25, help="the number of sales that are not archived, in both houses (25)")
     parser.add_argument("--lots", type=int, default=600, help="the number of lots in each sale (600)")
-    parser.add_argument("--rounds", type=int, default=3, help="print the median of this many measurements (3)")
+    parser.add_argument("--rounds", type=int, default=3, help="restart each node and check its health this many times (3)")
+    parser.add_argument("--samples", type=int, default=11, help="measure each page this many times (11)")
     parser.add_argument("--dir", type=pathlib.Path, default=ROOT / "build", help="where the temporary files go (build)")
     options = parser.parse_args()
-    if not OPEN_SALES <= options.current <= options.sales or options.lots < 5 or options.rounds < 1:
-        parser.error(f"--current must be from {OPEN_SALES} to --sales, --lots at least 5, and --rounds at least 1")
+    if not OPEN_SALES <= options.current <= options.sales or options.lots < 5 or min(options.rounds, options.samples) < 1:
+        parser.error(f"--current must be from {OPEN_SALES} to --sales, --lots at least 5, and --rounds and --samples at least 1")
     directory = pathlib.Path(tempfile.mkdtemp(prefix="old-house.", dir=options.dir)).resolve()
     young, old = House(directory / "young"), House(directory / "old")
     try:
@@ -246,7 +247,7 @@ def main() -> None:
         young.fill(0, options.current)
         old.fill(options.sales - options.current, options.current)
         print(f"created both houses in {time.monotonic() - start:.0f} s", file=sys.stderr)
-        compare(young, old, options.rounds)
+        compare(young, old, options.rounds, options.samples)
         measure_search(old, options.sales * options.lots)
     finally:
         for house in (young, old):
