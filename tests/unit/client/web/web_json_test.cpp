@@ -2,7 +2,11 @@
 #include <catch2/catch.hpp>
 #include <random>
 
+#include "client/web/feed/lot_json.hpp"
 #include "client/web/route.hpp"
+#include "client/web/storefront/encoded_lots.hpp"
+#include "common/wire/family.hpp"
+#include "common/wire/sale/messages.hpp"
 
 namespace gavel::web {
 namespace {
@@ -53,7 +57,7 @@ TEST_CASE("the JSON of every reply is the same with and without a tree") {
     Bytes own;
     wire::Writer writer(own);
     write_specimen(shape, random, writer);
-    for (const Bytes& encoded : {own, other}) {
+    for (const Bytes& encoded : {own, other, Bytes("\x90")}) {
       const auto document = wire::Document::parse(encoded, wire::kAtRest);
       REQUIRE(document);
       std::string json = "[";
@@ -65,6 +69,35 @@ TEST_CASE("the JSON of every reply is the same with and without a tree") {
     CHECK(untouched == "[");
     other = own;
   }
+}
+
+TEST_CASE("a text of any length is written whole") {
+  sale::LotTerms terms;
+  for (std::size_t length = 600; length < 1100; ++length) {
+    terms.title.assign(length, 'x');
+    REQUIRE(Json::parse(json_of(terms))["title"].get<std::string>() == terms.title);
+  }
+}
+
+TEST_CASE("the JSON of a listed lot is the same with and without decoding it") {
+  sale::Lots listed{3, std::vector<sale::LotEntry>(3)};
+  listed.lots[0].photos.resize(2);
+  listed.lots[0].photos[0].hash = "first";
+  listed.lots[0].photos[0].small.width = 320;
+  listed.lots[1].terms.number = "12A";
+  listed.lots[2].terms.maker = "Dürer";
+  const Bytes response = wire::encode_as<sale::Answer>(listed);
+  const auto entries = encoded_lot_entries(response);
+  REQUIRE(entries.size() == listed.lots.size());
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    std::string json;
+    append_listed_lot(json, entries[i].terms, entries[i].photo);
+    CHECK(json == listed_lot_json(listed.lots[i]));
+    CHECK(Bytes(entries[i].number) == listed.lots[i].terms.number);
+  }
+  CHECK(encoded_own_lots(response).empty());
+  for (std::size_t size = 0; size < response.size(); ++size)
+    CHECK(encoded_lot_entries(BytesView(response).substr(0, size)).empty());
 }
 
 }  // namespace
