@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { programs, root } from './house.js';
 
-/** The requests without a route of their own, by the task that sends them. @type {Record<string, string[]>} */
+/** The requests that the pages send only through a task. @type {Record<string, string[]>} */
 const sentByTasks = {
   '/api/sales': ['directory::AddSale'],
   '/api/sales/{sale}/publish': ['directory::PublishSale'],
@@ -24,6 +24,7 @@ const sentByTasks = {
   '/api/sales/{sale}/lots/{lot}/photos': ['files::PutPiece', 'files::FinishPut'],
   '/api/sales/{sale}/cashier/{paddle}': ['ledger::AskBuyerAccount'],
   '/api/settings/readiness': ['directory::AskDeployment'],
+  '/api/ledger/cards/search': ['cards::AskCardPayments', 'cards::AskLatestCardPayments'],
   '/api/ledger/summary': ['ledger::AskChangedSales'],
   '/api/ledger/default-terms': ['ledger::AskDefaultTerms'],
   '/api/ledger/shop/settle': ['consigned::SettleShop'],
@@ -60,12 +61,12 @@ function isUsedByPage(path) {
 test('each staff request in the table is sent by a page, or has a reason why not', () => {
   const taskOf = (/** @type {string} */ name) => Object.keys(sentByTasks).find(path => sentByTasks[path].includes(name));
   assert.ok(ofStaff.length > 80);
-  const unreachable = ofStaff.filter(({ name, path = taskOf(name) }) => !path || !isUsedByPage(path)).map(({ name }) => name);
+  const unreachable = ofStaff.filter(({ name, path }) => !isUsedByPage(taskOf(name) ?? path ?? '')).map(({ name }) => name);
   assert.deepEqual(unreachable.sort(), Object.values(exceptions).flat().sort());
 });
 
-test('the list of tasks has only staff requests without a route', () => {
-  assert.deepEqual(Object.values(sentByTasks).flat().filter(name => !ofStaff.some(one => one.name === name && !one.path)), []);
+test('the list of tasks has only staff requests that no page sends directly', () => {
+  assert.deepEqual(Object.values(sentByTasks).flat().filter(name => !ofStaff.some(one => one.name === name && !isUsedByPage(one.path ?? ''))), []);
 });
 
 test('no page names a command or an option, not even in an error from the cluster', async () => {

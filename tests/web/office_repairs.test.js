@@ -171,7 +171,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     const card = async () => (await admin.get('/api/ledger/cards')).payments.find(one => one.state === 'paid');
     const paid = await until(card);
     // The simulated provider never reports an unmatched payment, so only the page sees the flag.
-    await page.route(/\/api\/ledger\/cards(\/latest)?\?/, route => route.fulfill({ json: { payments: [{ ...paid, flag: 'unmatched' }] } }));
+    await page.route(/\/api\/ledger\/cards\/search\?/, route => route.fulfill({ json: { payments: [{ payment: { ...paid, flag: 'unmatched' }, name: 'ann' }] } }));
     await page.goto(`${url}/office#/books`);
     await press(page, /^Assign to an invoice/);
     await page.getByLabel('Invoice', { exact: true }).fill('winter-0005');
@@ -184,5 +184,27 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await page.getByLabel('What you did').fill('Nothing');
     await press(page, 'Save');
     await shows(page, 'dialog .wrong', /is not flagged\.$/);
+  });
+
+  await claim('the server pages the card payments, and finds an old one by its key', async () => {
+    const search = query => admin.get('/api/ledger/cards/search', query);
+    const keys = found => found.payments.map(one => one.payment.key);
+    const old = keys(await search());
+    const { item } = await admin.command('/api/shop/items', { name: 'Card', category: 'Cards', price: eur(5), units: 50 });
+    for (let i = 0; i < 50; i++) {
+      await ann.command('/api/shop/purchases', { key: `order-fedcba9876543210-${i}`, wanted: [{ item: item.id, units: 1, price: item.price }] });
+    }
+    await until(async () => !keys(await search()).includes(old[0]));
+    const first = await search();
+    const second = await search({ after: first.next });
+    assert.deepEqual([keys(first).length, keys(second), second.next], [50, old, 0]);
+    assert.deepEqual(keys(await search({ q: 'nobody' })), []);
+
+    await page.unrouteAll();
+    await page.reload();
+    const hasRows = count => until(async () => await page.getByRole('group', { name: 'Card payments' }).locator('tbody tr').count() === count);
+    await hasRows(50);
+    await page.getByLabel('Search card payments').fill(`ANN ${old[0]}`);
+    await hasRows(1);
   });
 });

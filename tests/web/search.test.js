@@ -113,6 +113,34 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.ok(!paths.includes('/api/people'));
   });
 
+  await claim('the server pages and searches the bidders of a sale', async () => {
+    await house.gavel('sale add gala Gala');
+    // Every second paddle is unused, so the sale has more than one page of its own.
+    writeFileSync(`${house.directory}/guests.csv`, ['name,email,paddle', ...people.slice(0, 150).map((row, i) => `${row},${2 * i + 2}`)].join('\n'));
+    await house.gavel('person import guests.csv --sale gala --yes');
+    const paddles = async query => (await admin.get('/api/sales/gala/bidders/search', query)).bidders.map(one => one.bidder.paddle);
+    assert.deepEqual(await paddles({ after: 200 }), Array.from({ length: 50 }, (_, i) => 202 + 2 * i));
+    assert.deepEqual(await paddles({ q: '298' }), [298]);
+    assert.deepEqual(await paddles({ after: 2 ** 32 - 1 }), []);
+    await assert.rejects(paddles({ after: -1 }), { status: 400 });
+    assert.equal((await admin.get('/api/people/search', { not_in_sale: 'gala' })).people[0].id, 151);
+
+    const page = await open(`${url}/office#/sales/gala/bidders`);
+    const hasRows = count => until(async () => await page.locator('tbody .paddle').count() === count);
+    await press(page, 'Log in');
+    await logIn(page, 'office');
+    await hasRows(100);
+    await press(page, 'Show more');
+    await hasRows(150);
+    await page.getByLabel('Search people').fill('C140@ customer');
+    await hasRows(1);
+    await shows(page, 'tr', /280.*Customer 140/);
+    await shows(page, 'h2', 'Registered for this sale: 150');
+    await look(page, 'office-bidder-search');
+    await page.evaluate(() => { location.hash = '#/sales/may/bidders'; });
+    await shows(page, 'tr', 'Customer 250');
+  });
+
   await claim('after a restore, the search and the books forget what the backup lacks', async () => {
     house.nodes.n1.kill('SIGKILL');
     await once(house.nodes.n1, 'close');

@@ -44,12 +44,23 @@ std::vector<std::string> keys_of(const people::Details& details) {
 
 }  // namespace
 
+bool contains_words(const std::string& text, const std::string& search) {
+  const std::string all = unicode::folded(text);
+  return std::ranges::all_of(sheet::split_at(unicode::folded(search), " ,"),
+                             [&all](const std::string& word) { return all.find(word) != std::string::npos; });
+}
+
 bool matches_search(const people::Person& person, const std::string& text) {
   std::string all = person.account + ' ' + person.staff.reference + ' ' + person.staff.notes;
   for (const people::DetailField& field : people::kDetailFields) all.append(" ").append(field.of(person.details));
-  all = unicode::folded(all);
-  return std::ranges::all_of(sheet::split_at(unicode::folded(text), " ,"),
-                             [&all](const std::string& word) { return all.find(word) != std::string::npos; });
+  return contains_words(all, text);
+}
+
+people::PersonRef holder_of_paddle(const sale::BidderEntry& bidder) {
+  if (bidder.party.kind == PartyKind::name) return {};
+  const people::PersonId id = bidder.party.person != 0 ? bidder.party.person : bidder.person;
+  if (id != 0) return {id};
+  return {.name = bidder.party.kind == PartyKind::account ? bidder.party.name : bidder.name};
 }
 
 std::string name_key(const people::Details& details) {

@@ -8,11 +8,17 @@
 #include <vector>
 
 #include "common/wire/people/person.hpp"
+#include "common/wire/sale/records.hpp"
 
 namespace gavel::office {
 
+/// Whether every word of the search occurs in the text, in any case.
+bool contains_words(const std::string& text, const std::string& search);
 /// Whether every word of the text occurs in the record, in any case.
 bool matches_search(const people::Person& person, const std::string& text);
+
+/// Refers to no record if the paddle belongs to a name that staff typed.
+people::PersonRef holder_of_paddle(const sale::BidderEntry& bidder);
 
 /// A name in the form in which names are compared. Case, punctuation and the order of the words do not count.
 std::string name_key(const people::Details& details);

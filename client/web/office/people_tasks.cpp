@@ -1,5 +1,6 @@
 // Tasks that find people and their lots, so that the back office loads only what it shows.
 #include <algorithm>
+#include <set>
 
 #include "client/office/people/person_search.hpp"
 #include "client/remote/people_queries.hpp"
@@ -15,19 +16,45 @@ struct PeopleSearch {
   std::string q = {};
   people::PersonId after = 0;
   std::uint32_t limit = 100;
-  GAVEL_FIELDS(q, after, limit);
+  std::string not_in_sale = {};
+  GAVEL_FIELDS(q, after, limit, not_in_sale);
+  static constexpr FieldNote kNotes[]{{"not_in_sale", "Leave out the people who have a paddle in this sale"}};
 };
+
+struct PaddleHolders {
+  std::set<people::PersonId> ids = {};
+  std::set<std::string> accounts = {};
+
+  bool contains(const people::Person& person) const {
+    return ids.contains(person.id) || accounts.contains(person.account) ||
+           std::ranges::any_of(person.merged_ids, [this](people::PersonId id) { return ids.contains(id); });
+  }
+};
+
+PaddleHolders paddle_holders_in(cli::Cluster& cluster, const std::string& sale_id) {
+  std::vector<sale::BidderEntry> bidders;
+  must(must(cli::RemoteSale::open(cluster, sale_id)).more_bidders(bidders));
+  PaddleHolders holders;
+  for (const sale::BidderEntry& bidder : bidders) {
+    const people::PersonRef holder = office::holder_of_paddle(bidder);
+    if (holder.id != 0) holders.ids.insert(holder.id);
+    if (!holder.name.empty()) holders.accounts.insert(holder.name);
+  }
+  return holders;
+}
 
 people::People search_people(TaskCall& call, const PeopleSearch& search) {
   if (search.limit == 0 || search.limit > people::kPage)
     throw TaskFailure(cli::ErrorKind::misused,
                       "invalid limit: expected a number from 1 to " + std::to_string(people::kPage));
+  const auto excluded =
+      search.not_in_sale.empty() ? PaddleHolders() : paddle_holders_in(call.cluster, search.not_in_sale);
   people::People found;
   people::PersonId after = search.after;
   do {
     people::People page = must(call.cluster.call(people::AskPeople{after}));
     for (people::Person& person : page.people) {
-      if (!office::matches_search(person, search.q)) continue;
+      if (excluded.contains(person) || !office::matches_search(person, search.q)) continue;
       if (found.people.size() == search.limit) {
         found.next = found.people.back().id;
         return found;

@@ -94,6 +94,7 @@ void add_draft_tasks(Routes& routes);
 void add_sale_tasks(Routes& routes);
 void add_party_tasks(Routes& routes);
 void add_people_tasks(Routes& routes);
+void add_list_tasks(Routes& routes);
 void add_ledger_tasks(Routes& routes);
 void add_books_tasks(Routes& routes);
 void add_preview_tasks(Routes& routes);

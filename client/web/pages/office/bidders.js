@@ -1,16 +1,33 @@
 // The bidders of one sale: approvals, paddles, limits and absentee bids.
 import { gavel, isStaff, notice } from '../all/site.js';
 import { t } from '../all/words.js';
-import { nameOf, personFinder, readPeople } from './data.js';
 import { amount, count, edit, onlyChanged, required } from './forms.js';
 import { doubts, identify, personChoice, reviewParties } from './parties.js';
 import { approvals, editPerson, personLink } from './people.js';
+import { RemoteList } from './remote.js';
 import { setBlocked } from './rights.js';
-import { ListState, action, h, rowAction, section, status, table } from './view.js';
+import { action, h, rowAction, section, status, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
-const list = new ListState();
+/** @extends {RemoteList<Api['FoundBidder']>} */
+class BidderList extends RemoteList {
+  registered = 0;
+
+  /** @param {string} api the sale's address */
+  constructor(api) {
+    super(async (q, after) => {
+      /** @type {Api['FoundBidders']} */
+      const page = await gavel.get(`${api}/bidders/search`, { q, after: Number(after) });
+      this.registered = page.registered;
+      return { rows: page.bidders, next: page.next };
+    });
+    this.api = api;
+  }
+}
+
+/** The list of the sale that was shown last. @type {BidderList | undefined} */
+let lastList;
 
 /** @param {Sale} sale @param {{person: number, paddle?: number, limit?: number | null}} request */
 async function register(sale, request) {
@@ -29,19 +46,19 @@ function registerWalkIn(sale) {
   );
 }
 
-/** @param {Sale} sale @param {Set<number | undefined>} registered IDs of people */
-const registerKnown = async (sale, registered) =>
+/** @param {Sale} sale */
+const registerKnown = async sale =>
   edit(
     t('Register a returning bidder'),
     {
-      person: await personChoice(t('Bidder'), one => !registered.has(one.id) && one.state === 'active'),
+      person: await personChoice(t('Bidder'), one => one.state === 'active', [], sale.id),
       paddle: count(t('Paddle (empty: the next free one)'), 0),
       limit: amount(t('Bidding limit'), 0, sale.currency),
     },
     ({ person, paddle, limit }) => register(sale, { person: Number(person), paddle, limit: limit || null }),
   );
 
-/** @param {Sale} sale @param {Api['BidderEntry']} bidder @param {Api['Person'] | undefined} person */
+/** @param {Sale} sale @param {Api['BidderEntry']} bidder @param {Api['FoundBidder']['person']} person */
 const editPaddle = (sale, bidder, person) =>
   edit(
     t('Paddle {0}', bidder.paddle),
@@ -73,69 +90,61 @@ const absenteeBid = (sale, bidder) =>
 
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function biddersTab(sale) {
-  const [bidders, waiting, inDoubt] = await Promise.all([
-    sale.bidders(),
+  const list = lastList?.api === sale.api ? lastList : new BidderList(sale.api);
+  lastList = list;
+  const [waiting, inDoubt] = await Promise.all([
     approvals(),
     reviewParties(sale).then(review => doubts(sale, review)),
+    list.reload(),
   ]);
-  const findPerson = personFinder(await readPeople(bidders.map(one => one.party.person || one.person || one.name)));
-  const rows = bidders.map(bidder => {
-    const id = bidder.party.person || bidder.person;
-    return { bidder, person: bidder.party.kind === 'name' ? undefined : findPerson(id ? `person:${id}` : bidder.name) };
-  });
-  const registered = new Set(rows.map(row => row.person?.id));
   return () => [
     waiting(),
     inDoubt(),
     section(
-      t('Registered for this sale: {0}', rows.length),
+      t('Registered for this sale: {0}', list.registered),
       [
         list.search(t('Search people')),
         h('a.button', { href: `#/people/import/${sale.id}` }, t('Import a spreadsheet')),
-        !sale.view.archived && action(t('Register a returning bidder'), () => registerKnown(sale, registered)),
+        !sale.view.archived && action(t('Register a returning bidder'), () => registerKnown(sale)),
         !sale.view.archived && action(t('Register a walk-in'), () => registerWalkIn(sale), 'button.main'),
       ],
-      list.paged(
-        rows.filter(({ bidder, person }) =>
-          list.matches(bidder.paddle, bidder.name, person && nameOf(person), person?.details.email),
-        ),
-        some =>
-          table(
-            t('Bidders'),
-            some,
+      list.paged(some =>
+        table(
+          t('Bidders'),
+          some,
+          [
+            [t('Paddle'), row => h('span.paddle', null, row.bidder.paddle)],
+            [t('Bidder'), row => personLink(row.person ?? undefined, row.bidder.name)],
             [
-              [t('Paddle'), row => h('span.paddle', null, row.bidder.paddle)],
-              [t('Bidder'), row => personLink(row.person, row.bidder.name)],
-              [
-                t('Registered'),
-                row =>
-                  row.bidder.blocked ? status('out', t('Blocked')) : row.bidder.accepted ? t('Online') : t('By staff'),
-              ],
-              [t('Bidding limit'), row => row.bidder.limit > 0 && sale.money(row.bidder.limit), 'num fig'],
-              [
-                '',
-                ({ bidder, person }) =>
-                  h(
-                    'div.line',
-                    null,
-                    !sale.view.archived &&
-                      rowAction(t('Absentee bid'), t('Paddle {0}', bidder.paddle), () => absenteeBid(sale, bidder)),
-                    isStaff() &&
-                      bidder.party.kind === 'name' &&
-                      rowAction(t('Identify'), t('Paddle {0}', bidder.paddle), () => identify(sale, bidder)),
-                    isStaff() &&
-                      !sale.view.archived &&
-                      rowAction(t('Edit'), t('Paddle {0}', bidder.paddle), () => editPaddle(sale, bidder, person)),
-                    isStaff() &&
-                      !sale.view.archived &&
-                      rowAction(bidder.blocked ? t('Unblock') : t('Block'), t('Paddle {0}', bidder.paddle), () =>
-                        setBlocked([{ sale: sale.id, bidder }], !bidder.blocked),
-                      ),
-                  ),
-              ],
+              t('Registered'),
+              row =>
+                row.bidder.blocked ? status('out', t('Blocked')) : row.bidder.accepted ? t('Online') : t('By staff'),
             ],
-            { props: row => ({ key: row.bidder.paddle }) },
-          ),
+            [t('Bidding limit'), row => row.bidder.limit > 0 && sale.money(row.bidder.limit), 'num fig'],
+            [
+              '',
+              ({ bidder, person }) =>
+                h(
+                  'div.line',
+                  null,
+                  !sale.view.archived &&
+                    rowAction(t('Absentee bid'), t('Paddle {0}', bidder.paddle), () => absenteeBid(sale, bidder)),
+                  isStaff() &&
+                    bidder.party.kind === 'name' &&
+                    rowAction(t('Identify'), t('Paddle {0}', bidder.paddle), () => identify(sale, bidder)),
+                  isStaff() &&
+                    !sale.view.archived &&
+                    rowAction(t('Edit'), t('Paddle {0}', bidder.paddle), () => editPaddle(sale, bidder, person)),
+                  isStaff() &&
+                    !sale.view.archived &&
+                    rowAction(bidder.blocked ? t('Unblock') : t('Block'), t('Paddle {0}', bidder.paddle), () =>
+                      setBlocked([{ sale: sale.id, bidder }], !bidder.blocked),
+                    ),
+                ),
+            ],
+          ],
+          { props: row => ({ key: row.bidder.paddle }) },
+        ),
       ),
     ),
   ];

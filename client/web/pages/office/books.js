@@ -1,12 +1,11 @@
 // The books of all sales and the shop: totals, open balances, card payments and the journal.
 import { url } from '../all/config.js';
-import { gavel, whole } from '../all/site.js';
+import { gavel } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
-import { nameOf, personFinder, readPeople } from './data.js';
 import { amount, choice, edit, required, text } from './forms.js';
 import { documentTable } from './money.js';
 import { RemoteList } from './remote.js';
-import { ListState, action, facts, h, hasWords, heading, orEmpty, rowAction, section, status, table } from './view.js';
+import { ListState, action, facts, h, heading, orEmpty, rowAction, section, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
@@ -86,28 +85,10 @@ function cardActions(card) {
   );
 }
 
-/** @param {string | number} before @returns {Promise<Api['CardPayments']>} */
-const latestCards = before =>
-  gavel.get('/api/ledger/cards/latest', { before: Number(before) }).catch(async error => {
-    if (error.verdict !== 'needs_upgrade') throw error;
-    return { payments: (await whole('/api/ledger/cards', 'payments', 'after')).payments.reverse(), next: null };
-  });
-
-/** The first page begins with all flagged payments. */
-const cardList = new RemoteList(async (q, before) => {
-  const none = { payments: [], next: null };
-  /** @type {Api['CardPayments'][]} */
-  const [flagged, { payments, next }] = await Promise.all([
-    before ? none : orEmpty(whole('/api/ledger/cards', 'payments', 'after', { flagged: true }), none),
-    orEmpty(latestCards(before), none),
-  ]);
-  const cards = [...flagged.payments.reverse(), ...payments.filter(card => card.flag === 'none')];
-  const findPerson = personFinder(await readPeople(cards.map(card => card.payer)));
-  const rows = cards.map(card => {
-    const person = findPerson(card.payer);
-    return { ...card, name: person ? nameOf(person) : card.payer };
-  });
-  return { rows: rows.filter(card => hasWords(q, card.document, card.name, card.payer, card.key)), next: next ?? 0 };
+const cardList = new RemoteList(async (q, after) => {
+  /** @type {Api['FoundCardPayments']} */
+  const { payments, next } = await gavel.get('/api/ledger/cards/search', { q, after: Number(after) });
+  return { rows: payments.map(({ payment, name }) => ({ ...payment, name })), next };
 });
 
 function cardsSection() {

@@ -69,8 +69,9 @@ export const listSales = async () => (await gavel.get('/api/sales')).sales;
 /** @returns {Promise<Api['Account'][]>} */
 export const listAccounts = async () => (await whole('/api/accounts', 'accounts', 'after')).accounts;
 
-/** @param {string} q @returns {Promise<Api['People']>} */
-export const searchPeople = (q, after = 0) => gavel.get('/api/people/search', { q, after });
+/** @param {string} q @param {string} [notInSale] @returns {Promise<Api['People']>} */
+export const searchPeople = (q, after = 0, notInSale) =>
+  gavel.get('/api/people/search', { q, after, not_in_sale: notInSale });
 
 /**
  * Reads the records of those of the people who exist.

@@ -25,12 +25,13 @@ const describe = (/** @type {Api['Person']} */ person) =>
 /**
  * A field that reads a person's ID, or the key of a fixed option.
  * @param {string} label @param {(person: Api['Person']) => boolean} isOffered @param {[string, string][]} [fixed]
+ * @param {string} [notInSale] leaves out the bidders of this sale
  */
-export const personChoice = (label, isOffered, fixed) =>
+export const personChoice = (label, isOffered, fixed, notInSale) =>
   remoteChoice(
     label,
     async q =>
-      (await searchPeople(q)).people
+      (await searchPeople(q, 0, notInSale)).people
         .filter(isOffered)
         .map(person => /** @type {[string, string]} */ ([String(person.id), describe(person)]))
         .sort((a, b) => a[1].localeCompare(b[1])),
