@@ -52,6 +52,32 @@ ClusterResult<void> add_details(Cluster& cluster, const std::vector<ledger::Part
   return {};
 }
 
+/// A deleted person has no details and no account any more. As in the ledger, their latest document supplies both.
+ClusterResult<void> recall_deleted_people(Cluster& cluster, const std::vector<ledger::Statement>& issued,
+                                          const std::vector<ledger::Party*>& parties) {
+  std::map<std::string, std::vector<ledger::Party*>> nameless;
+  for (ledger::Party* party : parties)
+    if (party->name.empty() && party->company.empty()) nameless[party->key.text()].push_back(party);
+  std::vector<people::PersonRef> refs;
+  std::vector<std::pair<std::string, const ledger::Party*>> recipients;
+  for (const ledger::Statement& one : issued) {
+    const ledger::Party& recipient = one.document.party;
+    for (const std::string& key : {recipient.key.text(), PartyKey::of_account(recipient.account).text()}) {
+      if (recipient.key.kind != PartyKind::person || !nameless.contains(key)) continue;
+      refs.push_back({recipient.key.person});
+      recipients.emplace_back(key, &recipient);
+    }
+  }
+  const auto found = find_people(cluster, refs);
+  if (!found) return fail(found.error());
+  for (std::size_t i = 0; i < refs.size(); ++i) {
+    if ((*found)[i].state != people::State::deleted) continue;
+    for (ledger::Party* party : nameless.at(recipients[i].first))
+      party->account = std::exchange(*party, *recipients[i].second).account;
+  }
+  return {};
+}
+
 /// An agreement or an extra line from before level 4 has no key. It may name a person who was merged into another
 /// before the sale began to remember former keys.
 ClusterResult<ledger::ResolveKey> earlier_merges(Cluster& cluster, const ledger::Books& books) {
@@ -187,6 +213,8 @@ ClusterResult<ledger::Books> read_books(Cluster& cluster, RemoteSale& sale) {
       if (!party->account.empty()) parties.push_back(party);
   for (ledger::Extra& extra : books.extras) parties.push_back(&extra.party);
   if (const auto added = add_details(cluster, parties); !added) return fail(added.error());
+  if (const auto recalled = recall_deleted_people(cluster, books.statements, parties); !recalled)
+    return fail(recalled.error());
   if (has(books.level, Feature::sale_preparation)) {
     const auto standing = cluster.call(ledger::AskStandingTerms{});
     if (!standing) return fail(standing.error());

@@ -67,8 +67,7 @@ ClusterResult<void> RemoteSale::in_its_group(const std::function<client::Outcome
     if (!listed_.archived || listed_.group != former) outcome_ = make(listed_.group);
   }
   if (outcome_.kind == client::OutcomeKind::unknown_group && !outcome_.code.empty()) {
-    ClusterError error{outcome_.code == "sale_archived"_code ? ErrorKind::rejected : ErrorKind::not_found,
-                       harmless(outcome_.message)};
+    ClusterError error{ErrorKind::not_found, harmless(outcome_.message)};
     error.code = outcome_.code;
     return fail(error);
   }

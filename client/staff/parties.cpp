@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/office/people/person_import.hpp"
 #include "client/remote/account_queries.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/people_queries.hpp"
@@ -28,6 +29,27 @@ cli::ClusterResult<void> replace_sellers(cli::RemoteSale& sale, const std::vecto
     change.lots.push_back(std::move(lot.terms));
   }
   return sale.import(change);
+}
+
+cli::ClusterResult<void> follow_reassignments(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                              const people::Person& person, std::vector<sale::BidderEntry>& bidders) {
+  const auto has_ledger = cluster.standing(std::string(ledger::kGroupName));
+  if (!has_ledger) return cli::fail(has_ledger.error());
+  if (!*has_ledger) return {};
+  const auto reassigned =
+      cli::empty_before_upgrade(cluster.call(ledger::AskReassignedPaddles{sale.id(), person.account, person.id}));
+  if (!reassigned) return cli::fail(reassigned.error());
+  if (reassigned->holders.empty()) return {};
+  const auto archived = sale.parties();
+  if (!archived) return cli::fail(archived.error());
+  for (const SaleParty& later : reassigned->holders) {
+    const auto entry = std::ranges::find(bidders, later.paddle, &sale::BidderEntry::paddle);
+    // A sale that was archived below feature level 4 lists no parties.
+    const auto holder = std::ranges::find(*archived, later.paddle, &SaleParty::paddle);
+    if (entry != bidders.end() && (holder != archived->end() ? later.succeeds(*holder) : later.name == entry->name))
+      entry->party = later.key;
+  }
+  return {};
 }
 
 }  // namespace
@@ -57,6 +79,18 @@ cli::ClusterResult<void> read_parties(cli::Cluster& cluster, cli::RemoteSale& sa
   known.lots.clear();
   if (is_archived) return {};
   return sale.catalogue().map([&known](auto lots) { known.lots = std::move(lots); });
+}
+
+cli::ClusterResult<std::vector<sale::BidderEntry>> registrations_of(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                                                    const people::Person& person) {
+  std::vector<sale::BidderEntry> bidders;
+  auto read = sale.more_bidders(bidders);
+  if (read && sale.listed().archived) read = follow_reassignments(cluster, sale, person, bidders);
+  if (!read) return cli::fail(read.error());
+  std::erase_if(bidders, [&person](const sale::BidderEntry& one) {
+    return one.name.empty() || !office::is_registration_of(person, one);
+  });
+  return bidders;
 }
 
 cli::ClusterResult<void> confirm_party(cli::Cluster& cluster, cli::RemoteSale& sale,

@@ -12,8 +12,11 @@ namespace gavel::staff {
 cli::ClusterResult<office::SalePeople> read_people(cli::Cluster& cluster);
 /// Replaces the parties and lots. For an archived sale, the parties are the recipients of its documents.
 cli::ClusterResult<void> read_parties(cli::Cluster& cluster, cli::RemoteSale& sale, office::SalePeople& known);
+/// The person's paddles. For an archived sale, this follows the confirmations and unlinks since the archiving.
+cli::ClusterResult<std::vector<sale::BidderEntry>> registrations_of(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                                                    const people::Person& person);
 
-/// Also works for the documents of an archived sale.
+/// In an archived sale, the paddle or the seller must have a document.
 cli::ClusterResult<void> confirm_party(cli::Cluster& cluster, cli::RemoteSale& sale, const sale::ConfirmParty& confirm);
 /// Adds a person for each typed name that resembles no record, and makes that person the match.
 cli::ClusterResult<void> add_missing_sellers(cli::Cluster& cluster, std::vector<office::SellerMatch>& matches);

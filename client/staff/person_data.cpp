@@ -4,11 +4,11 @@
 
 #include "client/office/books/ledger_rows.hpp"
 #include "client/office/books/sale_row.hpp"
-#include "client/office/people/person_import.hpp"
 #include "client/office/people/person_json.hpp"
 #include "client/remote/archive_cards.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/remote_sale.hpp"
+#include "client/staff/parties.hpp"
 #include "common/requests/people.hpp"
 
 namespace gavel::staff {
@@ -19,20 +19,21 @@ using cli::Row;
 using office::SaleRow;
 
 /// The names under which the sale knows the person. Only staff can list its bidders.
-ClusterResult<std::vector<std::string>> names_in_sale(cli::RemoteSale& remote, const people::Person& person, bool own) {
+ClusterResult<std::vector<std::string>> names_in_sale(cli::Cluster& cluster, cli::RemoteSale& remote,
+                                                      const people::Person& person, bool own) {
   if (own) return std::vector{person.account};
-  std::vector<sale::BidderEntry> bidders;
-  if (auto read = remote.more_bidders(bidders); !read) return cli::fail(read.error());
+  const auto bidders = registrations_of(cluster, remote, person);
+  if (!bidders) return cli::fail(bidders.error());
   std::vector<std::string> names;
-  for (const sale::BidderEntry& entry : bidders)
-    if (office::is_registration_of(person, entry)) names.push_back(entry.name);
+  for (const sale::BidderEntry& entry : *bidders) names.push_back(entry.name);
   return names;
 }
 
-ClusterResult<void> add_paddles_of(cli::RemoteSale& remote, const people::Person& person, bool own, Row& sales) {
+ClusterResult<void> add_paddles_of(cli::Cluster& cluster, cli::RemoteSale& remote, const people::Person& person,
+                                   bool own, Row& sales) {
   const auto view = remote.call(sale::AskSale{});
   if (!view) return cli::fail(view.error());
-  const auto names = names_in_sale(remote, person, own);
+  const auto names = names_in_sale(cluster, remote, person, own);
   if (!names) return cli::fail(names.error());
   std::set<sale::Paddle> paddles{0};
   for (const std::string& name : *names) {
@@ -129,7 +130,8 @@ ClusterResult<Row> person_data(cli::Cluster& cluster, const people::Person& pers
     if (listed.archived && !stored->contains(listed.id)) data["unavailable_sales"].push_back(listed.id);
     if (listed.archived && !archived->contains(listed.id)) continue;
     cli::RemoteSale remote(cluster, listed);
-    if (auto added = add_paddles_of(remote, person, own, data["sales"]); !added) return cli::fail(added.error());
+    if (auto added = add_paddles_of(cluster, remote, person, own, data["sales"]); !added)
+      return cli::fail(added.error());
   }
   const auto statements = own ? cli::own_statements(cluster) : documents_of(cluster, person);
   if (!statements) return cli::fail(statements.error());

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
-#include "client/office/people/person_import.hpp"
 #include "client/sheet/text_file.hpp"
+#include "client/staff/parties.hpp"
 #include "common/requests/directory.hpp"
 #include "common/unicode/unicode.hpp"
 
@@ -20,16 +20,16 @@ bool is_seller_name_of(const people::Person& person, const std::string& seller) 
   return id == person.id || std::ranges::count(person.merged_ids, id) > 0;
 }
 
-cli::ClusterResult<void> add_lots_in(cli::RemoteSale remote, const people::Person& person, PersonLots& found) {
+cli::ClusterResult<void> add_lots_in(cli::Cluster& cluster, cli::RemoteSale remote, const people::Person& person,
+                                     PersonLots& found) {
   remote.read_in_bulk();
   const auto view = remote.view();
   if (!view) return cli::fail(view.error());
   const std::string& title = view->terms.title.empty() ? remote.id() : view->terms.title;
-  std::vector<sale::BidderEntry> bidders;
-  if (auto read = remote.more_bidders(bidders); !read) return read;
+  const auto bidders = registrations_of(cluster, remote, person);
+  if (!bidders) return cli::fail(bidders.error());
   std::set<sale::Paddle> listed;
-  for (const sale::BidderEntry& bidder : bidders) {
-    if (bidder.name.empty() || !office::is_registration_of(person, bidder)) continue;
+  for (const sale::BidderEntry& bidder : *bidders) {
     if (view->archived == WallTime{}) found.registrations.push_back({remote.id(), bidder});
     const auto mine = remote.mine(bidder.name);
     if (!mine) return cli::fail(mine.error());
@@ -59,11 +59,13 @@ cli::ClusterResult<PersonLots> person_lots(cli::Cluster& cluster, const people::
     directory::Sale& listed = sales->emplace_back();
     listed.id = card.sale;
     listed.group = card.group;
+    listed.archived = card.archived;
   }
 
   PersonLots found{.next = end < archives->total ? query.page + 1U : 0};
   for (const directory::Sale& listed : *sales)
-    if (const auto added = add_lots_in({cluster, listed}, person, found); !added) return cli::fail(added.error());
+    if (const auto added = add_lots_in(cluster, {cluster, listed}, person, found); !added)
+      return cli::fail(added.error());
   const auto words = sheet::split_at(unicode::folded(query.q), " ,");
   std::erase_if(found.lots, [&words](const PersonLot& lot) {
     const std::string text = unicode::folded(lot.view.number + ' ' + lot.title + ' ' + lot.sale_title);

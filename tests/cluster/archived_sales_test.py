@@ -10,10 +10,11 @@ from people_test import NOT_AUTHORISED, REJECTED, USAGE
 from processes import wait_until
 
 PAGE = "tools/docs/how-to/archive-sales.md"
+NOT_FOUND = 4
 
 
-class ArchivedSales(people_test.PeopleTest):
-    NODES = 3
+class ArchiveTest(people_test.PeopleTest):
+    NODES = 1
     RECORDS = False
     OPTIONS = (*people_test.PeopleTest.OPTIONS, "--retain-closed", "1", "--allow-restore")
 
@@ -28,6 +29,14 @@ class ArchivedSales(people_test.PeopleTest):
         for file in self.own_copies():
             wait_until("the replica has retired", file.exists, 90)
             file.unlink()
+
+    def reopen(self) -> None:
+        for command in commands(PAGE, "Correct an archived sale"):
+            self.gavel("ops", command.removeprefix("gavel "))
+
+
+class ArchivedSales(ArchiveTest):
+    NODES = 3
 
     def reads(self) -> list[Any]:
         return [self.data(who, line) for who, line in (
@@ -56,7 +65,8 @@ class ArchivedSales(people_test.PeopleTest):
         self.assertEqual([(row["title"], row["sold"]) for row in self.data("guest", "sale list --all")], [("Winter", 2)])
         self.gavel("ann", "sale bidders winter", NOT_AUTHORISED)
         self.gavel("office", "cluster backup winter --to secret.gavel", NOT_AUTHORISED)
-        self.assertIn("is archived", self.gavel("office", "lot add winter/3 --title Rug --start 10", REJECTED))
+        self.assertIn("is archived", self.gavel("office", "lot add winter/3 --title Rug --start 10", NOT_FOUND))
+        self.assertIn("already archived", self.gavel("office", "sale archive winter --yes", NOT_FOUND))
         self.check_links()
         self.check_correction()
         self.check_automatic_archiving()
@@ -74,8 +84,7 @@ class ArchivedSales(people_test.PeopleTest):
 
     def check_correction(self) -> None:
         self.staff("person confirm winter --seller Poe --person 3")
-        for command in commands(PAGE, "Correct an archived sale"):
-            self.gavel("ops", command.removeprefix("gavel "))
+        self.reopen()
         self.assertEqual(self.data("office", "sale bill winter"), [])
         self.assertEqual(self.data("office", "ledger settle winter"), [])
         self.staff("lot cancel winter/2 --reason forgery --yes")
@@ -96,29 +105,72 @@ class ArchivedSales(people_test.PeopleTest):
         self.assertIn("latest archive", self.gavel("ops", "cluster restore winter.gavel winter", REJECTED))
 
 
-class MovedAfterArchiving(people_test.PeopleTest):
-    NODES = 1
-    RECORDS = False
+class ChangedBuyers(ArchiveTest):
+    def sell_to_ann(self) -> None:
+        self.sign_up("ann")
+        self.staff("lot add winter/1 --title Vase --start 10", "sale start winter --duration 1h", "sale register winter --bidder ann")
+        self.gavel("ann", "bid winter/1 --max 77")
+        self.staff("sale end winter --reason over --yes", "sale bill winter", "sale paid winter-0001 --by bank", "sale archive winter --yes")
+        self.wait_until_only_stored()
+
+    def wait_for_holder(self, holder: str) -> None:
+        def readers(line: str) -> list[str]:
+            return [who for who in ("ann", "bob", "cat") if self.data(who, line)["lots"]]
+
+        wait_until(f"only {holder} sees bids", lambda: readers("sale mine winter") == readers("sale mine") == [holder], 30, interval=0.2)
+
+    def test_reassigned(self) -> None:
+        """a paddle's bids follow its invoice after an unlink or a confirmation, also into the reopened sale"""
+        self.sell_to_ann()
+        for who in ("bob", "cat"):
+            self.sign_up(who)
+        self.staff("person add --name 'Bob Roe'", "person link 1 ann")
+        wait_until("the ledger has the link", lambda: self.data("office", "ledger list --person 1"), 30, interval=0.2)
+        self.staff("person unlink 1", "person link 1 bob")
+        self.wait_for_holder("bob")
+        self.assertEqual(len(self.data("office", "person export 1")["sales"]), 1)
+        self.staff("person add --name 'Cat Poe'", "person link 2 cat", "person confirm winter --paddle 1 --person 2")
+        self.wait_for_holder("cat")
+        self.assertEqual([len(self.data("office", f"person export {person}")["sales"]) for person in (1, 2)], [0, 1])
+        self.reopen()
+        self.wait_for_holder("cat")
+        self.assertEqual(self.gavel("office", "sale bill winter").strip(), "there are no sold lots left to bill")
+        self.staff("person confirm winter --paddle 1 --account ann", "sale archive winter --yes")
+        self.wait_until_only_stored()
+        self.wait_for_holder("ann")
+
+    def test_deleted(self) -> None:
+        """a reopened sale has nothing to bill or reissue for a buyer who has deleted their account"""
+        self.sell_to_ann()
+        self.gavel("ann", "account delete --yes")
+        wait_until("the account is deleted", lambda: self.data("office", "person show 1")["state"] == "deleted", 60, interval=0.2)
+        self.reopen()
+        self.assertNotIn("--reissue", self.gavel("office", "sale bill winter"))
+        self.assertEqual(self.data("office", "sale bill winter --reissue --preview"), [])
+        self.assertEqual(self.data("office", "sale bill winter --reissue"), [])
+
+
+class StoreDown(ArchiveTest):
+    OPTIONS = people_test.PeopleTest.OPTIONS
 
     def test_move(self) -> None:
-        """the stored copy of an archived sale records a lot that moves out of it later"""
-        def stored_copies() -> list[bytes]:
-            files = (path.read_bytes() for path in self.path("store").rglob("?" * 64) if path.is_file())
-            return [data for data in files if b"Vase" in data]
+        """an export names a sale that is not stored yet, and a late move reaches the store despite an outage and a restart"""
+        store, away = self.path("store"), self.path("away")
+        self.gavel("ops", f"files move {store}")
+        store.rename(away)
+        self.staff("person add --name 'Bob Roe'", "sale add spring Spring", "lot add winter/1 --title Vase --start 10",
+                   "sale end winter --reason over --yes", "sale archive winter --yes")
+        self.assertIn("already archived", self.gavel("office", "sale archive winter --yes", REJECTED))
+        wait_until("the export names the sale", lambda: self.data("office", "person export 1").get("unavailable_sales") == ["winter"], 30)
+        away.rename(store)
+        wait_until("the sale is stored", lambda: "unavailable_sales" not in self.data("office", "person export 1"), 90, interval=0.2)
 
-        self.gavel("ops", f"files move {self.path('store')}")
-        for line in ("sale add spring Spring", "lot add winter/1 --title Vase --start 10", "sale end winter --reason over --yes",
-                     "sale archive winter --yes"):
-            self.gavel("office", line)
-        wait_until("the sale is stored", stored_copies, 30, interval=0.2)
-        self.gavel("office", "lot move winter/1 spring")
-        wait_until("the sale is stored again", lambda: any(b"spring" in data for data in stored_copies()), 30, interval=0.2)
+        store.rename(away)
+        self.staff("lot move winter/1 spring")
         node = self.cluster.nodes[0]
-        self.gavel("office", "sale add summer Summer")  # This commits after the node's record of the copy.
         node.process.end(30)
         self.cluster.launch(node, ["--retain-closed", "1"])
-        own_copy = node.data / "archive" / "winter.gavel"
-        wait_until("the replica has retired", own_copy.exists, 90)
-        own_copy.unlink()
-        self.gavel("ops", "cluster backup winter --to winter.gavel")
-        self.assertIn(b"spring", self.path("winter.gavel").read_bytes())
+        self.staff("sale add summer Summer")
+        away.rename(store)
+        self.wait_until_only_stored()
+        self.assertEqual([row["state"] for row in self.data("office", "sale moves winter")], ["moved"])

@@ -69,6 +69,33 @@ class ArchiveRun {
     return violation_;
   }
 
+  /// A lot leaves a stored sale while the store is down. Every node then restarts, when the replicas are due to retire.
+  void move_late() {
+    for (const char* id : {"winter", "spring"}) add(id);
+    tell(group_of("winter"), sale::PutLot{sale::lot_from("1", 100), {}});
+    tell(group_of("winter"), sale::Intervene{"", sale::Action::end, {}, "over"});
+    for (std::uint64_t node = 1; node <= nodes_; ++node) {
+      if (world_.node(node).replica(group_of("winter")) == nullptr) with_store_ = node;
+      restart(node, 1h);
+      pass(2s);
+    }
+    tell(group_of("winter"), sale::Archive{true});
+    for (int second = 0; second < 60 && !has_current_copy(metadata(), group_of("winter")); ++second) pass(1s);
+    store_fails_ = true;
+    tell(group_of("winter"), handover::MoveLots{{"1"}, {"spring"}});
+    for (std::uint64_t node = 1; node <= nodes_; ++node) restart(node);
+    pass(10s);
+    CHECK(has_replica("winter"));
+    store_fails_ = false;
+    for (int second = 0; second < 120 && has_replica("winter"); ++second) pass(1s);
+    CHECK_FALSE(has_replica("winter"));
+    for (std::uint64_t node = 1; node <= nodes_; ++node) {
+      const Bytes body = ask(node, "winter", wire::encode_as<handover::Question>(handover::AskMoves{}));
+      CHECK(std::get<handover::LotMoves>(wire::decode_any<handover::Answer>(body).value()).moves.at(0).state ==
+            handover::MoveState::moved);
+    }
+  }
+
  private:
   struct Expected {
     std::string description = {};
@@ -99,10 +126,13 @@ class ArchiveRun {
       run_tasks();
     }
   }
-  void restart(std::uint64_t node) {
+  void restart(std::uint64_t node, Duration retain = 1s) {
     world_.kill(node);
     tasks_.erase(node);
-    world_.start(node, false, set_up);
+    world_.start(node, false, [retain](host::NodeSetup& setup) {
+      set_up(setup);
+      setup.retain_closed = retain;
+    });
   }
 
   std::string connect(std::uint64_t node) {
@@ -119,17 +149,19 @@ class ArchiveRun {
             wire::AnswerStatus::ok);
   }
 
+  void add(const std::string& id) {
+    sale::Terms terms = sale::winter_sale();
+    terms.sale = id;
+    tell(kDirectoryGroup, directory::AddSale{wire::encode(terms)});
+    pass(1s);
+  }
+
   /// Creates or corrects a sale and archives it, or reopens an archived one.
   void advance(const std::string& id) {
     const auto [at, is_new] = sales_.try_emplace(id);
     Expected& one = at->second;
     if (one.archived) return reopen(id);
-    if (is_new) {
-      sale::Terms terms = sale::winter_sale();
-      terms.sale = id;
-      tell(kDirectoryGroup, directory::AddSale{wire::encode(terms)});
-      pass(1s);
-    }
+    if (is_new) add(id);
     one = {"version " + std::to_string(count_), true};
     tell(group_of(id), sale::SetPresentation{one.description});
     tell(group_of(id), sale::Archive{true});
@@ -164,14 +196,16 @@ class ArchiveRun {
         violation_ = card.sale + " has an outdated card";
   }
 
+  Bytes ask(std::uint64_t node, const std::string& id, const Bytes& question) {
+    const std::string client = connect(node);
+    world_.client_sends(node, client, host::asking(group_of(id), wire::CallKind::query, question));
+    pass(400ms);
+    return world_.next<wire::Answer>(client, 1ms).value_or(wire::Answer{}).body;
+  }
+
   /// Returns whether the sale responded.
   bool check_read(std::uint64_t node, const std::string& id) {
-    const std::string client = connect(node);
-    world_.client_sends(
-        node, client,
-        host::asking(group_of(id), wire::CallKind::query, wire::encode_as<sale::Question>(sale::AskSale{})));
-    pass(400ms);
-    const Bytes body = world_.next<wire::Answer>(client, 1ms).value_or(wire::Answer{}).body;
+    const Bytes body = ask(node, id, wire::encode_as<sale::Question>(sale::AskSale{}));
     const wire::Decoded<sale::Answer> answer(body);
     const auto* view = answer.get_if<sale::SaleView>();
     if (view == nullptr) return false;
@@ -203,6 +237,11 @@ std::string first_violation() {
 
 TEST_CASE("an archived sale is never lost, and every node serves its latest state") {
   CHECK_THAT(first_violation(), Catch::Equals(""));
+}
+
+TEST_CASE("the replicas of an archived sale stay until a late move is finished and stored") {
+  ArchiveRun(1).move_late();
+  ArchiveRun(2).move_late();
 }
 
 #ifdef GAVEL_MUTANTS

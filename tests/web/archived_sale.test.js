@@ -10,14 +10,15 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await once(house.nodes.n1, 'exit');
   house.startNode(1, '--retain-closed', '1');
   await house.allVoteIn('directory');
-  await house.sale('winter', 2);
+  await house.sale('winter', 3);
   await house.gavel('sale start winter --duration 1h');
   const first = await house.web();
   const winter = '/api/sales/winter';
   const [ann, admin] = [await house.client(first.url, 'ann', 'winter'), await house.client(first.url, 'office')];
   await admin.upload(`${winter}/lots/2/photos?name=logo.png`, readFileSync(`${root}tools/docs/sample/logo.png`));
   await ann.command(`${winter}/lots/1/bids`, { amount: eur(777), maximum: true });
-  for (const line of ['sale end winter --reason over --yes', 'sale bill winter', 'sale archive winter --unsettled']) await house.gavel(line);
+  for (const line of ['sale end winter --reason over --yes', 'sale bill winter', 'sale add spring Spring', 'lot move winter/3 spring',
+    'sale archive winter --unsettled']) await house.gavel(line);
   const copy = `${house.directory}/n1/archive/winter.gavel`;
   await until(() => existsSync(copy));
   rmSync(copy);
@@ -48,6 +49,8 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
       await page.goto(`${url}/office#/sales/winter/${tab}`);
       await page.locator(`nav.tabs a[aria-current][href$="${tab}"]`).waitFor();
     }
+    await shows(page, 'tr', 'Moved to spring');
+    assert.equal(await page.getByRole('button', { name: /^(Move|List in shop|Recall)/ }).count(), 0);
     await look(page, 'office-archived');
     await page.goto(`${url}/office#/settings`);
     await fillIn(page, 'Edit archiving', { 'Days until a settled sale': '30' });

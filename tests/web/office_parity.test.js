@@ -23,6 +23,7 @@ const sentByTasks = {
   '/api/sales/{sale}/lots/{lot}/shop': ['products::ListLot'],
   '/api/sales/{sale}/lots/{lot}/photos': ['files::PutPiece', 'files::FinishPut'],
   '/api/sales/{sale}/cashier/{paddle}': ['ledger::AskBuyerAccount'],
+  '/api/people/{person}/export': ['ledger::AskReassignedPaddles'],
   '/api/settings/readiness': ['directory::AskDeployment'],
   '/api/ledger/cards/search': ['cards::AskCardPayments', 'cards::AskLatestCardPayments'],
   '/api/ledger/summary': ['ledger::AskChangedSales'],

@@ -348,6 +348,8 @@ void archive_sale(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   store_issued_files(context, opened.id());  // The archive names the files that exist now.
   auto done = opened.sale.call(sale::Archive{typed.has("--unsettled")});
+  if (!done && done.error().code == "sale_archived"_code)
+    done.error().message = "sale " + opened.id() + " is already archived";
   const auto unended = std::span(opened.view.lots).first(static_cast<std::size_t>(sale::State::sold));
   if (!done && done.error().kind == ErrorKind::rejected && !typed.has("--unsettled") &&
       opened.view.archived == WallTime{} && std::ranges::all_of(unended, [](auto lots) { return lots == 0; }))

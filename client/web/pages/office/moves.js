@@ -51,6 +51,7 @@ async function moveToSale(sale, { terms }) {
 
 /** @param {Sale} sale @param {Api['LotEntry']} lot */
 export const moveActions = (sale, lot) =>
+  !sale.view.archived &&
   lot.view.state === 'passed' &&
   !lot.view.offered_to && [
     rowAction(t('Move'), t('Lot {0}', lot.terms.number), () => moveToSale(sale, lot)),
@@ -63,5 +64,6 @@ export const movedLot = (sale, move) =>
     move.state !== 'moved'
       ? status('watch', t('In transit'))
       : status('done', move.to.sale ? t('Moved to {0}', move.to.sale) : t('In the shop')),
-    rowAction(t('Recall'), t('Lot {0}', move.lot), () => runTask(`${sale.lotApi(move.lot)}/recall`, {})),
+    !sale.view.archived &&
+      rowAction(t('Recall'), t('Lot {0}', move.lot), () => runTask(`${sale.lotApi(move.lot)}/recall`, {})),
   ];
