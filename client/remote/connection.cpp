@@ -174,6 +174,11 @@ client::CallId Connection::begin_for(wire::VisitorCall visit, Duration timeout, 
   return call;
 }
 
+void Connection::begin_with_next(wire::CallKind kind, GroupId group, Bytes body, Done done) {
+  const auto start = kind == wire::CallKind::query ? &client::Client::query : &client::Client::command;
+  begun_.emplace((client_.*start)(bus::steady_now(), group, std::move(body), settings_.timeout), std::move(done));
+}
+
 client::CallId Connection::begin_status(Duration timeout, Done done) {
   return begin(client_.status(bus::steady_now(), timeout), std::move(done));
 }

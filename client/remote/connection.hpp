@@ -64,6 +64,8 @@ class Connection final : private bus::ClientSink {
   client::CallId begin_query(GroupId group, Bytes body, Duration timeout, Done done);
   client::CallId begin_local(GroupId group, Bytes body, Duration timeout, Done done);
   client::CallId begin_for(wire::VisitorCall visit, Duration timeout, Done done);
+  /// Starts a query or a command that leaves in one frame with the next call, or in the next turn.
+  void begin_with_next(wire::CallKind kind, GroupId group, Bytes body, Done done);
   client::CallId begin_status(Duration timeout, Done done);
   /// Nobody is called any more; what was under way may still be executed.
   void forget(client::CallId call);

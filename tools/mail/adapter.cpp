@@ -78,6 +78,12 @@ void Adapter::pause() {
 }
 
 cli::ClusterResult<bool> Adapter::send_next() {
+  // If this process was stalled since its last report, another adapter may get the job when the lease ends.
+  if (const MailTaken next = std::exchange(next_, {});
+      next.job && bus::steady_now() + lease() < lease_end_ + kLeaseMargin) {
+    send(*next.job, next.now);
+    return true;
+  }
   if (!queue_) {
     const auto found = cli::find_mail_queue(cluster_);
     if (!found) return cli::fail(found.error());
@@ -102,31 +108,38 @@ cli::ClusterResult<bool> Adapter::send_next() {
       return cli::fail(accepted.error());
     can_pause_ = static_cast<bool>(accepted);
   }
-  const auto taken = call_queue(cluster_, queue_.value(), TakeMail{lease()});
+  const auto taken = Pending(cluster_, queue_.value(), TakeMail{lease()}).wait();
   if (!taken) return cli::fail(taken.error());
   const TimePoint now = bus::steady_now();
   take_at_ = now + std::clamp(next_due_ - taken->now, Duration{}, kLongestWait);
   if (!taken->job) return false;
-  const Job& job = taken->job.value();
   lease_end_ = now + lease();
+  send(taken->job.value(), taken->now);
+  return true;
+}
+
+void Adapter::send(const Job& job, WallTime taken_at) {
+  const TimePoint now = bus::steady_now();
   // Only notices about lots are frequent enough to benefit from shared content.
   if (now > std::exchange(last_taken_, now) + kSharingGap || now > shared_since_ + kLongestSharing ||
       job.lots.empty()) {
     shared_ = {};
     shared_since_ = now;
   }
-  const auto delivery = deliver(job, taken->now);
+  const auto delivery = deliver(job, taken_at);
+  if (!delivery) shared_ = {};  // A sale may have been archived or restored.
   report(job, delivery ? *delivery
                        : Delivery{Outcome::deferred, "cannot read the message's content: " + delivery.error().message});
-  return true;
 }
 
 cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {
-  const auto found = call_queue(cluster_, queue_.value(), AskMailRecipient{job.id});
+  const auto requested = request_content(cluster_, queue_.value(), job, shared_);
+  const auto found = Pending(cluster_, queue_.value(), AskMailRecipient{job.id}).wait();
   if (!found) return cli::fail(found.error());
   if (!found->recipient) return Delivery{Outcome::obsolete};
   const Recipient& to = found->recipient.value();
   if (!is_address(to.email)) return Delivery{Outcome::rejected, "the person's e-mail address is not valid"};
+  if (!requested) return cli::fail(requested.error());
   if (!shared_.house) {
     const auto read = cli::expect<directory::HouseProfileNow, directory::Answer>(cluster_.connection().local(
         kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskHouseProfile{})));
@@ -141,8 +154,9 @@ cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {
   Content content{{house_fields(house, options_.site)}};
   content.values.fields["name"] = is_stranger ? "" : to.name;
   content.values.fields["account"] = is_stranger ? "" : to.account;
-  const Gathering from{cluster_, queue_.value(), job, to, options_.site, templates_.language_for(name, to.language),
-                       files_,   shared_};
+  const Gathering from{cluster_, queue_.value(), job,
+                       to,       options_.site,  templates_.language_for(name, to.language),
+                       files_,   shared_,        *requested};
   if (const auto gathered = gather(from, content); !gathered) return cli::fail(gathered.error());
   if (content.obsolete) return Delivery{Outcome::obsolete};
 
@@ -182,11 +196,23 @@ Delivery Adapter::transmit(const Job& job, const Message& message) {
   });
 }
 
+bool Adapter::report_and_take(const Job& job, Outcome outcome) {
+  const Pending reporting(cluster_, queue_.value(), ReportMail{job.id, job.attempts, outcome, {}});
+  const auto taken = Pending(cluster_, queue_.value(), TakeMail{lease()}).wait();
+  const TimePoint now = bus::steady_now();
+  if (const auto done = reporting.wait(); !done && done.error().kind != cli::ErrorKind::not_found) return false;
+  next_ = taken.value_or(MailTaken{});
+  lease_end_ = now + lease();
+  return true;
+}
+
 void Adapter::report(const Job& job, const Delivery& delivery) {
   constexpr std::array<const char*, 4> kWhat{"sent", "dropped, because it is no longer needed",
                                              "will be retried: ", "failed: "};
   log_line("message " + std::to_string(job.id) + " (" + std::string(template_of(job)) + ") " +
            kWhat[static_cast<std::size_t>(delivery.outcome)] + delivery.reason);
+  const bool is_finished = delivery.outcome == Outcome::sent || delivery.outcome == Outcome::obsolete;
+  if (is_finished && was_busy_ && !cli::interrupted() && report_and_take(job, delivery.outcome)) return;
   const std::string reason =
       reason_for_staff(delivery, can_pause_ ? level_of(Feature::mail_pauses) : ReportMail::kSince);
   // Without the report, the message would be sent again. A request to stop therefore waits for one attempt.

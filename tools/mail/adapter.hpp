@@ -20,6 +20,7 @@ class Adapter {
       : options_(options), cluster_(cluster), templates_(templates), transport_(transport) {}
 
   /// Sends the next due message, and returns false if it got none. Throws cli::Failure if it lacks permission.
+  /// After true, call it again without a pause, because the adapter may already have leased the next job.
   bool step();
   /// Waits until it is worth looking for a message again.
   void pause();
@@ -27,9 +28,12 @@ class Adapter {
  private:
   /// Returns true if it took a job, so that another may be due.
   cli::ClusterResult<bool> send_next();
+  void send(const Job& job, WallTime taken_at);
   cli::ClusterResult<Delivery> deliver(const Job& job, WallTime now);
   /// Renews the job's lease while the server works.
   Delivery transmit(const Job& job, const Message& message);
+  /// Reports a finished job and takes the next in one round trip. Returns false if the report must be repeated.
+  bool report_and_take(const Job& job, Outcome outcome);
   void report(const Job& job, const Delivery& delivery);
   Duration lease() const;
   /// Tells the cluster once whether messages are really sent, for gavel health --production.
@@ -47,6 +51,7 @@ class Adapter {
   TimePoint last_taken_ = kLongAgo;
   bool can_pause_ = false;  ///< The queue has Feature::mail_pauses.
   TimePoint report_setup_at_ = kLongAgo;
+  MailTaken next_;  ///< The job that came with the last report, if any.
   TimePoint lease_end_;
   bool was_busy_ = false;
   WallTime next_due_;  ///< As the queue last reported it.

@@ -42,9 +42,9 @@ Fields lot_id_fields(const Gathering& from, const std::string& sale_id, const st
 }
 
 /// The lot's first picture on the site. Empty if it has none, or if it cannot be read: the message matters more.
-std::string picture_url_of(const Gathering& from, cli::RemoteSale& remote, const std::string& sale_id,
-                           const std::string& number) {
-  const auto story = remote.call(sale::AskStory{number});
+std::string picture_url_of(const Gathering& from, const std::string& sale_id,
+                           const Pending<sale::AskStory>& requested) {
+  const auto story = requested.wait();
   if (!story) return {};
   const sale::LotEntry& lot = story->lot;
   const std::string api = from.site + "/api/sales/" + url_segment(sale_id);
@@ -53,39 +53,53 @@ std::string picture_url_of(const Gathering& from, cli::RemoteSale& remote, const
   return lot.terms.picture.starts_with("https://") ? lot.terms.picture : "";
 }
 
+/// Adds the sale to `shared`, unless it is archived or deleted.
+ClusterResult<void> share_sale(cli::Cluster& cluster, const std::string& id, SharedContent& shared) {
+  if (shared.sales.contains(id)) return {};
+  auto remote = cli::RemoteSale::open(cluster, id);
+  if (remote ? remote->listed().archived.has_value() : remote.error().kind == cli::ErrorKind::not_found) return {};
+  if (!remote) return cli::fail(remote.error());
+  const auto view = remote->view();
+  if (!view) return cli::fail(view.error());
+  shared.sales[id] = {remote->listed().group, view->terms.title,
+                      view->terms.zone.empty() ? cluster.house_rules_near().value_or({}).zone : view->terms.zone};
+  return {};
+}
+
+RequestedContent::Sale request_sale(cli::Cluster& cluster, const std::string& id, const sale::AskMailLots& ask,
+                                    const SharedContent& shared) {
+  RequestedContent::Sale requested{id, ask};
+  const auto known = shared.sales.find(id);
+  if (known == shared.sales.end()) return requested;
+  requested.lots.emplace(cluster, known->second.group, ask);
+  for (const std::string& number : ask.lots)
+    if (!known->second.picture_urls.contains(number))
+      requested.stories.try_emplace(number, cluster, known->second.group, sale::AskStory{number});
+  return requested;
+}
+
 /// Adds those of a bidder's lots in one sale that the message is still true of.
-ClusterResult<void> add_sale(const Gathering& from, const std::string& sale_id, const sale::AskMailLots& ask,
-                             Content& content) {
-  auto remote = cli::RemoteSale::open(from.cluster, sale_id);
-  const bool is_gone =
-      remote ? remote->listed().archived.has_value() : remote.error().kind == cli::ErrorKind::not_found;
-  if (is_gone) {
+ClusterResult<void> add_sale(const Gathering& from, const RequestedContent::Sale& requested, Content& content) {
+  const std::string& sale_id = requested.id;
+  if (!requested.lots) {
     // The result of an archived sale is final, and its titles and prices can no longer be read.
     if (from.job.kind == Kind::won || from.job.kind == Kind::withdrawn)
-      for (const std::string& number : ask.lots) content.values.lots.push_back(lot_id_fields(from, sale_id, number));
+      for (const std::string& number : requested.ask.lots)
+        content.values.lots.push_back(lot_id_fields(from, sale_id, number));
     return {};
   }
-  if (!remote) return cli::fail(remote.error());
-  remote->read_in_bulk();
-  const auto mine = remote->call(ask);
+  const auto mine = requested.lots->wait();
   if (!mine) return cli::fail(mine.error());
-  if (!from.shared.sales.contains(sale_id)) {
-    const auto view = remote->view();
-    if (!view) return cli::fail(view.error());
-    from.shared.sales[sale_id] = {view->terms.title, view->terms.zone.empty()
-                                                         ? from.cluster.house_rules_near().value_or({}).zone
-                                                         : view->terms.zone};
-  }
   SharedContent::Sale& shared = from.shared.sales.at(sale_id);
+  for (const auto& [number, story] : requested.stories)
+    shared.picture_urls[number] = picture_url_of(from, sale_id, story);
   for (const sale::MyLot& lot : mine->lots) {
     if (!is_about_voided_bid(from.job) && !is_still_true(from.job.kind, lot)) continue;
     Fields fields = lot_id_fields(from, sale_id, lot.view.number);
     const bool is_over = sale::has_ended(lot.view.state) && lot.fate != sale::Fate::offered;
     fields["sale_title"] = shared.title;
     fields["title"] = lot.title;
-    const auto [picture, is_new] = shared.picture_urls.try_emplace(lot.view.number);
-    if (is_new) picture->second = picture_url_of(from, *remote, sale_id, lot.view.number);
-    fields["picture_url"] = picture->second;
+    fields["picture_url"] = shared.picture_urls[lot.view.number];
     fields["closed"] = is_over ? "yes" : "";
     fields["price"] = lot.view.price.minor == 0 ? "" : money_text(lot.view.price, from.language);
     fields["minimum_bid"] =
@@ -97,14 +111,8 @@ ClusterResult<void> add_sale(const Gathering& from, const std::string& sale_id, 
 }
 
 ClusterResult<void> add_lots(const Gathering& from, Content& content) {
-  std::map<std::pair<std::string, std::string>, sale::AskMailLots> asks;
-  for (const LotId& lot : from.job.lots) {
-    sale::AskMailLots& ask = asks[{lot.sale, lot.bidder}];
-    ask.bidder = lot.bidder;
-    ask.lots.push_back(lot.lot);
-  }
-  for (const auto& [key, ask] : asks)
-    if (auto added = add_sale(from, key.first, ask, content); !added) return added;
+  for (const RequestedContent::Sale& requested : from.requested.sales)
+    if (auto added = add_sale(from, requested, content); !added) return added;
   const std::size_t count = content.values.lots.size();
   content.obsolete = count == 0;
   content.values.fields["count"] = std::to_string(count);
@@ -163,10 +171,9 @@ ClusterResult<void> add_account_link(const Gathering& from, Content& content) {
 }
 
 ClusterResult<void> add_unsubscribe_link(const Gathering& from, Content& content) {
-  const std::string token = new_token();
-  const auto added = call_queue(from.cluster, from.queue, AddUnsubscribeLink{from.job.id, sale::hash_of(token)});
+  const auto added = from.requested.unsubscribe_link.value().wait();
   if (!added) return cli::fail(added.error());
-  content.values.fields["unsubscribe_url"] = from.site + "/unsubscribe?token=" + token;
+  content.values.fields["unsubscribe_url"] = from.site + "/unsubscribe?token=" + from.requested.unsubscribe_token;
   if (!from.recipient.account.empty())
     content.values.fields["settings_url"] = from.site + "/account/settings#notifications";
   return {};
@@ -218,6 +225,27 @@ std::string money_text(Money money, const std::string& language) {
   for (const std::size_t first = text.starts_with('-') ? 1 : 0; point > first + 3;)
     text.insert(point -= 3, 1, german ? '.' : ',');
   return text + " " + std::string(money.currency.code());
+}
+
+ClusterResult<RequestedContent> request_content(cli::Cluster& cluster, GroupId queue, const Job& job,
+                                                SharedContent& shared) {
+  RequestedContent requested;
+  if (!is_optional(job.kind)) return requested;
+  std::map<std::pair<std::string, std::string>, sale::AskMailLots> asks;
+  for (const LotId& lot : job.lots) {
+    sale::AskMailLots& ask = asks[{lot.sale, lot.bidder}];
+    ask.bidder = lot.bidder;
+    ask.lots.push_back(lot.lot);
+  }
+  for (const auto& [key, ask] : asks) {
+    if (const auto read = share_sale(cluster, key.first, shared); !read) return cli::fail(read.error());
+    requested.sales.push_back(request_sale(cluster, key.first, ask, shared));
+  }
+  // If the message turns out to be obsolete, no one learns this token, and the link expires unused.
+  requested.unsubscribe_token = new_token();
+  requested.unsubscribe_link.emplace(cluster, queue,
+                                     AddUnsubscribeLink{job.id, sale::hash_of(requested.unsubscribe_token)});
+  return requested;
 }
 
 ClusterResult<void> gather(const Gathering& from, Content& content) {

@@ -8,9 +8,11 @@
 
 #include "client/documents/issued_files.hpp"
 #include "client/remote/people_queries.hpp"
+#include "common/requests/sale.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/house_profile.hpp"
 #include "tools/mail/message.hpp"
+#include "tools/mail/pending.hpp"
 #include "tools/mail/template.hpp"
 
 namespace gavel::mail {
@@ -25,6 +27,7 @@ struct Content {
 /// What a burst of messages reads only once. Prices and a bidder's standing are always read afresh.
 struct SharedContent {
   struct Sale {
+    GroupId group = {};
     std::string title = {};
     std::string zone = {};
     std::map<std::string, std::string> picture_urls = {};  ///< By lot number.
@@ -33,18 +36,23 @@ struct SharedContent {
   std::map<std::string, Sale> sales = {};
 };
 
-/// Like Cluster::call(), but saves the round trip that looks up the queue's group.
-template <class Message>
-cli::ClusterResult<requests::ReplyTo<Message>> call_queue(cli::Cluster& cluster, GroupId queue,
-                                                          const Message& message) {
-  const requests::Row& row = requests::row_of(Message::kKind);
-  const Bytes body = cli::encode_request({&message, Message::kKind});
-  const client::Outcome outcome = row.mode == requests::Mode::query ? cluster.connection().query(queue, body)
-                                                                    : cluster.connection().command(queue, body);
-  requests::ReplyTo<Message> reply;
-  if (const auto read = cli::read_reply(row, outcome, {}, &reply); !read) return cli::fail(read.error());
-  return reply;
-}
+/// The requests for a message's content that do not depend on its recipient.
+struct RequestedContent {
+  /// A bidder's lots in one sale.
+  struct Sale {
+    std::string id = {};
+    sale::AskMailLots ask = {};
+    std::optional<Pending<sale::AskMailLots>> lots = {};          ///< Empty if the sale is archived or deleted.
+    std::map<std::string, Pending<sale::AskStory>> stories = {};  ///< Of the lots whose picture is not known yet.
+  };
+  std::vector<Sale> sales = {};
+  std::string unsubscribe_token = {};
+  std::optional<Pending<AddUnsubscribeLink>> unsubscribe_link = {};
+};
+
+/// Starts those requests, so that they share one round trip with the request for the recipient.
+cli::ClusterResult<RequestedContent> request_content(cli::Cluster& cluster, GroupId queue, const Job& job,
+                                                     SharedContent& shared);
 
 /// What the functions that gather a message's content share.
 struct Gathering {
@@ -56,6 +64,7 @@ struct Gathering {
   std::string language;  ///< Of the template.
   documents::IssuedFiles& files;
   SharedContent& shared;
+  const RequestedContent& requested;
 };
 
 Fields house_fields(const directory::HouseProfile& house, const std::string& site);

@@ -55,13 +55,16 @@ std::string quoted_printable(std::string_view text) {
     }
     const bool ends_line = at + 1 == text.size() || text[at + 1] == '\n';
     const bool is_literal = is_printable_ascii(c) && c != '=' && !(c == ' ' && ends_line);
-    const std::string piece = is_literal ? std::string(1, c) : escaped_byte('=', c);
-    if (column + piece.size() > kLongestLine) {
+    const std::size_t width = is_literal ? 1 : 3;
+    if (column + width > kLongestLine) {
       out += "=\r\n";
       column = 0;
     }
-    out += piece;
-    column += piece.size();
+    if (is_literal)
+      out += c;
+    else
+      out += escaped_byte('=', c);
+    column += width;
   }
   return out;
 }

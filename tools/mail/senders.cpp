@@ -20,8 +20,10 @@ void help_with_backlog(const std::stop_token& stop, const Options& options, cons
     auto cluster = cli::need(cli::Cluster::at(options.settings));
     const auto transport = transport_for(options);
     Adapter adapter(options, cluster, templates, *transport);
-    while (!stop.stop_requested() && !cli::interrupted())
-      if (!has_backlog || !adapter.step()) adapter.pause();
+    for (bool is_busy = false; !stop.stop_requested() && !cli::interrupted();) {
+      is_busy = (is_busy || has_backlog) && adapter.step();
+      if (!is_busy) adapter.pause();
+    }
   } catch (const cli::Failure& failure) {
     log_line("sending with one connection fewer: " + failure.message);
   }
