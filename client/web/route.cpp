@@ -30,6 +30,8 @@ bool is_filled_in(const requests::Row& row, std::string_view field) {
 
 std::optional<Fields> Route::match(std::span<const std::string> segments) const {
   // Each request is compared with many routes, so a mismatch allocates nothing.
+  // Routes share their first segments, so the last one decides sooner.
+  if (!segments.empty() && !path.ends_with('}') && !path.ends_with(segments.back())) return {};
   std::string_view rest = path;
   for (const std::string& given : segments) {
     const std::string_view wanted = take_segment(rest);

@@ -32,10 +32,12 @@ std::span<const Route> Site::routes_for(const std::vector<std::string>& path) co
 }
 
 bool Site::streams(const Request& request) const {
-  const auto path = without_base(request.path);
-  return std::ranges::any_of(routes_for(path), [&](const Route& route) {
-    return route.streams && route.method == request.method && route.match(path);
-  });
+  const auto is_upload = [&](const std::vector<std::string>& path) {
+    return std::ranges::any_of(routes_for(path), [&](const Route& route) {
+      return route.streams && route.method == request.method && route.match(path);
+    });
+  };
+  return base_.empty() ? is_upload(request.path) : is_upload(without_base(request.path));
 }
 
 void Site::handle(const Visit& visit) {

@@ -28,16 +28,17 @@ Result<std::uint16_t> parse_port(std::string_view text) {
   return port;
 }
 
-/// The usual way to write it; empty: it is no address of that family.
-template <int Family, std::size_t Bytes>
-std::string canonical(const std::string& host) {
-  std::array<unsigned char, Bytes> parsed{};
-  std::array<char, INET6_ADDRSTRLEN> text{};
-  if (inet_pton(Family, host.c_str(), parsed.data()) != 1) return {};
-  return inet_ntop(Family, parsed.data(), text.data(), text.size());
+// These return the canonical form of an address, or an empty string if it is not of that family.
+std::string ipv4_in(const std::string& host) {
+  in_addr parsed{};
+  return inet_pton(AF_INET, host.c_str(), &parsed) == 1 ? host.c_str() : "";  // It accepts no other form.
 }
-std::string ipv4_in(const std::string& host) { return canonical<AF_INET, 4>(host); }
-std::string ipv6_in(const std::string& host) { return canonical<AF_INET6, 16>(host); }
+std::string ipv6_in(const std::string& host) {
+  in6_addr parsed{};
+  std::array<char, INET6_ADDRSTRLEN> text{};
+  if (inet_pton(AF_INET6, host.c_str(), &parsed) != 1) return {};
+  return inet_ntop(AF_INET6, &parsed, text.data(), text.size());
+}
 
 /// "[::1]:7400", "[::1]", "::1".
 Result<HostAndPort> split_ipv6(const std::string& text) {

@@ -5,6 +5,7 @@
 
 #include "common/base/features.hpp"
 #include "common/wire/archive.hpp"
+#include "common/wire/cursor.hpp"
 #include "common/wire/people/held_mail.hpp"
 #include "common/wire/people/notices.hpp"
 #include "common/wire/restored_slots.hpp"
@@ -45,6 +46,21 @@ JobRow on_hold(JobRow row) {
 
 std::vector<LotId> lots_in(const JobRow& row) {
   return wire::decode<StoredLots>(row.lots.bytes).value_or(StoredLots{}).lots;
+}
+
+std::vector<std::string_view> lot_numbers_in(const JobRow& row, std::string_view sale, std::string_view bidder) {
+  static_assert(shop::kColumns<LotId> == 3, "this function reads each field of a LotId");
+  wire::Cursor stored(row.lots.bytes);
+  std::size_t fields = 0;
+  std::size_t count = 0;
+  std::vector<std::string_view> numbers;
+  if (!stored.array(fields) || !stored.array(count)) return numbers;
+  numbers.reserve(count);
+  for (BytesView its_sale, number, its_bidder; count > 0; --count) {
+    if (!stored.array(fields) || !stored.bin(its_sale) || !stored.bin(number) || !stored.bin(its_bidder)) break;
+    if (its_sale == sale && its_bidder == bidder) numbers.push_back(number);
+  }
+  return numbers;
 }
 
 void set_lots(JobRow& row, std::vector<LotId> lots) { row.lots.bytes = wire::encode(StoredLots{std::move(lots)}); }

@@ -93,6 +93,8 @@ struct RestoredSaleRow {
 /// The job as it waits for staff.
 JobRow on_hold(JobRow row);
 std::vector<LotId> lots_in(const JobRow& row);
+/// The numbers of that bidder's lots in that sale. They point into the row, which saves copying three strings for each.
+std::vector<std::string_view> lot_numbers_in(const JobRow& row, std::string_view sale, std::string_view bidder);
 void set_lots(JobRow& row, std::vector<LotId> lots);
 /// Empty if the message goes to whichever address its person has when it is sent.
 std::string fixed_address_in(const JobRow& row);

@@ -99,13 +99,11 @@ bool Queue::add_outbid(WallTime now, const std::string& sale_id, const OutbidBid
   std::vector<JobRow> waiting = jobs_.all_unattempted(person->id, Kind::outbid);
   const bool held = jobs_.must_hold({.kind = Kind::outbid, .sale = sale_id}, happened);
   std::erase_if(waiting, [held](const JobRow& row) { return (row.priority == kHeld) != held; });
-  std::vector<LotId> newest;
   for (const JobRow& row : waiting) {
-    newest = lots_in(row);
-    for (const LotId& listed : newest)
-      if (listed.sale == sale_id && listed.bidder == bidder.account) unlisted.erase(listed.lot);
+    for (const std::string_view listed : lot_numbers_in(row, sale_id, bidder.account)) unlisted.erase(listed);
     if (unlisted.empty()) return true;
   }
+  std::vector<LotId> newest = waiting.empty() ? std::vector<LotId>() : lots_in(waiting.back());
   auto next = bidder.lots.begin();
   const auto filled = [&](JobRow row, std::vector<LotId> lots) {
     for (; !unlisted.empty() && lots.size() < kMaxLotsInMessage; ++next)

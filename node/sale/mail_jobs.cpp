@@ -93,7 +93,7 @@ class NoticeBatch {
   /// Upper bounds for the encoded size of each part, without its strings.
   static constexpr std::size_t kRequestOverhead = 64;
   static constexpr std::size_t kBidderOverhead = 32;
-  static constexpr std::size_t kLotOverhead = 12;
+  static constexpr std::size_t kLotOverhead = 3;  ///< Also without the notice's number.
 
   /// Returns false if the command has no room for that many more bytes.
   bool reserve(std::size_t bytes) { return (bytes_ += bytes) < wire::kMaxRequestBytes - 1024; }
@@ -117,7 +117,8 @@ class NoticeBatch {
     const auto [listed, is_new] = outbid_.try_emplace({item.lot, paddle}, bidder.lots.size());
     if (is_new) {
       const std::string& number = book_.lot(item.lot).terms().number;
-      if (!reserve(kLotOverhead + number.size())) return false;
+      const std::size_t notice_bytes = std::in_range<std::uint32_t>(book_.notices().last()) ? 5 : 9;
+      if (!reserve(kLotOverhead + notice_bytes + number.size())) return false;
       bidder.lots.push_back({number});
     }
     bidder.lots[listed->second].notice = item.number;

@@ -12,6 +12,7 @@ namespace gavel::web {
 namespace {
 
 std::optional<std::string> unescaped(std::string_view text, char plus) {
+  if (std::ranges::none_of(text, [](char c) { return c == '%' || c == '+'; })) return std::string(text);
   std::string out;
   for (std::size_t i = 0; i < text.size(); ++i) {
     out += text[i] == '+' ? plus : text[i];
@@ -29,6 +30,8 @@ std::optional<std::string> unescaped(std::string_view text, char plus) {
 
 std::vector<std::string_view> split(std::string_view text, char at) {
   std::vector<std::string_view> parts;
+  constexpr std::size_t kUsualParts = 8;
+  if (!text.empty()) parts.reserve(kUsualParts);
   while (!text.empty()) {
     auto part = text.substr(0, text.find(at));
     text.remove_prefix(std::min(text.size(), part.size() + 1));
@@ -46,7 +49,9 @@ std::string_view Request::header(std::string_view name) const {
 
 bool Request::read_target(std::string_view target) {
   const auto mark = std::min(target.find('?'), target.size());
-  for (const auto part : split(target.substr(0, mark), '/')) {
+  const auto segments = split(target.substr(0, mark), '/');
+  path.reserve(segments.size());
+  for (const auto part : segments) {
     auto segment = unescaped(part, '+');
     if (!segment) return false;
     path.push_back(*std::move(segment));

@@ -20,6 +20,9 @@ constexpr Duration kHttpPatience = 30s;
 constexpr Duration kToTakeLeave = 2s;
 /// An upload may wait this long for its turn to be converted and stored.
 constexpr Duration kUploadPatience = 10min;
+/// An idle connection keeps the buffer for its first read, so that one is small.
+constexpr std::size_t kFirstRead = 512;
+constexpr std::size_t kFurtherRead = 4096;
 constexpr std::size_t kUploadPiece = std::size_t{64} << 10U;
 
 /// Removes the scheme and the authority from a target in absolute form, and returns the authority.
@@ -108,15 +111,19 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
     std::size_t since_progress = 0;
   };
 
-  /// Reads in steps, because the parser must stop after the header.
-  void read_some(std::function<void(IoError)> done) {
-    http::async_read_some(
-        transport_, buffer_, *parser_,
-        [self = shared_from_this(), done = std::move(done)](IoError error, std::size_t /*size*/) { done(error); });
-  }
-
+  /// Reads the header. This avoids the allocations of Beast's read operation, which every request would pay.
   void read_on() {
-    read_some([this](IoError error) { error || parser_->is_header_done() ? on_header(error) : read_on(); });
+    if (buffer_.size() > 0) {
+      IoError error;
+      buffer_.consume(parser_->put(buffer_.data(), error));
+      if (error ? error != http::error::need_more : parser_->is_header_done()) return on_header(error);
+    }
+    transport_.read(buffer_.prepare(parser_->got_some() ? kFurtherRead : kFirstRead),
+                    [self = shared_from_this()](IoError error, std::size_t size) {
+                      self->buffer_.commit(size);
+                      if (error == asio::error::eof) error = http::error::partial_message;
+                      error ? self->on_header(error) : self->read_on();
+                    });
   }
 
   void refuse_syntax(const std::string& why) { answer(refusal(400, "malformed", "invalid HTTP/1.1 request: " + why)); }
@@ -125,7 +132,7 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
     if (error == http::error::header_limit)
       return answer(
           refusal(431, "too_large", "request header too large: the limit is " + std::to_string(kMaxHeader) + " bytes"));
-    if (error == http::error::end_of_stream || (error && !parser_->got_some())) return;
+    if (error && !parser_->got_some()) return;
     if (error) return refuse_syntax(error.message());
     if (turned_away_) return answer(*turned_away_);
     if (auto refused = fill_request()) return answer(*std::move(refused));
@@ -225,7 +232,9 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
       reader->since_progress = 0;
       end_in(kHttpPatience);
     }
-    read_some([this, reader](IoError next) { on_body(next, reader); });
+    http::async_read_some(
+        transport_, buffer_, *parser_,
+        [self = shared_from_this(), reader](IoError next, std::size_t /*size*/) { self->on_body(next, reader); });
   }
 
   void write_head(std::string& text, const Response& response, bool gzip) const {

@@ -35,6 +35,10 @@ class Transport {
   /// socket is full, the rest is copied and precedes the next write, and `owner` is kept alive until it has left.
   void push(std::string_view bytes, const std::weak_ptr<void>& owner);
 
+  using Done = std::function<void(IoError, std::size_t)>;
+  /// Reads at least one byte. `done` is never called before this returns.
+  void read(asio::mutable_buffer into, Done done);
+
   template <class Buffers, class Handler>
   void async_read_some(const Buffers& buffers, Handler&& handler) {
     asio::mutable_buffer first;
@@ -50,14 +54,12 @@ class Transport {
   }
 
  private:
-  using Done = std::function<void(IoError, std::size_t)>;
   template <class Handler>
   static Done erased(Handler handler) {
     return [kept = std::make_shared<Handler>(std::move(handler))](IoError error, std::size_t size) {
       (*kept)(error, size);
     };
   }
-  void read(asio::mutable_buffer into, Done done);
   void write(const std::vector<asio::const_buffer>& from, Done done);
   void push_rest(const std::shared_ptr<void>& owner);
   /// A read or a write of OpenSSL, again whenever the socket is ready for it.
