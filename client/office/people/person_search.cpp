@@ -60,7 +60,8 @@ people::PersonRef holder_of_paddle(const sale::BidderEntry& bidder) {
   if (bidder.party.kind == PartyKind::name) return {};
   const people::PersonId id = bidder.party.person != 0 ? bidder.party.person : bidder.person;
   if (id != 0) return {id};
-  return {.name = bidder.party.kind == PartyKind::account ? bidder.party.name : bidder.name};
+  if (bidder.party.kind == PartyKind::account) return {.name = bidder.party.name};
+  return {people::id_in(bidder.name), bidder.name};
 }
 
 std::string name_key(const people::Details& details) {
