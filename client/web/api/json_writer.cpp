@@ -11,7 +11,14 @@ namespace gavel::web {
 namespace {
 
 bool needs_no_escape(std::string_view text) {
-  return std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; });
+  static constexpr auto kIsPlain = [] {
+    std::array<bool, 256> plain{};
+    for (unsigned char c = ' '; c <= '~'; ++c) plain[c] = c != '"' && c != '\\';
+    return plain;
+  }();
+  bool all = true;
+  for (const char c : text) all &= kIsPlain[static_cast<unsigned char>(c)];
+  return all;
 }
 
 /// Collects short pieces, and appends them to a string in blocks. Each append to a std::string is a library call.
@@ -34,6 +41,16 @@ class StagedText {
     put('"');
     put(text);
     put('"');
+  }
+
+  /// Writes `before`, and the name of a field with its colon.
+  [[gnu::always_inline]] void put_key(char before, std::string_view name) {
+    char* at = claim(name.size() + 4);
+    *at++ = before;
+    *at++ = '"';
+    at = std::copy_n(name.data(), name.size(), at);
+    *at++ = '"';
+    *at = ':';
   }
 
   template <class Number>
@@ -103,7 +120,7 @@ class JsonWriter {
     return true;
   }
 
-  bool write_number(const Shape& shape) {
+  [[gnu::always_inline]] bool write_number(const Shape& shape) {
     std::int64_t number = 0;
     if (!in_.signed_number(number)) return false;
     if (shape.form == Form::word)
@@ -177,12 +194,10 @@ class JsonWriter {
 
   /// `count` fields follow in the message.
   bool write_fields(const Shape& shape, std::size_t count) {
-    out_.put('{');
+    if (shape.parts.empty()) out_.put('{');
     for (std::size_t i = 0; i < shape.parts.size(); ++i) {
       const Shape& part = shape.parts[i];
-      if (i > 0) out_.put(',');
-      out_.quote(part.field);
-      out_.put(':');
+      out_.put_key(i == 0 ? '{' : ',', part.field);
       if (i >= count)
         write_initial(part);
       else if (!write(part))

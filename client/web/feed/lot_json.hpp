@@ -11,8 +11,6 @@ namespace gavel::web {
 /// addresses need.
 std::string listed_lot_json(const sale::LotEntry& lot);
 void append_listed_lot(std::string& json, const sale::LotEntry& lot);
-/// The same from an encoded sale::LotTerms, and an encoded Photo unless `photo` is empty.
-void append_listed_lot(std::string& json, BytesView terms, BytesView photo);
 std::string lot_view_json(const sale::LotView& view);
 
 }  // namespace gavel::web

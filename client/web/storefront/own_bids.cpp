@@ -5,9 +5,10 @@
 #include "client/web/feed/lot_json.hpp"
 #include "client/web/gather.hpp"
 #include "client/web/reader.hpp"
-#include "client/web/storefront/encoded_lots.hpp"
 #include "client/web/storefront/list_query.hpp"
 #include "client/web/storefront/routes.hpp"
+#include "client/web/storefront/terms_cache.hpp"
+#include "common/bus/clock.hpp"
 
 namespace gavel::web {
 namespace {
@@ -28,11 +29,30 @@ struct BidsHeading {
   GAVEL_FIELDS(sale, title, available, currency, decimals, zone, paddle, limit, committed, restores, archived);
 };
 
+/// Each lot of a sale::Mine as the response encodes it, from which its JSON is written.
+std::vector<BytesView> encoded_lots_of_mine(BytesView response) {
+  constexpr int kFieldsBeforeLots = 3;
+  wire::Cursor cursor(response);
+  std::size_t count = 0;
+  if (!cursor.array(count) || !cursor.skip() || !cursor.array(count)) return {};
+  for (int i = 0; i < kFieldsBeforeLots; ++i)
+    if (!cursor.skip()) return {};
+  if (!cursor.array(count)) return {};
+  std::vector<BytesView> lots(count);
+  for (BytesView& lot : lots) {
+    const std::size_t before = cursor.left();
+    if (!cursor.skip()) return {};
+    lot = response.substr(response.size() - before, before - cursor.left());
+  }
+  return lots;
+}
+
 /// Reads one bidder's lots in one sale. The result is empty if the sale does not belong in the list.
 class BidsInSale : public std::enable_shared_from_this<BidsInSale> {
  public:
-  BidsInSale(Reader reader, wire::Visitor bidder, ListQuery query, TextReady ready)
-      : reader_(std::move(reader)),
+  BidsInSale(TermsCache& cache, Reader reader, wire::Visitor bidder, ListQuery query, TextReady ready)
+      : cache_(cache),
+        reader_(std::move(reader)),
         bidder_(std::move(bidder)),
         query_(std::move(query)),
         ready_(std::move(ready)),
@@ -65,44 +85,49 @@ class BidsInSale : public std::enable_shared_from_this<BidsInSale> {
     reader_.view([self = shared_from_this()](const auto& view) {
       if (!view) return self->finish(false);
       self->describe(*view);
-      self->read_terms();
+      self->read_terms(view->edition);
     });
   }
 
-  void read_terms() {
+  void read_terms(std::uint64_t edition) {
     if (!query_.words.empty()) {
       std::erase_if(page_.lots, [this](const sale::MyLot& lot) {
         return !query_.matches(heading_.title + ' ' + lot.view.number + ' ' + lot.title);
       });
       encoded_page_ = wire::encode_as<sale::Answer>(page_);
     }
-    if (page_.lots.empty()) return add_lots({});
-    sale::AskListedLots numbers;
-    for (const sale::MyLot& lot : page_.lots) numbers.lots.push_back(lot.view.number);
+    // The lots of a draft are not public.
+    const auto terms =
+        reader_.visitor ? std::make_shared<TermsCache::Lots>() : cache_.of(bus::steady_now(), reader_.group, edition);
+    sale::AskListedLots missing;
+    for (const sale::MyLot& lot : page_.lots)
+      if (!terms->contains(lot.view.number)) missing.lots.push_back(lot.view.number);
+    if (missing.lots.empty()) return add_lots(*terms);
     // The gateway's replica has just applied the previous query, so a second log entry would add nothing.
-    reader_.ask_locally(wire::encode_as<sale::Question>(numbers),
-                        [self = shared_from_this()](const client::Outcome& listed) {
-                          self->add_lots(encoded_lot_entries(listed.body));
+    reader_.ask_locally(wire::encode_as<sale::Question>(missing),
+                        [self = shared_from_this(), terms](const client::Outcome& outcome) {
+                          if (const auto listed = answer_in<sale::Lots, sale::Answer>(outcome))
+                            for (const sale::LotEntry& lot : listed->lots)
+                              if (std::string& json = (*terms)[lot.terms.number]; json.empty())
+                                append_listed_lot(json, lot);
+                          self->add_lots(*terms);
                         });
   }
 
-  /// `listed` is in the page's order. A cluster that has not been upgraded cannot list lots by number, and their terms
-  /// then have only number and title.
-  void add_lots(const std::vector<EncodedLotEntry>& listed) {
+  /// A cluster that has not been upgraded cannot list lots by number, and their terms then have only number and title.
+  void add_lots(const TermsCache::Lots& terms) {
     constexpr std::size_t kUsualLotBytes = 1024;
-    const std::vector<BytesView> encoded = encoded_own_lots(encoded_page_);
+    const std::vector<BytesView> encoded = encoded_lots_of_mine(encoded_page_);
     if (encoded.size() != page_.lots.size()) return finish(false);
     lots_.reserve(lots_.size() + kUsualLotBytes * encoded.size());
-    auto entry = listed.begin();
     for (std::size_t i = 0; i < encoded.size(); ++i) {
       const sale::MyLot& lot = page_.lots[i];
       if (!lots_.empty()) lots_ += ',';
       append_json(lots_, default_shape<sale::MyLot>(), encoded[i]);
       lots_.back() = ',';
       lots_ += R"("terms":)";
-      if (entry != listed.end() && entry->number == lot.view.number) {
-        append_listed_lot(lots_, entry->terms, entry->photo);
-        ++entry;
+      if (const auto known = terms.find(lot.view.number); known != terms.end()) {
+        lots_ += known->second;
       } else {
         sale::LotEntry bare;
         bare.terms.number = lot.view.number;
@@ -127,6 +152,7 @@ class BidsInSale : public std::enable_shared_from_this<BidsInSale> {
     ready_(std::move(lots_));
   }
 
+  TermsCache& cache_;
   const Reader reader_;
   const wire::Visitor bidder_;
   const ListQuery query_;
@@ -142,6 +168,7 @@ class OwnBids : public std::enable_shared_from_this<OwnBids> {
  public:
   OwnBids(const Call& call, ListQuery query)
       : link_(call.link()),
+        terms_(call.services.state<TermsCache>()),
         visit_(call.visit),
         metadata_{&link_, kDirectoryGroup, {}, visitor_of(visit_->request)},
         query_(std::move(query)),
@@ -225,10 +252,12 @@ class OwnBids : public std::enable_shared_from_this<OwnBids> {
     position_ += positions;
     const auto self = shared_from_this();
     const auto read_sale = [&](std::size_t at, const TextReady& ready) {
-      std::make_shared<BidsInSale>(batch[at], visitor_of(visit_->request), query_, [self, ready](std::string json) {
-        if (!json.empty()) ++self->found_;
-        ready(std::move(json));
-      })->read(0);
+      std::make_shared<BidsInSale>(terms_, batch[at], visitor_of(visit_->request), query_,
+                                   [self, ready](std::string json) {
+                                     if (!json.empty()) ++self->found_;
+                                     ready(std::move(json));
+                                   })
+          ->read(0);
     };
     gather(batch.size(), ",", read_sale, [self, is_last](const std::string& json) {
       self->json_.reserve(self->json_.size() + json.size() + kEndBytes);
@@ -244,6 +273,7 @@ class OwnBids : public std::enable_shared_from_this<OwnBids> {
   }
 
   Link& link_;
+  TermsCache& terms_;
   const Visit visit_;
   const Reader metadata_;
   const ListQuery query_;

@@ -2,10 +2,8 @@
 #include <catch2/catch.hpp>
 #include <random>
 
-#include "client/web/feed/lot_json.hpp"
 #include "client/web/route.hpp"
-#include "client/web/storefront/encoded_lots.hpp"
-#include "common/wire/family.hpp"
+#include "client/web/storefront/terms_cache.hpp"
 #include "common/wire/sale/messages.hpp"
 
 namespace gavel::web {
@@ -79,25 +77,18 @@ TEST_CASE("a text of any length is written whole") {
   }
 }
 
-TEST_CASE("the JSON of a listed lot is the same with and without decoding it") {
-  sale::Lots listed{3, std::vector<sale::LotEntry>(3)};
-  listed.lots[0].photos.resize(2);
-  listed.lots[0].photos[0].hash = "first";
-  listed.lots[0].photos[0].small.width = 320;
-  listed.lots[1].terms.number = "12A";
-  listed.lots[2].terms.maker = "Dürer";
-  const Bytes response = wire::encode_as<sale::Answer>(listed);
-  const auto entries = encoded_lot_entries(response);
-  REQUIRE(entries.size() == listed.lots.size());
-  for (std::size_t i = 0; i < entries.size(); ++i) {
-    std::string json;
-    append_listed_lot(json, entries[i].terms, entries[i].photo);
-    CHECK(json == listed_lot_json(listed.lots[i]));
-    CHECK(Bytes(entries[i].number) == listed.lots[i].terms.number);
-  }
-  CHECK(encoded_own_lots(response).empty());
-  for (std::size_t size = 0; size < response.size(); ++size)
-    CHECK(encoded_lot_entries(BytesView(response).substr(0, size)).empty());
+TEST_CASE("the JSON of a lot's terms is shared only within one sale and edition, and not for long") {
+  TermsCache cache;
+  const TimePoint start{};
+  cache.of(start, GroupId{5}, 1)->emplace("12A", "{}");
+  CHECK(cache.of(start, GroupId{6}, 1)->empty());
+  CHECK(cache.of(start, GroupId{5}, 2)->empty());
+  CHECK(cache.of(start + 1s, GroupId{5}, 1)->contains("12A"));
+  const TimePoint later = start + TermsCache::kMaxAge;
+  const auto lots = cache.of(later, GroupId{5}, 1);
+  CHECK(lots->empty());
+  while (lots->size() <= TermsCache::kMaxLots) lots->emplace(std::to_string(lots->size()), "{}");
+  CHECK(cache.of(later, GroupId{5}, 1)->empty());
 }
 
 }  // namespace
