@@ -25,7 +25,7 @@ const sentByTasks = {
   '/api/sales/{sale}/cashier/{paddle}': ['ledger::AskBuyerAccount'],
   '/api/people/{person}/export': ['ledger::AskReassignedPaddles'],
   '/api/settings/readiness': ['directory::AskDeployment'],
-  '/api/ledger/cards/search': ['cards::AskCardPayments', 'cards::AskLatestCardPayments'],
+  '/api/ledger/cards/search': ['cards::AskLatestCardPayments'],
   '/api/ledger/summary': ['ledger::AskChangedSales'],
   '/api/ledger/default-terms': ['ledger::AskDefaultTerms'],
   '/api/ledger/shop/settle': ['consigned::SettleShop'],
