@@ -23,6 +23,10 @@ std::string name_in_archive(const SaleParty& party) {
   return '\n' + (party.paddle == 0 ? sale::folded_seller(party.name) : std::string());
 }
 
+void add_former_key(SaleParty& party, const PartyKey& key) {
+  if (!sale::has_had(party, key)) party.former.push_back(key);
+}
+
 }  // namespace
 
 void ConfirmedNames::remember(const std::string& sale_id, const std::vector<SaleParty>& parties) {
@@ -36,7 +40,14 @@ void ConfirmedNames::remember(const std::string& sale_id, const std::vector<Sale
 
 void ConfirmedNames::remember_for_archive(const std::string& sale_id, const SaleParty& party) {
   const std::string name = name_in_archive(party);
-  put_row(rows_, rows_.find(sale_id, party.paddle, name), Row{sale_id, party.paddle, name, {wire::encode(party)}});
+  const auto before = rows_.find(sale_id, party.paddle, name);
+  SaleParty known = party;
+  if (before && party.paddle != 0) {
+    const auto earlier = decoded<SaleParty>(before->party);
+    for (const PartyKey& key : earlier.former) add_former_key(known, key);
+    add_former_key(known, earlier.key);
+  }
+  put_row(rows_, before, Row{sale_id, party.paddle, name, {wire::encode(known)}});
 }
 
 std::vector<SaleParty> ConfirmedNames::reassigned_paddles(const std::string& sale_id) const {
@@ -78,10 +89,15 @@ void ConfirmedNames::recall_typed_name(const std::string& sale_id, SaleParty& pa
 void ConfirmedNames::follow_links(const ResolveKey& resolve) {
   for (const Row& row : all_.all()) {
     auto party = decoded<SaleParty>(row.party);
-    if (party.key.kind != PartyKind::account || resolve(party.key) == party.key) continue;
-    party.former.push_back(party.key);
-    party.key = resolve(party.key);
-    rows_.update(row, {row.sale, row.paddle, row.name, {wire::encode(party)}});
+    const SaleParty before = party;
+    if (row.paddle != 0 && row.name == name_in_archive(party)) {
+      // A reopened sale replays the links that it has missed, so its paddle may pass through any of these people.
+      party.key = resolve(party.key);
+      for (const PartyKey& key : before.former) add_former_key(party, resolve(key));
+    } else if (party.key.kind == PartyKind::account && resolve(party.key) != party.key) {
+      party.former.push_back(std::exchange(party.key, resolve(party.key)));
+    }
+    if (party != before) rows_.update(row, {row.sale, row.paddle, row.name, {wire::encode(party)}});
   }
 }
 
