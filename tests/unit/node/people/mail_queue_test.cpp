@@ -431,7 +431,7 @@ TEST_CASE_METHOD(MailingSale, "a bidding war takes one batch, and each lot waits
 }
 
 TEST_CASE_METHOD(MailingSale, "joined notices that exceed one command all reach the queue") {
-  constexpr int kLots = 60;
+  constexpr int kLots = 90;
   constexpr int kBidders = 70;
   const auto number_of = [](int index) { return std::to_string(10'000 + index); };
   for (int index = 0; index < kLots; ++index) put_up(sale::lot_from(number_of(index), 100));
