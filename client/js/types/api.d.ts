@@ -459,6 +459,27 @@ export interface components {
             matches: number[];
             next: components["schemas"]["Rank"] | null;
         };
+        FoundBidder: {
+            bidder: components["schemas"]["BidderEntry"];
+            person: components["schemas"]["Person"] | null;
+        };
+        FoundBidders: {
+            bidders: components["schemas"]["FoundBidder"][];
+            /** @description The number of all bidders in the sale */
+            registered: number;
+            /** @description 0 on the last page; an earlier page can be empty */
+            next: number;
+        };
+        FoundCardPayment: {
+            payment: components["schemas"]["CardPayment"];
+            /** @description The payer's name, or else the account */
+            name: string;
+        };
+        FoundCardPayments: {
+            payments: components["schemas"]["FoundCardPayment"][];
+            /** @description 0 on the last page; an earlier page can be empty */
+            next: number;
+        };
         FoundLot: {
             sale: string;
             sale_title: string;
