@@ -77,6 +77,16 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.match(await absolute.received(/\.xml/), /Sitemap: http:\/\/bid.example:8080\/bid\/sitemap.xml/);
   });
 
+  await claim('a header may be long or arrive in pieces behind another request, but not end early', async () => {
+    const request = 'GET /bid/api/health HTTP/1.1\r\nHost: a';
+    const socket = connect(request, `Cookie: a=${'x'.repeat(9000)}`, '', request);
+    await socket.received(/(200 OK[^]*){2}/);
+    socket.write(`${request}\r\n\r\n${request}\r\n\r`);
+    await socket.received(/(200 OK[^]*){3}/);
+    socket.end(`\n${request}`);
+    assert.match(await socket.received(/partial message/), /(200 OK[^]*){4}HTTP\/1.1 400 /);
+  });
+
   await claim('responses have a date, and honour bearer in lower case, gzip;q=0 and lists of entity tags', async () => {
     const account = await send('/api/account', { authorization: `bearer ${ann.token}` });
     assert.equal(account.status, 200);
