@@ -18,6 +18,8 @@ export class RemoteList {
   next = '';
   isLoading = false;
   loads = 0;
+  /** The length that the latest load aims for. A reload that replaces it keeps that aim. */
+  wanted = 1;
 
   /** @param {(text: string, after: string | number) => Promise<{rows: Row[], next: string | number}>} readPage */
   constructor(readPage) {
@@ -31,6 +33,7 @@ export class RemoteList {
   async load(rows, next, wanted, delay = 0) {
     const [own, address] = [++this.loads, location.hash];
     this.isLoading = true;
+    this.wanted = wanted;
     try {
       if (delay) await new Promise(resolve => setTimeout(resolve, delay));
       do {
@@ -45,7 +48,7 @@ export class RemoteList {
   }
 
   reload() {
-    return this.load([], '', Math.max(1, this.rows.length));
+    return this.load([], '', Math.max(this.wanted, this.rows.length));
   }
 
   /** @param {Promise<void>} loading */
@@ -64,7 +67,11 @@ export class RemoteList {
 
   /** @param {(rows: Row[]) => View} draw */
   paged(draw) {
-    const more = () => this.isLoading || this.show(this.load(this.rows, this.next, this.rows.length + 1));
+    const more = () => {
+      const wanted = this.rows.length + 1;
+      // During a load, the rows on the screen may belong to an earlier search.
+      this.show(this.isLoading ? this.load([], '', wanted) : this.load(this.rows, this.next, wanted));
+    };
     return [
       draw(this.rows),
       h(
