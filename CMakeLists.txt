@@ -47,6 +47,9 @@ add_compile_options(-Wall -Wextra)
 if(PROJECT_IS_TOP_LEVEL AND NOT GAVEL_FUZZ)
   # By default, warnings are errors only with the compiler that CI uses (Debian 12's), which is known to print none.
   string(COMPARE EQUAL "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION} ${CMAKE_SYSTEM_PROCESSOR}" "GNU 12.2.0 x86_64" as_in_ci)
+  if(GAVEL_SANITIZE)  # A sanitizer's instrumentation makes GCC warn about paths that cannot run.
+    set(as_in_ci OFF)
+  endif()
   option(GAVEL_WERROR "Treat warnings as errors" ${as_in_ci})
   # In C++, only clang's -Wconversion includes sign conversions. Both compilers get GCC's meaning.
   add_compile_options(-Wpedantic -Wshadow -Wconversion $<$<CXX_COMPILER_ID:Clang>:-Wno-sign-conversion>
