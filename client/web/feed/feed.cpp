@@ -61,7 +61,8 @@ void Feed::send_soon() {
 }
 
 void Feed::send_slice() {
-  constexpr std::size_t kSlice = 128;
+  // A bid needs several turns of the event loop, and waits for one slice in each.
+  constexpr Duration kSlice = 1ms;
   const TimePoint now = bus::steady_now();
   if (now < rests_until_) return send_soon();
   const Slot place = settle();
@@ -70,7 +71,7 @@ void Feed::send_slice() {
     more_ = behind_ = false;
   }
   std::map<Board::Version, SharedBytes> messages;
-  for (const auto end = std::min(next_ + kSlice, watchers_.size()); next_ < end; ++next_) {
+  for (const TimePoint end = bus::steady_now() + kSlice; next_ < watchers_.size() && bus::steady_now() < end; ++next_) {
     Watcher& watcher = watchers_[next_];
     const auto channel = watcher.seen < board_.version() || begun_ >= beat_at_ ? watcher.channel.lock() : nullptr;
     behind_ = behind_ || (channel && !channel->is_ready());
