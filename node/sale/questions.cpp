@@ -288,6 +288,8 @@ Answer answer(const SaleBook& book, const Query& reader, const AskMine& ask) {
   std::set<LotIndex> named;
   for (const std::string& number : ask.lots)
     if (const auto index = book.find(number)) named.insert(*index);
+  if (ask.lots.empty() && ask.from == 0)
+    mine.lots.reserve(std::min<std::size_t>(book.lots_of(mine.paddle).size(), kMaxPage));
   for (const LotIndex index : book.lots_of(mine.paddle)) {
     const Lot& lot = book.lot(index);
     const bool hidden = !ask.vouched && is_sealed_for(reader, lot);

@@ -28,7 +28,7 @@ class StagedText {
 
   [[gnu::always_inline]] void put(char c) { *claim(1) = c; }
 
-  void put(std::string_view text) {
+  [[gnu::always_inline]] void put(std::string_view text) {
     if (text.size() <= block_.size()) {
       std::copy_n(text.data(), text.size(), claim(text.size()));
     } else {
@@ -116,7 +116,7 @@ class JsonWriter {
   bool write_boolean() {
     bool value = false;
     if (!in_.boolean(value)) return false;
-    out_.put(value ? "true" : "false");
+    value ? out_.put("true") : out_.put("false");
     return true;
   }
 
@@ -200,7 +200,7 @@ class JsonWriter {
       out_.put_key(i == 0 ? '{' : ',', part.field);
       if (i >= count)
         write_initial(part);
-      else if (!write(part))
+      else if (!(part.form == Form::number ? write_number(part) : write(part)))  // Most fields are numbers.
         return false;
     }
     out_.put('}');

@@ -2,6 +2,7 @@
 
 #include <openssl/err.h>
 
+#include <algorithm>
 #include <cstring>
 
 namespace gavel::web {
@@ -93,7 +94,14 @@ void Transport::write(const std::vector<asio::const_buffer>& from, Done done) {
     then(error, size);
   };
   if (!ssl_ || asio::buffer_size(from) == 0) return socket_.async_write_some(from, std::move(done));
-  std::string record(std::min<std::size_t>(asio::buffer_size(from), SSL3_RT_MAX_PLAIN_LENGTH), '\0');
+  const auto length = std::min<std::size_t>(asio::buffer_size(from), SSL3_RT_MAX_PLAIN_LENGTH);
+  const asio::const_buffer first = *std::ranges::find_if(from, [](const auto& one) { return one.size() != 0; });
+  // Only a record that spans several buffers needs a copy.
+  if (first.size() >= length)
+    return attempt(
+        [this, first, length](std::size_t* size) { return SSL_write_ex(ssl_.get(), first.data(), length, size); },
+        std::move(done));
+  std::string record(length, '\0');
   asio::buffer_copy(asio::buffer(record), from);
   attempt([this, record = std::move(record)](
               std::size_t* size) { return SSL_write_ex(ssl_.get(), record.data(), record.size(), size); },

@@ -37,6 +37,7 @@ void ProfileCache::when_read(Task task) {
                 // A node of release 1.0.0 refuses the query, and the profile stays empty.
                 if (auto answer = answer_in<directory::HouseProfileNow, directory::Answer>(outcome))
                   profile_ = std::move(answer->profile);
+                json_.clear();
                 reading_ = false;
                 fresh_until_ = now + 1s;
                 finish_read();
@@ -72,7 +73,8 @@ std::string ProfileCache::logo_address(std::string_view size) const {
   return profile_.logo ? ("/api/profile/logo/" + in_hex(profile_.logo->hash) + '/').append(size) : "";
 }
 
-std::string ProfileCache::json() const {
+const std::string& ProfileCache::json() {
+  if (!json_.empty()) return json_;
   Json json;
   json["name"] = profile_.name;
   json["tagline"] = profile_.tagline;
@@ -84,7 +86,7 @@ std::string ProfileCache::json() const {
   json["pages"] = Json::array();
   if (!profile_.legal.empty()) json["pages"].push_back("legal");
   if (!profile_.privacy.empty()) json["pages"].push_back("privacy");
-  return text_of(json);
+  return json_ = text_of(json);
 }
 
 void ProfileCache::add_routes(Routes& routes) {

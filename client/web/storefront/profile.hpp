@@ -17,7 +17,7 @@ class ProfileCache {
   void when_read(Task task);
   const directory::HouseProfile& profile() const { return profile_; }
   /// The profile without the text of its pages.
-  std::string json() const;
+  const std::string& json();
   /// The logo's address without the base path. It is empty if the house has no logo.
   std::string logo_address(std::string_view size) const;
   /// "none" if the shop has never been used, "empty" if it has nothing for sale, and otherwise "open".
@@ -33,6 +33,7 @@ class ProfileCache {
 
   Link* link_;
   directory::HouseProfile profile_;
+  std::string json_;  ///< Empty until json() is called for the current profile.
   TimePoint fresh_until_ = kLongAgo;
   std::string_view shop_ = "none";
   bool reading_ = false;
