@@ -10,15 +10,16 @@ import format_2_test
 import released
 from processes import wait_until
 
-CARLS_RECOVERY_CODE = "tcon-a733-jttv-5mot"
-
 
 class Format3(format_2_test.Format2):
     samples = released.FORMAT_3
     groups = [*format_2_test.Format2.groups, "spring", "house/ledger", "house/people"]
+    bidders = 5
+    recovery_code = "tcon-a733-jttv-5mot"
+    mail_about_accounts = {"verify"}  # A restore does not hold these kinds.
 
     def file_store(self) -> pathlib.Path:
-        (store,) = (self.directory / "n1-files").iterdir()
+        (store,) = self.directory.glob("n?-files/*")
         return store
 
     def backup(self) -> pathlib.Path:
@@ -28,12 +29,12 @@ class Format3(format_2_test.Format2):
 
     def test_a_backup_counts_bidders_instead_of_paddle_numbers(self) -> None:
         self.make_cluster(self.directory)
-        self.assertIn(", 5 bidders", str(self.gavel("cluster", "verify", "--file", self.backup())))
+        self.assertIn(f", {self.bidders} bidders", str(self.gavel("cluster", "verify", "--file", self.backup())))
 
     def test_a_cluster_is_founded_from_the_backup(self) -> None:
         super().test_a_cluster_is_founded_from_the_backup()
         wait_until("the backup's e-mail is held", lambda: self.gavel("mail", "status")["held"] > 0, 60)
-        self.assertEqual({row["kind"] for row in self.gavel("mail", "list") if not row["held"]}, {"verify"})
+        self.assertEqual({row["kind"] for row in self.gavel("mail", "list") if not row["held"]}, self.mail_about_accounts)
 
     def start_on_the_data(self) -> None:
         super().start_on_the_data()
@@ -52,7 +53,7 @@ class Format3(format_2_test.Format2):
             pdf = self.directory / f"{row['document']}.pdf"
             self.gavel("ledger", "pdf", row["document"], pdf)
             self.assertTrue(pdf.read_bytes() in issued, f"{pdf.name} differs from the issued PDF")
-        self.gavel("login", "carl", typed=f"correct horse\n{CARLS_RECOVERY_CODE}\n")
+        self.gavel("login", "carl", typed=f"correct horse\n{self.recovery_code}\n")
         self.assertEqual(self.gavel("account", "totp")["recovery_codes_left"], 9)
 
 
