@@ -135,7 +135,7 @@ chaos soak: deps-programs ## inject random faults (chaos) or check for resource 
 
 field: deps-programs ## test network outages of up to a minute under load (ten minutes; needs root)
 	@$(call targets,release,gavel-node gavel gavel-sniff)
-	@GAVEL_BIN=build/release/bin python3 tests/cluster/run.py --field
+	@GAVEL_BIN=$(CURDIR)/build/release/bin python3 tests/cluster/run.py --field
 
 bench: bench-programs ## run the main benchmarks on this machine (RUNS, default 2: about 90 seconds)
 	@build/bin/gavel-bench goals --runs $(RUNS)
@@ -180,7 +180,7 @@ trials: deps-tests serve-trials ## run serve-trials, and the model test of the w
 
 serve-trials: deps modules ## test gavel serve on three machines, with separate users and with mocks of outside services (needs root)
 	@$(call targets,release,$(served))
-	@GAVEL_BIN=build/release/bin python3 tests/cluster/run.py serve_trial
+	@GAVEL_BIN=$(CURDIR)/build/release/bin python3 tests/cluster/run.py serve_trial
 	@GAVEL_BIN=$(CURDIR)/build/release/bin node tests/web/serve.trial.js
 
 screenshots: deps modules ## take the screenshots of the README and the manual again

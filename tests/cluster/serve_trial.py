@@ -209,7 +209,8 @@ keep = 2
                  "caddy": "proxy"}
         children = house.children()
         self.assertEqual({name: pathlib.Path(f"/proc/{children[name]}").owner() for name in users}, users)
-        self.assertEqual(readable_by("www-data"), ["run/web.key"])
+        # The web server writes the search index itself, from public lots.
+        self.assertEqual([name for name in readable_by("www-data") if not name.startswith("search/lots.sqlite")], ["run/web.key"])
         self.assertEqual(readable_by("nobody"), [])
         self.assertNotIn("one_user", house.gaps())
         house.ask(f"serve {house.folder} --back-up")
