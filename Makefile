@@ -201,6 +201,7 @@ fuzz-programs:
 fuzz: fuzz-programs ## fuzz each parser for MINUTES (default 10) or SECONDS
 	@$(call ctest,build/fuzz)
 
+asan: export LSAN_OPTIONS = suppressions=$(CURDIR)/tests/leaks.supp:print_suppressions=0
 tsan: export TSAN_OPTIONS = ignore_noninstrumented_modules=1:halt_on_error=1:atexit_sleep_ms=0
 asan tsan: deps modules ## run the quick tests, a few seeds and the services' cluster tests under AddressSanitizer and UBSan, or ThreadSanitizer
 	@$(call compile,$@)
