@@ -13,6 +13,7 @@ if(Catch2_VERSION_MAJOR GREATER 2)
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/generators/catch_generators_all.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
+#include <catch2/matchers/catch_matchers_vector.hpp>
 namespace Catch {
 namespace Matchers {
 inline auto Contains(const std::string& text) { return ContainsSubstring(text); }
