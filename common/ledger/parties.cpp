@@ -56,6 +56,23 @@ void share_tax_statuses(Books& books) {
   }
 }
 
+void identify_extras(Books& books, const sale::Roster& roster, const ResolveKey& resolve) {
+  std::set<std::uint64_t> unregistered;
+  for (Extra& extra : books.extras) {
+    // Results from before level 4 have no roster. A restore can also empty it, and a key must still follow merges.
+    if (roster.empty() && !extra.party.key.is_set()) continue;
+    const bool lacks_seller = extra.paddle == 0 && roster.seller(extra.party.account) == nullptr;
+    if (identify(extra.party, extra.paddle, roster, resolve) && !lacks_seller) continue;
+    unregistered.insert(extra.id);
+    // A restored sale may have lost a buyer or a seller who already has a document for this line.
+    for (const Statement& one : books.statements)
+      if (std::ranges::count(one.document.lines, extra.id, &Line::extra) > 0) extra.party.key = one.document.party.key;
+  }
+  // A paddle is billed to the party of its first line, which must be its current holder.
+  std::stable_partition(books.extras.begin(), books.extras.end(),
+                        [&unregistered](const Extra& one) { return !unregistered.contains(one.id); });
+}
+
 }  // namespace
 
 bool identify(Party& party, Paddle& paddle, const sale::Roster& roster, const ResolveKey& resolve) {
@@ -81,20 +98,9 @@ void identify(LotResult& lot, const sale::Roster& roster, const ResolveKey& reso
 }
 
 void identify(Books& books, const sale::Roster& roster, const ResolveKey& resolve) {
+  identify_extras(books, roster, resolve);
   if (roster.empty()) return;
   for (LotResult& lot : books.results) identify(lot, roster, resolve);
-  std::set<std::uint64_t> unregistered;
-  for (Extra& extra : books.extras) {
-    const bool lacks_seller = extra.paddle == 0 && roster.seller(extra.party.account) == nullptr;
-    if (identify(extra.party, extra.paddle, roster, resolve) && !lacks_seller) continue;
-    unregistered.insert(extra.id);
-    // A restored sale may have lost a buyer or a seller who already has a document for this line.
-    for (const Statement& one : books.statements)
-      if (std::ranges::count(one.document.lines, extra.id, &Line::extra) > 0) extra.party.key = one.document.party.key;
-  }
-  // A paddle is billed to the party of its first line, which must be its current holder.
-  std::stable_partition(books.extras.begin(), books.extras.end(),
-                        [&unregistered](const Extra& one) { return !unregistered.contains(one.id); });
   for (Agreement& one : std::exchange(books.agreements, {}))
     if (identify(one.party, one.paddle, roster, resolve)) books.agreements.push_back(std::move(one));
   share_tax_statuses(books);

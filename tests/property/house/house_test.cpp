@@ -81,6 +81,12 @@ TEST_CASE("a confirmed name stays with its person through a restore and an unlin
   CHECK(run({1959}).failure == "");
 }
 
+TEST_CASE("a merged buyer's fee stays on its invoice when a restore leaves the sale without parties") {
+  const Report report = run({1401});
+  CHECK(report.failure == "");
+  CHECK_THAT(report.story, Catch::Contains("\nDan (account weber) pays winter-R0Z7-0001 by card\n"));
+}
+
 TEST_CASE("a run ends the same whether or not new leaders start from snapshots") {
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
     CAPTURE(seed);
