@@ -179,10 +179,12 @@ TEST_CASE("a file that only names its wide colour space keeps its colours") {
   studio.check_colour("adobe.jpg", kBrick);
   for (const auto& [primaries, values] : {std::pair('\x0c', Colour{186, 88, 67}), {'\x09', Colour{168, 95, 68}}}) {
     studio.paint(kWide, 32, "wide.ppm", values);
-    studio.output_of("vips copy wide.ppm 'wide.avif[Q=90,effort=0]'");
+    // Newer versions of libheif write a colour box only for a profile, so the name replaces one.
+    studio.output_of("vips icc_transform wide.ppm 'wide.avif[Q=90,effort=0]' srgb --input-profile srgb");
     Bytes file = studio.read("wide.avif");
-    REQUIRE(file.find("colrnclx") != Bytes::npos);
-    file[file.find("colrnclx") + 9] = primaries;
+    REQUIRE(file.find("colr") != Bytes::npos);
+    const Bytes box = "colrnclx\0"s + primaries + "\0\x0d\0\x06\x80"s;  // The sRGB curve, BT.601 and the full range.
+    file.replace(file.find("colr"), box.size(), box);
     studio.write("wide.avif", file);
     studio.check_colour("wide.avif", kBrick);
   }
