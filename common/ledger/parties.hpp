@@ -16,7 +16,8 @@ using ResolveKey = std::function<PartyKey(const PartyKey&)>;
 /// before it bills. Without this step, a preview in between would correct all documents of that party.
 void follow_new_keys(std::vector<Statement>& statements, const sale::Roster& roster);
 
-/// Sets the keys of the sale's parties in the books. Does nothing if the roster is empty, as it is below level 4.
+/// Sets the keys of the sale's parties in the books. With an empty roster, as below level 4, it only updates the keys
+/// that extra lines already have.
 void identify(Books& books, const sale::Roster& roster, const ResolveKey& resolve);
 void identify(LotResult& lot, const sale::Roster& roster, const ResolveKey& resolve);
 /// The same for one party that staff entered. `paddle` is 0 for a consignor, and becomes the buyer's current paddle.
