@@ -26,7 +26,8 @@ async function stub(t) {
   });
   const crash = () => {
     for (const socket of sockets.clients) socket.terminate();
-    server.close().closeAllConnections();
+    server.close();
+    server.closeAllConnections();
   };
   t.after(crash);
   await once(server.listen(0, '127.0.0.1'), 'listening');
