@@ -70,7 +70,10 @@ await inHouse({}, async (house, claim) => {
       if (name && ++lost) response.destroy();
       else response.writeHead(answer.status).end(JSON.stringify(answer.body));
     });
-    house.atEnd.push(() => lossy.close().closeAllConnections());
+    house.atEnd.push(() => {
+      lossy.close();
+      lossy.closeAllConnections();
+    });
     await once(lossy.listen(0, '127.0.0.1'), 'listening');
     const client = new Gavel([`http://127.0.0.1:${lossy.address().port}`, other.url], { token: ann.token, ordered: true });
     const { verdict, ordinal } = await client.command(`${winter}/lots/10/bids`, { amount: eur(100) });
