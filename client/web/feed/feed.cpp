@@ -63,6 +63,9 @@ void Feed::send_soon() {
 void Feed::send_slice() {
   // A bid needs several turns of the event loop, and waits for one slice in each.
   constexpr Duration kSlice = 1ms;
+  // Building a large message can take a whole slice. Without a minimum, each watcher would get its own copy.
+  constexpr std::size_t kLargeMessage = std::size_t{64} << 10U;
+  constexpr std::size_t kLeastSharing = 128;
   const TimePoint now = bus::steady_now();
   if (now < rests_until_) return send_soon();
   const Slot place = settle();
@@ -71,13 +74,16 @@ void Feed::send_slice() {
     more_ = behind_ = false;
   }
   std::map<Board::Version, SharedBytes> messages;
-  for (const TimePoint end = bus::steady_now() + kSlice; next_ < watchers_.size() && bus::steady_now() < end; ++next_) {
+  const TimePoint end = bus::steady_now() + kSlice;
+  const std::size_t first = next_;
+  for (std::size_t least = 1; next_ < watchers_.size() && (next_ < first + least || bus::steady_now() < end); ++next_) {
     Watcher& watcher = watchers_[next_];
     const auto channel = watcher.seen < board_.version() || begun_ >= beat_at_ ? watcher.channel.lock() : nullptr;
     behind_ = behind_ || (channel && !channel->is_ready());
     if (!channel || !channel->is_ready()) continue;
     SharedBytes& text = messages[watcher.seen];
     if (!text) text = message(place, board_.since(watcher.seen));
+    if (text->size() > kLargeMessage) least = kLeastSharing;
     channel->send(text);
     watcher.seen = board_.version();
   }
