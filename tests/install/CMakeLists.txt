@@ -26,6 +26,9 @@ set_tests_properties("install: the example's store outlives the death of its lea
 set(name "install: examples, alerts, man pages and completions of the packages work")
 add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/package_files_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 120)
+if(GAVEL_SANITIZE)  # The test starts the programs hundreds of times.
+  set_tests_properties(${name} PROPERTIES TIMEOUT 900)
+endif()
 
 set(name "install: make installs only missing packages, and gives advice without apt or root")
 add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/install_packages_test.py)

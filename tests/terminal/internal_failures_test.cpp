@@ -166,6 +166,9 @@ TEST_CASE("terminal: a replica whose check times out neither agrees nor differs"
 TEST_CASE("terminal: a backup that cannot be opened for lack of file descriptors is not reported as missing") {
   const store::Directory directory;
   const std::string file = directory.path() + "/backup.gavel";
+  // This check must come first. UBSan opens a pipe when it first meets a type, and reports an error if it cannot.
+  CHECK(failure_in([&] { read_archive(file); }).code == Exit::not_found);
+
   write_archive(file, {"house", {1}, {}});
   const Failure failure = failure_in([&] {
     const LoweredLimit limit(RLIMIT_NOFILE, 0);
