@@ -27,6 +27,10 @@ class ArchivedSaleTest(SaleTest):
         self.typed("sale archive winter --unsettled")
         wait_until("the sale is listed as archived", lambda: self.data("sale list") == [], 30, interval=0.1)
 
+    def wait_until_stored(self) -> None:
+        """Waits until a node has copied the sale to the file store. Only then does the list show its title."""
+        wait_until("the sale has its card", lambda: self.data("sale list --all")[0].get("title"), 60, interval=0.2)
+
     def check_bids(self, file: str) -> None:
         self.assertEqual(self.data(f"sale export winter bids --file {file}"), self.bids)
 
@@ -57,7 +61,7 @@ class LostReplicas(ArchivedSaleTest):
     def test_reads(self) -> None:
         """a stored sale stays readable when its replicas lose their quorum before they retire"""
         self.archive_winter()
-        wait_until("the sale has its card", lambda: self.data("sale list --all")[0].get("title"), 60, interval=0.2)
+        self.wait_until_stored()
         self.typed(f"sale list --all --node {self.cluster.nodes[0].address()}")
         for node in self.cluster.nodes[1:]:
             self.kill(node)
@@ -104,6 +108,7 @@ class ReleasedArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
         self.clean_with_released_client()
         self.assertEqual(self.data("files clean --dry-run")["removed"], 0)
 
+        self.wait_until_stored()  # Otherwise, the node's next attempt could put the deleted files back.
         for file in self.stored_files() - photographs:
             file.unlink()
         report = self.typed("files verify", REJECTED)
@@ -128,7 +133,7 @@ class OldestArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
         archive = node.data / "archive" / "winter.gavel"
         wait_until("the archive is written", archive.exists, 30)
         self.upgrade(node)
-        wait_until("the sale has its card", lambda: self.data("sale list --all")[0].get("title"), 60, interval=0.2)
+        self.wait_until_stored()
         archive.unlink()
         self.assertEqual(self.data("sale export winter bids"), self.bids)
         self.assertEqual([row["invoice"] for row in self.data("sale invoices winter")], ["winter-0001"])
