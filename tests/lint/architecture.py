@@ -43,6 +43,7 @@ DOCUMENTS, PDF = "client/documents", "client/pdf"  # stores issued documents; an
 STAFF = "client/staff"  # tasks of several requests, for the CLI and the web server
 REQUESTS = "common/requests"  # one row for each request: its reply, role, log entry, secrets and route
 SERVE = "client/serve"  # runs the programs of a whole house
+SCREEN = "client/screen"  # full-screen terminal programs: ncurses
 MAIL = "tools/mail"
 SMALL_SERVICES = [DIRECTORY, AUCTION, ROOMS, LIKES]
 
@@ -95,6 +96,7 @@ MAY_INCLUDE = {
     CORE: [BASE, WIRE, MESSAGES],
     # Those after BUS read backups and the data of stopped nodes, as a replica would.
     PRINT: [ARGS, BASE, WIRE, MESSAGES],
+    SCREEN: [BASE, PRINT, REMOTE],
     SHEET: [BASE],
     PHOTO: [BASE, MESSAGES, "client/files"],
     OFFICE: [BASE, SALE_MESSAGES, SALE_RULES, TEXT, PRINT, SHEET, WIRE, PEOPLE_MESSAGES, LEDGER_MESSAGES, ACCOUNTING, UNICODE],
@@ -132,6 +134,8 @@ MAY_INCLUDE = {
 }
 for reader in (ACCESS, GATEWAY, REMOTE, FILE_CLIENT, DOCUMENTS, STAFF, CLI, WEB, MAIL, TOOLS):
     MAY_INCLUDE[reader].append(REQUESTS)
+for reader in (CLI, TOOLS, "tests"):
+    MAY_INCLUDE[reader].append(SCREEN)
 
 # A function of (state, now, event): no socket, no clock, no thread, no randomness of their own.
 PURE = [OUTBOX, BASE, OFFICE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, HOSTING, SERVICES, SALE_RULES, SALE, SHOP, ACCESS, HOST, GATEWAY, WHOLE,

@@ -1,0 +1,169 @@
+#include "client/screen/frame.hpp"
+
+#include <algorithm>
+#include <clocale>
+#include <cwchar>
+
+namespace gavel::screen {
+namespace {
+
+struct Glyph {
+  std::string_view bytes;
+  wchar_t code;
+  std::size_t width;
+};
+
+bool is_ascii_text(std::string_view text) {
+  for (const char letter : text)
+    if (letter < ' ' || letter > '~') return false;
+  return true;
+}
+
+bool is_control(wchar_t code) {
+  return code < 0x20 || (code >= 0x7f && code <= 0x9f) || code == 0x61c || code == 0x200e || code == 0x200f ||
+         (code >= 0x2028 && code <= 0x202e) || (code >= 0x2066 && code <= 0x2069);
+}
+
+/// The displayable characters of a text, whatever the program's locale is.
+std::vector<Glyph> glyphs_of(std::string_view text) {
+  static const locale_t kUtf8 = newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
+  const locale_t previous = uselocale(kUtf8);
+  std::vector<Glyph> glyphs;
+  while (!text.empty()) {
+    std::mbstate_t state{};
+    wchar_t code = 0;
+    const std::size_t read = std::mbrtowc(&code, text.data(), text.size(), &state);
+    const bool valid = read <= text.size();
+    const std::size_t length = valid && read > 0 ? read : 1;
+    if (!valid || (!is_control(code) && wcwidth(code) < 0))
+      glyphs.push_back({"?", L'?', 1});
+    else if (code == L'\t' || code == L'\n')
+      glyphs.push_back({" ", L' ', 1});
+    else if (!is_control(code))
+      glyphs.push_back({text.substr(0, length), code, static_cast<std::size_t>(wcwidth(code))});
+    text.remove_prefix(length);
+  }
+  uselocale(previous);
+  return glyphs;
+}
+
+char ascii_for(wchar_t code) {
+  constexpr std::wstring_view kSymbols = L"─━—–│┃┆→▶►›←◀◄‹↑↓…·•●♥×✗✓µ‘’“”█\u00a0";
+  constexpr std::string_view kStandIns = "----|||>>>><<<<^v~.***xx+u''\"\"# ";
+  static_assert(kSymbols.size() == kStandIns.size());
+  if (code < 0x7f) return static_cast<char>(code);
+  if (const auto at = kSymbols.find(code); at != std::wstring_view::npos) return kStandIns[at];
+  const bool draws_boxes = code >= 0x2500 && code <= 0x257f;
+  return draws_boxes ? '+' : '?';
+}
+
+std::string shortened(std::string_view text, std::size_t columns) {
+  return width_of(text) <= columns || columns == 0 ? head(text, columns) : head(text, columns - 1) + "…";
+}
+
+}  // namespace
+
+Line& Line::add(std::string text, Ink ink) {
+  spans.push_back({std::move(text), ink});
+  return *this;
+}
+
+std::string Line::text() const {
+  std::string all;
+  for (const Span& span : spans) all += displayable(span.text);
+  return all;
+}
+
+Line line(std::string text, Ink ink) { return Line().add(std::move(text), ink); }
+
+std::string Frame::text() const {
+  std::string all;
+  for (const Line& each : lines) all += each.text() + '\n';
+  return all;
+}
+
+bool edit(std::string& input, const Key& key, std::size_t max_bytes) {
+  switch (key.code) {
+    case Key::Code::text:
+      if (input.size() + key.text.size() <= max_bytes) input += key.text;
+      return true;
+    case Key::Code::backspace:
+      while (!input.empty() && (input.back() & 0xc0) == 0x80) input.pop_back();
+      if (!input.empty()) input.pop_back();
+      return true;
+    case Key::Code::clear_line:
+      input.clear();
+      return true;
+    default:
+      return false;
+  }
+}
+
+std::string displayable(std::string_view text, bool utf8) {
+  if (is_ascii_text(text)) return std::string(text);
+  std::string shown;
+  for (const Glyph& glyph : glyphs_of(text)) {
+    if (utf8)
+      shown += glyph.bytes;
+    else
+      shown.append(glyph.width, ascii_for(glyph.code));
+  }
+  return shown;
+}
+
+std::size_t width_of(std::string_view text) { return displayable(text, false).size(); }
+
+std::string fit(std::string_view text, std::size_t columns) {
+  const std::string shown = shortened(text, columns);
+  return shown + std::string(columns - std::min(columns, width_of(shown)), ' ');
+}
+
+std::string fit_right(std::string_view text, std::size_t columns) {
+  const std::string shown = shortened(text, columns);
+  return std::string(columns - std::min(columns, width_of(shown)), ' ') + shown;
+}
+
+std::string head(std::string_view text, std::size_t columns) {
+  if (is_ascii_text(text)) return std::string(text.substr(0, columns));
+  std::string shown;
+  for (const Glyph& glyph : glyphs_of(text)) {
+    if (glyph.width > columns) break;
+    columns -= glyph.width;
+    shown += glyph.bytes;
+  }
+  return shown;
+}
+
+std::string tail(std::string_view text, std::size_t columns) {
+  const auto glyphs = glyphs_of(text);
+  std::string shown;
+  for (auto glyph = glyphs.rbegin(); glyph != glyphs.rend() && glyph->width <= columns; ++glyph) {
+    columns -= glyph->width;
+    shown.insert(0, glyph->bytes);
+  }
+  return shown;
+}
+
+std::vector<std::string> wrap(std::string_view text, std::size_t columns) {
+  constexpr std::size_t kWidestGlyph = 2;
+  std::vector<std::string> lines(1);
+  std::size_t used = 0;
+  for (const Glyph& glyph : glyphs_of(text)) {
+    if (used + glyph.width > std::max(columns, kWidestGlyph)) {
+      std::string carried;
+      const auto space = lines.back().rfind(' ');
+      if (glyph.code != L' ' && space != std::string::npos && space > lines.back().find_first_not_of(' ')) {
+        carried = lines.back().substr(space + 1);
+        lines.back().resize(space);
+      }
+      used = width_of(carried);
+      lines.push_back(std::move(carried));
+      if (glyph.code == L' ') continue;
+    }
+    lines.back() += glyph.bytes;
+    used += glyph.width;
+  }
+  return lines;
+}
+
+}  // namespace gavel::screen

@@ -1,0 +1,232 @@
+#include "client/screen/terminal.hpp"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <termios.h>
+#include <unistd.h>
+
+#include <array>
+#include <climits>
+#include <clocale>
+#include <csignal>
+#include <cstdlib>
+#include <cstring>
+#include <cwchar>
+#include <iostream>
+
+#include "client/print/failure.hpp"
+#include "client/remote/interrupts.hpp"
+
+#define NCURSES_NOMACROS
+#define NCURSES_WIDECHAR 1
+#include <curses.h>
+
+namespace gavel::screen {
+namespace {
+
+constexpr std::array kFatalSignals{SIGHUP, SIGQUIT, SIGABRT, SIGSEGV, SIGBUS,  SIGFPE,
+                                   SIGILL, SIGPIPE, SIGALRM, SIGUSR1, SIGUSR2, SIGXFSZ};
+constexpr int kEscapeDelayMs = 25;
+
+/// What restores the terminal. It is prepared in advance, because a signal handler cannot call ncurses.
+struct Saved {
+  SCREEN* session = nullptr;
+  termios modes{};
+  std::string reset_sequence;
+  int standard_error = -1;
+  int held_errors = -1;
+} saved;
+
+void hold_errors() {
+  std::array<int, 2> ends{};
+  if (isatty(STDERR_FILENO) == 0 || pipe2(ends.data(), O_NONBLOCK | O_CLOEXEC) != 0) return;
+  saved.standard_error = fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0);
+  saved.held_errors = ends[0];
+  dup2(ends[1], STDERR_FILENO);
+  close(ends[1]);
+}
+
+void release_errors() {
+  if (saved.held_errors < 0) return;
+  dup2(saved.standard_error, STDERR_FILENO);
+  std::array<char, 4096> buffer{};
+  for (ssize_t length = 0; (length = read(saved.held_errors, buffer.data(), buffer.size())) > 0;)
+    if (write(STDERR_FILENO, buffer.data(), static_cast<std::size_t>(length)) < 0) break;
+  close(saved.standard_error);
+  close(saved.held_errors);
+  saved.held_errors = -1;
+}
+
+extern "C" void restore_terminal_and_die(int number) {
+  tcsetattr(STDIN_FILENO, TCSANOW, &saved.modes);
+  if (write(STDOUT_FILENO, saved.reset_sequence.data(), saved.reset_sequence.size()) >= 0) release_errors();
+  std::signal(number, SIG_DFL);
+  std::raise(number);
+}
+
+/// Leaves a signal alone if the program ignores or handles it.
+void replace_fatal_handlers(void (*from)(int), void (*to)(int)) {
+  for (const int number : kFatalSignals) {
+    struct sigaction current {};
+    if (sigaction(number, nullptr, &current) == 0 && current.sa_handler == from) std::signal(number, to);
+  }
+}
+
+/// Reads the environment, because the program's locale may have been forced to UTF-8.
+bool terminal_uses_utf8() {
+  for (const char* variable : {"LC_ALL", "LC_CTYPE", "LANG"})
+    if (const char* value = std::getenv(variable); value != nullptr && *value != 0)
+      return strcasestr(value, "utf-8") != nullptr || strcasestr(value, "utf8") != nullptr;
+  return false;
+}
+
+attr_t attributes_of(Ink ink, bool colour) {
+  const auto tint = [colour](int pair) { return colour ? static_cast<attr_t>(COLOR_PAIR(pair)) : A_NORMAL; };
+  switch (ink) {
+    case Ink::good:
+      return tint(COLOR_GREEN);
+    case Ink::warning:
+      return tint(COLOR_YELLOW);
+    case Ink::bad:
+      return tint(COLOR_RED) | A_BOLD;
+    case Ink::strong:
+      return A_BOLD;
+    case Ink::faint:
+      return A_DIM;
+    case Ink::plain:
+      break;
+  }
+  return A_NORMAL;
+}
+
+constexpr wint_t control(char letter) { return static_cast<wint_t>(letter & 0x1f); }
+
+std::optional<Key> key_of(wint_t input, bool is_function_key) {
+  using Code = Key::Code;
+  constexpr std::pair<wint_t, Code> kKeys[] = {{'\n', Code::enter},
+                                               {'\r', Code::enter},
+                                               {KEY_ENTER, Code::enter},
+                                               {control('['), Code::escape},
+                                               {0x7f, Code::backspace},
+                                               {'\b', Code::backspace},
+                                               {KEY_BACKSPACE, Code::backspace},
+                                               {control('U'), Code::clear_line},
+                                               {control('D'), Code::quit},
+                                               {'\t', Code::tab},
+                                               {KEY_BTAB, Code::back_tab},
+                                               {KEY_UP, Code::up},
+                                               {KEY_DOWN, Code::down},
+                                               {KEY_LEFT, Code::left},
+                                               {KEY_RIGHT, Code::right},
+                                               {KEY_PPAGE, Code::page_up},
+                                               {KEY_NPAGE, Code::page_down},
+                                               {KEY_HOME, Code::home},
+                                               {KEY_END, Code::end},
+                                               {KEY_RESIZE, Code::resize},
+                                               {control('L'), Code::resize}};
+  for (const auto& [number, code] : kKeys)
+    if (number == input && (number >= KEY_MIN) == is_function_key) return Key{code};
+  if (is_function_key) return std::nullopt;
+  std::array<char, MB_LEN_MAX> bytes{};
+  std::mbstate_t state{};
+  const std::size_t length = std::wcrtomb(bytes.data(), static_cast<wchar_t>(input), &state);
+  std::string text = length <= bytes.size() ? displayable({bytes.data(), length}) : "";
+  if (text.empty()) return std::nullopt;
+  return Key{Code::text, std::move(text)};
+}
+
+bool terminal_is_gone() {
+  pollfd input{STDIN_FILENO, 0, 0};
+  return poll(&input, 1, 0) > 0;
+}
+
+}  // namespace
+
+bool is_available() {
+  const char* type = std::getenv("TERM");
+  return isatty(STDIN_FILENO) != 0 && isatty(STDOUT_FILENO) != 0 && type != nullptr && std::strcmp(type, "dumb") != 0;
+}
+
+Terminal::Terminal(bool colour) : colour_(colour), utf8_(terminal_uses_utf8()) {
+  if (!is_available())
+    cli::fail_with(cli::Exit::usage,
+                   "cannot open the screen: the input or output is not a terminal. Run the command in a terminal, "
+                   "with TERM set");
+  std::setlocale(LC_CTYPE, "C.UTF-8");
+  std::cout.flush();
+  tcgetattr(STDIN_FILENO, &saved.modes);
+  const auto on_broken_pipe = std::signal(SIGPIPE, SIG_IGN);  // catch_interrupts() resets it.
+  cli::catch_interrupts();
+  std::signal(SIGPIPE, on_broken_pipe);
+  use_tioctl(true);  // The real size takes precedence over LINES and COLUMNS.
+  saved.session = newterm(nullptr, stdout, stdin);
+  if (saved.session == nullptr)
+    cli::fail_with(cli::Exit::usage,
+                   "cannot open the screen: this machine does not know your terminal's type. Set TERM=xterm-256color");
+  saved.reset_sequence.clear();
+  for (const char* capability : {"sgr0", "cnorm", "rmkx", "rmcup"})
+    if (const char* sequence = tigetstr(capability)) saved.reset_sequence += sequence;
+  hold_errors();
+  replace_fatal_handlers(SIG_DFL, restore_terminal_and_die);
+  cbreak();
+  noecho();
+  keypad(stdscr, true);
+  set_escdelay(kEscapeDelayMs);
+  colour_ = colour_ && has_colors() && start_color() == OK;
+  if (!colour_) return;
+  const short background = use_default_colors() == OK ? short{-1} : short{COLOR_BLACK};
+  for (const short tint : std::array<short, 3>{COLOR_RED, COLOR_GREEN, COLOR_YELLOW}) init_pair(tint, tint, background);
+}
+
+Terminal::~Terminal() {
+  endwin();
+  delscreen(saved.session);
+  replace_fatal_handlers(restore_terminal_and_die, SIG_DFL);
+  release_errors();
+  std::cerr.clear();  // A write fails once the held output is full.
+}
+
+Size Terminal::size() const {
+  return {static_cast<std::size_t>(getmaxx(stdscr)), static_cast<std::size_t>(getmaxy(stdscr))};
+}
+
+void Terminal::draw(const Frame& frame) {
+  const Size room = size();
+  const std::size_t rows = std::min(room.rows, frame.lines.size());
+  werase(stdscr);
+  for (std::size_t row = 0; row < rows; ++row) {
+    const Line& drawn = frame.lines[row];
+    wmove(stdscr, static_cast<int>(row), 0);
+    if (drawn.highlighted) {
+      wattr_set(stdscr, A_REVERSE, 0, nullptr);
+      waddstr(stdscr, displayable(fit(head(drawn.text(), room.columns), room.columns), utf8_).c_str());
+      continue;
+    }
+    std::size_t left = room.columns;
+    for (const Span& span : drawn.spans) {
+      const std::string text = displayable(head(span.text, left), utf8_);
+      wattrset(stdscr, static_cast<int>(attributes_of(span.ink, colour_)));
+      waddstr(stdscr, text.c_str());
+      left -= width_of(text);
+    }
+  }
+  const std::size_t cursor_row = frame.cursor_row.value_or(rows);
+  if (cursor_row < rows)
+    wmove(stdscr, static_cast<int>(cursor_row),
+          static_cast<int>(std::min(width_of(frame.lines[cursor_row].text()), room.columns - 1)));
+  curs_set(cursor_row < rows ? 1 : 0);
+  wrefresh(stdscr);
+}
+
+std::optional<Key> Terminal::read_key(Duration wait) {
+  if (cli::interrupted() || terminal_is_gone()) return Key{Key::Code::quit};
+  wtimeout(stdscr, static_cast<int>(std::chrono::ceil<std::chrono::milliseconds>(std::max(wait, Duration(0))).count()));
+  wint_t input = 0;
+  const int status = wget_wch(stdscr, &input);
+  if (status == ERR) return std::nullopt;
+  auto key = key_of(input, status == KEY_CODE_YES);
+  if (key && key->code == Key::Code::resize) clearok(curscr, true);
+  return key;
+}
+
+}  // namespace gavel::screen
