@@ -32,7 +32,9 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 find_program(GAVEL_CCACHE ccache)
 if(GAVEL_CCACHE)
   # What it wants to be told before it caches what was compiled with a precompiled header. Huge pages spare the compiler page faults.
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros GLIBC_TUNABLES=glibc.malloc.hugetlb=1 ${GAVEL_CCACHE})
+  # In depend mode, a cache miss does not preprocess the file twice.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros
+      GLIBC_TUNABLES=glibc.malloc.hugetlb=1 ${GAVEL_CCACHE})
 endif()
 
 # Who takes the library may want it in a shared library of theirs. Nobody can replace its functions, so they are inlined as

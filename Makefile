@@ -8,9 +8,6 @@ RUNS    ?= 2
 PREFIX  ?= /usr/local
 HOUSE   ?= $(HOME)/.local/share/gavel-house
 
-# The CPU time of a first `make demo` on a 2 GHz Xeon. The demo derives its estimate from it.
-DEMO_CPU_SECONDS = 420
-
 sources  = $(shell find common node client tools tests -name node_modules -prune -o -name '*.[ch]pp' -print)
 slow     = ^(sim|cluster|fuzz|toolchain)$$
 shipped  = gavel-node gavel gavel-web gavel-payment gavel-mail gavel-pdf gavel-sniff gavel-bench
@@ -20,14 +17,14 @@ install  = tools/install-packages tools/packages.txt
 ctest    = ctest --test-dir $(1) -j $(or $(2),$(JOBS)) --output-on-failure --no-tests=error \
            --output-junit $(CURDIR)/build/results/$@-$(notdir $(1)).xml
 
-# The quick build prefers clang, which is faster without optimization. Each build directory remembers its compiler and WERROR.
+# The quick build prefers clang, which is faster without optimization. Each build directory remembers its compiler, WERROR and UNITS.
 chosen_cxx     = $(filter-out default undefined,$(origin CXX))
 quick_compiler = $(if $(chosen_cxx),,quick-compiler)
 compiler_quick = $(if $(chosen_cxx),,CXX=$$(command -v clang++ || echo c++))
 
 # $(call configure,PRESET,OPTIONS) and $(call compile,PRESET,OPTIONS)
-configure = $(compiler_$(1)) cmake --preset $(1) $(2) $(if $(WERROR),-D GAVEL_WERROR=$(WERROR)) >/dev/null
-compile   = $(configure) && cmake --build --preset $(1) -j $(JOBS)
+configure = $(compiler_$(1)) cmake --preset $(1) $(2) $(if $(WERROR),-D GAVEL_WERROR=$(WERROR)) $(if $(UNITS),-D GAVEL_UNITS=$(UNITS)) >/dev/null
+compile   = $(configure) && $(progress) cmake --build --preset $(1) -j $(JOBS)
 
 # $(call targets,PRESET,TARGETS,OPTIONS) builds in build/PRESET, and links the programs among TARGETS into build/bin.
 # A build starts without the tests. Once a target adds them they stay, because Ninja would otherwise recompile them.
@@ -74,11 +71,9 @@ all: deps modules ## build the programs and all tests
 	@$(call targets,quick,quick-tests,$(with_tests))
 	@$(call targets,release,$(shipped) gavel-sim sim-tests,$(with_tests))
 
-demo: export NINJA_STATUS = [%f/%t steps, %es]$(subst ,, )
-demo: deps-quick ## run an auction on five nodes, kill two leaders, and check that no bid is lost
-	@[ -x build/quick/bin/gavel-web ] || { cores=$$(nproc); cores=$$(($(JOBS) < cores ? $(JOBS) : cores)); \
-	  echo "Building Gavel on $$cores core(s). The first build takes about $$(($(DEMO_CPU_SECONDS) / cores / 60 + 1)) min at 2 GHz."; }
-	@$(call targets,quick,gavel-node gavel gavel-web)
+demo: progress = tools/cmake/progress.py
+demo: deps-quick ## run an auction on five nodes, kill two leaders, and check that no bid is lost (WEB=1 adds a web page)
+	@$(call targets,quick,gavel-node gavel $(if $(filter-out 0,$(WEB)),gavel-web))
 	@$(cluster) demo
 
 up: house ## start a local cluster of N nodes (default 5)
@@ -154,15 +149,18 @@ bench-peers: deps-programs ## compare Gavel with the systems from deps-peers (AR
 	@build/bin/gavel-bench-peers $(ARGS)
 
 test: test-programs ## run the quick tests: unit, property, trace, architecture, installation
-	@$(call ctest,build/quick) -LE '$(slow)'
+	@GAVEL_FEWER_CASES=1 $(call ctest,build/quick) -LE '$(slow)'
 
 test-programs: deps-tests tests/web/node_modules
 	@$(call targets,quick,quick-tests $(filter-out gavel-bench,$(shipped)),$(with_tests))
 
-check long-tests: ## run the long tests: 2,000 simulator seeds, injected bugs, real clusters with faults, a browser
-	@$(MAKE) --no-print-directory --keep-going -j1 cluster-tests sim-tests
+check long-tests: ## run all tests: more random cases, 2,000 simulator seeds, injected bugs, real clusters with faults, a browser
+	@$(MAKE) --no-print-directory --keep-going -j1 thorough-tests cluster-tests sim-tests
 
 # The parts of check, which .ci/run starts separately.
+thorough-tests: test-programs
+	@$(call ctest,build/quick) -LE '$(slow)'
+
 # Cluster tests mostly wait, and their locks limit how many run at once, so they get one more job.
 cluster-tests: deps modules build
 	@$(call ctest,build/release,$$(($(JOBS) + 1))) -L '^cluster$$'
@@ -171,10 +169,13 @@ sim-tests: deps build
 	@cmake --build --preset release -j $(JOBS) --target sim-tests
 	@$(call ctest,build/release) -L '^(sim|toolchain)$$'
 
-release-check: ## run the checks for a release: packages, lintian, large trials, fuzzing and sanitizers (hours; needs root)
-	@$(MAKE) --no-print-directory --keep-going -j1 lintian check-package trials fuzz asan tsan SECONDS=$(or $(SECONDS),120)
+release-check: ## run or resume the checks for a release: packages, lintian, large trials, fuzzing and sanitizers (hours; needs root)
+	@tools/make-parts build/release-check lintian check-package serve-trials 'house-trials SEEDS=$(SEEDS)' \
+	  'fuzz SECONDS=$(or $(SECONDS),120)' asan tsan
 
-trials: deps-tests serve-trials ## run serve-trials, and the model test of the whole house over SEEDS (default 1..2000: about ten minutes)
+trials: serve-trials house-trials ## run serve-trials, and the model test of the whole house over SEEDS (default 1..2000: about ten minutes)
+
+house-trials: deps-tests
 	@$(call targets,quick,property_house,$(with_tests))
 	@GAVEL_HOUSE_SEEDS=$(SEEDS) build/quick/tests/property_house '[seeds]'
 
@@ -242,4 +243,4 @@ check-package: package ## install, use, upgrade and remove the packages in Debia
 clean: ## remove all build output
 	@rm -rf build $(modules)
 
-.PHONY: help screenshots serve serve-trials quick test-programs release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean
+.PHONY: thorough-tests house-trials help screenshots serve serve-trials quick test-programs release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean

@@ -23,12 +23,17 @@ set_tests_properties("install: projects elsewhere build on the installed library
 set_tests_properties("install: the example's store outlives the death of its leader"
                      PROPERTIES LABELS install TIMEOUT 120 FIXTURES_REQUIRED examples)
 
+# This is a long test, because it needs Prometheus, zsh and fish. It waits for a terminal, so it runs with the cluster tests.
 set(name "install: examples, alerts, man pages and completions of the packages work")
 add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/package_files_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 120)
-if(GAVEL_SANITIZE)  # The test starts the programs hundreds of times.
-  set_tests_properties(${name} PROPERTIES TIMEOUT 900)
+set_tests_properties(${name} PROPERTIES LABELS cluster TIMEOUT 120 RESOURCE_LOCK cluster-patient)
+if(GAVEL_SANITIZE)  # The sanitizers run it too. It starts the programs hundreds of times.
+  set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 900)
 endif()
+
+set(name "install: builds estimate their time, release checks resume, and skipped tests are reported")
+add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/build_scripts_test.py)
+set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 120)
 
 set(name "install: make installs only missing packages, and gives advice without apt or root")
 add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/install_packages_test.py)

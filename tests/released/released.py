@@ -2,6 +2,7 @@
 
 import datetime
 import json
+import os
 import pathlib
 import subprocess
 import tarfile
@@ -24,13 +25,14 @@ def unpack(archive: str, directory: pathlib.Path, samples: pathlib.Path = FORMAT
 
 def programs(directory: pathlib.Path, samples: pathlib.Path = FORMAT_1) -> pathlib.Path:
     """Where the released `gavel-node` and `gavel` are now. They are built for Debian 12 on x86-64: elsewhere the test is
-    skipped."""
+    skipped. With GAVEL_REQUIRE_RELEASED, which CI sets, it fails instead."""
     unpack("programs.tar.xz", directory, samples)
     for program in ("gavel-node", "gavel"):
         try:
             subprocess.run([directory / program, "--version"], check=True, capture_output=True, timeout=20)
         except (OSError, subprocess.CalledProcessError) as error:
-            raise unittest.SkipTest(f"the released {program} does not run on this system: {error}") from error
+            outcome = AssertionError if os.environ.get("GAVEL_REQUIRE_RELEASED") else unittest.SkipTest
+            raise outcome(f"the released {program} does not run on this system: {error}") from error
     return directory
 
 

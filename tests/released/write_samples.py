@@ -24,7 +24,6 @@ from processes import Failure, Process, wait_until  # noqa: E402
 
 PASSWORD = "correct horse"
 ROLES = {"office": "house", "ann": "bidder", "sue": "seller", "carl": "cashier"}
-KEPT_PROGRAMS = ["gavel", "gavel-node"]
 DATA = ["n1", "n2", "n3", "payment", "house.key", "house.pub", "ops.key", "pay.key", "web.key"]
 
 # Each line is a command of the admin, unless it has --as.
@@ -206,9 +205,6 @@ def write_samples(directory: pathlib.Path, samples: pathlib.Path) -> None:
         house.stop()
     (samples / "house.gavel.xz").write_bytes(lzma.compress((directory / "house.gavel").read_bytes()))
     pack(samples / "data.tar.xz", directory, [*DATA, *(store.name for store in directory.glob("n?-files"))])
-    for program in KEPT_PROGRAMS:
-        subprocess.run(["strip", "-o", directory / program, house.cluster.programs / program], check=True)
-    pack(samples / "programs.tar.xz", directory, KEPT_PROGRAMS)
 
 
 def main() -> None:

@@ -59,9 +59,12 @@ class Demo:
             "--log-format", "json", "--log-level", "info",
             # Node 1 founds the cluster and stays its idle node manager until it is killed, although uids above it are near.
             "--hold-down", "60000"])
-        self.web, address = web_server.launch(self.cluster)
-        self.page = f"{address}/house"
-        say(f"watch it at {paint(self.page, 'bold')}")
+        if (self.cluster.programs / "gavel-web").exists():
+            self.web, address = web_server.launch(self.cluster)
+            self.page = f"{address}/house"
+            say(f"watch it at {paint(self.page, 'bold')}")
+        else:
+            say("to watch it in a browser too, run `make demo WEB=1`")
         self.cluster.start(NODES, options_of=lambda number: ["--priority", number])
         self.cluster.wait_joined()
         self.notes = Notes(self.cluster)
@@ -168,7 +171,7 @@ class Demo:
 
     def keep_the_page(self):
         """For who did not open it in time. A page that is open replays all of it afterwards, too."""
-        if self.screen.terminal and sys.stdin.isatty():
+        if self.page and self.screen.terminal and sys.stdin.isatty():
             self.screen.tick(f"{self.page} replays it: open it within {PAGE_STAYS} s, or press Enter")
             with contextlib.suppress(KeyboardInterrupt):
                 if select.select([sys.stdin], [], [], PAGE_STAYS)[0]:

@@ -1,0 +1,71 @@
+#!/usr/bin/env python3
+"""Tests the scripts behind `make demo`, `make release-check` and .ci/run on small projects."""
+
+import os
+import pathlib
+import subprocess
+import sys
+import tarfile
+import tempfile
+import unittest
+from unittest import mock
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(ROOT / "tools/cmake"), str(ROOT / "tests/released")]
+import progress  # noqa: E402
+import released  # noqa: E402
+
+
+class BuildScripts(unittest.TestCase):
+    def setUp(self) -> None:
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def write(self, name: str, text: str = "") -> None:
+        (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (self.folder / name).write_text(text)
+
+    def output(self, *command: str | pathlib.Path, code: int = 0) -> str:
+        done = subprocess.run(command, cwd=self.folder, env={"PATH": os.environ["PATH"]}, capture_output=True, text=True, timeout=60)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout
+
+    def test_a_part_that_passed_runs_again_only_after_a_change(self) -> None:
+        self.output("git", "init")
+        self.write(".gitignore", "build\n")
+        self.write("Makefile", "one:\n\t@test -f build/fixed\ntwo:\n\t@echo ran two with $(N)\n")
+        command = (ROOT / "tools/make-parts", "build/parts", "one", "two N=1")
+        self.assertRegex(self.output(*command, code=1), r"one: FAILED in 0 min \d+ s\nran two with 1\ntwo N=1: passed in")
+        self.write("build/fixed")
+        self.assertRegex(self.output(*command), r"^one: passed in .*\ntwo N=1: passed earlier")
+        self.write("source.cpp")
+        self.assertIn("ran two", self.output(*command))
+
+    def test_the_estimate_follows_the_speed_of_the_machine(self) -> None:
+        self.assertEqual(progress.estimate(40, 25, 100), "about 2 min left")
+        self.assertEqual(progress.estimate(120, 25, 100), "about 6 min left")
+        self.assertEqual(progress.estimate(5, 1, 100), "")
+        self.assertEqual(progress.estimate(5, 0, 0), "")
+
+    def test_a_build_shows_the_estimate_and_keeps_its_exit_code(self) -> None:
+        self.write("build/quick/build.ninja", "rule cxx\n  command = true -o $out -c a.cpp\n  description = Building $out\n"
+                                              "build a.o: cxx\nbuild b.o: cxx a.o\n")
+        shown = self.output(ROOT / "tools/cmake/progress.py", "sh", "-c", "ninja -C build/quick; exit 3",
+                            "--preset", "quick", "--target", "b.o", code=3)
+        self.assertIn("[1/2, under a minute left] Building a.o\n[2/2] Building b.o\n", shown)
+
+    def test_a_skipped_test_is_reported_with_its_reason(self) -> None:
+        self.write("CTestTestfile.cmake", "add_test(mount sh -c [[echo \"it mounts ... skipped 'needs root'\" && exit 77]])\n"
+                                          "set_tests_properties(mount PROPERTIES SKIP_RETURN_CODE 77)\nadd_test(other true)\n")
+        self.output("ctest", "--output-junit", "results.xml")
+        self.assertEqual(self.output(sys.executable, ROOT / ".ci/report.py", "."), "SKIPPED: mount\n    needs root\n")
+
+    def test_a_released_program_that_cannot_start_is_a_failure_only_in_ci(self) -> None:
+        tarfile.open(self.folder / "programs.tar.xz", "w:xz").close()
+        for value, error in (("", unittest.SkipTest), ("1", AssertionError)):
+            with mock.patch.dict(os.environ, GAVEL_REQUIRE_RELEASED=value), self.assertRaises(Exception) as raised:
+                released.programs(self.folder / "programs", self.folder)
+            self.assertIsInstance(raised.exception, error)
+
+
+if __name__ == "__main__":
+    unittest.main()
