@@ -76,7 +76,7 @@ struct PageChecksums::Vfs {
   static int read(sqlite3_file* file, void* bytes, int size, sqlite3_int64 offset) {
     auto* const real = inner(file);
     if (const auto position = position_of(outer(file), size, offset))
-      return outer(file).owner->read_checked(real, *position, bytes);
+      return outer(file).owner->read_checked(real, *position, bytes, Reader::sqlite);
     return real->pMethods->xRead(real, bytes, size, offset);
   }
 
@@ -97,11 +97,6 @@ struct PageChecksums::Vfs {
     return result;
   }
 
-  static int truncate(sqlite3_file* file, sqlite3_int64 size) {
-    if (!outer(file).is_wal) outer(file).owner->note_truncation(size);
-    return inner(file)->pMethods->xTruncate(inner(file), size);
-  }
-
   template <auto Method>
   static constexpr auto kPass = []<class... Arguments>(sqlite3_file* file, Arguments... arguments) {
     return (inner(file)->pMethods->*Method)(inner(file), arguments...);
@@ -119,7 +114,7 @@ struct PageChecksums::Vfs {
                                      kPass<&Methods::xClose>,
                                      read,
                                      write,
-                                     truncate,
+                                     kPass<&Methods::xTruncate>,
                                      kPass<&Methods::xSync>,
                                      kPass<&Methods::xFileSize>,
                                      kPass<&Methods::xLock>,
@@ -184,6 +179,7 @@ int PageChecksums::record(sqlite3* connection) {
     require_ok(file->pMethods->xRead(file, page.data(), page_size, index * page_size));
     expect({false, static_cast<std::uint64_t>(index)}, checksum_of(page.data(), page_size));
   }
+  committed_pages_ = pages_.size();
   auto* const wal = Vfs::file_of(connection, true);
   for (sqlite3_int64 index = 0; index < frames; ++index) {
     const auto offset = kWalHeaderBytes + index * (kFrameHeaderBytes + page_size);
@@ -213,7 +209,7 @@ std::size_t PageChecksums::scrub(sqlite3* connection, std::uint64_t number) {
   if (file == nullptr) return 0;
   std::vector<char> page(static_cast<std::size_t>(page_size_.load()));
   if (!position.in_wal) {
-    const int result = read_checked(file, position, page.data());
+    const int result = read_checked(file, position, page.data(), Reader::scrubber);
     if (result != SQLITE_OK && result != SQLITE_IOERR_SHORT_READ)
       report("page " + std::to_string(position.index + 1) + " of the database file cannot be read");
     return page.size();
@@ -270,17 +266,29 @@ bool PageChecksums::was_checkpointed(std::uint64_t index, std::uint64_t checksum
                      [&](const Frame& frame) { return frame.page == index + 1 && frame.checksum == checksum; });
 }
 
+// After a commit has shrunk the database, any program's checkpoint may truncate the file. The removed pages stay
+// missing until a later checkpoint, even if the database has grown again in the WAL.
+bool PageChecksums::may_be_missing(std::uint64_t index) const {
+  const std::lock_guard lock(mutex_);
+  return index >= pages_.size() || pages_[index] == kNeverWritten || (shrunk_to_ && index >= *shrunk_to_);
+}
+
 // Only the scrubber reads a page while a checkpoint writes it. SQLite's locks prevent that for all other readers.
-int PageChecksums::read_checked(sqlite3_file* file, Position position, void* page) {
+int PageChecksums::read_checked(sqlite3_file* file, Position position, void* page, Reader reader) {
   const int size = page_size_;
   for (int mismatches = 0; mismatches < 2;) {
     const auto before = expected(position);
     const int result = file->pMethods->xRead(file, page, size, offset_of(position));
     if (result != SQLITE_OK && result != SQLITE_IOERR_SHORT_READ) return result;
     const auto checksum = checksum_of(page, size);
-    if (checksum == before || before == kBeingWritten) return result;
-    if (!position.in_wal && before == kNeverWritten && is_all_zeros(page, size)) return result;
-    if (!position.in_wal && was_checkpointed(position.index, checksum)) return result;
+    if (before == kBeingWritten) return result;
+    if (result == SQLITE_OK) {
+      if (checksum == before) return result;
+      if (!position.in_wal && before == kNeverWritten && is_all_zeros(page, size)) return result;
+      if (!position.in_wal && was_checkpointed(position.index, checksum)) return result;
+    }
+    // A read beyond the end of the file also yields zeros.
+    if (reader == Reader::scrubber && is_all_zeros(page, size) && may_be_missing(position.index)) return result;
     if (expected(position) == before) ++mismatches;
   }
   const auto number = std::to_string(position.index + 1);
@@ -294,26 +302,25 @@ void PageChecksums::note_frame_header(std::uint64_t index, const unsigned char* 
   const std::lock_guard lock(mutex_);
   if (index >= frames_.size()) frames_.resize(index + 1);
   frames_[index].page = big_endian(header);
-  if (big_endian(header + 4) != 0) committed_frames_ = index + 1;
+  const std::size_t pages = big_endian(header + 4);  // Only the last frame of a commit has the database's size.
+  if (pages == 0) return;
+  if (pages < committed_pages_) shrunk_to_ = std::min(pages, shrunk_to_.value_or(pages));
+  committed_pages_ = pages;
+  committed_frames_ = index + 1;
 }
 
 // SQLite resets the WAL only after a checkpoint has copied all of it, whichever program ran that checkpoint.
+// The file then has the size of the last commit, so earlier frames can contain pages that no longer exist.
 void PageChecksums::note_wal_reset() {
   const std::lock_guard lock(mutex_);
+  if (committed_frames_ > 0) pages_.resize(committed_pages_);
   for (std::size_t i = 0; i < committed_frames_; ++i) {
     const auto [page, checksum] = frames_[i];
-    if (page == 0) continue;
-    if (page > pages_.size()) pages_.resize(page);
-    pages_[page - 1] = checksum;
+    if (page != 0 && page <= pages_.size()) pages_[page - 1] = checksum;
   }
   frames_.clear();
   committed_frames_ = 0;
-}
-
-void PageChecksums::note_truncation(std::int64_t size) {
-  if (page_size_ == 0) return;
-  const std::lock_guard lock(mutex_);
-  pages_.resize(std::min(pages_.size(), static_cast<std::size_t>(size / page_size_)));
+  shrunk_to_.reset();
 }
 
 }  // namespace gavel::database

@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -53,15 +54,17 @@ class PageChecksums {
     bool in_wal = false;
     std::uint64_t index = 0;
   };
+  /// SQLite reads only pages that must be in the file. The scrubber also reads pages that may be missing from it.
+  enum class Reader : std::uint8_t { sqlite, scrubber };
 
   std::int64_t offset_of(Position position) const;
   std::uint64_t expected(Position position) const;
   void expect(Position position, std::uint64_t checksum);
   bool was_checkpointed(std::uint64_t index, std::uint64_t checksum);
-  int read_checked(sqlite3_file* file, Position position, void* page);
+  bool may_be_missing(std::uint64_t index) const;
+  int read_checked(sqlite3_file* file, Position position, void* page, Reader reader);
   void note_frame_header(std::uint64_t index, const unsigned char* header);
   void note_wal_reset();
-  void note_truncation(std::int64_t size);
 
   std::string name_;
   std::unique_ptr<sqlite3_vfs> vfs_;
@@ -72,6 +75,8 @@ class PageChecksums {
   std::vector<std::uint64_t> pages_;
   std::vector<Frame> frames_;
   std::size_t committed_frames_ = 0;
+  std::size_t committed_pages_ = 0;       ///< The size of the database after the last commit.
+  std::optional<std::size_t> shrunk_to_;  ///< The smallest size to which a commit in the WAL has shrunk the database.
   std::string corruption_;
 };
 
