@@ -39,7 +39,7 @@ endforeach()
 
 # Parts of programs, which a build for fuzzing does not have.
 foreach(part IN ITEMS common/keys/key common/keys/key_text node/access/likeness tools/sniffer/capture/header tools/sniffer/capture/secrets
-        tools/sniffer/message/schemas)
+        tools/sniffer/message/public_fields tools/sniffer/message/schemas)
   target_sources(reader_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)
 endforeach()
 target_link_libraries(reader_fuzz PRIVATE gavel_requests sodium icui18n icuuc)

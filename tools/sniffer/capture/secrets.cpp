@@ -1,40 +1,38 @@
 #include "tools/sniffer/capture/secrets.hpp"
 
 #include <algorithm>
+#include <unordered_map>
 #include <vector>
 
-#include "common/requests/row.hpp"
 #include "common/wire/cursor.hpp"
 #include "common/wire/kind_ranges.hpp"
+#include "common/wire/passed_messages.hpp"
 #include "common/wire/services/catalogue.hpp"
 #include "tools/sniffer/capture/header.hpp"
-#include "tools/sniffer/message/schemas.hpp"
+#include "tools/sniffer/message/public_fields.hpp"
 
 namespace gavel::sniffer {
 namespace {
 
 constexpr int kMostNesting = 3;  // a request in a batch in a frame that the tap has copied
 
-/// What the rows say about a request, or about a reply. A reply loses what any of its requests erases.
-requests::Erasure erasure_of(std::uint64_t kind) {
-  static const auto kByKind = [] {
-    std::vector<requests::Erasure> all(wire::kKindLimit);
-    for (const requests::Row& row : requests::all_rows()) {
-      all[row.kind] = row.secrets.in_request;
-      all[row.reply_kind].amounts |= row.secrets.in_reply.amounts;
-      all[row.reply_kind].keys |= row.secrets.in_reply.keys;
-      all[row.reply_kind].texts |= row.secrets.in_reply.texts;
-    }
-    return all;
-  }();
-  return kind < kByKind.size() ? kByKind[kind] : requests::Erasure();
+/// The private fields that the sniffer needs: lot numbers for `lot=`, and the key that links a purchase's commits.
+bool is_needed(const Schema& record, std::string_view field) {
+  const bool is_purchase =
+      record.kind == products::Buy::kKind || record.kind == products::Pay::kKind || record.name() == "shop::Purchase";
+  return (field == "lot" && record.kind != 0) || (field == "key" && is_purchase);
 }
 
-/// The messages of these services can contain people's details anywhere.
-bool is_personal(std::uint64_t kind) {
-  const std::string_view service = wire::service_of_kind(kind);
-  return service == "people" || service == "ledger" || erasure_of(kind).texts;
+const std::vector<bool>& kept_fields(const Schema& record) {
+  thread_local std::unordered_map<const Schema*, std::vector<bool>> known;
+  std::vector<bool>& kept = known[&record];
+  for (std::size_t i = kept.size(); i < record.parts.size(); ++i)
+    kept.push_back(is_public(record, record.field(i)) || is_needed(record, record.field(i)));
+  return kept;
 }
+
+/// Without limits, so that no long list escapes.
+wire::Cursor cursor_over(BytesView bytes) { return wire::Cursor(bytes, {bytes.size(), bytes.size()}); }
 
 class Blanking {
  public:
@@ -42,21 +40,22 @@ class Blanking {
 
   /// A frame, a list of requests, a service's message, or bytes that are none of these.
   void look_into(BytesView bytes, int depth) {
-    blank_in_sale(bytes);
-    if (const auto kind = wire::claimed_kind(bytes))
-      return is_personal(*kind) ? blank_texts(bytes) : look_at_message(*kind, bytes, depth);
-    wire::Cursor cursor(bytes);
+    if (wire::claimed_kind(bytes)) return look_at_message(bytes, depth);
+    wire::Cursor cursor = cursor_over(bytes);
     std::size_t elements = 0;
     if (depth >= kMostNesting || !cursor.array(elements)) return;
-    const auto header = peek(bytes);
-    const bool is_snapshot = header && header->kind == wire::SnapshotChunk::kKind;
+    const Header header = peek(bytes).value_or(Header{});
+    if (header.kind == wire::TappedClient::kKind) return;  // The most frequent frame has no body.
     for (BytesView inner; !cursor.done();) {
       if (!cursor.bin(inner)) {
         if (!cursor.array(elements) && !cursor.skip()) return;
-      } else if (!is_snapshot) {
+      } else if (inner.data() == header.cluster.data()) {
+        continue;
+      } else if (header.kind == wire::SnapshotChunk::kKind ||
+                 (wire::is_passed(header.kind) && !wire::claimed_kind(inner))) {
+        blank(inner);  // The text of a forwarded refusal can quote the request.
+      } else {
         look_into(inner, depth + 1);
-      } else if (inner.data() != header->cluster.data()) {
-        blank(inner);
       }
     }
   }
@@ -64,61 +63,82 @@ class Blanking {
   std::optional<Bytes> blanked;
 
  private:
-  /// Numbers become 0 in as many bytes as they had; hashes, signatures and longer strings become zeros.
-  void blank_in_sale(BytesView bytes) {
-    const requests::Erasure erasure = erasure_of(wire::claimed_kind(bytes).value_or(0));
-    if (!erasure.amounts && !erasure.keys) return;
-    wire::Cursor cursor(bytes);
+  struct Message {
+    BytesView bytes;
+    wire::Cursor cursor;
+    int depth = 0;
+    bool keeps_texts = true;
+
+    BytesView rest() const { return bytes.substr(bytes.size() - cursor.left()); }
+  };
+
+  void look_at_message(BytesView bytes, int depth) {
+    Message message{bytes, cursor_over(bytes), depth};
     std::size_t elements = 0;
-    std::uint64_t number = 0;
-    if (!cursor.array(elements) || !cursor.number(number)) return blank(bytes);
-    for (BytesView string; !cursor.done();) {
-      const BytesView rest = bytes.substr(bytes.size() - cursor.left());
-      if (cursor.bin(string)) {
-        if (erasure.keys && string.size() >= sale::kHashBytes) blank(string);
-      } else if (cursor.number(number)) {
-        const std::size_t size = rest.size() - cursor.left();
-        if (erasure.amounts) blank(rest.substr(0, size).substr(size == 1 ? 0 : 1));
-      } else if (!cursor.array(elements) && !cursor.skip()) {
-        return blank(rest);
-      }
+    std::uint64_t kind = 0;
+    if (depth > kMostNesting + 1 || !message.cursor.array(elements) || !message.cursor.number(kind))
+      return blank(bytes);
+    // Even an identifier of these services can be something that a person has typed.
+    const std::string_view service = wire::service_of_kind(kind);
+    message.keeps_texts = service != "people" && service != "ledger";
+    const Schema* schema = schema_claimed_by(bytes);
+    const BytesView body = message.rest();
+    const bool understood = schema != nullptr ? keep_public(*schema, message) : erase_value(message);
+    blank(understood ? message.rest() : body);
+  }
+
+  /// These three read one value, and return false if it is malformed.
+  bool keep_public(const Schema& schema, Message& message) {
+    std::size_t elements = 0;
+    switch (schema.type) {
+      case FieldType::optional:
+        return message.cursor.nil() || keep_public(*schema.parts[0], message);
+      case FieldType::list:
+        if (!message.cursor.array(elements)) return false;
+        for (; elements > 0; --elements)
+          if (!keep_public(*schema.parts[0], message)) return false;
+        return true;
+      case FieldType::record:
+        return keep_public_fields(schema, message);
+      default:
+        return schema.type != FieldType::bytes || message.keeps_texts ? message.cursor.skip() : erase_value(message);
     }
   }
 
-  /// Every text of a message becomes zeros, so that a new field is private without being marked.
-  void blank_texts(BytesView bytes) {
-    wire::Cursor cursor(bytes);
+  bool keep_public_fields(const Schema& record, Message& message) {
     std::size_t elements = 0;
-    for (BytesView text; !cursor.done();) {
-      const BytesView rest = bytes.substr(bytes.size() - cursor.left());
-      if (cursor.bin(text)) {
+    if (!message.cursor.array(elements)) return false;
+    BytesView first;
+    wire::Cursor(message.cursor).bin(first);
+    const bool whispers = record.kind == chat::Say::kKind && first.starts_with(chat::kPrivateMark);
+    const bool wraps = record.kind == sale::Query::kKind && wire::claimed_kind(first);
+    if (wraps) look_at_message(first, message.depth + 1);
+    const std::vector<bool>& kept = kept_fields(record);
+    for (std::size_t i = 0; i < elements; ++i) {
+      const bool keeps = (wraps && i == 0) || (i < kept.size() && kept[i] && !(whispers && record.field(i) == "text"));
+      if (!(keeps ? keep_public(*record.parts[i], message) : erase_value(message))) return false;
+    }
+    return true;
+  }
+
+  /// Texts and numbers become zeros of the same length, so that the message keeps its form.
+  bool erase_value(Message& message) {
+    for (std::size_t values = 1; values > 0; --values) {
+      const BytesView before = message.rest();
+      std::size_t elements = 0;
+      BytesView text;
+      bool flag = false;
+      if (message.cursor.bin(text)) {
         blank(text);
-      } else if (!cursor.array(elements) && !cursor.skip()) {
-        return blank(rest);
+      } else if (message.cursor.array(elements)) {
+        values += elements;
+      } else if (!message.cursor.nil() && !message.cursor.boolean(flag)) {
+        if (!message.cursor.skip()) return false;
+        const BytesView number = before.substr(0, before.size() - message.cursor.left());
+        blank(number.substr(number.size() == 1 ? 0 : 1));
       }
     }
-  }
-
-  void look_at_message(std::uint64_t kind, BytesView bytes, int depth) {
-    const Schema* schema = schema_of_kind(kind);
-    const bool wraps = kind == sale::Query::kKind;
-    if (schema == nullptr || !(schema->holds_secret || wraps)) return;
-    const auto document = wire::Document::parse(bytes);
-    if (!document || depth > kMostNesting) return blank(bytes);
-    const wire::Value body = document->root()[1];
-    if (wraps && body.elements() > 0) look_into(body[0].bin().value_or(""), depth + 1);
-    look_at_value(*schema, body);
-  }
-
-  /// The type says where secrets stand, whatever else is wrong with the message.
-  void look_at_value(const Schema& schema, wire::Value value) {
-    if (!schema.holds_secret) return;
-    const std::size_t elements = value.elements().value_or(0);
-    if (schema.is_secret()) return blank((elements > 0 ? value[0] : value).bin().value_or(""));
-    if (schema.type == FieldType::optional) return look_at_value(*schema.parts[0], value);
-    const bool is_list = schema.type == FieldType::list;
-    for (std::size_t i = 0; i < elements && (is_list || i < schema.parts.size()); ++i)
-      look_at_value(*schema.parts[is_list ? 0 : i], value[i]);
+    return true;
   }
 
   /// `part` lies within the frame.

@@ -8,8 +8,8 @@
 
 namespace gavel::sniffer {
 
-/// Without passwords and their hashes, the keys of sessions, what tells people and private rooms apart, and the pieces
-/// of snapshots, which hold all of these. Nothing: there is none of them in it.
+/// Erases snapshots, and every text and number of a request or reply that is not listed as public (public_fields.hpp).
+/// Returns nothing if the frame has none of these.
 std::optional<Bytes> without_secrets(BytesView frame);
 
 }  // namespace gavel::sniffer
