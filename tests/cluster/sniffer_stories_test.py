@@ -90,7 +90,7 @@ class Stories(ClusterTest):
             self.assertNotIn(-1, steps, way)
             self.assertEqual(steps, sorted(steps), way)
             self.assertIn("response ok", way)
-            self.assertNotIn("not seen", way)
+            self.assertNotRegex(way, "not seen: (?!an ack from)")  # The killed voter sends no ack.
         elections = self.read("elections", "--list", "-o", "jsonl", f"auction={auction}").rows()
         won = [election for election in elections if "won by" in election["title"]]
         self.assertGreaterEqual(len(won), 2, elections)

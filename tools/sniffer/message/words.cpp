@@ -55,8 +55,8 @@ std::string told(const wire::Beat& m, const Names& names) {
   said += ", last " + shown_slot(m.last) + " commit " + shown_slot(m.commit);
   if (m.ack) said += " acked " + shown_slot(m.ack->durable);
   said += ", load " + std::to_string(m.load);
-  said += ", reaches " + (m.hears.empty() ? std::string("no peer")
-                                          : each_of(m.hears, " ", [&names](Uid uid) { return names.node(uid); }));
+  said += ", receives from " + (m.hears.empty() ? std::string("no peer")
+                                                : each_of(m.hears, " ", [&names](Uid uid) { return names.node(uid); }));
   if (m.heard_promise > m.promised) said += ", saw term " + shown_term(m.heard_promise, names);
   if (m.rest > Duration{}) said += ", idle";
   if (m.draining) said += ", draining";

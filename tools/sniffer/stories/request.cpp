@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "client/print/output.hpp"
 #include "common/base/print.hpp"
 #include "common/wire/describe.hpp"
 #include "tools/sniffer/message/shown.hpp"
@@ -11,6 +12,8 @@ namespace gavel::sniffer {
 namespace {
 
 constexpr Duration kAcksAfterAnswer = std::chrono::milliseconds(250);
+/// The wait for the ack of a voter that is still sending heartbeats.
+constexpr Duration kSlowAckWait = std::chrono::seconds(2);
 constexpr Duration kTapWait = std::chrono::seconds(1);
 constexpr Duration kAcksStill = std::chrono::seconds(1);
 /// A hop that was seen still earlier before its cause had another one, which was not seen.
@@ -291,6 +294,16 @@ std::set<Uid> RequestWay::known_voters() const {
   const auto told = names_.voters(group_);
   return {told.begin(), told.end()};
 }
+std::set<Uid> RequestWay::missing_acks() const {
+  if (!slot_) return {};
+  auto voters = known_voters();
+  if (voters.empty())
+    for (const auto& [member, last] : acks_)
+      if (member.first == group_) voters.insert(member.second);
+  std::erase_if(voters,
+                [this](Uid voter) { return acked_.contains(voter) || (carried_by_leader() && voter == term_.uid); });
+  return voters;
+}
 std::size_t RequestWay::count_that_ack() const {
   return static_cast<std::size_t>(std::count_if(acks_.begin(), acks_.end(), [&](const auto& item) {
     return item.first.first == group_ && last_at_ - item.second.at < kAcksStill;
@@ -359,7 +372,11 @@ void RequestWay::tick(WallTime now) {
   const auto still = now - hop_at_;
   const auto voters = known_voters();
   const bool all = answered_ && announced_ && acks_that_count() >= (voters.empty() ? count_that_ack() : voters.size());
-  done_ = all || (answered_ && still > kAcksAfterAnswer) || still > patience_;
+  const bool awaits_ack = std::ranges::any_of(missing_acks(), [&](Uid voter) {
+    const auto last = acks_.find({group_, voter});
+    return last != acks_.end() && now - last->second.at < kAcksStill;
+  });
+  done_ = all || (answered_ && still > (awaits_ack ? kSlowAckWait : kAcksAfterAnswer)) || still > patience_;
 }
 
 const Hop* RequestWay::answer_in(const std::vector<Hop>& hops) {
@@ -379,6 +396,10 @@ std::vector<std::string> RequestWay::not_seen() const {
   lacks(Hop::Kind::order, "its log entry");
   lacks(Hop::Kind::commit, "acks from a quorum");
   lacks(Hop::Kind::answer, "the response");
+  std::vector<std::string> late;
+  for (const Uid voter : missing_acks()) late.push_back("an ack from " + names_.node(voter));
+  std::sort(late.begin(), late.end(), cli::counts_before);
+  out.insert(out.end(), late.begin(), late.end());
   return out;
 }
 

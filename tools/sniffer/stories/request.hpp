@@ -102,6 +102,8 @@ class RequestWay {
   void count_own_log(const Seen& seen);
   /// Whose acks count; nobody if that is not known.
   std::set<Uid> known_voters() const;
+  /// The voters whose ack for the request has not been seen.
+  std::set<Uid> missing_acks() const;
   std::size_t count_that_ack() const;
   std::size_t acks_that_count() const;
 

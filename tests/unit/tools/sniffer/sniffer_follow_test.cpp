@@ -106,6 +106,18 @@ TEST_CASE("the latency is the client's: acks that come after the answer do not c
   CHECK(bus.in_order({"request 21/4 to lot-1, log index 41: 5.000 ms", "response ok, index 41", "+66.000ms"}));
 }
 
+TEST_CASE("a trace waits for a slow replica, and names one that never acknowledges") {
+  Followed bus;
+  bus.names.learn_voters(kLot, {Uid{1}, Uid{2}, Uid{3}, Uid{4}, Uid{5}});
+  bus.begin();
+  bus.hear(4, MadeBus::ack(kTerm, 40, 40));
+  bus.whole_way();
+  bus.pass(800ms);
+  bus.hear(4, MadeBus::ack(kTerm, 41, 41));
+  bus.pass(1s);
+  CHECK(bus.in_order({"response ok", "+807.000ms", "n4", "ack 41", "not seen: an ack from n5\n"}));
+}
+
 TEST_CASE("an answer that refuses the command says so, and why") {
   Followed bus;
   bus.begin();

@@ -125,7 +125,7 @@ TEST_CASE("orders, acks and beats are told in the words of the field") {
   beat.following = {3, kN1};
   beat.eligible = true;
   beat.hears = {kN1, kN3};
-  CHECK(words_of(on_lane('h', kN2, kLot, beat)) == "follower of 3.n1, last 0 commit 0, load 0, reaches n1 n3");
+  CHECK(words_of(on_lane('h', kN2, kLot, beat)) == "follower of 3.n1, last 0 commit 0, load 0, receives from n1 n3");
   beat.following = {};
   CHECK_THAT(words_of(on_lane('h', kN2, kLot, beat)), Catch::StartsWith("follower without a leader"));
 }
