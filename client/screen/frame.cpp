@@ -48,8 +48,8 @@ std::vector<Glyph> glyphs_of(std::string_view text) {
 }
 
 char ascii_for(wchar_t code) {
-  constexpr std::wstring_view kSymbols = L"─━—–│┃┆→▶►›←◀◄‹↑↓…·•●♥×✗✓µ‘’“”█\u00a0";
-  constexpr std::string_view kStandIns = "----|||>>>><<<<^v~.***xx+u''\"\"# ";
+  constexpr std::wstring_view kSymbols = L"═○─━—–│┃┆→▶►›←◀◄‹↑↓…·•●♥×✗✓µ‘’“”█\u00a0";
+  constexpr std::string_view kStandIns = "=o----|||>>>><<<<^v~.***xx+u''\"\"# ";
   static_assert(kSymbols.size() == kStandIns.size());
   if (code < 0x7f) return static_cast<char>(code);
   if (const auto at = kSymbols.find(code); at != std::wstring_view::npos) return kStandIns[at];

@@ -46,6 +46,13 @@ class Usage(unittest.TestCase):
     def test_a_word_that_is_no_filter(self):
         self.refused("order", words=["'order'", "KEY=VALUE", "gavel-sniff --help"])
 
+    def test_the_screen_and_the_diagnosis_refuse_what_they_cannot_do(self) -> None:
+        self.refused("--screen", words=["needs a terminal", "--diagnose"])
+        self.refused("--screen", "--diagnose", words=["choose one"])
+        self.refused("--diagnose", "node=n1", words=["remove the filter"])
+        recording = pathlib.Path(__file__).parents[1] / "released" / "format-1" / "bus.gsniff.xz"
+        self.refused("--diagnose", "--read", recording, "--duration", "1s", code=5, words=["3s of heartbeats"])
+
     def test_a_diagram_format_without_its_equals_sign_suggests_the_option(self):
         self.refused("--ladder", "svg", words=["invalid filter 'svg'", "--ladder=svg"])
 

@@ -9,7 +9,7 @@ namespace gavel::sniffer {
 std::string bash_completion(const std::vector<std::string>& options) {
   std::vector<std::string> lanes;
   for (std::size_t i = 0; i < kLanes; ++i) lanes.emplace_back(name_of(static_cast<Lane>(i)));
-  std::vector<std::string> types;
+  std::vector<std::string> types{"Heartbeat"};
   for (const Schema* schema : all_schemas())
     if (schema != nullptr) types.emplace_back(schema->short_name());
   const auto asked = [](const std::string& command, const std::string& key) {
@@ -23,7 +23,7 @@ std::string bash_completion(const std::vector<std::string>& options) {
          "  if [ \"$word\" = = ]; then key=$before word=\n"
          "  elif [ \"$before\" = = ]; then key=${COMP_WORDS[COMP_CWORD-2]}; fi\n"
          "  case ${key%!} in\n"
-         "    lane) words=\"" +
+         "    lane|channel) words=\"" +
          cli::joined(lanes, " ") +
          "\" ;;\n"
          "    type) words=\"" +
@@ -45,7 +45,8 @@ std::string bash_completion(const std::vector<std::string>& options) {
          "      --completion) words=bash ;;\n"
          "      -o|--output) words=\"table json jsonl\" ;;\n"
          "      --record|--read|--out) COMPREPLY=($(compgen -f -- \"$word\")); return ;;\n"
-         "      *) words=\"node= from= to= group= auction= sale= lot= lane= type= slot= client= number= time= and or "
+         "      *) words=\"node= from= to= group= auction= sale= lot= channel= lane= type= index= slot= client= "
+         "number= time= and or "
          "not " +
          cli::joined(options, " ") +
          "\"\n"

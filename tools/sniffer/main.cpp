@@ -15,6 +15,7 @@
 #include "client/print/rows.hpp"
 #include "client/remote/connection.hpp"
 #include "client/remote/pass.hpp"
+#include "client/screen/terminal.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
 #include "common/bus/endpoint.hpp"
@@ -26,7 +27,9 @@
 #include "tools/sniffer/capture/pieces.hpp"
 #include "tools/sniffer/capture/recorded.hpp"
 #include "tools/sniffer/capture/secrets.hpp"
+#include "tools/sniffer/diagnosis/report.hpp"
 #include "tools/sniffer/options.hpp"
+#include "tools/sniffer/screen/screen_view.hpp"
 #include "tools/sniffer/sniffing.hpp"
 #include "tools/sniffer/view/descriptor_buffer.hpp"
 #include "tools/sniffer/view/lines.hpp"
@@ -39,6 +42,8 @@ using namespace gavel;
 using namespace gavel::sniffer;
 
 constexpr Duration kTickEvery = 100ms;
+/// A diagnosis prefers losing messages to reading old ones.
+constexpr int kDiagnosisQueue = 2000;
 
 bool wants_colour(Colour colour, int fd) {
   return colour == Colour::automatic ? cli::wants_colour(fd) : colour == Colour::always;
@@ -54,6 +59,12 @@ std::size_t rows_of(int fd) {
 std::unique_ptr<View> make_view(const SniffOptions& options, int fd, std::ostream& out, Sniffing& sniffing) {
   const Names& names = sniffing.names();
   const bool colour = wants_colour(options.colour, fd);
+  if (options.diagnose) return make_report(out, names, options.jsonl);
+  if (options.screen)
+    return make_screen(names,
+                       options.read.empty() ? "cluster " + options.settings.cluster
+                                            : std::filesystem::path(options.read).filename().string(),
+                       options.filter_text, colour);
   const auto terminal = cli::terminal_extent(fd);
   // A filter on the contents of a request can judge it only after its batch has revealed the command.
   const auto picks = [&sniffing, needs_command = options.filter.looks_inside()](const Seen& seen) {
@@ -197,7 +208,7 @@ void sniff_live(const SniffOptions& options, Sniffing& sniffing, Live& live, Sin
     if (written) written = take_without_secrets(sniffing, capture);
   };
   while (!sniffing.over() && !cli::interrupted()) {
-    Duration wait = kTickEvery;
+    Duration wait = options.screen ? kReadKeysEvery : kTickEvery;
     if (const auto end = sniffing.ends_at()) wait = std::clamp(*end - bus::wall_now(), Duration(0), wait);
     live.turn(bus::steady_now() + wait, take);
     if (written) written = sniffing.flush();
@@ -207,7 +218,7 @@ void sniff_live(const SniffOptions& options, Sniffing& sniffing, Live& live, Sin
     if (sniffing.nodes_heard() == 0 && bus::steady_now() >= give_up) say_nobody_is_there(options, live, true);
   }
   // What was checked is nothing then, and nothing is not well.
-  if (options.check && sniffing.nodes_heard() == 0) say_nobody_is_there(options, live, false);
+  if ((options.check || options.diagnose) && sniffing.nodes_heard() == 0) say_nobody_is_there(options, live, false);
 }
 
 /// All names of a recording, so that its first messages have those that were learnt after them. Only of a file: what
@@ -276,19 +287,24 @@ std::string not_seen(const SniffOptions& options) {
 
 int run(const SniffOptions& options) {
   check_out(options);
+  if (options.screen && !screen::is_available())
+    cli::fail_with(cli::Exit::usage, "--screen needs a terminal; in a script, use --diagnose");
   std::optional<Recorded> recording;
   if (!options.read.empty()) recording.emplace(open_recording(options.read));
   const bool records_only = !options.record.file.empty() && !options.shows();
+  const bool diagnoses = options.screen || options.diagnose;
 
   SniffingOptions how;
   how.cluster = recording ? recording->head().cluster : options.settings.cluster;
   how.quiet = options.quiet;
-  how.watches = options.check || !records_only;
+  how.watches = options.check || !(records_only || diagnoses);
   how.most = options.most;
   how.time_limit = options.time_limit;
-  how.filters = !options.follow && !((options.ladder || options.list) && options.story == StoryKind::bid);
+  how.filters = !diagnoses && !options.follow && !((options.ladder || options.list) && options.story == StoryKind::bid);
   how.colours_messages = wants_colour(options.colour, STDERR_FILENO);
-  Sniffing sniffing(std::move(how), std::make_unique<Filter>(options.filter), std::cerr);
+  const bool only_diagnoses = diagnoses && !options.check && options.record.file.empty();
+  std::ostream discarded(nullptr);
+  Sniffing sniffing(std::move(how), std::make_unique<Filter>(options.filter), only_diagnoses ? discarded : std::cerr);
   Sink sink(options.out);
   if (!records_only) sniffing.show_in(make_view(options, sink.fd(), sink.out(), sniffing));
   if (!options.record.file.empty()) {
@@ -303,7 +319,7 @@ int run(const SniffOptions& options) {
     whole = sniff_recorded(*recording, sniffing, sink);
   } else {
     check_operators_key(options.settings);
-    Live live(options.settings);
+    Live live(options.settings, only_diagnoses ? kDiagnosisQueue : bus::SubscriberOptions().queue);
     if (const auto wanted = wanted_by(options); !wanted.empty())
       std::cerr << "gavel-sniff: waiting for " << wanted << " …" << std::endl;
     sniff_live(options, sniffing, live, sink);
@@ -316,9 +332,15 @@ int run(const SniffOptions& options) {
     cli::fail_with(cli::Exit::no_quorum, "the recording contains no messages from nodes, so nothing was checked");
   if (whole && !sniffing.told_anything()) {
     if (cli::interrupted()) return static_cast<int>(cli::Exit::interrupted);
+    if (options.diagnose)
+      cli::fail_with(
+          cli::Exit::no_quorum,
+          "a diagnosis needs more than 3s of heartbeats; listen or record for longer, and without --no-beats");
     cli::fail_with(cli::Exit::not_found, not_seen(options));
   }
-  return !whole || (options.check && sniffing.violations() > 0) ? static_cast<int>(cli::Exit::internal) : 0;
+  return !whole || sniffing.found_fault() || (options.check && sniffing.violations() > 0)
+             ? static_cast<int>(cli::Exit::internal)
+             : 0;
 }
 
 }  // namespace

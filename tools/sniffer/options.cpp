@@ -18,17 +18,19 @@ namespace {
 constexpr const char* kAbout =
     "Capture, decode and check the traffic of a Gavel cluster.\n\n"
     "Examples:\n"
+    "  gavel-sniff --screen                        open the live screen\n"
+    "  gavel-sniff --diagnose -o json              listen for 5s and report faults\n"
     "  gavel-sniff                                 print one line per message\n"
     "  gavel-sniff -q group=directory              show one group, without heartbeats\n"
-    "  gavel-sniff lane=order,ack node!=n3 auction=lot-7 slot=10..20\n"
-    "  gavel-sniff 'lane=order or (type=Token and to=n3)' time=16:20..16:25\n"
+    "  gavel-sniff channel=order,ack node!=n3 auction=lot-7 index=10..20\n"
+    "  gavel-sniff 'channel=order or (type=Token and to=n3)' time=16:20..16:25\n"
     "  gavel-sniff type=Token,TokenAck --duration 10s\n"
     "  gavel-sniff --top                           show message and byte rates\n"
     "  gavel-sniff --follow next                   trace the next request, hop by hop\n"
     "  gavel-sniff --ladder=svg --story election --out election.svg\n"
     "  gavel-sniff --record bus.gsniff             record to a file until Ctrl-C\n"
     "  gavel-sniff --record bus.gsniff --no-beats --rotate-size 100M --keep 24\n"
-    "  gavel-sniff --read bus.gsniff lane=unicast -o jsonl\n"
+    "  gavel-sniff --read bus.gsniff channel=unicast -o jsonl\n"
     "  gavel-sniff --read bus.gsniff.xz --list     list the recorded elections\n"
     "  gavel-sniff --check --duration 60s          check the protocol's invariants";
 
@@ -39,20 +41,20 @@ constexpr const char* kFooter =
     "  node, from, to     a node's name or uid (node matches sender or receiver)\n"
     "  group, auction     an auction ID, `directory`, or a group number\n"
     "  sale, lot          a sale's ID; a lot in a request: 12 or spring/12\n"
-    "  lane               the channel: batch, order, ack, beat, unicast, client,\n"
+    "  channel, lane      batch, order, ack, heartbeat (or beat), unicast, client,\n"
     "                     beacon, tap\n"
-    "  type               a message type's name or number: Order, Bid, sale.Bid, ...\n"
-    "  slot               a log index or a range: 17, 10..20, 10.. or ..20\n"
+    "  type               a type's name or number: Heartbeat, Order, sale.Bid, ...\n"
+    "  index, slot        a log index or a range: 17, 10..20, 10.. or ..20\n"
     "  number             a message number or a range, as printed in the output\n"
     "  time               the arrival time in UTC: 16:20, 16:20:05.25..16:21,\n"
     "                     2026-11-21T16:20:00Z..\n"
     "  client             the first digits of a client ID\n\n"
     "Exit codes:\n"
     "  0    success, also after Ctrl-C\n"
-    "  1    --check found a violation, or the recording is corrupt\n"
+    "  1    --check or --diagnose found a problem, or the recording is corrupt\n"
     "  2    usage error\n"
     "  4    the file does not exist, or --follow or --ladder found no match\n"
-    "  5    no node was found, or --check had nothing to check\n"
+    "  5    no node was found, or --check or --diagnose saw too little\n"
     "  7    the operator key is missing or wrong\n"
     "  130  interrupted before --follow or --ladder found a match";
 
@@ -91,6 +93,9 @@ void declare(args::Command& app, SniffOptions& options, Typed& typed) {
 
   const char* what = "Display";
   option(what, "-o,--output", typed.format, "Print a table, or JSON lines with json or jsonl", "FORMAT");
+  flag(what, "--screen", options.screen,
+       "Open a screen with the diagnosis, nodes, groups\nand messages. Press ? there to list its keys");
+  flag(what, "--diagnose", options.diagnose, "Print the faults seen in 5s (see --duration),\nor in a recording");
   flag(what, "--hex", options.hex, "Print a hex dump below each message");
   flag(what, "--raw", options.raw, "Append each frame to its line, in hexadecimal");
   flag(what, "-q,--quiet", options.quiet, "Hide heartbeats and other routine traffic");
@@ -200,6 +205,8 @@ Result<void> understand(const Typed& typed, SniffOptions& options) {
   auto filter = Filter::parse(typed.terms);
   if (!filter) return tl::unexpected<Error>(filter.error());
   options.filter = *std::move(filter);
+  options.filter_text = cli::joined(typed.terms, " ");
+  if (options.diagnose && options.read.empty()) options.time_limit = 5s;
 
   if (typed.format != "table" && typed.format != "json" && typed.format != "jsonl")
     return fail("-o: " + unknown_word(typed.format, "format", {"table", "json", "jsonl"}));
@@ -237,6 +244,16 @@ Result<void> understand(const Typed& typed, SniffOptions& options) {
 
 Result<void> check_together(const SniffOptions& options, const args::Command& app) {
   const auto given = [&app](const char* name) { return app.count(name) > 0; };
+  if (options.screen || options.diagnose) {
+    const std::string view = options.screen ? "--screen" : "--diagnose";
+    for (const char* other :
+         {"--diagnose", "--top", "--follow", "--ladder", "--list", "--hex", "--raw", "--count", "--lines"})
+      if (given(other) && other != view) return fail(view + " cannot be combined with " + other + "; choose one");
+  }
+  if (options.screen && options.jsonl) return fail("--screen cannot print JSON; use --diagnose -o json");
+  if (options.screen && options.read == "-")
+    return fail("--screen reads keys from the standard input; use --read FILE");
+  if (options.diagnose && !options.filter_text.empty()) return fail("--diagnose needs all messages; remove the filter");
   if (options.list && (given("--ladder") || given("--nth")))
     return fail("--list prints every match, while --ladder and --nth draw a single one; choose one");
   const bool tells_stories = options.ladder || options.list;
@@ -271,7 +288,8 @@ Result<void> check_together(const SniffOptions& options, const args::Command& ap
 }  // namespace
 
 bool SniffOptions::shows() const {
-  return record.file.empty() || lines || jsonl || hex || raw || quiet || top || follow || ladder || list;
+  return record.file.empty() || lines || jsonl || hex || raw || quiet || top || follow || ladder || list || screen ||
+         diagnose;
 }
 
 std::variant<SniffOptions, int> parse_options(int argc, char** argv) {

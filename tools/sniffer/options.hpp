@@ -21,6 +21,7 @@ enum class Colour : std::uint8_t { automatic, always, never };
 struct SniffOptions {
   cli::Settings settings;  ///< `timeout`: for finding the cluster
   Filter filter;
+  std::string filter_text;
 
   bool jsonl = false;
   bool hex = false;
@@ -28,6 +29,8 @@ struct SniffOptions {
   bool quiet = false;
   Colour colour = Colour::automatic;
 
+  bool screen = false;
+  bool diagnose = false;
   bool top = false;
   std::optional<FollowRequest> follow;
   std::optional<LadderFormat> ladder;

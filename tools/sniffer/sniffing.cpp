@@ -25,14 +25,6 @@ bool is_foreign(BytesView frame, const std::string& cluster) {
   return !opened && opened.error().kind != wire::RefusalKind::malformed;
 }
 
-/// Whether an idle cluster sends this too: heartbeats, discovery, clock comparisons and keep-alives.
-bool is_routine(const Seen& seen) {
-  constexpr std::uint64_t kRoutine[]{wire::Beat::kKind,    wire::Beacon::kKind,   wire::Probe::kKind,
-                                     wire::AskTime::kKind, wire::TellTime::kKind, wire::Ping::kKind,
-                                     wire::Pong::kKind};
-  return seen.lane == Lane::beat || seen.lane == Lane::beacon || std::ranges::count(kRoutine, seen.kind) != 0;
-}
-
 void not_for_us(Seen& seen, const std::exception& error) {
   seen.body.emplace<std::monostate>();
   seen.fault = "internal error in gavel-sniff: " + std::string(error.what());
@@ -80,6 +72,7 @@ Result<void> Sniffing::record(const Capture& capture, const std::optional<Header
 void Sniffing::learn(const Capture& names) {
   if (names.topic.empty()) names_.learn_encoded(names.payload);
   if (names.topic == kVotersTopic) names_.learn_encoded_voters(names.payload);
+  if (names.topic == kBehindTopic && view_) view_->fell_behind();
   if (names.topic != kLeftOutTopic) return;
   const auto left_out = wire::decode<LeftOut>(names.payload);
   if (!left_out) return;
@@ -101,6 +94,7 @@ void Sniffing::count(const Capture& capture, const std::optional<Header>& header
   if (missed == 0) return;
   unsaid_[header->from] += missed;
   watch_.missed(header->from);
+  if (view_) view_->fell_behind();
 }
 
 /// What this program itself, or another one like it, asks of the directory.

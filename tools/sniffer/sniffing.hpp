@@ -59,6 +59,7 @@ class Sniffing {
   std::optional<WallTime> ends_at() const;
   /// False: it is over, and what the view was made for did not come.
   bool told_anything() const { return !view_ || view_->told_anything(); }
+  bool found_fault() const { return view_ && view_->found_fault(); }
   /// What was buffered is written.
   Result<void> flush();
   /// The view shows what it held back.

@@ -21,6 +21,7 @@ constexpr bool is_known(Channel channel) { return channel >= Channel::published 
 /// Topics of `names`. Without one: what nodes and groups are called.
 inline constexpr BytesView kVotersTopic = "voters";     ///< whose acks count in each group
 inline constexpr BytesView kLeftOutTopic = "left out";  ///< LeftOut, before what was not recorded would have come
+inline constexpr BytesView kBehindTopic = "behind";     ///< The sniffer is reading late. It has no payload.
 
 struct Capture {
   WallTime at;  ///< by the sniffer's clock

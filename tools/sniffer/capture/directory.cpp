@@ -5,6 +5,7 @@
 
 #include "client/print/advice.hpp"
 #include "common/base/check.hpp"
+#include "tools/sniffer/message/names.hpp"
 
 namespace gavel::sniffer {
 namespace {
@@ -61,6 +62,7 @@ void Directory::ask_soon() {
 }
 
 void Directory::run() {
+  bool ask_again = false;
   for (unsigned turn = 0;; ++turn) {
     bool asked = false;
     {
@@ -74,7 +76,7 @@ void Directory::run() {
       asked = std::exchange(asked_, false);
     }
     try {
-      auto news = ask(asked || turn % kGroupsEvery == 0);
+      auto news = ask(std::exchange(ask_again, false) || asked || turn % kGroupsEvery == 0);
       const std::lock_guard lock(mutex_);
       if (news_) {  // the last news were not looked at yet
         news.groups.merge(news_->groups);
@@ -83,6 +85,7 @@ void Directory::run() {
       news_ = std::move(news);
     } catch (const cli::Failure& failure) {
       if (failure.code == cli::Exit::interrupted) return;
+      ask_again = true;
       continue;  // nobody answers now; somebody may in a second
     } catch (const std::exception&) {
       continue;  // an answer that this program is not up to is no answer
@@ -95,6 +98,7 @@ void Directory::run() {
 DirectoryNews Directory::ask(bool groups_too) {
   DirectoryNews news;
   news.nodes = cli::need(cluster_.nodes());
+  for (const auto& node : news.nodes) news.voters[kWholeCluster].push_back(node.uid);
   if (groups_too) ask_groups(news);
   return news;
 }

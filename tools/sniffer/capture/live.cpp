@@ -20,6 +20,9 @@ constexpr std::size_t kMostOthers = 8;
 constexpr std::size_t kMostUnknown = 4096;
 constexpr Duration kProbeEvery = 500ms;
 constexpr Duration kAskAgainAfter = 200ms;
+constexpr Duration kBehindAfter = 150ms;
+/// A turn that reads fewer messages has emptied the queues.
+constexpr int kFullTurn = 1000;
 
 /// Where a node publishes, by the "host:port" by which people name it.
 std::string pub_endpoint_of(const std::string& node) {
@@ -32,15 +35,16 @@ std::string pub_endpoint_of(const std::string& node) {
   return endpoints->pub;
 }
 
-bus::SubscriberOptions listening(const cli::Settings& settings) {
+bus::SubscriberOptions listening(const cli::Settings& settings, int queue) {
   bus::SubscriberOptions options;
+  options.queue = queue;
   options.pass = cli::pass_for(settings);
   return options;
 }
 
 }  // namespace
 
-Live::Live(const cli::Settings& settings) : settings_(settings), subscriber_(listening(settings)) {
+Live::Live(const cli::Settings& settings, int queue) : settings_(settings), subscriber_(listening(settings, queue)) {
   for (const std::string& node : settings.nodes) given_.insert(pub_endpoint_of(node));
   bus::BeaconOptions options;
   options.address = settings.beacon_address;
@@ -77,6 +81,7 @@ void Live::turn(TimePoint until, const std::function<void(const Capture&)>& take
   take_ = &take;
   probe();
   subscriber_.poll(std::min(until, std::max(probe_at_, bus::steady_now())), *this);
+  if (std::exchange(read_in_turn_, 0) < kFullTurn) backlog_since_.reset();
   take_ = nullptr;
 }
 
@@ -129,7 +134,14 @@ void Live::ask_about(std::uint64_t unknown) {
 
 void Live::on_published(BytesView topic, BytesView payload) {
   look_at(payload);
-  hand_over({bus::wall_now(), Channel::published, Bytes(topic), Bytes(payload)});
+  const WallTime now = bus::wall_now();
+  ++read_in_turn_;
+  if (!backlog_since_) backlog_since_ = now;
+  if (now - *backlog_since_ > kBehindAfter) {
+    backlog_since_ = now;
+    hand_over({now, Channel::names, Bytes(kBehindTopic), {}});
+  }
+  hand_over({now, Channel::published, Bytes(topic), Bytes(payload)});
 }
 
 void Live::on_fd(int fd) {

@@ -24,7 +24,8 @@ class Live final : private bus::SubscriberSink {
  public:
   /// Connects to the nodes that the settings name. Throws cli::Failure: one cannot be understood, or there is none and
   /// beacons cannot be heard.
-  explicit Live(const cli::Settings& settings);
+  /// `queue` limits the messages that wait here for each node.
+  explicit Live(const cli::Settings& settings, int queue = bus::SubscriberOptions().queue);
   ~Live() override;
 
   /// Hands over what arrives until then, or until a signal comes; at most about a thousand captures.
@@ -59,6 +60,8 @@ class Live final : private bus::SubscriberSink {
   Names told_;                                ///< what was handed over of them
   std::set<Uid> named_;                       ///< nodes whose name the directory told: no beacon calls them otherwise
   std::map<std::uint64_t, TimePoint> asked_;  ///< about what has no name, and when
+  int read_in_turn_ = 0;
+  std::optional<WallTime> backlog_since_;  ///< Messages have been waiting since then, or since the last report of it.
   bool found_ = false;
   std::set<std::string> others_;
   const std::function<void(const Capture&)>* take_ = nullptr;  ///< during turn() only

@@ -18,7 +18,8 @@ using FieldValue = std::optional<wire::Value>;
 
 class JsonWalker {
  public:
-  JsonWalker(const Names& names, bool in_frame) : names_(names), in_frame_(in_frame) {}
+  JsonWalker(const Names& names, bool in_frame, std::size_t most_requests)
+      : names_(names), in_frame_(in_frame), requests_left_(most_requests) {}
 
   /// False if the walk met a value that contradicts its schema.
   bool fits() const { return fits_; }
@@ -115,8 +116,14 @@ class JsonWalker {
     return row;
   }
 
-  void add_requests(BytesView payload, Row& row) const {
+  void add_requests(BytesView payload, Row& row) {
+    std::size_t omitted = 0;
     for (const wire::Request& request : requests_of(wire::Batch{{}, share(Bytes(payload))})) {
+      if (requests_left_ == 0) {
+        ++omitted;
+        continue;
+      }
+      --requests_left_;
       row["requests"].push_back(words_for(request, names_));
       const Bytes message = unwrapped(request.body);
       Row decoded;
@@ -128,20 +135,22 @@ class JsonWalker {
       }
       row["decoded"].push_back(std::move(decoded));
     }
+    if (omitted > 0) row["requests"].push_back(std::to_string(omitted) + " more");
   }
 
   const Names& names_;
   const bool in_frame_;
+  std::size_t requests_left_;
   bool fits_ = true;
 };
 
 /// Frames and the messages of services both end with their kind and their body.
-Row message_as_json(BytesView message, bool in_frame, const Names& names) {
+Row message_as_json(BytesView message, bool in_frame, const Names& names, std::size_t most_requests = SIZE_MAX) {
   const auto document = wire::Document::parse(message);
   const std::size_t size = document ? document->root().elements().value_or(0) : 0;
   const Schema* schema = size < 2 ? nullptr : schema_of_kind(document->root()[size - 2].number().value_or(0));
   if (schema == nullptr || is_frame(schema->kind) != in_frame) return {};
-  JsonWalker walker(names, in_frame);
+  JsonWalker walker(names, in_frame, most_requests);
   Row row = walker.walk(*schema, document->root()[size - 1]);
   if (!walker.fits()) row = nullptr;
   return row;
@@ -149,8 +158,8 @@ Row message_as_json(BytesView message, bool in_frame, const Names& names) {
 
 }  // namespace
 
-Row body_as_json(const Seen& seen, const Names& names) {
-  return seen.fault.empty() ? message_as_json(seen.frame, true, names) : Row();
+Row body_as_json(const Seen& seen, const Names& names, std::size_t most_requests) {
+  return seen.fault.empty() ? message_as_json(seen.frame, true, names, most_requests) : Row();
 }
 
 Row fields_as_json(BytesView message, const Names& names) {

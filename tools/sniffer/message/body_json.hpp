@@ -11,7 +11,7 @@ namespace gavel::sniffer {
 inline constexpr std::string_view kPrivate = "(private)";
 
 /// The body of a frame. Null if it was not captured or is malformed.
-cli::Row body_as_json(const Seen& seen, const Names& names);
+cli::Row body_as_json(const Seen& seen, const Names& names, std::size_t most_requests = SIZE_MAX);
 /// The fields of a service's message. Null if these bytes are not a known message.
 cli::Row fields_as_json(BytesView message, const Names& names);
 

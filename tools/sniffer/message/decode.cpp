@@ -100,6 +100,17 @@ std::optional<Lane> lane_of(std::string_view name) {
   return static_cast<Lane>(at - kLaneNames.begin());
 }
 
+bool is_routine_kind(std::uint64_t kind) {
+  constexpr std::uint64_t kRoutine[]{wire::Beat::kKind,    wire::Beacon::kKind,   wire::Probe::kKind,
+                                     wire::AskTime::kKind, wire::TellTime::kKind, wire::Ping::kKind,
+                                     wire::Pong::kKind};
+  return std::ranges::count(kRoutine, kind) != 0;
+}
+
+bool is_routine(const Seen& seen) {
+  return seen.lane == Lane::beat || seen.lane == Lane::beacon || is_routine_kind(seen.kind);
+}
+
 bool is_known_frame(std::uint64_t kind) { return !name_of_frame(kind).empty(); }
 
 std::string type_of(std::uint64_t kind) {

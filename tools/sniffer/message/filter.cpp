@@ -20,7 +20,11 @@ constexpr std::array<std::string_view, 13> kKeys{"node", "from",   "to",     "gr
 constexpr std::size_t kIdDigits = 16;
 constexpr std::size_t kFewestDigits = 4;
 
-std::vector<std::string> key_names() { return {kKeys.begin(), kKeys.end()}; }
+std::vector<std::string> key_names() {
+  std::vector<std::string> names(kKeys.begin(), kKeys.end());
+  names.insert(names.end(), {"channel", "index"});
+  return names;
+}
 
 std::vector<std::string> lane_names() {
   std::vector<std::string> names;
@@ -32,6 +36,7 @@ std::vector<std::string> type_names() {
   std::vector<std::string> names;
   for (const Schema* schema : all_schemas())
     if (schema != nullptr && is_frame(schema->kind)) names.emplace_back(schema->short_name());
+  names.emplace_back("Heartbeat");
   return names;
 }
 
@@ -111,11 +116,11 @@ Result<Filter::Term> Filter::parse_term(const std::string& text) {
   if (equals == std::string::npos || equals == 0)
     return fail("invalid filter " + quoted(text) + ": expected KEY=VALUE or KEY!=VALUE" +
                 (text == "svg" || text == "mermaid" || text == "text" ? "; did you mean --ladder=" + text + "?"
-                                                                      : ", e.g. lane=order,ack or node!=n3"));
+                                                                      : ", e.g. channel=order,ack or node!=n3"));
   Term term;
   term.negated = text[equals - 1] == '!';
   const std::string key = text.substr(0, equals - (term.negated ? 1 : 0));
-  const auto known = std::find(kKeys.begin(), kKeys.end(), key);
+  const auto known = std::find(kKeys.begin(), kKeys.end(), key == "channel" ? "lane" : key == "index" ? "slot" : key);
   if (known == kKeys.end()) return fail(quoted(text) + ": " + unknown_word(key, "filter key", key_names()));
   term.key = static_cast<Key>(known - kKeys.begin());
   for (const std::string& value : split(std::string_view(text).substr(equals + 1))) {
@@ -128,14 +133,16 @@ Result<Filter::Term> Filter::parse_term(const std::string& text) {
 Result<void> Filter::take_value(Term& term, const std::string& value) {
   switch (term.key) {
     case Key::lane: {
-      const auto lane = lane_of(value);
-      if (!lane) return fail(unknown_word(value, "lane", lane_names()));
+      const auto lane = lane_of(value == "heartbeat" ? "beat" : value);
+      if (!lane) return fail(unknown_word(value, "channel", lane_names()));
       term.lanes.insert(*lane);
       return {};
     }
     case Key::type: {
       if (const auto number = number_of(value))
         term.kinds.insert(*number);
+      else if (same_word(value, "Heartbeat"))
+        term.kinds.insert(wire::Beat::kKind);
       else if (!add_kinds_named(value, true, term.kinds) && !add_kinds_named(value, false, term.kinds))
         return fail(unknown_word(value, "message type", type_names()) +
                     "; a request such as Bid or sale.Bid is valid too");
@@ -144,7 +151,7 @@ Result<void> Filter::take_value(Term& term, const std::string& value) {
     }
     case Key::slot:
     case Key::number: {
-      const auto range = parse_range(value, term.key == Key::slot ? "slot" : "number");
+      const auto range = parse_range(value, term.key == Key::slot ? "log index" : "number");
       if (!range) return tl::unexpected<Error>(range.error());
       term.ranges.push_back(*range);
       return {};
@@ -245,6 +252,13 @@ bool Filter::passes(const Seen& seen, const Names& names) {
   resolve(names);
   return expression_.evaluate(
       [&](std::size_t term) { return matches(terms_[term], seen, names) != terms_[term].negated; });
+}
+
+bool Filter::names_routine_traffic() const {
+  return std::ranges::any_of(terms_, [](const Term& term) {
+    return !term.negated && (term.lanes.contains(Lane::beat) || term.lanes.contains(Lane::beacon) ||
+                             std::ranges::any_of(term.kinds, is_routine_kind));
+  });
 }
 
 std::vector<std::string> Filter::unknown(const Names& names) {

@@ -25,6 +25,8 @@ class Filter final : public Selection {
   bool passes(const Seen& seen, const Names& names) override;
   /// Whether a term examines the commands and queries that frames carry.
   bool looks_inside() const { return looks_inside_; }
+  /// Whether a term asks for heartbeats or other routine messages by their type or channel.
+  bool names_routine_traffic() const;
 
   /// Nodes, groups and auctions that the terms name and that are not known (so far), as they were written.
   std::vector<std::string> unknown(const Names& names) override;

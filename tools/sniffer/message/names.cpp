@@ -83,7 +83,7 @@ bool Names::learn_sniffer(ClientId client) {
 }
 
 bool Names::learn_voters(GroupId group, std::vector<Uid> voters) {
-  if (!group || voters.empty() || this->voters(group) == voters) return false;
+  if (voters.empty() || this->voters(group) == voters) return false;
   voters_[group] = std::move(voters);
   ++version_;
   return true;

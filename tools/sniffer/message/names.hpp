@@ -15,6 +15,9 @@
 
 namespace gavel::sniffer {
 
+/// The "voters" of this group are all the nodes that the cluster lists.
+inline constexpr GroupId kWholeCluster{};
+
 class Names {
  public:
   /// Both return whether that was news. Control characters in names are replaced.

@@ -74,6 +74,10 @@ struct Seen {
   }
 };
 
+/// Whether an idle cluster sends this too: heartbeats, discovery, clock comparisons and keep-alives.
+bool is_routine(const Seen& seen);
+bool is_routine_kind(std::uint64_t kind);
+
 /// What a batch holds; empty if its payload is not understood.
 std::vector<wire::Request> requests_of(const wire::Batch& batch);
 /// Of all its batches.

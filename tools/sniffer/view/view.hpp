@@ -18,6 +18,10 @@ class View {
   virtual void show(const Seen& seen) = 0;
   /// Time passes, though nothing may arrive: several times a second live, and between messages of a recording.
   virtual void tick(WallTime /*now*/) {}
+  /// The sniffer has lost messages or is reading them late, so arrival times are unreliable.
+  virtual void fell_behind() {}
+  /// Whether it has reported a fault that the exit code should reflect.
+  virtual bool found_fault() const { return false; }
   /// It has shown all that it was made for, and the program may end.
   virtual bool done() const { return false; }
   /// Nothing more will come: what was held back is shown now.

@@ -1,5 +1,6 @@
 #include <catch2/catch.hpp>
 
+#include "common/wire/kind_ranges.hpp"
 #include "common/wire/passed_messages.hpp"
 #include "common/wire/services/catalogue.hpp"
 #include "tests/unit/tools/sniffer/sniffer_frames.hpp"
@@ -8,6 +9,7 @@
 #include "tools/sniffer/message/filter.hpp"
 #include "tools/sniffer/message/public_fields.hpp"
 #include "tools/sniffer/message/words.hpp"
+#include "tools/sniffer/screen/message_text.hpp"
 
 namespace gavel::sniffer {
 namespace {
@@ -17,26 +19,46 @@ using namespace testing;
 constexpr std::string_view kMarkedText = "marked-text";
 constexpr std::uint64_t kMarkedNumber = 98765;
 
+using FieldTest = bool (*)(const Schema& record, std::string_view field);
+
+/// Recordings also keep lot numbers and purchase keys.
+bool is_recorded(const Schema& record, std::string_view field) {
+  const std::set<std::string_view> purchases{"products::Buy", "products::Pay", "shop::Purchase"};
+  return is_public(record, field) || (field == "lot" && record.kind != 0) ||
+         (field == "key" && purchases.contains(record.name()));
+}
+
+Bytes packed_number(std::uint64_t number) {
+  Bytes bytes;
+  wire::Writer(bytes).number(number);
+  return bytes;
+}
+
+Capture as_recorded(Capture capture) {
+  capture.payload = without_secrets(capture.payload).value_or(capture.payload);
+  return capture;
+}
+
 /// Writes a value of this schema. Every private text, number and amount in it has a marked value.
-void write_sample(const Schema& schema, bool is_private, wire::Writer& out) {
+void write_sample(const Schema& schema, bool is_private, wire::Writer& out, FieldTest is_open) {
   const std::uint64_t number = is_private ? kMarkedNumber : 1;
   if (schema.type == FieldType::boolean) return out.boolean(true);
   if (schema.type == FieldType::bytes) return out.bin(is_private ? kMarkedText : "open");
   if (schema.type == FieldType::money) return wire::put(out, Money{static_cast<std::int64_t>(number) * 100, {}});
-  if (schema.type == FieldType::optional) return write_sample(*schema.parts[0], is_private, out);
+  if (schema.type == FieldType::optional) return write_sample(*schema.parts[0], is_private, out, is_open);
   if (schema.type != FieldType::list && schema.type != FieldType::record) return out.number(number);
   out.array(schema.parts.size());
   for (std::size_t i = 0; i < schema.parts.size(); ++i)
     write_sample(*schema.parts[i],
-                 is_private || (schema.type == FieldType::record && !is_public(schema, schema.field(i))), out);
+                 is_private || (schema.type == FieldType::record && !is_open(schema, schema.field(i))), out, is_open);
 }
 
-Bytes sample_of(const Schema& schema) {
+Bytes sample_of(const Schema& schema, FieldTest is_open = is_public) {
   Bytes bytes;
   wire::Writer out(bytes);
   out.array(2);
   out.number(schema.kind);
-  write_sample(schema, false, out);
+  write_sample(schema, false, out, is_open);
   return bytes;
 }
 
@@ -75,7 +97,7 @@ bool selects(const std::string& term, const Capture& capture) {
   names.learn_group(kLot, "spring");
   auto filter = Filter::parse({term});
   REQUIRE(filter);
-  return filter->passes(seen(capture), names);
+  return filter->passes(seen(as_recorded(capture)), names);
 }
 
 }  // namespace
@@ -91,8 +113,54 @@ TEST_CASE("every message of every service is decoded, and none shows a field tha
     const cli::Row body = body_as_json(batch, {});
     // A sale's Query is shown as the query that it wraps, and the sample wraps none.
     if (kind != sale::Query::kKind) CHECK(body["decoded"][0]["fields"].size() == schema->parts.size());
-    CHECK_THAT(body.dump() + words_for(batch, {}),
+    CHECK_THAT(body.dump() + words_for(batch, {}) + cli::joined(field_lines(batch, {})),
                !Catch::Contains(std::string(kMarkedText)) && !Catch::Contains(std::to_string(kMarkedNumber)));
+  }
+}
+
+TEST_CASE("no value that is planted in a private field of any request or reply reaches a recording") {
+  const Bytes text(kMarkedText);
+  for (const ServiceMessages messages; const auto& [family, kind] : messages.all) {
+    const Schema& schema = *schema_of_kind(kind);
+    CAPTURE(schema.name());
+    const Bytes message = sample_of(schema, is_recorded);
+    const wire::Batch batch = *seen(carrying(message)).as<wire::Batch>();
+    wire::Entries entries;
+    entries.entries.push_back({{}, {batch.payload}});
+    wire::PassedCall call;
+    call.call.body = message;
+    wire::Answer answer;
+    answer.body = message;
+    answer.message = text;
+    Bytes recorded;
+    for (const Capture& capture :
+         {carrying(message), carrying(wire::encode_any(sale::Question{sale::Query{message}})),
+          unicast(kN1, kN2, kLot, wire::Repair{{batch}}), unicast(kN1, kN2, kLot, entries),
+          unicast(kN1, kN2, {}, wire::PassedCalls{{call}}), unicast(kN1, kN2, {}, wire::PassedAnswers{kLife, {answer}}),
+          unicast(kN1, kN2, {}, wire::ForwardedJob{kLot, 1, message}),
+          unicast(kN1, kN2, {}, wire::ForwardedJobReply{kLife, 1, message})})
+      recorded += as_recorded(capture).payload;
+    for (const Bytes& planted : {text, packed_number(kMarkedNumber), packed_number(kMarkedNumber * 100)})
+      CHECK(recorded.find(planted) == Bytes::npos);
+    if (const auto service = wire::service_of_kind(kind); service != "people" && service != "ledger")
+      CHECK(words_for(seen(as_recorded(carrying(message))), {}) == words_for(seen(carrying(message)), {}));
+  }
+}
+
+TEST_CASE("a recording has no text of a private room, an unknown request or a truncated one") {
+  const Bytes whisper = wire::encode_any(chat::Command{chat::Say{"@friends", {"ann", {}}, "hidden text"}});
+  for (const Bytes& message :
+       {whisper, whisper.substr(0, whisper.find("text")), Bytes("\x92\xcd\xff\xff\x91\xc4\x06hidden")})
+    CHECK(as_recorded(carrying(message)).payload.find("hidden") == Bytes::npos);
+}
+
+TEST_CASE("filters accept the glossary's words") {
+  wire::Beat beat;
+  beat.last = Slot{17};
+  for (const char* term : {"channel=beat", "channel=heartbeat", "channel!=ack", "index=10..20", "type=Heartbeat"}) {
+    CAPTURE(term);
+    CHECK(selects(term, on_lane('h', kN1, kLot, beat)));
+    CHECK_FALSE(selects(term, on_lane('a', kN1, kLot, ack_of(3))));
   }
 }
 

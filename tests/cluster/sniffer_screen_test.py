@@ -1,0 +1,128 @@
+"""The sniffer's screen in tmux, and `--diagnose`, on real nodes with injected faults."""
+
+import json
+import os
+import pathlib
+import signal
+import unittest
+
+from harness import ClusterTest
+import faults
+from local_cluster import programs_directory
+from processes import wait_until
+from sniffer_test import Sniffer
+from tmux import Tmux
+
+RECORDING = pathlib.Path(__file__).parents[1] / "released" / "format-1" / "bus.gsniff.xz"
+COLOUR = r"\x1b\[(\d+;)*3[1-7]m"
+
+
+class LiveScreen(ClusterTest):
+    LANE = "patient"
+    NODES = 4
+
+    def open_screen(self, *arguments: object) -> Tmux:
+        screen = Tmux([programs_directory() / "gavel-sniff", "--screen", *arguments], self.cluster.environment())
+        self.addCleanup(screen.close)
+        return screen
+
+    def test_network_faults(self) -> None:
+        """the sniffer's screen and --diagnose name a one-way link, a partition and a silent node, live and in a recording"""
+        n1, n2, n3, n4 = self.cluster.nodes
+        auction = self.auction()
+        recording = self.directory / "faults.gsniff"
+        screen = self.open_screen("--record", recording)
+        screen.wait_for("OK: no faults in 4 nodes")
+        faults.partition(self.cluster, ([n2], [n1]), one_way=True)
+        screen.wait_for("one-way link: n1 does not receive from n2, but n2 receives from n1")
+        screen.wait_for(r"^n1 +up +\d+ +n3 n4 +n2$")
+        faults.heal(self.cluster)
+        faults.partition(self.cluster, ([n1, n2], [n3, n4]))
+        script = Sniffer(self, "script", "--diagnose")
+        screen.wait_for(rf"n1 and n2 cannot reach n3 and n4; .*{auction}.* no\squorum")
+        self.assertEqual(script.wait(), 1, script.said())
+        self.assertIn("n1 and n2 cannot reach n3 and n4", script.output.read_text())
+        faults.heal(self.cluster)
+        self.pause(n2)
+        screen.wait_for("FAULT: n2 is frozen, down or unreachable from here")
+        screen.wait_for(rf"^{auction} +n[134] +\d+\.n[134] .* n2 silent")
+        screen.press("q")
+        self.assertEqual(screen.wait_for_exit(), 0)
+
+        replay = Sniffer(self, "replay", "--diagnose", "--read", recording, "-o", "json")
+        self.assertEqual(replay.wait(), 1, replay.said())
+        found = [(fault["code"], fault["nodes"], fault["peers"]) for fault in json.loads(replay.output.read_text())["faults"]]
+        self.assertIn(("one_way_link", ["n1"], ["n2"]), found)
+        self.assertIn(("partition", ["n1", "n2"], ["n3", "n4"]), found)
+
+    def test_slow_replica_and_elections(self) -> None:
+        """the sniffer's screen names a slow replica, follows a bid to its late ack, and names repeated elections"""
+        auction = self.auction()
+        screen = self.open_screen()
+        slow = self.followers(auction)[0]
+        faults.inject(slow, sync_delay=400)
+        prices = iter(range(11, 10000))
+
+        def is_named() -> bool:
+            self.client.ask("bid", auction, next(prices), "--as", "ann")
+            return f"{slow.name} is slow" in screen.text()
+        wait_until("the screen names the slow replica", is_named, 30)
+        screen.press("f")
+        screen.wait_for(rf"response ok[\s\S]*{slow.name} → all +ack")
+        faults.heal(self.cluster)
+        for _ in range(3):
+            leader = self.leader(auction)
+            self.kill(leader)
+            self.client.wait_for_leader(auction, other_than=(leader.name,))
+            self.restart(leader)
+        screen.wait_for(r"repeated\selections")
+        screen.press("e")
+        screen.wait_for("election of .* won by")
+
+
+class RecordedScreen(unittest.TestCase):
+    LANE = "patient"
+
+    def open_screen(self, **env: str) -> Tmux:
+        screen = Tmux([programs_directory() / "gavel-sniff", "--screen", "--read", RECORDING], {"NO_COLOR": "", **env})
+        self.addCleanup(screen.close)
+        screen.wait_for("ended at")
+        return screen
+
+    def test_keys(self) -> None:
+        """the sniffer's screen opens a recording, responds to its keys and follows a resize"""
+        screen = self.open_screen()
+        self.assertRegex(screen.text(styles=True), COLOUR)
+        screen.press("?")
+        screen.wait_for("Draw the last election")
+        screen.type("/type=Bidé")
+        screen.wait_for("^Filter: type=Bidé$")
+        screen.press("BSpace", "Enter")
+        screen.wait_for(r"filter: type=Bid [\s\S]*bid \d+")
+        screen.press("Up", "Enter")
+        screen.wait_for(r"PAUSED[\s\S]*^channel: ")
+        screen.press("End")
+        screen.wait_for("amount: ")
+        screen.press("f")
+        screen.wait_for("committed by")
+        screen.resize(30, 5)
+        screen.wait_for("too small")
+        screen.resize(120, 40)
+        screen.wait_for(r"\A(.*\n){39}.{113}q quit")
+        screen.press("Escape")
+        screen.wait_for("RECEIVES FROM")
+
+    def test_plain_terminal(self) -> None:
+        """the sniffer's screen works without colour and without UTF-8"""
+        screen = self.open_screen(NO_COLOR="1", LC_ALL="C")
+        self.assertNotRegex(screen.text(styles=True), COLOUR)
+        screen.press("e")
+        self.assertTrue(screen.wait_for(r"election of[\s\S]*(-->|<--)").isascii())
+
+    def test_exits(self) -> None:
+        """the sniffer's screen restores the terminal whichever signal stops it"""
+        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT, signal.SIGABRT):
+            with self.subTest(number.name):
+                screen = self.open_screen()
+                os.kill(screen.pid(), number)
+                self.assertEqual(screen.wait_for_exit(), 0 if number in (signal.SIGINT, signal.SIGTERM) else 128 + number)

@@ -1,0 +1,93 @@
+// The state of the sniffer's screen, and how messages and keys change it. It knows no terminal and no clock.
+#pragma once
+
+#include <deque>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "client/screen/frame.hpp"
+#include "tools/sniffer/diagnosis/diagnosis.hpp"
+#include "tools/sniffer/screen/message_list.hpp"
+#include "tools/sniffer/screen/trace.hpp"
+#include "tools/sniffer/stories/stories.hpp"
+
+namespace gavel::sniffer {
+
+enum class Page : std::uint8_t { overview, messages, nodes, groups, faults, fields, trace, election, help };
+
+/// What scrolling needs to know about the page as it was last drawn.
+struct Viewport {
+  std::size_t rows = 1;
+  std::size_t last_offset = 0;
+};
+
+/// What the user has chosen.
+struct Choices {
+  Page page = Page::overview;
+  std::size_t offset = 0;    ///< The first visible line of a page of text.
+  std::size_t selected = 0;  ///< While paused, the number of messages below the selected one.
+  std::string filter = {};
+  std::optional<std::string> typed_filter = {};
+  bool with_routine = false;
+  std::vector<std::string> fields = {};  ///< Those of the opened message.
+  std::size_t election = 0;              ///< 0 is the latest.
+  std::string notice = {};               ///< Shown until the next key.
+  bool quit = false;
+};
+
+class ScreenState {
+ public:
+  /// `names` outlives this.
+  ScreenState(const Names& names, const std::string& filter);
+
+  void take(const Seen& seen);
+  void tick(WallTime now);
+  void fell_behind() { diagnosis_.fell_behind(); }
+  /// No more messages will come.
+  void end();
+  void press(const screen::Key& key, Viewport viewport);
+  /// Does a few milliseconds of the work that a key has started. Returns false if there was none.
+  bool work();
+
+  const Names& names() const { return names_; }
+  const Choices& choices() const { return choices_; }
+  const Diagnosis& diagnosis() const { return diagnosis_; }
+  bool is_paused() const { return paused_.has_value(); }
+  bool has_ended() const { return ended_; }
+  const std::deque<SharedSeen>& messages() const { return (paused_ ? *paused_ : live_).matches(); }
+  /// Only on the page of the trace.
+  const RequestWay& way() const { return trace_->way(); }
+  /// The latest is first.
+  const std::deque<Story>& elections() const { return elections_; }
+
+ private:
+  bool shows_list() const { return choices_.page == list_page_; }
+  SharedSeen selection() const;
+  void command(char letter);
+  void edit_filter(const screen::Key& key);
+  void set_filter(const std::string& text);
+  void select_messages();
+  void scroll(screen::Key::Code code, Viewport viewport);
+  void open(Page page);
+  void go_back();
+  void resume();
+  void open_fields();
+  void follow();
+  void keep_election();
+
+  const Names& names_;
+  Choices choices_;
+  Page list_page_ = Page::overview;  ///< Where Esc returns to.
+  Diagnosis diagnosis_;
+  Filter filter_;
+  MessageList live_;
+  std::optional<MessageList> paused_;
+  SharedSeen latest_bid_;
+  std::unique_ptr<Trace> trace_;
+  std::unique_ptr<StoryFinder> election_finder_;
+  std::deque<Story> elections_;
+  bool ended_ = false;
+};
+
+}  // namespace gavel::sniffer

@@ -1,0 +1,182 @@
+#include "tools/sniffer/screen/tables.hpp"
+
+#include <algorithm>
+
+#include "tools/sniffer/message/words.hpp"
+#include "tools/sniffer/screen/message_text.hpp"
+#include "tools/sniffer/stories/ladder_draw.hpp"
+
+namespace gavel::sniffer {
+namespace {
+
+using screen::Ink;
+
+constexpr std::size_t kWidestCell = 30;
+
+/// Adds the heading, and pads the spans below it into columns. The last column has no limit.
+ScreenLines in_columns(const std::vector<std::string>& headings, ScreenLines rows, std::size_t widest = kWidestCell) {
+  rows.emplace(rows.begin());
+  for (const std::string& heading : headings) rows.front().add(heading, Ink::strong);
+  for (std::size_t column = 0; column + 1 < headings.size(); ++column) {
+    std::size_t width = 0;
+    for (const auto& row : rows) width = std::max(width, screen::width_of(row.spans[column].text));
+    for (auto& row : rows) row.spans[column].text = screen::fit(row.spans[column].text, std::min(width, widest)) + "  ";
+  }
+  return rows;
+}
+
+/// The items that fit below a heading, and above a line about the rest.
+template <class Item, class Rank>
+std::vector<const Item*> most_urgent(const std::vector<Item>& items, std::size_t rows, Rank urgency) {
+  std::vector<std::pair<int, const Item*>> ranked;
+  for (const Item& item : items) ranked.emplace_back(-urgency(item), &item);
+  std::sort(ranked.begin(), ranked.end());
+  if (items.size() >= rows) ranked.resize(std::max<std::size_t>(rows, 2) - 2);
+  std::vector<const Item*> kept;
+  for (const auto& item : ranked) kept.push_back(item.second);
+  std::sort(kept.begin(), kept.end());
+  return kept;
+}
+
+void mention_omitted(ScreenLines& table, std::size_t omitted, const char* key) {
+  if (omitted > 0)
+    table.push_back(screen::line("and " + std::to_string(omitted) + " more (press " + key + ")", Ink::faint));
+}
+
+std::string spaced(const NameSet& names) {
+  return names.empty() ? "-" : cli::joined({names.begin(), names.end()}, " ");
+}
+std::string lag_of(const ReplicaState& replica) { return replica.lag ? std::to_string(*replica.lag) : "-"; }
+std::string delay_of(const ReplicaState& replica) { return replica.ack_delay ? shown_delay(*replica.ack_delay) : "-"; }
+Ink ink_of(const ReplicaState& replica) {
+  return replica.silent ? Ink::bad : replica.slow || replica.late_commits ? Ink::warning : Ink::plain;
+}
+
+int urgency_of(const GroupState& group) {
+  int urgency = group.leader.empty() ? 3 : 0;
+  for (const ReplicaState& replica : group.replicas)
+    urgency = std::max(urgency, ink_of(replica) != Ink::plain ? 2 : replica.ack_delay ? 1 : 0);
+  return urgency;
+}
+
+}  // namespace
+
+ScreenLines node_table(const ClusterState& cluster, screen::Size room) {
+  const auto nodes = most_urgent(cluster.nodes, room.rows, [&cluster](const NodeState& node) {
+    return static_cast<int>(node.silent ? cluster.nodes.size() : node.misses.size());
+  });
+  const bool has_room = room.rows > 4 * nodes.size();
+  const std::size_t width = std::max(kWidestCell, room.columns / 3);
+  ScreenLines rows;
+  for (const NodeState* node : nodes) {
+    const auto cell = [&](const NameSet& peers, std::size_t columns) {
+      return node->silent ? std::vector<std::string>{"?"}
+             : has_room   ? screen::wrap(spaced(peers), columns)
+                          : std::vector{spaced(peers)};
+    };
+    const auto received = cell(node->receives_from, width);
+    const auto missed = cell(node->misses, 2 * width / 3);
+    for (std::size_t i = 0; i < std::max(received.size(), missed.size()); ++i)
+      rows.push_back(screen::line(i > 0 ? "" : node->name)
+                         .add(i > 0          ? ""
+                              : node->silent ? "silent"
+                                             : "up",
+                              node->silent ? Ink::bad : Ink::good)
+                         .add(i > 0 ? "" : screen::fit_right(std::to_string(node->messages_per_second), 6))
+                         .add(i < received.size() ? received[i] : "")
+                         .add(i < missed.size() ? missed[i] : "", node->misses.empty() ? Ink::plain : Ink::bad));
+  }
+  auto table =
+      in_columns({"NODE", "STATE ", " MSG/S", "RECEIVES FROM", "DOES NOT RECEIVE FROM"}, std::move(rows), width);
+  mention_omitted(table, cluster.nodes.size() - nodes.size(), "n");
+  return table;
+}
+
+ScreenLines group_table(const ClusterState& cluster, screen::Size room) {
+  const auto groups = most_urgent(cluster.groups, room.rows, urgency_of);
+  ScreenLines rows;
+  for (const GroupState* group : groups) {
+    const bool led = !group->leader.empty();
+    rows.push_back(
+        screen::line(group->name).add(led ? group->leader : "none", led ? Ink::plain : Ink::bad).add(group->term));
+    for (const ReplicaState& replica : group->replicas) {
+      std::string text = replica.node + " " + (replica.silent ? "silent" : lag_of(replica) + "/" + delay_of(replica));
+      text.resize(std::max(text.size() + 1, replica.node.size() + 9), ' ');
+      if (replica.voter) rows.back().add(text, ink_of(replica));
+    }
+  }
+  auto table = in_columns({"GROUP", "LEADER", "TERM", "VOTERS: LAG/ACK DELAY"}, std::move(rows), room.columns / 5);
+  for (screen::Line& row : table) {
+    if (screen::width_of(row.text()) <= room.columns + 1) continue;
+    for (std::size_t voter = 3; voter < row.spans.size(); ++voter)
+      while (row.spans[voter].text.ends_with("  ")) row.spans[voter].text.pop_back();
+  }
+  mention_omitted(table, cluster.groups.size() - groups.size(), "g");
+  return table;
+}
+
+ScreenLines replica_table(const ClusterState& cluster) {
+  ScreenLines rows;
+  for (const GroupState& group : cluster.groups)
+    for (const ReplicaState& replica : group.replicas) {
+      const Ink ink = ink_of(replica);
+      rows.push_back(screen::line(group.name)
+                         .add(group.term)
+                         .add(replica.node)
+                         .add(replica.node == group.leader ? "leader"
+                              : replica.voter              ? "voter"
+                                                           : "learner")
+                         .add(lag_of(replica))
+                         .add(delay_of(replica))
+                         .add(replica.silent      ? "silent"
+                              : ink == Ink::plain ? "up"
+                                                  : "slow",
+                              ink));
+    }
+  return in_columns({"GROUP", "TERM", "NODE", "ROLE", "LAG", "ACK DELAY", "STATE"}, std::move(rows));
+}
+
+ScreenLines message_table(const ScreenState& state, screen::Size room) {
+  const auto& messages = state.messages();
+  const std::size_t visible = std::min(messages.size(), std::max<std::size_t>(room.rows, 1) - 1);
+  const std::size_t selected = state.choices().selected;
+  const std::size_t below = std::min(selected - std::min(selected, visible / 2), messages.size() - visible);
+  ScreenLines rows;
+  for (std::size_t age = below + visible; age-- > below;) {
+    const Seen& seen = *messages[messages.size() - 1 - age];
+    const Ink ink = !seen.fault.empty()        ? Ink::bad
+                    : is_routine(seen)         ? Ink::faint
+                    : seen.lane == Lane::batch ? Ink::good
+                                               : Ink::plain;
+    rows.push_back(screen::line(shown_time(seen.at).substr(0, 12), Ink::faint)
+                       .add(route_of(seen, state.names()))
+                       .add(type_name_of(seen), ink)
+                       .add(state.names().group(seen.group))
+                       .add(words_for(seen, state.names()), ink));
+    rows.back().highlighted = state.is_paused() && age == selected;
+  }
+  auto table =
+      in_columns({"TIME (UTC)  ", "ROUTE      ", "TYPE  ", "GROUP    ", "SUMMARY"}, std::move(rows), room.columns / 5);
+  if (messages.empty())
+    table.push_back(screen::line(state.choices().filter.empty()
+                                     ? "No requests so far. Press h to show heartbeats."
+                                     : "No message matches the filter. Press / to change it.",
+                                 Ink::faint));
+  return table;
+}
+
+ScreenLines hop_table(const RequestWay& way, const Names& names) {
+  const auto hops = way.hops();
+  ScreenLines rows;
+  for (const Hop& hop : hops) {
+    const bool decisive = hop.kind == Hop::Kind::commit || hop.kind == Hop::Kind::answer;
+    rows.push_back(screen::line(screen::fit_right("+" + shown_delay(hop.at - hops.front().at), 7))
+                       .add(name_of(hop.from, names) + " → " + (hop.to == Actor{} ? "all" : name_of(hop.to, names)))
+                       .add(hop.text + (hop.again ? " (retry)" : ""), hop.again || hop.refused ? Ink::warning
+                                                                      : decisive               ? Ink::good
+                                                                                               : Ink::plain));
+  }
+  return in_columns({"   TIME", "ROUTE", "STEP"}, std::move(rows));
+}
+
+}  // namespace gavel::sniffer
