@@ -115,6 +115,20 @@ class FaultTools(ClusterTest):
         for node in self.cluster.nodes:
             node.cluster = self.cluster
 
+    def test_rolling_restart_needs_a_spare_voter(self) -> None:
+        """a rolling restart stops no node if an auction or the metadata group would lose its quorum"""
+        auction = self.auction()
+        for node, group in ((self.followers(auction)[0], auction), (self.outsiders(auction)[0], "directory")):
+            self.kill(node)
+            running = self.cluster.live()
+            try:
+                said = self.tool("rolling-restart", code=1)
+                self.assertRegex(said, rf"{group} would have no quorum.* Start .*{node.name}")
+                self.assertEqual(self.cluster.live(), running)
+            except AssertionError:
+                self.adopt_nodes()
+                raise
+
     def test_rolling_restart(self):
         """a rolling restart of the whole cluster under load, the manager last: no bid is refused, none lost"""
         auction = self.auction()

@@ -3,8 +3,10 @@ next one when this one is caught up in everything that it serves. Whoever is idl
 """
 
 import time
+from collections.abc import Collection
 
 from client import DIRECTORY
+from local_cluster import LocalCluster
 from processes import Failure, wait_until
 
 PATIENCE = 15  # seconds, for the end of a node and for its catching up
@@ -15,6 +17,7 @@ def rolling_restart(cluster, say=print, groups=None):
     rest = cluster.live()
     if len(rest) < 3:
         raise Failure("a rolling restart needs three nodes, so that a quorum remains while one restarts")
+    require_spare_voters(cluster, groups)
 
     def calm() -> bool:  # a change of the leader passes in a moment
         calm.problem = cluster.client().behind([node.name for node in rest], groups)
@@ -28,6 +31,25 @@ def rolling_restart(cluster, say=print, groups=None):
         node = next((node for node in rest if node.name != manager), rest[0])
         rest.remove(node)
         restart(cluster, node, say, " (the metadata leader)" if node.name == manager else "", groups)
+        if rest:
+            require_spare_voters(cluster, groups)  # Another node may have failed in the meantime.
+
+
+def require_spare_voters(cluster: LocalCluster, groups: Collection[str] | None) -> None:
+    """Raises Failure unless every group keeps its quorum while any one of its running voters is stopped."""
+    rows = wait_until("a node reports its groups", lambda: cluster.client().status()["groups"], PATIENCE, 0.2)
+    # The leader has a group's current voters. Without a leader, the longest log is the best guess.
+    ranked = sorted(rows, key=lambda row: (row["role"] == "leader", row["last"]))
+    voters_of = {row["group"]: row["voters"] for row in ranked
+                 if row["voters"] and not row["ended"] and (groups is None or row["group"] in groups)}
+    running = {node.name for node in cluster.live()}
+    for group, voters in sorted(voters_of.items(), key=lambda item: item[0] != DIRECTORY):
+        up, quorum = len(running.intersection(voters)), len(voters) // 2 + 1
+        if up <= quorum:
+            down = sorted(set(voters) - running)
+            advice = f"Start {', '.join(down)} first" if down else "Run `gavel health`, and give the group more replicas first"
+            raise Failure(f"cannot restart a node: {group} would have no quorum, because it needs {quorum} of its "
+                          f"{len(voters)} voters and has only {up} running. {advice}")
 
 
 def restart(cluster, node, say, title="", groups=None):
