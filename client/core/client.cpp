@@ -375,6 +375,8 @@ void Client::ping_if_due(TimePoint now) {
 
 // ---- calls ----------------------------------------------------------------------------------------------------------
 
+static constexpr const char* kTimedOutWithCause = "the request timed out: ";
+
 void Client::expire_calls(TimePoint now) {
   std::vector<CallId> due;
   for (const auto& [id, call] : calls_)
@@ -385,7 +387,9 @@ void Client::expire_calls(TimePoint now) {
     const Call& last_word = call.sends == 0 && opening != nullptr ? *opening : call;
     if (call.once() && call.uncertain > 0)
       fail_with(call, OutcomeKind::unknown,
-                "the request was sent but timed out, so it may or may not have been executed");
+                last_word.last_message.starts_with(kTimedOutWithCause)
+                    ? last_word.last_message + "; it may or may not have been executed"
+                    : "the request was sent but timed out, so it may or may not have been executed");
     else if (!welcomed() && !all_full_.empty())
       fail_with(call, OutcomeKind::busy, all_full_);
     else if (!last_word.was_busy && !last_word.last_message.empty())  // A gateway has named the cause.
@@ -828,9 +832,20 @@ void Client::on(TimePoint now, const wire::Pong& pong) {
   timed_ping_ = 0;
 }
 
+/// The gateway explains a delay once for all requests to a group. They stay pending, and report it if they time out.
+static void note_delay(Calls& calls, GroupId group, const std::string& cause) {
+  for (auto& [id, call] : calls) {
+    if (call.group != group || call.operation || call.kind == wire::CallKind::local) continue;
+    call.was_busy = false;
+    call.last_message = kTimedOutWithCause + cause;
+  }
+}
+
 template <class... Operation, class Message>
 void Client::on_operated(const Message& message) {
   const Call* call = calls_.find_wire(message.id);
+  if constexpr (std::same_as<Message, wire::Operated>)
+    if (call != nullptr && !call->operation) return note_delay(calls_, call->group, message.message);
   if (call == nullptr || !call->operation || !(std::holds_alternative<Operation>(*call->operation) || ...)) return;
   time_response(now_, *call, message.id);
   Outcome outcome;

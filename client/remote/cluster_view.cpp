@@ -5,6 +5,7 @@
 
 #include "client/remote/auction_ids.hpp"
 #include "client/remote/placement.hpp"
+#include "common/wire/remembered_names.hpp"
 #include "common/wire/standstill.hpp"
 
 namespace gavel::cli {
@@ -165,6 +166,12 @@ bool Sight::any_answer() const {
 
 Names names_in(const Sight& sight) {
   Names names;
+  for (const NodeAnswer& one : sight.nodes) {
+    if (!one.report) continue;
+    for (const wire::Counter& counter : one.report->counters)
+      if (counter.name.starts_with(wire::kPeerUidCounter))
+        names.learn(Uid{counter.value}, counter.name.substr(wire::kPeerUidCounter.size()));
+  }
   for (const NodeAnswer& one : sight.nodes)
     if (one.node.uid) names.learn(one.node.uid, one.node.name);
   return names;

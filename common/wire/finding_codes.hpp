@@ -23,6 +23,7 @@ inline constexpr const char* kNodeDown = "node_down";
 inline constexpr const char* kNodeHung = "node_hung";
 inline constexpr const char* kNodeReplaced = "node_replaced";
 inline constexpr const char* kNodeRemoved = "node_removed";
+inline constexpr const char* kDuplicateName = "duplicate_name";
 inline constexpr const char* kDraining = "draining";
 inline constexpr const char* kTooFewNodes = "too_few_nodes";
 inline constexpr const char* kMixedVersions = "mixed_versions";
@@ -33,6 +34,7 @@ inline constexpr const char* kFaultsInjected = "faults_injected";
 inline constexpr const char* kAlarm = "alarm";
 
 // Disks and data
+inline constexpr const char* kDiskSlow = "disk_slow";
 inline constexpr const char* kDiskStalled = "disk_stalled";
 inline constexpr const char* kDiskFailed = "disk_failed";
 inline constexpr const char* kDiskSpaceLow = "disk_space_low";

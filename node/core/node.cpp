@@ -8,6 +8,7 @@
 #include "common/wire/finding_codes.hpp"
 #include "node/core/node_parts.hpp"
 #include "node/core/services.hpp"
+#include "node/host/node_names.hpp"
 
 namespace gavel::host {
 
@@ -150,6 +151,10 @@ void Node::on_storage_note(Now machine, const std::string& note, NodeEffects& ef
   parts_->settle(now, effects);
 }
 
+void Node::on_sync_time(Now machine, Duration sync_time, NodeEffects& effects) {
+  parts_->mesh.report_sync_time(machine, sync_time, effects);
+}
+
 void Node::on_hashed(Now machine, Hashed hashed, NodeEffects& effects) {
   const Now now = parts_->clock.tell(machine);
   parts_->gateway.on_hashed(now, std::move(hashed), effects);
@@ -281,6 +286,24 @@ Node::Queues Node::queues() const {
 }
 
 std::string Node::name_of(GroupId group) const { return parts_->name_of(group); }
+
+std::string Node::with_names(std::string_view note) const {
+  return with_node_names(note, [this](Uid uid) {
+    const std::string name = parts_->mesh.name_of(uid);
+    const auto is_namesake = [&](const auto& peer) { return peer.first != uid && peer.second.name == name; };
+    const bool shared =
+        (uid != setup().self.uid && name == setup().name) || std::ranges::any_of(parts_->mesh.peers(), is_namesake);
+    return shared && !name.empty() ? name + "(" + hex(uid.value) + ")" : name;
+  });
+}
+
+std::map<Uid, std::string> Node::peer_names() const {
+  std::map<Uid, std::string> names;
+  if (const auto* metadata = parts_->placement.current() ? directory() : nullptr)
+    for (const auto& [uid, node] : metadata->nodes())
+      if (uid != setup().self.uid) names[uid] = node.name;
+  return names;
+}
 
 std::string Node::ailment(Now now) const {
   if (parts_->replicas.storage_failed()) return "the disk failed";

@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -70,6 +71,8 @@ class Node {
   void on_storage_lost(Now now, wire::Alarm alarm, NodeEffects& effects);
   /// The disk has something to say, and goes on.
   void on_storage_note(Now now, const std::string& note, NodeEffects& effects);
+  /// Call this about once a second, with the disk's sync time if it is slow, and otherwise with 0.
+  void on_sync_time(Now now, Duration sync_time, NodeEffects& effects);
   /// What came of NodeEffects::hashing, in any order.
   void on_hashed(Now now, Hashed hashed, NodeEffects& effects);
   /// The result of one of NodeEffects::file_tasks, in any order.
@@ -114,6 +117,10 @@ class Node {
   wire::StatusReport overview(Now now) const;
   /// "directory", the standing service's name, or the auction's id; empty if that is not known here.
   std::string name_of(GroupId group) const;
+  /// Replaces the uids in a note of the ordering protocol with node names. Nodes that share a name keep their uids too.
+  std::string with_names(std::string_view note) const;
+  /// The names for NodeSetup::remembered_names of the next start. Empty while the metadata may be outdated.
+  std::map<Uid, std::string> peer_names() const;
   Company company(Now now) const;
   /// The cluster that this node belongs to or is joining; 0 if it has not found one.
   ClusterId cluster_id() const;

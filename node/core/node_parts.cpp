@@ -7,6 +7,7 @@
 #include "common/base/features.hpp"
 #include "common/base/print.hpp"
 #include "common/wire/finding_codes.hpp"
+#include "common/wire/remembered_names.hpp"
 #include "common/wire/standstill.hpp"
 #include "node/core/mail_watch.hpp"
 
@@ -413,6 +414,9 @@ std::string Node::Parts::name_of(GroupId group) const {
 wire::StatusReport Node::Parts::report(Now now) const {
   auto out = overview(now);
   for (const auto& [group, hosted] : replicas.all()) out.groups.push_back(hosted.replica->status(now.at));
+  if (!placement.settled(now.at))
+    for (const auto& [uid, name] : setup.remembered_names)
+      out.counters.push_back({std::string(wire::kPeerUidCounter) + name, uid.value});
   return out;
 }
 

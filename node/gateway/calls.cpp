@@ -97,4 +97,18 @@ std::map<GroupId, TimePoint> Calls::waited_for(const IsHere& is_here) const {
   return out;
 }
 
+std::map<std::pair<Bytes, GroupId>, std::uint64_t> Calls::delayed(TimePoint before) const {
+  std::map<std::pair<Bytes, GroupId>, std::uint64_t> out;
+  for (const auto& call : places_) {
+    if (!call.id || call.since >= before) continue;
+    const auto add = [&](const Waiter& waiter) {
+      auto& latest = out[{waiter.routing_id, call.group}];
+      latest = std::max(latest, waiter.call);
+    };
+    add(call.waiter);
+    std::ranges::for_each(call.others, add);
+  }
+  return out;
+}
+
 }  // namespace gavel::gateway

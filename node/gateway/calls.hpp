@@ -80,6 +80,8 @@ class Calls {
   bool any_to(GroupId group, const IsHere& is_here) const;
   /// The groups that have not answered yet, each with when the call was made that waits longest.
   std::map<GroupId, TimePoint> waited_for(const IsHere& is_here) const;
+  /// For each client and group, the ID of the client's latest call whose submission began before `before`.
+  std::map<std::pair<Bytes, GroupId>, std::uint64_t> delayed(TimePoint before) const;
 
  private:
   /// Of a call in `places_`, from 1 on; 0: none.

@@ -28,6 +28,11 @@ constexpr Duration kLearns = 4s;
 constexpr Duration kUnavailablePause = 100ms;
 /// How long a client waits after a failed hash. Memory rarely becomes free sooner.
 constexpr Duration kHashFailurePause = 1s;
+/// How long a request waits before its client is told of slow disks, and how often that is repeated. Both together must
+/// be shorter than a client's first attempt.
+constexpr Duration kSlowReportInterval = 200ms;
+/// Only clients that get the codes of errors are also sent these reports.
+constexpr Level kSlowReportSince = level_of(Feature::refusal_codes);
 
 constexpr const char* kWebServerOnly = "only a web server may send requests on behalf of visitors";
 constexpr const char* kNoStateYet = "this node has not received the group's state yet";
@@ -356,6 +361,24 @@ void Gateway::report_stall(Now now, BytesView routing_id, GroupId group, host::N
     send(routing_id, wire::WatchStalled{group, std::move(cause)}, effects, client.level);
 }
 
+std::string Gateway::slow_disk_suffix(Now now, GroupId group) const {
+  const std::string slow = unavailability_.slow_disks(now, group);
+  return slow.empty() ? slow : "; " + slow;
+}
+
+// An Answer would end the attempt, and WatchStalled would make a watcher report an outage. Operated has neither effect.
+void Gateway::report_slow_disks(Now now, host::NodeEffects& effects) {
+  if (!mesh_.any_disk_is_slow(now.at) || now.at < next_slow_report_) return;
+  next_slow_report_ = now.at + kSlowReportInterval;
+  for (const auto& [waiting, call] : calls_.delayed(now.at - kSlowReportInterval)) {
+    const auto& [routing_id, group] = waiting;
+    const auto* client = clients_.find(routing_id);
+    if (!client || client->level < kSlowReportSince || !unavailability_.cause(now, group).empty()) continue;
+    if (auto slow = unavailability_.slow_disks(now, group); !slow.empty())
+      send(routing_id, wire::Operated{call, false, std::move(slow)}, effects, client->level);
+  }
+}
+
 void Gateway::on(Now /*now*/, BytesView routing_id, const wire::Unwatch& unwatch, host::NodeEffects& /*effects*/) {
   watches_.unwatch(routing_id, {unwatch.group, unwatch.topic});
 }
@@ -524,6 +547,8 @@ void Gateway::decline(Now now, BytesView routing_id, const Client& client, Group
       response.message = std::move(cause);
       response.retry_after = std::max(response.retry_after, kUnavailablePause);
       if (client.level >= wire::kUnavailableSince) response.body = wire::kUnavailable;
+    } else {
+      response.message += slow_disk_suffix(now, group);
     }
   }
   answer(routing_id, std::move(response));
@@ -566,7 +591,8 @@ void Gateway::answer_locally(Now now, BytesView routing_id, const Client& client
   };
   if (!hosted.serves()) return without_state();
   if (call.group == kDirectoryGroup && is_only_learning(now))
-    return answer(routing_id, declined(call, wire::AnswerStatus::busy, not_joined(now), kJoining));
+    return answer(routing_id, declined(call, wire::AnswerStatus::busy,
+                                       not_joined(now) + slow_disk_suffix(now, call.group), kJoining));
   wire::Answer message;
   message.id = call.id;
   message.slot = hosted.replica->commit();
@@ -599,6 +625,7 @@ void Gateway::on_answer(Now now, order::Answered answered) {
     ++counters_.calls_busy;
     message.retry_after = time_to_wait();
     message.message = "too many requests are queued on this node";
+    if (const auto* call = calls_.find(answered.id)) message.message += slow_disk_suffix(now, call->group);
   }
   if (LedgerRelay::refers_to_ledger(message))
     if (const auto* call = calls_.find(answered.id)) return ledger_.take(now.at, answered.id, call->group, message);
@@ -725,6 +752,7 @@ void Gateway::on_unreachable(BytesView routing_id) {
 void Gateway::run(Now now, host::NodeEffects& effects) {
   if (placement_.settled(now.at)) led_ = now.at;
   end_watches(effects);
+  report_slow_disks(now, effects);
   passing_.run(now.at);
   ledger_.tick();
   finish_lists(sale_lists_.run(now.at));

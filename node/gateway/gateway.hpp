@@ -157,6 +157,10 @@ class Gateway {
   void send(BytesView routing_id, const wire::ToClient& message, host::NodeEffects& effects, Level level = kFirstLevel);
   /// Tells a watcher if no events of the group can arrive now.
   void report_stall(Now now, BytesView routing_id, GroupId group, host::NodeEffects& effects);
+  /// Names the slow disks to the clients whose requests are waiting, so that they can explain a timeout.
+  void report_slow_disks(Now now, host::NodeEffects& effects);
+  /// The same for the end of a `busy` message. Empty if no disk is slow.
+  std::string slow_disk_suffix(Now now, GroupId group) const;
   Duration time_to_wait() const;
 
   // Archived sales (gateway_archives.cpp).
@@ -195,6 +199,7 @@ class Gateway {
   bool hashing_fails_ = false;  ///< The last password failed, and the log says so already.
   bool ends_ = false;           ///< the node does
   TimePoint led_ = kLongAgo;    ///< when it last heard the directory's leader
+  TimePoint next_slow_report_ = kLongAgo;
   /// A call counts as waited for as long as one who made it is here.
   Calls::IsHere is_here_ = [this](const Bytes& routing_id) { return find(routing_id) != nullptr; };
   Watches watches_;

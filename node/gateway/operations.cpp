@@ -6,6 +6,7 @@
 #include "common/wire/log_levels.hpp"
 #include "node/directory/directory_service.hpp"
 #include "node/gateway/older_clients.hpp"
+#include "node/host/node_names.hpp"
 #include "node/host/node_setup.hpp"
 #include "node/services/records.hpp"
 
@@ -18,14 +19,10 @@ std::string name_of(const DirectoryService* directory, Uid uid) {
   return "node " + hex(uid.value);
 }
 
-/// The core knows nodes by their uids only.
-std::string with_names(const DirectoryService* directory, std::string text) {
-  if (!directory) return text;
-  for (const auto& [uid, node] : directory->nodes()) {
-    const std::string as_told = "n" + hex(uid.value);
-    if (const auto at = text.find(as_told); at != std::string::npos) text.replace(at, as_told.size(), node.name);
-  }
-  return text;
+std::string with_names(const DirectoryService* directory, const std::string& text) {
+  return host::with_node_names(text, [directory](Uid uid) {
+    return directory && directory->nodes().contains(uid) ? directory->nodes().at(uid).name : std::string();
+  });
 }
 
 /// An older client calls a snapshot corrupt if it contains a field that was added since. A state that uses no newer
@@ -60,7 +57,7 @@ wire::Operated Operations::on(Now now, BytesView /*asker*/, const wire::Transfer
   const std::string name = name_of(directory, transfer.to);
   if (transfer.to == setup_.self.uid) return operated(true, name + " is already the leader");
   if (auto objection = hosted->replica->transfer_objection(transfer.to, now.at); !objection.empty())
-    return operated(false, with_names(directory, std::move(objection)));
+    return operated(false, with_names(directory, objection));
   replicas_.step(now, transfer.group, order::TransferTo{transfer.to}, effects);
   return operated(true, "transferring leadership to " + name);
 }

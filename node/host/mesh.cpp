@@ -6,6 +6,7 @@
 #include "common/base/print.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/finding_codes.hpp"
+#include "common/wire/slow_disk.hpp"
 #include "node/host/node_setup.hpp"
 #include "node/services/mistakes.hpp"
 
@@ -140,7 +141,12 @@ void Mesh::on_beacon(Now now, const wire::Beacon& beacon, Uid unicast_from, Node
   if (!third_hand) peer->level = wire::introduction_in(beacon).level;
   if (!third_hand) peer->heard = now.at;
   if (!third_hand || new_life) peer->returning = returning;
-  if (unicast_from == beacon.uid) peer->introduced = true;
+  if (unicast_from != beacon.uid) return;
+  peer->introduced = true;
+  if (const Duration sync_time = wire::slow_sync_time_in(beacon); sync_time > Duration{}) {
+    peer->sync_time = sync_time;
+    any_slow_until_ = peer->slow_until = now.at + kSlowReportLasts;
+  }
 }
 
 /// Of two voices of one node, the cluster heeds the later, once that takes part. Who does not take part yet is told by
@@ -347,10 +353,35 @@ void Mesh::announce(Now now, bool member, std::uint32_t clients, NodeEffects& ef
     }
   const auto& self = setup_.self;
   const auto& at = setup_.endpoints;
-  own_ = {self.uid, self.incarnation, setup_.name,
-          at.pub,   at.peer,          at.client,
-          member,   clients,          wire::encode_introduction({setup_.level, cluster_, returning_})};
+  own_ = {
+      self.uid, self.incarnation, setup_.name,
+      at.pub,   at.peer,          at.client,
+      member,   clients,          wire::encode_introduction(wire::Introduction{setup_.level, cluster_, returning_})};
   effects.beacon = sealed(own_);
+}
+
+void Mesh::report_sync_time(Now now, Duration sync_time, NodeEffects& effects) {
+  sync_time_ = sync_time;
+  if (sync_time == Duration{}) return;
+  wire::Beacon beacon = own_;
+  beacon.authenticator = wire::encode_introduction(wire::SlowDiskIntroduction{
+      .level = setup_.level, .cluster = cluster_, .returning = returning_, .sync_time = sync_time});
+  const Bytes frame = sealed(beacon);
+  for (const auto& [uid, peer] : peers_)
+    if (peer.introduced && now.at <= heard(uid) + kReintroduce) effects.peers.push_back({uid, frame});
+}
+
+Duration Mesh::slow_sync_time(TimePoint at, Uid uid) const {
+  if (uid == setup_.self.uid) return sync_time_;
+  const auto it = peers_.find(uid);
+  return it != peers_.end() && at < it->second.slow_until ? it->second.sync_time : Duration{};
+}
+
+std::string Mesh::name_of(Uid uid) const {
+  if (uid == setup_.self.uid) return setup_.name;
+  if (const auto it = peers_.find(uid); it != peers_.end() && !it->second.name.empty()) return it->second.name;
+  const auto remembered = setup_.remembered_names.find(uid);
+  return remembered == setup_.remembered_names.end() ? std::string() : remembered->second;
 }
 
 TimePoint Mesh::heard(Uid uid) const {
@@ -392,7 +423,7 @@ Bytes Mesh::sealed_probe() const {
 wire::Beacon Mesh::beacon_of(Uid uid, const Peer& peer) const {
   const auto& at = peer.endpoints;
   // Or whoever hears of it here first would take it for a life that goes before the one that speaks.
-  const Bytes introduction = peer.returning ? wire::encode_introduction({0, {}, true}) : Bytes();
+  const Bytes introduction = peer.returning ? wire::encode_introduction(wire::Introduction{0, {}, true}) : Bytes();
   return {uid, peer.incarnation, peer.name, at.pub, at.peer, at.client, peer.member, 0, introduction};
 }
 

@@ -35,6 +35,8 @@ class Mesh {
     TimePoint heard;                ///< a frame or a beacon of its own, or when it became known
     TimePoint told = kLongAgo;      ///< that this node last introduced itself
     TimePoint answered = kLongAgo;  ///< When this node last replied to a rejected incarnation, or listed its peers.
+    Duration sync_time{};           ///< From its latest report of a slow disk.
+    TimePoint slow_until = kLongAgo;  ///< When that report expires.
   };
 
   Mesh(const NodeSetup& setup, Counters& counters);
@@ -93,7 +95,15 @@ class Mesh {
   /// What this node says of itself from now on; sent when it changed.
   void announce(Now now, bool member, std::uint32_t clients, NodeEffects& effects);
 
+  /// Call this about once a second, with 0 unless this node's disk is slow. The peers' copy expires otherwise.
+  void report_sync_time(Now now, Duration sync_time, NodeEffects& effects);
+  /// Returns the sync time of this node or a peer if its disk is slow, and otherwise 0.
+  Duration slow_sync_time(TimePoint at, Uid uid) const;
+  bool any_disk_is_slow(TimePoint at) const { return sync_time_ > Duration{} || at < any_slow_until_; }
+
   const std::map<Uid, Peer>& peers() const { return peers_; }
+  /// Returns the name of this node, a peer, or a peer from before the restart. It is empty if the uid is unknown.
+  std::string name_of(Uid uid) const;
   /// Whom it keeps out now, and what can be done about it; appends.
   void add_alarms(TimePoint at, std::vector<wire::Alarm>& alarms) const;
   /// The nodes that were heard in the last seconds and are not members of the cluster.
@@ -119,6 +129,7 @@ class Mesh {
   static constexpr Duration kAnswerAgain = kIntroduce / 4;
   static constexpr Duration kReintroduce = 5s;
   static constexpr Duration kForget = 60s;
+  static constexpr Duration kSlowReportLasts = 4s;
   /// Until then a node that starts may find its own cluster.
   static constexpr Duration kFindsItsOwn = 3s;
   static constexpr Duration kStrangerGone = 5s;
@@ -170,6 +181,8 @@ class Mesh {
   std::vector<Uid> voters_;  ///< The metadata group's voters. Empty unless this node is a quiet learner.
   std::uint32_t beacon_stretch_ = 1;
   TimePoint vouched_at_ = kLongAgo;
+  Duration sync_time_{};
+  TimePoint any_slow_until_ = kLongAgo;
   bool searched_ = false;
   TimePoint announced_ = kLongAgo;
   TimePoint seeds_told_ = kLongAgo;

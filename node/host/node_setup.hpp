@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -28,6 +29,8 @@ struct NodeSetup {
   std::string name;
   std::string failure_domain;  ///< Empty if the node has no label.
   std::string version;
+  /// The names that the other nodes had when this node last ran.
+  std::map<Uid, std::string> remembered_names;
   Level level = kLevel;            ///< what its program can do
   ClusterId belongs_to;            ///< as the node learned in an earlier life; 0: of none
   WallTime served;                 ///< until when it served in an earlier life, in the cluster's time; 0: unknown

@@ -146,8 +146,8 @@ void RestartCheck::add_alarms(TimePoint at, std::vector<wire::Alarm>& alarms) co
 }
 
 std::string RestartCheck::name_of(Uid uid) const {
-  const auto peer = mesh_.peers().find(uid);
-  return peer == mesh_.peers().end() ? "another node" : "node " + peer->second.name;
+  const std::string name = mesh_.name_of(uid);
+  return name.empty() ? "another node" : "node " + name;
 }
 
 std::string RestartCheck::doubt(TimePoint at) const {

@@ -16,8 +16,8 @@ std::vector<std::string> known_names(const std::vector<Uid>& uids, const Directo
   for (const Uid uid : uids) {
     if (directory != nullptr && directory->nodes().contains(uid))
       names.push_back(directory->nodes().at(uid).name);
-    else if (const auto peer = mesh.peers().find(uid); peer != mesh.peers().end() && !peer->second.name.empty())
-      names.push_back(peer->second.name);
+    else if (auto name = mesh.name_of(uid); !name.empty())
+      names.push_back(std::move(name));
   }
   std::ranges::sort(names);
   return names;
@@ -69,6 +69,24 @@ std::string Unavailability::cause(Now now, GroupId group) const {
   // Starting other nodes does not help a node that a restored cluster has left behind.
   auto cut_off = why_cut_off(now, setup_, replicas_, mesh_);
   return cut_off.kept_out ? std::move(cut_off.words) : std::move(words);
+}
+
+std::string Unavailability::slow_disks(Now now, GroupId group) const {
+  if (!mesh_.any_disk_is_slow(now.at)) return {};
+  std::vector<Uid> nodes;
+  const auto* directory = placement_.directory();
+  if (const auto* hosted = replicas_.find(group); hosted != nullptr && !hosted->replica->blank())
+    nodes = hosted->replica->config().voters;
+  else if (const auto listed = directory != nullptr ? listed_group(*directory, group) : std::nullopt)
+    nodes = listed->members;
+  if (std::ranges::find(nodes, setup_.self.uid) == nodes.end()) nodes.push_back(setup_.self.uid);
+  std::vector<std::string> slow;
+  for (const Uid uid : nodes)
+    if (const Duration sync_time = mesh_.slow_sync_time(now.at, uid); sync_time > Duration{})
+      slow.push_back(mesh_.name_of(uid) + " (" + std::to_string(sync_time / 1ms) + " ms per sync)");
+  if (slow.empty()) return {};
+  std::ranges::sort(slow);
+  return (slow.size() == 1 ? "the disk is slow on " : "the disks are slow on ") + enumerate_names(slow, "and");
 }
 
 std::string Unavailability::no_quorum(Now now, GroupId group, const Hosted* hosted) const {

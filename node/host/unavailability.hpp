@@ -16,6 +16,8 @@ class Unavailability {
 
   /// Costs one lookup while this node has a working replica of the group that knows its leader.
   std::string cause(Now now, GroupId group) const;
+  /// Names the slow disks of this node and the group's voters. They delay requests, but are no reason to decline one.
+  std::string slow_disks(Now now, GroupId group) const;
 
  private:
   std::string no_quorum(Now now, GroupId group, const Hosted* hosted) const;

@@ -195,6 +195,7 @@ host::NodeSetup Runtime::setup() const {
   out.log_level = log_level_of(settings_.log_level).value_or(LogLevel::info);
   out.cluster = settings_.cluster;
   out.name = name_;
+  out.remembered_names = peer_names_.saved();
   out.failure_domain = settings_.failure_domain;
   out.version = std::string(kVersion) + (kIsQuickBuild ? kQuickVersionSuffix : "");
   out.self = {directory_.identity.uid(), directory_.identity.incarnation()};
@@ -269,7 +270,7 @@ void Runtime::begin_to_serve() {
   if (!setup_token_.empty())
     log_.info("to create the first admin account, open /office on the web server and enter the setup token " +
               std::exchange(setup_token_, {}));
-  if (settings_.durable) disk_watch_ = std::make_unique<DiskWatch>(directory_.path, log_);
+  if (settings_.durable) disk_watch_ = std::make_unique<DiskWatch>(directory_.path, log_, settings_.sync_delay);
 }
 
 Result<void> Runtime::publish_card() const {
@@ -316,6 +317,7 @@ void Runtime::look_around() {
   const Now now = bus::now();
   lookout_.look(now, *node_, *bus_);
   if (disk_watch_ && !storage_failed_) look_at_disk(now);
+  if (disk_watch_) node_->on_sync_time(now, disk_watch_->slow_sync_time(), effects_);
   // A failed sync may have dropped its data, so it is never retried. Only a recovery shows what the log contains.
   if (!exit_ && disk_full_since_ && now.at > *disk_full_since_ + kRestartAfterFullDisk &&
       disk_has_room(directory_.path, kRoomToRestart))
@@ -330,6 +332,7 @@ void Runtime::look_around() {
       lookout_.on_objection(now.at, objection.node, std::move(objection.why));
   if (const auto time = node_->time(now.at); time && settings_.durable && node_->leaderless(now).empty())
     time_note_.keep(*time);
+  if (!storage_failed_) peer_names_.save(node_->peer_names());
   if (!node_->ailment(now).empty()) return;
   neighbours_.keep(node_->neighbours());
   seeds_.forget_former(*bus_);
@@ -434,6 +437,7 @@ Result<void> Runtime::add_seed(const std::string& seed) {
 
 void Runtime::on_storage() {
   const auto report = storage_->collect();
+  time_syncs(report);
   syncs_ += report.syncs;
   direct_syncs_ += report.direct;
   bytes_written_ += report.bytes;
@@ -447,6 +451,15 @@ void Runtime::on_storage() {
   if (report.failure->message.find(std::generic_category().message(ENOSPC)) != std::string::npos)
     disk_full_since_ = bus::steady_now();
   node_->on_storage_failed(bus::now(), report.failure->message, effects_);
+}
+
+void Runtime::time_syncs(const store::Storage::Report& report) {
+  if (!disk_watch_ || report.syncs.count() == 0) return;
+  const TimePoint now = bus::steady_now();
+  const Duration took = report.syncs.sum() / static_cast<std::int64_t>(report.syncs.count());
+  // A direct write is timed until this thread notices its end. A busy CPU must not look like a slow disk.
+  const bool noticed_late = report.direct > 0 && now - storage_checked_ > took / 2;
+  if (took < SyncTimes::kRecovered || !noticed_late) disk_watch_->on_sync(now, took);
 }
 
 void Runtime::on_hashed() {
@@ -500,6 +513,7 @@ void Runtime::carry_out() {
     node_->end_turn(bus::now(), effects_);
     submit_writes();
   }
+  storage_checked_ = bus::steady_now();
   carry_out_links();
   carry_out_sends();
   if (!effects_.payments.empty()) payments_.ask(bus::steady_now(), std::exchange(effects_.payments, {}));
@@ -581,9 +595,11 @@ void Runtime::tell_people() {
     if (auto kept = directory_.keep_cluster(*effects_.belongs_to); !kept) log_.warn(kept.error().message);
   if (effects_.kill || effects_.freeze > Duration{}) process_faults_.take(bus::steady_now(), effects_);
   if (effects_.sync_delay) storage_->set_sync_delay(*effects_.sync_delay);
+  if (effects_.sync_delay && disk_watch_) disk_watch_->set_sync_delay(*effects_.sync_delay);
   for (auto& note : effects_.notes) {
     const auto* replica = note.term ? nullptr : node_->replica(note.group);
     if (replica) note.term = replica->promised();
+    if (note.kind) note.text = node_->with_names(note.text);
     log_.note(note, note.group ? node_->name_of(note.group) : std::string());
   }
   for (const auto& alarm : effects_.alarms) {

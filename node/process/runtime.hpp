@@ -17,6 +17,7 @@
 #include "node/process/disk/data_directory.hpp"
 #include "node/process/disk/disk_watch.hpp"
 #include "node/process/disk/neighbours.hpp"
+#include "node/process/disk/peer_names.hpp"
 #include "node/process/disk/time_note.hpp"
 #include "node/process/log.hpp"
 #include "node/process/lookout.hpp"
@@ -61,6 +62,7 @@ class Runtime final : private bus::Sink {
   void on_beacon(BytesView datagram, const std::string& from) override;
   void on_fd(int fd) override;
   void on_storage();
+  void time_syncs(const store::Storage::Report& report);
   void on_hashed();
   void on_file_results();
   void on_metrics_wanted();
@@ -89,6 +91,7 @@ class Runtime final : private bus::Sink {
   std::uint32_t room_ = 0;  ///< clients at most
   std::unique_ptr<bus::Bus> bus_;
   Neighbours neighbours_;
+  PeerNames peer_names_{directory_.path + "/names"};
   TimeNote time_note_;
   Seeds seeds_;
   Lookout lookout_;
@@ -103,6 +106,7 @@ class Runtime final : private bus::Sink {
   std::vector<Bytes> unreachable_;
   std::vector<Uid> lost_;
   Histogram syncs_;
+  TimePoint storage_checked_{};  ///< When the loop last looked for a completed sync.
   std::uint64_t direct_syncs_ = 0;
   std::uint64_t bytes_written_ = 0;
   std::string setup_token_;  ///< Of a new cluster, until it is printed.

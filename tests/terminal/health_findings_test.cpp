@@ -455,4 +455,16 @@ TEST_CASE("terminal: a ring as a row has its leader, its suspects and the token'
   CHECK(row["way"] == Row({"n2", "n3", "n4", "n5"}));
 }
 
+TEST_CASE("the advice for a group without a leader names a voter's slow disk instead of the network") {
+  SmallCluster cluster;
+  for (std::uint64_t uid = 2; uid <= 5; ++uid) {
+    cluster.said(uid, kLot).role = Role::follower;
+    cluster.said(uid, kLot).leader = {};
+  }
+  cluster.node(1).report->coded_alarms.push_back({"disk_slow", "slow"});
+  CHECK_THAT(cluster.findings().front().what, Catch::Matchers::Contains("check the network"));
+  cluster.node(3).report->coded_alarms.push_back({"disk_slow", "slow"});
+  CHECK_THAT(cluster.findings().front().what, Catch::Matchers::EndsWith("check the disk of n3, which is slow"));
+}
+
 }  // namespace gavel::cli

@@ -138,7 +138,7 @@ class Demo:
 
     def tell_election(self, group, wall, killed):
         def election():
-            return Election(self.notes.since(wall, group), self.cluster)
+            return Election(self.notes.since(wall, group))
         wait_until(f"group {group} elects a leader", lambda: election().won, 10)
         with contextlib.suppress(Failure):  # a token may also come home by way of a direct question
             wait_until("the nodes have logged the whole election", lambda: election().told, 0.5)

@@ -7,9 +7,8 @@ import json
 import re
 import time
 
-UID = re.compile(r"\bn([0-9a-f]{2,16})\b")
-TERM = re.compile(r"\b(\d+)\.([0-9a-f]{2,16})\b")
-TOKEN = re.compile(r"the token (\d+\.[0-9a-f]+)(?: with (\d+) votes to n([0-9a-f]+))?")
+TERM = re.compile(r"\b\d+\.n\d+\b")
+TOKEN = re.compile(r"the token (\d+\.n\d+)(?: with (\d+) votes to (n\d+))?")
 
 
 def seconds_of(text):
@@ -54,15 +53,9 @@ class Notes:
 class Election:
     """What the notes of one group say about the election that came after a kill."""
 
-    def __init__(self, notes, cluster):
-        self.names = {node.uid: node.name for node in cluster.nodes}
+    def __init__(self, notes):
         self.notes = notes
         self.won = next((n for n in notes if n["kind"] == "elected"), None)
-
-    def named(self, text):
-        """The text with the nodes' names instead of their uids."""
-        text = TERM.sub(lambda m: f"{m[1]}.{self.names.get(m[2], m[2])}", text)
-        return UID.sub(lambda m: self.names.get(m[1], m[0]), text)
 
     def name(self, note):
         return f"n{note['node']}"
@@ -91,7 +84,7 @@ class Election:
         for note in self.notes:
             token = TOKEN.search(note["text"]) if note["kind"] in ("token_sent", "token_passed") else None
             if token and term and token[1] == term[0] and token[3]:
-                hops.append((self.name(note), self.names.get(token[3], token[3]), int(token[2])))
+                hops.append((self.name(note), token[3], int(token[2])))
         return sorted(hops, key=lambda hop: hop[2])
 
     @property
@@ -135,12 +128,12 @@ def tell(screen, election, killed_wall, killed):
         screen.say(f"  {paint(f'{after:+6.0f} ms', 'dim')}  {text}", killed + note["at"] - killed_wall)
 
     for note in election.suspicions():
-        line(note, f"{paint(election.name(note), 'yellow')} {election.named(note['text'])}")
+        line(note, f"{paint(election.name(note), 'yellow')} {note['text']}")
     for note in election.swallowed():
-        line(note, f"{paint(election.name(note), 'yellow')} {election.named(note['text'])}")
+        line(note, f"{paint(election.name(note), 'yellow')} {note['text']}")
     for note in election.candidates():
         if note["node"] == (election.won or {}).get("node"):
-            line(note, f"{paint(election.name(note), 'cyan')} {election.named(note['text'])}")
+            line(note, f"{paint(election.name(note), 'cyan')} {note['text']}")
     if election.won is None:
         return
     hops = election.way()
@@ -148,9 +141,9 @@ def tell(screen, election, killed_wall, killed):
         line(election.won, f"token path: {way_drawn(hops, paint)}")
     restored = election.restored_from()
     for note in restored:
-        line(note, f"{paint(election.name(note), 'cyan')} {election.named(note['text'])}")
+        line(note, f"{paint(election.name(note), 'cyan')} {note['text']}")
     if not restored:
         line(election.won, f"{paint(election.winner(), 'cyan')} has the most recent log of the "
                            f"{election.votes() or 'responding'} voters, so it fetches nothing")
-    line(election.won, paint(f"{election.winner()} leads term {election.named(TERM.search(election.won['text'])[0])}",
+    line(election.won, paint(f"{election.winner()} leads term {TERM.search(election.won['text'])[0]}",
                              "green", "bold") + f", with votes from {' '.join(election.promises())}")

@@ -51,9 +51,30 @@ std::string counted(std::size_t n, const std::string& one) {
 
 std::string log_entries(std::uint64_t n) { return std::to_string(n) + (n == 1 ? " log entry" : " log entries"); }
 
+bool has_alarm(const NodeAnswer& one, std::string_view code) {
+  return one.report &&
+         std::ranges::find(one.report->coded_alarms, code, &wire::Alarm::code) != one.report->coded_alarms.end();
+}
+
+bool has_slow_disk(const Sight& sight, Uid uid) {
+  return std::ranges::any_of(
+      sight.nodes, [uid](const NodeAnswer& one) { return one.node.uid == uid && has_alarm(one, finding::kDiskSlow); });
+}
+
+/// Points to the slow disks of the group's voters. Returns `otherwise` if there are none.
+std::string slow_disks_or(const Sight& sight, const GroupView& group, const std::string& otherwise) {
+  std::vector<std::string> names;
+  for (const MemberView& member : group.members)
+    if (member.is_voter && has_slow_disk(sight, member.uid)) names.push_back(member.name);
+  if (names.empty()) return otherwise;
+  return names.size() == 1 ? "check the disk of " + names.front() + ", which is slow"
+                           : "check the disks of " + joined(names) + ", which are slow";
+}
+
 /// For a member that answers clients, and that its group does not reach. While some node's data are in doubt, who is
 /// started again may have to wait as well.
 std::string what_helps(const Sight& sight, const MemberView& member) {
+  if (has_slow_disk(sight, member.uid)) return "; check its disk, which is slow";
   const bool doubt = std::ranges::any_of(sight.nodes, [](const NodeAnswer& one) {
     return one.report && std::ranges::any_of(one.report->alarms, wire::tells_of_doubt);
   });
@@ -66,11 +87,6 @@ std::vector<wire::Alarm> alarms_of(const wire::StatusReport& report) {
   std::vector<wire::Alarm> alarms;
   for (const std::string& text : report.alarms) alarms.push_back({finding::kAlarm, text});
   return alarms;
-}
-
-bool has_alarm(const NodeAnswer& one, std::string_view code) {
-  return one.report &&
-         std::ranges::find(one.report->coded_alarms, code, &wire::Alarm::code) != one.report->coded_alarms.end();
 }
 
 std::string without_scheme(const std::string& endpoint) { return endpoint.substr(endpoint.rfind('/') + 1); }
@@ -89,6 +105,7 @@ class Search {
   void look_at(const GroupView& group);
   void look_at_data_directories();
   void look_at_count(std::size_t expected);
+  void look_at_names();
   void look_at_links();
   void look_at_versions();
   void look_at_keys();
@@ -316,13 +333,13 @@ void Search::look_at(const GroupView& group) {
     add(Health::broken, "no_majority", code, "", group.title, what);
   } else if (!group.leader) {
     add(Health::broken, "no_leader", finding::kNoLeader, "", group.title,
-        "has no leader, so requests wait for an election; if this persists, check the network between its members "
-        "and read their logs");
+        "has no leader, so requests wait for an election; if this persists, " +
+            slow_disks_or(sight_, group, "check the network between its members and read their logs"));
   }
   if (group.stands_still && group.leader && group.has_majority())
     add(Health::broken, "stalled", finding::kStalled, "", group.title,
-        "is stalled: its leader, " + leader_of(group) +
-            ", commits no requests; check the disks of its members and the network between them");
+        "is stalled: its leader, " + leader_of(group) + ", commits no requests; " +
+            slow_disks_or(sight_, group, "check the disks of its members and the network between them"));
   for (const MemberView& member : group.members)
     if (member.is_voter) look_at_member(group, member);
   if (!group.has_majority()) return;  // No replica can move, so adding a node would not help.
@@ -379,6 +396,21 @@ void Search::look_at_count(std::size_t expected) {
   add(Health::degraded, "too_few", finding::kTooFewNodes, "", "",
       "the cluster has " + counted(sight_.nodes.size(), "node") + " of the " + std::to_string(expected) +
           " expected; start the missing nodes, or read their logs to see why they do not join");
+}
+
+/// A stopped node may be the former ID of its namesake, so look_at_absent() reports that case.
+void Search::look_at_names() {
+  std::map<std::string, std::map<Uid, std::string>> addresses;
+  for (const NodeAnswer& one : sight_.nodes)
+    if (one.report) addresses[one.node.name][one.node.uid] = without_scheme(one.node.endpoints.client);
+  for (const auto& [name, nodes] : addresses) {
+    if (nodes.size() < 2) continue;
+    std::vector<std::string> places;
+    for (const auto& [uid, address] : nodes) places.push_back(print(uid) + " at " + address);
+    add(Health::degraded, "alarm", finding::kDuplicateName, name, "",
+        counted(nodes.size(), "running node") + " have this name (" + joined(places) +
+            "), so commands and messages cannot tell them apart; restart all but one with a different --name");
+  }
 }
 
 /// Between followers: all is served while the leader reaches both, and nothing may be once it stops.
@@ -483,6 +515,7 @@ std::vector<Finding> findings_in(const Sight& sight, const std::vector<GroupView
   for (const NodeAnswer& one : sight.nodes) search.look_at(one);
   for (const GroupView& group : groups) search.look_at(group);
   search.look_at_count(nodes_expected);
+  search.look_at_names();
   search.look_at_links();
   search.look_at_versions();
   search.look_at_keys();

@@ -10,6 +10,7 @@
 #include <system_error>
 #include <utility>
 
+#include "common/bus/clock.hpp"
 #include "common/store/node_id.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "node/process/log.hpp"
@@ -42,8 +43,12 @@ bool is_disk_error(int error) { return error == EIO || error == EROFS || error =
 
 }  // namespace
 
-DiskWatch::DiskWatch(std::string directory, Log& log)
-    : directory_(std::move(directory)), log_(log), mark_(id_of(directory_ + kLogMark)), thread_([this] { run(); }) {}
+DiskWatch::DiskWatch(std::string directory, Log& log, Duration sync_delay)
+    : directory_(std::move(directory)),
+      log_(log),
+      mark_(id_of(directory_ + kLogMark)),
+      sync_delay_(sync_delay),
+      thread_([this] { run(); }) {}
 
 DiskWatch::~DiskWatch() {
   {
@@ -65,7 +70,10 @@ DiskWatch::Outcome DiskWatch::probe(const std::string& directory, std::optional<
     if (is_absent(path)) return {path};
   const auto found = id_of(directory + kLogMark);
   if (mark && (found ? found != mark : is_absent(directory + kLogMark))) return {directory + kLogMark};
-  return {{}, write, write ? write_and_sync(directory + kProbeFile) : 0};
+  if (!write) return {};
+  const TimePoint began = bus::steady_now();
+  const int error = write_and_sync(directory + kProbeFile);
+  return {{}, true, error, bus::steady_now() - began};
 }
 
 void DiskWatch::run() {
@@ -96,14 +104,18 @@ void DiskWatch::run() {
       Outcome outcome = pending.get();
       probe_waited_ = {};
       if (outcome.wrote) write_error_ = is_disk_error(outcome.write_error) ? outcome.write_error : 0;
+      if (outcome.wrote && outcome.write_error == 0)
+        sync_times_.add(bus::steady_now(), outcome.write_time + sync_delay_);
       missing_ = std::move(outcome.missing);
       if (!missing_.empty()) return;
     }
     const auto alarm = problem().value_or(wire::Alarm{});
-    if (std::exchange(logged, alarm.code) == alarm.code) continue;
+    const std::string previous = std::exchange(logged, alarm.code);
+    if (previous == alarm.code) continue;
     lock.unlock();
     if (alarm.code.empty())
-      log_.info("resolved: the disk accepts writes again");
+      log_.info(previous == wire::finding::kDiskSlow ? "resolved: the disk is no longer slow"
+                                                     : "resolved: the disk accepts writes again");
     else
       log_.warn(wire::with_code(alarm.text, alarm.code));
     lock.lock();
@@ -119,6 +131,21 @@ void DiskWatch::on_log_progress(TimePoint now, std::uint64_t syncs, bool pending
   syncs_ = syncs;
 }
 
+void DiskWatch::on_sync(TimePoint now, Duration took) {
+  const std::lock_guard lock(mutex_);
+  sync_times_.add(now, took);
+}
+
+void DiskWatch::set_sync_delay(Duration delay) {
+  const std::lock_guard lock(mutex_);
+  sync_delay_ = delay;
+}
+
+Duration DiskWatch::slow_sync_time() const {
+  const std::lock_guard lock(mutex_);
+  return sync_times_.slow_sync_time();
+}
+
 std::optional<wire::Alarm> DiskWatch::problem() const {
   if (!missing_.empty()) return {};
   if (std::max(probe_waited_, log_waited_) >= kStall)
@@ -131,6 +158,11 @@ std::optional<wire::Alarm> DiskWatch::problem() const {
     return wire::Alarm{wire::finding::kDiskFailed, "cannot write to " + directory_ + ": " +
                                                        std::generic_category().message(write_error_) +
                                                        ". Repair the disk or the directory's permissions"};
+  if (const Duration sync_time = sync_times_.slow_sync_time(); sync_time > Duration{})
+    return wire::Alarm{wire::finding::kDiskSlow,
+                       "the disk of " + directory_ + " is slow (" + std::to_string(sync_time / 1ms) +
+                           " ms per sync), which delays requests and elections whenever a quorum needs this node. "
+                           "Check whether the disk is throttled, failing or busy with another program"};
   return {};
 }
 

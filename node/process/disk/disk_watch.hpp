@@ -1,4 +1,4 @@
-// Detects a disk that does not respond or rejects writes, and a data directory that was deleted or replaced while the
+// Detects a disk that is slow, hangs or rejects writes, and a data directory that was deleted or replaced while the
 // node runs. It works on its own threads, because a frozen disk can also block the node's main thread.
 #pragma once
 
@@ -12,6 +12,7 @@
 
 #include "common/base/time.hpp"
 #include "common/wire/alarm.hpp"
+#include "node/process/disk/sync_times.hpp"
 
 namespace gavel::node {
 
@@ -20,7 +21,7 @@ class Log;
 class DiskWatch {
  public:
   /// `directory` is the data directory. Its log must be open.
-  DiskWatch(std::string directory, Log& log);
+  DiskWatch(std::string directory, Log& log, Duration sync_delay);
   /// Does not wait for a disk that hangs.
   ~DiskWatch();
   DiskWatch(const DiskWatch&) = delete;
@@ -28,6 +29,12 @@ class DiskWatch {
 
   /// Call this about once a second, with the number of syncs that the log has completed and whether writes are pending.
   void on_log_progress(TimePoint now, std::uint64_t syncs, bool pending);
+  /// Records the duration of one of the log's syncs. While the log is idle, test writes take their place.
+  void on_sync(TimePoint now, Duration took);
+  /// The injected fault that delays the log's syncs. It is added to the duration of each test write.
+  void set_sync_delay(Duration delay);
+  /// Returns the disk's sync time if it is slow, and otherwise 0.
+  Duration slow_sync_time() const;
   /// Appends the problems that can end without a restart.
   void add_alarms(std::vector<wire::Alarm>& alarms) const;
   /// Set once the node's files are gone. Nothing that the node writes from then on survives a restart.
@@ -43,6 +50,7 @@ class DiskWatch {
     std::string missing = {};  ///< The path that is gone.
     bool wrote = false;        ///< A test write was attempted.
     int write_error = 0;
+    Duration write_time = {};
   };
 
   static std::optional<FileId> id_of(const std::string& path);
@@ -65,6 +73,8 @@ class DiskWatch {
   Duration probe_waited_{};  ///< How long the current probe has been running.
   int write_error_ = 0;
   std::string missing_;
+  SyncTimes sync_times_;
+  Duration sync_delay_;
 
   std::thread thread_;
 };

@@ -29,6 +29,33 @@ TEST_CASE("client: a command to a group without a quorum fails with the gateway'
   CHECK(script.outcome(bid).message == kNoQuorum);
 }
 
+TEST_CASE("client: a reported delay explains the timeouts of its group, and ends no request") {
+  Script script({kA});
+  const CallId first = script.client.query(script.now, kGroup, "price", 50ms);
+  script.welcome();
+  const auto call = script.expect<wire::Call>();
+  const CallId second = script.client.query(script.now, kGroup, "bids", 50ms);
+  const CallId elsewhere = script.client.query(script.now, GroupId{kGroup.value + 1}, "price", 50ms);
+  script.say(wire::Operated{call.id, false, "the disk is slow on n1 (800 ms per sync)"});
+  script.answer(call, wire::AnswerStatus::ok, "20");
+  script.pass(60ms);
+  CHECK(script.outcome(first).body == "20");
+  CHECK(script.outcome(second).message == "the request timed out: the disk is slow on n1 (800 ms per sync)");
+  CHECK(script.outcome(elsewhere).message.find("disk") == std::string::npos);
+}
+
+TEST_CASE("client: the outcome of a delayed command stays unknown, and its error gives the cause") {
+  Script script({kA});
+  const CallId bid = script.client.command(script.now, kGroup, "bid", 50ms);
+  script.welcome();
+  script.open_session(77);
+  script.say(wire::Operated{script.expect<wire::Call>().id, false, "the disk is slow on n1 (800 ms per sync)"});
+  script.pass(60ms);
+  CHECK(script.outcome(bid).kind == OutcomeKind::unknown);
+  CHECK(script.outcome(bid).message ==
+        "the request timed out: the disk is slow on n1 (800 ms per sync); it may or may not have been executed");
+}
+
 TEST_CASE("client: a gateway that sees no quorum is left for another, which may be on the majority's side") {
   Script script({kA, kB});
   const CallId read = script.client.query(script.now, kGroup, "price", 5s);
