@@ -137,7 +137,7 @@ class Help(unittest.TestCase):
         self.assertEqual(run.returncode, 0)
         self.assertEqual(run.stderr, "")
         self.assertLess(run.stdout.index("Examples:"), run.stdout.index("--record FILE"))
-        for word in ("lane=order,ack", "Exit codes", "--follow", "node!=n3"):
+        for word in ("channel=order,ack", "Exit codes", "--follow", "node!=n3"):
             self.assertIn(word, run.stdout)
 
     def test_the_version(self):

@@ -34,6 +34,18 @@ const std::vector<bool>& kept_fields(const Schema& record) {
 /// Without limits, so that no long list escapes.
 wire::Cursor cursor_over(BytesView bytes) { return wire::Cursor(bytes, {bytes.size(), bytes.size()}); }
 
+/// The bidder of a bid that staff have entered, who may have typed a real name. Empty for a bidder's own bid.
+BytesView typed_bidder(const Schema& bid, wire::Cursor fields) {
+  BytesView bidder;
+  for (std::size_t i = 0; i < bid.parts.size(); ++i) {
+    const std::string_view field = bid.field(i);
+    if (std::uint64_t via = 0; field == "via" && fields.number(via))
+      return via == static_cast<std::uint64_t>(sale::Via::online) ? BytesView() : bidder;
+    if (!(field == "bidder" ? fields.bin(bidder) : fields.skip())) break;
+  }
+  return bidder;
+}
+
 class Blanking {
  public:
   explicit Blanking(BytesView frame) : frame_(frame) {}
@@ -108,6 +120,7 @@ class Blanking {
   bool keep_public_fields(const Schema& record, Message& message) {
     std::size_t elements = 0;
     if (!message.cursor.array(elements)) return false;
+    if (record.kind == sale::Bid::kKind) blank(typed_bidder(record, message.cursor), '*');
     BytesView first;
     wire::Cursor(message.cursor).bin(first);
     const bool whispers = record.kind == chat::Say::kKind && first.starts_with(chat::kPrivateMark);
@@ -142,10 +155,10 @@ class Blanking {
   }
 
   /// `part` lies within the frame.
-  void blank(BytesView part) {
+  void blank(BytesView part, char filler = '\0') {
     if (part.empty()) return;
     if (!blanked) blanked = frame_;
-    std::fill_n(blanked->begin() + (part.data() - frame_.data()), part.size(), '\0');
+    std::fill_n(blanked->begin() + (part.data() - frame_.data()), part.size(), filler);
   }
 
   BytesView frame_;

@@ -45,7 +45,7 @@ void GroupTracker::on_beat(const Seen& seen, const wire::Beat& beat) {
   Replica& replica = replicas_[seen.from];
   if (!replica.beat.following || !replica.is_fresh(seen.at)) replica.follows_since = seen.at;
   replica.beat = beat;
-  replica.beat_at = seen.at;
+  replica.beat_gap = seen.at - std::exchange(replica.beat_at, seen.at);
   replica.pace.beat(seen.incarnation, seen.at);
   on_term(beat.following, seen.at);
   if (beat.ack) on_ack(seen, *beat.ack);
@@ -175,7 +175,8 @@ void GroupTracker::add_delays(std::map<Uid, ReplicaState>& states, WallTime now)
     const Duration limit = std::max(AckDelays::kNoticeable, kSlowFactor * fastest);
     ReplicaState& result = states.at(uid);
     result.ack_delay = summary.median;
-    result.slow = result.voter && summary.sustained > limit + (replica.sends_acks ? 0us : replica.pace.lives() / 3);
+    result.slow =
+        result.voter && summary.sustained > std::max(limit, replica.sends_acks ? 0us : replica.beat_gap + limit / 2);
     if (uid != term_.uid) continue;
     // Heartbeats show only a lower bound of this delay.
     if (const auto commits = delays_.of_commits(now);

@@ -36,6 +36,7 @@ class GroupTracker {
   struct Replica {
     wire::Beat beat;
     WallTime beat_at;
+    Duration beat_gap{};
     BeatPace pace;
     WallTime follows_since;  ///< It has had a leader since then, without a break.
     Slot durable;

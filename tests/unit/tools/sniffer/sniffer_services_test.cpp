@@ -142,7 +142,8 @@ TEST_CASE("no value that is planted in a private field of any request or reply r
       recorded += as_recorded(capture).payload;
     for (const Bytes& planted : {text, packed_number(kMarkedNumber), packed_number(kMarkedNumber * 100)})
       CHECK(recorded.find(planted) == Bytes::npos);
-    if (const auto service = wire::service_of_kind(kind); service != "people" && service != "ledger")
+    if (const auto service = wire::service_of_kind(kind);
+        service != "people" && service != "ledger" && kind != sale::Bid::kKind)
       CHECK(words_for(seen(as_recorded(carrying(message))), {}) == words_for(seen(carrying(message)), {}));
   }
 }
@@ -152,6 +153,13 @@ TEST_CASE("a recording has no text of a private room, an unknown request or a tr
   for (const Bytes& message :
        {whisper, whisper.substr(0, whisper.find("text")), Bytes("\x92\xcd\xff\xff\x91\xc4\x06hidden")})
     CHECK(as_recorded(carrying(message)).payload.find("hidden") == Bytes::npos);
+}
+
+TEST_CASE("a recording has a bidder's own account name, but no name that staff have typed") {
+  const sale::Bid entered{"3", "Ann Lee", {100, {}}, false, false, sale::Via::absentee};
+  CHECK(words_for(seen(as_recorded(carrying(wire::encode_any(sale::Command{entered})))), {}) ==
+        "bid for lot 3 by ******* (session 12 #3)");
+  CHECK(words_for(seen(as_recorded(carrying(maximum_bid_on("3")))), {}) == "bid for lot 3 by ann (session 12 #3)");
 }
 
 TEST_CASE("filters accept the glossary's words") {
