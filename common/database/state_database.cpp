@@ -49,6 +49,12 @@ constexpr const char* kTables = R"(
 std::int64_t number_of(Digest digest) { return static_cast<std::int64_t>(digest.value); }
 std::int64_t number_of(Slot slot) { return static_cast<std::int64_t>(slot.value); }
 
+/// The extended code tells, for example, a failed write from a failed sync (sqlite.org/rescode.html).
+std::string sqlite_error_text(const SQLite::Exception& error) {
+  const int code = std::max(error.getExtendedErrorCode(), error.getErrorCode());
+  return error.what() + (code > 0 ? " (SQLite error " + std::to_string(code) + ")" : std::string());
+}
+
 // Invariant: no commit resets the write-ahead log (WAL) while a checkpoint is running.
 //
 // SQLite before 3.51.3 does not notice such a reset (sqlite.org/wal.html, "The WAL-Reset Bug"). The checkpoint then
@@ -65,16 +71,16 @@ struct Moved {
   int moved = 0;
 };
 
-/// Checkpoints as much of the WAL as readers allow. The caller upholds the invariant above.
-std::optional<Moved> move_into_database(sqlite3* database) {
+/// Checkpoints as much of the WAL as readers allow. The caller upholds the invariant above. Throws on failure.
+Moved move_into_database(sqlite3* database) {
   Moved done;
   const int result = sqlite3_wal_checkpoint_v2(database, nullptr, SQLITE_CHECKPOINT_PASSIVE, &done.frames, &done.moved);
   if (result == SQLITE_OK || result == SQLITE_BUSY || result == SQLITE_LOCKED) return done;
-  return std::nullopt;
+  throw SQLite::Exception(database, result);
 }
 
 /// Checkpoints what was committed before this call, while the writer continues on another thread.
-std::optional<Moved> move_beside_writer(SQLite::Database& checkpointer, SQLite::Database& reader) {
+Moved move_beside_writer(SQLite::Database& checkpointer, SQLite::Database& reader) {
   reader.exec("BEGIN; SELECT count(*) FROM sqlite_schema");
   const auto moved = move_into_database(checkpointer.getHandle());
   reader.exec("COMMIT");
@@ -87,8 +93,11 @@ struct Checkpointed {
   bool blocked = false;
 };
 
-/// Checkpoints twice: the second pass copies the little that was written during the first. Returns nothing on failure.
-std::optional<Checkpointed> move_into_database(const std::string& path, const PageChecksums& checksums) {
+/// Checkpoints twice: the second pass copies the little that was written during the first.
+Result<Checkpointed> move_into_database(const std::string& path, const PageChecksums& checksums) {
+  auto log = store::File::open(path + "-wal", false, nullptr);
+  if (!log) return tl::unexpected<Error>(log.error());
+  if (const auto synced = log->sync(); !synced) return tl::unexpected<Error>(synced.error());
   try {
     SQLite::Database checkpointer(path, SQLite::OPEN_READWRITE, kWaitForOthers, checksums.vfs());
     SQLite::Database reader(path, SQLite::OPEN_READONLY, kWaitForOthers, checksums.vfs());
@@ -96,11 +105,10 @@ std::optional<Checkpointed> move_into_database(const std::string& path, const Pa
     checkpointer.exec("SELECT count(*) FROM sqlite_schema");
     const auto first = move_beside_writer(checkpointer, reader);
     const auto begun = std::chrono::steady_clock::now();
-    const auto second = first ? move_beside_writer(checkpointer, reader) : std::nullopt;
-    if (!first || !second) return std::nullopt;
-    return Checkpointed{std::chrono::steady_clock::now() - begun, second->moved, second->moved < first->frames};
-  } catch (const SQLite::Exception&) {
-    return std::nullopt;
+    const auto second = move_beside_writer(checkpointer, reader);
+    return Checkpointed{std::chrono::steady_clock::now() - begun, second.moved, second.moved < first.frames};
+  } catch (const SQLite::Exception& error) {
+    return fail(sqlite_error_text(error));
   }
 }
 
@@ -139,7 +147,7 @@ StateDatabase::StateDatabase(std::string directory, std::string name, DatabaseOp
       options_(std::move(options)) {
   if (temporary_) {
     directory_ = (fs::temp_directory_path() / "gavel-XXXXXX").string();
-    if (::mkdtemp(directory_.data()) == nullptr) fail();
+    if (::mkdtemp(directory_.data()) == nullptr) fail("cannot create the directory " + directory_);
   }
   remove_all(directory_, name_ + kCopy);
 }
@@ -185,6 +193,7 @@ std::uint64_t StateDatabase::newest() const {
 Result<void> StateDatabase::open(const Place& place) {
   close();
   failed_ = false;
+  failure_.clear();
   // What is under way for the file of before is of no account to this one.
   checkpoints_ = std::make_shared<Checkpoints>();
   asked_ = 0;
@@ -202,6 +211,8 @@ Result<void> StateDatabase::open(const Place& place) {
     if (!ignored && !open(next, place)) close();
   }
   if (!database_ && place != Place{} && !rejected_.empty()) return gavel::fail(ErrorCode::corrupt, rejected_);
+  if (!database_ && place != Place{} && !failure_.empty())
+    return gavel::fail(ErrorCode::io, std::exchange(failure_, {}));
   if (!database_ && place != Place{})
     return gavel::fail("database " + path(std::max<std::uint64_t>(newest(), 1)) +
                        " is missing, corrupt or does not contain the state at log index " +
@@ -217,6 +228,8 @@ Result<void> StateDatabase::open(const Place& place) {
   place_ = place;
   opened_ = place.slot;
   in_slot_ = 0;
+  discarded_ = false;
+  failure_.clear();
   start_scrubbing();
   return {};
 }
@@ -243,6 +256,8 @@ bool StateDatabase::open(std::uint64_t number, const Place& place, std::shared_p
   const auto reject = [&](const Error& error) {
     if (error.code == ErrorCode::corrupt && rejected_.empty())
       rejected_ = "database " + path(number) + " is corrupt: " + error.message;
+    if (error.code != ErrorCode::corrupt && failure_.empty())
+      failure_ = "database " + path(number) + ": " + error.message;
     return false;
   };
   const bool needs_verification = verified == nullptr;
@@ -288,13 +303,26 @@ void StateDatabase::start_scrubbing() {
   });
 }
 
+void StateDatabase::fail(std::string error) {
+  if (!std::exchange(failed_, true)) failure_ = std::move(error);
+}
+
+void StateDatabase::fail(const SQLite::Exception& error) { fail(sqlite_error_text(error)); }
+
 std::string StateDatabase::corruption() const {
   return checksums_ && checksums_->corrupt() ? path(number_) + ": " + checksums_->corruption() : std::string();
 }
 
 DatabaseStatus StateDatabase::condition() const {
   const bool blocked = blocked_since_ && std::chrono::steady_clock::now() - *blocked_since_ >= options_.reader_patience;
-  return {path(number_), log_bytes_, blocked && !failed(), scrubbed_bytes_, database_ ? rejected_ : std::string()};
+  return {path(number_),
+          log_bytes_,
+          blocked && !failed(),
+          scrubbed_bytes_,
+          database_ ? rejected_ : std::string(),
+          failure_,
+          !temporary_ && !discarded_,
+          copy_progress_};
 }
 
 bool StateDatabase::holds(const Place& place) {
@@ -389,13 +417,13 @@ void StateDatabase::settle_if_due() {
 }
 
 void StateDatabase::settle() {
-  if (checkpoints_->failed) fail();
+  if (checkpoints_->failed) fail(checkpoints_->error);
   if (!database_ || failed()) return;
   try {
     if (writing_) commit();
     shrink_log();
-  } catch (const SQLite::Exception&) {
-    fail();
+  } catch (const SQLite::Exception& error) {
+    fail(error);
   }
 }
 
@@ -428,7 +456,7 @@ void StateDatabase::commit() {
 void StateDatabase::cut_log() {
   const bool now = std::chrono::steady_clock::now() - checkpoints_->ended.load() < kSoon;
   if (pages_ < kMostPages && (!now || !checkpoints_->quick)) return checkpoint();
-  if (!move_into_database(database_->getHandle())) fail();
+  move_into_database(database_->getHandle());
   pages_ = 0;
 }
 
@@ -437,9 +465,9 @@ void StateDatabase::cut_log() {
 void StateDatabase::checkpoint() {
   keeper_.give([path = path(number_), checksums = checksums_, checkpoints = checkpoints_,
                 mark = ++asked_](const std::stop_token& /*stop*/) {
-    auto log = store::File::open(path + "-wal", false, nullptr);
-    const auto result = log && log->sync() ? move_into_database(path, *checksums) : std::nullopt;
+    const auto result = move_into_database(path, *checksums);
     if (!result) {
+      if (!checkpoints->failed) checkpoints->error = "a checkpoint failed: " + result.error().message;
       checkpoints->failed = true;
       return;
     }
@@ -511,8 +539,8 @@ bool StateDatabase::erase_before(Slot slot) {
     database_->exec("VACUUM");
     rebuilt_ = slot;
     checkpoint();
-  } catch (const SQLite::Exception&) {
-    fail();
+  } catch (const SQLite::Exception& error) {
+    fail(error);
   }
   return false;
 }
@@ -524,8 +552,8 @@ bool StateDatabase::truncate_log() {
   database_->setBusyTimeout(0);
   const int result =
       sqlite3_wal_checkpoint_v2(database_->getHandle(), nullptr, SQLITE_CHECKPOINT_TRUNCATE, nullptr, nullptr);
+  if (result != SQLITE_BUSY && result != SQLITE_LOCKED) database_->check(result);
   database_->setBusyTimeout(kWaitForOthers);
-  if (result != SQLITE_OK && result != SQLITE_BUSY && result != SQLITE_LOCKED) fail();
   if (result != SQLITE_OK) return false;
   pages_ = 0;
   note_frames(0);
@@ -551,10 +579,12 @@ void StateDatabase::receive(std::uint64_t offset, BytesView piece) {
     if (auto incoming = Incoming::create(path(incoming_number_, kPart))) incoming_ = *std::move(incoming);
   }
   if (incoming_ && !incoming_->take(offset, piece)) incoming_.reset();
+  if (incoming_) ++copy_progress_;
 }
 
 std::optional<Digest> StateDatabase::received() {
   if (!incoming_) return Digest{};
+  ++copy_progress_;
   return incoming_->digest(copier_, options_.rows_match);
 }
 

@@ -43,6 +43,11 @@ struct DatabaseStatus {
   bool wal_blocked = false;  ///< Another program's read transaction makes the write-ahead log grow.
   std::uint64_t scrubbed_bytes = 0;
   std::string rebuilt_because;  ///< The corruption that open() found and worked around, or an empty string.
+  std::string failure;          ///< The error that made the database fail, or an empty string.
+  /// False if the file is temporary, or if its state differs from the other replicas', which verification cannot
+  /// detect.
+  bool may_reopen = false;
+  std::uint64_t copy_progress = 0;  ///< Grows while a copy from another replica is being received or verified.
 };
 
 /// What throws (SQLite::Exception) where it is read or written has failed; whoever catches that says so with fail().
@@ -78,7 +83,9 @@ class StateDatabase final : public order::StateFile {
   void settle();
   /// Like settle(), but lets a busy transaction grow for a while, so that it writes each row and page less often.
   void settle_if_due();
-  void fail() { failed_ = true; }
+  /// Marks the file as failed, and keeps the first error for the log.
+  void fail(std::string error);
+  void fail(const SQLite::Exception& error);
   /// Whether the file contains commands that the log has not repeated yet.
   bool is_ahead() const { return place_.slot < held_; }
   /// Removes every trace of the rows and replies that were deleted up to `slot` from the files. Call it repeatedly
@@ -87,7 +94,7 @@ class StateDatabase final : public order::StateFile {
 
   bool failed() const override { return failed_ || (checksums_ && checksums_->corrupt()); }
   std::string corruption() const override;
-  void discard() override { fail(); }
+  void discard() override { failed_ = discarded_ = true; }
   void keep() override;
   bool kept() const override;
   void forget(Slot slot) override;
@@ -145,15 +152,19 @@ class StateDatabase final : public order::StateFile {
   std::chrono::steady_clock::time_point begun_;  ///< When the transaction began.
   std::uint64_t commands_ = 0;                   ///< The commands in the transaction.
   bool failed_ = false;
+  bool discarded_ = false;
+  std::string failure_;
   std::optional<Slot> forget_;     ///< with the next transaction
   std::optional<Slot> forgotten_;  ///< The last argument of forget().
   std::optional<Slot> rebuilt_;    ///< The argument of erase_before() for which the database was rebuilt.
   std::optional<Incoming> incoming_;
   std::uint64_t incoming_number_ = 0;
+  std::uint64_t copy_progress_ = 0;
   std::uint64_t copies_ = 0;
   struct Checkpoints {
     std::atomic<std::uint64_t> done = 0;
     std::atomic<bool> failed = false;
+    std::string error;  ///< Written once, before `failed` is set.
     // How the last one went.
     std::atomic<bool> quick = false;
     std::atomic<std::chrono::steady_clock::time_point> ended{};

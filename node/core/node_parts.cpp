@@ -217,7 +217,9 @@ void Node::Parts::settle(Now now, NodeEffects& effects) {
 
 /// Hands answers to those who submitted, and what changed to those who care.
 void Node::Parts::deliver(Now now, NodeEffects& effects) {
-  for (const GroupId group : group_recovery.take_restarted()) {
+  auto restarted = group_recovery.take_restarted();
+  for (const GroupId group : integrity_watch.take_restarted()) restarted.push_back(group);
+  for (const GroupId group : restarted) {
     proposals.forget(group);
     gateway.on_group_gone(now, group);
     restart_check.on_restarted(group);

@@ -66,6 +66,11 @@ class DatabaseMachine : public ServiceMachine {
   virtual bool erase_before(Slot slot) const = 0;
 };
 
+/// Null if the machine keeps no database.
+inline const DatabaseMachine* database_machine_of(const ServiceMachine& machine) {
+  return machine.keeps_file() ? dynamic_cast<const DatabaseMachine*>(machine.inner()) : nullptr;
+}
+
 template <DatabaseService S>
 class DatabaseMachineOf final : public DatabaseMachine {
  public:
@@ -91,8 +96,8 @@ class DatabaseMachineOf final : public DatabaseMachine {
       Bytes reply = service_->apply({c.slot, c.time, c.session, c.number, c.level}, command, events);
       state_.note(c.slot, {reply, events, service_->digest()}, c.level);
       return reply;
-    } catch (const SQLite::Exception&) {
-      state_.fail();
+    } catch (const SQLite::Exception& error) {
+      state_.fail(error);
       return {};
     }
   }
@@ -166,8 +171,8 @@ class DatabaseMachineOf final : public DatabaseMachine {
     if (!has_state()) return {};
     try {
       return read();
-    } catch (const SQLite::Exception&) {
-      state_.fail();
+    } catch (const SQLite::Exception& error) {
+      state_.fail(error);
       return {};
     }
   }

@@ -6,8 +6,8 @@ namespace gavel::host {
 namespace {
 
 const DatabaseMachine* machine_that_erases(const Hosted& hosted) {
-  if (hosted.observer || !hosted.machine().keeps_file()) return nullptr;
-  const auto* machine = dynamic_cast<const DatabaseMachine*>(hosted.machine().inner());
+  if (hosted.observer) return nullptr;
+  const auto* machine = database_machine_of(hosted.machine());
   return machine != nullptr && machine->erases() ? machine : nullptr;
 }
 

@@ -1,5 +1,7 @@
 #include "node/host/integrity_watch.hpp"
 
+#include <algorithm>
+
 #include "common/base/print.hpp"
 #include "common/store/scrubber.hpp"
 #include "common/wire/finding_codes.hpp"
@@ -10,6 +12,17 @@ namespace gavel::host {
 namespace {
 
 constexpr Duration kRepairReportedFor = 1h;
+constexpr Duration kFirstReopenDelay = 2s;
+constexpr Duration kLongestReopenDelay = 300s;
+/// A leader has an intact database, but needs time to copy it. It cannot if it waits for this replica to commit.
+constexpr Duration kReopenDelayWithLeader = 30s;
+constexpr const char* kReopenAdvice =
+    "Reopening the database did not help, so the replica stays stopped and keeps its file. Start the other replicas, "
+    "and check the disk. If no replica is intact, restore a backup";
+
+Duration reopen_delay(unsigned attempts) {
+  return std::min<Duration>(kFirstReopenDelay * (1 << std::min(attempts, 16U)), kLongestReopenDelay);
+}
 
 NodeNote warning(const std::string& text, const char* code) { return {{}, {}, wire::with_code(text, code), {}, true}; }
 
@@ -31,14 +44,49 @@ IntegrityWatch::IntegrityWatch(const NodeSetup& setup, Replicas& replicas, Count
 }
 
 void IntegrityWatch::run(Now now, NodeEffects& effects) {
+  std::vector<GroupId> due;
   for (const auto& [group, hosted] : replicas_.in_upkeep()) {
     watch_replica(now, hosted, effects);
     watch_database(now, hosted, effects);
+    if (is_reopening_due(now, hosted)) due.push_back(group);
   }
+  for (const GroupId group : due) reopen(now, group, effects);
+  std::erase_if(outages_, [&](const auto& entry) {
+    const Outage& outage = entry.second;
+    return replicas_.find(entry.first) == nullptr || (!outage.stopped && now.at - outage.since > kLongestReopenDelay);
+  });
   watch_log(now, effects);
   if (rejoining_) watch_rejoining(now, effects);
   std::erase_if(counts_.databases, [this](const auto& entry) { return replicas_.find(entry.first) == nullptr; });
   std::erase_if(repairs_, [&](const auto& entry) { return now.at - entry.second.at > kRepairReportedFor; });
+}
+
+bool IntegrityWatch::is_reopening_due(Now now, const Hosted& hosted) {
+  const bool stopped = hosted.replica->retakes_state();
+  if (!stopped && !outages_.contains(hosted.group)) return false;
+  const auto* machine = database_machine_of(hosted.machine());
+  if (machine == nullptr) return false;
+  const auto condition = machine->condition();
+  Outage& outage = outages_[hosted.group];
+  if (outage.stopped != stopped || outage.copy_progress != condition.copy_progress)
+    outage = {stopped, now.at, outage.attempts, condition.copy_progress};
+  const Duration least = hosted.replica->leader(now.at) ? kReopenDelayWithLeader : Duration{};
+  return stopped && condition.may_reopen && now.at - outage.since >= std::max(least, reopen_delay(outage.attempts));
+}
+
+void IntegrityWatch::reopen(Now now, GroupId group, NodeEffects& effects) {
+  if (!replicas_.reopen(now, group, effects)) return;
+  restarted_.push_back(group);
+  const Hosted& hosted = *replicas_.find(group);
+  Outage& outage = outages_.at(group);
+  // The next run notices if the replica is still stopped, so the time that verification took is not part of the delay.
+  outage = {false, now.at, outage.attempts + 1, 0};
+  const std::string subject = "no other replica has sent a copy of " + label_of(group);
+  if (hosted.replica->retakes_state())
+    effects.notes.push_back(warning(subject + ". " + kReopenAdvice, wire::finding::kReplicaCorrupt));
+  else if (database_machine_of(hosted.machine())->condition().rebuilt_because.empty())
+    note_repair(now, group, subject + ", so this node has reopened its own database, which passed verification",
+                effects);
 }
 
 void IntegrityWatch::watch_replica(Now now, const Hosted& hosted, NodeEffects& effects) {
@@ -52,8 +100,7 @@ void IntegrityWatch::watch_replica(Now now, const Hosted& hosted, NodeEffects& e
 }
 
 void IntegrityWatch::watch_database(Now now, const Hosted& hosted, NodeEffects& effects) {
-  if (!hosted.machine().keeps_file()) return;
-  const auto* machine = dynamic_cast<const DatabaseMachine*>(hosted.machine().inner());
+  const auto* machine = database_machine_of(hosted.machine());
   if (machine == nullptr) return;
   const auto condition = machine->condition();
   auto& known = counts_.databases[hosted.group];
@@ -108,8 +155,11 @@ void IntegrityWatch::add_alarms(std::vector<wire::Alarm>& alarms) const {
   for (const auto& [group, hosted] : replicas_.all()) {
     const bool stopped = hosted.replica->retakes_state();
     if (hosted.fault.empty() || !(stopped || hosted.replica->disputed())) continue;
+    const auto outage = outages_.find(group);
+    const bool reopened = stopped && outage != outages_.end() && outage->second.attempts > 0;
     alarms.push_back({stopped ? wire::finding::kReplicaCorrupt : wire::finding::kReplicaDiverged,
-                      "the replica of " + label_of(group) + " is corrupt or cannot be stored: " + hosted.fault,
+                      "the replica of " + label_of(group) + " is corrupt or cannot be stored: " + hosted.fault +
+                          (reopened ? std::string(". ") + kReopenAdvice : ""),
                       name_of_(group)});
   }
   if (!log_corruption_.empty())

@@ -13,6 +13,7 @@
 #include "common/hosting/topics.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/finding_codes.hpp"
+#include "node/host/database_machine.hpp"
 #include "node/host/node_setup.hpp"
 #include "node/host/pool_topics.hpp"
 
@@ -38,6 +39,19 @@ EventHistory::Bounds bounds_beside(std::size_t log_room) {
 const wire::Beat* beat_in(const order::Event& event) {
   const auto* received = std::get_if<order::Received>(&event);
   return received ? std::get_if<wire::Beat>(&received->message) : nullptr;
+}
+
+/// What a restart would read from the replica's log, once all its writes are durable.
+order::Recovered stored_log_of(const order::Replica& replica) {
+  order::Recovered stored;
+  stored.promised = replica.promised();
+  for (const auto& record : replica.durable_state()) {
+    if (record.kind == order::PersistKind::snapshot)
+      stored.snapshot = wire::decode<wire::SnapshotRecord>(*record.bytes.joined()).value();
+    else if (record.kind == order::PersistKind::append)
+      stored.entries.push_back(wire::decode<wire::FullEntry>(*record.bytes.joined()).value());
+  }
+  return stored;
 }
 
 }  // namespace
@@ -130,6 +144,21 @@ void Replicas::restart_from(Now now, GroupId group, order::Recovered recovered, 
   drop(group, {}, effects);
   for (auto& operation : first) write(std::move(operation), effects);
   found_from(now, group, std::move(recovered), effects);
+}
+
+// The new replica takes its whole log and its promise as durable, so no write may be pending.
+bool Replicas::reopen(Now now, GroupId group, NodeEffects& effects) {
+  const Hosted& hosted = hosted_.at(group);
+  const bool writing = std::ranges::find(awaited_, group, &Awaited::group) != awaited_.end();
+  if (writing || storage_failed_ || hosted.observer || hosted.replica->blank() || hosted.replica->held()) return false;
+  auto stored = stored_log_of(*hosted.replica);
+  const auto service = hosted.machine().kind();
+  const WallTime served = hosted.replica->served();
+  drop(group, {}, effects);
+  start_member({now.at, served}, group, std::move(stored), setup_.services.blank(service, setup_.machine_of(group)),
+               effects);
+  step(now, group, order::Tick{}, effects);
+  return true;
 }
 
 void Replicas::clear_away(GroupId group, NodeEffects& effects) {
@@ -309,6 +338,9 @@ void Replicas::narrate(Hosted& hosted, NodeEffects& effects) {
     counters_.metrics.count(note);
     if (note.kind == order::NoteKind::snapshot_installed) hosted.history.restart(hosted.replica->base());
     if (note.kind == order::NoteKind::diverged) {
+      if (const auto* machine = database_machine_of(hosted.machine()))
+        if (const auto condition = machine->condition(); !condition.failure.empty())
+          note.text += ". The error in " + condition.path + " was: " + condition.failure;
       hosted.fault = note.text;
       if (hosted.replica->retakes_state()) ++counters_.metrics.integrity.replica_corruptions;
     }

@@ -68,6 +68,9 @@ class Replicas {
   /// `first` go to the disk before the promise and the snapshot.
   void restart_from(Now now, GroupId group, order::Recovered recovered, std::vector<store::Operation> first,
                     NodeEffects& effects);
+  /// Starts a member again from its own log and database, as a restart of the node does. Returns false and does nothing
+  /// while the log is not durable, or while the restart check holds the replica.
+  bool reopen(Now now, GroupId group, NodeEffects& effects);
   /// The disk keeps something of a group that does not live here, and is to forget it.
   void clear_away(GroupId group, NodeEffects& effects);
   /// Whether replicas that are started from now on hold still (order::Setup::held).

@@ -25,10 +25,11 @@ inline Bytes asked(const products::Question& question) { return wire::encode_any
 
 /// A cluster with both groups open, and people who call through any of its nodes.
 struct Market {
-  explicit Market(std::uint64_t nodes = 1) {
-    host::found(world, nodes, [this](host::NodeSetup& setup) {
+  explicit Market(std::uint64_t nodes = 1, const std::function<void(host::NodeSetup&)>& change = {}) {
+    host::found(world, nodes, [this, &change](host::NodeSetup& setup) {
       setup.client_address = [this] { return address; };
       setup.allow_faults = true;
+      if (change) change(setup);
     });
     world.client_sends(1, "opener", wire::Hello{{5}, "opener"});
     const auto session = world.open_session(1, "opener", kDirectoryGroup);
