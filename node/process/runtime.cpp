@@ -190,6 +190,7 @@ host::NodeSetup Runtime::setup() const {
   out.options.digest_period = 1s;
   out.options.stagger_snapshots = true;
   out.log_was_corrupt = directory_.log_was_corrupt;
+  out.options.compact_entries = settings_.snapshot_entries;
   out.scrub_interval = settings_.scrub_interval;
   if (out.scrub_interval > Duration{}) out.log_scrubber = directory_.store->start_scrubbing(out.scrub_interval);
   out.log_level = log_level_of(settings_.log_level).value_or(LogLevel::info);

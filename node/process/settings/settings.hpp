@@ -61,6 +61,7 @@ struct Settings {
   Duration sync_delay{};  ///< a fault to inject: a slow disk
   Duration retain_closed = 1h;
   Duration scrub_interval = 60s;
+  std::uint32_t snapshot_entries = 16384;
 };
 
 /// The settings, or the code to end with at once: 0 after --help, --version or --check-config, 2 for usage (the reason
