@@ -197,6 +197,13 @@ class Bench(BenchTest):
             self.assertGreater(run["gap_ms"], 0)
             self.assertLess(run["gap_ms"], 5000)
 
+    def test_failover_waits_for_a_slow_survivor_and_loses_nothing(self) -> None:
+        found = self.ask("failover", "--sync-delay", "50ms", "--runs", 1)
+        run, = found["runs"]
+        self.assertEqual((found["summary"][0]["lost"], found["summary"][0]["doubled"]), (0, 0))
+        self.assertIn(run["slow"], {"n1", "n2", "n3"} - {run["killed"]})
+        self.assertGreater(run["gap_ms"], 100)  # The vote and the bid each need a sync.
+
     def test_idle_nodes(self):
         rows = self.ask("idle", "--for", "1s", "--warm-up", "1s")
         self.assertEqual([row["node"] for row in rows], ["n1", "n2", "n3", "n4", "n5"])

@@ -59,6 +59,11 @@ class Usage(unittest.TestCase):
         self.refused("bids", "--node", "127.0.0.1:1", "--nodes", 3, words=["--nodes", "temporary cluster"])
         self.refused("failover", "--node", "127.0.0.1:1", words=["temporary cluster", "kills nodes"])
 
+    def test_slow_survivors_need_a_valid_delay_and_three_nodes(self) -> None:
+        self.refused("failover", "--slow-survivors", 2, words=["--sync-delay"])
+        self.refused("failover", "--sync-delay", "3s", words=["--sync-delay", "at most 2s"])
+        self.refused("failover", "--sync-delay", "1s", "--nodes", 5, words=["--sync-delay", "--nodes"])
+
     def test_a_node_program_that_there_is_not(self):
         self.refused("bids", "--node-program", "/nowhere/gavel-node", words=["/nowhere/gavel-node", "--node-program"])
 

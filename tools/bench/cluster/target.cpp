@@ -74,6 +74,14 @@ bool Target::leads(const directory::NodeRecord& node, GroupId group) const {
          });
 }
 
+void Target::inject(const std::string& endpoint, const wire::SetFaults& faults) const {
+  cli::Connection connection(settings_, endpoint);
+  const auto operated = wire::decode<wire::Operated>(cli::need(cli::checked(connection.set_faults(faults))).body);
+  if (!operated || !operated->done)
+    cli::fail_with(cli::Exit::internal, "cannot inject a fault into the node at " + endpoint + ": " +
+                                            (operated ? operated->message : operated.error().message));
+}
+
 std::string Target::client_endpoint(const directory::NodeRecord& node) const {
   const auto index = own_ ? own_->find(node.name) : std::nullopt;
   return index ? own_->endpoint(*index) : node.endpoints.client;

@@ -42,10 +42,11 @@ class Target {
   /// Of an own cluster as the node itself has it: it takes other ports when it is started again, and the directory
   /// learns of them a moment later.
   std::string client_endpoint(const directory::NodeRecord& node) const;
+  bool leads(const directory::NodeRecord& node, GroupId group) const;
+  /// Replaces the injected faults of a node that runs with --allow-faults.
+  void inject(const std::string& endpoint, const wire::SetFaults& faults) const;
 
  private:
-  bool leads(const directory::NodeRecord& node, GroupId group) const;
-
   cli::Settings settings_;
   wire::Policy policy_;
   std::vector<pid_t> pids_;

@@ -16,20 +16,24 @@ constexpr const char* kFailoverAbout =
     "Examples:\n"
     "  gavel-bench failover                           50 failovers at half of peak throughput\n"
     "  gavel-bench failover --runs 10 --rate 1000 -o json\n"
+    "  gavel-bench failover --sync-delay 400ms --runs 6   one of the two survivors has a slow disk\n"
     "  gavel-bench failover --domains 3 --lots 20     lose a whole site, with 70 ms between sites";
 
 double milliseconds(Duration duration) { return rounded(static_cast<double>(duration.count()) / 1e3); }
 
-cli::Section runs_section(const FailoverFigures& figures, bool with_domains) {
+cli::Section runs_section(const FailoverFigures& figures, const FailoverOptions& options) {
   cli::Section section{
       "runs", {{"run", "RUN"}, {"killed", "KILLED"}, {"gap_ms", "GAP ms"}, {"silence_ms", "SILENCE ms"}}, {}, ""};
-  if (with_domains) section.columns.push_back({"slowest_ms", "SLOWEST ms"});
-  for (std::size_t i = 0; i < figures.runs.size(); ++i)
+  if (options.sync_delay) section.columns.push_back({"slow", "SLOW DISKS"});
+  if (options.domains != 0) section.columns.push_back({"slowest_ms", "SLOWEST ms"});
+  for (std::size_t i = 0; i < figures.runs.size(); ++i) {
     section.rows.push_back({{"run", i + 1},
                             {"killed", figures.runs[i].killed},
                             {"gap_ms", milliseconds(figures.runs[i].gap)},
                             {"silence_ms", milliseconds(figures.runs[i].silence)},
                             {"slowest_ms", milliseconds(figures.runs[i].slowest)}});
+    if (options.sync_delay) section.rows.back()["slow"] = figures.runs[i].slow;
+  }
   return section;
 }
 
@@ -52,16 +56,29 @@ cli::Section summary_section(const FailoverFigures& figures) {
           ""};
 }
 
+FailoverFigures run_failovers(Context& context, const FailoverOptions& options) {
+  const auto say = [&](const std::string& text) { context.say(text); };
+  if (options.sync_delay) return measure_slow_failover(context.target, options, say);
+  prepare_for_failover(context.target.own);
+  if (options.domains != 0) prepare_domains(context.target.own, options.domains);
+  Target target(context.target);
+  return measure_failover(target, options, say);
+}
+
+Duration sync_delay_option(const std::string& text) {
+  const Duration delay = length_option("--sync-delay", text);
+  if (delay > 2s)
+    cli::fail_with(cli::Exit::usage, "--sync-delay: the delay must be at most 2s, such as --sync-delay 400ms");
+  return delay;
+}
+
 cli::Exit failover(Context& context, const FailoverOptions& options) {
   if (context.target.given)
     cli::fail_with(
         cli::Exit::usage,
         "failover kills nodes, so it requires a temporary cluster; omit --node, --cluster and the beacon options");
-  prepare_for_failover(context.target.own);
-  if (options.domains != 0) prepare_domains(context.target.own, options.domains);
-  Target target(context.target);
-  const auto figures = measure_failover(target, options, [&](const std::string& text) { context.say(text); });
-  context.show({runs_section(figures, options.domains != 0), summary_section(figures)});
+  const auto figures = run_failovers(context, options);
+  context.show({runs_section(figures, options), summary_section(figures)});
   return figures.lost + figures.doubled == 0 ? cli::Exit::ok : cli::Exit::internal;
 }
 
@@ -74,7 +91,9 @@ void add_failover_command(args::Command& app, Context& context) {
       ->check(args::Range(1, 10'000).description(""))
       ->capture_default_str()
       ->type_name("N");
-  command->add_option("--rate", options->rate, "Send N bids per second (default: half of peak throughput)")
+  command
+      ->add_option("--rate", options->rate,
+                   "Send N bids per second (default: half of peak throughput, or 100 with --sync-delay)")
       ->check(args::Range(1.0, 1e7).description(""))
       ->type_name("R");
   command->add_option("--lots", options->lots, "Bid in a sale of N lots (1 to 5000) instead of an auction")
@@ -90,11 +109,27 @@ void add_failover_command(args::Command& app, Context& context) {
   command->add_option("--delay", *delay, "Delay each message between two domains by this long (default: 70ms)")
       ->needs(domains)
       ->type_name("TIME");
+  auto* sync_delay = app.keep<std::string>();
+  auto* slow =
+      command
+          ->add_option(
+              "--sync-delay", *sync_delay,
+              "Start three nodes with default timing, and add this long (up to 2s) to each disk sync of a survivor")
+          ->excludes(domains)
+          ->type_name("TIME");
+  command->add_option("--slow-survivors", options->slow_survivors, "Delay the syncs of N survivors (1 or 2)")
+      ->check(args::Range(1, 2).description(""))
+      ->needs(slow)
+      ->capture_default_str()
+      ->type_name("N");
   add_cluster_options(*command, context, 5);
-  for (args::Option* option : command->get_options())
+  for (args::Option* option : command->get_options()) {
     if (option->check_lname("nodes")) domains->excludes(option);
-  command->callback([&context, options, delay] {
-    context.action = [&context, options, delay] {
+    if (option->check_lname("nodes") || option->check_lname("durability")) slow->excludes(option);
+  }
+  command->callback([&context, options, delay, sync_delay] {
+    context.action = [&context, options, delay, sync_delay] {
+      if (!sync_delay->empty()) options->sync_delay = sync_delay_option(*sync_delay);
       if (!delay->empty()) options->delay = cli::duration_option("--delay", *delay);
       return failover(context, *options);
     };

@@ -47,6 +47,7 @@ LoadFigures Load::run() {
     while (schedule && schedule->due(now)) overdue_.push_back(schedule->take());
     begin_due(now);
     turn(std::min({end_at_, begun ? kNever : begin_at_, schedule ? std::max(schedule->next(), now + kGrain) : kNever}));
+    if (begun && options_.is_done && options_.is_done()) end_at_ = bus::steady_now();
   }
   issuing_ = options_.rate > 0;
   if (on_end) on_end();

@@ -24,6 +24,8 @@ struct LoadOptions {
   double rate = 0;
   Duration warm_up = 500ms;
   Duration length = 10s;
+  /// If set, the load ends as soon as this returns true.
+  std::function<bool()> is_done = {};
 };
 
 /// Of the measured time.

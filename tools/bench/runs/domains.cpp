@@ -1,7 +1,5 @@
 #include "tools/bench/runs/domains.hpp"
 
-#include "client/remote/connection.hpp"
-
 namespace gavel::bench {
 
 void prepare_domains(OwnClusterOptions& options, std::size_t domains) {
@@ -21,11 +19,7 @@ void delay_between_domains(Target& target, Duration delay) {
     faults.delay = delay;
     for (const auto& other : nodes)
       if (domain_of(other) == domain_of(node)) faults.undelayed.push_back(other.uid);
-    cli::Connection connection(target.settings(), target.client_endpoint(node));
-    const auto operated = wire::decode<wire::Operated>(cli::need(cli::checked(connection.set_faults(faults))).body);
-    if (!operated || !operated->done)
-      cli::fail_with(cli::Exit::internal, "cannot delay the messages to " + node.name + ": " +
-                                              (operated ? operated->message : operated.error().message));
+    target.inject(target.client_endpoint(node), faults);
   }
 }
 

@@ -1,5 +1,6 @@
 #include "tools/bench/runs/failover.hpp"
 
+#include <cmath>
 #include <map>
 #include <set>
 #include <thread>
@@ -14,6 +15,13 @@ namespace {
 constexpr std::size_t kBidders = 16;
 constexpr std::size_t kShare = 64;
 constexpr Duration kToCatchUp = 20s;
+/// Low enough that the bidders' windows are not full when the leader dies.
+constexpr double kRateWithSlowDisks = 100;
+/// The bidders take turns, so all their sessions are open after a few responses each.
+constexpr unsigned kResponsesBeforeSlowing = 4 * kBidders;
+
+/// How long a run with slow disks may take before it counts as failed.
+Duration slow_run_limit(Duration sync_delay) { return 30s + 30 * sync_delay; }
 
 /// What a bidder was told, to be found again.
 struct Acknowledged {
@@ -24,10 +32,12 @@ struct Acknowledged {
 
 class Failovers {
  public:
-  Failovers(Target& target, BidsRun& bids, const FailoverOptions& options)
-      : target_(target), bids_(bids), options_(options), random_(1) {
+  Failovers(Target& target, BidsRun& bids, const FailoverOptions& options, std::uint64_t seed = 1)
+      : target_(target), bids_(bids), options_(options), random_(seed) {
     bids_.on_answer = [this](const Load::Answered& answered) { on_answer(answered); };
     bids_.on_beat = [this](TimePoint now) {
+      if (!slow_.empty() && kill_at_ == kNever && signalled_ == kNever && responses_ >= kResponsesBeforeSlowing)
+        slow_down();
       if (now >= kill_at_) kill();
     };
   }
@@ -50,11 +60,26 @@ class Failovers {
     last_ = kLongAgo;
     // At random, so that kills do not fall in step with the beats.
     kill_at_ = bus::steady_now() + load.warm_up + 300ms + random_.between(Duration(0), Duration(100'000));
-    static_cast<void>(bids_.measure(load, kBidders));
-    if (first_ == kNever)
-      cli::fail_with(cli::Exit::no_quorum, "no bid was acknowledged after " + present_.killed + " died");
-    present_.gap = first_ - signalled_;
+    measure_gap(load);
     bring_back();
+    return present_;
+  }
+
+  /// Call this only once. If only one survivor is slow, `turn` selects it.
+  FailoverRun run_with_slow_disks(double rate, std::size_t turn) {
+    choose_victims();
+    for (const auto& node : cli::need(target_.cluster().nodes_now()))
+      if (node.name != present_.killed) slow_.push_back(node);
+    if (options_.slow_survivors == 1) slow_ = {slow_.at(turn % 2)};
+    for (const auto& node : slow_) present_.slow += (present_.slow.empty() ? "" : " ") + node.name;
+    LoadOptions load;
+    load.rate = rate;
+    load.share = kShare;
+    load.warm_up = {};
+    load.length = slow_run_limit(sync_delay()) + std::chrono::seconds(std::llround(kResponsesBeforeSlowing / rate));
+    load.is_done = [this] { return first_ != kNever; };
+    measure_gap(load);
+    delay_syncs({});
     return present_;
   }
 
@@ -73,7 +98,7 @@ class Failovers {
       for (const auto& lot : cli::need(remote.lots()))
         record(listed.group, cli::need(remote.bids(lot.terms.number, true)).bids);
     }
-    figures.acknowledged = acknowledged_.size();
+    figures.acknowledged += acknowledged_.size();
     for (const Acknowledged& told : acknowledged_)
       if (std::ranges::none_of(groups, [&](GroupId group) {
             return ordinals[{group, told.session, told.request}] == told.ordinal;
@@ -82,10 +107,32 @@ class Failovers {
   }
 
  private:
+  void measure_gap(const LoadOptions& load) {
+    static_cast<void>(bids_.measure(load, kBidders));
+    if (first_ == kNever)
+      cli::fail_with(cli::Exit::no_quorum, "no bid was acknowledged after " + present_.killed + " died");
+    present_.gap = first_ - signalled_;
+  }
+
+  Duration sync_delay() const { return options_.sync_delay.value_or(Duration{}); }
+
+  void delay_syncs(Duration delay) {
+    wire::SetFaults faults;
+    faults.sync_delay = delay;
+    for (const auto& node : slow_) target_.inject(target_.client_endpoint(node), faults);
+  }
+
+  /// Slows the survivors' disks, and schedules the kill for a random moment of a later sync.
+  void slow_down() {
+    delay_syncs(sync_delay());
+    kill_at_ = bus::steady_now() + 300ms + 2 * sync_delay() + random_.between(Duration(0), sync_delay() + 100ms);
+  }
+
   /// Chooses the leader, or all nodes of its failure domain.
   void choose_victims() {
     const OwnCluster& own = *target_.own();
-    present_.killed = bids_.leader().name;
+    leader_ = bids_.leader();
+    present_.killed = leader_.name;
     const auto leader = own.find(present_.killed);
     if (!leader) cli::fail_with(cli::Exit::internal, present_.killed + " is not a node of this cluster");
     victims_ = {*leader};
@@ -97,6 +144,10 @@ class Failovers {
 
   void kill() {
     kill_at_ = kNever;
+    if (!slow_.empty() && !target_.leads(leader_, bids_.group()))
+      cli::fail_with(
+          cli::Exit::no_quorum,
+          leader_.name + " lost the leadership before it was killed; run again with --keep, and read its log");
     signalled_ = bus::steady_now();
     for (const std::size_t node : victims_)
       options_.domains == 0 ? target_.own()->kill(node) : target_.own()->freeze(node);
@@ -105,6 +156,7 @@ class Failovers {
 
   void on_answer(const Load::Answered& answered) {
     if (answered.judged == Judged::failed) return;
+    ++responses_;
     if (signalled_ != kNever && last_ != kLongAgo)
       present_.silence = std::max(present_.silence, answered.answered - last_);
     last_ = answered.answered;
@@ -160,6 +212,9 @@ class Failovers {
   const FailoverOptions options_;
   Random random_;
   std::vector<std::size_t> victims_;
+  directory::NodeRecord leader_;
+  std::vector<directory::NodeRecord> slow_;
+  std::size_t responses_ = 0;
   FailoverRun present_;
   std::vector<Acknowledged> acknowledged_;
   TimePoint kill_at_ = kNever, signalled_ = kNever, dead_ = kNever, first_ = kNever, last_ = kLongAgo;
@@ -180,6 +235,18 @@ std::vector<double> milliseconds(const std::vector<FailoverRun>& runs) {
   return all;
 }
 
+BidsOptions failover_bids(const FailoverOptions& options) {
+  BidsOptions how;
+  how.clients = kBidders;
+  how.lots = options.lots;
+  return how;
+}
+
+std::string failover_progress(const std::vector<FailoverRun>& runs, std::size_t total) {
+  return "failover " + std::to_string(runs.size()) + " of " + std::to_string(total) + ": " + runs.back().killed + ", " +
+         std::to_string(runs.back().gap.count() / 1000) + " ms";
+}
+
 }  // namespace
 
 double FailoverFigures::median_ms() const { return runs.empty() ? 0 : median(milliseconds(runs)); }
@@ -198,22 +265,35 @@ FailoverFigures measure_failover(Target& target, const FailoverOptions& options,
     cli::fail_with(
         cli::Exit::usage,
         "failover kills nodes, so it requires a temporary cluster; omit --node, --cluster and the beacon options");
-  BidsOptions how;
-  how.clients = kBidders;
-  how.lots = options.lots;
-  BidsRun bids(target, how);
+  BidsRun bids(target, failover_bids(options));
   if (options.domains != 0) delay_between_domains(target, options.delay);
   FailoverFigures figures;
   figures.rate = options.rate > 0 ? options.rate : highest_rate(bids) / 2;
   Failovers failovers(target, bids, options);
   for (std::size_t i = 0; i < options.runs; ++i) {
     figures.runs.push_back(failovers.run(figures.rate));
-    const FailoverRun& last = figures.runs.back();
-    if (say)
-      say("failover " + std::to_string(i + 1) + " of " + std::to_string(options.runs) + ": " + last.killed + ", " +
-          std::to_string(last.gap.count() / 1000) + " ms");
+    if (say) say(failover_progress(figures.runs, options.runs));
   }
   failovers.check(figures);
+  return figures;
+}
+
+FailoverFigures measure_slow_failover(TargetOptions cluster, const FailoverOptions& options,
+                                      const std::function<void(const std::string&)>& say) {
+  cluster.own.nodes = 3;
+  cluster.own.extra.emplace_back("--allow-faults");
+  cluster.settings.timeout =
+      std::max(cluster.settings.timeout, slow_run_limit(options.sync_delay.value_or(Duration{})));
+  FailoverFigures figures;
+  figures.rate = options.rate > 0 ? options.rate : kRateWithSlowDisks;
+  for (std::size_t i = 0; i < options.runs; ++i) {
+    Target target(cluster);
+    BidsRun bids(target, failover_bids(options));
+    Failovers failovers(target, bids, options, i + 1);
+    figures.runs.push_back(failovers.run_with_slow_disks(figures.rate, i));
+    failovers.check(figures);
+    if (say) say(failover_progress(figures.runs, options.runs));
+  }
   return figures;
 }
 

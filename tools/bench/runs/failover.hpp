@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,10 +19,14 @@ struct FailoverOptions {
   /// If not 0, the cluster has this many failure domains, and the leader's whole domain falls silent.
   std::size_t domains = 0;
   Duration delay = 70ms;  ///< Of each message between two domains, in one direction.
+  /// If set, this is added to each log sync of `slow_survivors` of the two nodes that survive the leader.
+  std::optional<Duration> sync_delay = {};
+  std::size_t slow_survivors = 1;
 };
 
 struct FailoverRun {
   std::string killed;
+  std::string slow;  ///< The names of the survivors with a slow disk.
   /// From the signal until the first bid was acknowledged that was sent after the death.
   Duration gap{};
   /// The longest time without any answer around it.
@@ -49,5 +54,10 @@ void prepare_for_failover(OwnClusterOptions& options);
 /// The cluster has to be one of this program's own.
 FailoverFigures measure_failover(Target& target, const FailoverOptions& options,
                                  const std::function<void(const std::string&)>& say = {});
+
+/// Measures with FailoverOptions::sync_delay. Each run starts three new nodes with default timing, so that it inherits
+/// no backoff, and no restarted node takes the lead back.
+FailoverFigures measure_slow_failover(TargetOptions cluster, const FailoverOptions& options,
+                                      const std::function<void(const std::string&)>& say);
 
 }  // namespace gavel::bench
