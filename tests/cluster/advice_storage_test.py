@@ -10,6 +10,7 @@ from contextlib import closing
 
 from advice_nodes_test import NodeAdviceTest
 from advice_test import PATIENCE
+from corruption_test import ASK_ITEMS_OF
 from databases_test import database_of, log_in, open_shop, put_on_sale
 from desk_test import Visitor
 from local_cluster import Node
@@ -97,14 +98,17 @@ class OneDisk(NodeAdviceTest):
 
 
 class Replicas(NodeAdviceTest):
-    OPTIONS = ("--hold-down", "60000", "--replace-after", "600", "--scrub-interval", "1")
+    OPTIONS = ("--hold-down", "60000", "--replace-after", "600", "--scrub-interval", "1", "--snapshot-entries", "16")
 
     def test_corrupt_while_alone(self) -> None:
         """the advice for replica_corrupt ends in corruption_repaired and a healthy cluster"""
         victim, *others = self.cluster.nodes
+        self.corruption.expect(victim.log)
         visitor = Visitor(self, victim)
         products, customers = open_shop(visitor)
         put_on_sale(visitor, products, log_in(visitor, customers, b"selma"), b"A lamp")
+        for _ in range(60):  # After a snapshot, the node cannot rebuild the database from its log.
+            visitor.ask(products, ASK_ITEMS_OF, b"selma", 0)
         self.assert_healthy()
         self.kill(*others)
         path = database_of(victim, products)
@@ -114,7 +118,9 @@ class Replicas(NodeAdviceTest):
             page, = database.execute("SELECT rootpage FROM sqlite_schema WHERE name = 'items'").fetchone()
         with path.open("r+b", buffering=0) as file:
             os.pwrite(file.fileno(), b"garbage!", page * PAGE - 8)
-        self.wait_for("replica_corrupt", node=victim.name)
+        wait_until("the node has reopened the database in vain",
+                   lambda: "restore a backup" in self.wait_for("replica_corrupt", node=victim.name)["what"], PATIENCE)
+        self.assertIn(b"garbage!", path.read_bytes())
         self.restart(*others)
         self.wait_for("corruption_repaired", node=victim.name, health="healthy")
         self.assert_healthy()
@@ -122,7 +128,8 @@ class Replicas(NodeAdviceTest):
 
     def test_two_replicas_disagree(self) -> None:
         """the advice for replica_diverged repairs the replica whose memory is wrong"""
-        victim, _, absent = self.cluster.nodes
+        victim, witness, absent = self.cluster.nodes
+        self.corruption.expect(victim.log, witness.log)  # Neither can tell which of the two is wrong.
         auction = self.auction()
         self.client.ask("bid", auction, "7654321.09", "--as", "ann")
         self.client.settled_replicas(auction, {"n1", "n2", "n3"})

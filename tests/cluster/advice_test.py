@@ -94,6 +94,7 @@ class Nodes(AdviceTest):
         self.client.ask("bid", auction, "11.00", "--as", "ann")
         leader = self.leader(auction)
         others = [node for node in self.cluster.nodes if node is not leader]
+        self.corruption.expect(leader.log)
         shutil.rmtree(leader.data, ignore_errors=True)
         self.assertIn("restart the node", self.wait_for("data_directory_missing", node=leader.name)["what"])
         self.assertRegex(self.client.run("health")[1], rf"(?m)^degraded +{leader.name} .*\[data_directory_missing\]$")
@@ -130,6 +131,7 @@ class LostData(AdviceTest):
         self.client.settled_replicas(auction, {"n1", "n2", "n3"})
         self.kill(*self.cluster.nodes)
         for node in self.cluster.nodes[1:]:
+            self.corruption.expect(node.log)
             for segment in (node.data / "log").glob("segment-*"):
                 segment.write_bytes(segment.read_bytes().replace(b"annabelle", b"annabelme"))
         self.restart(*self.cluster.nodes)

@@ -160,6 +160,7 @@ class FullDisk(ServeTest):
         self.addCleanup(subprocess.run, ["umount", "--lazy", house.folder], check=True)
         house.start("--set backups.every=0").open_sale()
         house.new_bidder("ann", 100)
+        self.corruption.expect(house.log)  # The full disk makes a database fail.
         filler = house.folder / "filler"
         with contextlib.suppress(OSError), filler.open("wb", buffering=0) as file:
             while True:

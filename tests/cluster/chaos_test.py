@@ -21,6 +21,7 @@ class RandomFaults(ClusterTest):
         self.say(f"GAVEL_CHAOS_SEED={SEED} GAVEL_CHAOS_SECONDS={SECONDS:g}")
         chaos = Chaos(self.cluster, SEED, self.say)
         clean = chaos.run(SECONDS)
+        self.corruption.expect(*chaos.corruption.expected)
         self.say(chaos.report())
         self.assertTrue(clean, chaos.account.violations)
 

@@ -93,6 +93,7 @@ class Corruption(ClusterTest):
         self.say(f"GAVEL_SEED={seed}")
         self.random = random.Random(seed)
         self.victim = self.cluster.nodes[2]
+        self.corruption.expect(self.victim.log)
         uid = self.victim.uid
         visitor = Visitor(self, self.cluster.nodes[0])
         self.products, customers = open_shop(visitor)

@@ -36,6 +36,7 @@ class Damage(ClusterTest):
         return [path for path, content in contents_under(node.data).items() if content and ".damaged" not in str(path)]
 
     def spoil(self, node, path, how, chance):
+        self.corruption.expect(node.log)
         how(path, chance)
         self.say(f"{node.name}: {path.relative_to(node.data)} {'cut short' if how is cut else 'bytes flipped'}")
 

@@ -124,6 +124,8 @@ class ChangedByHand(ClusterTest):
         wait_until("the node has repaired its database", repaired, 60)
         self.assertIn("has found corruption", changed.log.read_text())
         self.assertNotIn("corrupt", self.cluster.nodes[2].log.read_text())
+        self.assertRaisesRegex(AssertionError, "n2.log: .* has found corruption", self.corruption.check)  # until it is declared
+        self.corruption.expect(changed.log)
         with sqlite3.connect(f"file:{database_of(changed, products)}?mode=ro", uri=True) as database:
             self.assertEqual(database.execute("SELECT price FROM items").fetchall(), [(250,)])
         for group in ("shop/products", "shop/customers"):

@@ -18,6 +18,7 @@ sys.path.insert(0, str(ROOT / "tools" / "cluster"))
 from bidders import Bidders  # noqa: E402
 from checks import compare  # noqa: E402
 from client import DIRECTORY  # noqa: E402
+from corruption_reports import CorruptionReports  # noqa: E402
 from local_cluster import LocalCluster  # noqa: E402
 from processes import wait_until  # noqa: E402
 from recorder import Recorder  # noqa: E402
@@ -48,6 +49,7 @@ class ClusterTest(unittest.TestCase):
         print(flush=True)
         self.loads = []
         self.directory = pathlib.Path(tempfile.mkdtemp(prefix="gavel-cluster-"))
+        self.corruption = CorruptionReports(self.directory)
         self.addCleanup(self._clear_up)
         self.cluster = self.make_cluster()
         self.recorder = None
@@ -73,6 +75,7 @@ class ClusterTest(unittest.TestCase):
         broken = self.recorder.end() if getattr(self, "recorder", None) else ""
         if hasattr(self, "cluster"):
             self.cluster.kill_all()
+        broken = self.corruption.unexpected() + broken
         failed = bool(broken) or self._has_failed()
         if failed and hasattr(self, "cluster"):
             self._keep_artifacts()

@@ -7,6 +7,7 @@ import tempfile
 import unittest
 
 from client import EXIT_NO_QUORUM, Client
+from corruption_reports import fail_on_corruption
 from machines import CLIENT, Machines, ip, may_make_namespaces
 from processes import wait_until
 
@@ -26,6 +27,7 @@ class MachinesTest(unittest.TestCase):
     def setUp(self) -> None:
         place = tempfile.TemporaryDirectory(prefix="gavel-machines-")
         self.addCleanup(place.cleanup)
+        fail_on_corruption(self, pathlib.Path(place.name))
         self.machines = Machines(pathlib.Path(place.name), self.COUNT, self.BROADCAST)
         self.addCleanup(self.machines.remove)
 

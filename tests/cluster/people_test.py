@@ -35,9 +35,9 @@ class PeopleTest(keys_test.KeyedClusterTest):
         self.gavel("office", "cluster settings --accounts required")
         self.gavel("office", "sale add winter Winter")
 
-    def run_as(self, who: str, line: str) -> subprocess.CompletedProcess[str]:
+    def run_as(self, who: str, line: str, typed: str = PASSWORD + "\n") -> subprocess.CompletedProcess[str]:
         command = self.with_key("ops.key" if who == "ops" else "house.pub").command("--timeout", "30", *shlex.split(line))
-        return subprocess.run(command, input=PASSWORD + "\n", capture_output=True, text=True, timeout=90, check=False,
+        return subprocess.run(command, input=typed, capture_output=True, text=True, timeout=90, check=False,
                               cwd=self.directory, env={**plain_environment(), "XDG_STATE_HOME": str(self.path("users") / who)})
 
     def gavel(self, who: str, line: str, code: int = 0) -> str:
@@ -167,7 +167,7 @@ class ErasureTest(PeopleTest):
                    lambda: text in (self.data("office", f"person show {person}")["waits_for"] or ""), 60, interval=0.3)
 
 
-class Orders(ErasureTest):
+class ShopErasureTest(ErasureTest):
     def make_cluster(self) -> LocalCluster:
         cluster = super().make_cluster()
         self.keygen("--from", self.path("house.key"), "--payment", self.path("pay.key"))
@@ -177,6 +177,8 @@ class Orders(ErasureTest):
         cluster.options += ["--payment", str(payment.address())]
         return cluster
 
+
+class Orders(ShopErasureTest):
     def test_delivery(self) -> None:
         """an unsold lot is found in the shop, delivered and shipped, and its buyer's deletion erases the address"""
         self.gavel("office", "lot add winter/1 --title 'Латунная лампа из читального зала библиотеки' --start 10 --reserve 30")

@@ -11,6 +11,7 @@ import tempfile
 import unittest
 from typing import Any, Callable, Sequence
 
+from corruption_reports import fail_on_corruption
 from fixed_ports import free_ports
 from local_cluster import programs_directory
 from processes import Process, plain_environment, wait_until
@@ -46,6 +47,7 @@ class Served:
                 f" --set site.https-port={self.https_port}")
 
     def start(self, options: str = "") -> "Served":
+        self.test.corruption.check()
         self.log.unlink(missing_ok=True)
         self.process = Process.start(self.command(self.arguments(options) + " -o jsonl"), self.log, tied=True)
 
@@ -150,6 +152,7 @@ class ServeTest(unittest.TestCase):
     def setUp(self) -> None:
         self.directory = pathlib.Path(tempfile.mkdtemp(prefix="gavel-serve-"))
         self.addCleanup(shutil.rmtree, self.directory)
+        self.corruption = fail_on_corruption(self, self.directory)
         self.programs = programs_directory()
         self.first_port = free_ports(80, "127.0.0.1")
         self.houses: list[Served] = []

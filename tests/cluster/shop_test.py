@@ -11,6 +11,7 @@ import time
 import unittest
 import urllib.request
 
+from corruption_reports import fail_on_corruption
 from processes import Failure, plain_environment, stat_of, wait_until
 from web_group import WebGroup
 
@@ -21,6 +22,7 @@ class Shop(unittest.TestCase):
     def setUp(self) -> None:
         self.directory = pathlib.Path(tempfile.mkdtemp(prefix="gavel-shop-"))
         self.addCleanup(shutil.rmtree, self.directory, ignore_errors=True)
+        fail_on_corruption(self, self.directory)
         self.addCleanup(self.cluster, "down")
 
     def cluster(self, *arguments: str) -> str:

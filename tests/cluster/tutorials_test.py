@@ -12,6 +12,7 @@ import tempfile
 import textwrap
 import unittest
 
+from corruption_reports import fail_on_corruption
 from harness import ROOT
 from local_cluster import programs_directory
 from processes import plain_environment
@@ -64,7 +65,9 @@ class Tutorials(unittest.TestCase):
     def follow(self, page: pathlib.Path) -> None:
         steps = steps_of(page)
         self.assertGreater(len(steps), 5)
-        results = run_in(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())), [command for command, _ in steps])
+        directory = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        fail_on_corruption(self, directory)
+        results = run_in(directory, [command for command, _ in steps])
         for (command, shown), (output, code) in zip(steps, results):
             print(f"$ {command}\n{output}", end="", flush=True)
             self.assertEqual(int(code), REJECTED if shown.startswith("gavel:") else 0, command)

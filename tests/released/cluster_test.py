@@ -13,6 +13,7 @@ import released
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools" / "cluster"))
 
 from client import EXIT_NOT_FOUND  # noqa: E402
+from corruption_reports import fail_on_corruption  # noqa: E402
 from local_cluster import LocalCluster, Node  # noqa: E402
 from processes import wait_until  # noqa: E402
 
@@ -28,6 +29,7 @@ class ReleasedData(unittest.TestCase):
         place = tempfile.TemporaryDirectory(prefix="gavel-released-")
         self.addCleanup(place.cleanup)
         self.directory = pathlib.Path(place.name)
+        fail_on_corruption(self, self.directory)
 
     def start(self) -> None:
         released.unpack("data.tar.xz", self.directory)

@@ -14,6 +14,7 @@ import released
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools" / "cluster"))
 
+from corruption_reports import fail_on_corruption  # noqa: E402
 from local_cluster import LocalCluster, Node  # noqa: E402
 from processes import Process, wait_until  # noqa: E402
 
@@ -24,6 +25,7 @@ class Format2(unittest.TestCase):
 
     def setUp(self) -> None:
         self.directory = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="gavel-released-")))
+        fail_on_corruption(self, self.directory)
         released.unpack("data.tar.xz", self.directory, self.samples)
         for key in self.directory.glob("*.key"):
             key.chmod(0o600)

@@ -16,6 +16,7 @@ os.environ["GAVEL_BIN"] = str(pathlib.Path(GAVEL).parent)
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools/cluster"))
 sys.dont_write_bytecode = True
 
+from corruption_reports import fail_on_corruption  # noqa: E402
 from local_cluster import LocalCluster  # noqa: E402
 from terminal import Terminal  # noqa: E402
 
@@ -28,6 +29,7 @@ class Chat(unittest.TestCase):
         place = tempfile.TemporaryDirectory()
         self.addCleanup(place.cleanup)
         self.place = pathlib.Path(place.name)
+        fail_on_corruption(self, self.place)
         self.cluster = LocalCluster(self.place / "cluster", tied=True)
         self.cluster.start(5)
         self.addCleanup(self.cluster.stop)

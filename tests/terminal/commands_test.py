@@ -14,6 +14,10 @@ import unittest
 
 from terminal import Terminal
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools/cluster"))
+
+from corruption_reports import CorruptionReports  # noqa: E402
+
 NODE = sys.argv.pop(2)
 GAVEL = sys.argv.pop(1)
 
@@ -29,11 +33,12 @@ class Commands(unittest.TestCase):
     def setUpClass(cls):
         cls.place = tempfile.TemporaryDirectory()
         cls.addClassCleanup(cls.place.cleanup)
+        cls.addClassCleanup(CorruptionReports(pathlib.Path(cls.place.name)).check)
         cls.environment = {k: v for k, v in os.environ.items() if not k.startswith("GAVEL_")}
         cls.environment.update(GAVEL_CLUSTER="house", GAVEL_BEACON_PORT=a_free_port(), XDG_STATE_HOME=cls.place.name)
         cls.nodes = []
         for number in (1, 2, 3):
-            log = open(f"{cls.place.name}/log{number}", "wb")
+            log = open(f"{cls.place.name}/n{number}.log", "wb")
             cls.addClassCleanup(log.close)
             node = subprocess.Popen(
                 [NODE, "--data-dir", f"{cls.place.name}/n{number}", "--name", f"node-{number}",

@@ -10,6 +10,10 @@ import tempfile
 import time
 import unittest
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools/cluster"))
+
+from corruption_reports import fail_on_corruption  # noqa: E402
+
 NODE = sys.argv.pop(2)
 GAVEL = sys.argv.pop(1)
 
@@ -25,6 +29,7 @@ class Restored(unittest.TestCase):
         place = tempfile.TemporaryDirectory()
         self.addCleanup(place.cleanup)
         self.place = pathlib.Path(place.name)
+        fail_on_corruption(self, self.place)
         self.environment = {k: v for k, v in os.environ.items() if not k.startswith("GAVEL_")}
         self.environment.update(GAVEL_CLUSTER="restored", GAVEL_BEACON_PORT=a_free_port(), XDG_STATE_HOME=place.name)
 

@@ -16,6 +16,8 @@ export const programs = process.env.GAVEL_BIN ?? `${root}build/bin`;
 export const patience = Number(process.env.PATIENCE ?? 30000);
 export const password = 'correct horse battery';
 export const eur = (/** @type {number} */ euros) => ({ minor: 100 * euros, currency: 'EUR' });
+// tools/cluster/corruption_reports.py has the same pattern.
+const corruptionReport = /: diverged: |"kind":"diverged"|\[(replica_corrupt|corruption_repaired)\]|corrupt at offset|was corrupt and/;
 
 /** Its first true value. @template T @param {() => T} condition @returns {Promise<Awaited<T>>} */
 export async function until(condition) {
@@ -46,6 +48,8 @@ export class House {
   nodes = {};
   /** @type {(() => unknown)[]} */
   atEnd = [];
+  /** Every process that was started, including those that have exited. @type {import('node:child_process').ChildProcess[]} */
+  started = [];
 
   /** Its account `office` has the role house. @param {{nodes?: number, keyed?: boolean, nodeOptions?: string[], paymentOptions?: string[], withAdmin?: boolean}} options */
   async open({ nodes = 3, keyed = true, nodeOptions = [], paymentOptions = [], withAdmin = true } = {}) {
@@ -91,6 +95,7 @@ export class House {
     const path = program.startsWith('gavel') ? `${programs}/${program}` : program;
     const child = spawn('setpriv', ['--pdeathsig', 'KILL', path, ...words], { cwd: this.directory, env: this.env, stdio: ['ignore', 'pipe', 'pipe'] });
     child.said = '';
+    this.started.push(child);
     for (const stream of [child.stdout, child.stderr]) stream.on('data', text => child.said += text);
     child.on('close', (_, signal) => signal && signal !== 'SIGKILL' && console.error(`${program} died of ${signal}: ${child.said}`));
     this.atEnd.push(() => child.kill('SIGKILL'));
@@ -132,10 +137,13 @@ export class House {
     return gavel;
   }
 
+  /** Stops all processes, and throws if a node has reported corruption. */
   async close() {
     for (const end of this.atEnd.reverse()) await end();
     await sleep(100);
     rmSync(this.directory, { recursive: true, maxRetries: 5 });
+    const report = this.started.flatMap(child => child.said.split('\n')).find(line => corruptionReport.test(line));
+    if (report) throw new Error(`unexpected report of corruption: ${report}`);
   }
 }
 

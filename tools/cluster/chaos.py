@@ -15,6 +15,7 @@ import faults
 from account import Account
 from checks import failover_milliseconds
 from client import DIRECTORY, ClientError
+from corruption_reports import CorruptionReports
 from local_cluster import LocalCluster
 from processes import Failure, wait_until
 from recorder import Recorder
@@ -37,6 +38,7 @@ class Chaos:
         self.wrong = {}            # node -> (until, how it is put right)
         self.gone = []             # nodes that were killed for good and are still listed
         self.forgetful = None      # the node that lost its data in this round
+        self.corruption = CorruptionReports(cluster.directory)
         self.struck = 0
         self.acts = [(self.kill_leader, 4), (self.kill_any, 3), (self.kill_all, 1), (self.pause, 3), (self.terminate, 2),
                      (self.part, 3), (self.part_one_way, 1), (self.make_slow, 2), (self.make_lossy, 2), (self.drain, 2),
@@ -61,7 +63,9 @@ class Chaos:
             self.account.blame("closed", f"the cluster did not recover: {failure}")
         finally:
             self.trade.abandon()
-        return self.account.clean and self.account.acknowledged > 0
+        if reports := self.corruption.unexpected():
+            self.say(reports)
+        return not reports and self.account.clean and self.account.acknowledged > 0
 
     def report(self):
         for line in self.account.lines():
@@ -286,6 +290,7 @@ class Chaos:
         if not self.one_may_forget() or node is None:
             return
         node.process.kill()
+        self.corruption.expect(node.log)
         former = node.uid
         segment = max((node.data / "log").glob("segment-*"), key=lambda path: path.stat().st_mtime)
         content = bytearray(segment.read_bytes())
