@@ -129,7 +129,7 @@ MAY_INCLUDE = {
             PEOPLE_MESSAGES, LEDGER_MESSAGES],
     "tests/sim": NODE + [CORE, SIM, TOOLS],
     "tests/trace": NODE + [CORE, SIM, "tests/sim"],
-    "tests/property": NODE + [FILE_STORE, CORE, SIM, TOOLS, "tests"],
+    "tests/property": NODE + [DATABASE, FILE_STORE, CORE, SIM, TOOLS, "tests"],
     "tests": EVERYTHING + [THREADS, FILE_STORE, FILE_CLIENT, "tests/sim"],
 }
 for reader in (ACCESS, GATEWAY, REMOTE, FILE_CLIENT, DOCUMENTS, STAFF, CLI, WEB, MAIL, TOOLS):
