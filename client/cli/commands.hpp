@@ -6,6 +6,7 @@
 #include <iostream>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "client/print/advice.hpp"
@@ -40,6 +41,13 @@ struct Context {
   std::string account;
   /// In a shell that reads from a pipe: the line after the command. Nothing at the end.
   std::function<std::optional<std::string>()> next_line;
+  /// In a shell: the IDs of the auctions that the user has joined.
+  std::set<std::string> joined_auctions;
+  /// Set by a shell at a terminal. See skip_echo().
+  std::function<void(const Row&)> on_own_event;
+  /// The bidding screen sets these, to show a command's questions and output itself.
+  std::function<bool(const std::string& question)> ask;
+  std::ostream* out = &std::cout;
 
   Cluster& cluster() {
     if (!made) made = std::make_unique<Cluster>(need(Cluster::at(settings)));
@@ -47,7 +55,11 @@ struct Context {
   }
   /// A command's callback that makes `work` the action, unless a subcommand has set one.
   std::function<void()> deferred(const std::function<void()>& work);
-  Output output() const { return Output(std::cout, settings.format, wants_colour()); }
+  Output output() const { return Output(*out, settings.format, wants_colour()); }
+  /// Call this before a request whose result the command prints. The shell then omits the next event with these fields.
+  void skip_echo(const Row& fields) const {
+    if (on_own_event) on_own_event(fields);
+  }
 };
 
 void add_item_commands(args::Command& app, Context& context);
@@ -100,6 +112,16 @@ void add_shell_command(args::Command& app, Context& context);
 void add_completion_command(args::Command& app, Context& context);
 void add_help_command(args::Command& app, Context& context);
 void add_version_command(args::Command& app, Context& context);
+
+/// Opens the bidding screen, with this auction, sale or lot selected. `auction` may be empty.
+void run_bid_screen(Context& context, const std::string& auction);
+/// The commands that the bidding screen runs.
+struct BidOptions;
+void place_bid(Context& context, const BidOptions& options);
+void send_like(Context& context, const std::string& thing);
+void send_chat_message(Context& context, const std::string& room, const std::string& text);
+/// If the user has no paddle in the sale, asks them to accept its terms and registers them.
+void register_if_needed(Context& context, const std::string& sale_id);
 
 /// Puts the log-in that was kept into the settings: that of --as if there is one, else the latest. Without --as, the
 /// user acts as that account, or under the system user name if there is none.

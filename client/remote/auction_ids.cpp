@@ -19,6 +19,8 @@ std::string without_first_run(const std::string& id) {
   return id.size() > kFirst.size() && id.ends_with(kFirst) ? id.substr(0, id.size() - kFirst.size()) : id;
 }
 
+std::string exact_auction_id(const std::string& id) { return id.find('.') == std::string::npos ? id + ".1" : id; }
+
 std::optional<std::string> auction_meant(const std::string& typed, const std::set<std::string>& ids) {
   if (typed.find('.') != std::string::npos) {
     const std::string id = without_first_run(typed);

@@ -11,6 +11,8 @@ namespace gavel::cli {
 
 /// "lot-7.1" means "lot-7".
 std::string without_first_run(const std::string& id);
+/// The reverse: an ID that cannot come to mean a later auction of the same item.
+std::string exact_auction_id(const std::string& id);
 
 /// Which of these auctions is meant.
 std::optional<std::string> auction_meant(const std::string& typed, const std::set<std::string>& ids);

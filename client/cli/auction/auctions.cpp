@@ -40,6 +40,8 @@ void start(Context& context, const StartOptions& options) {
     fail_with(Exit::rejected, "--duration " + harmless(options.duration) +
                                   " is too long: an auction is open for at most " +
                                   std::to_string(directory::kMaxAuction / 24h) + "d");
+  context.skip_echo({{"event", "item"}, {"id", options.item}});
+  context.skip_echo({{"event", "auction"}, {"state", "running"}, {"starter", context.settings.as}});
   const auto started = need(
       context.cluster().start({options.item, *length, {}, context.settings.as, *wire::policy_named(options.order)}));
   const auto& a = started.auction;

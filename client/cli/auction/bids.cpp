@@ -67,6 +67,7 @@ void bid(Context& context, const BidOptions& options) {
     std::cerr << "gavel: this cluster requires accounts, so --as is ignored; you bid as " << harmless(own.name) << '\n';
   const bool asks = !options.meant && somebody_is_there(context);
   if (asks) confirm_bid(context, auction, bidder, amount);
+  context.skip_echo({{"event", "bid"}, {"auction", auction.id}, {"bidder", bidder}, {"amount", format(amount)}});
   const auto told = need(context.cluster().bid(auction, {bidder, amount}));
   const auto& reply = told.value;
   const bool accepted = reply.verdict == auction::Verdict::accepted;
@@ -111,6 +112,13 @@ void tell_presence(Context& context, const directory::Auction& auction, const au
                           harmless(presence.name) + (presence.present ? " has joined " : " has left ") + auction.id +
                               " (" + std::to_string(presence.participants) +
                               (presence.participants == 1 ? " participant)" : " participants)"));
+}
+
+void skip_own_presence(Context& context, const directory::Auction& auction, const char* event) {
+  if (!context.on_own_event) return;
+  const auto own = need(own_names(context.cluster()));
+  for (const std::string& name : std::set{own.name, own.bidder})
+    context.skip_echo({{"event", event}, {"auction", auction.id}, {"name", name}});
 }
 
 struct WatchOptions {
@@ -158,31 +166,47 @@ void watch(Context& context, const WatchOptions& options) {
 
 }  // namespace
 
+void place_bid(Context& context, const BidOptions& options) { bid(context, options); }
+
 void add_bid_commands(args::Command& app, Context& context) {
   auto* make = app.add_subcommand("bid",
                                   "Bid in an auction, or on a lot of a sale\n\n"
                                   "Examples:\n"
                                   "  gavel bid lot-7 120.00\n"
                                   "  gavel bid lot-7 \"120.00 USD\" --as ann\n"
-                                  "  gavel bid winter/12A --max 400");
+                                  "  gavel bid winter/12A --max 400\n"
+                                  "  gavel bid --screen");
   auto* options = app.keep<BidOptions>();
-  make->add_option("AUCTION", options->auction, "An auction ID such as lot-7, or a lot such as winter/12A")->required();
+  auto* target =
+      make->add_option("AUCTION", options->auction, "An auction ID such as lot-7, or a lot such as winter/12A")
+          ->required();
   auto* amount =
       make->add_option("AMOUNT", options->amount, "The amount to bid, such as 120.00; omit it with --max")->required();
-  make->add_option("--max", options->maximum,
-                   "Leave a maximum (proxy) bid on a lot. Gavel bids for you up to this amount")
-      ->type_name("AMOUNT")
-      ->check(given)
-      ->excludes(amount)
-      ->each([amount](const std::string& /*maximum*/) { amount->required(false); });
-  make->add_option("--for", options->absentee, "Place an absentee bid for this bidder (clerk or admin)")
-      ->type_name("NAME")
-      ->check(given);
-  make->add_flag("--yes", options->meant,
-                 "Do not prompt, even if the bid is far above the price or you are the high bidder");
-  make->add_option("--currency", options->currency,
-                   "Use this currency if the amount has none (default: the auction's)");
-  make->callback(context.deferred([&context, options] { bid(context, *options); }));
+  auto* maximum = make->add_option("--max", options->maximum,
+                                   "Leave a maximum (proxy) bid on a lot. Gavel bids for you up to this amount")
+                      ->type_name("AMOUNT")
+                      ->check(given)
+                      ->excludes(amount)
+                      ->each([amount](const std::string& /*maximum*/) { amount->required(false); });
+  auto* absentee =
+      make->add_option("--for", options->absentee, "Place an absentee bid for this bidder (clerk or admin)")
+          ->type_name("NAME")
+          ->check(given);
+  auto* yes = make->add_flag("--yes", options->meant,
+                             "Do not prompt, even if the bid is far above the price or you are the high bidder");
+  auto* currency = make->add_option("--currency", options->currency,
+                                    "Use this currency if the amount has none (default: the auction's)");
+  auto* on_screen = app.keep<bool>(false);
+  auto* screen_flag = make->add_flag("--screen", *on_screen,
+                                     "Open the bidding screen, with live prices and chat. AUCTION is then optional");
+  screen_flag->each([target, amount](const std::string& /*value*/) {
+    target->required(false);
+    amount->required(false);
+  });
+  for (auto* other : {amount, maximum, absentee, yes, currency}) screen_flag->excludes(other);
+  make->callback(context.deferred([&context, options, on_screen] {
+    *on_screen ? run_bid_screen(context, options->auction) : bid(context, *options);
+  }));
 
   auto* id = app.keep<std::string>();
   auto* join = app.add_subcommand("join",
@@ -193,7 +217,14 @@ void add_bid_commands(args::Command& app, Context& context) {
   join->callback(context.deferred([&context, id] {
     const auto auction = need(context.cluster().running(*id));
     if (context.follower) need(context.follower->follow(auction, false));
+    skip_own_presence(context, auction, "joined");
     tell_presence(context, auction, need(context.cluster().join(auction)));
+    if (!context.follower) return;
+    // A closed auction counts until now, so that a late `bid 25` cannot go to another one.
+    std::erase_if(context.joined_auctions, [&](const std::string& other) {
+      return context.follower->is_followed(other) && !context.follower->is_open(other);
+    });
+    context.joined_auctions.insert(auction.id);
   }));
   auto* leave = app.add_subcommand("leave",
                                    "Leave an auction; your bids remain valid\n\n"
@@ -202,7 +233,10 @@ void add_bid_commands(args::Command& app, Context& context) {
   leave->add_option("AUCTION", *id, "The auction ID, such as lot-7")->required();
   leave->callback(context.deferred([&context, id] {
     const auto auction = need(context.cluster().running(*id));
-    tell_presence(context, auction, need(context.cluster().leave(auction)));
+    skip_own_presence(context, auction, "left");
+    const auto presence = need(context.cluster().leave(auction));
+    context.joined_auctions.erase(auction.id);
+    tell_presence(context, auction, presence);
     if (context.follower) context.follower->unfollow(auction.id);
   }));
 

@@ -22,6 +22,7 @@ void add_item(Context& context, const AddOptions& options) {
   item.seller = options.seller.empty() ? own.name : options.seller;
   if (item.seller != own.name && !own.may_name_sellers)
     fail_with(Exit::not_authorised, "--seller: to offer another seller's item, log in as an admin (role house)");
+  context.skip_echo({{"event", "item"}, {"title", item.title}, {"seller", item.seller}});
   const auto added = need(context.cluster().add(item));
   context.output().record({{"id", added.id},
                            {"title", item.title},

@@ -16,12 +16,14 @@ constexpr Duration kTellProgress = 1s;
 void like(Context& context, const std::string& typed, std::uint64_t count) {
   Cluster& cluster = context.cluster();
   const std::string thing = need(find_thing(cluster, typed));
+  context.skip_echo({{"event", "standing"}, {"service", "likes"}});
   likes::Liked liked;
   TimePoint told = bus::steady_now();
   for (std::uint64_t done = 0; done < count;) {
     const auto now = static_cast<std::uint32_t>(std::min<std::uint64_t>(count - done, likes::kMostAtOnce));
     const std::string so_far =
         done == 0 ? "" : "; " + std::to_string(done) + " of " + std::to_string(count) + " were counted before that";
+    context.skip_echo({{"event", "likes"}, {"thing", thing}});
     const auto answer = cluster.call(likes::Like{thing, now}, {Remedy::see_likes, thing});
     if (!answer) fail_with(exit_for(answer.error().kind), with_advice(answer.error()) + so_far, answer.error().code);
     liked = *answer;
@@ -93,6 +95,8 @@ void follow_count(Context& context, const std::string& typed) {
 }
 
 }  // namespace
+
+void send_like(Context& context, const std::string& thing) { like(context, thing, 1); }
 
 void add_like_commands(args::Command& app, Context& context) {
   auto* give = app.add_subcommand("like",

@@ -13,9 +13,14 @@ void say(Context& context, const std::string& room, const std::vector<std::strin
     fail_with(Exit::usage, "cannot send the message: TEXT is empty");
   const auto who = need(own_speaker(context.cluster()));
   const auto place = need(find_room(context.cluster(), room, room == chat::kLobby));
+  // In a room that the user has entered, the message itself appears in place of the confirmation.
+  const bool appears =
+      context.on_own_event && context.output().for_people() && context.rooms->find(place.room) != nullptr;
+  if (!appears) context.skip_echo({{"event", "chat"}, {"room", place.room}, {"text", text}});
   const auto told = need(do_within_room(context.cluster(), place, who, chat::Say{place.room, who, text}));
   const auto& reply = told.value;
   if (reply.verdict != chat::Verdict::done) fail_with(refusal_of(reply.verdict, reply.message));
+  if (appears) return;
   context.output().record({{"room", place.room},
                            {"number", reply.number},
                            {"who", who.name},
@@ -72,6 +77,10 @@ void list_rooms(Context& context) {
 }
 
 }  // namespace
+
+void send_chat_message(Context& context, const std::string& room, const std::string& text) {
+  say(context, room, {text});
+}
 
 void add_say_commands(args::Command& app, Context& context) {
   auto* speak = app.add_subcommand("say",

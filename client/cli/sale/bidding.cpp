@@ -97,7 +97,8 @@ void ask_who_leads(Context& context, OpenedSale& opened, const sale::Bid& bid) {
         bid.amount.minor >= lot.view.enough &&
         !agrees(context, "you are already the high bidder, at " + format(lot.view.price) + "; bid " +
                              format(bid.amount) + " anyway?"))
-      fail_with(Exit::rejected, "no bid was placed; use --max to raise your maximum bid without raising the price");
+      fail_with(Exit::rejected, std::string("no bid was placed; use ") + (context.ask ? "max AMOUNT" : "--max") +
+                                    " to raise your maximum bid without raising the price");
 }
 
 /// At or above the buy-now price, any bid buys the lot, also a maximum bid.
@@ -209,6 +210,14 @@ void show_mine(Context& context, const TypedWords& typed) {
 }
 
 }  // namespace
+
+void register_if_needed(Context& context, const std::string& sale_id) {
+  auto opened = open_sale(context, sale_id);
+  const std::string name = own_bidder(context);
+  if (need(opened.sale.call(sale::AskMine{name})).paddle != 0) return;
+  accept_terms(context, opened);
+  need(opened.sale.call(sale::Enrol{name, opened.view.revision}, Remedy::see_mine));
+}
 
 void bid_for_lot(Context& context, const BidOptions& options) {
   const LotAddress address = lot_named(options.auction);

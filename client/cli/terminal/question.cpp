@@ -7,6 +7,7 @@
 namespace gavel::cli {
 
 bool somebody_is_there(const Context& context) {
+  if (context.ask) return true;
   return context.output().for_people() && ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0;
 }
 
@@ -25,6 +26,7 @@ std::string read_answer(Context& context, const std::string& prompt) {
 }
 
 bool agrees(Context& context, const std::string& question) {
+  if (context.ask) return context.ask(question);
   const std::string answer = read_answer(context, question + " [y/N]");
   return answer.starts_with('y') || answer.starts_with('Y');
 }

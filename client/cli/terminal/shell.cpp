@@ -84,6 +84,8 @@ Exit Shell::run_terminal() {
       "gavel> ", state_file("history"),
       LineEditor::Hooks{[this] { return wait_for_input(); },
                         [this](const std::string& before, const std::string& word) { return complete(before, word); }});
+  if (::isatty(STDOUT_FILENO) != 0 && context_.output().for_people())
+    context_.on_own_event = [this](const Row& fields) { echoes_.push_back({fields}); };
   begin();
   greet();
   Exit last = Exit::ok;
@@ -92,6 +94,8 @@ Exit Shell::run_terminal() {
     forget_interrupt();
     if (!line || is_exit(*line)) return last;
     if (line->find_first_not_of(" \t") != std::string::npos) last = execute(*line);
+    for (Echo& echo : echoes_)
+      if (echo.expires == kNever) echo.expires = last == Exit::ok ? bus::steady_now() + 2s : kLongAgo;
     forget_interrupt();
   }
 }
@@ -166,7 +170,10 @@ Exit Shell::execute(const std::string& line) {
 Exit Shell::execute(std::vector<std::string> words) {
   if (words.size() > 1 && words.front() == "gavel") words.erase(words.begin());  // as hints have it
   const Format format = context_.settings.format;
-  args::Command app("Type any gavel command without the word gavel. Type exit or quit to leave.", "");
+  args::Command app(
+      "Type any gavel command without the word gavel. Type exit or quit to leave.\n\n"
+      "Type list to list the auctions. After you join one, you can omit its ID: bid 25, like, history, leave.",
+      "");
   app.require_subcommand(1);
   app.fallthrough();
   add_output_option(app, context_.settings);
@@ -174,7 +181,7 @@ Exit Shell::execute(std::vector<std::string> words) {
   add_own_commands(app);
 
   context_.action = nullptr;
-  const Exit parsed = parse(app, words);
+  const Exit parsed = parse(app, expand_shortcuts(app, std::move(words), context_.joined_auctions));
   if (parsed == Exit::ok && context_.action) {
     const auto restore = std::shared_ptr<void>(nullptr, [&](void*) { context_.settings.format = format; });
     run_action(app, context_);
@@ -216,8 +223,27 @@ void Shell::greet() {
                               : ", without a gateway"));
 }
 
+bool Shell::is_echo(const Telling& telling) {
+  const Row& event = telling.row;
+  const std::string kind = event.value("event", "");
+  // A new auction is announced again when its leader is confirmed, and a room repeats the bids of its auction.
+  if (kind == "auction" && std::exchange(last_auction_change_, telling.sentence) == telling.sentence) return true;
+  if (kind == "chat" && event.value("kind", "") == "bid")
+    return context_.follower->is_followed(event.value("room", ""));
+  std::erase_if(echoes_, [](const Echo& echo) { return echo.expires < bus::steady_now(); });
+  const auto found = std::ranges::find_if(echoes_, [&](const Echo& echo) {
+    Row merged = event;
+    merged.update(echo.fields);
+    return merged == event;
+  });
+  if (found == echoes_.end()) return false;
+  echoes_.erase(found);
+  return true;
+}
+
 void Shell::on_telling(const Telling& telling) {
   learn(telling);
+  if (context_.on_own_event && is_echo(telling)) return;
   // The close of an auction that is followed is told by the auction itself.
   const std::string kind = telling.row.value("event", "");
   if (kind == "auction" && telling.row.value("state", "") == "ended" &&

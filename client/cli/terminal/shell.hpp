@@ -31,6 +31,7 @@ class Shell {
   bool is_exit(const std::string& line) const;
   void greet();
   void on_telling(const Telling& telling);
+  bool is_echo(const Telling& telling);
   void learn(const Telling& telling);
   void learn(const Row& item);
   void warn(const std::string& text);
@@ -53,11 +54,22 @@ class Shell {
   std::optional<LineEditor> editor_;
   /// What was read from a pipe and is not yet a line that was taken.
   std::string piped_;
+  /// An event that a command has already reported.
+  struct Echo {
+    Row fields;
+    TimePoint expires = kNever;  ///< Set when the command ends, because the event may never come.
+  };
+  std::vector<Echo> echoes_;
+  std::string last_auction_change_;
 };
 
 /// Splits a line at spaces; "..." and '...' keep theirs. An apostrophe within a word is text in the message
 /// of `say`, and wherever it would leave a quote open. Error: a quote that is not closed.
 Result<std::vector<std::string>> split_words(const std::string& line);
+/// Expands `list`, and inserts the joined auction into `bid 25`, `like`, `history` and `leave`. Throws Failure{usage}
+/// if the line needs an auction and `auctions` does not contain exactly one.
+std::vector<std::string> expand_shortcuts(const args::Command& app, std::vector<std::string> words,
+                                          const std::set<std::string>& auctions);
 /// What may follow these words, if the last one is an option that takes certain words only.
 std::vector<std::string> words_after_option(const std::vector<std::string>& words);
 

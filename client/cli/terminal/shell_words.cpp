@@ -109,7 +109,7 @@ std::vector<std::string> top_level_commands(const std::string& word) {
   args::Command app;
   Context nothing;
   add_commands(app, nothing);
-  std::vector<std::string> listed{"exit", "help", "quit", "unchat", "unwatch", "version"};
+  std::vector<std::string> listed{"exit", "help", "list", "quit", "unchat", "unwatch", "version"};
   std::vector<std::string> hidden;
   for (const args::Command* command : app.subcommands())
     (command->is_hidden() ? hidden : listed).push_back(command->get_name());

@@ -1,0 +1,108 @@
+#include "client/cli/bid_screen/feed.hpp"
+
+#include "client/cli/bid_screen/selection.hpp"
+#include "common/bus/clock.hpp"
+
+namespace gavel::cli::bid_screen {
+namespace {
+
+constexpr Duration kReadTimeout = 2s;
+constexpr Duration kDetailsInterval = 100ms;
+constexpr Duration kListInterval = 1s;
+
+/// Describes the latest change of the gateway or of the selection's leader.
+class FailoverNotice {
+ public:
+  void observe(Cluster& cluster, const std::string& gateway, const std::string& selected, Uid leader) {
+    if (std::exchange(selected_, selected) != selected) leader_ = {};
+    // If the gateway was also the leader, the change of leader is the better description.
+    if (!gateway.empty() && !gateway_.empty() && gateway != gateway_ && !text().starts_with("Failover"))
+      show("Reconnected from " + gateway_ + " to " + gateway + ".");
+    if (leader && leader_ && leader != leader_) {
+      const Names names = cluster.names().value_or(Names());
+      show("Failover: " + names.of(leader) + " replaced " + names.of(leader_) + " as the leader.");
+    }
+    if (!gateway.empty()) gateway_ = gateway;
+    if (leader) leader_ = leader;
+  }
+
+  std::string text() const { return bus::steady_now() < until_ ? text_ : ""; }
+
+ private:
+  void show(const std::string& change) {
+    text_ = change + " Bidding continues.";
+    until_ = bus::steady_now() + 30s;
+  }
+
+  std::string gateway_;
+  std::string selected_;
+  Uid leader_;
+  std::string text_;
+  TimePoint until_ = kLongAgo;
+};
+
+}  // namespace
+
+Feed::Feed(const Settings& settings, OwnNames user, std::string selected)
+    : user_(std::move(user)), selected_(std::move(selected)), thread_([this, settings] { run(settings); }) {}
+
+Feed::~Feed() {
+  stopping_ = true;
+  thread_.join();
+}
+
+void Feed::select(const std::string& id) {
+  const std::lock_guard lock(mutex_);
+  selected_ = id;
+}
+
+std::string Feed::selection() const {
+  const std::lock_guard lock(mutex_);
+  return selected_;
+}
+
+Snapshot Feed::snapshot() const {
+  const std::lock_guard lock(mutex_);
+  return snapshot_;
+}
+
+void Feed::publish(const Snapshot& latest) {
+  const std::lock_guard lock(mutex_);
+  snapshot_ = latest;
+}
+
+void Feed::run(Settings settings) {
+  settings.timeout = kReadTimeout;
+  auto cluster = Cluster::at(settings);
+  if (!cluster) return publish({.connection = {cluster.error().message, Ink::bad}});
+  Connection& connection = cluster->connection();
+  ListingWatch listings(*cluster);
+  std::optional<SelectionWatch> details;
+  FailoverNotice failover;
+  Snapshot latest;
+  if (const auto now = cluster->now()) latest.clock_offset = *now - bus::wall_now();
+  ClusterResult<void> listed;
+  for (TimePoint list_at = kLongAgo; !stopping_;) {
+    const std::string selected = selection();
+    if (bus::steady_now() >= list_at) {
+      listed = listings.catch_up(selected);
+      if (auto all = listings.listings(selected); listed || latest.listings || !all.empty())
+        latest.listings = std::make_shared<const Listings>(std::move(all));
+      list_at = bus::steady_now() + kListInterval;
+    }
+    if (!details || details->id() != selected) details.emplace(*cluster, user_, selected);
+    auto read = selected.empty() ? listed : details->catch_up(listings);
+    if (read) read = listed;
+    latest.details = details->details();
+    latest.gateway = connection.client().welcomed() ? connection.client().gateway_name() : "";
+    failover.observe(*cluster, latest.gateway, selected, details->leader());
+    const std::string trouble = connection.outage().empty() && !read ? read.error().message : connection.outage();
+    latest.connection = trouble.empty() ? screen::Span{failover.text(), Ink::warning}
+                                        : screen::Span{"May be out of date, retrying: " + trouble, Ink::bad};
+    publish(latest);
+    for (const TimePoint until = bus::steady_now() + kDetailsInterval; bus::steady_now() < until;)
+      connection.turn(until);
+  }
+}
+
+}  // namespace gavel::cli::bid_screen

@@ -1,0 +1,37 @@
+// Watches the cluster on its own thread and connection, and keeps only the latest snapshot for the screen.
+#pragma once
+
+#include <atomic>
+#include <mutex>
+#include <thread>
+
+#include "client/cli/bid_screen/state.hpp"
+#include "client/remote/account_queries.hpp"
+
+namespace gavel::cli::bid_screen {
+
+class Feed {
+ public:
+  Feed(const Settings& settings, OwnNames user, std::string selected);
+  /// Waits for a pending read, unless interrupted() is true.
+  ~Feed();
+  Feed(const Feed&) = delete;
+  Feed& operator=(const Feed&) = delete;
+
+  void select(const std::string& id);
+  Snapshot snapshot() const;
+
+ private:
+  void run(Settings settings);
+  std::string selection() const;
+  void publish(const Snapshot& latest);
+
+  OwnNames user_;
+  mutable std::mutex mutex_;
+  std::string selected_;
+  Snapshot snapshot_;
+  std::atomic<bool> stopping_ = false;
+  std::thread thread_;
+};
+
+}  // namespace gavel::cli::bid_screen

@@ -1,0 +1,82 @@
+// gavel bid --screen: connects the terminal, the screen's state and the cluster.
+#include <algorithm>
+#include <csignal>
+
+#include "client/cli/bid_screen/drawing.hpp"
+#include "client/cli/bid_screen/feed.hpp"
+#include "client/cli/bid_screen/sender.hpp"
+#include "client/cli/sale/command.hpp"
+#include "client/cli/sale/lots.hpp"
+#include "client/screen/terminal.hpp"
+#include "common/bus/clock.hpp"
+
+namespace gavel::cli {
+namespace bid_screen {
+namespace {
+
+/// Returns the ID under which the screen lists an auction, a lot, or the first open lot of a sale.
+std::string listed_id(Context& context, const std::string& typed) {
+  if (typed.empty()) return {};
+  if (is_of_sale(context, typed)) {
+    const LotAddress address(typed);
+    auto opened = open_sale(context, address.sale);
+    if (!address.lot.empty()) return opened.id() + "/" + need(opened.sale.call(sale::AskStory{address.lot})).number;
+    for (const auto& lot : need(opened.sale.lots()))
+      if (!has_ended(lot.view.state)) return opened.id() + "/" + lot.terms.number;
+  } else if (const auto found = need(context.cluster().running(typed)); !found.outcome) {
+    return found.id;
+  }
+  fail_with(Exit::rejected, harmless(typed) + " is not open for bids. To see what is, run: gavel bid --screen");
+}
+
+/// Runs until the user quits. Returns the user's last request.
+Request interact(State& state, Feed& feed, Sender& sender) {
+  screen::Terminal terminal;
+  Request last;
+  for (;;) {
+    state.update(feed.snapshot());
+    state.progress = sender.progress();
+    state.scroll = std::min(state.scroll, scroll_limit(state, terminal.size()));
+    feed.select(state.selected);
+    terminal.draw(draw(state, terminal.size(), bus::wall_now() + state.snapshot.clock_offset));
+    const auto key = terminal.read_key(state.progress.pending ? 20ms : 100ms);
+    const Effect effect = key ? state.press(*key) : Effect{};
+    if (effect.quit) return last;
+    if (effect.answer) sender.answer(*effect.answer);
+    if (effect.request) sender.send(last = *effect.request);
+  }
+}
+
+}  // namespace
+}  // namespace bid_screen
+
+void run_bid_screen(Context& context, const std::string& auction) {
+  using namespace bid_screen;
+  if (!screen::is_available() || !context.output().for_people())
+    fail_with(Exit::usage,
+              "--screen needs a terminal, and has no JSON output. In a script, use gavel bid AUCTION AMOUNT and gavel "
+              "watch");
+  Settings settings = context.settings;
+  settings.stays = true;
+  need(context.cluster().nodes());  // Reports a missing cluster or key before the screen opens.
+  const OwnNames user = need(own_names(context.cluster()));
+  State state{user.name, listed_id(context, auction)};
+  Request last;
+  bool was_interrupted = false;
+  {
+    Feed feed(settings, user, state.selected);
+    Sender sender(settings);
+    last = interact(state, feed, sender);
+    was_interrupted = interrupted();
+    std::raise(SIGINT);  // Cancels the calls that the two threads are waiting for.
+  }
+  forget_interrupt();
+  const bool was_bid = last.kind == Request::Kind::bid || last.kind == Request::Kind::maximum_bid;
+  if (was_bid && state.progress.pending && state.progress.question.empty())
+    fail_with(Exit::unknown,
+              "you quit before your last bid had a response, so it may have been placed. To check, run: " +
+                  (names_lot(last.target) ? "gavel sale mine" : "gavel auction history " + last.target));
+  if (was_interrupted) fail_with(Exit::interrupted, "");
+}
+
+}  // namespace gavel::cli

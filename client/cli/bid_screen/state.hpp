@@ -1,0 +1,93 @@
+// The state of the bidding screen, and what each key does to it. It needs neither a terminal nor a cluster.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "client/screen/frame.hpp"
+#include "common/base/time.hpp"
+
+namespace gavel::cli::bid_screen {
+
+/// An auction ("lot-7") or a lot of a sale ("winter/12A").
+struct Listing {
+  std::string id = {};
+  std::string title = {};
+  WallTime end = {};
+  std::string status = {};  ///< If not empty, it replaces the countdown.
+};
+using Listings = std::vector<Listing>;
+
+struct BidLine {
+  WallTime time = {};
+  std::string bidder = {};
+  std::string amount = {};
+  bool own = false;
+};
+
+/// What the screen shows of the selected auction or lot.
+struct Details {
+  Listing listing = {};
+  std::string price = {};
+  std::string minimum = {};  ///< Empty if it accepts no bids.
+  screen::Span standing = {};
+  std::uint64_t bid_count = 0;
+  std::uint64_t likes = 0;
+  std::vector<BidLine> bids = {};      ///< Oldest first.
+  std::vector<std::string> chat = {};  ///< Oldest first.
+};
+
+/// What is known about the cluster.
+struct Snapshot {
+  std::shared_ptr<const Listings> listings = {};  ///< Null until they have been read.
+  Details details = {};
+  std::string gateway = {};
+  screen::Span connection = {};  ///< Reports an outage or a recent failover.
+  Duration clock_offset = {};    ///< The cluster's time minus this machine's.
+};
+
+struct Request {
+  enum class Kind { bid, maximum_bid, say, like };
+  Kind kind = Kind::bid;
+  std::string target = {};
+  std::string text = {};
+
+  bool operator==(const Request&) const = default;
+};
+
+/// The progress of the user's latest request.
+struct Progress {
+  bool pending = false;
+  bool overdue = false;
+  std::string question = {};  ///< The request waits for a yes or a no.
+  screen::Span result = {};
+};
+
+/// What the program must do after a key.
+struct Effect {
+  bool quit = false;
+  std::optional<Request> request = {};
+  std::optional<bool> answer = {};
+};
+
+struct State {
+  std::string user = {};
+  std::string selected = {};  ///< An ID and not a position, so that a change of the list cannot move it.
+  Snapshot snapshot = {};
+  Progress progress = {};
+  std::string input = {};
+  std::string hint = {};  ///< Why the last key had no effect.
+  bool chatting = false;
+  bool shows_help = false;
+  std::size_t scroll = 0;  ///< The first visible line of a long question.
+
+  void update(Snapshot latest);
+  Effect press(const screen::Key& key);
+  /// The position of the selection in the list.
+  std::optional<std::size_t> position() const;
+};
+
+}  // namespace gavel::cli::bid_screen

@@ -1,0 +1,69 @@
+// The short forms that only the shell accepts.
+#include <algorithm>
+
+#include "client/cli/terminal/shell.hpp"
+#include "client/remote/auction_ids.hpp"
+
+namespace gavel::cli {
+namespace {
+
+/// The words after the verb that are neither options nor their values.
+std::vector<std::string> positionals_of(const args::Command& app, const std::vector<std::string>& words,
+                                        std::size_t verb) {
+  const args::Command& command = *app.find_subcommand(words[verb]);
+  std::vector<std::string> found;
+  for (std::size_t index = verb + 1; index < words.size(); ++index) {
+    if (!words[index].starts_with('-')) {
+      found.push_back(words[index]);
+      continue;
+    }
+    const args::Option* option = command.find_option(words[index]);
+    if (option == nullptr) option = app.find_option(words[index]);
+    if (option != nullptr && option->takes_value()) ++index;
+  }
+  return found;
+}
+
+bool reads_as_amount(const std::string& word) {
+  if (word.empty() || (word.front() >= 'a' && word.front() <= 'z')) return false;  // An ID, such as lot7.
+  try {
+    check_amount(word, {});
+    return true;
+  } catch (const Failure&) {
+    return false;
+  }
+}
+
+bool needs_no_auction(const std::string& word) {
+  static const std::set<std::string> kOptions{"-h", "--help", "--file", "--data-dir", "--screen", "--max"};
+  return kOptions.contains(word.substr(0, word.find('=')));
+}
+
+}  // namespace
+
+std::vector<std::string> expand_shortcuts(const args::Command& app, std::vector<std::string> words,
+                                          const std::set<std::string>& auctions) {
+  static const std::set<std::string> kVerbs{"bid", "like", "history", "leave"};
+  if (words.empty()) return words;
+  if (words.front() == "list") words.insert(words.begin(), "auction");
+  const std::size_t place = words.size() > 1 && words.front() == "auction" ? 1 : 0;
+  const std::string verb = words[place];
+  if (!kVerbs.contains(verb) || std::ranges::any_of(words, needs_no_auction)) return words;
+
+  const auto typed = positionals_of(app, words, place);
+  const bool is_amount =
+      verb == "bid" && typed.size() == 1 && reads_as_amount(typed[0]) && !auctions.contains(typed[0]);
+  if (!typed.empty() && !is_amount) return words;
+  if (auctions.size() != 1) {
+    std::vector<std::string> ids(auctions.begin(), auctions.end());
+    std::ranges::sort(ids, counts_before);
+    const std::string amount = is_amount ? " " + harmless(typed[0]) : verb == "bid" ? " AMOUNT" : "";
+    fail_with(Exit::usage, "AUCTION is required, because you have joined " +
+                               (ids.empty() ? "no auction" : "several (" + harmless(joined(ids)) + ")") +
+                               ". Run: " + verb + " AUCTION" + amount);
+  }
+  words.insert(words.begin() + static_cast<std::ptrdiff_t>(place) + 1, exact_auction_id(*auctions.begin()));
+  return words;
+}
+
+}  // namespace gavel::cli

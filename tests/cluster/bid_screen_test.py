@@ -1,0 +1,128 @@
+"""The bidding screen and the shell's short forms, in tmux against real nodes."""
+
+import os
+import signal
+import subprocess
+
+from harness import ClusterTest
+from tmux import Tmux
+
+
+class BiddingClient(ClusterTest):
+    LANE = "patient"
+    NODES = 3
+
+    def start(self, auction: str, seconds: int = 300) -> None:
+        self.client.start_auction(self.client.add_item("A lamp", "20", "1", "--id", auction, "--seller", "sue"), seconds)
+
+    def open(self, *arguments: str, **environment: str) -> Tmux:
+        return self.enterContext(Tmux(self.client.command("--as", "ann", *arguments),
+                                      {"XDG_STATE_HOME": str(self.directory / "ann"), **environment}))
+
+    def enter(self, screen: Tmux, text: str, expected: str) -> str:
+        screen.type(text + "\r")
+        return screen.wait_for(expected)
+
+    def amounts(self, auction: str) -> list[str]:
+        return [bid["amount"] for bid in self.client.ask("auction", "history", auction)]
+
+    def test_auction(self) -> None:
+        """the bidding screen bids, confirms slips, chats and likes, also without colour and UTF-8"""
+        self.start("lot-10")
+        screen = self.open("bid", "--screen", LC_ALL="C", NO_COLOR="1")
+        screen.wait_for(r"20.00 EUR +No bids yet\n \dm\d+s left")
+        screen.type("2")
+        self.start("lot-2")
+        screen.wait_for(r"   lot-2 .*\n > lot-10 ")
+        self.enter(screen, "5", r"(?s)25.00 EUR +You are the high bidder.*accepted")
+        self.client.ask("bid", "lot-10", "30", "--as", "ben")
+        screen.wait_for("You were outbid by ben")
+        self.enter(screen, "3500", "far above the minimum bid")
+        self.enter(screen, "", "no bid was placed")
+        self.enter(screen, "I paid 40", r"press\s+Tab")
+        self.enter(screen, "\t45", "(?s)ann: 45.*sent message")
+        self.enter(screen, "\t400", "far above the minimum bid")
+        self.enter(screen, "y", "accepted: 400.00 EUR")
+        self.assertEqual((self.amounts("lot-10"), self.amounts("lot-2")), (["25.00 EUR", "30.00 EUR", "400.00 EUR"], []))
+
+        screen.press("l")
+        self.client.ask("room", "say", "lot-10", "schön", "--as", "ben")
+        self.assertTrue(screen.wait_for(r"(?s)3 bids +1 like.*ben: sch\?n").isascii())
+        self.assertNotRegex(screen.text(styles=True), r"\x1b\[3[0-7]m")
+        screen.resize(20, 5)
+        screen.wait_for("Enlarge")
+        screen.resize(120, 40)
+        screen.wait_for(r"\A(.*\n){38} Bid on lot-10:")
+        screen.press("?")
+        screen.wait_for("Switch between bidding and chat")
+        screen.press("q")
+        self.assertEqual(screen.wait_for_exit(), 0)
+        self.assertEqual(self.client.run("bid", "--screen")[0], 2)
+
+    def test_sale(self) -> None:
+        """the bidding screen registers for a sale, hides maximum bids, reports a failover, and stays on a lot that has closed"""
+        (self.directory / "lots.csv").write_text("lot,title,start\n2,A clock,100\n10,A vase,100\n")
+        self.client.ask("sale", "add", "winter", "Winter")
+        self.client.ask("sale", "import", "winter", self.directory / "lots.csv")
+        self.client.ask("sale", "start", "winter", "--duration", "1h")
+        self.client.ask("sale", "register", "winter", "--accept", "--as", "ben")
+        self.client.ask("bid", "winter/10", "--max", "777", "--as", "ben")
+        screen = self.open("bid", "--screen", "winter")
+        screen.wait_for(r" > winter/2 .*\n   winter/10 ")
+        screen.press("Down")
+        self.assertNotIn("777", screen.wait_for("The high bidder is paddle 1"))
+        self.enter(screen, "200", "accept these terms")
+        self.assertNotIn("777", self.enter(screen, "y", "(?s)You were outbid by paddle 1.*outbid immediately"))
+        self.kill(self.leader("winter"))
+        screen.wait_for("Failover")
+        self.enter(screen, "max 900", "(?s)You are the high bidder.*accepted")
+        self.enter(screen, "\thello", "(?s): hello.*sent message")
+        self.client.ask("sale", "end", "winter", "--reason", "closing time")
+        screen.wait_for("(?s) > winter/10 .*You won")
+        os.kill(screen.pid(), signal.SIGTERM)
+        self.assertEqual(screen.wait_for_exit(), 130)
+
+    def test_failover(self) -> None:
+        """a bid from the screen is retried through a failover and counts once, and keys work meanwhile"""
+        self.start("lot-7")
+        screen = self.open("bid", "--screen", "lot-7")
+        screen.wait_for("No bids yet")
+        self.enter(screen, "25", "accepted")
+        self.enter(screen, "30", "already the high bidder")
+        leader, follower = self.leader("lot-7"), self.followers("lot-7")[0]
+        self.pause(leader, follower)
+        self.enter(screen, "y", "Retrying the same request")
+        screen.type("35")
+        screen.wait_for("Bid on lot-7: 35")
+        self.kill(leader)
+        self.resume(follower)
+        screen.wait_for(rf"Failover: n\d replaced {leader.name} as the leader.*\n.* accepted: 30.00 EUR")
+        self.assertEqual(self.amounts("lot-7"), ["25.00 EUR", "30.00 EUR"])
+
+        self.kill(follower)
+        self.enter(screen, "", "(?s)May be out of date.*Retrying the same request")
+        screen.press("q")
+        self.assertEqual(screen.wait_for_exit(), 6)
+
+    def test_shell(self) -> None:
+        """the shell applies short commands to the one joined auction, and prints your own action once at a terminal"""
+        self.start("lot-2")
+        shell = self.open("shell")
+        shell.resize(160, 100)
+        shell.wait_for("gavel>")
+        for command, expected in (("bid 25", "joined no auction"), ("list", "lot-2 .*running"), ("join lot-2", "ann has joined"),
+                                  ("bid 25", "accepted: 25.00 EUR"), ("like", "1 like"), ("say lot-2 hello", "sent message"),
+                                  ("history", "ann +25.00 EUR"), ("auction item add Vase --start 1 --id lot-10", "added item"),
+                                  ("start lot-10", "bid with"), ("join lot-10", "has joined lot-10"),
+                                  ("bid 30", r"several \(lot-2, lot-10\)"), ("leave lot-10", "has left lot-10")):
+            self.enter(shell, command, rf"(?s){expected}.*gavel>\s*\Z")
+        self.client.ask("bid", "lot-2", "26", "--as", "ann")
+        shell.wait_for("ann is the high bidder at 26.00 EUR")
+        shown = self.enter(shell, "leave", "has left lot-2")
+        self.assertNotRegex(shown, r"ann joined|ann left|high bidder at 25|ann: hello|\(Vase\)|auction lot-10 runs")
+        self.assertEqual(shown.count("1 like"), 1)
+
+        piped = subprocess.run(self.client.command("--as", "ben", "shell"), input="join lot-2\nbid -o table 40 --yes\nhistory\n",
+                               capture_output=True, text=True, timeout=60, check=True).stdout
+        self.assertIn("accepted: 40.00 EUR", piped)
+        self.assertIn("lot-2: ben joined", piped)
