@@ -34,7 +34,7 @@ targets    = $(call compile,$(1),$(if $(wildcard build/$(1)/CMakeCache.txt),,-D 
              $(foreach program,$(filter $(shipped) gavel-sim gavel-bench-peers,$(2)),&& ln -f build/$(1)/bin/$(program) build/bin/)
 
 help: ## list the targets
-	@sed -nE 's|^([a-z -]+):.*## |\1\t|p' Makefile | expand -t 18
+	@awk -f tools/make-help.awk Makefile
 
 deps: ## install the packages for development (tools/packages.txt); other targets install only what they need
 	@$(install) programs $(quick_compiler) documents test-libraries quick-tests long-tests lint
@@ -97,26 +97,43 @@ web: deps-quick ## serve the web UI of the local cluster at http://127.0.0.1:748
 	@$(call targets,quick,gavel-web)
 	@$(cluster) web
 
+# The node that a target acts on. NODE counts only on the command line, because npm sets it in the environment.
+node = $(or $(if $(filter command line,$(origin NODE)),$(NODE)),$(N))
+
+.PHONY: bid sniff restart add
+
+bid: house ## open the bidding screen on a sample auction; starts the local cluster if necessary (BIDDER=ann)
+	@$(cluster) bid $(if $(BIDDER),--as '$(BIDDER)')
+
+sniff: house ## open the sniffer's screen, which shows the local cluster's traffic and diagnoses faults
+	@$(cluster) sniff
+
+restart: ## restart node N or a service with its data (make restart N=3)
+	@$(cluster) restart $(node)
+
+add: ## add a node to the local cluster
+	@$(cluster) add
+
 down: ## stop the local cluster
 	@$(cluster) down
 
-status: ## show its nodes, groups and leaders
+status: ## show the local cluster's nodes, groups and leaders
 	@$(cluster) status
 
 kill-leader: ## kill the leader of a running auction, or else the metadata leader
 	@$(cluster) kill-leader
 
 kill: ## kill node N or a service (make kill N=3, N=payment, N=web, N=web2, N=supervisor, N=mail)
-	@$(cluster) kill $(N)
+	@$(cluster) kill $(node)
 
-partition: ## split the network between two sets of nodes (make partition A=1,2 B=3,4,5)
-	@$(cluster) partition A=$(A) B=$(B)
+partition: ## split the network between two sets of nodes (make partition A=1,2 B=3,4,5; ONE_WAY=1 cuts only A to B)
+	@$(cluster) partition A=$(A) B=$(B) $(if $(ONE_WAY),--one-way)
 
-slow: ## delay a node's disk and network by MS milliseconds (make slow NODE=2 MS=200)
-	@$(cluster) slow $(NODE) $(if $(MS),--ms $(MS))
+slow: ## delay a node's disk and network by MS milliseconds, or each by DISK and NET (make slow N=2 DISK=200)
+	@$(cluster) slow $(node) $(if $(MS),--ms $(MS)) $(if $(DISK),--disk $(DISK)) $(if $(NET),--net $(NET))
 
-drop: ## drop a share of a node's incoming peer messages (make drop NODE=2 PERCENT=30)
-	@$(cluster) drop $(NODE) $(PERCENT)
+drop: ## drop a share of a node's incoming peer messages (make drop N=2 PERCENT=30)
+	@$(cluster) drop $(node) $(if $(node),$(PERCENT))
 
 heal: ## remove all injected faults
 	@$(cluster) heal
@@ -141,8 +158,8 @@ bench-limits: bench-programs ## compare bid rates with raw ZeroMQ messages and r
 bench-programs: deps-programs
 	@$(call targets,release,gavel-node gavel-bench)
 
-logs: ## follow the logs of the local cluster
-	@$(cluster) logs
+logs: ## follow the logs of the local cluster, or of node N
+	@$(cluster) logs --follow $(node)
 
 bench-peers: deps-programs ## compare Gavel with the systems from deps-peers (ARGS="--only etcd --runs 1")
 	@$(call targets,release,gavel-node gavel-payment gavel-bench gavel-bench-peers,-D GAVEL_BENCH_PEERS=ON)
@@ -186,7 +203,8 @@ serve-trials: deps modules ## test gavel serve on three machines, with separate 
 
 screenshots: deps modules ## take the screenshots of the README and the manual again
 	@$(install) screenshots
-	@$(call targets,release,$(served))
+	@$(call targets,release,$(served) gavel-sniff)
+	@python3 -B tests/cluster/screens_picture.py tools/docs/screens.svg
 	@for test in tutorial sample; do SCREENSHOTS=tools/docs node tests/web/$$test.test.js || exit; done
 
 lintian: package

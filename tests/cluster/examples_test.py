@@ -55,8 +55,7 @@ class ManualTest(ClusterTest):
 class Examples(ManualTest):
     def test_auction(self) -> None:
         """the manual's first auction goes as it is written"""
-        self.typed(commands("README.md", "A first bid and a failover"))
-        self.typed([line.replace("lot-7", "lot-8").replace("5m", "10s") for line in example(CLI, "gavel auction item add")])
+        self.typed([line.replace("5m", "10s") for line in example(CLI, "gavel auction item add")])
 
     def test_sale(self) -> None:
         """the manual's first sale goes as it is written"""

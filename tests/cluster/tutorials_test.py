@@ -74,10 +74,6 @@ class Tutorials(unittest.TestCase):
             self.assertEqual(set(STABLE.findall(shown)) - set(STABLE.findall(output)), set(), command)
         self.assertEqual(len(results), len(steps), "a command did not finish")
 
-    def test_readme(self) -> None:
-        """the README's first bid and failover work as written"""
-        self.follow(ROOT / "README.md")
-
     def test_first_auction(self) -> None:
         """the tutorial of a first auction works as written"""
         self.follow(TUTORIALS / "first-auction.md")

@@ -7,6 +7,7 @@ A node that starts again has none.
 
 import dataclasses
 
+from advice import command_for, restart_command
 from processes import Failure
 from zmtp import Gateway, Refused
 
@@ -38,9 +39,10 @@ def inject(node, **changes):
 
 def tell(node, faults):
     if not node.alive():
-        raise Failure(f"{node.name} is not running: start it with `restart {node.number}`")
+        raise Failure(f"{node.name} is not running: start it with `{restart_command(node.cluster.directory, node.number)}`")
     if node.process.stopped():
-        raise Failure(f"{node.name} is frozen; resume it with `cont {node.number}` before you inject a fault")
+        resume = command_for(node.cluster.directory, f"cont {node.number}")
+        raise Failure(f"{node.name} is frozen; resume it with `{resume}` before you inject a fault")
     blocked = [int(node.cluster.node(number).uid, 16) for number in faults.blocked]
     try:
         with Gateway(node.address(), node.cluster.name, "faults") as gateway:

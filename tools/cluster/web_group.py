@@ -21,6 +21,7 @@ import time
 from typing import Any
 from urllib.parse import urlsplit
 
+from advice import command_for, restart_command
 from processes import Failure, Process, stat_of, wait_until
 
 USUAL_PORT = 7480
@@ -162,7 +163,7 @@ class WebGroup:
         if not state.servers:
             return []
         lines = [f"{SUPERVISOR} is up, pid {state.supervisor.pid}" if state.supervisor and state.supervised()
-                 else f"{SUPERVISOR} is down: start it with `restart supervisor`"]
+                 else f"{SUPERVISOR} is down: start it with `{restart_command(self.directory, 'supervisor')}`"]
         for server in state.servers:
             if server.process and server.alive():
                 word = "stopped" if server.process.stopped() else "up" if server.listens else "starting"
@@ -176,7 +177,8 @@ class WebGroup:
     def _named(self, target: str) -> list[Server]:
         servers = self.servers()
         if not servers:
-            raise Failure("this cluster has no group of web servers: start a cluster with `shop --web 4`")
+            start = command_for(self.directory, "shop --web 4", "shop WEB=4")
+            raise Failure(f"this cluster has no group of web servers: start a cluster with `{start}`")
         named = [server for server in servers if target in ("supervisor", "web", server.name)]
         if not named:
             raise Failure(f"there is no {target}: the cluster has {', '.join(server.name for server in servers)}")
