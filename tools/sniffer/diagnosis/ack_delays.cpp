@@ -23,7 +23,7 @@ bool AckDelays::ordered(Slot index, WallTime at) {
 
 void AckDelays::acknowledged(Uid replica, Slot durable, WallTime at) {
   for (Sample& sample : samples_)
-    if (sample.index <= durable && !sample.acks.try_emplace(replica, at - sample.at).second) return;
+    if (sample.closed || (sample.index <= durable && !sample.acks.try_emplace(replica, at - sample.at).second)) return;
 }
 
 void AckDelays::committed(Slot index, const std::vector<Uid>& voters, WallTime at) {
@@ -31,10 +31,20 @@ void AckDelays::committed(Slot index, const std::vector<Uid>& voters, WallTime a
     if (sample.index <= index) return;
     std::vector<Duration> delays;
     for (const Uid voter : voters)
-      if (sample.acks.contains(voter)) delays.push_back(sample.acks.at(voter));
+      if (const auto ack = sample.acks.find(voter); ack != sample.acks.end() && ack->second)
+        delays.push_back(*ack->second);
     std::sort(delays.begin(), delays.end());
     if (delays.size() > voters.size() / 2) sample.uncommitted = at - sample.at - delays[voters.size() / 2];
   }
+}
+
+void AckDelays::excuse(Uid replica) {
+  for (Sample& sample : samples_)
+    if (!sample.acks.try_emplace(replica).second) return;
+}
+
+void AckDelays::begin_term() {
+  for (Sample& sample : samples_) sample.closed = true;
 }
 
 void AckDelays::discard_after(WallTime at) {
@@ -53,19 +63,18 @@ std::optional<AckDelays::Summary> AckDelays::summarize(WallTime now, Measure mea
   return Summary{delays[delays.size() / 2], delays.size() < kFewestSamples ? Duration{} : delays[delays.size() / 4]};
 }
 
-std::optional<AckDelays::Summary> AckDelays::of(Uid replica, WallTime since, WallTime now) const {
+std::optional<AckDelays::Summary> AckDelays::of(Uid replica, WallTime now) const {
   return summarize(now, [&](const Sample& sample) -> std::optional<Duration> {
-    if (sample.at < since) return std::nullopt;
     if (const auto ack = sample.acks.find(replica); ack != sample.acks.end()) return ack->second;
     // An outstanding ack counts with its age, so that a replica that never acknowledges is slow too.
-    if (now - sample.at > 4 * kNoticeable) return now - sample.at;
+    if (!sample.closed && now - sample.at > 4 * kNoticeable) return now - sample.at;
     return std::nullopt;
   });
 }
 
 std::optional<AckDelays::Summary> AckDelays::of_commits(WallTime now) const {
   return summarize(now, [now](const Sample& sample) -> std::optional<Duration> {
-    if (now - sample.at > 4 * kNoticeable) return sample.uncommitted;
+    if (!sample.closed && now - sample.at > 4 * kNoticeable) return sample.uncommitted;
     return std::nullopt;
   });
 }

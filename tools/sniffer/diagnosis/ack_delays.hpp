@@ -26,10 +26,14 @@ class AckDelays {
   void acknowledged(Uid replica, Slot durable, WallTime at);
   /// The leader reports its commit index.
   void committed(Slot index, const std::vector<Uid>& voters, WallTime at);
+  /// The replica owes no ack for the entries so far, because it was not following the leader.
+  void excuse(Uid replica);
+  /// Keeps the completed measurements, because a slow node can be the cause of elections.
+  void begin_term();
   void discard_after(WallTime at);
 
-  /// Covers the recent entries that were ordered after `since`. Returns nothing if there are none.
-  std::optional<Summary> of(Uid replica, WallTime since, WallTime now) const;
+  /// Covers the recent entries. Returns nothing if there are none.
+  std::optional<Summary> of(Uid replica, WallTime now) const;
   /// For how long after a quorum's acks the leader still reported an entry as uncommitted.
   std::optional<Summary> of_commits(WallTime now) const;
 
@@ -37,8 +41,9 @@ class AckDelays {
   struct Sample {
     Slot index;
     WallTime at;
-    std::map<Uid, Duration> acks = {};
+    std::map<Uid, std::optional<Duration>> acks = {};  ///< An excused replica has no value.
     Duration uncommitted{};
+    bool closed = false;  ///< It belongs to an earlier term.
   };
   template <class Measure>
   std::optional<Summary> summarize(WallTime now, Measure measure) const;

@@ -43,7 +43,7 @@ void GroupTracker::take(const Seen& seen, bool timely) {
 void GroupTracker::on_beat(const Seen& seen, const wire::Beat& beat) {
   if (replicas_.empty() || beat.following) led_at_ = seen.at;
   Replica& replica = replicas_[seen.from];
-  if (!replica.beat.following || !replica.is_fresh(seen.at)) replica.follows_since = seen.at;
+  if (replica.beat.following != term_ || !replica.is_fresh(seen.at)) delays_.excuse(seen.from);
   replica.beat = beat;
   replica.beat_gap = seen.at - std::exchange(replica.beat_at, seen.at);
   replica.pace.beat(seen.incarnation, seen.at);
@@ -60,6 +60,7 @@ void GroupTracker::on_ack(const Seen& seen, const wire::Ack& ack) {
   if (replica == replicas_.end()) return;
   replica->second.durable = ack.durable;
   if (seen.kind == wire::Ack::kKind) replica->second.sends_acks = true;
+  if (!replica->second.is_fresh(seen.at)) delays_.excuse(seen.from);
   if (ack.term == term_) delays_.acknowledged(seen.from, ack.durable, seen.at);
 }
 
@@ -81,7 +82,7 @@ void GroupTracker::on_term(const wire::Term& term, WallTime at) {
   if (term_ && term != transferred_ && elections_.size() < kMostCountedElections) elections_.push_back(at);
   term_ = term;
   last_ = ordered_ = {};
-  delays_ = {};
+  delays_.begin_term();
   for (auto& [uid, replica] : replicas_) replica.sends_acks = false;
 }
 
@@ -163,9 +164,9 @@ void GroupTracker::add_delays(std::map<Uid, ReplicaState>& states, WallTime now)
   std::map<Uid, AckDelays::Summary> measured;
   Duration fastest = Duration::max();
   for (const auto& [uid, replica] : replicas_) {
-    if (states.at(uid).silent || !replica.is_fresh(now) || replica.beat.following != term_) continue;
+    if (states.at(uid).silent || !replica.is_fresh(now)) continue;
     // The replica's own last heartbeat ends the measurement, so that a node that has just stopped is not slow.
-    if (const auto summary = delays_.of(uid, replica.follows_since, replica.beat_at)) {
+    if (const auto summary = delays_.of(uid, replica.beat_at)) {
       measured[uid] = *summary;
       fastest = std::min(fastest, summary->median);
     }
@@ -174,9 +175,9 @@ void GroupTracker::add_delays(std::map<Uid, ReplicaState>& states, WallTime now)
     const Replica& replica = replicas_.at(uid);
     const Duration limit = std::max(AckDelays::kNoticeable, kSlowFactor * fastest);
     ReplicaState& result = states.at(uid);
-    result.ack_delay = summary.median;
     result.slow =
         result.voter && summary.sustained > std::max(limit, replica.sends_acks ? 0us : replica.beat_gap + limit / 2);
+    if (result.slow || replica.beat.following) result.ack_delay = summary.median;
     if (uid != term_.uid) continue;
     // Heartbeats show only a lower bound of this delay.
     if (const auto commits = delays_.of_commits(now);

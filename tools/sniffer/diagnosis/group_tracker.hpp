@@ -38,7 +38,6 @@ class GroupTracker {
     WallTime beat_at;
     Duration beat_gap{};
     BeatPace pace;
-    WallTime follows_since;  ///< It has had a leader since then, without a break.
     Slot durable;
     bool sends_acks = false;  ///< A Raft leader reports its durable index only in heartbeats.
 

@@ -111,6 +111,16 @@ TEST_CASE_METHOD(Diagnosed, "the diagnosis names a slow replica with its delay a
   CHECK(listener.state().groups.at(1).replicas.at(1).lag.value() == static_cast<std::uint64_t>(delays[2] / kStep));
 }
 
+TEST_CASE_METHOD(Diagnosed, "elections do not hide a slow replica") {
+  busy = true;
+  delays[2] = 500ms;
+  for (std::uint64_t round = 2; round <= 6; ++round) {
+    run(900ms);
+    leader = term(round, 3);
+  }
+  CHECK_THAT(listener.sentence(), Catch::StartsWith("n2 is slow"));
+}
+
 TEST_CASE_METHOD(Diagnosed, "a leader that receives acks late is slow") {
   busy = true;
   adjust = [this](std::uint64_t, GroupId, wire::Beat& beat) { beat.commit = Slot{last - 4}; };
