@@ -69,10 +69,10 @@ GAVEL_REQUEST(desk::AddAccount, customers::Done, Group::customers, needs(Role::m
 GAVEL_REQUEST(desk::ResetPassword, customers::LoggedOut, Group::customers, needs(Role::owners, "resetting a password"),
               kNoSubject, log_as("reset_password", request.name), kAllSecret, kNoRoute);
 GAVEL_REQUEST(desk::SignUp, customers::SessionNow, Group::customers, needs(Role::everybody, "logging in"), kNoSubject,
-              kNotLogged, secret_except("remember").erase(kTexts),
+              kNotLogged, secret_except("remember"),
               public_post("/api/account/sign-up", "Create an account with a strong password, and log in"));
 GAVEL_REQUEST(desk::SignIn, customers::SessionNow, Group::customers, needs(Role::everybody, "logging in"), kNoSubject,
-              kNotLogged, secret_except("remember").erase(kTexts),
+              kNotLogged, secret_except("remember"),
               public_post("/api/account/sign-in", "Log in by name or e-mail address; with `remember`, for 30 days"));
 GAVEL_REQUEST(desk::ChangePassword, customers::LoggedOut, Group::customers, needs(Role::guest, "using an account"),
               kSubject<&desk::ChangePassword::by>, kNotLogged, kAllSecret,
@@ -109,7 +109,7 @@ GAVEL_REQUEST(customers::AskAccounts, customers::Accounts, Group::customers, nee
 GAVEL_REQUEST(customers::AskWatchlist, customers::Watchlist, Group::customers, needs(Role::guest, "using an account"),
               kSubject<&customers::AskWatchlist::by>, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(customers::AskLogins, customers::Logins, Group::customers, needs(Role::guest, "using an account"),
-              kSubject<&customers::AskLogins::by>, kNotLogged, kAllSecret.erase_in_reply(kTexts),
+              kSubject<&customers::AskLogins::by>, kNotLogged, kAllSecret,
               get("/api/account/logins", "List your logins, and get the state of your second factor"));
 GAVEL_REQUEST(customers::AskSignInPolicy, customers::SignInPolicy, Group::customers,
               needs(Role::everybody, "logging in"), kNoSubject, kNotLogged, kAllSecret,
@@ -137,15 +137,15 @@ GAVEL_REQUEST(customers::Sweep, customers::Done, Group::customers, kInternal, kN
 GAVEL_REQUEST(customers::ReplacePassword, customers::LoggedOut, Group::customers, kInternal, kNoSubject, kNotLogged,
               kAllSecret, kNoRoute);
 GAVEL_REQUEST(customers::BeginLogin, customers::SessionNow, Group::customers, kInternal, kNoSubject, kNotLogged,
-              kAllSecret.erase(kTexts), kNoRoute);
+              kAllSecret, kNoRoute);
 GAVEL_REQUEST(customers::OpenAccount, customers::SessionNow, Group::customers, kInternal, kNoSubject, kNotLogged,
-              kAllSecret.erase(kTexts), kNoRoute);
+              kAllSecret, kNoRoute);
 GAVEL_REQUEST(customers::SetPassword, customers::LoggedOut, Group::customers, kInternal, kNoSubject, kNotLogged,
-              kAllSecret.erase(kTexts), kNoRoute);
+              kAllSecret, kNoRoute);
 GAVEL_REQUEST(customers::SetPasswordByLink, customers::AccountNow, Group::customers, kInternal, kNoSubject, kNotLogged,
-              kAllSecret.erase(kTexts), kNoRoute);
-GAVEL_REQUEST(customers::SetTotp, customers::LoggedOut, Group::customers, kInternal, kNoSubject, kNotLogged,
-              kAllSecret.erase(kTexts), kNoRoute);
+              kAllSecret, kNoRoute);
+GAVEL_REQUEST(customers::SetTotp, customers::LoggedOut, Group::customers, kInternal, kNoSubject, kNotLogged, kAllSecret,
+              kNoRoute);
 GAVEL_REQUEST(customers::SetPerson, customers::Done, Group::customers, kInternal, kNoSubject, kNotLogged, kAllSecret,
               kNoRoute);
 GAVEL_REQUEST(customers::ListWatchers, customers::Watchers, Group::customers, kInternal, kNoSubject, kNotLogged,
@@ -161,7 +161,7 @@ GAVEL_REQUEST(customers::AskUncounted, customers::Uncounted, Group::customers, k
 GAVEL_REQUEST(customers::AskHolder, customers::Holder, Group::customers, kInternal, kNoSubject, kNotLogged, kAllSecret,
               kNoRoute);
 GAVEL_REQUEST(customers::AskCredentials, customers::Credentials, Group::customers, kInternal, kNoSubject, kNotLogged,
-              kAllSecret.erase(kTexts), kNoRoute);
+              kAllSecret, kNoRoute);
 GAVEL_REQUEST(customers::AskLastAdmin, customers::LastAdmin, Group::customers, kInternal, kNoSubject, kNotLogged,
               kAllSecret, kNoRoute);
 GAVEL_REQUEST(customers::AskSecurityNotices, customers::SecurityNotices, Group::customers, kInternal, kNoSubject,

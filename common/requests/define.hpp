@@ -91,10 +91,6 @@ constexpr std::nullptr_t log_column(NotLogged (* /*log*/)(const void*)) { return
 
 constexpr Secrets secret_except(std::string_view public_fields) { return {public_fields}; }
 inline constexpr Secrets kAllSecret;
-inline constexpr Erasure kAmounts{.amounts = true};
-inline constexpr Erasure kKeys{.keys = true};
-inline constexpr Erasure kAmountsAndKeys{.amounts = true, .keys = true};
-inline constexpr Erasure kTexts{.texts = true};
 
 template <class Message>
 inline constexpr Level kSinceOf = kFirstLevel;

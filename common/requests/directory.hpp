@@ -32,7 +32,7 @@ GAVEL_REQUEST(directory::SetHouseRules, directory::HouseRulesNow, Group::directo
               post("/api/settings", "Change the cluster settings (admins only)"));
 GAVEL_REQUEST(directory::AddSale, directory::Sales, Group::directory, needs(Role::house, "running a sale"), kNoSubject,
               log_as("create_sale", {}, wire::decode<sale::Terms>(request.terms).value_or(sale::Terms{}).sale),
-              secret_except("terms replicas").erase(kKeys), kNoRoute);
+              secret_except("terms replicas"), kNoRoute);
 GAVEL_REQUEST(directory::SetReplicas, directory::Done, Group::directory,
               needs(Role::managers, "changing the cluster settings"), kNoSubject, log_as("change_replicas"),
               secret_except("replicas"), kNoRoute);
@@ -41,14 +41,14 @@ GAVEL_REQUEST(directory::SetSaleReplicas, directory::Done, Group::directory, nee
 GAVEL_REQUEST(directory::RecordBackup, directory::Done, Group::directory, needs(Role::operators, "a backup"),
               kNoSubject, log_as("back_up"), kAllSecret, kNoRoute);
 GAVEL_REQUEST(directory::RecordArchive, directory::Done, Group::directory, needs(Role::operators, "a backup"),
-              kNoSubject, log_as("store_archive", {}, request.archive.sale), kAllSecret.erase(kKeys), kNoRoute);
+              kNoSubject, log_as("store_archive", {}, request.archive.sale), kAllSecret, kNoRoute);
 GAVEL_REQUEST(directory::SetArchiving, directory::Done, Group::directory,
               needs(Role::managers, "changing the cluster settings"), kNoSubject, log_as("change_settings"),
               secret_except("after"),
               post("/api/settings/archiving", "Set when settled sales are archived (admins only)"));
 GAVEL_REQUEST(directory::SetFileStore, directory::FileStoreNow, Group::directory,
               needs(Role::owners, "moving or removing files"), kNoSubject, log_as("change_file_store"),
-              secret_except("revision").erase(kKeys), kNoRoute);
+              secret_except("revision"), kNoRoute);
 GAVEL_REQUEST(directory::SetHouseProfile, directory::Done, Group::directory,
               needs(Role::managers, "changing the house's profile"), kNoSubject, log_as("change_profile"),
               secret_except("name"), post("/api/settings/profile", "Change the house's profile (admins only)"));
@@ -111,7 +111,7 @@ GAVEL_REQUEST(directory::AuctionLed, directory::Done, Group::directory, needs(Ro
               kNoSubject, kNotLogged, secret_except("auction active since group"), kNoRoute);
 GAVEL_REQUEST(directory::RestoreAuction, directory::Done, Group::directory,
               needs(Role::operators, "an internal message"), kNoSubject, kNotLogged,
-              secret_except("auction uid former").erase(kKeys), kNoRoute);
+              secret_except("auction uid former"), kNoRoute);
 GAVEL_REQUEST(directory::IdentifyCluster, directory::Done, Group::directory,
               needs(Role::operators, "an internal message"), kNoSubject, kNotLogged, secret_except("cluster"),
               kNoRoute);

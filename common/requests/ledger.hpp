@@ -87,8 +87,7 @@ GAVEL_REQUEST(ledger::SetDefaultTerms, ledger::OfficeDone, Group::ledger, needs(
               kNoSubject, log_as("change_default_terms"), kAllSecret,
               post("/api/ledger/default-terms", "Set the terms that a new sale starts with (admins only)"));
 GAVEL_REQUEST(ledger::SetStandingTerms, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"),
-              kNoSubject, log_as("change_standing_terms", person_name(request.terms.person)),
-              kAllSecret.erase(kAmounts),
+              kNoSubject, log_as("change_standing_terms", person_name(request.terms.person)), kAllSecret,
               post("/api/ledger/standing-terms", "Set a consignor's commission for all sales (admins only)"));
 
 // Queries.
@@ -109,7 +108,7 @@ GAVEL_REQUEST(ledger::AskSettings, ledger::SettingsNow, Group::ledger, needs(Rol
               kNoSubject, kNotLogged, kAllSecret,
               get("/api/ledger/settings", "Get the invoice details and the tax table (admins only)"));
 GAVEL_REQUEST(ledger::AskBuyerAccount, ledger::BuyerAccount, Group::ledger, needs(Role::cashier, "the cashier's desk"),
-              kNoSubject, kNotLogged, secret_except("sale").erase_in_reply(kAmountsAndKeys), kNoRoute);
+              kNoSubject, kNotLogged, secret_except("sale"), kNoRoute);
 GAVEL_REQUEST(ledger::AskTaxTable, ledger::TaxTableNow, Group::ledger, kPublic, kNoSubject, kNotLogged, kAllSecret,
               kNoRoute);
 GAVEL_REQUEST(ledger::AskSaleEntries, ledger::SaleEntries, Group::ledger, needs(Role::house, "keeping the books"),
@@ -145,7 +144,7 @@ GAVEL_REQUEST(consigned::AskShopProceeds, consigned::ProceedsPage, Group::ledger
 GAVEL_REQUEST(ledger::AskDefaultTerms, ledger::DefaultTerms, Group::ledger, needs(Role::house, "running a sale"),
               kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(ledger::AskStandingTerms, ledger::StandingTermsList, Group::ledger,
-              needs(Role::house, "keeping the books"), kNoSubject, kNotLogged, kAllSecret.erase_in_reply(kAmounts),
+              needs(Role::house, "keeping the books"), kNoSubject, kNotLogged, kAllSecret,
               get("/api/ledger/standing-terms", "List consignors' standing terms (admins only)"));
 
 // Requests that only nodes send.

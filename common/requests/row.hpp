@@ -95,22 +95,9 @@ struct LogEntry {
   GroupId group = {};
 };
 
-/// What the sniffer overwrites before it records a message. It always overwrites the fields that have a secret type,
-/// and all texts of the people group and the ledger.
-struct Erasure {
-  bool amounts = false;  ///< All numbers, because a frame does not say whether a lot is sealed.
-  bool keys = false;     ///< Hashes, signatures and longer strings.
-  bool texts = false;
-};
-
-/// A field is secret unless it is listed, so that a new field cannot leak.
+/// A field is secret unless it is listed, so that a new field cannot leak into the sniffer's output or a recording.
 struct Secrets {
   std::string_view public_fields = {};  ///< Separated by spaces.
-  Erasure in_request = {};
-  Erasure in_reply = {};
-
-  constexpr Secrets erase(Erasure erasure) const { return {public_fields, erasure, in_reply}; }
-  constexpr Secrets erase_in_reply(Erasure erasure) const { return {public_fields, in_request, erasure}; }
 };
 
 enum class Manner : std::uint8_t {

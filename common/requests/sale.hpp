@@ -14,8 +14,7 @@ namespace gavel::requests {
 // Commands.
 
 GAVEL_REQUEST(sale::PutLot, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
-              log_as(request.reason.empty() ? "edit_lot" : "correct_lot", request.lot.number),
-              secret_except("lot").erase(kAmounts),
+              log_as(request.reason.empty() ? "edit_lot" : "correct_lot", request.lot.number), secret_except("lot"),
               post("/api/sales/{sale}/catalogue", "Add or correct a lot, if `edition` is still current (admins only)"));
 // Staff may type a bidder's real name. The log has only the ID, because the name must not outlive a deletion.
 GAVEL_REQUEST(sale::Register, sale::Done, Group::sale, needs(Role::clerk, "running a sale"),
@@ -30,7 +29,7 @@ GAVEL_REQUEST(sale::Schedule, sale::Done, Group::sale, needs(Role::house, "runni
 // The sale's own record has the bids from the floor.
 GAVEL_REQUEST(sale::Bid, sale::BidReply, Group::sale, needs(Role::bidder, "bidding"), kSubject<&sale::Bid::bidder>,
               request.via == sale::Via::floor ? kNotLogged : log_as("enter_bid", request.lot),
-              secret_except("lot bidder").erase(kAmounts).erase_in_reply(kKeys),
+              secret_except("lot bidder"),
               post("/api/sales/{sale}/lots/{lot}/bids", "Place a bid; staff can bid for another bidder"));
 GAVEL_REQUEST(sale::Intervene, sale::Done, Group::sale, needs(Role::clerk, "running a sale"), kNoSubject,
               log_as(std::array{"pause", "resume", "end", "withdraw", "reopen", "offer_lot"}.at(
@@ -64,7 +63,7 @@ GAVEL_REQUEST(sale::SetTerms, sale::Done, Group::sale, needs(Role::house, "runni
               log_as("change_terms"), secret_except("terms revision"),
               post("/api/sales/{sale}/terms", "Replace the terms of the given `revision` (admins only)"));
 GAVEL_REQUEST(sale::Import, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
-              request.last ? log_as("import_lots") : kNotLogged, secret_except("lots last").erase(kAmounts), kNoRoute);
+              request.last ? log_as("import_lots") : kNotLogged, secret_except("lots last"), kNoRoute);
 GAVEL_REQUEST(sale::PutPicture, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject, kNotLogged,
               secret_except("size offset"), kNoRoute);
 GAVEL_REQUEST(sale::Enrol, sale::Done, Group::sale, needs(Role::bidder, "bidding"), kSubject<&sale::Enrol::bidder>,
@@ -81,10 +80,10 @@ GAVEL_REQUEST(sale::Pay, sale::Done, Group::sale, needs(Role::guest, "using an a
 GAVEL_REQUEST(sale::Archive, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               log_as("archive_sale"), secret_except("unsettled"), kNoRoute);
 GAVEL_REQUEST(sale::SetPhotos, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
-              log_as("change_photos", request.lot), secret_except("lot append").erase(kKeys),
+              log_as("change_photos", request.lot), secret_except("lot append"),
               post("/api/sales/{sale}/lots/{lot}/photo-order", "Reorder or remove photographs (admins only)"));
 GAVEL_REQUEST(sale::SetPresentation, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
-              log_as("change_terms"), kAllSecret.erase(kKeys),
+              log_as("change_terms"), kAllSecret,
               post("/api/sales/{sale}/presentation", "Set the summary, video, viewing and collection (admins only)"));
 GAVEL_REQUEST(sale::IssueSettlements, sale::Done, Group::sale, needs(Role::house, "keeping the books"), kNoSubject,
               log_as("issue_settlements"), secret_except("paid_only net limit"), kNoRoute);
@@ -114,14 +113,13 @@ GAVEL_REQUEST(sale::AskSale, sale::SaleView, Group::sale, kPublic, kNoSubject, k
               get("/api/sales/{sale}/terms", "Get a sale's terms; admins also get the commission"));
 GAVEL_REQUEST(sale::AskLots, sale::Lots, Group::sale, kPublic, kNoSubject, kNotLogged, secret_except("after limit"),
               kNoRoute);
-GAVEL_REQUEST(sale::AskBids, sale::Bids, Group::sale, kPublic, kNoSubject, kNotLogged,
-              secret_except("lot from limit").erase_in_reply(kAmounts),
+GAVEL_REQUEST(sale::AskBids, sale::Bids, Group::sale, kPublic, kNoSubject, kNotLogged, secret_except("lot from limit"),
               public_get("/api/sales/{sale}/lots/{lot}/bids", "List a lot's public bids"));
 GAVEL_REQUEST(sale::AskStory, sale::Story, Group::sale, kPublic, kNoSubject, kNotLogged, secret_except("lot"),
               public_get("/api/sales/{sale}/lots/{lot}", "Get a lot with its description and events"));
 GAVEL_REQUEST(sale::AskPicture, sale::Picture, Group::sale, kPublic, kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(sale::AskMine, sale::Mine, Group::sale, needs(Role::guest, "using an account"),
-              kSubject<&sale::AskMine::bidder>, kNotLogged, secret_except("from").erase_in_reply(kAmounts),
+              kSubject<&sale::AskMine::bidder>, kNotLogged, secret_except("from"),
               get("/api/sales/{sale}/mine", "Get your paddle, bidding limit and lots"));
 GAVEL_REQUEST(sale::AskNotices, sale::Notices, Group::sale, needs(Role::guest, "using an account"),
               kSubject<&sale::AskNotices::bidder>, kNotLogged, secret_except("after"),
@@ -130,17 +128,16 @@ GAVEL_REQUEST(sale::AskInvoices, sale::Invoices, Group::sale, needs(Role::guest,
               kSubject<&sale::AskInvoices::bidder>, kNotLogged, secret_except("from"),
               get("/api/sales/{sale}/invoices", "List your invoices; staff can list all with an empty bidder"));
 GAVEL_REQUEST(sale::AskReceipt, sale::Receipt, Group::sale, needs(Role::guest, "using an account"),
-              kSubject<&sale::AskReceipt::bidder>, kNotLogged,
-              secret_except("lot").erase(kKeys).erase_in_reply(kAmountsAndKeys),
+              kSubject<&sale::AskReceipt::bidder>, kNotLogged, secret_except("lot"),
               get("/api/sales/{sale}/lots/{lot}/receipt", "Get the signed receipt for one of your bids"));
 GAVEL_REQUEST(sale::AskBidders, sale::Bidders, Group::sale, needs(Role::clerk, "running a sale"), kNoSubject,
               kNotLogged, secret_except("from"),
               get("/api/sales/{sale}/bidders", "List bidders and their paddles (staff only)"));
 GAVEL_REQUEST(sale::AskCatalogue, sale::Catalogue, Group::sale, needs(Role::clerk, "running a sale"), kNoSubject,
-              kNotLogged, secret_except("lot alone").erase_in_reply(kAmounts),
+              kNotLogged, secret_except("lot alone"),
               get("/api/sales/{sale}/catalogue", "List the lots after `lot` with all their terms (staff only)"));
 GAVEL_REQUEST(sale::AskBook, sale::Bids, Group::sale, needs(Role::clerk, "running a sale"), kNoSubject, kNotLogged,
-              secret_except("lot from").erase_in_reply(kAmounts),
+              secret_except("lot from"),
               get("/api/sales/{sale}/lots/{lot}/book", "List all bids, including maximum bids (staff only)"));
 GAVEL_REQUEST(sale::AskChain, sale::Chain, Group::sale, kPublic, kNoSubject, kNotLogged, secret_except("lot ordinal"),
               public_get("/api/sales/{sale}/lots/{lot}/chain",
@@ -150,7 +147,7 @@ GAVEL_REQUEST(sale::AskDescribedLots, sale::Lots, Group::sale, kPublic, kNoSubje
 GAVEL_REQUEST(sale::AskListedLots, sale::Lots, Group::sale, kPublic, kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(sale::AskPhoto, sale::PhotoFound, Group::sale, kPublic, kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(sale::AskMailLots, sale::Mine, Group::sale, needs(Role::owners, "sending e-mail"), kNoSubject, kNotLogged,
-              kAllSecret.erase_in_reply(kAmounts), kNoRoute);
+              kAllSecret, kNoRoute);
 GAVEL_REQUEST(sale::AskArchivedDocuments, sale::ArchivedDocuments, Group::sale, needs(Role::house, "keeping the books"),
               kNoSubject, kNotLogged, secret_except("after"), kNoRoute);
 GAVEL_REQUEST(sale::AskParties, sale::Parties, Group::sale, needs(Role::house, "identifying bidders and sellers"),
