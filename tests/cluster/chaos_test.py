@@ -31,6 +31,21 @@ class SecondFault(ClusterTest):
     NODES = 4  # No spare node can replace the dead one.
     OPTIONS = OPTIONS
 
+    def test_slow_nodes_stay_slow(self) -> None:
+        """a lasting slow disk and link outlast short faults and restarts, until chaos heals the cluster"""
+        chaos = Chaos(self.cluster, SEED, self.say, lanes=0)
+        chaos.slow_down_for_the_round()
+        (disk, disk_fault), (_, link_fault) = chaos.slow.items()
+        chaos.kill_all()
+        chaos.victim = lambda: disk
+        chaos.make_slow()
+        chaos.put_right()
+        for node, words in zip(chaos.slow, (f"disk {disk_fault['sync_delay']} ms slower", f"delayed by {link_fault['delay']} ms")):
+            wait_until(f"{node.name} is slow again", lambda: node.log.read_text().count(words) >= 2, 15)
+        self.assertEqual(disk.faults.sync_delay, disk_fault["sync_delay"])
+        chaos.calm()
+        self.assertFalse(any(node.faults for node in self.cluster.nodes))
+
     def test_no_false_alarm(self) -> None:
         """chaos expects no failover when it kills a leader while another of the four replicas is dead"""
         chaos = Chaos(self.cluster, SEED, self.say, lanes=0)

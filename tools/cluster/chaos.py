@@ -3,8 +3,12 @@
 It goes in rounds. In the first part of a round faults come one after another, up to two nodes at a time, each for a moment;
 in the second everything is healed, and every sale that ended is checked (account.py). A seed chooses the faults; when they
 strike is up to the machine.
+
+In every other round, starting with the first, one node's disk and another node's link stay slow while all the other faults
+happen. A restart does not cure them.
 """
 
+import itertools
 import json
 import pathlib
 import random
@@ -25,6 +29,8 @@ NODES = 5
 MOST_NODES = 7
 ROUND_SECONDS = 20     # of faults, between two moments of calm
 AT_ONCE = 2            # nodes that something is wrong with, apart from the death of all
+# The choices for a lasting fault, in milliseconds. A failover takes several syncs, and time_failover waits for 20 seconds.
+LASTING = (("disk", "sync_delay", (200, 400, 800)), ("link", "delay", (100, 200, 400)))
 OPTIONS = ("--log-format", "json", "--hold-down", "1000", "--retain-closed", "120", "--replace-after", "3")
 
 
@@ -36,6 +42,7 @@ class Chaos:
         self.trade = Trade(cluster, lanes, seed=seed)
         self.account = Account(cluster)
         self.wrong = {}            # node -> (until, how it is put right)
+        self.slow = {}             # node -> its lasting faults in this round
         self.gone = []             # nodes that were killed for good and are still listed
         self.forgetful = None      # the node that lost its data in this round
         self.corruption = CorruptionReports(cluster.directory)
@@ -51,8 +58,11 @@ class Chaos:
     def run(self, seconds):
         """True if nothing was broken."""
         end = time.monotonic() + seconds
+        with_slow_nodes = itertools.cycle((True, False))
         try:
             while time.monotonic() < end:
+                if next(with_slow_nodes):
+                    self.slow_down_for_the_round()
                 self.faults_until(min(end, time.monotonic() + ROUND_SECONDS))
                 self.calm()
                 self.check_finished()
@@ -91,6 +101,7 @@ class Chaos:
     def calm(self):
         """Everything is put right, and every node is where it should be."""
         self.put_right()
+        self.slow.clear()
         faults.heal(self.cluster)
         names = [node.name for node in self.cluster.live()]
         running = [DIRECTORY, *(sale.auction for sale in self.trade.now_running())]
@@ -150,6 +161,7 @@ class Chaos:
         if not node.alive():
             self.cluster.launch(node)
             self.cluster.wait_serving([node])
+            faults.inject(node, **self.slow.get(node, {}))
 
     def kill_leader(self):
         sale, group = self.some_group()
@@ -230,6 +242,13 @@ class Chaos:
             if not node.process.stopped():
                 faults.inject(node, blocked=[])
 
+    def slow_down_for_the_round(self) -> None:
+        """The slow nodes can still be victims of other faults, and a quorum that needs them must make progress."""
+        for node, (part, fault, choices) in zip(self.chance.sample(self.cluster.live(), len(LASTING)), LASTING):
+            self.slow[node] = {fault: self.chance.choice(choices)}
+            faults.inject(node, **self.slow[node])
+            self.say(f"{node.name} has a slow {part} for the whole round: {self.slow[node]}")
+
     def make_slow(self):
         self.inject_for_a_moment("is slow", delay=self.chance.choice([0, 20, 100]), sync_delay=self.chance.choice([50, 300]))
 
@@ -240,9 +259,10 @@ class Chaos:
         node = self.victim()
         if node is None:
             return
+        healed = {name: self.slow.get(node, {}).get(name, 0) for name in fault}
+        fault = {name: max(value, healed[name]) for name, value in fault.items()}
         faults.inject(node, **fault)
         self.say(f"{node.name} {what}: {fault}")
-        healed = {name: 0 for name in fault}
         self.impair(node, self.moment(), lambda: node.alive() and faults.inject(node, **healed))
 
     # -- the operator's part
