@@ -41,6 +41,7 @@ struct Call {
   TimePoint not_before = kLongAgo;      ///< while not in flight
   std::uint32_t sends = 0;
   std::uint32_t uncertain = 0;
+  std::uint32_t slow_gateways = 0;  ///< How many gateways the client has left as too slow while this request waited.
 
   bool was_busy = false;             ///< the last word of a gateway
   TimePoint unknown_since = kNever;  ///< a gateway said first that it knows no such group

@@ -102,6 +102,24 @@ TEST_CASE("client: a command that was sent and not answered by its deadline has 
   CHECK(s.outcomes.size() == 1);
 }
 
+TEST_CASE("client: a request completes although every gateway needs six seconds for it") {
+  Script s({kA, kB});
+  const CallId ask = s.client.query(s.now, kGroup, "show", 30s);
+  wire::Call first;
+  TimePoint ready = kNever;
+  while (s.outcomes.empty()) {
+    if (s.sent_any<wire::Hello>()) {
+      s.welcome();
+      first = s.expect<wire::Call>();
+      ready = s.now + 6s;
+    }
+    if (s.sent_any<wire::Ping>()) s.say(wire::Pong{s.expect<wire::Ping>().id});
+    if (s.now >= ready) s.answer(first, wire::AnswerStatus::ok);
+    s.pass(10ms);
+  }
+  CHECK(s.outcome(ask).kind == OutcomeKind::ok);
+}
+
 TEST_CASE("client: a question without an answer is never of unknown outcome") {
   Script s({kA});
   const CallId ask = s.client.query(s.now, kGroup, "show", 300ms);
