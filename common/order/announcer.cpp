@@ -13,6 +13,7 @@ void Announcer::on_time() {
   const bool hears = core_.hears_leader();
   if (heard_leader_ && !hears) {
     core_.beat_now();
+    if (core_.leader_term == core_.promised) core_.reliability.leader_failed(core_.leader_term.uid, core_.now.at);
     if (core_.leader_term == core_.promised && !core_.stalled)
       core_.say(NoteKind::suspected, "suspects that its leader has failed: " + print(core_.leader_term.uid));
   }
@@ -45,7 +46,7 @@ void Announcer::beat() {
     if (core_.config().is_member(uid))
       beat.heard_promise = std::max(beat.heard_promise, core_.peers.find(uid)->beat.promised);
   beat.draining = core_.wants_to_leave() || core_.journal.failed();
-  beat.eligible = core_.eligible();
+  beat.eligible = core_.eligible() && !(core_.leads() && core_.reign()->hand_over);
   beat.commit = core_.commit;
   beat.held = core_.streams.complete_marks();
   beat.load = core_.load;

@@ -1,5 +1,7 @@
 #include "common/order/candidacy.hpp"
 
+#include "common/order/timeouts.hpp"
+
 namespace gavel::order {
 
 Candidacy::Candidacy(const Options& options, Random& random, Alarms& alarms, TimePoint now)
@@ -23,14 +25,16 @@ void Candidacy::took_part(TimePoint now) {
   not_before(now + options_.election_timeout + random_.between(0us, options_.election_timeout));
 }
 
+Duration Candidacy::back_off() { return random_.between(0us, doubled(options_.election_timeout, failures_++, 6)); }
+
 void Candidacy::lost(TimePoint now) {
   lost_ = true;
-  not_before(now + options_.hop_timeout + random_.between(0us, options_.election_timeout));
+  not_before(now + options_.hop_timeout + back_off());
 }
 
 void Candidacy::stepped_down(TimePoint now) {
   lost_ = true;
-  not_before(now + random_.between(0us, options_.election_timeout));
+  not_before(now + back_off());
 }
 
 void Candidacy::stands_outside(TimePoint now) {

@@ -2,6 +2,9 @@
 // happened, and owns the rules that follow from that; how an election goes is the Election's business.
 #pragma once
 
+#include <map>
+
+#include "common/base/ids.hpp"
 #include "common/base/random.hpp"
 #include "common/order/alarm.hpp"
 #include "common/order/options.hpp"
@@ -29,6 +32,12 @@ class Candidacy {
   void stands_outside(TimePoint now);
   /// It has seen a leader that serves: what it lost or overruled before is forgiven.
   void leader_serves() { lost_ = overruled_ = false; }
+  /// Resets the backoff after failed elections.
+  void leader_commits() {
+    failures_ = 0;
+    votes_.clear();
+  }
+  void voted_for(Uid candidate) { ++votes_[candidate]; }
   /// It has swallowed a higher uid's token.
   void overrules() { overruled_ = true; }
   /// It may not stand yet, and looks again before long. Or there is nothing to look for.
@@ -43,6 +52,8 @@ class Candidacy {
   bool has_lost() const { return lost_; }
   /// It has overruled a higher uid since it last saw a leader: once is enough.
   bool has_overruled() const { return overruled_; }
+  /// How often it has voted for that candidate since a leader last committed.
+  int votes_for(Uid candidate) const { return votes_.contains(candidate) ? votes_.at(candidate) : 0; }
 
  private:
   void not_before(TimePoint at) {
@@ -50,11 +61,16 @@ class Candidacy {
     alarm_.set(at);
   }
 
+  /// Counts a failure, and returns a random wait whose range doubles with each one.
+  Duration back_off();
+
   const Options& options_;
   Random& random_;
   Alarm alarm_;
   TimePoint not_before_;
   TimePoint founding_until_ = kLongAgo;
+  std::uint64_t failures_ = 0;
+  std::map<Uid, int> votes_;
   bool lost_ = false;
   bool overruled_ = false;
 };

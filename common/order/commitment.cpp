@@ -47,7 +47,11 @@ bool Commitment::advance(Slot hinted) {
   if (!core_.diverged) core_.applier.settle();
   if (core_.diverged || lost_file()) return true;
   const auto& view = core_.log.derived().view;
-  if (core_.leads() && view.term == core_.promised && core_.commit >= view.slot) core_.candidacy.leader_serves();
+  if (view.term == core_.promised && core_.commit >= view.slot) {
+    core_.timeouts.committed(view.term.round, core_.now.at);
+    core_.candidacy.leader_commits();
+    if (core_.leads()) core_.candidacy.leader_serves();
+  }
   // An older program would take what it does not know for nothing. The snapshot is what it refuses.
   if (core_.applier.level() != level)
     core_.make_snapshot();

@@ -53,6 +53,7 @@ Core::Core(Setup setup_, Recovered recovered, std::unique_ptr<StateMachine> mach
     for (std::size_t i = 0; i < log.at(slot).payloads.size(); ++i)
       streams.ordered(log.at(slot).entry.batches[i], log.at(slot).payloads[i]);
   served = std::max(setup.served, log.last_stamp());
+  timeouts.started(log.last_term().round, now.at);
   commit = log.base();
   match = broken(Mistake::match_restart) ? log.last() : commit;
 }
@@ -90,23 +91,17 @@ bool Core::idle() const {
          streams.orderable(last_ordered()).batches == 0 && (goal.voters.empty() || goal == config());
 }
 
+bool Core::connected_to(Uid uid) const {
+  return peers.hears(uid, now.at) && std::ranges::binary_search(peers.find(uid)->beat.hears, self());
+}
+
 bool Core::mutually_heard() const {
-  std::size_t mutual = 0;
-  for (const auto voter : config().voters) {
-    if (voter == self()) {
-      ++mutual;
-      continue;
-    }
-    const auto* peer = peers.find(voter);
-    if (!peers.hears(voter, now.at)) continue;
-    if (std::binary_search(peer->beat.hears.begin(), peer->beat.hears.end(), self())) ++mutual;
-  }
-  return is_majority(mutual, config());
+  return has_quorum([](Uid /*voter*/, const wire::Beat& /*heartbeat*/) { return true; });
 }
 
 bool Core::eligible() const {
   return now.sure && is_voter() && !draining && !diverged && !journal.failed() && !candidacy.has_lost() && !ballot() &&
-         mutually_heard();
+         !reliability.lossy(leader_term.uid, now.at) && mutually_heard();
 }
 
 bool Core::gate_open() const {
@@ -171,6 +166,8 @@ void Core::promise(const wire::Term& term) {
   highest_round = std::max(highest_round, term.round);
   if (!broken(Mistake::match_kept)) match = commit;
   journal.promise(term, out->persists);
+  timeouts.promised(now.at);
+  run_when_durable([this, began = now.at] { timeouts.promise_took(now.at - began); });
   role_state = Following{};
   stalled = false;
   stalled_since = now.at;

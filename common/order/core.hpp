@@ -18,10 +18,12 @@
 #include "common/order/peers.hpp"
 #include "common/order/print.hpp"
 #include "common/order/publisher.hpp"
+#include "common/order/reliability.hpp"
 #include "common/order/replica.hpp"
 #include "common/order/rest.hpp"
 #include "common/order/role.hpp"
 #include "common/order/streams.hpp"
+#include "common/order/timeouts.hpp"
 
 namespace gavel::order {
 
@@ -54,6 +56,8 @@ struct Core {
   Applier applier;
   Publisher publisher;
   Peers peers;
+  Reliability reliability{options, peers};
+  Timeouts timeouts{options};
 
   wire::Term promised;  ///< nobody learns of it before it is durable (PROTOCOL.md §4)
   Slot match;           ///< up to where the log is known to match that of the leader of `promised`
@@ -130,6 +134,16 @@ struct Core {
   Standing standing(Uid uid) const { return uid == self() ? Standing{rank, uid} : peers.standing(uid); }
   /// Hears a majority of the voters and is heard by them.
   bool mutually_heard() const;
+  /// This member and that peer receive each other's heartbeats.
+  bool connected_to(Uid uid) const;
+  /// This member forms a quorum with the connected voters that `counts` accepts.
+  template <class Counts>
+  bool has_quorum(Counts counts) const {
+    const auto count = std::count_if(config().voters.begin(), config().voters.end(), [&](Uid voter) {
+      return voter == self() || (connected_to(voter) && counts(voter, peers.find(voter)->beat));
+    });
+    return is_majority(static_cast<std::size_t>(count), config());
+  }
   bool eligible() const;
   /// A majority of the voters says that it hears no live leader.
   bool gate_open() const;

@@ -1,6 +1,7 @@
 #include "common/order/election.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "common/order/mistakes.hpp"
 #include "common/order/ring_election.hpp"
@@ -23,15 +24,52 @@ bool Election::may_consider() const {
   return !core_.hears_leader() && core_.is_voter() && !core_.diverged;
 }
 
+bool Election::campaigns(Uid voter) const {
+  if (voter == core_.self()) return core_.ballot() != nullptr;
+  const auto now = core_.now.at;
+  // A short silence of a lossy peer does not mean that its election has ended.
+  const auto slack = core_.reliability.lossy(voter, now) ? 2 * core_.options.suspicion : 0us;
+  if (!core_.peers.hears(voter, now - slack)) return false;
+  const auto& beat = core_.peers.find(voter)->beat;
+  const bool candidate = beat.role == wire::Role::candidate || beat.role == wire::Role::recovering;
+  return (candidate && beat.promised >= core_.promised) || core_.reliability.promising(voter, now);
+}
+
+bool Election::protects_election_from(const wire::Term& term) const {
+  const auto& candidacy = core_.candidacy;
+  return term > core_.promised && std::ranges::any_of(core_.config().voters, [&](Uid voter) {
+           // The vote for a running election has not been wasted yet.
+           const int wasted = candidacy.votes_for(voter) - (voter == core_.promised.uid ? 1 : 0);
+           return voter != term.uid && std::max(wasted, 0) < candidacy.votes_for(term.uid) && campaigns(voter);
+         });
+}
+
+bool Election::defers() {
+  if (broken(Mistake::fixed_limits)) return false;
+  if (core_.journal.promising()) return true;
+  if (core_.leader_term == core_.promised && !core_.candidacy.has_lost()) return false;  // The first candidacy.
+  const auto now = core_.now.at;
+  const bool running = std::ranges::any_of(core_.config().voters, [this](Uid voter) { return campaigns(voter); });
+  if (std::exchange(deferring_in_, core_.promised) != core_.promised || !core_.mutually_heard())
+    deferring_since_ = kNever;
+  deferring_since_ = std::min(deferring_since_, now);
+  return running && now - deferring_since_ < core_.timeouts.election(core_.highest_round);
+}
+
 void Election::consider() {
-  if (!may_consider()) return core_.candidacy.rest();
+  if (!may_consider()) {
+    deferring_since_ = kNever;
+    return core_.candidacy.rest();
+  }
   // A draining member leads only if nobody else does.
   const auto grace = core_.draining ? 2 * core_.options.election_timeout : 0us;
-  if (core_.now.sure && may_stand() && core_.now.at >= core_.candidacy.not_before() + grace) stand();
+  if (core_.now.sure && may_stand() && core_.now.at >= core_.candidacy.not_before() + grace && !defers()) stand();
   if (core_.follows()) core_.candidacy.look_again(core_.now.at);
 }
 
 void Election::on_time() {
+  // A failed disk never completes the promise, so the ballot's clock might never start.
+  if (core_.ballot() != nullptr && core_.journal.failed()) lost("its disk failed");
   go_on();
   consider();
 }
@@ -53,12 +91,37 @@ Ballot& Election::open_ballot(std::uint64_t round, Cause cause) {
   core_.promise(term);
   auto& ballot = core_.role_state.emplace<Ballot>(core_.alarms, term, cause);
   const auto timeout = core_.options.election_timeout;
-  ballot.lasts_until(core_.now.at + timeout + core_.random.between(0us, timeout / 5));
+  // The clock starts when the promise is durable, because no voter is asked before that.
+  core_.run_when_durable([this, term, time = timeout + core_.random.between(0us, timeout / 5)] {
+    auto* running = core_.ballot();
+    if (running == nullptr || running->term != term) return;
+    running->lasts_until(core_.now.at + time);
+    running->limit = core_.now.at + core_.timeouts.longest();
+  });
   core_.candidacy.took_part(core_.now.at);
   core_.say(NoteKind::candidate, std::string("starts an election for term ") + print(term) +
                                      (cause == Cause::vacancy ? "" : " in a leadership transfer") +
                                      "; its log ends at index " + print(own_vote()));
   return ballot;
+}
+
+void Election::support(const wire::Term& term) {
+  core_.candidacy.voted_for(term.uid);
+  core_.promise(term);
+  core_.lose_leader();
+  core_.run_when_durable([this, term] {
+    if (core_.promised == term && !core_.hears_leader()) core_.candidacy.took_part(core_.now.at);
+  });
+}
+
+bool Election::extend(Ballot& ballot) {
+  if (core_.now.at >= ballot.limit || broken(Mistake::fixed_limits)) return false;
+  const bool possible = core_.has_quorum([&](Uid voter, const wire::Beat& beat) {
+    return beat.promised <= ballot.term && !ballot.silent.contains(voter) &&
+           (!beat.following || ballot.cause != Cause::vacancy);
+  });
+  if (possible) ballot.lasts_until(core_.now.at + core_.options.election_timeout);
+  return possible;
 }
 
 void Election::lost(const std::string& why) {

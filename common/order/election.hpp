@@ -67,6 +67,14 @@ class Election {
 
   /// Promises (round, self) and is a candidate for it.
   Ballot& open_ballot(std::uint64_t round, Cause cause);
+  /// Whether to withhold a vote for now, because it would interrupt the election of a member on which fewer votes have
+  /// been wasted. A member that keeps crashing forgets its own backoff, so its voters must hold it back.
+  bool protects_election_from(const wire::Term& term) const;
+  /// Promises another candidate's term.
+  void support(const wire::Term& term);
+  /// Extends an expired ballot if a quorum can still vote for it. A new round would need the same voters, and would
+  /// waste the promises that they are writing.
+  bool extend(Ballot& ballot);
   void lost(const std::string& why);
   wire::Vote own_vote() const;
   /// The votes are a majority of the voters of the candidate's own newest configuration.
@@ -76,7 +84,13 @@ class Election {
 
  private:
   bool may_consider() const;
+  /// Whether to wait for another member's election, which a new round would interrupt.
+  bool defers();
+  /// The voter is a candidate, or is writing a promise.
+  bool campaigns(Uid voter) const;
 
+  wire::Term deferring_in_;
+  TimePoint deferring_since_ = kNever;
   std::vector<Uid> won_way_;
 };
 

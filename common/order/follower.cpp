@@ -12,6 +12,7 @@ namespace gavel::order {
 
 void Follower::on_beat(const wire::Member& from, const wire::Beat& beat) {
   const bool heard_before = core_.hears_leader();
+  core_.reliability.on_beat(from.uid, beat, core_.now.at);
   if (!core_.peers.beat(from, beat, core_.now.at)) return;
   core_.highest_round = std::max({core_.highest_round, beat.promised.round, beat.heard_promise.round});
   if (beat.promised) core_.candidacy.group_lives(core_.now.at);
@@ -128,6 +129,8 @@ void Follower::on_entries(const wire::Member& from, wire::Entries entries) {
     if (taken == Taken::all) core_.election->on_recovered(from.uid, agreed);
     return;
   }
+  const bool news = core_.match > before;
+  if (news) fetches_.answered(core_.now.at);
   heard_commit(entries.term, entries.commit);
   take_parked();
   const bool known_refuted = tail_refuted_ == core_.promised;
@@ -139,7 +142,7 @@ void Follower::on_entries(const wire::Member& from, wire::Entries entries) {
     if (!hole && !known_refuted) core_.fetch_not_before = core_.now.at;
     return fetch_from(from.uid);
   }
-  if (taken == Taken::all ? entries.entries.empty() : known_refuted || core_.log.blank()) return;
+  if (taken == Taken::all ? entries.entries.empty() || !news : known_refuted || core_.log.blank()) return;
   core_.fetch_not_before = core_.now.at;  // there may be more
   if (!ahead().empty()) fetch_from(from.uid);
 }
@@ -166,6 +169,7 @@ void Follower::on_chunk(const wire::Member& from, const wire::SnapshotChunk& chu
     return;
   }
   take_parked();
+  fetches_.reset();
   core_.fetch_not_before = core_.now.at;
   fetch_from(from.uid);
 }
@@ -243,7 +247,7 @@ void Follower::matched(Slot slot) {
 // index.
 void Follower::fetch_from(Uid member) {
   if (core_.now.at < core_.fetch_not_before || transfer_.receiving()) return;
-  core_.fetch_not_before = core_.now.at + core_.options.fetch_interval;
+  core_.fetch_not_before = fetches_.sent(core_.now.at);
   auto from = tail_refuted_ == core_.promised ? core_.match.next() : core_.log.last().next();
   if (core_.log.blank()) from = {};
   core_.send(member, wire::Fetch{core_.promised, from, false});
@@ -257,6 +261,9 @@ const std::vector<Uid>& Follower::ahead() {
     const bool leads_more = peer.beat.role == wire::Role::leader && peer.beat.last > core_.match;
     if (acked_more || leads_more || core_.log.blank() || core_.diverged) ahead_.push_back(uid);
   }
+  // A request over a one-way link would only lengthen the retry interval.
+  const auto one_way = [this](Uid uid) { return !core_.connected_to(uid); };
+  if (!std::ranges::all_of(ahead_, one_way)) std::erase_if(ahead_, one_way);
   return ahead_;
 }
 
@@ -274,6 +281,8 @@ void Follower::catch_up() {
   lag_.clear();
   if (!core_.takes_orders() || ahead().empty()) {
     lagging_since_ = kNever;
+    fetches_.reset();
+    core_.fetch_not_before = std::min(core_.fetch_not_before, core_.now.at + core_.options.fetch_interval);
     return;
   }
   const bool waits = patient();
@@ -302,7 +311,10 @@ void Follower::watch_for_stall() {
     return;
   }
   // In a rotation it may be another's turn: that is for the leader to see first (Leadership::mend_rotation).
-  const auto patience = core_.options.stall * (core_.log.derived().view.rotation.size() > 1 ? 3 : 1);
+  auto patience = core_.timeouts.stall() * (core_.log.derived().view.rotation.size() > 1 ? 3 : 1);
+  // A leader is not eligible while it waits for a successor, which may have a slow disk.
+  if (const auto* leader = core_.peers.find(core_.promised.uid); leader != nullptr && !leader->beat.eligible)
+    patience += core_.timeouts.longest() / 2;
   if (core_.now.at - core_.stalled_since <= patience || core_.stalled || !core_.hears_leader()) return;
   core_.stalled = true;
   core_.beat_now();

@@ -72,6 +72,7 @@ class Follower {
   Alarm lag_;               // catch_up has something to do then
   std::vector<Uid> ahead_;  // scratch
   Slot stall_slot_;
+  RetryInterval fetches_{core_.options.fetch_interval};
 };
 
 }  // namespace gavel::order

@@ -1,6 +1,7 @@
 #include "common/order/leadership.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "common/order/membership.hpp"
 #include "common/order/mistakes.hpp"
@@ -54,10 +55,12 @@ void Leadership::on_time() {
   auto* reign = core_.reign();
   if (reign == nullptr) return;
   measure_rounds();
+  measure_acks(*reign);
   if (core_.journal.failed()) return step_down("its disk failed");
   if (core_.diverged) return step_down("its state differs from the majority's");
   if (!keeps_majority(*reign)) return step_down("it has lost its quorum");
   if (yields_to_higher_promise(*reign)) return;
+  check_probe();
   if (reign->hand_over) return drive_hand_over();
   if (rotation_.is_to_change(*reign)) return lead_anew();
   hand_over_if_due(*reign);
@@ -73,8 +76,16 @@ bool Leadership::keeps_majority(Reign& reign) {
   }
   const bool followed = is_majority(followers, core_.config());
   if (followed) core_.note_service();
-  if (followed || core_.now.at - reign.since < core_.options.suspicion) reign.majority_at = core_.now.at;
+  // The voters need a round trip, and some also a sync, before their heartbeats can name a new leader.
+  const auto age = core_.now.at - reign.since;
+  if (followed || age < core_.options.suspicion ||
+      (age < core_.timeouts.election(core_.promised.round) && may_be_followed()))
+    reign.majority_at = core_.now.at;
   return core_.now.at - reign.majority_at <= core_.options.suspicion;
+}
+
+bool Leadership::may_be_followed() const {
+  return core_.has_quorum([this](Uid /*voter*/, const wire::Beat& beat) { return beat.promised <= core_.promised; });
 }
 
 // A member whose promise ran ahead can never follow this leader again, unless it takes a higher term itself.
@@ -101,6 +112,9 @@ bool Leadership::yields_to_higher_promise(Reign& reign) {
     reign.higher_since = core_.now.at;
   const bool settled = higher && core_.now.at - reign.higher_since > 2 * core_.options.heartbeat;
   if (!settled || reign.hand_over) return false;
+  // The clients come first. Two new leaders could otherwise keep taking the voters from each other.
+  const bool young = core_.now.at - reign.since < core_.timeouts.longest();
+  if (young && !core_.timeouts.has_served(core_.now.at)) return false;
   lead_anew();
   return true;
 }
@@ -122,7 +136,18 @@ const char* Leadership::unfit(Uid uid, TimePoint at) const {
 }
 
 bool Leadership::can_succeed(Uid uid, TimePoint at) const {
-  return unfit(uid, at) == nullptr && core_.peers.find(uid)->beat.eligible && caught_up(uid);
+  return unfit(uid, at) == nullptr && caught_up(uid) &&
+         (core_.peers.find(uid)->beat.eligible || is_last_resort(uid, at));
+}
+
+bool Leadership::is_last_resort(Uid uid, TimePoint at) const {
+  const auto& peer = *core_.peers.find(uid);
+  // A member that has only just started may not know the time yet.
+  if (peer.beat.following != core_.promised || at - peer.ranked_since < core_.options.stall) return false;
+  return core_.has_quorum([&](Uid voter, const wire::Beat& beat) {
+    return voter == uid ||
+           (std::ranges::binary_search(beat.hears, uid) && std::ranges::binary_search(peer.beat.hears, voter));
+  });
 }
 
 std::string Leadership::objection(Uid to, TimePoint at) const {
@@ -151,14 +176,15 @@ void Leadership::transfer_if_due(Reign& reign) {
   reign.appointee = {};
 }
 
-// To the one of the highest standing among those who stood above this leader for the hold-down time; who leaves is less
-// choosy.
-void Leadership::hand_over_if_due(Reign& reign) {
-  if (core_.commit < core_.log.derived().view.slot) return;
-  if (reign.appointee) return transfer_if_due(reign);
+// A leader that stays yields only to a reliable voter of higher precedence. One that leaves accepts any voter, and
+// prefers the eligible ones.
+Uid Leadership::successor(const Reign& reign) const {
   const auto now = core_.now.at;
   const bool leaves = core_.wants_to_leave();
-  if (!leaves && (reign.appointed || now < reign.hand_over_not_before)) return;
+  if (!leaves && (reign.appointed || now < reign.hand_over_not_before || !core_.timeouts.has_served(now))) return {};
+  const auto preference = [this](Uid uid) {
+    return std::pair(core_.peers.find(uid)->beat.eligible, core_.standing(uid));
+  };
   Uid chosen;
   for (const auto voter : core_.config().voters) {
     if (voter == core_.self() || !can_succeed(voter, now)) continue;
@@ -166,20 +192,91 @@ void Leadership::hand_over_if_due(Reign& reign) {
     if (now < peer->hand_over_not_before) continue;
     if (!leaves && core_.standing(voter) < core_.standing(core_.self())) continue;
     if (!leaves && now - std::max(peer->ranked_since, core_.ranked_since) < core_.options.hold_down) continue;
-    if (!chosen || core_.standing(chosen) < core_.standing(voter)) chosen = voter;
+    if (!leaves && !core_.reliability.fit_to_lead(voter, now)) continue;
+    if (!chosen || preference(chosen) < preference(voter)) chosen = voter;
   }
-  if (chosen) hand_over_to(chosen, false);
+  return chosen;
 }
 
-void Leadership::hand_over_to(Uid chosen, bool appointed) {
-  // The successor has this long to write the rest of the log and to acknowledge it, which takes a round trip.
-  const auto limit =
-      core_.now.at + core_.options.heartbeat + std::max(core_.options.heartbeat, core_.options.hop_timeout);
-  core_.reign()->hand_over.emplace(core_.alarms, chosen, appointed, limit);
-  auto& peer = core_.peers.at(chosen);  // assume the worst; a success makes it irrelevant
+void Leadership::hand_over_if_due(Reign& reign) {
+  if (core_.commit < core_.log.derived().view.slot) return;
+  if (reign.appointee) return transfer_if_due(reign);
+  const auto chosen = successor(reign);
+  if (chosen && core_.wants_to_leave()) return hand_over_to(chosen, false);
+  if (chosen && !reign.probe) reign.probe = Reign::Probe{chosen};
+}
+
+bool Leadership::put_probe(bool may_fill) {
+  if (!may_fill) {
+    if (rotation_.is_shared()) rotation_.ask_for_turn();
+    return false;
+  }
+  put_({});
+  auto& probe = core_.reign()->probe;
+  probe->slot = core_.log.last();
+  probe->until = core_.now.at + prompt_ack();
+  return true;
+}
+
+// The leader keeps ordering during a probe, so a slow voter delays no request.
+void Leadership::check_probe() {
+  auto* reign = core_.reign();
+  if (reign == nullptr || !reign->probe || !reign->probe->slot) return;
+  const auto probe = *reign->probe;
+  const auto& ack = core_.peers.at(probe.to).ack;
+  const bool late = core_.now.at > probe.until;
+  if (!late && (ack.term != core_.promised || ack.durable < probe.slot)) return;
+  reign->probe.reset();
+  if (late) {
+    if (core_.peers.at(probe.to).hand_over_backoff == Duration{})
+      core_.say(NoteKind::handing_over,
+                "remains the leader, because " + print(probe.to) + " acknowledges entries slowly");
+    back_off_from(probe.to);
+  } else if (!reign->appointee && successor(*reign) == probe.to) {
+    hand_over_to(probe.to, false);
+  }
+}
+
+void Leadership::back_off_from(Uid uid) {
+  auto& peer = core_.peers.at(uid);
   peer.hand_over_backoff =
       std::clamp<Duration>(peer.hand_over_backoff * 2, 4 * core_.options.heartbeat, core_.options.backoff_limit);
   peer.hand_over_not_before = core_.now.at + peer.hand_over_backoff;
+}
+
+Duration Leadership::prompt_ack() const {
+  return core_.options.heartbeat + std::max(core_.options.heartbeat, core_.options.hop_timeout);
+}
+
+// A write can wait for a running sync before its own begins.
+Duration Leadership::allowance_for(Uid uid) {
+  const auto& time = core_.reign()->ack_times[uid];
+  return std::min(2 * time.last, core_.timeouts.longest() / 4);
+}
+
+void Leadership::measure_acks(Reign& reign) {
+  for (const auto voter : core_.config().voters) {
+    auto& time = reign.ack_times[voter];
+    if (!core_.peers.hears(voter, core_.now.at)) {
+      time = {};
+      continue;
+    }
+    const auto& ack = core_.peers.find(voter)->ack;
+    const auto acked = ack.term == core_.promised ? ack.durable : Slot{};
+    if (acked < time.awaited)
+      time.waited = core_.now.at - time.since;
+    else if (time.awaited != core_.log.last())
+      time = {core_.log.last(), core_.now.at, {}, time.waited};
+    else
+      time.last = time.waited;
+  }
+}
+
+void Leadership::hand_over_to(Uid chosen, bool appointed) {
+  auto& reign = *core_.reign();
+  reign.probe.reset();
+  reign.hand_over.emplace(core_.alarms, chosen, appointed, core_.now.at + prompt_ack() + allowance_for(chosen));
+  back_off_from(chosen);  // A successful transfer resets this.
   core_.say(NoteKind::handing_over,
             "transfers the leadership to " + print(chosen) + (appointed ? " at an operator's request" : ""));
   drive_hand_over();
@@ -191,7 +288,7 @@ void Leadership::drive_hand_over() {
   if (core_.now.at > hand_over.until || !core_.peers.hears(hand_over.to, core_.now.at)) return give_up_hand_over();
   const auto* peer = core_.peers.find(hand_over.to);
   if (peer->ack.term != core_.promised || peer->ack.durable != core_.log.last()) return;
-  if (!hand_over.asked) hand_over.until = core_.now.at + core_.options.election_timeout;
+  if (!hand_over.asked) hand_over.until = core_.now.at + core_.options.election_timeout + allowance_for(hand_over.to);
   hand_over.asked = true;
   core_.send(hand_over.to, wire::HandOver{core_.promised, hand_over.appoints});
 }

@@ -57,7 +57,8 @@ namespace gavel::order {
   X(last_life_only, "only the last life counts: a copy passes once it has started often enough")         \
   X(ends_for_anybody, "a node that serves ends on the word of one who hears no leader")                  \
   X(serves_diverged, "a replica whose digest differs from the majority's keeps serving")                 \
-  X(idle_uncompared, "the replicas of an idle group do not compare their digests")
+  X(idle_uncompared, "the replicas of an idle group do not compare their digests")                       \
+  X(fixed_limits, "an election has a fixed time, however slow the voters are")
 
 enum class Mistake {
 #define X(name, text) name,

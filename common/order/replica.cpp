@@ -188,6 +188,7 @@ struct Replica::Parts {
     if (core.now.at < core.forget_at) return;
     core.forget_at = core.now.at + core.options.forget_after / 4;
     core.peers.forget(core.config(), core.now.at - core.options.forget_after);
+    core.reliability.forget();
     const auto gone = [this](Uid uid) {
       return uid != core.self() && !core.config().is_member(uid) && core.peers.find(uid) == nullptr;
     };
@@ -250,6 +251,7 @@ struct Replica::Parts {
         more = true;
       }
       while (leadership.change_membership(sequencer.may_fill())) more = true;
+      if (leadership.probe_due() && leadership.put_probe(sequencer.may_fill())) more = true;
       if (sequencer.fill()) more = true;
       if (begin_to_lead()) more = true;
     }

@@ -1,6 +1,7 @@
 #include "common/order/ring_election.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "common/order/mistakes.hpp"
 
@@ -80,10 +81,12 @@ void RingElection::on_token(const wire::Member& from, wire::Token token) {
   if (term < core_.promised && !same_round_taken) return core_.send(candidate, wire::Rejected{core_.promised});
 
   if (tokens_seen_.size() > 64) tokens_seen_.clear();
-  if (++tokens_seen_[term] > kTokensOfOneTerm) return;
+  // A candidate repeats its direct requests. They cannot multiply, and they pile up only behind a pending write.
+  if (++tokens_seen_[term] > kTokensOfOneTerm && (!token.direct || core_.journal.pending() > 0)) return;
   if (core_.journal.failed() || core_.log.blank()) return ring_.pass_on(std::move(token), core_.self());
   // Who hears a live leader passes the token on without a vote: refusing it would let a few block every election.
-  if (!token.hand_over && core_.hears_leader()) return ring_.pass_on(std::move(token), core_.self());
+  if (!token.hand_over && (core_.hears_leader() || protects_election_from(term)))
+    return ring_.pass_on(std::move(token), core_.self());
 
   if (swallows(token)) {
     const bool higher = core_.self() > candidate;
@@ -113,11 +116,7 @@ bool RingElection::swallows(const wire::Token& token) const {
 
 void RingElection::vote(wire::Token token) {
   const auto term = token.term;
-  if (term != core_.promised) {
-    core_.promise(term);
-    core_.lose_leader();
-    core_.candidacy.took_part(core_.now.at);
-  }
+  if (term != core_.promised) support(term);
   // The vote names the last accepted entry, which is durable before the vote leaves.
   const auto mine = own_vote();
   core_.run_when_durable([this, token = std::move(token), mine, term]() mutable {
@@ -133,6 +132,7 @@ void RingElection::on_home(const wire::Token& token) {
   auto* ballot = core_.ballot();
   if (ballot == nullptr || token.term != ballot->term) return;
   if (token.candidate_incarnation != core_.setup.self.incarnation) return;
+  const auto known = ballot->votes.size() + ballot->way.size();
   for (const auto& vote : token.votes) {
     if (ballot->silent.contains(vote.voter)) continue;
     const bool fresh = ballot->votes.emplace(vote.voter, vote).second;
@@ -141,6 +141,8 @@ void RingElection::on_home(const wire::Token& token) {
     if (!fresh && vote.voter != core_.self()) ++ballot->extra_votes;
   }
   if (broken(Mistake::votes_kept)) old_votes_ = ballot->votes;
+  const bool news = ballot->votes.size() + ballot->way.size() > known;
+  if (token.direct && !news && !broken(Mistake::duplicate_votes)) return;  // The response to a repeated request.
   ballot->home = true;
   core_.say(NoteKind::token_home,
             "receives its own token back with " + std::to_string(ballot->votes.size()) + " votes");
@@ -148,9 +150,8 @@ void RingElection::on_home(const wire::Token& token) {
 }
 
 void RingElection::ask_directly(Ballot& ballot) {
-  ballot.asked = true;
   ballot.ask.clear();
-  core_.say(NoteKind::asked_directly, "requests the missing votes directly");
+  if (!std::exchange(ballot.asked, true)) core_.say(NoteKind::asked_directly, "requests the missing votes directly");
   for (const auto voter : core_.config().voters) {
     if (voter == core_.self() || ballot.votes.contains(voter) || ballot.silent.contains(voter)) continue;
     wire::Token token;
@@ -162,6 +163,12 @@ void RingElection::ask_directly(Ballot& ballot) {
     ring_.send(std::move(token), voter);
   }
   ballot.lasts_until(std::max(ballot.until, core_.now.at + 4 * core_.options.hop_timeout));
+}
+
+bool RingElection::abandons_best(const Ballot& ballot) const {
+  const auto others = std::ranges::count_if(
+      core_.config().voters, [&](Uid voter) { return voter != ballot.best && ballot.votes.contains(voter); });
+  return !core_.connected_to(ballot.best) || is_majority(static_cast<std::size_t>(others), core_.config());
 }
 
 void RingElection::recover(bool first_check) {
@@ -191,17 +198,18 @@ void RingElection::recover(bool first_check) {
       ballot->best = best->first;
       ballot->got = core_.commit;
       ballot->tries = 0;
+      fetches_.reset();
       core_.say(NoteKind::recovering, "fetches missing entries from " + print(best->first) +
                                           ", whose log ends at index " + print(best->second));
     }
-    if (++ballot->tries > kFetchTries) {  // silent: it is left out of the count, its vote with it
+    if (++ballot->tries > kFetchTries && abandons_best(*ballot)) {
       ballot->silent.insert(ballot->best);
       votes.erase(ballot->best);
       ballot->best = {};
       ballot->asked = false;
       return recover(true);
     }
-    ballot->fetch.set(core_.now.at + core_.options.fetch_interval);
+    ballot->fetch.set(fetches_.sent(core_.now.at));
     asked_ = ballot->term;
     core_.send(ballot->best, wire::Fetch{ballot->term, std::max(ballot->got, core_.commit).next(), true});
     return;
@@ -216,6 +224,7 @@ void RingElection::recover(bool first_check) {
 void RingElection::on_recovered(Uid from, Slot agreed) {
   auto* ballot = core_.ballot();
   if (ballot == nullptr || from != ballot->best || agreed <= ballot->got) return;  // a duplicate must not ask again
+  fetches_.answered(core_.now.at);
   ballot->got = agreed;
   ballot->tries = 0;
   ballot->fetch.clear();  // the own disk's turn: its time is not the voter's silence
@@ -244,7 +253,8 @@ void RingElection::go_on() {
   }
   if (auto* ballot = core_.ballot(); ballot != nullptr && ballot->ends.due(now)) {
     const auto limit = ballot->until + grace(*ballot);
-    if (now >= limit && !transfer_.receiving(ballot->best)) return lost("it took too long");
+    if (now >= limit && !transfer_.receiving(ballot->best))
+      return extend(*ballot) ? ask_directly(*ballot) : lost("it took too long");
     ballot->ends.set(std::max(limit, now + core_.options.heartbeat / 5));
   }
 }

@@ -36,12 +36,15 @@ class RingElection final : public Election {
   void on_home(const wire::Token& token);
   void ask_directly(Ballot& ballot);
   void recover(bool first_check);
+  /// The voter with the newest log does not respond, and it is unreachable or the other votes are enough.
+  bool abandons_best(const Ballot& ballot) const;
   /// It gives up later while a log is being restored.
   Duration grace(const Ballot& ballot) const { return ballot.home ? core_.options.election_timeout : 0us; }
   bool swallows(const wire::Token& token) const;
 
   Transfer& transfer_;
   TokenRing ring_;
+  RetryInterval fetches_{core_.options.fetch_interval};
   std::map<wire::Term, int> tokens_seen_;
   wire::Term asked_;                     // only for the mistake stale_fetch
   std::map<Uid, wire::Vote> old_votes_;  // only for the mistake votes_kept

@@ -40,12 +40,13 @@ struct Ballot {
   Alarm ends;  ///< looks whether it is to be given up
   Alarm ask;   ///< the voters whose votes are missing
   bool won = false;
+  TimePoint limit = kNever;  ///< The candidate gives up then, even if a quorum could still vote for it.
 
   // Of a ring (PROTOCOL.md §4).
   bool home = false;  ///< its token is, and the newest log is being restored
   std::vector<Uid> ring;
   bool asked = false;    ///< those who are missing, directly
-  std::set<Uid> silent;  ///< voters that do not answer the recovery
+  std::set<Uid> silent;  ///< voters that do not answer the recovery, or that refuse a vote under Raft
   Uid best;              ///< from whom the newest log comes
   Slot got;
   int tries = 0;
@@ -70,6 +71,23 @@ struct Reign {
   Uid appointee;   ///< the operator wants it, and it has not caught up yet
   TimePoint appointee_until = kNever;
   Rounds rounds;
+
+  /// How long a voter takes to acknowledge an entry, measured once per heartbeat.
+  struct AckTime {
+    Slot awaited;
+    TimePoint since;
+    Duration waited{};
+    Duration last{};
+  };
+  std::map<Uid, AckTime> ack_times;
+
+  /// An empty entry that a preferred voter must acknowledge in time before it gets the leadership.
+  struct Probe {
+    Uid to;
+    Slot slot = {};  ///< 0 until the entry is in the log.
+    TimePoint until = kNever;
+  };
+  std::optional<Probe> probe;
 
   struct HandOver {
     HandOver(Alarms& alarms, Uid successor, bool by_appointment, TimePoint limit)

@@ -7,7 +7,7 @@ namespace gavel::order {
 bool Rotation::may_own(Uid voter) const {
   const auto* peer = core_.peers.find(voter);
   return peer != nullptr && core_.peers.hears(voter, core_.now.at) && !peer->beat.draining &&
-         core_.now.at >= peer->turn_not_before;
+         core_.now.at >= peer->turn_not_before && !core_.reliability.lossy(voter, core_.now.at);
 }
 
 // Those whose promises came home, those who had a turn, and those who followed this leader before: a majority of the
@@ -19,6 +19,7 @@ std::vector<wire::Member> Rotation::owners(const Victory& victory) const {
   if (core_.policy() == wire::Policy::rotating)
     for (const auto voter : core_.config().voters) {
       if (voter == core_.self() || !may_own(voter)) continue;
+      if (shrunk_ && shrunk_ == core_.log.derived().view.term && std::ranges::count(remaining_, voter) == 0) continue;
       const auto& peer = *core_.peers.find(voter);
       const wire::Member member{voter, peer.incarnation};
       if (std::find(victory.voters.begin(), victory.voters.end(), voter) != victory.voters.end() ||
@@ -42,8 +43,14 @@ void Rotation::ask_for_turn() {
 bool Rotation::is_to_change(Reign& reign) {
   const auto& view = core_.log.derived().view;
   if (core_.policy() != wire::Policy::rotating || view.term != core_.promised || core_.commit < view.slot) return false;
-  return lacks_an_owner() || stalls(reign) ||
-         (core_.now.at - reign.since > core_.options.hold_down && could_have_more());
+  if (!lacks_an_owner() && !stalls(reign))
+    return core_.now.at - reign.since > core_.options.hold_down && core_.timeouts.has_served(core_.now.at) &&
+           could_have_more();
+  shrunk_ = view.term;
+  remaining_.clear();
+  for (const auto& owner : view.rotation)
+    if (may_own(owner.uid)) remaining_.push_back(owner.uid);
+  return true;
 }
 
 bool Rotation::lacks_an_owner() const {
@@ -65,7 +72,7 @@ bool Rotation::stalls(Reign& reign) {
     reign.awaited_since = core_.now.at;
     return false;
   }
-  if (core_.now.at - reign.awaited_since <= core_.options.stall) return false;
+  if (core_.now.at - reign.awaited_since <= core_.timeouts.stall()) return false;
   core_.say(NoteKind::stalled, "finds that " + print(owner->uid) + " does not order entries in its turn");
   core_.peers.at(owner->uid).turn_not_before = core_.now.at + next_backoff(owner->uid);
   return true;
@@ -79,7 +86,7 @@ bool Rotation::could_have_more() {
     const auto& peer = *core_.peers.find(voter);
     const bool keeps_up =
         peer.ack.term == core_.promised && core_.log.last().since(peer.ack.durable) <= core_.options.caught_up;
-    if (peer.beat.following != core_.promised || !keeps_up) continue;
+    if (peer.beat.following != core_.promised || !keeps_up || !core_.reliability.steady(voter, core_.now.at)) continue;
     if (core_.now.at < std::max(peer.return_not_before, peer.ranked_since + core_.options.hold_down)) continue;
     core_.peers.at(voter).return_not_before = core_.now.at + next_backoff(voter);
     return true;

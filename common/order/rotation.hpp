@@ -35,6 +35,10 @@ class Rotation {
   Duration next_backoff(Uid owner);
 
   Core& core_;
+  /// The term that ended because an owner failed, and the owners that remain. The next view has no others, so that
+  /// faulty voters cannot replace each other forever.
+  wire::Term shrunk_;
+  std::vector<Uid> remaining_;
 };
 
 }  // namespace gavel::order

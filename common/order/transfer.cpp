@@ -96,6 +96,7 @@ std::optional<Transfer::Whole> Transfer::on_chunk(Uid from, const wire::Snapshot
     if (chunk.offset != 0 || (receiving() && !newer)) return std::nullopt;  // one transfer at a time
     arriving_ =
         Arriving{from, chunk.term, chunk.slot, chunk.size, chunk.digest, chunk.recovery, chunk.file, core_.now.at};
+    fetches_.reset();
   }
   if (chunk.offset != arriving_->got) return std::nullopt;  // a duplicate
   if (chunk.bytes->empty() && arriving_->got < arriving_->size) return std::nullopt;
@@ -105,6 +106,7 @@ std::optional<Transfer::Whole> Transfer::on_chunk(Uid from, const wire::Snapshot
     return std::nullopt;
   }
   arriving_->progress = core_.now.at;
+  fetches_.answered(core_.now.at);
   const auto upto = chunk.offset + chunk.bytes->size();
   if (upto < arriving_->size) {
     arriving_->got = upto;
@@ -116,6 +118,7 @@ std::optional<Transfer::Whole> Transfer::on_chunk(Uid from, const wire::Snapshot
     ask_.set(core_.now.at + core_.options.fetch_interval);
     return std::nullopt;
   }
+  abandoned_ = 0;
   auto arrived = *std::exchange(arriving_, std::nullopt);
   ask_.clear();
   if (*digest != chunk.digest || !arrived.snapshot) return std::nullopt;
@@ -150,18 +153,24 @@ std::optional<Digest> Transfer::digest_of_arrived() const {
 }
 
 void Transfer::ask_next() {
-  ask_.set(core_.now.at + core_.options.fetch_interval);
+  ask_.set(fetches_.sent(core_.now.at));
   core_.send(arriving_->from,
              wire::SnapshotFetch{arriving_->term, arriving_->slot, arriving_->got, arriving_->recovery});
 }
 
 bool Transfer::receiving(Uid from) const {
-  return arriving_ && arriving_->from == from && arriving_->term == core_.promised &&
-         core_.now.at - arriving_->progress < 2 * core_.options.suspicion;
+  if (!arriving_ || arriving_->from != from || arriving_->term != core_.promised) return false;
+  const auto gap = core_.now.at - arriving_->progress;
+  const auto* sender = core_.peers.find(from);
+  if (sender != nullptr && sender->lost_at >= arriving_->progress) return gap < 2 * core_.options.suspicion;
+  // Starting again would cost the time spent so far, so it is worth waiting that much longer.
+  const auto spent = arriving_->progress - arriving_->began;
+  return gap < doubled(6 * core_.options.suspicion, abandoned_, 1) + std::min(spent, kServedFor);
 }
 
 void Transfer::on_time() {
   if (arriving_ && !receiving(arriving_->from)) {
+    ++abandoned_;
     arriving_.reset();
     ask_.clear();
   }

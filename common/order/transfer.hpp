@@ -62,6 +62,7 @@ class Transfer {
     bool recovery = false;
     std::uint64_t file = 0;
     TimePoint progress;
+    TimePoint began = progress;
     std::uint64_t got = 0;      ///< the next piece begins here; the last one comes again until the file is safe
     std::uint64_t in_file = 0;  ///< the file has so much
     Bytes bytes = {};           ///< the snapshot itself
@@ -74,6 +75,8 @@ class Transfer {
   std::optional<Serving> serving_;
   std::optional<Arriving> arriving_;
   Alarm ask_;  ///< for the next piece again
+  RetryInterval fetches_{core_.options.fetch_interval};
+  std::uint64_t abandoned_ = 0;  ///< Transfers that timed out since the last complete one.
 };
 
 }  // namespace gavel::order

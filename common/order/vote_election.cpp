@@ -23,7 +23,7 @@ void VoteElection::stand() {
   if (trial_) return;
   const wire::Term term{std::max(core_.highest_round, core_.promised.round) + 1, core_.self()};
   if (is_majority(1, core_.config()) || broken(Mistake::stands_outside)) return start_next(Cause::vacancy);
-  trial_ = Trial{term, {core_.self()}};
+  trial_ = Trial{term, {core_.self()}, {}, core_.now.at + core_.timeouts.longest()};
   trial_ends_.set(core_.now.at + core_.options.election_timeout);
   trial_ask_.set(core_.now.at + core_.options.hop_timeout);
   ask(term, true, false, trial_->granted);
@@ -33,6 +33,13 @@ void VoteElection::end_trial() {
   trial_.reset();
   trial_ends_.clear();
   trial_ask_.clear();
+}
+
+bool VoteElection::trial_can_succeed() const {
+  if (core_.now.at >= trial_->limit || core_.hears_leader() || broken(Mistake::fixed_limits)) return false;
+  return core_.has_quorum([this](Uid voter, const wire::Beat& beat) {
+    return trial_->granted.contains(voter) || (!beat.following && !trial_->refused.contains(voter));
+  });
 }
 
 void VoteElection::start(std::uint64_t round, Cause cause) {
@@ -54,15 +61,20 @@ void VoteElection::on_voted(const wire::Member& from, const wire::Voted& answer)
   if (answer.vote.voter != from.uid) return;
   if (answer.trial) return on_trial(answer);
   auto* ballot = core_.ballot();
-  if (ballot == nullptr || answer.term != ballot->term || !answer.granted) return;
+  if (ballot == nullptr || answer.term != ballot->term) return;
+  if (!answer.granted) {
+    ballot->silent.insert(from.uid);
+    return;
+  }
+  ballot->silent.erase(from.uid);
   if (!ballot->votes.emplace(from.uid, answer.vote).second) return;
   ballot->way.push_back(from.uid);
   count();
 }
 
 void VoteElection::on_trial(const wire::Voted& answer) {
-  if (!trial_ || answer.term != trial_->term || !answer.granted || !core_.follows()) return;
-  trial_->granted.insert(answer.vote.voter);
+  if (!trial_ || answer.term != trial_->term || !core_.follows()) return;
+  (answer.granted ? trial_->granted : trial_->refused).insert(answer.vote.voter);
   const auto& voters = core_.config().voters;
   const auto granted = static_cast<std::size_t>(
       std::count_if(voters.begin(), voters.end(), [this](Uid uid) { return trial_->granted.contains(uid); }));
@@ -82,8 +94,9 @@ void VoteElection::count() {
 bool VoteElection::grants(const wire::AskVote& question) const {
   if (core_.log.blank() || core_.journal.failed() || core_.observer()) return false;
   if (!question.hand_over && core_.hears_leader() && !broken(Mistake::votes_while_led)) return false;
-  // Once a round; the same question may come twice.
-  if (question.term != core_.promised && question.term.round <= core_.promised.round) return false;
+  // Candidates never share a term, so the higher of two in one round can get every vote. Slow disks would otherwise
+  // split the vote again and again.
+  if (question.trial ? question.term.round <= core_.promised.round : question.term < core_.promised) return false;
   const auto theirs = std::pair(question.own.last_term, question.own.last_slot);
   return theirs >= std::pair(core_.log.last_term(), core_.log.last()) || broken(Mistake::old_log_elected);
 }
@@ -91,14 +104,13 @@ bool VoteElection::grants(const wire::AskVote& question) const {
 void VoteElection::on_ask_vote(const wire::Member& from, const wire::AskVote& question) {
   core_.highest_round = std::max(core_.highest_round, question.term.round);
   if (core_.observer() || question.term.uid != from.uid) return;
+  if (!question.hand_over && protects_election_from(question.term)) return;  // The candidate asks again.
   const bool granted = grants(question);
   if (!granted || question.trial)
     return core_.send(from.uid, wire::Voted{question.term, question.trial, granted, own_vote(), core_.promised});
   if (question.term != core_.promised) {
     end_trial();
-    core_.promise(question.term);
-    core_.lose_leader();
-    core_.candidacy.took_part(core_.now.at);
+    support(question.term);
   }
   core_.run_when_durable([this, term = question.term, mine = own_vote()] {
     if (core_.promised == term) core_.send(term.uid, wire::Voted{term, false, true, mine, term});
@@ -109,6 +121,7 @@ void VoteElection::on_ask_vote(const wire::Member& from, const wire::AskVote& qu
 
 void VoteElection::go_on() {
   const auto now = core_.now.at;
+  if (trial_ends_.due(now) && trial_can_succeed()) trial_ends_.set(now + core_.options.election_timeout);
   if (trial_ends_.due(now)) {
     end_trial();
     core_.candidacy.stands_outside(now);
@@ -125,7 +138,7 @@ void VoteElection::go_on() {
     ask(ballot->term, false, ballot->cause != Cause::vacancy, answered);
     ballot->ask.set(now + 3 * core_.options.hop_timeout);
   }
-  if (ballot->ends.due(now)) lost("it took too long");
+  if (ballot->ends.due(now) && !extend(*ballot)) lost("it took too long");
 }
 
 }  // namespace gavel::order

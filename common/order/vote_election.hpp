@@ -1,5 +1,5 @@
 // Elections by votes, as in Raft (PROTOCOL.md §5): a follower that has heard no leader for a random time first asks
-// whether it would be elected, then promises a term and asks every voter. A vote is given once a round, and only to a
+// whether it would be elected, then promises a term and asks every voter. A vote is given once a term, and only to a
 // log that is at least as new as the voter's; so the winner has every committed entry, and has nothing to restore.
 #pragma once
 
@@ -29,12 +29,16 @@ class VoteElection final : public Election {
   bool grants(const wire::AskVote& question) const;
   void on_trial(const wire::Voted& answer);
   void end_trial();
+  /// Responses that could complete a quorum may still be in transit.
+  bool trial_can_succeed() const;
   void count();
 
   /// Who would vote for this member, in a round that nobody has promised yet.
   struct Trial {
     wire::Term term;
     std::set<Uid> granted;
+    std::set<Uid> refused;
+    TimePoint limit;
   };
   std::optional<Trial> trial_;
   Alarm trial_ends_;

@@ -2,7 +2,7 @@
 # production code as it is, and with one in which a mistake can be switched on, for proving that the checkers fire.
 add_library(gavel_simulator_parts OBJECT
   abandoned.cpp aimed_faults.cpp clients.cpp disk.cpp divergence.cpp fault_injector.cpp faults.cpp group_checks.cpp group_world.cpp group_world_end.cpp
-  group_world_nodes.cpp group_world_return.cpp group_world_step.cpp ledger.cpp ledger_file.cpp membership_faults.cpp network.cpp partial_partition.cpp plan.cpp run.cpp scenario.cpp
+  group_world_nodes.cpp group_world_return.cpp group_world_step.cpp lasting_faults.cpp ledger.cpp ledger_file.cpp membership_faults.cpp network.cpp partial_partition.cpp plan.cpp run.cpp scenario.cpp
   statistics.cpp cluster/cluster_moments.cpp
   checkers/boundedness.cpp checkers/durability.cpp checkers/election_safety.cpp checkers/exactly_once.cpp
   checkers/fifo.cpp checkers/leader_completeness.cpp checkers/linearizability.cpp checkers/liveness.cpp
@@ -33,7 +33,7 @@ target_link_libraries(gavel_simulator_mutants PUBLIC gavel_host gavel_services g
 gavel_link_mutants(gavel_simulator_mutants common node)
 
 gavel_add_test(sim_checkers LABEL sim SOURCES checkers_test.cpp directory_replay_test.cpp cluster_checks_test.cpp cluster_moments_test.cpp cluster_placement_test.cpp purchase_checks_test.cpp room_checks_test.cpp LIBRARIES gavel_simulator)
-gavel_add_test(sim_distance LABEL sim SOURCES distance_test.cpp LIBRARIES gavel_simulator PROPERTIES TIMEOUT 300)
+gavel_add_test(sim_distance LABEL sim SOURCES distance_test.cpp progress_test.cpp LIBRARIES gavel_simulator PROPERTIES TIMEOUT 300)
 gavel_add_test(sim_domains LABEL sim SOURCES domains_test.cpp LIBRARIES gavel_simulator PROPERTIES TIMEOUT 300)
 gavel_add_test(sim_pool LABEL sim SOURCES pool_test.cpp LIBRARIES gavel_simulator_mutants PROPERTIES TIMEOUT 300)
 gavel_add_test(sim_mutants LABEL sim SOURCES mutants_test.cpp mail_test.cpp LIBRARIES gavel_simulator_mutants PROPERTIES TIMEOUT 300)

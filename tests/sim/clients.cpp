@@ -41,7 +41,7 @@ void Clients::repeat(std::size_t index) {
     auto& call = clients_[index].calls.at(id);
     ++call.tries;
     ++statistics_.retries;
-    call.again = timeline_.now() + 150ms + call.tries * Duration(20ms);
+    call.again = timeline_.now() + plan_.retry_after + call.tries * Duration(20ms);
     send_(index, id, call.request);
   }
 }
@@ -82,7 +82,7 @@ void Clients::begin(std::size_t index) {
 void Clients::start(std::size_t index, wire::Request request) {
   const auto id = next_call_++;
   const auto now = timeline_.now();
-  clients_[index].calls.emplace(id, Call{request, now, now + 150ms, check_.linearizability.begin(), 0});
+  clients_[index].calls.emplace(id, Call{request, now, now + plan_.retry_after, check_.linearizability.begin(), 0});
   send_(index, id, request);
 }
 
@@ -148,6 +148,17 @@ void Clients::heal(bool quiet) {
 
 void Clients::go_on() {
   for (auto& client : clients_) client.late += plan_.late_requests;
+}
+
+void Clients::finish() {
+  for (auto& client : clients_) client.left = client.late = 0;
+}
+
+Duration Clients::longest_wait() const {
+  Duration longest{};
+  for (const auto& client : clients_)
+    for (const auto& [id, call] : client.calls) longest = std::max(longest, timeline_.now() - call.sent);
+  return longest;
 }
 
 bool Clients::done() const {

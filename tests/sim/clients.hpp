@@ -38,6 +38,10 @@ class Clients {
   void heal(bool quiet);
   /// As many requests more, of each client.
   void go_on();
+  /// The clients start no further requests.
+  void finish();
+  /// How long the oldest pending request has waited.
+  Duration longest_wait() const;
   /// Nothing is pending and nothing is to come.
   bool done() const;
   std::string pending() const;

@@ -55,26 +55,25 @@ void FaultInjector::inject() {
     bool possible;
     void (FaultInjector::*what)();
   };
-  const Choice choices[] = {
-      {22, allows(Fault::crash), &FaultInjector::kill_one},
-      {5, allows(Fault::power), &FaultInjector::kill_all},
-      {22, true, &FaultInjector::change_links},
-      {6, allows(Fault::clog) || allows(Fault::drop), &FaultInjector::hold_back},
-      {8, allows(Fault::pause), &FaultInjector::stop},
-      {7, true, &FaultInjector::change_weather},
-      {3, allows(Fault::clock), &FaultInjector::turn_clock},
-      {5, allows(Fault::slow_disk), &FaultInjector::hurt_disk},
-      {2, allows(Fault::full_disk), &FaultInjector::fill_disk},
-      {world_.plan.mode == Mode::damage ? 15 : 3, allows(Fault::lost_disk) && (damage || membership),
-       &FaultInjector::lose_disk},
-      {copies ? 25 : 0, allows(Fault::old_copy), &FaultInjector::put_back},
-      {4, allows(Fault::drain), &FaultInjector::drain},
-      {4, allows(Fault::rank), &FaultInjector::change_rank},
-      {4, allows(Fault::transfer), &FaultInjector::transfer},
-      {3, allows(Fault::mute), &FaultInjector::mute},
-      {4, allows(Fault::observer), &FaultInjector::observe},
-      {2, allows(Fault::hint), &FaultInjector::mislead},
-      {membership ? 12 : 5, world_.plan.mode != Mode::partial && !copies, &FaultInjector::change_goal}};
+  const Choice choices[] = {{22, allows(Fault::crash), &FaultInjector::kill_one},
+                            {5, allows(Fault::power), &FaultInjector::kill_all},
+                            {22, true, &FaultInjector::change_links},
+                            {6, allows(Fault::clog) || allows(Fault::drop), &FaultInjector::hold_back},
+                            {8, allows(Fault::pause), &FaultInjector::stop},
+                            {7, true, &FaultInjector::change_weather},
+                            {3, allows(Fault::clock), &FaultInjector::turn_clock},
+                            {5, allows(Fault::slow_disk), &FaultInjector::hurt_disk},
+                            {2, allows(Fault::full_disk), &FaultInjector::fill_disk},
+                            {world_.plan.mode == Mode::damage ? 15 : 3,
+                             allows(Fault::lost_disk) && (damage || membership), &FaultInjector::lose_disk},
+                            {copies ? 25 : 0, allows(Fault::old_copy), &FaultInjector::put_back},
+                            {4, allows(Fault::drain), &FaultInjector::drain},
+                            {4, allows(Fault::rank), &FaultInjector::change_rank},
+                            {4, allows(Fault::transfer), &FaultInjector::transfer},
+                            {3, allows(Fault::mute), &FaultInjector::mute},
+                            {4, allows(Fault::observer), &FaultInjector::observe},
+                            {2, allows(Fault::hint), &FaultInjector::mislead},
+                            {membership ? 12 : 5, !world_.plan.partial() && !copies, &FaultInjector::change_goal}};
   int sum = 0;
   for (const auto& choice : choices) sum += choice.possible ? choice.weight : 0;
   auto drawn = static_cast<int>(world_.random.between(0, sum - 1));

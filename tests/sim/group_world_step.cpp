@@ -205,6 +205,7 @@ void GroupWorld::sync(SimNode& node) {
   node.syncing = true;
   auto time = chance_.between(plan.sync_least, plan.sync_most);
   if (timeline.now() < node.slow_until) time += chance_.between(Duration(5ms), Duration(60ms));
+  if (node.extra_sync.most > 0us) time += chance_.between(node.extra_sync.least, node.extra_sync.most);
   timeline.after(time, [this, &node, life = node.incarnation, upto = *newest] {
     if (!node.up || node.incarnation != life || node.disk_failed) return;
     node.disk.synced(upto);

@@ -50,6 +50,7 @@ inline MutantMode mutant_mode(const std::string& mistake) {
       {"last_life_only", {Mode::copies, 1, 200}},
       {"serves_diverged", {Mode::damage, 1, 20}},
       {"idle_uncompared", {Mode::damage, 1, 20}},
+      {"fixed_limits", {Mode::slow, 1, 20}},
       {"ends_for_anybody", {Mode::copies, 1, 100}},
   };
   const auto it = kModesOf.find(mistake);

@@ -20,6 +20,9 @@ Network::Network(Timeline& timeline, Random random, std::size_t endpoints, Stati
 bool Network::lost(Index from, Index to, Path path) {
   const auto& state = link(from, to);
   if (state.cut) return true;
+  const auto& fault = state.impairment;
+  if (fault.down > 0us && timeline_.now().time_since_epoch() % (fault.up + fault.down) >= fault.up) return true;
+  if (fault.loss > 0 && random_.chance(fault.loss)) return statistics_.count(Fault::loss), true;
   if (muted_[from][static_cast<std::size_t>(path)] > timeline_.now()) return true;
   const bool published = is_published(path);
   if (state.out_until > timeline_.now() && path != Path::unicast) return true;
@@ -57,8 +60,10 @@ void Network::send(Index from, Index to, Path path, const SharedBytes& frame) {
     copies = 2;
   }
   for (; copies > 0; --copies) {
-    const auto& state = link(from, to);
-    const auto when = std::max({timeline_.now(), state.clogged_until, state.out_until}) + delay();
+    auto& state = link(from, to);
+    auto when = std::max({timeline_.now(), state.clogged_until, state.out_until}) + delay();
+    if (const auto& extra = state.impairment.delay; extra.most > 0us)
+      when = state.last_in_order = std::max(state.last_in_order, when + random_.between(extra.least, extra.most));
     timeline_.at(when, [this, from, to, frame] {
       // What was under way when a link was cut may still get through, or not.
       if (is_cut(from, to) && random_.chance(0.5)) return;

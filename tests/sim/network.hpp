@@ -41,6 +41,19 @@ struct Weather {
   std::array<double, kPaths> path_loss{};
 };
 
+struct TimeRange {
+  Duration least{};
+  Duration most{};
+};
+
+/// A lasting fault of one link.
+struct Impairment {
+  TimeRange delay = {};  ///< Delayed messages keep their order, as over TCP.
+  double loss = 0;
+  Duration up{};  ///< The link repeatedly works for `up` and then fails for `down`.
+  Duration down{};
+};
+
 class Network {
  public:
   using Deliver = std::function<void(Index from, Index to, const SharedBytes& frame)>;
@@ -69,6 +82,7 @@ class Network {
   /// For tens of seconds, whatever becomes of other cuts. What is sent to one node meanwhile waits in its queue and
   /// arrives afterwards; what is published is lost.
   void cut_until(Index from, Index to, TimePoint until);
+  void impair(Index from, Index to, const Impairment& fault) { link(from, to).impairment = fault; }
   bool is_cut(Index from, Index to) const { return links_[from * endpoints_ + to].cut; }
   /// The node sleeps until then: others may drop its subscriptions, and it does not know.
   void sleeps(Index one, TimePoint until);
@@ -80,6 +94,7 @@ class Network {
  private:
   struct Link {
     bool cut = false;
+    Impairment impairment;
     TimePoint clogged_until = kLongAgo;
     TimePoint dropped_until = kLongAgo;
     TimePoint last_in_order = kLongAgo;

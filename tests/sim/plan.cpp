@@ -1,6 +1,7 @@
 #include "tests/sim/plan.hpp"
 
 #include <array>
+#include <utility>
 
 namespace gavel::sim {
 namespace {
@@ -56,6 +57,20 @@ order::Options drawn_options(Random& random) {
   out.session_ttl = random.chance(0.3) ? Duration(350ms) : Duration(10min);
   out.sessions = random.chance(0.1) ? 3 : 65536;
   return out;
+}
+
+/// The bound on progress holds for the default time limits and windows. The log stays short and the messages small, so
+/// that a member often needs several fetches or a snapshot to catch up.
+void use_default_limits(Plan& plan) {
+  const auto drawn = std::exchange(plan.options, {});
+  plan.options.bytes_per_entry = 8 * drawn.bytes_per_entry;
+  plan.options.compact_entries = drawn.compact_entries;
+  plan.options.retained_entries = drawn.retained_entries;
+  plan.options.digest_interval = drawn.digest_interval;
+  plan.options.ack_delay = drawn.ack_delay;
+  plan.retry_after = 1s;
+  plan.late_requests = 2;
+  plan.bursts = false;
 }
 
 /// A fault that is not allowed is taken out of the weather as well.
@@ -123,7 +138,7 @@ Plan plan_of(const RunOptions& run, Random& random) {
   plan.mode = run.mode.value_or(mode_of(run.seed));
   plan.founders = number(random, 3, 5);
   if (plan.mode == Mode::member) plan.founders = number(random, 1, 4);
-  if (plan.mode == Mode::partial) plan.founders = number(random, 3, 7);
+  if (plan.partial()) plan.founders = number(random, 3, 7);
   if (plan.mode == Mode::conf1) plan.founders = 4;
   if (plan.mode == Mode::conf2) plan.founders = 3;
   plan.options = drawn_options(random);
@@ -137,7 +152,7 @@ Plan plan_of(const RunOptions& run, Random& random) {
   plan.weather.tail_most = one_of<Duration, 3>(random, {30ms, 150ms, 600ms});
   if (random.chance(0.25)) plan.sync_least = 1ms, plan.sync_most = 10ms;
 
-  if (plan.hot() || (plan.mode != Mode::quiet && plan.mode != Mode::partial && random.chance(0.5))) {
+  if (plan.hot() || (plan.mode != Mode::quiet && !plan.partial() && random.chance(0.5))) {
     for (const auto path : {Path::batch, Path::order, Path::ack})
       plan.weather.path_loss[static_cast<std::size_t>(path)] = one_of<double, 3>(random, {0, 0.1, 0.5});
     plan.aim.anywhere = one_of<double, 3>(random, {0.01, 0.04, 0.15});
@@ -177,6 +192,7 @@ Plan plan_of(const RunOptions& run, Random& random) {
     plan.options.session_ttl = 10min;
     plan.options.sessions = 65536;
   }
+  if (plan.mode == Mode::slow) use_default_limits(plan);
   plan.asks = plan.mode == Mode::copies || plan.mode == Mode::outage;
   plan.filed = !plan.asks && !plan.scripted() && run.seed % 8 == 5;
   draw_connections(plan, Random(~run.seed));

@@ -39,7 +39,8 @@ class Onlooker;
   X(shop, "a cluster that sells at fixed prices: somebody dies between any two steps of a purchase") \
   X(sale, "a whole sale under all faults: lots of every kind, corrections, invoices and payments")   \
   X(domains, "a cluster in failure domains, which fail as a whole; runs only with --mode")           \
-  X(mail, "a sale that sends e-mail while adapters and the SMTP server fail; runs only with --mode")
+  X(mail, "a sale that sends e-mail while adapters and the SMTP server fail; runs only with --mode") \
+  X(slow, "a slow quorum must make progress while other nodes keep failing; runs only with --mode")
 
 enum class Mode : std::uint8_t {
 #define X(name, text) name,
@@ -51,7 +52,7 @@ inline constexpr std::size_t kModes = 0 GAVEL_MODES(X);
 #undef X
 
 /// Of a whole cluster, not of one group.
-constexpr bool is_cluster(Mode mode) { return mode >= Mode::house; }
+constexpr bool is_cluster(Mode mode) { return mode >= Mode::house && mode != Mode::slow; }
 /// The mode of a run for which none was asked: two of thirteen are of a cluster.
 Mode mode_of(std::uint64_t seed);
 const char* name_of(Mode mode);
@@ -99,6 +100,7 @@ struct Plan {
   double half_open = 0;  ///< Network::half_open
   Duration outage{};     ///< after the other faults, the network is cut for so long
   std::size_t clients = 3;
+  Duration retry_after = 150ms;
   std::int64_t least_requests = 10;  ///< of a client, while faults last
   std::int64_t most_requests = 60;
   int late_requests = 4;     ///< of a client, after the faults
@@ -109,6 +111,8 @@ struct Plan {
   bool abandons = false;     ///< the whole group is put back, and meets its other history (abandoned.hpp)
 
   bool hot() const { return mode == Mode::safety || mode == Mode::member || mode == Mode::figure8; }
+  /// Some faults never end.
+  bool partial() const { return mode == Mode::partial || mode == Mode::slow; }
   bool scripted() const { return mode == Mode::conf1 || mode == Mode::conf2; }
 };
 

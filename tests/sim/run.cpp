@@ -9,6 +9,7 @@
 #include "tests/sim/divergence.hpp"
 #include "tests/sim/fault_injector.hpp"
 #include "tests/sim/group_world.hpp"
+#include "tests/sim/lasting_faults.hpp"
 #include "tests/sim/outage.hpp"
 #include "tests/sim/partial_partition.hpp"
 #include "tests/sim/run_frame.hpp"
@@ -51,6 +52,12 @@ Duration come_to_rest(GroupWorld& world, Duration bound, Duration rest) {
   return liveness.settled_after();
 }
 
+void count_recovery(Statistics& statistics, Duration time) {
+  const auto took = static_cast<std::uint64_t>(time.count());
+  statistics.settle_us += took;
+  statistics.settle_max_us = std::max(statistics.settle_max_us, took);
+}
+
 void live(GroupWorld& world, Statistics& statistics) {
   const bool partial = world.plan.mode == Mode::partial;
   const auto mends = world.plan.half_open > 0 ? kLongestHalfOpen : Duration(0);
@@ -60,9 +67,7 @@ void live(GroupWorld& world, Statistics& statistics) {
     longest = std::max(longest, come_to_rest(world, kPartialBound, 600ms));
   }
   world.check_end();
-  const auto took = static_cast<std::uint64_t>(longest.count());
-  statistics.settle_us += took;
-  statistics.settle_max_us = std::max(statistics.settle_max_us, took);
+  count_recovery(statistics, longest);
 }
 
 void play(GroupWorld& world, const RunOptions& options, Statistics& statistics) {
@@ -74,6 +79,7 @@ void play(GroupWorld& world, const RunOptions& options, Statistics& statistics) 
   world.start_clients();
   world.run_until(TimePoint(world.plan.faults_for));
   sit_out_outage(world, kMaxNodes, world.living());
+  if (world.plan.mode == Mode::slow) return count_recovery(statistics, require_progress(world));
   heal(world, options.faults);
   live(world, statistics);
   if (!draws_divergence(world, options)) return;

@@ -65,6 +65,7 @@ struct SimNode {
   bool disk_failed = false;
   bool memory_only = false;  ///< it was told so, and writes no more
   TimePoint slow_until = kLongAgo;
+  TimeRange extra_sync;  ///< A lasting delay of each sync.
 
   TimePoint paused_until = kLongAgo;
   Duration skew{};  ///< of its wall clock

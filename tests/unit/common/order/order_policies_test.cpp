@@ -93,7 +93,7 @@ TEST_CASE("an observer of such a group follows it once it has asked") {
   CHECK(group.until([&] { return group.agree(); }, 20ms));
 }
 
-TEST_CASE("a vote is given once a round") {
+TEST_CASE("in one round, a vote goes to a higher term and never back to a lower one") {
   Settled group(Policy::raft);
   const auto leader = *group.leader();
   const auto voter = leader == 1 ? 2 : 1;
@@ -107,7 +107,9 @@ TEST_CASE("a vote is given once a round") {
   };
   const auto round = group.at(voter).promised().round + 5;
   CHECK(ask(other, round) == term(round, other));
-  CHECK(ask(9, round) == term(round, other));
+  CHECK(ask(9, round) == term(round, 9));
+  CHECK(ask(other, round) == term(round, 9));
+  CHECK(ask(8, round) == term(round, 9));
   CHECK(ask(9, round + 1) == term(round + 1, 9));
 }
 

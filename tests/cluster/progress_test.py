@@ -1,0 +1,71 @@
+"""Three nodes make progress while the quorum is slow, also beside voters of version 1.2.0."""
+
+import pathlib
+import sys
+
+import harness
+import faults
+from local_cluster import LocalCluster, Node
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "released"))
+
+import released  # noqa: E402
+
+
+class SlowQuorum(harness.ClusterTest):
+    LANE = "idle"
+    NODES = 3
+
+    def test_failover(self) -> None:
+        """bidding continues after the leader dies, although one survivor has a slow disk and the other a slow link"""
+        auction = self.auction()
+        leader, followers = self.leader(auction), self.followers(auction)
+        load = self.load(auction, count=1, client=self.cluster.client(followers))
+        faults.inject(followers[0], sync_delay=400)
+        faults.inject(followers[1], delay=400)
+        self.kill(leader)
+        self.bids(load, 3, timeout=60)
+        faults.heal(self.cluster)
+        self.assert_nothing_lost(auction, load)
+
+    def test_transfer(self) -> None:
+        """an operator can transfer the leadership while both followers have slow disks"""
+        auction = self.auction()
+        followers = self.followers(auction)
+        load = self.load(auction, count=1)
+        for node in followers:
+            faults.inject(node, sync_delay=300)
+        self.bids(load, 3)
+        self.client.ask("cluster", "transfer-leader", auction, followers[0].name, "--timeout", "25s")
+        self.bids(load, 2)
+        self.assertIs(self.leader(auction), followers[0])
+        faults.heal(self.cluster)
+        self.assert_nothing_lost(auction, load)
+
+
+class WithReleasedNode(LocalCluster):
+    """Node 2 runs version 1.2.0."""
+
+    def program_of(self, node: Node) -> pathlib.Path:
+        return self.directory / "released" / "gavel-node" if node.number == 2 else super().program_of(node)
+
+
+class MixedVoters(harness.ClusterTest):
+    LANE = "patient"
+    NODES = 3
+
+    def make_cluster(self) -> LocalCluster:
+        released.programs(self.directory / "released", released.FORMAT_4)
+        return WithReleasedNode(self.directory, tied=True, options=self.OPTIONS)
+
+    def test_each_leader_fails(self) -> None:
+        """voters of this version and of 1.2.0 elect each other, and lose no bid"""
+        auction = self.auction()
+        load = self.load(auction)
+        for node in self.cluster.nodes:
+            self.client.ask("cluster", "transfer-leader", auction, node.name, "--timeout", "25s")
+            self.kill(node)
+            self.bids(load, 10)
+            self.restart(node)
+            self.cluster.wait_joined()
+        self.assert_nothing_lost(auction, load)
