@@ -212,6 +212,7 @@ lintian: package
 
 sim: build ## run the simulator over SEEDS (default 1..2000)
 	@build/bin/gavel-sim --seeds $(SEEDS) --jobs $(JOBS)
+	@build/bin/gavel-sim --seeds $(SEEDS) --jobs $(JOBS) --mode slow
 
 fuzz-programs:
 	@$(install) programs fuzz

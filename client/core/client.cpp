@@ -353,12 +353,13 @@ void Client::check_link(TimePoint now) {
     // Its own state is all that a local read is about: another gateway's would be another answer.
     slow = slow || call.kind != wire::CallKind::local;
   }
-  if (!slow || now < stay_until_ || options_.only_given || !gateways_.has_other(endpoint_, now)) return;
+  if (!slow || options_.only_given || !gateways_.has_other(endpoint_, now)) return;
   // If two gateways were slow, the group probably is. Each move discards the pending responses, so the client stays
   // longer each time.
   std::uint32_t moves = 0;
-  for (auto& [id, call] : calls_) moves = std::max(moves, ++call.slow_gateways);
-  if (moves >= 2) stay_until_ = now + options_.attempt_timeout_max * (1U << std::min(moves - 1, 3U));
+  for (auto& [id, call] : calls_) moves = std::max(moves, call.slow_gateways);
+  if (moves >= 2 && now - linked_since_ < options_.attempt_timeout_max * (1U << std::min(moves - 1, 3U))) return;
+  for (auto& [id, call] : calls_) ++call.slow_gateways;
   gateways_.failed(endpoint_, now);
   leave(now, NoteKind::gateway_slow, address_of(endpoint_) + ": request timed out, trying another node");
 }

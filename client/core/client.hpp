@@ -226,10 +226,9 @@ class Client {
   /// Why no gateway takes this client, since one said that all are full; empty once one does.
   std::string all_full_;
   TimePoint linked_since_ = kLongAgo;
-  TimePoint stay_until_ = kLongAgo;  ///< Until then, a late response is no reason to try another gateway.
-  TimePoint served_at_ = kLongAgo;   ///< When the client last had a gateway, or began to need one for a watch.
-  bool reached_ = false;             ///< TCP has connected in the current attempt
-  bool waits_longer_ = false;        ///< the current attempt continues beyond connect_deadline()
+  TimePoint served_at_ = kLongAgo;  ///< When the client last had a gateway, or began to need one for a watch.
+  bool reached_ = false;            ///< TCP has connected in the current attempt
+  bool waits_longer_ = false;       ///< the current attempt continues beyond connect_deadline()
   /// Attempts that begin from then on may wait longer. kNever: a gateway has responded since the last attempt began.
   TimePoint patient_from_ = kLongAgo;
   std::uint32_t silent_attempts_ = 0;  ///< since a gateway last responded

@@ -104,9 +104,10 @@ bool Commitment::lost_file() {
   const auto corruption = file->corruption();
   const auto problem =
       corruption.empty() ? "cannot read or write its database file" : "has found corruption (" + corruption + ")";
-  core_.say(NoteKind::diverged, problem + " after log index " + print(core_.commit) + " and has stopped serving" +
-                                    (alone ? ". It is the only voter: repair the disk, then restart the node"
-                                           : " until it has fetched the state from another replica"));
+  core_.say(NoteKind::diverged,
+            problem + " after log index " + print(core_.commit) + " and has stopped serving" +
+                (alone ? ". It is the only voter, so it serves again only after the file is reopened"
+                       : " until it has fetched the state from another replica"));
   return true;
 }
 

@@ -101,7 +101,7 @@ bool Core::mutually_heard() const {
 
 bool Core::eligible() const {
   return now.sure && is_voter() && !draining && !diverged && !journal.failed() && !candidacy.has_lost() && !ballot() &&
-         !reliability.lossy(leader_term.uid, now.at) && mutually_heard();
+         has_quorum([this](Uid voter, const wire::Beat& /*heartbeat*/) { return !reliability.lossy(voter, now.at); });
 }
 
 bool Core::gate_open() const {

@@ -109,8 +109,10 @@ void Election::support(const wire::Term& term) {
   core_.candidacy.voted_for(term.uid);
   core_.promise(term);
   core_.lose_leader();
-  core_.run_when_durable([this, term] {
-    if (core_.promised == term && !core_.hears_leader()) core_.candidacy.took_part(core_.now.at);
+  core_.run_when_durable([this, term, voted_at = core_.now.at] {
+    const auto* candidate = core_.peers.find(term.uid);
+    const bool exited = candidate != nullptr && candidate->lost_at >= voted_at;
+    if (core_.promised == term && !core_.hears_leader() && !exited) core_.candidacy.took_part(core_.now.at);
   });
 }
 

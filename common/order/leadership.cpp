@@ -1,7 +1,7 @@
 #include "common/order/leadership.hpp"
 
 #include <algorithm>
-#include <utility>
+#include <tuple>
 
 #include "common/order/membership.hpp"
 #include "common/order/mistakes.hpp"
@@ -177,13 +177,16 @@ void Leadership::transfer_if_due(Reign& reign) {
 }
 
 // A leader that stays yields only to a reliable voter of higher precedence. One that leaves accepts any voter, and
-// prefers the eligible ones.
-Uid Leadership::successor(const Reign& reign) const {
+// prefers those that are eligible and quick.
+Uid Leadership::successor(Reign& reign) const {
   const auto now = core_.now.at;
   const bool leaves = core_.wants_to_leave();
   if (!leaves && (reign.appointed || now < reign.hand_over_not_before || !core_.timeouts.has_served(now))) return {};
-  const auto preference = [this](Uid uid) {
-    return std::pair(core_.peers.find(uid)->beat.eligible, core_.standing(uid));
+  const auto preference = [&](Uid uid) {
+    const auto& acks = reign.ack_times[uid];
+    // A probe tests the speed if the leader stays.
+    const bool quick = !leaves || std::max(acks.last, acks.waited) <= prompt_ack();
+    return std::tuple(core_.peers.find(uid)->beat.eligible, quick, core_.standing(uid));
   };
   Uid chosen;
   for (const auto voter : core_.config().voters) {
@@ -192,7 +195,7 @@ Uid Leadership::successor(const Reign& reign) const {
     if (now < peer->hand_over_not_before) continue;
     if (!leaves && core_.standing(voter) < core_.standing(core_.self())) continue;
     if (!leaves && now - std::max(peer->ranked_since, core_.ranked_since) < core_.options.hold_down) continue;
-    if (!leaves && !core_.reliability.fit_to_lead(voter, now)) continue;
+    if (!leaves && (!core_.reliability.fit_to_lead(voter, now) || now < reign.late_probes[voter].until)) continue;
     if (!chosen || preference(chosen) < preference(voter)) chosen = voter;
   }
   return chosen;
@@ -228,20 +231,19 @@ void Leadership::check_probe() {
   if (!late && (ack.term != core_.promised || ack.durable < probe.slot)) return;
   reign->probe.reset();
   if (late) {
-    if (core_.peers.at(probe.to).hand_over_backoff == Duration{})
+    auto& backoff = reign->late_probes[probe.to];
+    if (backoff.wait == Duration{})
       core_.say(NoteKind::handing_over,
                 "remains the leader, because " + print(probe.to) + " acknowledges entries slowly");
-    back_off_from(probe.to);
+    backoff.wait = next_backoff(backoff.wait);
+    backoff.until = core_.now.at + backoff.wait;
   } else if (!reign->appointee && successor(*reign) == probe.to) {
     hand_over_to(probe.to, false);
   }
 }
 
-void Leadership::back_off_from(Uid uid) {
-  auto& peer = core_.peers.at(uid);
-  peer.hand_over_backoff =
-      std::clamp<Duration>(peer.hand_over_backoff * 2, 4 * core_.options.heartbeat, core_.options.backoff_limit);
-  peer.hand_over_not_before = core_.now.at + peer.hand_over_backoff;
+Duration Leadership::next_backoff(Duration last) const {
+  return std::clamp<Duration>(last * 2, 4 * core_.options.heartbeat, core_.options.backoff_limit);
 }
 
 Duration Leadership::prompt_ack() const {
@@ -276,7 +278,9 @@ void Leadership::hand_over_to(Uid chosen, bool appointed) {
   auto& reign = *core_.reign();
   reign.probe.reset();
   reign.hand_over.emplace(core_.alarms, chosen, appointed, core_.now.at + prompt_ack() + allowance_for(chosen));
-  back_off_from(chosen);  // A successful transfer resets this.
+  auto& peer = core_.peers.at(chosen);  // assume the worst; a success makes it irrelevant
+  peer.hand_over_backoff = next_backoff(peer.hand_over_backoff);
+  peer.hand_over_not_before = core_.now.at + peer.hand_over_backoff;
   core_.say(NoteKind::handing_over,
             "transfers the leadership to " + print(chosen) + (appointed ? " at an operator's request" : ""));
   drive_hand_over();

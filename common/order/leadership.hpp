@@ -55,9 +55,9 @@ class Leadership {
   void hand_over_if_due(Reign& reign);
   void transfer_if_due(Reign& reign);
   /// The voter that should lead instead of this member. Empty if there is none.
-  Uid successor(const Reign& reign) const;
+  Uid successor(Reign& reign) const;
   void check_probe();
-  void back_off_from(Uid uid);
+  Duration next_backoff(Duration last) const;
   /// The time in which a healthy voter writes an entry and acknowledges it, which takes a round trip.
   Duration prompt_ack() const;
   /// The time that a voter needs beyond that, by its recent acks.

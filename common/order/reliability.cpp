@@ -26,7 +26,7 @@ void Reliability::on_beat(Uid from, const wire::Beat& beat, TimePoint now) {
       record.gaps_until = std::min(std::max(record.gaps_until, now) + cost, now + kGapsRemembered * cost);
   }
   const auto track = [now](TimePoint& since, bool holds) { since = holds ? std::min(since, now) : kNever; };
-  track(record.steady_since, beat.eligible && peers_.hears(from, now) && !lossy(from, now));
+  track(record.steady_since, beat.eligible && peers_.hears(from, now) && (!lossy(from, now) || all_lossy(now)));
   // A heartbeat also lacks an ack if the sender's disk has failed or its log is blank.
   track(record.promising_since, !beat.ack && !beat.draining && beat.last);
   // A leader that has stepped down follows no one, and keeps its time until it is reported as failed.
@@ -51,6 +51,11 @@ Reliability::Record Reliability::record_of(Uid uid) const {
 
 bool Reliability::lossy(Uid uid, TimePoint now) const {
   return record_of(uid).gaps_until > now + kGapsTolerated * kHeartbeatsPerGap * options_.heartbeat;
+}
+
+bool Reliability::all_lossy(TimePoint now) const {
+  const auto heard = peers_.heard(now);
+  return heard.size() > 1 && std::all_of(heard.begin(), heard.end(), [&](Uid uid) { return lossy(uid, now); });
 }
 
 bool Reliability::steady(Uid uid, TimePoint now) const {

@@ -21,7 +21,7 @@ class Reliability {
   /// Drops the records of the peers that `Peers` has forgotten.
   void forget();
 
-  /// More than one in twenty of the peer's recent heartbeats were lost or late.
+  /// Recently, more than one of the peer's heartbeats was lost or late in every twenty heartbeat intervals.
   bool lossy(Uid uid, TimePoint now) const;
   /// The peer has been reachable, eligible and not lossy for the hold-down time.
   bool steady(Uid uid, TimePoint now) const;
@@ -39,6 +39,8 @@ class Reliability {
     std::uint64_t short_reigns = 0;
   };
   Record record_of(Uid uid) const;
+  /// Several peers are reachable and all seem lossy, so this member's own link is the likely cause.
+  bool all_lossy(TimePoint now) const;
 
   const Options& options_;
   const Peers& peers_;

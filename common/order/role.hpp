@@ -88,6 +88,11 @@ struct Reign {
     TimePoint until = kNever;
   };
   std::optional<Probe> probe;
+  struct ProbeBackoff {
+    Duration wait{};
+    TimePoint until = kLongAgo;
+  };
+  std::map<Uid, ProbeBackoff> late_probes;
 
   struct HandOver {
     HandOver(Alarms& alarms, Uid successor, bool by_appointment, TimePoint limit)

@@ -163,8 +163,9 @@ bool Transfer::receiving(Uid from) const {
   const auto gap = core_.now.at - arriving_->progress;
   const auto* sender = core_.peers.find(from);
   if (sender != nullptr && sender->lost_at >= arriving_->progress) return gap < 2 * core_.options.suspicion;
-  // Starting again would cost the time spent so far, so it is worth waiting that much longer.
-  const auto spent = arriving_->progress - arriving_->began;
+  // Starting again would cost the time spent so far, so it is worth waiting that much longer for a live sender.
+  const bool live = core_.peers.hears(from, core_.now.at - 6 * core_.options.suspicion);
+  const auto spent = live ? arriving_->progress - arriving_->began : 0us;
   return gap < doubled(6 * core_.options.suspicion, abandoned_, 1) + std::min(spent, kServedFor);
 }
 

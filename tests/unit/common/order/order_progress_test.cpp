@@ -27,6 +27,14 @@ bool preferred_leads_within(Pipe& pipe, Duration limit) {
   return pipe.until([&] { return pipe.leader() == 3; }, limit);
 }
 
+/// Loses every third heartbeat on each of the chosen links.
+void lose_heartbeats(Pipe& pipe, bool (*chosen)(std::uint64_t from, std::uint64_t to)) {
+  pipe.lose([chosen, sent = std::map<std::pair<std::uint64_t, std::uint64_t>, int>()](
+                std::uint64_t from, std::uint64_t to, const wire::OrderMessage& message) mutable {
+    return chosen(from, to) && std::holds_alternative<wire::Beat>(message) && ++sent[{from, to}] % 3 == 0;
+  });
+}
+
 Options quick_return() {
   Options options;
   options.hold_down = 500ms;
@@ -77,15 +85,13 @@ TEST_CASE("a preferred voter does not get the leadership while it is slow or los
   Pipe pipe(options);
   found_three(pipe);
   depose_preferred(pipe);
-  int heartbeats = 0;
-  const auto lose_every_third = [&](std::uint64_t sender, std::uint64_t receiver) {
-    pipe.lose([&heartbeats, sender, receiver](std::uint64_t from, std::uint64_t to, const wire::OrderMessage& message) {
-      return from == sender && to == receiver && std::holds_alternative<wire::Beat>(message) && ++heartbeats % 3 == 0;
-    });
-  };
   SECTION("its disk is slow") { pipe.slow_disk(3, 300ms); }
-  SECTION("it loses incoming messages") { lose_every_third(2, 3); }
-  SECTION("its own messages are lost") { lose_every_third(3, 2); }
+  SECTION("it loses incoming messages") {
+    lose_heartbeats(pipe, [](auto /*from*/, auto to) { return to == 3; });
+  }
+  SECTION("its own messages are lost") {
+    lose_heartbeats(pipe, [](auto from, auto /*to*/) { return from == 3; });
+  }
   CHECK_FALSE(preferred_leads_within(pipe, 5s));
   CHECK(pipe.propose(1, "second", 10ms));
   pipe.heal();
@@ -93,16 +99,31 @@ TEST_CASE("a preferred voter does not get the leadership while it is slow or los
   CHECK(preferred_leads_within(pipe, 10s));
 }
 
-TEST_CASE("a draining leader transfers the leadership even if all its links are lossy") {
+TEST_CASE("a draining leader transfers the leadership even if all links are lossy") {
   Pipe pipe;
   found_three(pipe);
-  int heartbeats = 0;
-  pipe.lose([&](std::uint64_t from, std::uint64_t /*to*/, const wire::OrderMessage& message) {
-    return from == 3 && std::holds_alternative<wire::Beat>(message) && ++heartbeats % 3 == 0;
-  });
+  lose_heartbeats(pipe, [](auto /*from*/, auto /*to*/) { return true; });
   pipe.run(3s);
   pipe.step(3, SetDraining{true});
   CHECK(pipe.until([&] { return pipe.leader() == 2; }, 200ms));
+}
+
+TEST_CASE("a draining leader chooses a healthy voter before a preferred one that is slow") {
+  Pipe pipe;
+  found_three(pipe);
+  pipe.slow_disk(2, 800ms);
+  REQUIRE(pipe.propose(1, "second"));
+  pipe.run(1s);
+  pipe.step(3, SetDraining{true});
+  CHECK(pipe.until([&] { return pipe.leader() == 1; }, 200ms));
+}
+
+TEST_CASE("a lossy leader yields to a healthy preferred voter") {
+  Pipe pipe;
+  found_three(pipe);
+  depose_preferred(pipe);
+  lose_heartbeats(pipe, [](auto from, auto to) { return from == 2 || to == 2; });
+  CHECK(preferred_leads_within(pipe, 10s));
 }
 
 TEST_CASE("the wait for the leadership doubles after each short reign, and a long reign resets it") {
