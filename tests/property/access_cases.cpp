@@ -236,7 +236,7 @@ TEST_CASE("a client is not taken for a node by its routing id") {
 }
 
 TEST_CASE("an open connection keeps a log-in alive, at a node without the customers too") {
-  GuardedHouse house(8);
+  GuardedHouse house(8, true, 0, kIdleSlowdown);
   house.require_accounts();
   std::vector<Visitor> there{house.visit(2, 'a', house.account("ann")), house.visit(8, 'b', house.account("ben"))};
   const auto away = house.account("cy");

@@ -12,6 +12,9 @@ namespace gavel::access {
 
 inline constexpr const char* kRightPassword = "correct horse battery";
 
+/// Slows down the heartbeats of a test that waits for minutes, which would spend nearly all its time on them.
+inline constexpr int kIdleSlowdown = 8;
+
 struct Visitor {
   std::uint64_t node = 1;
   std::string routing_id;
@@ -22,8 +25,8 @@ struct Visitor {
 class GuardedHouse {
  public:
   /// Of more than seven nodes the last has no replica of the customers.
-  explicit GuardedHouse(std::uint64_t nodes = 1, bool keyed = true, std::uint32_t rate = 0)
-      : keyed_(keyed), rate_(rate) {
+  explicit GuardedHouse(std::uint64_t nodes = 1, bool keyed = true, std::uint32_t rate = 0, int slowdown = 1)
+      : keyed_(keyed), rate_(rate), slowdown_(slowdown) {
     shown_ = key_of('o');
     host::found(world, nodes, [this](host::NodeSetup& setup) { set_up(setup); });
     lot = host::start_auction(world, 1, 24h).group;
@@ -96,6 +99,8 @@ class GuardedHouse {
   Bytes key_of(char letter) const { return keyed_ ? Bytes(32, letter) : Bytes(); }
   void set_up(host::NodeSetup& setup) {
     setup.client_is_local = [this] { return local; };
+    setup.options.heartbeat *= slowdown_;
+    setup.options.suspicion *= slowdown_;
     setup.client_rate = rate_;
     setup.key_required = keyed_;
     if (!keyed_) return;
@@ -106,6 +111,7 @@ class GuardedHouse {
 
   bool keyed_;
   std::uint32_t rate_;
+  int slowdown_;
   Bytes shown_;
   std::uint64_t count_ = 0;
 };

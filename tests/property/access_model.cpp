@@ -4,6 +4,7 @@
 #include "node/gateway/log_ins.hpp"
 #include "node/services/mistakes.hpp"
 #include "tests/property/access_house.hpp"
+#include "tests/random_cases.hpp"
 
 namespace gavel::access {
 namespace {
@@ -103,8 +104,10 @@ class AccessPlay {
   std::vector<Person> people_;
 };
 
-std::string first_wrong_bid() {
-  for (std::uint64_t seed = 1; seed <= 6; ++seed)
+constexpr std::uint64_t kPlaySeeds = 6;
+
+std::string first_wrong_bid(std::uint64_t seeds = kPlaySeeds) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed)
     if (const auto wrong = AccessPlay(seed).run(30); !wrong.empty())
       return "seed " + std::to_string(seed) + ", " + wrong;
   return {};
@@ -113,7 +116,7 @@ std::string first_wrong_bid() {
 }  // namespace
 
 TEST_CASE("a bid counts exactly for who may make it, through any node, whatever changes or dies") {
-  CHECK(first_wrong_bid() == "");
+  CHECK(first_wrong_bid(random_cases(kPlaySeeds)) == "");
 }
 
 #define X(name, text)                                   \

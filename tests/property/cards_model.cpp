@@ -15,6 +15,7 @@
 #include "node/outbox/outbox.hpp"
 #include "node/shop/jobs.hpp"
 #include "node/shop/products.hpp"
+#include "tests/random_cases.hpp"
 #include "tests/unit/common/store/store_directory.hpp"
 #include "tools/payment/cashier.hpp"
 
@@ -343,7 +344,7 @@ constexpr std::uint64_t kSeeds = 30;
 }  // namespace
 
 TEST_CASE("whatever is lost, repeated or late, every card payment is booked once and trouble is flagged") {
-  for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
+  for (std::uint64_t seed = 1; seed <= random_cases(kSeeds); ++seed) {
     INFO("seed " << seed);
     REQUIRE(violation_in(seed) == "");
   }

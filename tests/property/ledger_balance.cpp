@@ -13,6 +13,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/ledger/ledger_service.hpp"
+#include "tests/random_cases.hpp"
 
 namespace gavel::ledger {
 namespace {
@@ -294,7 +295,7 @@ std::string first_failure(std::uint64_t seeds) {
 }
 
 TEST_CASE("every cent balances after any sequence of corrections, credit notes, payments and refunds") {
-  CHECK(first_failure(200) == "");
+  CHECK(first_failure(random_cases(200)) == "");
 }
 
 TEST_CASE("the balance checks find a lot that stays billed to its former buyer") {

@@ -13,6 +13,7 @@
 #include "node/people/jobs.hpp"
 #include "node/people/mistakes.hpp"
 #include "node/people/people_service.hpp"
+#include "tests/random_cases.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::people {
@@ -248,7 +249,7 @@ std::string violation_in(std::uint64_t seed) {
 }  // namespace
 
 TEST_CASE("whatever is lost or repeated, IDs resolve, accounts follow their people, and deletions wait for bids") {
-  for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
+  for (std::uint64_t seed = 1; seed <= random_cases(kSeeds); ++seed) {
     CAPTURE(seed);
     REQUIRE(violation_in(seed) == "");
   }

@@ -8,6 +8,7 @@
 #include "common/sale/proof.hpp"
 #include "node/sale/sale_service.hpp"
 #include "tests/property/sale_paper.hpp"
+#include "tests/random_cases.hpp"
 
 namespace gavel::sale {
 namespace {
@@ -490,7 +491,7 @@ struct Made {
 }  // namespace
 
 TEST_CASE("whatever people bid and the house puts right, a sale does as its rules on paper say") {
-  for (std::uint64_t seed = 1; seed <= 400; ++seed) {
+  for (std::uint64_t seed = 1; seed <= random_cases(400); ++seed) {
     const auto found = difference(seed);
     INFO("seed " << seed << ": " << found.value_or(""));
     REQUIRE_FALSE(found.has_value());
@@ -502,11 +503,13 @@ TEST_CASE("the comparison finds each deliberate mistake in a sale") {
   for (const auto& [mistake, name, text] : {GAVEL_SALE_MISTAKES(X)}) {
 #undef X
     active_mistake() = mistake;
-    std::uint64_t seed = 1;
-    while (seed <= 400 && !difference(seed)) ++seed;
+    // The search for a rare bug starts at a seed that is known to find it, and wraps around.
+    const std::uint64_t first = mistake == Mistake::limit_by_price ? 271 : 1;
+    std::uint64_t tried = 0;
+    while (tried < 400 && !difference((first - 1 + tried) % 400 + 1)) ++tried;
     active_mistake() = Mistake::none;
     INFO(name << ": " << text);
-    CHECK(seed <= 400);
+    CHECK(tried < 400);
   }
 }
 

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "tests/property/shop_world.hpp"
+#include "tests/random_cases.hpp"
 
 namespace gavel::shop {
 namespace {
@@ -28,7 +29,7 @@ struct Made {
 }  // namespace
 
 TEST_CASE("whatever people buy and sell and whoever dies meanwhile, the marketplace does as a plain model does") {
-  for (std::uint64_t seed = 1; seed <= 60; ++seed) {
+  for (std::uint64_t seed = 1; seed <= random_cases(60); ++seed) {
     const auto found = difference(seed);
     INFO("seed " << seed << ": " << found.value_or(""));
     REQUIRE_FALSE(found.has_value());

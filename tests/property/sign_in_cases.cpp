@@ -4,6 +4,7 @@
 #include "node/access/recent_login.hpp"
 #include "node/services/sql/mistakes.hpp"
 #include "tests/property/sign_in_site.hpp"
+#include "tests/random_cases.hpp"
 
 namespace gavel::access {
 namespace {
@@ -56,7 +57,7 @@ std::string first_violation(std::uint64_t seed) {
 }  // namespace
 
 TEST_CASE("an old remembered login cannot change the e-mail address or delete the account") {
-  SignInSite site;
+  SignInSite site(1, kIdleSlowdown);
   auto login = site.sign_up("ann");
   site.give_verified_address(login, "ann@example.org");
   const auto tell = [&](const auto& command) {
@@ -78,7 +79,7 @@ TEST_CASE("an old remembered login cannot change the e-mail address or delete th
 }
 
 TEST_CASE("codes and reset links work exactly once, whichever node dies") {
-  for (std::uint64_t seed = 1; seed <= 3; ++seed) CHECK_THAT(first_violation(seed), Catch::Equals(""));
+  for (std::uint64_t seed = 1; seed <= random_cases(3); ++seed) CHECK_THAT(first_violation(seed), Catch::Equals(""));
 }
 
 TEST_CASE("the sign-in checker finds a code and a link that work twice") {
@@ -166,7 +167,7 @@ TEST_CASE("an address without an owner does not log in to an account whose name 
 }
 
 TEST_CASE("a login that is kept alive stops being recent") {
-  SignInSite site;
+  SignInSite site(1, kIdleSlowdown);
   site.sign_up("ann");
   const auto login = site.log_in("ann");
   for (Duration age{}; age <= kRecentLogin; age += customers::kIdle / 2) {

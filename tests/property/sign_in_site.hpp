@@ -14,7 +14,7 @@ inline constexpr const char* kTotpSecret = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 
 class SignInSite : public GuardedHouse {
  public:
-  explicit SignInSite(std::uint64_t nodes = 1) : GuardedHouse(nodes) {
+  explicit SignInSite(std::uint64_t nodes = 1, int slowdown = 1) : GuardedHouse(nodes, true, 0, slowdown) {
     persons = reply<directory::StandingOpened>(tell(ops, kDirectoryGroup, directory::OpenStanding{"house/people"}))
                   .standing.group;
     world.run(1s);

@@ -4,6 +4,7 @@
 
 #include "common/base/random.hpp"
 #include "tests/property/wire_messages.hpp"
+#include "tests/random_cases.hpp"
 
 namespace gavel::wire {
 namespace {
@@ -26,7 +27,7 @@ void for_random_specimens(std::uint64_t seeds, Check&& check, std::uint64_t firs
 }  // namespace
 
 TEST_CASE("every message is read back as it was written") {
-  for_random_specimens(kSeeds, [](const Message& message, const Specimen& specimen) {
+  for_random_specimens(random_cases(kSeeds), [](const Message& message, const Specimen& specimen) {
     const auto back = message.read(specimen.bytes);
     if (!back) FAIL(back.error().message);
     if (back->text != specimen.text || back->bytes != specimen.bytes) FAIL(specimen.text);
@@ -34,7 +35,7 @@ TEST_CASE("every message is read back as it was written") {
 }
 
 TEST_CASE("a message that is cut short anywhere is refused") {
-  for_random_specimens(kMutatedSeeds, [](const Message& message, const Specimen& specimen) {
+  for_random_specimens(random_cases(kMutatedSeeds), [](const Message& message, const Specimen& specimen) {
     const BytesView bytes = specimen.bytes;
     const std::size_t step = bytes.size() / 512 + 1;
     for (std::size_t length = 0; length < bytes.size(); length += step)
@@ -43,7 +44,7 @@ TEST_CASE("a message that is cut short anywhere is refused") {
 }
 
 TEST_CASE("a message with a byte more is refused") {
-  for_random_specimens(kMutatedSeeds, [](const Message& message, const Specimen& specimen) {
+  for_random_specimens(random_cases(kMutatedSeeds), [](const Message& message, const Specimen& specimen) {
     if (message.accepts(specimen.bytes + '\0')) FAIL(specimen.text);
   });
 }
@@ -53,7 +54,10 @@ TEMPLATE_TEST_CASE_SIG("a message with one byte changed is refused in words, or 
                        "", ((std::uint64_t Part), Part), 1, 2, 3, 4, 5, 6) {
   std::uint64_t accepted = 0;
   std::uint64_t refused = 0;
+  std::uint64_t index = 0;
   const auto change_bytes = [&](const Message& message, const Specimen& specimen) {
+    // With fewer cases, each message is in only one of the parts.
+    if (runs_fewer_cases() && index++ % kMutatedSeeds + 1 != Part) return;
     Bytes bytes = specimen.bytes;
     const std::size_t step = bytes.size() / 256 + 1;
     for (std::size_t at = 0; at < bytes.size(); at += step) {

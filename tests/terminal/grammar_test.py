@@ -1,6 +1,8 @@
 """grammar_test.py GAVEL: the grammar NOUN VERB, its help and completion, and the spellings of 1.0.0. No node runs."""
 
+import functools
 import json
+import os
 import pathlib
 import re
 import shlex
@@ -20,12 +22,14 @@ RELEASED = released_commands()
 END = "--zzzzzzzz"
 
 
+@functools.cache
 def gavel(*words: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run([GAVEL, *words], capture_output=True, text=True, timeout=30, stdin=subprocess.DEVNULL, env={"LC_ALL": "C"})
 
 
 def lines_of(parameters: list[Parameter]) -> Iterator[list[str]]:
-    """Valid words after a command: one line with all its arguments, and one for each name of each option."""
+    """Valid words after a command: one line with all its arguments, and one for each name of each option.
+    In `make test`, options that exclude no other share a line, because starting the program takes most of the time."""
     def line(excluded: list[str], *option: str) -> list[str]:
         kept = [one for one in parameters if one.names()[-1] not in excluded]
         arguments = [one.sample()[0] for one in kept if not one.is_option()]
@@ -33,10 +37,16 @@ def lines_of(parameters: list[Parameter]) -> Iterator[list[str]]:
         return [*arguments, *required, *option]
 
     yield line(["--off"])
+    shared: dict[int, list[str]] = {}
     for option in parameters:
         if option.is_option() and "--help" not in option.names():
-            for name in option.names():
-                yield line([*option.related("Excludes"), option.names()[-1]], name, *option.sample())
+            for index, name in enumerate(option.names()):
+                if "GAVEL_FEWER_CASES" in os.environ and not option.related("Excludes") and "REQUIRED" not in option.shown:
+                    shared.setdefault(index, []).extend([name, *option.sample()])
+                else:
+                    yield line([*option.related("Excludes"), option.names()[-1]], name, *option.sample())
+    for options in shared.values():
+        yield line([], *options)
 
 
 def is_group(command: tuple[str, ...]) -> bool:

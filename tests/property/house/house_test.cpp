@@ -7,6 +7,7 @@
 #include "common/sale/mistakes.hpp"
 #include "node/services/sql/mistakes.hpp"
 #include "tests/property/house/run.hpp"
+#include "tests/random_cases.hpp"
 
 namespace gavel::house {
 namespace {
@@ -27,8 +28,10 @@ std::pair<std::uint64_t, std::uint64_t> chosen_seeds() {
 }
 
 /// Runs seeds with only one rule's checker, until it reports a violation that contains `symptom`.
-Options find_violation(Rule rule, const std::string& symptom, Level level) {
-  for (Options options{1, level, rule}; options.seed <= kSeedsToFindBug; ++options.seed) {
+/// The search starts at `first`, which for a rare bug is a seed that is known to find it, and wraps around.
+Options find_violation(Rule rule, const std::string& symptom, Level level, std::uint64_t first = 1) {
+  for (std::uint64_t tried = 0; tried < kSeedsToFindBug; ++tried) {
+    Options options{(first - 1 + tried) % kSeedsToFindBug + 1, level, rule};
     const Report report = run(options);
     if (report.broken != rule || report.failure.find(symptom) == std::string::npos) continue;
     SUCCEED("seed " << options.seed << ": " << report.failure);
@@ -40,10 +43,10 @@ Options find_violation(Rule rule, const std::string& symptom, Level level) {
 
 /// The seed that fails with the bug must pass without it.
 template <class Mistake>
-void check_catches(Rule rule, Mistake bug, const std::string& symptom) {
+void check_catches(Rule rule, Mistake bug, const std::string& symptom, std::uint64_t first = 1) {
   Mistake& active = std::get<Mistake&>(std::tie(sale::active_mistake(), shop::active_mistake()));
   active = bug;
-  const Options failing = find_violation(rule, symptom, kLevel);
+  const Options failing = find_violation(rule, symptom, kLevel, first);
   active = Mistake::none;
   CHECK(run(failing).failure == "");
 }
@@ -88,7 +91,7 @@ TEST_CASE("a merged buyer's fee stays on its invoice when a restore leaves the s
 }
 
 TEST_CASE("a run ends the same whether or not new leaders start from snapshots") {
-  for (std::uint64_t seed = 1; seed <= 6; ++seed) {
+  for (std::uint64_t seed = 1; seed <= random_cases(6); ++seed) {
     CAPTURE(seed);
     const Report reloaded = run({.seed = seed, .reloads = true});
     const Report continued = run({.seed = seed, .reloads = false});
@@ -102,7 +105,7 @@ TEST_CASE("the rule about people catches its injected bugs") {
   check_catches(Rule::person, sale::Mistake::ignores_idempotency_key, "but their documents show");
   check_catches(Rule::person, shop::Mistake::ignores_other_refunds, "more than they paid");
   check_catches(Rule::person, sale::Mistake::trusts_namesakes, " sees ");
-  check_catches(Rule::person, sale::Mistake::ignores_merges, "cannot see");
+  check_catches(Rule::person, sale::Mistake::ignores_merges, "cannot see", 17);
 }
 
 TEST_CASE("the rule about objects catches its injected bugs") {
@@ -113,8 +116,8 @@ TEST_CASE("the rule about objects catches its injected bugs") {
 }
 
 TEST_CASE("the rule about billing again catches its injected bugs") {
-  check_catches(Rule::billing, sale::Mistake::rate_reissues, "nothing about it has changed");
-  check_catches(Rule::billing, sale::Mistake::drops_reductions, "lacks a reduction");
+  check_catches(Rule::billing, sale::Mistake::rate_reissues, "nothing about it has changed", 19);
+  check_catches(Rule::billing, sale::Mistake::drops_reductions, "lacks a reduction", 68);
 }
 
 TEST_CASE("the rule about balances catches its injected bugs") {
@@ -124,11 +127,11 @@ TEST_CASE("the rule about balances catches its injected bugs") {
 
 TEST_CASE("the model finds the faults of version 1.1.0 at feature level 3") {
   constexpr Level kReleased = 3;
-  find_violation(Rule::person, "but is addressed to", kReleased);
-  find_violation(Rule::person, "more than they paid", kReleased);
+  find_violation(Rule::person, "but is addressed to", kReleased, 12);
+  find_violation(Rule::person, "more than they paid", kReleased, 79);
   find_violation(Rule::object, "is both", kReleased);
-  find_violation(Rule::object, "is owed", kReleased);
-  find_violation(Rule::billing, "nothing about it has changed", kReleased);
+  find_violation(Rule::object, "is owed", kReleased, 13);
+  find_violation(Rule::billing, "nothing about it has changed", kReleased, 36);
 }
 
 // Each of these seeds once found a fault. Changing the actions changes what a seed does.

@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "common/store/durable_store.hpp"
+#include "tests/random_cases.hpp"
 #include "tests/unit/common/store/store_directory.hpp"
 #include "tests/unit/common/store/store_scenario.hpp"
 
@@ -170,7 +171,7 @@ TEST_CASE("damage in the middle is reported even if the mark is an old one, as a
 }
 
 TEST_CASE("P6 durability: a crash at any byte of a write is torn and cut, never damage") {
-  for (std::uint64_t seed = 1; seed <= 6; ++seed) {
+  for (std::uint64_t seed = 1; seed <= random_cases(6); ++seed) {
     const auto before = write_log(seed, 9);
     const Directory directory;
     for (std::uint64_t bytes = 0; bytes < 3 * kBlock; bytes += bytes % kBlock < 500 ? 1 : 61) {
