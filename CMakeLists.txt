@@ -74,12 +74,11 @@ endif()
 add_compile_options(${sanitizers})
 add_link_options(${sanitizers})
 
+include(tools/cmake/large_units.cmake)
+
 # GCC spends a seventh of its time on collecting its garbage. Where each core has 3 GiB, it begins with that at a third of what it has.
-cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
-cmake_host_system_information(RESULT memory QUERY TOTAL_PHYSICAL_MEMORY)
-math(EXPR plenty "3072 * ${cores}")
-if(GAVEL_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND memory GREATER plenty)
-  math(EXPR third "${memory} / ${plenty} * 1048576")
+if(GAVEL_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND memory_per_core GREATER 3072)
+  math(EXPR third "${memory_per_core} / 3072 * 1048576")
   add_compile_options(--param=ggc-min-heapsize=${third})
 endif()
 
@@ -139,5 +138,6 @@ else()
       add_subdirectory(tests)
     endif()
     gavel_precompile(${PROJECT_SOURCE_DIR})
+    gavel_merge_libraries()
   endif()
 endif()

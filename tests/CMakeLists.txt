@@ -43,7 +43,8 @@ gavel_use_catch(gavel_small_world)
 
 # gavel_add_test(<name> LABEL <label> SOURCES <file>... [LIBRARIES <library>...] [PROPERTIES <name> <value>...])
 # One Catch2 program; the properties are those of ctest (TIMEOUT, RUN_SERIAL, ...) and hold for each of its test cases.
-# Its files are compiled 16 at a time. If a file's local names collide with another's, give the file a namespace of its own.
+# A test case that cannot run reports that with WARN("TEST skipped 'REASON'").
+# Files are compiled together. If a file's local names collide with another's, give the file a namespace of its own.
 function(gavel_add_test name)
   cmake_parse_arguments(PARSE_ARGV 1 test "" "LABEL" "SOURCES;LIBRARIES;PROPERTIES")
   add_executable(${name} ${test_SOURCES})
@@ -52,6 +53,10 @@ function(gavel_add_test name)
   target_link_libraries(${name} PRIVATE stdc++ ${test_LIBRARIES})
   gavel_use_catch(${name})
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
+  if(merged_tests MATCHES " ${name}( |;|$)")
+    set_target_properties(${name} PROPERTIES EXCLUDE_FROM_ALL ON)
+    return()
+  endif()
   if(TARGET ${test_LABEL}-tests)
     add_dependencies(${test_LABEL}-tests ${name})
   else()
@@ -61,7 +66,7 @@ function(gavel_add_test name)
     list(APPEND test_PROPERTIES TIMEOUT 900)
   endif()
   catch_discover_tests(${name} TEST_PREFIX "${name}: " DISCOVERY_MODE PRE_TEST EXTRA_ARGS --warn NoTests
-                       PROPERTIES LABELS ${test_LABEL} TIMEOUT 120 ${test_PROPERTIES})
+                       PROPERTIES LABELS ${test_LABEL} TIMEOUT 120 SKIP_REGULAR_EXPRESSION TEST.skipped ${test_PROPERTIES})
 endfunction()
 
 # gavel_find_tests(<result> <prefix>...) lists the files <prefix>_*.cpp in this folder and below it. They are sorted by
@@ -83,6 +88,8 @@ function(gavel_add_tests_by_layer label)
       # Tests of real sockets and disks have deadlines, and would meet in them: one at a time.
       if(layer MATCHES "bus|store|database|group|payment")
         set(properties RESOURCE_LOCK ${layer})
+      elseif(layer STREQUAL "wire")  # Otherwise, malloc returns each large message's memory to the kernel.
+        set(properties ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.top_pad=16777216)
       else()
         set(properties)
       endif()
@@ -93,6 +100,7 @@ function(gavel_add_tests_by_layer label)
 endfunction()
 
 gavel_add_directories(unit property sim trace cluster terminal web released fuzz lint install)
+gavel_merge_tests()
 
 # The simulator, a hundred seeds at a time, so that all cores have something to do. A failing seed prints its replay.
 set(GAVEL_SIM_SEEDS 2000 CACHE STRING "How many seeds the tests simulate")

@@ -14,10 +14,10 @@ function(gavel_library name)
   set_target_properties(${name} PROPERTIES UNITY_BUILD ${GAVEL_UNITY} UNITY_BUILD_BATCH_SIZE 0)
 endfunction()
 
-# gavel_units(<target> <names>...) splits a target's translation unit, so that an edit rebuilds within 30 seconds.
+# gavel_split(<target> <names>...) splits a target's translation unit.
 # Each <names> becomes one unit. It is a regular expression for the names of files (without .cpp) or of their folders.
 # The last match counts, and the remaining sources stay together.
-function(gavel_units target)
+function(gavel_split target)
   get_target_property(sources ${target} SOURCES)
   set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
   set_source_files_properties(${sources} PROPERTIES UNITY_GROUP rest)
@@ -27,6 +27,14 @@ function(gavel_units target)
     string(REGEX MATCH "[a-z_]*[a-z]" unit ${names})
     set_source_files_properties(${matching} PROPERTIES UNITY_GROUP ${unit})
   endforeach()
+endfunction()
+
+# Splits a target only in a build with small units (large_units.cmake). In an optimized build, only the CLI can be a large
+# unit. The size of a unit changes what is inlined, and a server's code should not depend on the machine that built it.
+function(gavel_units target)
+  if(NOT large_units OR NOT (GAVEL_QUICK OR target STREQUAL "gavel_cli"))
+    gavel_split(${target} ${ARGN})
+  endif()
 endfunction()
 
 # For targets that list their sources: compiles 16 of them at a time.

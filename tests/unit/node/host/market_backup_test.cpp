@@ -15,7 +15,7 @@
 #include "node/host/node_setup.hpp"
 #include "tests/unit/common/store/store_directory.hpp"
 
-namespace gavel::host {
+namespace gavel::host::market_backup_test {
 namespace {
 
 constexpr GroupId kShelves{6};
@@ -95,4 +95,4 @@ TEST_CASE("whoever does not ask for the database gets the state alone, and leave
   CHECK(copies() == 0);
 }
 
-}  // namespace gavel::host
+}  // namespace gavel::host::market_backup_test

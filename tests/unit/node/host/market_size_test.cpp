@@ -20,7 +20,7 @@
 #include "node/shop/products.hpp"
 #include "tests/unit/common/store/store_directory.hpp"
 
-namespace gavel::host {
+namespace gavel::host::market_size_test {
 namespace {
 
 using namespace products;
@@ -259,4 +259,4 @@ TEST_CASE("ten million items make no snapshot or digest slow, and a restart veri
   check(costs_at(10'000'000));
 }
 
-}  // namespace gavel::host
+}  // namespace gavel::host::market_size_test
