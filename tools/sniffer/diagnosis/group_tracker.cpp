@@ -92,7 +92,10 @@ void GroupTracker::distrust(WallTime since) {
 }
 
 bool GroupTracker::prune(const std::set<Uid>& silent, WallTime now) {
-  if (auto listed = names_.voters(id_); listed != listed_voters_) {
+  // The metadata group lists the planned voters, and only a leader can carry out a plan.
+  const bool has_leader = std::ranges::any_of(
+      replicas_, [now](const auto& item) { return item.second.is_fresh(now) && item.second.beat.following; });
+  if (auto listed = names_.voters(id_); listed != listed_voters_ && (has_leader || voters_.empty())) {
     listed_voters_ = std::move(listed);
     if (!voters_from_log_) voters_ = listed_voters_;
   }
@@ -150,9 +153,13 @@ Quorum GroupTracker::quorum(const std::set<Uid>& silent, WallTime now) const {
       visible[voter] = &replica->second;
   }
   const auto is_majority = [this](std::size_t count) { return 2 * count > voters_.size(); };
+  // A replica that has not seen any of the group's terms is a planned replacement, and cannot vote yet.
+  std::vector<Uid> joined = voters_;
+  if (std::ranges::any_of(visible, [](const auto& item) { return item.second->beat.promised != wire::Term{}; }))
+    std::erase_if(joined, [&visible](Uid uid) { return visible.contains(uid) && !visible.at(uid)->beat.promised; });
   for (const auto& [uid, replica] : visible) {
-    std::size_t connected = 1;
-    for (const Uid peer : voters_)
+    auto connected = static_cast<std::size_t>(std::ranges::count(joined, uid));
+    for (const Uid peer : joined)
       if (peer != uid && replica->hears(peer) && (!visible.contains(peer) || visible.at(peer)->hears(uid))) ++connected;
     if (is_majority(connected)) return Quorum::present;
   }

@@ -45,6 +45,24 @@ TEST_CASE_METHOD(Diagnosed, "the diagnosis names a partition and the groups with
   CHECK(listener.ended().size() == 2);
 }
 
+TEST_CASE_METHOD(Diagnosed, "a planned replacement does not give a partitioned group a quorum") {
+  const std::vector planned{Uid{2}, Uid{3}, Uid{4}, Uid{5}};
+  SECTION("the sniffer learns of the plan during the partition") { lose_leader(); }
+  SECTION("the sniffer knows only the plan") {
+    names.learn_voters(kLot, planned);
+    run(1s);
+    adjust = [](std::uint64_t node, GroupId group, wire::Beat& beat) {
+      if (group == kLot) beat.following = {};
+      if (group == kLot && node == 5) beat.promised = {};
+    };
+  }
+  block({1, 2}, {3, 4, 5});
+  block({3, 4, 5}, {1, 2});
+  run(1s);
+  names.learn_voters(kLot, planned);
+  CHECK(sentence() == "n1 and n2 cannot reach n3, n4 and n5; lot-1 has no quorum");
+}
+
 TEST_CASE_METHOD(Diagnosed, "the diagnosis names only the cut links of a partial partition, with n2 before n10") {
   names.learn_node(Uid{1}, "n10");
   block({1, 2}, {4});
