@@ -123,7 +123,7 @@ class FaultTools(ClusterTest):
             running = self.cluster.live()
             try:
                 said = self.tool("rolling-restart", code=1)
-                self.assertRegex(said, rf"{group} would have no quorum.* Start .*{node.name}")
+                self.assertRegex(said, rf"{group} would have no quorum.* Start .*{node.name}.*cluster restart {node.number} --dir")
                 self.assertEqual(self.cluster.live(), running)
             except AssertionError:
                 self.adopt_nodes()

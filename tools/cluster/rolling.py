@@ -5,6 +5,7 @@ next one when this one is caught up in everything that it serves. Whoever is idl
 import time
 from collections.abc import Collection
 
+from advice import command_for, restart_command
 from client import DIRECTORY
 from local_cluster import LocalCluster
 from processes import Failure, wait_until
@@ -46,8 +47,10 @@ def require_spare_voters(cluster: LocalCluster, groups: Collection[str] | None) 
     for group, voters in sorted(voters_of.items(), key=lambda item: item[0] != DIRECTORY):
         up, quorum = len(running.intersection(voters)), len(voters) // 2 + 1
         if up <= quorum:
-            down = sorted(set(voters) - running)
-            advice = f"Start {', '.join(down)} first" if down else "Run `gavel health`, and give the group more replicas first"
+            down = [node for node in cluster.nodes if node.name in voters and node.name not in running]
+            restarts = " && ".join(restart_command(cluster.directory, node.number) for node in down)
+            advice = (f"Start {cluster.named(down)} first, with `{restarts}`" if down else
+                      f"Run `{command_for(cluster.directory, 'status', 'status')}`, and give the group more replicas first")
             raise Failure(f"cannot restart a node: {group} would have no quorum, because it needs {quorum} of its "
                           f"{len(voters)} voters and has only {up} running. {advice}")
 
