@@ -85,7 +85,11 @@ std::string Frame::text() const {
 bool edit(std::string& input, const Key& key, std::size_t max_bytes) {
   switch (key.code) {
     case Key::Code::text:
-      if (input.size() + key.text.size() <= max_bytes) input += key.text;
+    case Key::Code::paste:
+      for (const Glyph& glyph : glyphs_of(key.text)) {
+        if (input.size() + glyph.bytes.size() > max_bytes) break;
+        input += glyph.bytes;
+      }
       return true;
     case Key::Code::backspace:
       while (!input.empty() && (input.back() & 0xc0) == 0x80) input.pop_back();

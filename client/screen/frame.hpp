@@ -46,6 +46,7 @@ struct Frame {
 struct Key {
   enum class Code {
     text,
+    paste,  ///< Pasted text. It never acts as Enter, Tab or a shortcut.
     enter,
     escape,
     backspace,
@@ -64,12 +65,12 @@ struct Key {
     quit,  ///< Ctrl-C, Ctrl-D, SIGTERM, or the terminal is gone
   };
   Code code = Code::text;
-  std::string text = {};  ///< For Code::text, one character in UTF-8.
+  std::string text = {};  ///< UTF-8: one character for Code::text, and one line for Code::paste.
 
   bool is(char letter) const { return code == Code::text && text.size() == 1 && text[0] == letter; }
 };
 
-/// Applies a character, Backspace or Ctrl-U to a line of input. Returns false for any other key.
+/// Applies a character, pasted text, Backspace or Ctrl-U to a line of input. Returns false for any other key.
 bool edit(std::string& input, const Key& key, std::size_t max_bytes);
 
 /// Removes control characters and changes of writing direction. Tabs and line breaks become spaces, and invalid bytes

@@ -13,6 +13,7 @@
 #include <cstring>
 #include <cwchar>
 #include <iostream>
+#include <utility>
 
 #include "client/print/failure.hpp"
 #include "client/remote/interrupts.hpp"
@@ -28,6 +29,13 @@ constexpr std::array kFatalSignals{SIGHUP, SIGQUIT, SIGABRT, SIGSEGV, SIGBUS,  S
                                    SIGILL, SIGPIPE, SIGALRM, SIGUSR1, SIGUSR2, SIGXFSZ};
 constexpr int kEscapeDelayMs = 25;
 
+/// In bracketed paste mode, the terminal sends a marker before and after pasted text.
+constexpr std::string_view kPasteModeOn = "\x1b[?2004h";
+constexpr std::string_view kPasteModeOff = "\x1b[?2004l";
+/// The markers' key codes. ncurses gives the codes just above KEY_MAX to a terminal's extra keys.
+constexpr int kPasteBegins = KEY_MAX + 1000;
+constexpr int kPasteEnds = kPasteBegins + 1;
+
 /// What restores the terminal. It is prepared in advance, because a signal handler cannot call ncurses.
 struct Saved {
   SCREEN* session = nullptr;
@@ -35,7 +43,25 @@ struct Saved {
   std::string reset_sequence;
   int standard_error = -1;
   int held_errors = -1;
+  struct sigaction ncurses_suspend {};
 } saved;
+
+bool send_to_terminal(std::string_view sequence) { return write(STDOUT_FILENO, sequence.data(), sequence.size()) >= 0; }
+
+extern "C" void suspend_without_paste_mode(int number) {
+  send_to_terminal(kPasteModeOff);
+  saved.ncurses_suspend.sa_handler(number);  // Returns when the program continues.
+  send_to_terminal(kPasteModeOn);
+}
+
+void enable_paste_mode() {
+  define_key("\x1b[200~", kPasteBegins);
+  define_key("\x1b[201~", kPasteEnds);
+  sigaction(SIGTSTP, nullptr, &saved.ncurses_suspend);
+  if (saved.ncurses_suspend.sa_handler != SIG_DFL && saved.ncurses_suspend.sa_handler != SIG_IGN)
+    std::signal(SIGTSTP, suspend_without_paste_mode);
+  send_to_terminal(kPasteModeOn);
+}
 
 void hold_errors() {
   std::array<int, 2> ends{};
@@ -59,7 +85,7 @@ void release_errors() {
 
 extern "C" void restore_terminal_and_die(int number) {
   tcsetattr(STDIN_FILENO, TCSANOW, &saved.modes);
-  if (write(STDOUT_FILENO, saved.reset_sequence.data(), saved.reset_sequence.size()) >= 0) release_errors();
+  if (send_to_terminal(saved.reset_sequence)) release_errors();
   std::signal(number, SIG_DFL);
   std::raise(number);
 }
@@ -135,6 +161,26 @@ std::optional<Key> key_of(wint_t input, bool is_function_key) {
   return Key{Code::text, std::move(text)};
 }
 
+/// Reads up to the closing marker. A slash joins lines and cells, because "1 200" would be a valid amount.
+Key read_paste() {
+  constexpr int kLostMarkerMs = 2000;
+  constexpr std::size_t kMaxBytes = 4096;
+  wtimeout(stdscr, kLostMarkerMs);
+  Key pasted{Key::Code::paste};
+  bool after_break = false;
+  while (!cli::interrupted()) {
+    wint_t input = 0;
+    const int status = wget_wch(stdscr, &input);
+    if (status == ERR || (status == KEY_CODE_YES && std::cmp_equal(input, kPasteEnds))) break;
+    const auto key = key_of(input, status == KEY_CODE_YES);
+    if (!key || pasted.text.size() >= kMaxBytes) continue;
+    if (key->code == Key::Code::text && after_break && !pasted.text.empty()) pasted.text += " / ";
+    after_break = key->code != Key::Code::text;
+    pasted.text += key->text;
+  }
+  return pasted;
+}
+
 bool terminal_is_gone() {
   pollfd input{STDIN_FILENO, 0, 0};
   return poll(&input, 1, 0) > 0;
@@ -163,7 +209,7 @@ Terminal::Terminal(bool colour) : colour_(colour), utf8_(terminal_uses_utf8()) {
   if (saved.session == nullptr)
     cli::fail_with(cli::Exit::usage,
                    "cannot open the screen: this machine does not know your terminal's type. Set TERM=xterm-256color");
-  saved.reset_sequence.clear();
+  saved.reset_sequence = kPasteModeOff;
   for (const char* capability : {"sgr0", "cnorm", "rmkx", "rmcup"})
     if (const char* sequence = tigetstr(capability)) saved.reset_sequence += sequence;
   hold_errors();
@@ -172,6 +218,7 @@ Terminal::Terminal(bool colour) : colour_(colour), utf8_(terminal_uses_utf8()) {
   noecho();
   keypad(stdscr, true);
   set_escdelay(kEscapeDelayMs);
+  enable_paste_mode();
   colour_ = colour_ && has_colors() && start_color() == OK;
   if (!colour_) return;
   const short background = use_default_colors() == OK ? short{-1} : short{COLOR_BLACK};
@@ -179,6 +226,8 @@ Terminal::Terminal(bool colour) : colour_(colour), utf8_(terminal_uses_utf8()) {
 }
 
 Terminal::~Terminal() {
+  sigaction(SIGTSTP, &saved.ncurses_suspend, nullptr);
+  send_to_terminal(kPasteModeOff);
   endwin();
   delscreen(saved.session);
   replace_fatal_handlers(restore_terminal_and_die, SIG_DFL);
@@ -224,6 +273,7 @@ std::optional<Key> Terminal::read_key(Duration wait) {
   wint_t input = 0;
   const int status = wget_wch(stdscr, &input);
   if (status == ERR) return std::nullopt;
+  if (status == KEY_CODE_YES && std::cmp_equal(input, kPasteBegins)) return read_paste();
   auto key = key_of(input, status == KEY_CODE_YES);
   if (key && key->code == Key::Code::resize) clearok(curscr, true);
   return key;

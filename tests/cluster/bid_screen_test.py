@@ -59,6 +59,28 @@ class BiddingClient(ClusterTest):
         self.assertEqual(screen.wait_for_exit(), 0)
         self.assertEqual(self.client.run("bid", "--screen")[0], 2)
 
+    def test_unintended_bids(self) -> None:
+        """neither pasted text nor keys in a window that is too small place a bid"""
+        self.start("lot-7")
+        screen = self.open("bid", "--screen")
+        screen.wait_for("No bids yet")
+        for pasted, shown in (("21\n200\n", "21 / 200"), ("quite\x1b\x15\t22\n", "quite / 22"), ("3500\ny\n", "3500 / y")):
+            screen.paste(pasted)
+            screen.wait_for(f"Bid on lot-7: {shown}$")
+            screen.press("C-u")
+        screen.press("Tab")
+        screen.paste("\t23\n")
+        self.enter(screen, "", "(?s)ann: 23.*sent message")
+        screen.press("Tab")
+        screen.paste("24\n")
+        self.enter(screen, "", "accepted: 24.00 EUR")
+        self.enter(screen, "30", "already the high bidder")
+        screen.resize(20, 5)
+        screen.wait_for("Enlarge")
+        screen.type("y\rq")
+        self.assertEqual(screen.wait_for_exit(), 0)
+        self.assertEqual(self.amounts("lot-7"), ["24.00 EUR"])
+
     def test_sale(self) -> None:
         """the bidding screen registers for a sale, hides maximum bids, reports a failover, and stays on a lot that has closed"""
         (self.directory / "lots.csv").write_text("lot,title,start\n2,A clock,100\n10,A vase,100\n")
@@ -111,6 +133,7 @@ class BiddingClient(ClusterTest):
         shell.resize(160, 100)
         shell.wait_for("gavel>")
         for command, expected in (("bid 25", "joined no auction"), ("list", "lot-2 .*running"), ("join lot-2", "ann has joined"),
+                                  ("bid 2..5", "not an amount"), ("bid 3 EUR", "too low"),
                                   ("bid 25", "accepted: 25.00 EUR"), ("like", "1 like"), ("say lot-2 hello", "sent message"),
                                   ("history", "ann +25.00 EUR"), ("auction item add Vase --start 1 --id lot-10", "added item"),
                                   ("start lot-10", "bid with"), ("join lot-10", "has joined lot-10"),
@@ -122,7 +145,9 @@ class BiddingClient(ClusterTest):
         self.assertNotRegex(shown, r"ann joined|ann left|high bidder at 25|ann: hello|\(Vase\)|auction lot-10 runs")
         self.assertEqual(shown.count("1 like"), 1)
 
-        piped = subprocess.run(self.client.command("--as", "ben", "shell"), input="join lot-2\nbid -o table 40 --yes\nhistory\n",
+        script = "help list\njoin lot-2\nbid -o table 40 --yes\nhistory\n"
+        piped = subprocess.run(self.client.command("--as", "ben", "shell"), input=script,
                                capture_output=True, text=True, timeout=60, check=True).stdout
+        self.assertIn("auction list", piped)
         self.assertIn("accepted: 40.00 EUR", piped)
         self.assertIn("lot-2: ben joined", piped)

@@ -47,6 +47,10 @@ class Tmux:
     def type(self, text: str) -> None:
         self._tmux("send-keys", "-l", "--", text)
 
+    def paste(self, text: str) -> None:
+        """Pastes as a terminal does: between markers, if the program has asked for them."""
+        self._tmux("set-buffer", "--", text, ";", "paste-buffer", "-p")
+
     def resize(self, columns: int, rows: int) -> None:
         self._tmux("resize-window", "-x", str(columns), "-y", str(rows))
 

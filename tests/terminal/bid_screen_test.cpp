@@ -64,6 +64,14 @@ TEST_CASE_METHOD(Keyboard, "only a line that says yes confirms a bid") {
   CHECK(state.press({KeyCode::escape}).answer == false);
 }
 
+TEST_CASE_METHOD(Keyboard, "a chat line that was typed before a question appeared does not answer it") {
+  state.set_progress({.pending = true});
+  state.press({KeyCode::tab});
+  type("yes");
+  state.set_progress({.pending = true, .question = "bid 2500.00 EUR anyway?"});
+  CHECK(enter("").answer == false);
+}
+
 TEST_CASE_METHOD(Keyboard, "a second bid stays in the line while the first is pending") {
   state.progress.pending = true;
   CHECK_FALSE(enter("30").request);

@@ -151,9 +151,9 @@ std::string key_summary(const State& state, bool scrolls) {
   return " AMOUNT Enter bid   Up/Down select   Tab chat   l like   ? help   q quit";
 }
 
-bool is_too_small(screen::Size size) { return size.columns < kSmallest.columns || size.rows < kSmallest.rows; }
-
 }  // namespace
+
+bool is_too_small(screen::Size size) { return size.columns < kSmallest.columns || size.rows < kSmallest.rows; }
 
 std::size_t scroll_limit(const State& state, screen::Size size) {
   if (is_too_small(size)) return 0;

@@ -35,7 +35,8 @@ Request interact(State& state, Feed& feed, Sender& sender) {
   Request last;
   for (;;) {
     state.update(feed.snapshot());
-    state.progress = sender.progress();
+    state.set_progress(sender.progress());
+    state.hidden = is_too_small(terminal.size());
     state.scroll = std::min(state.scroll, scroll_limit(state, terminal.size()));
     feed.select(state.selected);
     terminal.draw(draw(state, terminal.size(), bus::wall_now() + state.snapshot.clock_offset));

@@ -71,6 +71,11 @@ void State::update(Snapshot latest) {
   if (selected.empty() && input.empty()) move_selection(*this, 0);
 }
 
+void State::set_progress(Progress latest) {
+  if (!latest.question.empty() && latest.question != progress.question) input.clear();
+  progress = std::move(latest);
+}
+
 std::optional<std::size_t> State::position() const {
   if (!snapshot.listings) return {};
   const auto found = std::ranges::find(*snapshot.listings, selected, &Listing::id);
@@ -81,6 +86,7 @@ std::optional<std::size_t> State::position() const {
 Effect State::press(const screen::Key& key) {
   if (key.code == Code::quit) return {.quit = true};
   if (key.code == Code::resize) return {};
+  if (hidden) return {.quit = key.is('q')};
   hint.clear();
   if (!progress.question.empty()) return answer_question(*this, key);
   if (shows_help) {

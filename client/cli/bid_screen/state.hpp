@@ -82,9 +82,12 @@ struct State {
   std::string hint = {};  ///< Why the last key had no effect.
   bool chatting = false;
   bool shows_help = false;
+  bool hidden = false;     ///< The window is too small to show what a key would do, so keys can only quit.
   std::size_t scroll = 0;  ///< The first visible line of a long question.
 
   void update(Snapshot latest);
+  /// A new question clears the line, so that text that was typed ahead cannot answer it.
+  void set_progress(Progress latest);
   Effect press(const screen::Key& key);
   /// The position of the selection in the list.
   std::optional<std::size_t> position() const;

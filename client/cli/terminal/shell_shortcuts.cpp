@@ -26,6 +26,8 @@ std::vector<std::string> positionals_of(const args::Command& app, const std::vec
 
 bool reads_as_amount(const std::string& word) {
   if (word.empty() || (word.front() >= 'a' && word.front() <= 'z')) return false;  // An ID, such as lot7.
+  // The bid command explains what is wrong with an amount such as 2x.
+  if (word.front() >= '0' && word.front() <= '9') return word.find('/') == std::string::npos;
   try {
     check_amount(word, {});
     return true;
@@ -46,6 +48,12 @@ std::vector<std::string> expand_shortcuts(const args::Command& app, std::vector<
   static const std::set<std::string> kVerbs{"bid", "like", "history", "leave"};
   if (words.empty()) return words;
   if (words.front() == "list") words.insert(words.begin(), "auction");
+  if (words == std::vector<std::string>{"help", "list"}) return {"help", "auction", "list"};
+  if (words.size() >= 3 && words[0] == "bid" && reads_as_amount(words[1]) && !auctions.contains(words[1]) &&
+      Currency::parse(words[2])) {
+    words[1] += " " + words[2];
+    words.erase(words.begin() + 2);
+  }
   const std::size_t place = words.size() > 1 && words.front() == "auction" ? 1 : 0;
   const std::string verb = words[place];
   if (!kVerbs.contains(verb) || std::ranges::any_of(words, needs_no_auction)) return words;
