@@ -1,5 +1,6 @@
 """from_help.py PROGRAM SHARE: writes its man pages and completions below the directory SHARE, from what --help says."""
 
+import functools
 import pathlib
 import re
 import subprocess
@@ -34,6 +35,7 @@ class Help(NamedTuple):
         return [name for typed in self.typed() for name in re.findall(r"--[\w-]+", typed.split()[0])]
 
 
+@functools.cache
 def output(program: pathlib.Path, *words: str) -> str:
     return subprocess.run([program, *words], capture_output=True, text=True, check=True, env={"LC_ALL": "C"}).stdout
 
