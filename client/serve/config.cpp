@@ -70,6 +70,7 @@ constexpr auto kSettings = std::to_array<Setting>({
      true},
     {"backups.keep", Type::number, "", "14", true},
     {"backups.folder", Type::text, "", "backups", true},
+    {"alerts.after", Type::duration, "Send the admins an e-mail when a problem has lasted this long.", "5m", true},
     {"machine.name", Type::host_name, "The name of this machine's node.", "north"},
     {"machine.address", Type::ip,
      "Where the other machines reach this one. Gavel uses 13 TCP ports, starting with this one.", "127.0.0.1", true},
@@ -77,6 +78,13 @@ constexpr auto kSettings = std::to_array<Setting>({
     {"machine.alias", Type::host_name, "A second domain, which points only to this machine.", "north.example.org"},
     {"machine.bind", Type::ip, "Let Caddy listen on this address only.", "192.0.2.5"},
     {"machine.options", Type::list, "More options for gavel-node.", "--metrics 127.0.0.1:9420"},
+    {"machine.monitor-url", Type::url,
+     "Request this address every few minutes while all is well, so that an outside monitor notices an outage.",
+     "https://monitor.example.org/ping/north"},
+    {"machine.backup-command", Type::text,
+     "Run this shell command as the node's user after each backup, and stop it after this time.",
+     "/usr/local/bin/copy-gavel-backup"},
+    {"machine.backup-command-timeout", Type::duration, "", "1h", true},
     {"users.node", Type::text,
      "When root starts the packaged gavel, the programs run as these users. Elsewhere, set \"node\" to do so.", "gavel",
      true},
@@ -86,12 +94,9 @@ constexpr auto kSettings = std::to_array<Setting>({
 });
 
 const Setting& setting_named(const std::string& name, const std::string& place = {}) {
-  Words names;
-  for (const Setting& setting : kSettings) {
+  for (const Setting& setting : kSettings)
     if (setting.name == name) return setting;
-    names.emplace_back(setting.name);
-  }
-  const std::string meant = nearest(name, names);
+  const std::string meant = nearest(name, Config::names());
   fail_with(Exit::usage,
             place + "unknown setting " + cli::harmless(name) + (meant.empty() ? "" : "; did you mean " + meant + "?"));
 }
@@ -224,6 +229,14 @@ std::uint16_t Config::number(const std::string& name) const {
   return static_cast<std::uint16_t>(std::stoi((*this)[name]));
 }
 
+Duration Config::duration(const std::string& name) const { return or_fail(read_duration((*this)[name])); }
+
+Words Config::names() {
+  Words all;
+  for (const Setting& setting : kSettings) all.emplace_back(setting.name);
+  return all;
+}
+
 void Config::set(const std::string& name, const std::string& value) {
   const Setting& setting = setting_named(name);
   if (!value.empty()) check_value("", setting, value);
@@ -292,9 +305,15 @@ void Config::validate() const {
 
 Config Config::for_another_machine() const {
   Config other = *this;
-  for (const char* name : {"machine.name", "machine.address", "machine.alias", "machine.bind", "machine.options"})
-    other.set(name, "");
+  for (const std::string& name : machine_settings()) other.set(name, "");
   return other;
+}
+
+Words Config::machine_settings() const {
+  Words names;
+  for (const auto& [name, words] : values_)
+    if (name.starts_with("machine.") && name != "machine.port" && !words.empty()) names.push_back(name);
+  return names;
 }
 
 bus::Address Config::address(Port port) const {

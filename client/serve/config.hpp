@@ -23,6 +23,9 @@ class Config {
   bool has(const std::string& name) const { return !(*this)[name].empty(); }
   Words list(const std::string& name) const;
   std::uint16_t number(const std::string& name) const;
+  Duration duration(const std::string& name) const;
+  /// Every setting that exists, as SECTION.KEY.
+  static Words names();
 
   /// Changes one line, and keeps the comments. An empty value restores the default.
   void set(const std::string& name, const std::string& value);
@@ -30,6 +33,8 @@ class Config {
   void validate() const;
   /// Without the settings that describe only this machine.
   Config for_another_machine() const;
+  /// The names of the settings that for_another_machine() removes.
+  Words machine_settings() const;
 
   bus::Address address(Port port) const;
   bus::Address web_address() const;
