@@ -6,6 +6,7 @@
 #include "client/remote/interrupts.hpp"
 #include "client/serve/agent.hpp"
 #include "client/serve/backups.hpp"
+#include "client/serve/findings.hpp"
 #include "client/serve/journals.hpp"
 #include "client/serve/programs.hpp"
 #include "common/bus/clock.hpp"
@@ -85,6 +86,7 @@ void run_house(const House& house, const std::function<void(const std::string&)>
   if (house.config.has("site.domain")) programs.push_back(caddy_program(house));
   check_ports(house.config);
   prepare_programs(house);
+  prepare_findings(house);
   fs::current_path(house.root);
   if (fs::exists(house.bootstrap_file())) bootstrap(house);
 

@@ -1,0 +1,29 @@
+// The codes of the findings that `gavel serve` raises about its machine. The rules of finding_codes.hpp apply.
+//
+// Each finding is a file named CODE or CODE.SUBJECT, which contains its text. The machine's node reports the files as
+// alarms, so they reach every client without a quorum.
+#pragma once
+
+#include <cstddef>
+#include <string_view>
+
+namespace gavel::wire::finding {
+
+inline constexpr const char* kChildHung = "child_hung";
+inline constexpr const char* kCannotStart = "cannot_start";
+inline constexpr const char* kFileMissing = "file_missing";
+inline constexpr const char* kBackupFailed = "backup_failed";
+inline constexpr const char* kBackupCommandFailed = "backup_command_failed";
+inline constexpr const char* kCertificateMissing = "certificate_missing";
+inline constexpr const char* kCertificateExpiring = "certificate_expiring";
+inline constexpr const char* kSettingsDiffer = "settings_differ";
+
+inline constexpr std::size_t kLongestText = 1000;
+
+/// These fail only `gavel health --production`, so a node reports them as notices.
+constexpr bool is_for_production(std::string_view code) {
+  return code == kBackupFailed || code == kBackupCommandFailed || code == kCertificateMissing ||
+         code == kCertificateExpiring || code == kSettingsDiffer;
+}
+
+}  // namespace gavel::wire::finding
