@@ -1,6 +1,7 @@
 #include "client/serve/programs.hpp"
 
 #include "client/serve/caddy.hpp"
+#include "client/serve/findings.hpp"
 #include "client/serve/journals.hpp"
 #include "common/keys/key_file.hpp"
 #include "common/keys/key_text.hpp"
@@ -85,6 +86,7 @@ Program node_program(const House& house) {
   for (const std::string& peer : house.peers()) node.add({"--join", peer});
   // A single node has no peer from which it could fetch its data again.
   if (config.list("machine.address").empty()) node.environment = {"GAVEL_IF_DAMAGED=stop"};
+  node.environment.push_back("GAVEL_FINDINGS=" + findings_folder(house).string());
   if (house.has_secret("former.key")) node.add({"--former-key", house.run() / "former.key"});
   if (config.has("files.access-key")) node.add({"--s3-credentials", house.run() / "s3.env"});
   node.add(config.list("machine.options"));

@@ -72,6 +72,7 @@ void Lookout::look(Now now, const host::Node& node, const bus::Bus& bus) {
   next_ = now.at + kLookAgain;
   look_for_company(now, node, bus);
   look_at_disk(now);
+  machine_findings_.refresh();
   look_at_objections(now.at);
   const auto doors = bus.doors();
   conditions_.update(now.at, wire::finding::kConnectionLimit, "connection limit reached",

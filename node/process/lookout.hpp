@@ -11,6 +11,7 @@
 
 #include "common/bus/bus.hpp"
 #include "node/process/log.hpp"
+#include "node/process/machine_findings.hpp"
 #include "node/process/network/isolation.hpp"
 
 namespace gavel::node {
@@ -58,7 +59,10 @@ class Lookout {
   void add_seed(const std::string& seed);
   /// A message to this node could not be sent.
   void on_unsent(Uid peer) { unsent_.insert(peer); }
-  void add_alarms(std::vector<wire::Alarm>& alarms) const { conditions_.add_to(alarms); }
+  void add_alarms(std::vector<wire::Alarm>& alarms) const {
+    conditions_.add_to(alarms);
+    machine_findings_.add_alarms(alarms);
+  }
   /// Of the data directory's disk, as it was last said.
   Space space() const { return space_; }
 
@@ -73,6 +77,7 @@ class Lookout {
   const int door_;  ///< Reach::door
   Log& log_;
   Conditions conditions_;
+  MachineFindings machine_findings_;
   TimePoint next_ = kLongAgo;
   /// A disk that hangs may take for ever to answer, and nobody waits for it.
   std::future<Space> answer_;

@@ -2,85 +2,23 @@
 #include <algorithm>
 #include <iostream>
 
-#include "client/cli/cluster/health_findings.hpp"
 #include "client/cli/commands.hpp"
 #include "client/print/rows.hpp"
-#include "client/remote/group_probes.hpp"
-#include "client/staff/readiness.hpp"
+#include "client/staff/health_check.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli {
 namespace {
 
-struct HealthOptions {
+struct HealthOptions : HealthCheck {
   std::string wait;
-  std::uint64_t most_lag = kUsualLag;
-  std::size_t expected = 0;
-  bool upgrading = false;
-  bool production = false;
 };
-
-struct Verdict {
-  std::vector<Finding> findings;
-  Row summary;
-};
-
-/// A group whose members do not agree on a leader yet, and that answers.
-bool is_settling(const GroupView& group) {
-  const bool disagree = std::any_of(group.members.begin(), group.members.end(),
-                                    [](const MemberView& member) { return !member.deafness.empty(); });
-  return !group.ended && (!group.leader || disagree) && !group.stands_still;
-}
-
-/// What the nodes say of themselves, and whether the groups do what they are there for.
-ClusterResult<Sight> look_closely(Cluster& cluster) {
-  auto seen = look_around(cluster);
-  if (!seen) return seen;
-  Sight& sight = *seen;
-  auto probes = probe_groups(cluster.settings(), sight);
-  sight.probes = probes;
-  const auto groups = groups_in(sight);
-  if (std::none_of(groups.begin(), groups.end(), is_settling)) return seen;
-  seen = look_around(cluster, &sight);  // an election may have ended since
-  if (seen) seen->probes = std::move(probes);
-  return seen;
-}
-
-void add_production_findings(Cluster& cluster, const Sight& sight, bool production, std::vector<Finding>& findings) {
-  if (worst_of(findings) == Health::broken) return;  // The checks need a quorum.
-  if (!production) {
-    if (const auto gap = staff::open_despite_key(cluster))
-      findings.push_back({Health::healthy, "production", "", "", gap->message, gap->code});
-    return;
-  }
-  for (const staff::ProductionGap& gap : need(staff::production_gaps(cluster, sight.nodes))) {
-    std::erase_if(findings, [&gap](const Finding& finding) { return finding.code == gap.code; });
-    findings.push_back({Health::degraded, "production", "", "", gap.message, gap.code});
-  }
-}
-
-Verdict examine(Context& context, const HealthOptions& options) {
-  const auto seen = look_closely(context.cluster());
-  if (!seen && seen.error().kind != ErrorKind::unavailable) fail_with(seen.error());
-  if (!seen) return {{no_sight(seen.error())}, summary_row(seen.error())};
-  const Sight& sight = *seen;
-  const auto groups = groups_in(sight);
-  auto findings = findings_in(sight, groups, options.most_lag, options.expected);
-  for (Finding& finding : findings)
-    if (finding.kind == "versions" && options.upgrading) finding.health = Health::healthy;
-  add_production_findings(context.cluster(), sight, options.production, findings);
-  std::ranges::stable_sort(findings, std::greater(), &Finding::health);
-  Row summary = summary_row(sight, groups, findings);
-  return {std::move(findings), std::move(summary)};
-}
 
 /// The summary, and the worst finding.
-std::string in_one_line(const Verdict& verdict) {
+std::string in_one_line(const HealthReport& verdict) {
   const Finding& worst = verdict.findings.front();
   if (worst.kind == "no_answer") return harmless(worst.what);
-  const std::string who = worst.node + (worst.node.empty() || worst.group.empty() ? "" : " in ") + worst.group;
-  return cell(verdict.summary["summary"]) + "; " +
-         harmless(who + (who.empty() ? "" : ": ") + wire::with_code(worst.what, worst.code));
+  return cell(verdict.summary["summary"]) + "; " + harmless(wire::with_code(with_subject(worst), worst.code));
 }
 
 Exit exit_for(Health health) {
@@ -97,7 +35,7 @@ void health(Context& context, const HealthOptions& options) {
     if (!context.made) context.settings.timeout = std::min<Duration>(context.settings.timeout, 1s);
   }
   const TimePoint deadline = bus::steady_now() + patience;
-  Verdict verdict = examine(context, options);
+  HealthReport verdict = need(check_health(context.cluster(), options));
   for (std::string told; worst_of(verdict.findings) != Health::healthy && bus::steady_now() < deadline;) {
     const std::string now = in_one_line(verdict);
     if (now != told) std::cerr << "gavel: waiting: " << now << '\n';
@@ -107,7 +45,7 @@ void health(Context& context, const HealthOptions& options) {
       if (interrupted()) fail_with(Exit::interrupted, "");
       context.cluster().connection().turn(next);
     }
-    verdict = examine(context, options);
+    verdict = need(check_health(context.cluster(), options));
   }
   Output output = context.output();
   const Health worst = worst_of(verdict.findings);

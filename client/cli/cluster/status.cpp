@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <sstream>
 
-#include "client/cli/cluster/health_findings.hpp"
 #include "client/cli/cluster/ring.hpp"
 #include "client/cli/cluster/status_rows.hpp"
 #include "client/cli/commands.hpp"
 #include "client/print/rows.hpp"
+#include "client/staff/health_findings.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli {

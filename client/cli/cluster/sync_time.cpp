@@ -1,9 +1,9 @@
 // gavel cluster sync-time: corrects the cluster's time to the nodes' system clocks without waiting for auctions to end.
 #include <iostream>
 
-#include "client/cli/cluster/health_clocks.hpp"
 #include "client/cli/commands.hpp"
 #include "client/cli/terminal/question.hpp"
+#include "client/staff/health_clocks.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli {

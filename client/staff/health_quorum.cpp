@@ -1,4 +1,4 @@
-#include "client/cli/cluster/health_quorum.hpp"
+#include "client/staff/health_quorum.hpp"
 
 #include <algorithm>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "client/cli/cluster/health_clocks.hpp"
+#include "client/staff/health_clocks.hpp"
 
 #include <algorithm>
 

@@ -1,15 +1,15 @@
-#include "client/cli/cluster/health_findings.hpp"
+#include "client/staff/health_findings.hpp"
 
 #include <algorithm>
 #include <map>
 #include <set>
 
-#include "client/cli/cluster/health_clocks.hpp"
-#include "client/cli/cluster/health_quorum.hpp"
 #include "client/files/store_findings.hpp"
 #include "client/print/advice.hpp"
 #include "client/print/rows.hpp"
 #include "client/remote/placement.hpp"
+#include "client/staff/health_clocks.hpp"
+#include "client/staff/health_quorum.hpp"
 #include "common/base/print.hpp"
 #include "common/wire/doubt.hpp"
 #include "common/wire/finding_codes.hpp"
