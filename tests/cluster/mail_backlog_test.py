@@ -1,6 +1,9 @@
 """gavel-mail with more messages than one connection should carry."""
 
+import time
+
 import mail_test
+from processes import wait_until
 
 
 class Backlog(mail_test.MailTest):
@@ -26,3 +29,33 @@ class Backlog(mail_test.MailTest):
         self.wait_for_status(waiting=1, sent=len(addresses) - 1)
         self.inbox.wait_for(addresses[25])
         self.assertCountEqual([message["to"] for message in self.inbox.messages()], addresses)
+
+    def test_link_goes_first(self) -> None:
+        """a verification link overtakes a backlog of outbid notices, and two adapters send it once"""
+        addresses = [f"guest{number}@example.org" for number in range(20)]
+        sheet = self.directory / "guests.csv"
+        sheet.write_text("Name,Email\n" + "".join(f"Guest {number},{address}\n" for number, address in enumerate(addresses)))
+        self.staff("sale", "add", "winter", "Winter sale", "--steps", 5)
+        self.staff("lot", "add", "winter/1", "--title", "Lamp", "--start", "100")
+        self.staff("sale", "start", "winter", "--duration", "1h")
+        self.staff("person", "import", sheet, "--sale", "winter", "--yes")
+        for number in range(1, len(addresses) + 1):
+            self.staff("bid", "winter/1", 100 + 10 * number, "--bidder", f"person:{number}", "--yes")
+        self.wait_for_status(waiting=len(addresses) - 1)
+        time.sleep(3)  # The notices become due before the link does.
+        self.typed("ann", "account", "create", "ann")
+        self.typed("ann", "login", "ann")
+        self.typed("ann", "account", "details", "--email", mail_test.ANN)
+        self.wait_for_status(waiting=len(addresses))
+
+        self.inbox.respond(dict.fromkeys(addresses, "slow"))
+        for _ in range(2):
+            self.start_adapter()
+            self.addCleanup(self.cluster.mail.kill)
+        self.inbox.wait_for(mail_test.ANN)
+        wait_until("the link is reported", lambda: all(job["kind"] == "outbid" for job in self.staff("mail", "list")), mail_test.PATIENCE)
+        self.inbox.respond({})
+        self.wait_for_status(waiting=0)
+        order = [message["to"] for message in self.inbox.messages()]
+        self.assertCountEqual(order, [*addresses[:-1], mail_test.ANN])
+        self.assertLess(order.index(mail_test.ANN), 10)

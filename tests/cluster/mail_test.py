@@ -148,6 +148,10 @@ class Failures(MailTest):
         options = self.inbox.options()
         self.assertEqual(self.run_test_message(*options), (0, ""))
         self.assertRegex(self.inbox.wait_for(BEN, "Test message")["ehlo"], r"^(\[127\.0\.0\.1\]|[\w-]+(\.[\w-]+)+)$")
+        short = ["--smtp", f"127.0.0.1:{self.inbox.port}", "--from", '"Moor, Lee" <bids@example.org>']
+        self.assertEqual(self.run_test_message(*short, *options[4:]), (0, ""))
+        self.assertEqual(self.inbox.wait_for(BEN, count=2)["headers"]["from"], short[3])
+        self.assertIn("requires TLS", self.run_test_message(*short, "--no-tls")[1])
         self.inbox.respond({BEN: "slow"})  # By the faster clock, the server confirms after a minute.
         self.assertEqual(self.run_test_message(*options, LD_PRELOAD=advice_test.FAKETIME, FAKETIME="+0 x30")[0], 0)
         self.inbox.respond({BEN: "hang"})

@@ -2,6 +2,7 @@
 #include <iostream>
 
 #include "client/print/advice.hpp"
+#include "client/remote/pass.hpp"
 #include "common/base/quick_build.hpp"
 #include "common/bus/standard_streams.hpp"
 #include "tools/mail/senders.hpp"
@@ -23,6 +24,10 @@ void run(const Options& options) {
                          "wrote " + cli::plural(files, "template") + " to " + options.templates);
   }
   const auto templates = value_or_exit(Templates::load(options.templates, options.language), cli::Exit::usage);
+  if (options.check_config) {
+    cli::need(cli::key_for(options.settings));
+    return;
+  }
   const bool uses_smtp = !options.smtp.url.empty();
   const auto transport = transport_for(options);
   const std::string destination = uses_smtp ? options.smtp.url : options.folder;

@@ -1,9 +1,13 @@
 #include "tools/mail/options.hpp"
 
+#include <curl/curl.h>
+
 #include <algorithm>
 #include <cstdlib>
 #include <fstream>
+#include <iomanip>
 #include <iostream>
+#include <sstream>
 
 #include "client/print/options.hpp"
 #include "client/print/output.hpp"
@@ -37,9 +41,36 @@ std::string check_site(const std::string& text) {
   return is_url(text, "http") ? "" : "expected the site's address, such as https://bid.example.org";
 }
 
+/// A server without a scheme uses the submission ports of RFC 8314.
+std::string with_smtp_scheme(const std::string& server) {
+  if (server.find('/') != std::string::npos) return server;
+  if (server.ends_with(":465")) return "smtps://" + server;
+  const bool has_port = server.find(':') != std::string::npos && !server.ends_with(']');
+  return "smtp://" + server + (has_port ? "" : ":587");
+}
+
 std::string check_smtp(const std::string& text) {
-  return is_url(text, "smtp") ? ""
-                              : "expected smtp://HOST:PORT (STARTTLS) or smtps://HOST:PORT, without a user or password";
+  const std::string url = with_smtp_scheme(text);
+  const std::unique_ptr<CURLU, decltype(&curl_url_cleanup)> parsed(curl_url(), curl_url_cleanup);
+  return is_url(url, "smtp") && curl_url_set(parsed.get(), CURLUPART_URL, url.c_str(), 0) == CURLUE_OK
+             ? ""
+             : "expected HOST:PORT, smtp://HOST:PORT (STARTTLS) or smtps://HOST:PORT, without a user or password";
+}
+
+/// Splits `Name <address>`. The name may be in quotes.
+Mailbox sender_in(const std::string& text) {
+  const auto open = text.find('<');
+  if (open == std::string::npos || !text.ends_with('>')) return {"", text};
+  std::string name = text.substr(0, open);
+  name.erase(name.find_last_not_of(' ') + 1);
+  if (name.starts_with('"') && name.ends_with('"')) std::istringstream(name) >> std::quoted(name);
+  return {name, text.substr(open + 1, text.size() - open - 2)};
+}
+
+std::string check_sender(const std::string& text) {
+  return is_address(sender_in(text).address)
+             ? ""
+             : "expected one sender, such as bids@example.org or Moor Auctions <bids@example.org>";
 }
 
 std::string check_email(const std::string& text) {
@@ -52,10 +83,11 @@ void add_mail_options(args::Command& app, Options& options, std::string& passwor
     return app.add_option(name, value, help)->envname(variable)->type_name(type);
   };
   text("--site", options.site, "GAVEL_MAIL_SITE", "URL", "Link to the site at this address")->check(check_site);
-  text("--from", options.from, "GAVEL_MAIL_FROM", "ADDRESS", "Send from this address (required with --smtp)")
-      ->check(check_email);
+  text("--from", options.from, "GAVEL_MAIL_FROM", "ADDRESS",
+       "Send from this address, or from \"Name <address>\" (required with --smtp)")
+      ->check(check_sender);
   text("--smtp", options.smtp.url, "GAVEL_MAIL_SMTP", "URL",
-       "Send through smtp://HOST:PORT with STARTTLS, or through smtps://HOST:PORT")
+       "Send through smtp://HOST:PORT with STARTTLS, or through smtps://HOST:PORT. Without a scheme, the port decides")
       ->check(check_smtp);
   text("--smtp-user", options.smtp.user, "GAVEL_MAIL_SMTP_USER", "NAME", "Log in to the SMTP server as this user");
   text("--smtp-password-file", password_file, "GAVEL_MAIL_SMTP_PASSWORD_FILE", "FILE",
@@ -82,6 +114,7 @@ void add_mail_options(args::Command& app, Options& options, std::string& passwor
   text("--language", options.language, "GAVEL_MAIL_LANGUAGE", "CODE",
        "Use this language if a person has none, or one without templates")
       ->capture_default_str();
+  app.add_flag("--check-config", options.check_config, "Check the options and the files that they name, then exit");
 }
 
 /// Returns what is wrong, or an empty string.
@@ -90,11 +123,17 @@ std::string complete(Options& options, const std::string& password_file) {
   while (options.site.ends_with('/')) options.site.pop_back();
   if (options.action == Options::Action::run && options.site.empty())
     return "--site is required, because messages link to the site";
+  const Mailbox sender = sender_in(options.from);
+  options.from = sender.address;
+  options.from_name = sender.name;
   if (smtp.url.empty()) {
     if (options.from.empty()) options.from = "gavel@localhost";
     return smtp.user.empty() && password_file.empty() ? "" : "an SMTP login requires --smtp";
   }
   if (options.from.empty()) return "--from is required with --smtp";
+  if (smtp.without_tls && smtp.url != with_smtp_scheme(smtp.url))
+    return "a server without a scheme requires TLS; remove --no-tls, or write smtp://HOST:PORT";
+  smtp.url = with_smtp_scheme(smtp.url);
   if (smtp.timeout > std::chrono::minutes(30)) return "--smtp-timeout must not exceed 30m";
   if (smtp.user.empty() != password_file.empty()) return "--smtp-user and --smtp-password-file must be used together";
   if (smtp.without_tls && smtp.url.starts_with("smtps")) return "--no-tls cannot be used with smtps://";

@@ -17,12 +17,14 @@ struct Options {
   cli::Settings settings = {};
   std::string site = {};  ///< Without a final slash.
   std::string from = {};
-  SmtpSettings smtp = {};  ///< Without a URL, messages go to `folder`.
+  std::string from_name = {};  ///< Empty for the name of the house.
+  SmtpSettings smtp = {};      ///< Without a URL, messages go to `folder`.
   std::string folder = "mail";
   std::string templates = {};
   std::string language = "en";
   std::string test_address = {};
   std::size_t connections = 3;
+  bool check_config = false;
 };
 
 /// Returns the exit code if the program has nothing more to do.

@@ -43,23 +43,24 @@ class RefusalText {
     return mentions({"relay access", "relaying", "to relay", "relay not", "relay denied"});
   }
   bool is_about_size() const { return has_status({"2.3", "3.4"}) || mentions({"size", "too large", "too big"}); }
+  /// The other 5.6.x codes are left out, because a faulty filter gives them to every message.
   bool is_about_content() const {
-    return is_about_size() || status_.starts_with("6.") || mentions({"virus", "malware", "attachment"});
+    return is_about_size() || has_status({"6.7"}) || mentions({"virus", "malware", "attachment"});
   }
   bool is_about_full_mailbox() const {
     // At submission, the full mailbox is the sender's, which keeps a copy of each message.
     return (has_status({"2.2"}) || mentions({"mailbox full", "mailbox is full"})) && !mentions({"submission"});
   }
   bool is_about_recipient(SmtpStep step) const {
-    if (has_status({"1.1", "1.2", "1.3", "1.6", "1.10"}) ||
+    if (code_ == "556" || has_status({"1.1", "1.2", "1.3", "1.6", "1.10"}) ||
         mentions({"no such user", "user unknown", "unknown user", "unknown recipient", "recipient unknown",
                   "invalid recipient"}))
       return true;
     // Servers use these words for the sender's host, domain and account too, and some delay that refusal until RCPT.
     return (step == SmtpStep::recipient || mentions({"recipient"})) &&
            !mentions({"helo", "ehlo", "client host", "hostname", "reverse", "ptr ", "spf", "dkim", "dmarc",
-                      "sending domain", "your domain", "your account"}) &&
-           (has_status({"2.1"}) || is_about_full_mailbox() ||
+                      "sending domain", "your domain", "your account", "mail from"}) &&
+           (has_status({"2.1"}) || is_about_full_mailbox() || is_about_domain() ||
             mentions({"no such", "invalid address", "does not exist", "not found", "unrouteable", "unroutable"}));
   }
   /// Without a more precise cause, 552 in response to MAIL refuses the announced size (RFC 1870).
@@ -68,6 +69,11 @@ class RefusalText {
   }
 
  private:
+  bool is_about_domain() const {
+    return has_status({"4.4"}) ||
+           mentions({"mx record", "no mx", "null mx", "dns mx", "nxdomain", "unknown domain", "domain unknown",
+                     "invalid domain", "host unknown", "domain does not accept", "not resolve", "not be resolved"});
+  }
   bool has_status(std::initializer_list<std::string_view> any) const { return std::ranges::count(any, status_) > 0; }
   bool mentions(std::initializer_list<std::string_view> any) const {
     return std::ranges::any_of(any, [this](std::string_view words) { return text_.find(words) != std::string::npos; });

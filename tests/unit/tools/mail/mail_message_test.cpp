@@ -162,7 +162,14 @@ TEST_CASE("a refusal is judged by its step and its words") {
   check(Scope::message, recipient,
         {"550 5.1.1 <sender@quota.example>: User unknown in relay recipient table", "550 No such user",
          "452 4.2.2 over quota", "450 4.1.2 Domain not found"});
-  check(Scope::message, confirmation, {"552 message too large", "554 5.6.0 malformed", "550 virus found"});
+  check(Scope::message, confirmation, {"552 message too large", "553 5.6.7 not ASCII", "550 virus found"});
+  check(Scope::unclear, confirmation, {"554 5.6.0 malformed", "550 5.6.11 invalid characters", "550 no MX record"});
+  check(Scope::message, recipient,
+        {"556 no", "550-Mailbox unavailable 550 invalid DNS MX record", "550 5.4.4 Unable to route",
+         "553 Invalid domain name"});
+  check(Scope::unclear, recipient,
+        {"550 Sender has no MX record", "550 Your domain does not resolve", "550 Invalid domain in MAIL FROM",
+         "553 that domain isn't in my list of allowed rcpthosts"});
   CHECK(judge_refusal(recipient, "550 5.1.1 gone").outcome == Outcome::rejected);
   CHECK(judge_refusal(recipient, "452 4.2.2 full").outcome == Outcome::deferred);
   CHECK(without_address("554 <Ann@xn--mller-kva.example>: no", "ann@müller.example") == "554 <recipient>: no");
