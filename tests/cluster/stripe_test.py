@@ -181,6 +181,20 @@ class Adapter(unittest.TestCase):
         """with an empty journal, the service finds its checkouts, refunds and disputes again"""
         self.check_recovery(has_copy=False)
 
+    def test_throttled_recovery(self) -> None:
+        """the search for lost checkouts resumes after a refused page, and no key gets a second checkout"""
+        self.stripe.start_service("--poll", "1h")
+        oldest, *_ = [self.charge(key) for key in "abcde"]
+        self.stripe.service.kill()
+        shutil.rmtree(self.stripe.service.data)
+        self.stripe.do("forget keys")
+        self.stripe.do("faults", faults=[{"route": "GET /v1/checkout/sessions", "kind": "every second 429"}])
+        self.stripe.start_service("--poll", "50ms")
+        self.until(oldest, self.charge, "a")
+        state = self.stripe.do("state")
+        self.assertEqual(len(state["sessions"]), 5)
+        self.assertEqual(state["faults"][0]["hits"], 5, "three pages and two refusals")
+
     def check_recovery(self, has_copy: bool) -> None:
         data, copy = self.stripe.service.data, self.directory / "copy"
         self.stripe.start_service("--poll", "1h")

@@ -135,7 +135,7 @@ function serveApi(request, body) {
   if (fault) fault.hits += 1;
   if (fault?.kind === 'lose request') return undefined;
   if (fault?.kind === '403') return failure(403, 'The key lacks a permission.');
-  if (fault?.kind === '429') return failure(429, 'Too many requests.');
+  if (fault?.kind === '429' || (fault?.kind === 'every second 429' && fault.hits % 2 === 0)) return failure(429, 'Too many requests.');
   const known = key ? idempotent.get(key) : undefined;
   if (known && known.request !== route + body) return failure(400, 'This key was used with other parameters.', 'idempotency_error');
   let reply = known?.reply ?? routes[route](form, session ?? {});

@@ -11,6 +11,7 @@
 #include "common/base/quick_build.hpp"
 #include "common/bus/standard_streams.hpp"
 #include "common/store/file.hpp"
+#include "tools/payment/key.hpp"
 #include "tools/payment/log.hpp"
 #include "tools/payment/options.hpp"
 #include "tools/payment/order_faults.hpp"
@@ -42,7 +43,16 @@ Result<void> write_card(const std::string& directory, const Service& service) {
       R"({"pid": )" + std::to_string(::getpid()) + R"(, "endpoint": ")" + service.endpoint() + http + "\"}\n");
 }
 
+Result<void> check_key_files(const Settings& settings) {
+  if (!settings.key.empty())
+    if (const auto key = payment_key(settings.key); !key) return fail(key.error().message);
+  if (settings.provider == "stripe")
+    if (const auto secrets = stripe::read_secrets(settings); !secrets) return fail(secrets.error().message);
+  return {};
+}
+
 Result<void> run(const Settings& settings) {
+  if (settings.check_config) return check_key_files(settings);
   const int end = end_signals();
   auto service = Service::open(settings);
   if (!service) return tl::unexpected<Error>(service.error());

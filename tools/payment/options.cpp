@@ -223,6 +223,7 @@ std::variant<int, Settings, FaultsOrder> parse_options(int argc, char** argv) {
   app.add_flag("--allow-faults", settings.allow_faults,
                "Accept gavel-payment faults and simulate commands from any client");
   app.add_flag("-v,--verbose", settings.verbose, "Log each response to stderr");
+  app.add_flag("--check-config", settings.check_config, "Check the options and the keys, then exit");
   args::Command* faults = app.add_subcommand("faults", "Replace the injected faults of a running service");
   faults->add_option("address", order.address, "Connect to the service at this address")
       ->required()

@@ -27,6 +27,7 @@ struct Settings {
   std::string webhook_secret;           ///< A file. Without one, the service only polls.
   std::string stripe_api = "https://api.stripe.com";
   Duration poll = std::chrono::seconds(10);
+  bool check_config = false;
 };
 
 }  // namespace gavel::payment

@@ -94,8 +94,9 @@ std::vector<json> Api::list(const std::string& path, const Form& query) {
   return all;
 }
 
-void Api::each_page(const std::string& path, const Form& query, const std::function<void(const json&)>& visit) {
-  for (std::string last;;) {
+void Api::each_page(const std::string& path, const Form& query, const std::function<void(const json&)>& visit,
+                    std::string last) {
+  for (;;) {
     Form page_query = query;
     page_query.emplace_back("limit", "100");
     if (!last.empty()) page_query.emplace_back("starting_after", last);

@@ -41,8 +41,9 @@ class Api {
   nlohmann::json post(const std::string& path, const std::string& body, const std::string& idempotency_key);
   /// The objects of all pages, the oldest first.
   std::vector<nlohmann::json> list(const std::string& path, const Form& query);
-  /// Visits the same objects one page at a time, the newest first.
-  void each_page(const std::string& path, const Form& query, const std::function<void(const nlohmann::json&)>& visit);
+  /// Visits the same objects one page at a time, the newest first. With `last`, it begins after that ID.
+  void each_page(const std::string& path, const Form& query, const std::function<void(const nlohmann::json&)>& visit,
+                 std::string last = {});
 
  private:
   nlohmann::json send(const std::string& target, const std::string* body, const std::string& idempotency_key);

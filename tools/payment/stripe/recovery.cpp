@@ -38,17 +38,25 @@ void Recovery::complete(Api& api) {
   const std::lock_guard lock(mutex_);
   if (done_) return;
   const WallTime now = bus::wall_now();
+  if (last_session_.empty()) began_ = now;
   std::int64_t marked = 0;
   journal_.together_or_exit([&] { marked = std::atoll(journal_.setting(kSessionsSetting).c_str()); });
   Form query;
   if (marked > 0) query.emplace_back("created[gte]", std::to_string((marked - kSessionsOverlap.count()) / 1'000'000));
-  api.each_page("/v1/checkout/sessions", query, [&](const json& sessions) {
+  const auto read_page = [&](const json& sessions) {
     journal_.together_or_exit([&] {
       for (const json& session : sessions)
         if (text_in(session, "status") != "expired" && is_ours(session)) recover(session, now);
     });
-  });
-  journal_.together_or_exit([&] { mark(now); });
+    if (!sessions.empty()) last_session_ = sessions.back().at("id").get<std::string>();
+  };
+  try {
+    api.each_page("/v1/checkout/sessions", query, read_page, last_session_);
+  } catch (const ApiError& error) {
+    if (error.refused) last_session_.clear();  // The session may have been deleted with the account's test data.
+    throw;
+  }
+  journal_.together_or_exit([&] { mark(began_); });
   done_ = true;
 }
 

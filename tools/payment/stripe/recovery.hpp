@@ -18,7 +18,8 @@ class Recovery {
 
   /// The parameters that make a new session recoverable.
   Form metadata_for(const Entry& entry) const;
-  /// Searches unless that is done. Other threads wait for it. Throws like the calls of `api`.
+  /// Searches unless that is done. Other threads wait for it. Throws like the calls of `api`, and the next call
+  /// then resumes after the last page.
   void complete(Api& api);
   bool is_done() const { return done_; }
   /// Records that the journal has every session up to `now`. Call it in a transaction, after `complete`.
@@ -31,6 +32,8 @@ class Recovery {
   Journal& journal_;
   const Settings& settings_;
   std::mutex mutex_;
+  WallTime began_;
+  std::string last_session_;
   std::atomic<bool> done_ = false;
 };
 
