@@ -103,6 +103,7 @@ void declare(args::Command& app, WebOptions& options, std::string& listen, std::
   for (const char* of_people : {"--as", "--timeout"}) app.remove_option(of_people);
   app.find_option("--key")->description(
       "Connect to an encrypted cluster with this web key (gavel cluster keygen --web)");
+  app.add_flag("--check-config", options.check_config, "Check the options, the keys and the certificate, then exit");
   app.add_flag("--openapi")->description("Print the OpenAPI document of the HTTP API and exit");
   app.set_version_flag("--version", std::string("gavel-web ") + kVersion);
   app.footer("Exit codes: 0 stopped by SIGTERM or Ctrl-C, 1 failed to start, 2 usage, 7 wrong or missing key.");

@@ -28,6 +28,7 @@ struct WebOptions {
   std::string operators_key;
   std::string recording;
   bool allows_faults = false;
+  bool check_config = false;
 };
 
 /// The settings of a connection on which the server acts for its visitors.

@@ -71,6 +71,11 @@ void run(WebOptions options) {
       !check_holder(operators, keys::Holder::operators, "--operator-key", "--operator"))
     cli::fail_with(cli::Exit::not_authorised,
                    "--house requires an operator key because the cluster is encrypted; add --operator-key ops.key");
+  if (options.check_config) {
+    if (const auto checked = check_certificate(options.certificate, options.certificate_key); !checked)
+      cli::fail_with(cli::Exit::internal, checked.error().message);
+    return;
+  }
   const auto link =
       live ? std::make_unique<Link>(loop, cli::need(cli::Connection::to_any(for_visitors(options.settings)))) : nullptr;
   const auto house =

@@ -24,6 +24,7 @@ class MetricsHttp(ClusterTest):
     def test_framing(self):
         """the metrics server handles split, pipelined, oversized, HEAD and HTTP/1.0 requests"""
         self.assertRegex(self.exchange(b"GET /met", b"rics HTTP/1.0\r\n", b"\r\n"), rb"(?s)^HTTP/1.0 200 OK\r\n.*\ngavel_up ")
+        self.assertRegex(self.exchange(b"\r", b"\nGET /metrics HTTP/1.0\r\n\r\n"), rb"^HTTP/1.0 200 OK")
         responses = self.exchange(b"HEAD /metrics HTTP/1.1\r\n\r\nPUT /metrics HTTP/1.1\r\n\r\nGET /oth",
                                   b"er HTTP/1.1\r\nConnection: close\r\n\r\n").split(b"HTTP/1.1 ")[1:]
         self.assertEqual([response[:3] for response in responses], [b"200", b"405", b"404"])

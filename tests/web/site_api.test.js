@@ -77,6 +77,12 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.match(await absolute.received(/\.xml/), /Sitemap: http:\/\/bid.example:8080\/bid\/sitemap.xml/);
   });
 
+  await claim('a few empty lines before a request are ignored', async () => {
+    const request = 'GET /bid/api/health HTTP/1.1\r\nHost: a';
+    assert.doesNotMatch(await connect('', request, '', '', request).received(/(200 OK[^]*){2}/), /HTTP\/1.1 400/);
+    assert.match(await connect('\r\n'.repeat(50), request).received(), /^HTTP\/1.1 400 /);
+  });
+
   await claim('a header may be long or arrive in pieces behind another request, but not end early', async () => {
     const request = 'GET /bid/api/health HTTP/1.1\r\nHost: a';
     const socket = connect(request, `Cookie: a=${'x'.repeat(9000)}`, '', request);

@@ -60,6 +60,7 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
     parser_.emplace().header_limit(kMaxHeader);
     parser_->body_limit(std::numeric_limits<std::uint64_t>::max());  // The limit depends on the header.
     goes_on_ = reads_body_ = false;
+    skipped_ = 0;
     end_in(turned_away_ ? kToTakeLeave : kHttpPatience);
     read_on();
   }
@@ -111,8 +112,19 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
     std::size_t since_progress = 0;
   };
 
+  /// RFC 9112, section 2.2: some clients send an empty line after a body.
+  void skip_empty_lines() {
+    constexpr std::uint8_t kMostSkipped = 16;
+    for (; !parser_->got_some() && buffer_.size() > 0 && skipped_ < kMostSkipped; ++skipped_) {
+      const char first = *static_cast<const char*>(buffer_.data().data());
+      if (first != '\r' && first != '\n') return;
+      buffer_.consume(1);
+    }
+  }
+
   /// Reads the header. This avoids the allocations of Beast's read operation, which every request would pay.
   void read_on() {
+    skip_empty_lines();
     if (buffer_.size() > 0) {
       IoError error;
       buffer_.consume(parser_->put(buffer_.data(), error));
@@ -327,6 +339,7 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
   SharedBytes body_;
   bool goes_on_ = false;
   bool reads_body_ = false;
+  std::uint8_t skipped_ = 0;  ///< Bytes of empty lines before this request.
 };
 
 class Listener {
@@ -384,6 +397,11 @@ Result<bus::Address> serve(Loop& loop, Serving serving) {
   const auto listener = std::make_shared<Listener>(loop, std::move(serving));
   loop.on_signal(SIGHUP, [listener] { listener->certificate().reload(); });
   return listener->certificate().load().and_then([&] { return listener->listen(); });
+}
+
+Result<void> check_certificate(const std::string& file, const std::string& key_file) {
+  if (file.empty()) return {};
+  return read_certificate(file, key_file).map([](const TlsContext& /*context*/) {});
 }
 
 }  // namespace gavel::web

@@ -26,4 +26,7 @@ inline constexpr long kMostTurnedAway = 128;
 /// As long as the loop runs. Returns where.
 Result<bus::Address> serve(Loop& loop, Serving serving);
 
+/// Reads the files as serve() would. An empty name is valid.
+Result<void> check_certificate(const std::string& file, const std::string& key_file);
+
 }  // namespace gavel::web

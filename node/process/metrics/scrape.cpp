@@ -1,5 +1,6 @@
 #include "node/process/metrics/scrape.hpp"
 
+#include <algorithm>
 #include <utility>
 // Asio 1.74 uses std::exchange without its header. Only Beast's parser is used: its streams take long to compile.
 #include <boost/beast/http/empty_body.hpp>
@@ -31,7 +32,9 @@ std::optional<Scrape> take_scrape(std::string& input) {
   http::request_parser<http::empty_body> parser;
   parser.header_limit(kMostScrapeBytes);
   boost::beast::error_code error;
-  const auto used = parser.put(boost::asio::const_buffer(input.data(), input.size()), error);
+  // RFC 9112, section 2.2: empty lines before a request are ignored.
+  const std::size_t start = std::min(input.find_first_not_of("\r\n"), input.size());
+  const auto used = start + parser.put(boost::asio::const_buffer(input.data(), input.size()) + start, error);
   if (error == http::error::need_more) {
     if (input.size() < kMostScrapeBytes) return {};
     error = http::error::header_limit;
