@@ -206,10 +206,16 @@ Config::Config(std::string text, std::string source) : text_(std::move(text)), s
       for (const auto& [key, node] : *table.as_table()) {
         const std::string name = std::string(section.str()).append(".").append(key.str());
         const std::string place = place_of(node.source());
-        const Setting& setting = setting_named(name, place);
-        values_[name] = words_of(place, setting, node);
         lines_[name] = {node.source().begin.line, node.source().end.line};
-        for (const std::string& word : values_[name]) check_value(place, setting, word);
+        try {
+          const Setting& setting = setting_named(name, place);
+          const Words words = words_of(place, setting, node);
+          for (const std::string& word : words) check_value(place, setting, word);
+          values_[name] = words;
+        } catch (const cli::Failure& failure) {
+          if (section.str() != "mail" && section.str() != "payment" && section.str() != "backups") throw;
+          errors_.emplace(section.str(), failure.message);
+        }
       }
     }
   } catch (const toml::parse_error& error) {
@@ -240,7 +246,7 @@ Words Config::names() {
 void Config::set(const std::string& name, const std::string& value) {
   const Setting& setting = setting_named(name);
   if (!value.empty()) check_value("", setting, value);
-  if (value.empty() ? !values_.contains(name) : list(name) == Words{value}) return;
+  if (value.empty() ? !lines_.contains(name) : list(name) == Words{value}) return;
   write_line(name, value.empty() ? "#" + line_for(setting, setting.example) : line_for(setting, value));
 }
 
@@ -266,29 +272,25 @@ void Config::write_line(const std::string& name, const std::string& line) {
   *this = Config(cli::joined(lines, "\n") + "\n", source_);
 }
 
-void Config::validate() const {
+void Config::require(bool holds, const std::string& rule) const {
+  if (!holds) fail_with(Exit::usage, source_ + ": " + rule);
+}
+
+void Config::require_with(const std::string& one, const std::string& other) const {
+  require(!has(one) || has(other), one + " also needs " + other);
+}
+
+void Config::validate(const std::string& section) const {
   const Config& self = *this;
-  const auto require = [this](bool holds, const std::string& rule) {
-    if (!holds) fail_with(Exit::usage, source_ + ": " + rule);
-  };
-  for (const auto& [one, other] : {std::pair("mail.smtp", "mail.from"),
-                                   {"mail.user", "mail.password"},
-                                   {"mail.password", "mail.user"},
-                                   {"mail.user", "mail.smtp"},
-                                   {"payment.webhook-secret", "payment.stripe-key"},
-                                   {"site.certificate-key", "site.certificate"},
-                                   {"site.certificate", "site.url"},
-                                   {"machine.alias", "site.domain"},
-                                   {"files.access-key", "files.secret-key"}})
-    require(!has(one) || has(other), std::string(one) + " also needs " + other);
-  require(!has("site.domain") || !has("site.certificate"),
-          "site.domain gets its own certificates; remove it or site.certificate");
-  require(!has("site.domain") || bus::is_loopback(web_address().host),
-          "with site.domain, site.listen must be a loopback address");
-  require(has("site.url") || !bus::is_any(web_address().host),
-          "site.listen covers all addresses, so links need site.url");
-  require(self["site.authority"] == "internal" || self["site.authority"].starts_with("https://"),
-          "site.authority must be \"internal\" or an HTTPS address");
+  if (errors_.contains(section)) fail_with(Exit::usage, errors_.at(section));
+  if (section == "mail") {
+    require_with("mail.smtp", "mail.from");
+    require_with("mail.user", "mail.password");
+    require_with("mail.password", "mail.user");
+    require_with("mail.user", "mail.smtp");
+  }
+  if (section != "payment") return;
+  require_with("payment.webhook-secret", "payment.stripe-key");
   const std::string key = self["payment.stripe-key"];
   const std::string provider = self["payment.provider"];
   require(key.empty() || key.starts_with("sk_") || key.starts_with("rk_"),
@@ -297,6 +299,22 @@ void Config::validate() const {
           "payment.webhook-secret must start with whsec_");
   require(provider.empty() || (key.empty() ? provider == "simulator" || provider == "none" : provider == "stripe"),
           R"(payment.provider must be "stripe" with payment.stripe-key, and "simulator" or "none" without it)");
+}
+
+void Config::validate() const {
+  const Config& self = *this;
+  require_with("site.certificate-key", "site.certificate");
+  require_with("site.certificate", "site.url");
+  require_with("machine.alias", "site.domain");
+  require_with("files.access-key", "files.secret-key");
+  require(!has("site.domain") || !has("site.certificate"),
+          "site.domain gets its own certificates; remove it or site.certificate");
+  require(!has("site.domain") || bus::is_loopback(web_address().host),
+          "with site.domain, site.listen must be a loopback address");
+  require(has("site.url") || !bus::is_any(web_address().host),
+          "site.listen covers all addresses, so links need site.url");
+  require(self["site.authority"] == "internal" || self["site.authority"].starts_with("https://"),
+          "site.authority must be \"internal\" or an HTTPS address");
   if (!has("files.store")) return;
   files::Location store{self["files.store"]};
   if (store.is_s3()) store.region = self["files.region"];
@@ -323,6 +341,10 @@ bus::Address Config::address(Port port) const {
 
 bus::Address Config::web_address() const { return or_fail(bus::parse_address((*this)["site.listen"])); }
 
+bus::Address Config::caddy_address(const std::string& port) const {
+  return {has("machine.bind") ? (*this)["machine.bind"] : "0.0.0.0", number(port)};
+}
+
 std::string Config::site_url() const {
   const Config& self = *this;
   if (const std::string url = self["site.url"]; !url.empty()) return url.substr(0, url.find_last_not_of('/') + 1);
@@ -331,6 +353,7 @@ std::string Config::site_url() const {
 }
 
 std::string Config::payment_mode() const {
+  if (!failure_of([this] { validate("payment"); }).empty()) return "none";
   if (has("payment.stripe-key"))
     return (*this)["payment.stripe-key"].find("_test_") == 2 ? "stripe-test" : "stripe-live";
   if (has("payment.provider")) return (*this)["payment.provider"];

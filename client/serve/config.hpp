@@ -14,7 +14,8 @@ class Config {
  public:
   /// A file that explains every setting, and sets none.
   Config();
-  /// Checks each value. `source` names the file in errors.
+  /// Checks each value. `source` names the file in errors. An error in [mail], [payment] or [backups] waits for
+  /// validate(section), because bidding continues without those parts.
   Config(std::string text, std::string source);
 
   const std::string& text() const { return text_; }
@@ -29,8 +30,11 @@ class Config {
 
   /// Changes one line, and keeps the comments. An empty value restores the default.
   void set(const std::string& name, const std::string& value);
-  /// Checks that the settings fit together.
+  /// Checks that the settings that bidding needs fit together.
   void validate() const;
+  /// Checks "mail", "payment" or "backups". Call it before you use that part, which must never run with a default in
+  /// place of a mistyped setting.
+  void validate(const std::string& section) const;
   /// Without the settings that describe only this machine.
   Config for_another_machine() const;
   /// The names of the settings that for_another_machine() removes.
@@ -38,6 +42,8 @@ class Config {
 
   bus::Address address(Port port) const;
   bus::Address web_address() const;
+  /// `port` is "site.http-port" or "site.https-port".
+  bus::Address caddy_address(const std::string& port) const;
   /// The site's public address, without a slash at the end.
   std::string site_url() const;
   /// "none", "simulator", "stripe-test" or "stripe-live".
@@ -45,10 +51,13 @@ class Config {
 
  private:
   void write_line(const std::string& name, const std::string& line);
+  void require(bool holds, const std::string& rule) const;
+  void require_with(const std::string& one, const std::string& other) const;
 
   std::string text_;
   std::string source_ = "house.toml";
   std::map<std::string, Words> values_;
+  std::map<std::string, std::string> errors_;                         ///< The first in each section.
   std::map<std::string, std::pair<std::size_t, std::size_t>> lines_;  ///< The first and last line of each value.
 };
 

@@ -10,6 +10,7 @@ namespace gavel::serve {
 struct House {
   fs::path root;
   Config config = {};
+  std::string run_folder = "run";
 
   // Only the user who starts gavel serve can read these.
   fs::path settings_file() const { return root / "house.toml"; }
@@ -20,7 +21,7 @@ struct House {
   fs::path bootstrap_file() const { return root / "bootstrap"; }
 
   /// Has a copy of each secret for the one user who needs it. Every start rewrites it.
-  fs::path run() const { return root / "run"; }
+  fs::path run() const { return root / run_folder; }
 
   // These belong to the node's user.
   fs::path data() const { return root / "data"; }

@@ -12,7 +12,8 @@ Invitation invite_to(const House& house) {
                   house.settings_file().string() + " to this machine's IP address, and restart gavel serve");
   // The node's user can edit the running copy of the settings, and must not choose another machine's users.
   const Config trusted(read_file(house.settings_file()), house.settings_file());
-  Invitation invitation{keys::text_of(house.cluster_key()), {}, trusted.for_another_machine()};
+  Invitation invitation{
+      keys::text_of(house.cluster_key()), {}, trusted.for_another_machine(), trusted.machine_settings()};
   cli::Cluster cluster = cli::need(cli::Cluster::at(house.operator_settings()));
   invitation.nodes = cluster.settings().nodes;
   for (const directory::NodeRecord& node : cli::need(cluster.nodes_now()))

@@ -9,6 +9,7 @@ struct Invitation {
   std::string cluster_key;  ///< The text of the key file.
   Words nodes;              ///< HOST:PORT
   Config config;
+  Words omitted = {};  ///< The names of the inviting machine's own settings. They are not in the file.
 };
 
 /// Reads the nodes from the running house.

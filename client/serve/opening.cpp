@@ -9,6 +9,8 @@
 #include "client/remote/cluster.hpp"
 #include "client/serve/backups.hpp"
 #include "client/serve/invitation.hpp"
+#include "client/serve/settings_check.hpp"
+#include "client/serve/supervisor.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
 #include "common/keys/key_text.hpp"
@@ -38,7 +40,8 @@ void check_folder(const House& house) {
   if (fs::exists(house.settings_file())) return;
   const std::set<std::string> harmless{"backups", "lost+found", ".lock", "keys"};
   for (const auto& entry : fs::directory_iterator(house.root))
-    if (!harmless.contains(entry.path().filename()))
+    if (!harmless.contains(entry.path().filename()) &&
+        !entry.path().filename().string().starts_with(kCheckFolderPrefix))
       fail_with(
           Exit::usage,
           root + " is not empty and has no house.toml; name a new or empty folder, or copy house.toml from a backup");
@@ -74,6 +77,9 @@ Config settings_in_backup(const House& house, const fs::path& file) {
   if (const std::string name = setting_for_root(config); !name.empty())
     fail_with(Exit::rejected, "cannot restore: " + file.string() + " runs a program as root (" + name +
                                   "). If you intend that, copy the file to " + house.root.string() + " first");
+  if (const Words omitted = config.machine_settings(); !omitted.empty())
+    log("serve", "the restore omits these settings of the old machine: " + cli::joined(omitted) +
+                     ". Unless this is a rehearsal, copy those that you need from " + file.string());
   return config.for_another_machine();
 }
 
@@ -99,9 +105,25 @@ void check_admission(const House& house, const Invitation& invitation) {
 /// Applies the command line, and checks the result.
 void configure(House& house, const Opening& opening) {
   house.config = Config(house.config.text(), house.settings_file());
-  for (const auto& [name, value] : opening.settings) house.config.set(name, value);
+  std::set<std::string> changed;
+  for (const auto& [name, value] : opening.settings) {
+    const std::string before = house.config.text();
+    house.config.set(name, value);
+    if (house.config.text() != before) changed.insert(name.substr(0, name.find('.')));
+  }
   if (!house.config.has("machine.name")) house.config.set("machine.name", new_node_name());
   house.config.validate();
+  if (!opening.check && changed.empty()) return;
+  // Mail, payment, files and backups must not delay a start or a recovery, unless this command has changed them.
+  const bool is_strict = opening.check && !opening.restore && opening.invitation.empty();
+  std::string errors;
+  for (const auto& [section, text] : check_settings(house)) {
+    if (is_strict || changed.contains(section) || section == "site" || section == "machine")
+      errors.append("\n  [").append(section).append("] ").append(text);
+    else
+      log("serve", "warning: " + text);
+  }
+  if (!errors.empty()) fail_with(Exit::usage, "the settings are invalid, so nothing was saved:" + errors);
 }
 
 void save_settings(const House& house) {
@@ -186,19 +208,16 @@ void remove_unused_folder(const House& house) {
 
 }  // namespace
 
-OpenHouse open_house(const Opening& opening, bool may_be_running) {
+OpenHouse open_house(const Opening& opening) {
   House house{fs::weakly_canonical(fs::absolute(opening.folder))};
   if (!house.root.has_filename()) house.root = house.root.parent_path();
   check_folder(house);
   const bool is_new = !fs::exists(house.root);
-  // The programs' users must be able to pass through new parent folders.
-  const mode_t mask = ::umask(022);
-  fs::create_directories(house.root.parent_path());
-  ::umask(mask);
+  create_parents(house.root);
   fs::create_directories(house.keys());
   protect_folder(house);
   Descriptor lock = try_lock(house.root);
-  if (!lock && (!may_be_running || opening.restore || !opening.invitation.empty()))
+  if (!lock && (!opening.check || opening.restore || !opening.invitation.empty()))
     fail_with(Exit::rejected, "another gavel serve is running in " + house.root.string() + "; stop it first");
   if (fs::exists(house.settings_file())) house.config = Config(read_file(house.settings_file()), house.settings_file());
   if (lock && house.node_has_started()) fs::remove(house.bootstrap_file());

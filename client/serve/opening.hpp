@@ -11,6 +11,7 @@ struct Opening {
   std::string invitation;
   bool restore = false;
   std::string backup;  ///< Empty for the house's own backups.
+  bool check = false;  ///< The house will not be started, so it may be running.
 };
 
 struct OpenHouse {
@@ -18,7 +19,7 @@ struct OpenHouse {
   Descriptor lock;  ///< Empty if another gavel serve runs the house. Only its settings have been changed then.
 };
 
-/// Unless `may_be_running`, fails if another gavel serve uses the folder.
-OpenHouse open_house(const Opening& opening, bool may_be_running);
+/// Unless `opening.check`, fails if another gavel serve uses the folder.
+OpenHouse open_house(const Opening& opening);
 
 }  // namespace gavel::serve

@@ -1,6 +1,7 @@
 #include "client/serve/payment_role.hpp"
 
 #include "client/remote/pass.hpp"
+#include "client/serve/findings.hpp"
 #include "client/serve/journals.hpp"
 #include "client/serve/programs.hpp"
 #include "common/bus/clock.hpp"
@@ -23,7 +24,10 @@ void PaymentRole::turn() {
     copy_at_ = kLongAgo;
   }
   const bool has_address = host_.address == bus::to_text(house_.config.address(Port::payment));
-  if (!is_here() || !has_address) supervisor_.stop("payment");
+  if (!is_here() || !has_address) {
+    supervisor_.stop("payment");
+    clear_finding(house_, wire::finding::kCannotStart, "payment");
+  }
   server_.publish(host_);
   if (is_here() && has_address) return run_service();
   // The journal is here if this machine has created or restored the cluster, or has been renamed.
@@ -53,13 +57,7 @@ void PaymentRole::install_journals() {
 void PaymentRole::run_service() {
   if (supervisor_.has("payment")) return;
   install_journals();
-  // Another provider would report a refund of a real payment as done, and return no money.
-  if (fs::exists(journal_file(live_journals(house_), "stripe-live")) && house_.config.payment_mode() != "stripe-live" &&
-      !house_.config.has("payment.provider"))
-    fail_with(Exit::usage,
-              "the payment service is not started: this house has used a live Stripe key, and house.toml has none. Set "
-              "payment.stripe-key, or set payment.provider to confirm the change");
-  supervisor_.start(payment_program(house_));
+  start_optional(house_, supervisor_, "payment", payment_program);
 }
 
 void PaymentRole::stand_by() {

@@ -23,39 +23,64 @@ void add_nodes(const House& house, Program& program) {
   for (const std::string& peer : house.peers()) program.add({"--node", peer});
 }
 
+void create_folder_for(const House& house, const char* role, fs::path folder) {
+  if (!folder.has_filename()) folder = folder.parent_path();
+  create_parents(folder);
+  // A folder elsewhere may have other uses, so it keeps its owner.
+  if (fs::create_directory(folder) || folder.parent_path() == house.root) give_to(house.user(role), folder);
+}
+
+std::string advice_to_check(const House& house) {
+  return "See this machine's log, or run: gavel serve " + house.root.string() + " --check";
+}
+
 void create_folders(const House& house) {
-  const auto create = [&](const fs::path& folder, const char* role) {
-    // A folder elsewhere may have other uses, so it keeps its owner.
-    if (fs::create_directories(folder) || folder.parent_path() == house.root) give_to(house.user(role), folder);
-  };
-  create(house.data(), "node");
-  create(house.backups(), "node");
-  create(house.root / "mail", "mail");
-  create(house.root / "search", "web");
-  if (house.config.has("site.domain")) create(house.root / "caddy", "caddy");
-  fs::remove_all(house.run());
-  fs::create_directory(house.run());
-  if (!house.user("node")) return;
-  for (const fs::path& folder : {house.root, house.run()})
-    fs::permissions(folder, fs::perms::owner_all | fs::perms::group_exec | fs::perms::others_exec);
-  fs::permissions(house.keys(), fs::perms::owner_all);
+  create_folder_for(house, "node", house.data());
+  create_folder_for(house, "web", house.root / "search");
+  // Mail reports a missing user or folder when it starts.
+  failure_of([&] { create_folder_for(house, "mail", house.root / "mail"); });
+  const std::string trouble = failure_of([&] {
+    house.config.validate("backups");
+    create_folder_for(house, "node", house.backups());
+  });
+  if (!trouble.empty()) {
+    log("serve", "backups cannot start: " + trouble);
+    raise_finding(house, wire::finding::kBackupFailed, "backups cannot start. " + advice_to_check(house));
+  }
+  if (!house.config.has("site.domain")) return;
+  create_folder_for(house, "caddy", house.root / "caddy");
+  // Caddy reports a folder that it cannot use.
+  if (const fs::path storage = house.root / house.config["site.certificates"];
+      !is_within(storage, house.root / "caddy"))
+    failure_of([&] { create_folder_for(house, "caddy", storage); });
 }
 
 }  // namespace
 
-void prepare_programs(const House& house) {
-  const Config& config = house.config;
-  const keys::Key key = or_fail(keys::read_key(house.keys() / "cluster.key"), Exit::usage).key;
+keys::Key stored_cluster_key(const House& house) {
+  keys::Key key = or_fail(keys::read_key(house.keys() / "cluster.key"), Exit::usage).key;
   if (key.holder != keys::Holder::nodes)
     fail_with(Exit::usage, "keys/cluster.key is " + keys::what_is(key.holder) + "; copy the cluster key from a backup");
-  create_folders(house);
+  return key;
+}
+
+void write_run_folder(const House& house, const keys::Key& key) {
+  const Config& config = house.config;
+  fs::remove_all(house.run());
+  fs::create_directory(house.run());
+  if (house.user("node")) {
+    fs::permissions(house.keys(), fs::perms::owner_all);
+    for (const fs::path& folder : {house.root, house.run()})
+      fs::permissions(folder, fs::perms::owner_all | fs::perms::group_exec | fs::perms::others_exec);
+  }
   const auto share = [&key](keys::Holder holder) { return keys::text_of(keys::share_of(key, holder)); };
   const auto give = [&](const char* role, const char* name, const std::string& contents) {
     if (contents.empty()) return;
     write_file(house.run() / name, contents);
     give_to(house.user(role), house.run() / name);
   };
-  for (const char* name : {"cluster.key", "former.key", "setup-token"})
+  give("node", "cluster.key", keys::text_of(key));
+  for (const char* name : {"former.key", "setup-token"})
     if (house.has_secret(name)) give("node", name, read_file(house.keys() / name));
   give("node", "house.toml", config.text());
   give("node", "operator.key", share(keys::Holder::operators));
@@ -67,15 +92,50 @@ void prepare_programs(const House& house) {
          "AWS_ACCESS_KEY_ID=" + config["files.access-key"] + "\nAWS_SECRET_ACCESS_KEY=" + config["files.secret-key"] +
              "\n");
   give("web", "web.key", share(keys::Holder::web));
-  give("mail", "mail.key", share(keys::Holder::operators));
-  give("mail", "smtp-password", config["mail.password"]);
+  // Mail reports a missing user when it starts.
+  failure_of([&] {
+    give("mail", "mail.key", share(keys::Holder::operators));
+    give("mail", "smtp-password", config["mail.password"]);
+  });
   if (config.has("site.domain")) give("caddy", "caddy.json", caddy_config(house));
+}
 
+void prepare_programs(const House& house) {
+  const Config& config = house.config;
+  const keys::Key key = stored_cluster_key(house);
+  create_folders(house);
+  write_run_folder(house, key);
+  if (config.has("site.domain")) carry_certificates_over(house);
+  const auto share = [&key](keys::Holder holder) { return keys::text_of(keys::share_of(key, holder)); };
   write_file(house.keys() / "cluster.pub", share(keys::Holder::everybody));
   write_file(house.keys() / "operator.key", share(keys::Holder::operators));
   write_file(house.root / "env",
              "export GAVEL_CLUSTER=gavel GAVEL_NODE=" + for_shell(bus::to_text(config.address(Port::node))) +
                  " GAVEL_KEY=" + for_shell(house.keys() / "operator.key") + "\n");
+}
+
+void start_optional(const House& house, Supervisor& supervisor, const std::string& name,
+                    Program (*make)(const House&)) {
+  // The program's own error stays in the log, because it may quote a secret.
+  const auto report = [&house, name] {
+    raise_finding(house, wire::finding::kCannotStart,
+                  "the " + name + " service cannot start, but bidding continues. " + advice_to_check(house), name);
+  };
+  Program program;
+  if (const std::string trouble = failure_of([&] { program = make(house); }); !trouble.empty()) {
+    report();
+    fail_with(Exit::usage, "the " + name + " service is not started: " + trouble);
+  }
+  program.on_exit = [report](int /*code*/) {
+    report();
+    return true;
+  };
+  program.on_line = [&house, name](const std::string& line) {
+    log(name, line);
+    for (const char* greeting : {"gavel-mail sends through ", "gavel-mail writes messages ", "serving cluster '"})
+      if (line.find(greeting) != std::string::npos) clear_finding(house, wire::finding::kCannotStart, name);
+  };
+  supervisor.start(std::move(program));
 }
 
 Program node_program(const House& house) {
@@ -118,6 +178,7 @@ Program web_program(const House& house) {
 
 Program mail_program(const House& house) {
   const Config& config = house.config;
+  config.validate("mail");
   Program mail{"mail", {find_program("gavel-mail", "gavel-mail")}, house.user("mail")};
   mail.add({"--key", house.run() / "mail.key", "--site", config.site_url()});
   add_nodes(house, mail);
@@ -140,7 +201,14 @@ Program caddy_program(const House& house) {
 
 Program payment_program(const House& house) {
   const Config& config = house.config;
+  config.validate("payment");
   const std::string mode = config.payment_mode();
+  // Another provider would report a refund of a real payment as done, and return no money.
+  if (fs::exists(journal_file(live_journals(house), "stripe-live")) && mode != "stripe-live" &&
+      !config.has("payment.provider"))
+    fail_with(Exit::usage,
+              "this house has used a live Stripe key, and house.toml has none. Set payment.stripe-key, or set "
+              "payment.provider to confirm the change");
   Program payment{"payment", {find_program("gavel-payment", "gavel-node")}};
   payment.add({"--data-dir", journal_file(live_journals(house), mode == "none" ? "simulator" : mode).parent_path()});
   payment.add({"--key", house.run() / "payment.key", "--listen", bus::to_text(config.address(Port::payment))});

@@ -11,6 +11,12 @@ inline constexpr const char* kSeparateUsers = "GAVEL_SEPARATE_USERS";
 
 /// Creates the programs' folders, and writes House::run().
 void prepare_programs(const House& house);
+keys::Key stored_cluster_key(const House& house);
+void write_run_folder(const House& house, const keys::Key& key);
+
+/// Starts "mail" or "payment", without which bidding continues. A finding lasts while the program cannot start.
+/// Throws after it has raised that finding, if `make` throws.
+void start_optional(const House& house, Supervisor& supervisor, const std::string& name, Program (*make)(const House&));
 
 Program node_program(const House& house);
 Program agent_program(const House& house);

@@ -9,15 +9,12 @@
 #include "client/serve/findings.hpp"
 #include "client/serve/journals.hpp"
 #include "client/serve/programs.hpp"
+#include "client/serve/service_manager.hpp"
 #include "common/bus/clock.hpp"
 #include "common/store/file.hpp"
 
 namespace gavel::serve {
 namespace {
-
-bus::Address caddy_address(const Config& config, const char* port) {
-  return {config.has("machine.bind") ? config["machine.bind"] : "0.0.0.0", config.number(port)};
-}
 
 /// Caddy shares a port with another Caddy without an error, so its own check is not enough.
 void check_ports(const Config& config) {
@@ -28,11 +25,11 @@ void check_ports(const Config& config) {
     fail_with(Exit::internal, "cannot listen on " + bus::to_text(address) + ": " + why + ". " + advice);
   };
   check(config.web_address(), "Choose another address with --listen");
-  for (const Port port : {Port::agent, Port::payment, Port::webhook_relay, Port::payment_http})
+  for (const Port port : {Port::agent, Port::webhook_relay})
     check(config.address(port), "Change machine.address or machine.port in house.toml");
   if (!config.has("site.domain")) return;
   for (const char* port : {"site.http-port", "site.https-port"})
-    check(caddy_address(config, port),
+    check(config.caddy_address(port),
           "If Debian's own Caddy service uses the port, run: systemctl disable --now caddy");
 }
 
@@ -68,12 +65,13 @@ void bootstrap(const House& house) {
 
 bool accepts_visitors(const Config& config) {
   return connect_to(config.web_address()) &&
-         (!config.has("site.domain") || connect_to(caddy_address(config, "site.http-port")));
+         (!config.has("site.domain") || connect_to(config.caddy_address("site.http-port")));
 }
 
 }  // namespace
 
 void run_house(const House& house, const std::function<void(const std::string&)>& on_ready) {
+  ServiceManager manager;
   std::string agent_state;
   Program agent = agent_program(house);
   agent.on_line = [&agent_state](const std::string& line) {
@@ -82,13 +80,16 @@ void run_house(const House& house, const std::function<void(const std::string&)>
     else
       std::cerr << line + "\n";  // The agent names the sources of its lines itself.
   };
-  std::vector<Program> programs{node_program(house), agent, mail_program(house), web_program(house)};
+  std::vector<Program> programs{node_program(house), agent, web_program(house)};
   if (house.config.has("site.domain")) programs.push_back(caddy_program(house));
   check_ports(house.config);
-  prepare_programs(house);
   prepare_findings(house);
+  prepare_programs(house);
   fs::current_path(house.root);
-  if (fs::exists(house.bootstrap_file())) bootstrap(house);
+  if (fs::exists(house.bootstrap_file())) {
+    manager.set_status("creating or restoring the cluster");
+    bootstrap(house);
+  }
 
   bool is_ready = false;
   Supervisor supervisor;
@@ -102,13 +103,18 @@ void run_house(const House& house, const std::function<void(const std::string&)>
     };
     supervisor.start(std::move(program));
   }
+  const std::string trouble = failure_of([&] { start_optional(house, supervisor, "mail", mail_program); });
+  if (!trouble.empty()) log("serve", trouble);
   while (!cli::interrupted()) {
+    if (!is_ready)
+      manager.set_status(agent_state.empty() ? "waiting for the node and a quorum" : "waiting for the web server");
     supervisor.turn(is_ready ? 250ms : 50ms);
     if (is_ready || agent_state.empty() || !accepts_visitors(house.config)) continue;
     is_ready = true;
     // A browser sends the fragment to no server, so the token stays out of access logs.
     const bool has_link = agent_state == kAgentReadyForSetup && house.has_secret("setup-token");
     on_ready(has_link ? house.config.site_url() + "/office#/setup/" + read_file(house.keys() / "setup-token") : "");
+    manager.serving(house.config.site_url());
   }
   log("serve", "stopping");
 }

@@ -3,10 +3,12 @@
 #include <fcntl.h>
 #include <grp.h>
 #include <netdb.h>
+#include <netinet/in.h>
 #include <pwd.h>
 #include <sys/file.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <array>
@@ -74,6 +76,20 @@ bool become(const User& user) {
   return ::setgroups(user.groups.size(), user.groups.data()) == 0 && ::setgid(user.gid) == 0 && ::setuid(user.uid) == 0;
 }
 
+bool succeeds_as(const std::optional<User>& user, const std::function<bool()>& work) {
+  const pid_t child = ::fork();
+  if (child < 0) fail_with_errno("cannot start a process");
+  if (child == 0) {
+    bool succeeded = false;
+    failure_of([&] { succeeded = (!user || become(*user)) && work(); });
+    ::_exit(succeeded ? 0 : 1);
+  }
+  int status = 0;
+  while (::waitpid(child, &status, 0) < 0)
+    if (errno != EINTR) return false;
+  return status == 0;
+}
+
 void give_to(const std::optional<User>& user, const fs::path& path) {
   struct stat status {};
   if (!user || (::lstat(path.c_str(), &status) == 0 && status.st_uid == user->uid)) return;
@@ -81,6 +97,18 @@ void give_to(const std::optional<User>& user, const fs::path& path) {
   if (S_ISDIR(status.st_mode))
     for (const auto& entry : fs::directory_iterator(path)) give_to(user, entry.path());
   if (::lchown(path.c_str(), user->uid, user->gid) != 0) fail_with_errno("cannot change the owner of " + path.string());
+}
+
+void create_parents(const fs::path& path) {
+  std::error_code error;
+  const mode_t mask = ::umask(022);
+  fs::create_directories(path.parent_path(), error);
+  ::umask(mask);
+  if (error) fail_with(Exit::internal, "cannot create " + path.parent_path().string() + ": " + error.message());
+}
+
+bool is_within(const fs::path& path, const fs::path& folder) {
+  return (path / "").lexically_normal().string().starts_with((folder / "").string());
 }
 
 Bytes read_file(const fs::path& file) {
@@ -135,6 +163,14 @@ Descriptor listen_on(const bus::Address& address) {
 }
 
 Descriptor connect_to(const bus::Address& address) { return socket_at(address, SOCK_STREAM, ::connect); }
+
+bool is_own_address(const std::string& host) {
+  return static_cast<bool>(socket_at({host, 0}, SOCK_STREAM, [](int fd, const sockaddr* address, socklen_t size) {
+    const int on = 1;
+    ::setsockopt(fd, IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, &on, sizeof on);
+    return ::bind(fd, address, size);
+  }));
+}
 
 void limit_waiting(const Descriptor& socket) {
   const timeval limit{5, 0};

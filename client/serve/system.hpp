@@ -58,9 +58,15 @@ struct User {
 std::optional<User> find_user(const std::string& name);
 /// Permanently drops root's privileges. It is safe between fork and exec.
 bool become(const User& user);
+/// Runs `work` in a child process, as that user if there is one. A failure that it throws counts as false.
+bool succeeds_as(const std::optional<User>& user, const std::function<bool()>& work);
 /// Changes the owner of a file or of a whole folder, without following links. Does nothing without a user.
 void give_to(const std::optional<User>& user, const fs::path& path);
 
+/// Creates the missing parents of a path so that every user can pass through them.
+void create_parents(const fs::path& path);
+/// Whether the path is the folder or is below it. It does not follow links.
+bool is_within(const fs::path& path, const fs::path& folder);
 Bytes read_file(const fs::path& file);
 /// Replaces the file atomically and durably. Only its owner can read it.
 void write_file(const fs::path& file, BytesView contents);
@@ -78,6 +84,8 @@ std::string find_program(const std::string& name, const std::string& package);
 /// Each returns an empty descriptor and sets errno if it fails.
 Descriptor listen_on(const bus::Address& address);
 Descriptor connect_to(const bus::Address& address);
+/// Whether a program could listen on this IP address. It takes no port.
+bool is_own_address(const std::string& host);
 /// Limits how long a read or a write can block.
 void limit_waiting(const Descriptor& socket);
 /// The address of this machine from which it would reach `peer`. Sends nothing.

@@ -85,10 +85,10 @@ class OneMachine(ServeTest):
             self.assertFalse(house.folder.exists())
         house.ask(check)
         file.write_text(file.read_text().replace("#keep = 14", "# Ask Ann.\nkeep=3"))
-        house.ask(check + " --set backups.keep=30 --set 'mail.from=a\"b@example.org'")
+        house.ask(check + " --set backups.keep=30 --set 'mail.from=\"A, B\" <b@example.org>'")
         saved = file.read_text()
         self.assertIn("# Ask Ann.\nkeep = 30\n", saved)
-        self.assertIn('\nfrom = "a\\"b@example.org"\n', saved)
+        self.assertIn('\nfrom = "\\"A, B\\" <b@example.org>"\n', saved)
         for wrong, words in (("--set backups.kep=1", "did you mean backups.keep?"), ("--set backups.keep=0", "a number"),
                              ("--domain https://bid.example", "lowercase"), ("--set mail.user=bids", "also needs mail.password"),
                              ("--set payment.stripe-key=pk_test_1", "sk_"), ("--address 0.0.0.0", "one IP address"),
@@ -98,7 +98,8 @@ class OneMachine(ServeTest):
         self.assertEqual(file.read_text(), saved)
         house.refuses(check + " --restore", 4, "no complete backup")
         house.refuses(f"serve {self.directory} --check", 2, "not empty")
-        house.refuses(house.arguments("--set mail.from= --set site.options=--no-such-option"), 2, "web exited with code 2")
+        file.write_text(saved.replace("[site]", '[site]\noptions = ["--no-such-option"]'))
+        house.refuses(house.arguments(""), 2, "web exited with code 2")
         for text, words in (("[site]\nlisten = 80", "house.toml:2: site.listen must be text"), ("[site", "house.toml:1: invalid TOML")):
             file.write_text(text)
             house.refuses(check, 2, words)

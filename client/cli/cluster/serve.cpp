@@ -11,6 +11,7 @@
 #include "client/serve/opening.hpp"
 #include "client/serve/payment_role.hpp"
 #include "client/serve/running.hpp"
+#include "client/serve/settings_check.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -18,7 +19,6 @@ namespace {
 struct ServeOptions {
   serve::Opening opening;
   std::vector<std::string> assignments;
-  bool check = false;
   bool back_up = false;
   bool agent = false;
 };
@@ -33,7 +33,8 @@ void explain_file_errors(const std::function<void()>& work) {
 
 void announce_house(const Context& context, const serve::House& house, const std::string& setup_link) {
   const serve::Config& config = house.config;
-  const std::string mail = config.has("mail.smtp") ? config["mail.smtp"] : (house.root / "mail").string();
+  std::string mail = config.has("mail.smtp") ? config["mail.smtp"] : (house.root / "mail").string();
+  if (!serve::failure_of([&config] { config.validate("mail"); }).empty()) mail = "none";
   std::string text = "\nGavel is serving " + config.site_url() +
                      "\n  Settings:      " + house.settings_file().string() + "\n  E-mail:        " + mail +
                      "\n  Card payments: " + config.payment_mode() + "\n  Check it:      . " +
@@ -50,6 +51,7 @@ void announce_house(const Context& context, const serve::House& house, const std
 }
 
 void back_up_house(const Context& context, const serve::House& house) {
+  house.config.validate("backups");
   // The backup must belong to the user who later removes it.
   if (struct stat owner{}; ::geteuid() == 0 && ::stat(house.data().c_str(), &owner) == 0 && owner.st_uid != 0)
     if (!serve::become({owner.st_uid, owner.st_gid})) serve::fail_with_errno("cannot switch to the node's user");
@@ -57,6 +59,14 @@ void back_up_house(const Context& context, const serve::House& house) {
   if (::isatty(STDERR_FILENO) != 0) std::cerr << "gavel: backing up to " << house.backups().string() << '\n';
   const std::string backup = serve::take_backup(house);
   context.output().record({{"backup", backup}}, "backup written to " + backup);
+}
+
+void report_valid_settings(const Context& context, const serve::OpenHouse& open) {
+  const std::string file = open.house.settings_file();
+  const serve::Words warnings = serve::settings_warnings(open.house, !open.lock);
+  for (const std::string& warning : warnings) std::cerr << "gavel: warning: " << warning << '\n';
+  context.output().record({{"settings", file}, {"running", !open.lock}, {"warnings", warnings}},
+                          file + " is valid" + (open.lock ? "" : "; restart gavel serve to apply changes"));
 }
 
 void serve_house(const Context& context, ServeOptions options) {
@@ -70,11 +80,8 @@ void serve_house(const Context& context, ServeOptions options) {
   }
   if (options.agent) return serve::run_agent(serve::started_house(opening.folder));
   if (options.back_up) return back_up_house(context, serve::started_house(opening.folder));
-  const serve::OpenHouse open = serve::open_house(opening, options.check);
-  const std::string file = open.house.settings_file();
-  if (options.check)
-    return context.output().record({{"settings", file}, {"running", !open.lock}},
-                                   file + " is valid" + (open.lock ? "" : "; restart gavel serve to apply changes"));
+  const serve::OpenHouse open = serve::open_house(opening);
+  if (opening.check) return report_valid_settings(context, open);
   serve::run_house(open.house, [&](const std::string& link) { announce_house(context, open.house, link); });
 }
 
@@ -83,9 +90,12 @@ void invite_machine(const Context& context, const std::string& folder, const std
     fail_with(Exit::usage, file + " already exists; choose another name with --to");
   const serve::Invitation invitation = serve::invite_to(serve::started_house(folder));
   serve::write_invitation(file, invitation);
-  context.output().record({{"file", file}, {"nodes", invitation.nodes}},
+  context.output().record({{"file", file}, {"nodes", invitation.nodes}, {"omitted", invitation.omitted}},
                           "wrote " + file +
-                              ". It contains the cluster key and your passwords, so delete it after use.\nCopy it to "
+                              ". It contains the cluster key and your passwords, so delete it after use.\nIt omits "
+                              "this machine's own settings: " +
+                              joined(invitation.omitted) +
+                              ".\nCopy it to "
                               "each new machine, and run there: gavel serve DIR --join " +
                               std::filesystem::path(file).filename().string());
 }
@@ -149,7 +159,8 @@ void add_serve_command(args::Command& app, Context& context) {
       command->add_option("--set", options->assignments, "Change any setting, such as backups.keep=30; repeatable")
           ->allow_extra_args(false)
           ->type_name("KEY=VALUE"),
-      command->add_flag("--check", options->check, "Write and check the settings, but start nothing")};
+      command->add_flag("--check", opening.check,
+                        "Check the settings and save them if they are valid, but start nothing")};
   auto* back_up = command->add_flag("--back-up", options->back_up, "Back up the running house now, and exit");
   auto* agent = command->add_flag("--agent", options->agent, "Run only the agent (gavel serve starts it for you)")
                     ->excludes(back_up);
