@@ -45,7 +45,8 @@ void create_folders(const House& house) {
   });
   if (!trouble.empty()) {
     log("serve", "backups cannot start: " + trouble);
-    raise_finding(house, wire::finding::kBackupFailed, "backups cannot start. " + advice_to_check(house));
+    raise_finding(house, wire::finding::kBackupFailed,
+                  "backups cannot start; correct the cause and restart. " + advice_to_check(house), "start");
   }
   if (!house.config.has("site.domain")) return;
   create_folder_for(house, "caddy", house.root / "caddy");
