@@ -5,6 +5,7 @@
 #include "client/serve/backups.hpp"
 #include "client/serve/payment_role.hpp"
 #include "client/serve/programs.hpp"
+#include "client/serve/store_setting.hpp"
 #include "common/bus/clock.hpp"
 #include "common/requests/accounts.hpp"
 
@@ -26,6 +27,7 @@ class Agent {
     while (!cli::interrupted()) {
       const std::string trouble = failure_of([this] {
         if (!is_ready_) get_ready();
+        if (is_ready_) store_move_.turn(payment_.is_here());
         if (is_ready_) payment_.turn();
       });
       if (cli::interrupted()) return;
@@ -45,8 +47,6 @@ class Agent {
         directory::ReportMachine{{name, std::getenv(kSeparateUsers) == nullptr, !house_.config.has("mail.smtp")}}));
     const files::Setting store = cli::need(cluster_.call(directory::AskFileStore{})).setting;
     follow_moved_folder(store);
-    const bool is_in_place = store.current && !store.former && store.current->address == house_.config["files.store"];
-    if (house_.config.has("files.store") && !is_in_place) move_files_at_ = kLongAgo;
     const bool needs_admin =
         !cli::need(cluster_.standing("shop/customers")) || cli::need(cluster_.call(customers::AskSetup{})).needed;
     // Once the house has an admin, this setting is theirs to change.
@@ -69,16 +69,8 @@ class Agent {
   }
 
   void start_jobs() {
-    const Config& config = house_.config;
     const TimePoint now = bus::steady_now();
-    // Only one machine moves the files, so that machines with different settings do not compete.
-    if (now >= move_files_at_ && payment_.is_here()) {
-      Program move =
-          operator_command(house_, "files", {"files", "move", config["files.store"], "--on", config["machine.name"]});
-      if (!config["files.store"].starts_with('/')) move.add({"--region", config["files.region"]});
-      start_job(move, move_files_at_, kNever);
-    }
-    if (now < back_up_at_ || supervisor_.has("files")) return;
+    if (now < back_up_at_ || supervisor_.has(kStoreMoveJob)) return;
     back_up_at_ = now + 1s;
     if (is_backup_due(house_, bus::wall_now()))
       start_job({"backup", {find_program("gavel", "gavel"), "serve", house_.root, "--back-up"}}, back_up_at_, kLongAgo);
@@ -99,7 +91,7 @@ class Agent {
   Supervisor supervisor_;
   PaymentRole payment_;
   bool is_ready_ = false;
-  TimePoint move_files_at_ = kNever;
+  StoreMove store_move_{house_, cluster_, supervisor_};
   TimePoint back_up_at_ = bus::steady_now() + 3s;  ///< The other programs start first.
 };
 

@@ -1,11 +1,17 @@
 #include "client/serve/backups.hpp"
 
 #include <algorithm>
+#include <fstream>
+#include <set>
 #include <thread>
 
+#include "client/serve/backup_checks.hpp"
+#include "client/serve/backup_notes.hpp"
+#include "client/serve/findings.hpp"
 #include "client/serve/journals.hpp"
 #include "client/serve/peer_calls.hpp"
 #include "client/serve/programs.hpp"
+#include "client/serve/run_once.hpp"
 #include "common/base/duration_text.hpp"
 #include "common/bus/clock.hpp"
 
@@ -16,6 +22,10 @@ constexpr const char* kCompletePrefix = "backup-";
 /// Partial backups are counted separately, so that a long outage cannot push out the last complete one.
 constexpr const char* kPartialPrefix = "partial-";
 constexpr std::size_t kPartialBackupsKept = 3;
+constexpr const char* kBackupFolderMarker = ".gavel-backups";
+/// In a partial backup, it names each group or journal that is missing, one on a line.
+constexpr const char* kMissingParts = "missing-parts";
+constexpr std::size_t kLongestBackupError = 16'384;
 
 /// The latest first.
 Words backups_in(const fs::path& folder, const std::string& prefix) {
@@ -30,26 +40,56 @@ Words backups_in(const fs::path& folder, const std::string& prefix) {
   return names;
 }
 
-void back_up_cluster(const House& house, const fs::path& file) {
-  int code = 0;
-  std::string errors;
-  Words words{"cluster", "backup", "--to", file, "--separate-files"};
-  if (const Words older = backups_in(house.backups(), kCompletePrefix); !older.empty())
-    words.insert(words.end(), {"--previous", (house.backups() / older.front() / kClusterBackup).string()});
-  Program command = operator_command(house, "backup", words);
-  command.on_line = [&errors](const std::string& line) {
-    if (line.starts_with("gavel: ") || !errors.empty()) errors.append("\n").append(line);
+std::string time_in(const std::string& backup_name) { return backup_name.substr(backup_name.find('-')); }
+
+/// The node's disk records the folder, so an empty folder in its place is the mount point of a missing disk.
+void require_backup_disk(const House& house) {
+  const fs::path record = house.data() / "backup-folder";
+  const fs::path marker = house.backups() / kBackupFolderMarker;
+  const bool was_used = fs::exists(record) && read_file(record) == house.config["backups.folder"];
+  if (!fs::is_directory(house.backups()) || (was_used && !fs::exists(marker) && !has_backups(house)))
+    fail_with(Exit::no_quorum, "the backups in " + house.backups().string() +
+                                   " are gone, so their disk is probably not mounted. Mount it. To start again on a "
+                                   "new disk, create the empty file " +
+                                   marker.string());
+  if (!fs::exists(marker)) write_file(marker, "This folder contains the backups of gavel serve.\n");
+  if (!was_used) write_file(record, house.config["backups.folder"]);
+}
+
+/// Returns why the backup is partial, or an empty string. Fails if there is no verified backup.
+std::string back_up_cluster(const House& house, const fs::path& file, std::string& missing_parts) {
+  Program command =
+      operator_command(house, "backup", {"cluster", "backup", "--to", file, "--separate-files", "--leave-room"});
+  // Any backup that is about to expire may have the last copy of a file.
+  for (const char* prefix : {kCompletePrefix, kPartialPrefix})
+    for (const std::string& name : backups_in(house.backups(), prefix))
+      command.add({"--previous", house.backups() / name / kClusterBackup});
+  std::string error;
+  std::string missing;
+  command.on_line = [&](const std::string& line) {
+    constexpr std::string_view kPrefix = "gavel: ";
+    if (line.starts_with(kMissingNote) && missing.empty()) missing = line.substr(kMissingNote.size());
+    if (line.starts_with(kMissingNote) || line.starts_with(kRepairedNote))
+      log("backup", line.substr(kPrefix.size()));
+    else if (line.starts_with(kPrefix))
+      error = line.substr(kPrefix.size());  // The error is the last message.
+    else if (line.starts_with("  ") && error.size() < kLongestBackupError)
+      error += line.substr(1);
+    // A warning about a group reads "  NAME is missing: CAUSE".
+    if (const auto end = line.find(" is missing: ");
+        line.starts_with("  ") && end != std::string::npos && end == line.find(' ', 2))
+      missing_parts += line.substr(2, end - 2) + '\n';
   };
-  command.on_exit = [&code](int status) {
-    code = status;
-    return false;
-  };
-  Supervisor supervisor;
-  supervisor.start(command);
-  while (supervisor.has("backup") && !cli::interrupted()) supervisor.turn(50ms);
-  if (code != 0) fail_with(Exit::no_quorum, "gavel cluster backup failed" + errors);
-  if (errors.find("previous backup") != std::string::npos)
-    log("backup", "the file store has lost files, so this backup has their previous copies. Run: gavel files verify");
+  const int code = run_once(command);
+  if (!missing.empty())
+    raise_finding(house, wire::finding::kFileMissing, missing);
+  else if (code == 0)
+    clear_finding(house, wire::finding::kFileMissing);
+  if (code == 0) return {};
+  if (code < 0 || error.empty()) error = "gavel cluster backup " + describe_exit(code);
+  if (code != static_cast<int>(Exit::no_quorum) || !fs::exists(file)) fail_with(Exit::no_quorum, error);
+  constexpr std::string_view kPartial = "the backup is partial: ";
+  return error.starts_with(kPartial) ? error.substr(kPartial.size()) : error;
 }
 
 void back_up_journals(const House& house, cli::Cluster& cluster, const fs::path& to) {
@@ -64,42 +104,134 @@ void wait_briefly() {
   std::this_thread::sleep_for(100ms);
 }
 
-}  // namespace
-
-fs::path take_backup(const House& house) {
+/// Returns why the backup is partial, or an empty string.
+std::string fill_backup(const House& house, const fs::path& work) {
   cli::Cluster cluster = cli::need(cli::Cluster::at(house.operator_settings()));
   cli::need(cluster.nodes());
-  const fs::path folder = house.backups();
-  Descriptor lock = try_lock(folder);
-  if (!lock) log("backup", "waiting for another backup to finish");
-  for (; !lock; lock = try_lock(folder)) wait_briefly();
-  const fs::path work = folder / ".work";
-  fs::remove_all(work);
-  fs::create_directory(work);
-
-  std::string trouble = failure_of([&] { back_up_cluster(house, work / kClusterBackup); });
-  if (cli::interrupted() || !fs::exists(work / kClusterBackup)) {
-    fs::remove_all(work);
-    fail_with(cli::interrupted() ? Exit::interrupted : Exit::no_quorum, trouble);
-  }
+  std::string missing_parts;
+  const std::string trouble = back_up_cluster(house, work / kClusterBackup, missing_parts);
   // The journal is copied second, so it has every payment that the cluster's backup knows.
   const std::string journal_trouble = failure_of([&] {
     if (!fs::exists(live_journals(house))) return back_up_journals(house, cluster, work / "payment");
     fetch_journals(house, house.config.address(Port::agent), work / "payment");
   });
-  if (cli::interrupted()) fail_with(Exit::interrupted, "");  // The next backup removes the work folder.
-  if (trouble.empty()) trouble = journal_trouble;
+  if (cli::interrupted()) fail_with(Exit::interrupted, "");
   for (const char* name : {"house.toml", "cluster.key", "setup-token"})
     if (fs::exists(house.run() / name)) write_file(work / name, read_file(house.run() / name));
+  if (!journal_trouble.empty()) missing_parts += "payment/journal\n";
+  if (!missing_parts.empty()) write_file(work / kMissingParts, missing_parts);
+  write_checksums(work);
+  return trouble.empty() ? journal_trouble : trouble;
+}
 
-  const std::string prefix = trouble.empty() ? kCompletePrefix : kPartialPrefix;
-  const Words older = backups_in(folder, prefix);
+std::set<std::string> parts_missing_from(const fs::path& backup) {
+  std::set<std::string> parts;
+  std::ifstream in(backup / kMissingParts);
+  for (std::string part; in >> part;) parts.insert(part);
+  return parts;
+}
+
+/// The partial backups that have the newest copy of a group or journal that `latest` lacks.
+Words backups_with_last_copies(const fs::path& latest) {
+  auto wanted = parts_missing_from(latest);
+  Words names;
+  for (const std::string& name : backups_in(latest.parent_path(), kPartialPrefix)) {
+    const auto missing = parts_missing_from(latest.parent_path() / name);
+    if (std::erase_if(wanted, [&missing](const std::string& part) { return !missing.contains(part); }) > 0)
+      names.push_back(name);
+  }
+  return names;
+}
+
+/// `latest` has every file of the older backups that the house may still need.
+void expire_backups(const fs::path& latest, const std::string& prefix, std::size_t keep) {
+  const fs::path folder = latest.parent_path();
+  Words expired = backups_in(folder, prefix);
+  std::erase(expired, latest.filename().string());
+  if (expired.size() < keep) return;
+  const std::string oldest_kept = keep > 1 ? expired[keep - 2] : latest.filename().string();
+  expired.erase(expired.begin(), expired.begin() + static_cast<std::ptrdiff_t>(keep - 1));
+  // Partial backups also contain people who have since been deleted.
+  if (prefix == kCompletePrefix)
+    for (const std::string& name : backups_in(folder, kPartialPrefix))
+      if (time_in(name) < time_in(oldest_kept)) expired.push_back(name);
+  for (const std::string& name : backups_with_last_copies(latest)) std::erase(expired, name);
+  for (const std::string& name : expired) {
+    // A half-deleted backup must not keep its name.
+    fs::remove_all(folder / ".expired");
+    fs::rename(folder / name, folder / ".expired");
+  }
+  fs::remove_all(folder / ".expired");
+}
+
+void run_backup_command(const House& house, const fs::path& backup) {
+  if (!house.config.has("machine.backup-command")) return;
+  const Duration limit = house.config.duration("machine.backup-command-timeout");
+  // timeout also stops the processes that the shell has started.
+  Program command{"command",
+                  {find_program("timeout", "coreutils"), "--kill-after=10", std::to_string((limit + 999ms) / 1s),
+                   "/bin/sh", "-c", house.config["machine.backup-command"]}};
+  command.environment = {"BACKUP=" + backup.string(), "BACKUP_FOLDER=" + house.backups().string()};
+  const TimePoint deadline = bus::steady_now() + limit;
+  const int code = run_once(command);
+  if (code == 0) return;
+  const bool is_late = limit > Duration() && bus::steady_now() >= deadline;
+  // The command and its output may contain passwords, so the finding has neither.
+  fail_with(
+      Exit::internal,
+      "it " +
+          (is_late ? "did not finish within " + house.config["machine.backup-command-timeout"] : describe_exit(code)) +
+          ". To try again and see its output, run: gavel serve " + house.root.string() + " --back-up");
+}
+
+/// Runs a step whose failure leaves the new backup intact.
+void after_backup(const House& house, const char* code, const std::string& subject, const std::string& failure,
+                  const std::function<void()>& step) {
+  const std::string why = failure_of(step);
+  if (cli::interrupted()) fail_with(Exit::interrupted, "");
+  if (why.empty()) return clear_finding(house, code, subject);
+  log("backup", failure + why);
+  raise_finding(house, code, failure + why, subject);
+}
+
+fs::path failed_backup_finding(const House& house) { return findings_folder(house) / wire::finding::kBackupFailed; }
+
+}  // namespace
+
+fs::path take_backup(const House& house) {
+  const fs::path folder = house.backups();
+  const fs::path work = folder / ".work";
+  Descriptor lock;
   fs::path backup;
-  while (fs::exists(backup = folder / (prefix + time_stamp(bus::wall_now())))) wait_briefly();
-  rename_durably(work, backup);
-  const std::size_t keep = trouble.empty() ? house.config.number("backups.keep") : kPartialBackupsKept;
-  for (std::size_t i = keep - 1; i < older.size(); ++i) fs::remove_all(folder / older[i]);
-  if (!trouble.empty()) fail_with(Exit::no_quorum, "the backup " + backup.string() + " is partial: " + trouble);
+  std::string partial;
+  std::string prefix;
+  const std::string failure = failure_of([&] {
+    require_backup_disk(house);
+    lock = try_lock(folder);
+    if (!lock) log("backup", "waiting for another backup to finish");
+    for (; !lock; lock = try_lock(folder)) wait_briefly();
+    fs::remove_all(work);
+    fs::create_directory(work);
+    partial = fill_backup(house, work);
+    // The finding makes a backup due. If it stayed, a quick series of backups would replace all older ones.
+    if (partial.empty()) fs::remove(failed_backup_finding(house));
+    prefix = partial.empty() ? kCompletePrefix : kPartialPrefix;
+    while (fs::exists(backup = folder / (prefix + time_stamp(bus::wall_now())))) wait_briefly();
+    rename_durably(work, backup);
+  });
+  if (!failure.empty()) {
+    if (std::error_code ignored; lock) fs::remove_all(work, ignored);
+    if (cli::interrupted()) fail_with(Exit::interrupted, "");
+    raise_finding(house, wire::finding::kBackupFailed, "the backup failed: " + failure);
+    fail_with(Exit::no_quorum, "the backup failed: " + failure);
+  }
+  if (!partial.empty()) raise_finding(house, wire::finding::kBackupFailed, "the latest backup is partial: " + partial);
+  after_backup(house, wire::finding::kBackupFailed, "expiry", "cannot delete an expired backup: ", [&] {
+    expire_backups(backup, prefix, partial.empty() ? house.config.number("backups.keep") : kPartialBackupsKept);
+  });
+  after_backup(house, wire::finding::kBackupCommandFailed, "",
+               "the command after the backup failed: ", [&] { run_backup_command(house, backup); });
+  if (!partial.empty()) fail_with(Exit::no_quorum, "the backup " + backup.string() + " is partial: " + partial);
   return backup;
 }
 
@@ -109,7 +241,9 @@ bool is_backup_due(const House& house, WallTime now) {
   const auto is_recent = [&](const std::string& name) {
     return name > kCompletePrefix + time_stamp(now + -interval) && name <= kCompletePrefix + time_stamp(now + interval);
   };
-  return interval > Duration{} && std::ranges::none_of(backups_in(house.backups(), kCompletePrefix), is_recent);
+  std::error_code ignored;
+  return interval > Duration{} && (fs::exists(failed_backup_finding(house), ignored) ||
+                                   std::ranges::none_of(backups_in(house.backups(), kCompletePrefix), is_recent));
 }
 
 fs::path find_backup(const fs::path& place) {
@@ -125,12 +259,17 @@ fs::path find_backup(const fs::path& place) {
                                    "; name a backup, or the folder that contains it, after --restore");
   // An outage can make every backup partial for weeks, and the complete one then lacks all of those weeks.
   const Words partial = backups_in(place, kPartialPrefix);
-  const auto time_in = [](const std::string& name) { return name.substr(name.find('-')); };
   if (!partial.empty() && time_in(partial.front()) > time_in(names.front()))
-    fail_with(Exit::rejected, "the latest backup is partial. After --restore, name either " +
-                                  (place / partial.front()).string() + " or the older, complete " +
-                                  (place / names.front()).string());
+    fail_with(Exit::rejected, "the latest backup is partial. Name either " + (place / partial.front()).string() +
+                                  " or the older, complete " + (place / names.front()).string());
   return fs::canonical(place / names.front());
+}
+
+std::string cluster_backup_in(const std::string& place) {
+  std::error_code ignored;
+  const bool is_of_house =
+      fs::exists(fs::path(place) / kClusterBackup, ignored) || !backups_in(place, kCompletePrefix).empty();
+  return is_of_house && !place.empty() ? (find_backup(place) / kClusterBackup).string() : place;
 }
 
 bool has_backups(const House& house) {

@@ -10,12 +10,14 @@ inline constexpr const char* kClusterBackup = "cluster.gavel";
 inline constexpr const char* kBackupFilesSuffix = ".files";
 
 /// Backs up the running house, removes the oldest backups, and returns the new one. A partial backup is kept under
-/// another name, and is a failure.
+/// another name, and is a failure. It then runs machine.backup-command, and updates the findings about backups.
 fs::path take_backup(const House& house);
 bool is_backup_due(const House& house, WallTime now);
 
 /// `place` is a backup, a folder of backups, or a file from `gavel cluster backup`. Of several, it returns the latest.
 fs::path find_backup(const fs::path& place);
+/// The cluster's backup file, if `place` is a backup or a folder of backups. Otherwise `place` itself.
+std::string cluster_backup_in(const std::string& place);
 bool has_backups(const House& house);
 /// Fills the empty data folder from a backup, and returns the file that the node must restore.
 fs::path stage_backup(const House& house, const fs::path& backup);

@@ -66,6 +66,8 @@ constexpr auto kSettings = std::to_array<Setting>({
     {"files.region", Type::text, "", "us-east-1", true},
     {"files.access-key", Type::text, "", "..."},
     {"files.secret-key", Type::text, "", "..."},
+    {"files.former-access-key", Type::text, "While the files move to another provider: the old bucket's keys.", "..."},
+    {"files.former-secret-key", Type::text, "", "..."},
     {"backups.every", Type::duration, "Take a backup at this interval, or never with \"0\", and keep this many.", "24h",
      true},
     {"backups.keep", Type::number, "", "14", true},
@@ -307,6 +309,8 @@ void Config::validate() const {
   require_with("site.certificate", "site.url");
   require_with("machine.alias", "site.domain");
   require_with("files.access-key", "files.secret-key");
+  require_with("files.former-access-key", "files.former-secret-key");
+  require_with("files.former-access-key", "files.access-key");
   require(!has("site.domain") || !has("site.certificate"),
           "site.domain gets its own certificates; remove it or site.certificate");
   require(!has("site.domain") || bus::is_loopback(web_address().host),

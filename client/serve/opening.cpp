@@ -7,6 +7,7 @@
 #include <set>
 
 #include "client/remote/cluster.hpp"
+#include "client/serve/backup_checks.hpp"
 #include "client/serve/backups.hpp"
 #include "client/serve/invitation.hpp"
 #include "client/serve/settings_check.hpp"
@@ -184,6 +185,7 @@ void restore_house(House& house, const Opening& opening) {
   if (!fs::exists(house.settings_file()) && fs::exists(backup / "house.toml"))
     house.config = settings_in_backup(house, backup / "house.toml");
   configure(house, opening);
+  check_backup(backup, opening.check);
   plan_bootstrap(house, backup);
 }
 

@@ -3,6 +3,7 @@
 #include "client/serve/caddy.hpp"
 #include "client/serve/findings.hpp"
 #include "client/serve/journals.hpp"
+#include "client/serve/store_setting.hpp"
 #include "common/keys/key_file.hpp"
 #include "common/keys/key_text.hpp"
 
@@ -88,10 +89,7 @@ void write_run_folder(const House& house, const keys::Key& key) {
   give("node", "payment.key", share(keys::Holder::payments));
   give("node", "stripe.key", config["payment.stripe-key"]);
   give("node", "webhook.secret", config["payment.webhook-secret"]);
-  if (config.has("files.access-key"))
-    give("node", "s3.env",
-         "AWS_ACCESS_KEY_ID=" + config["files.access-key"] + "\nAWS_SECRET_ACCESS_KEY=" + config["files.secret-key"] +
-             "\n");
+  give("node", "s3.env", s3_credentials(config));
   give("web", "web.key", share(keys::Holder::web));
   // Mail reports a missing user when it starts.
   failure_of([&] {

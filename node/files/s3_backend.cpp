@@ -126,7 +126,10 @@ bool is_temporary_s3_error(const Exchange& done) {
 class S3Backend final : public Backend {
  public:
   S3Backend(const Location& location, std::string credentials_file, const std::atomic<bool>& stop)
-      : region_(location.region), credentials_file_(std::move(credentials_file)), stop_(stop) {
+      : region_(location.region),
+        address_(location.address),
+        credentials_file_(std::move(credentials_file)),
+        stop_(stop) {
     static const CURLcode kInitialized = curl_global_init(CURL_GLOBAL_DEFAULT);
     curl_.reset(curl_easy_init());
     GAVEL_CHECK(kInitialized == CURLE_OK && curl_, "libcurl can be initialized");
@@ -262,7 +265,7 @@ class S3Backend final : public Backend {
 
   Result<Exchange> perform(const char* method, const std::string& url, const Contents* upload,
                            const std::string& range) {
-    const auto credentials = read_s3_credentials(credentials_file_);
+    const auto credentials = read_s3_credentials(credentials_file_, address_);
     if (!credentials) return failed(credentials.error());
     std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> headers(nullptr, curl_slist_free_all);
     const auto add = [&](const std::string& line) {
@@ -314,6 +317,7 @@ class S3Backend final : public Backend {
   std::string bucket_;  ///< Its URL.
   std::string prefix_;  ///< Empty, or ends with a slash.
   std::string region_;
+  std::string address_;
   std::string credentials_file_;
   const std::atomic<bool>& stop_;
   std::minstd_rand jitter_{std::random_device()()};
@@ -322,22 +326,30 @@ class S3Backend final : public Backend {
 
 }  // namespace
 
-Result<S3Credentials> read_s3_credentials(const std::string& file) {
-  std::map<std::string, std::string> values;
+Result<S3Credentials> read_s3_credentials(const std::string& file, const std::string& address) {
+  std::map<std::string, std::map<std::string, std::string>> sections;
   if (!file.empty()) {
     const auto text = store::File::open_to_read(file).and_then([](const auto& one) { return one.read(0, 16384); });
     if (!text) return fail(ErrorCode::io, "cannot read the S3 credentials: " + text.error().message);
     std::istringstream lines(*text);
-    for (std::string line; std::getline(lines, line);)
-      if (const auto equals = line.find('='); equals != std::string::npos)
-        values.emplace(upper_case(trimmed(line.substr(0, equals))), trimmed(line.substr(equals + 1)));
+    std::string section;
+    for (std::string line; std::getline(lines, line);) {
+      line = trimmed(line);
+      if (line.starts_with('['))
+        section = line.find("://") == std::string::npos ? "" : line;
+      else if (const auto equals = line.find('='); equals != std::string::npos)
+        sections[section].emplace(upper_case(trimmed(line.substr(0, equals))), trimmed(line.substr(equals + 1)));
+    }
   }
+  auto& own = sections['[' + address + ']'];
+  auto& values = own.empty() ? sections[""] : own;
   const auto value = [&](const char* name) -> std::string {
     if (!file.empty()) return values[name];
     const char* variable = std::getenv(name);
     return variable ? variable : "";
   };
-  S3Credentials found{value("AWS_ACCESS_KEY_ID"), value("AWS_SECRET_ACCESS_KEY"), value("AWS_SESSION_TOKEN")};
+  S3Credentials found{value("AWS_ACCESS_KEY_ID"), value("AWS_SECRET_ACCESS_KEY"), value("AWS_SESSION_TOKEN"),
+                      own["AWS_REGION"]};
   if (!found.access_key.empty() && !found.secret_key.empty()) return found;
   return fail(ErrorCode::io, file.empty() ? "this node has no S3 credentials; start it with --s3-credentials FILE"
                                           : file + " must set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");

@@ -27,6 +27,14 @@ Bytes refusal_for(const Error& error) {
 
 Bytes done_or_refusal(const Result<void>& result) { return result ? encoded(Done{true}) : refusal_for(result.error()); }
 
+/// A client sends the default region if the operator names none.
+Location with_known_region(Location location, const std::string& credentials_file) {
+  if (location.region != kDefaultRegion) return location;
+  if (const auto known = read_s3_credentials(credentials_file, location.address); known && !known->region.empty())
+    location.region = known->region;
+  return location;
+}
+
 }  // namespace
 
 Store TaskRunner::store_at(const Location& location) {
@@ -72,14 +80,15 @@ Bytes TaskRunner::run(const host::FileTask& task) {
   if (const auto* get = request.get_if<ReadFile>()) return read(task.store, get->permit.hash, get->offset);
   if (const auto* get = request.get_if<ExportFile>()) return read(task.store, get->hash, get->offset);
 
-  Store store = store_at(task.store);
   if (const auto* prepare = request.get_if<PrepareStore>()) {
-    const auto prepared = store.prepare(task.cluster, prepare->take_over);
+    const auto prepared =
+        store_at(with_known_region(task.store, paths_.s3_credentials)).prepare(task.cluster, prepare->take_over);
     if (prepared && prepare->take_over) take_over_store(paths_.data_directory, task.store);
     if (prepared) return encoded(Prepared{*prepared});
     const bool is_taken = prepared.error().code == ErrorCode::unspecified;
     return encoded(FileRefused{is_taken ? Problem::invalid : Problem::failed, prepared.error().message});
   }
+  Store store = store_at(task.store);
   if (const auto checked = store.check(); !checked || request.get_if<CheckStore>()) return done_or_refusal(checked);
   if (const auto* list = request.get_if<ListFiles>()) {
     const auto page = store.list(list->after);

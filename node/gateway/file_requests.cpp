@@ -135,7 +135,8 @@ class FileRequests::Decision {
     if (!has(requests_.replicas_.find(kDirectoryGroup)->replica->level(), Feature::stored_archives)) return false;
     const DirectoryState& state = requests_.placement_.directory()->state();
     bool keeps = std::ranges::any_of(state.sales, [&state](const auto& one) {
-      return one.second.archived && !state.archives.contains(one.second.group);
+      const auto stored = state.archives.find(one.second.group);
+      return one.second.archived && (stored == state.archives.end() || stored->second.pieces.empty());
     });
     for (const auto& [group, archive] : state.archives) {
       keeps = keeps || archive.file_list == hash || std::ranges::count(archive.pieces, hash) > 0;

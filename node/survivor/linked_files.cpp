@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <filesystem>
 #include <fstream>
@@ -22,6 +23,13 @@ std::string linked_folder(const std::string& backup) {
 
 std::string linked_path(const std::string& backup, BytesView hash) {
   return linked_folder(backup) + "/" + files::to_hex(Bytes(hash));
+}
+
+std::string fresh_linked_path(const std::string& backup, BytesView hash) {
+  std::string path = linked_path(backup, hash);
+  ::mkdir(linked_folder(backup).c_str(), S_IRWXU);
+  ::unlink(path.c_str());  // An interrupted run may have left a link, and writing to it would change other backups.
+  return path;
 }
 
 tl::unexpected<Error> linked_write_failure(const std::string& path, int cause) {
@@ -43,15 +51,26 @@ Result<Bytes> read_linked_file(const std::string& backup, BytesView hash) {
   return contents;
 }
 
-Result<void> write_linked_file(const std::string& backup, const std::string& previous, BytesView hash,
-                               BytesView contents) {
-  const std::string path = linked_path(backup, hash);
-  ::mkdir(linked_folder(backup).c_str(), S_IRWXU);
-  ::unlink(path.c_str());  // An interrupted run may have left a link, and writing to it would change other backups.
+std::set<Bytes> list_linked_files(const std::string& backup) {
+  std::set<Bytes> hashes;
+  std::error_code error;
+  for (std::filesystem::directory_iterator at(linked_folder(backup), error), end; !error && at != end;
+       at.increment(error))
+    if (const auto hash = files::hash_from_hex(at->path().filename().string())) hashes.insert(*hash);
+  return hashes;
+}
+
+bool link_previous_file(const std::string& backup, const std::vector<std::string>& previous, BytesView hash,
+                        BytesView contents) {
+  const std::string path = fresh_linked_path(backup, hash);
   // Comparing keeps a corrupt copy out of later backups.
-  if (!previous.empty() && read_linked_file(previous, hash).value_or(Bytes()) == contents &&
-      ::link(linked_path(previous, hash).c_str(), path.c_str()) == 0)
-    return {};
+  const auto intact = std::ranges::find_if(
+      previous, [&](const std::string& one) { return read_linked_file(one, hash).value_or(Bytes()) == contents; });
+  return intact != previous.end() && ::link(linked_path(*intact, hash).c_str(), path.c_str()) == 0;
+}
+
+Result<void> write_linked_file(const std::string& backup, BytesView hash, BytesView contents) {
+  const std::string path = fresh_linked_path(backup, hash);
   std::ofstream out(path, std::ios::binary);
   out << contents;
   out.close();

@@ -101,6 +101,14 @@ class ReleasedArchive(ArchivedSaleTest, upgrade_test.MixedClusterTest):
         archive.unlink()
         self.assertIn("no node has the archived sale winter", self.typed("cluster backup --to lost.gavel"))
         self.assertIn("no node can read", self.typed("sale show winter", NOT_FOUND))
+        self.assertIn("missing: the archived sale winter", self.typed("files verify", REJECTED))
+        self.typed("files give-up winter --yes")
+        self.assertEqual(self.data("files verify")["given_up"], ["winter"])
+        self.assertNotIn("archived sale", self.typed("cluster backup --to lost.gavel"))
+        self.assertIn("winter is unreadable", self.typed("files clean --yes", PARTIAL))
+        self.clean_with_released_client()
+        (waiver,) = self.stored_files() - photographs
+        waiver.unlink()
         archive.write_bytes(intact)
         self.typed("cluster backup --to backup.gavel")
         self.assertGreaterEqual(self.data("files verify")["files"], len(photographs) + 2)  # The archive and its list of files.

@@ -112,7 +112,7 @@ class OneMachine(ServeTest):
             (house.folder / "backups" / name).mkdir(parents=True)
             house.refuses(house.arguments(f"{options} --check"), code, words)
         (house.folder / "backups/backup-20260302T000000Z").mkdir()
-        house.ask(house.arguments("--restore --check"))
+        house.refuses(house.arguments("--restore --check"), 1, "backup-20260302T000000Z/cluster.gavel")
 
     def test_files_of_other_users(self) -> None:
         """gavel serve refuses settings and links that another user may have planted"""
@@ -135,7 +135,7 @@ class OneMachine(ServeTest):
         (backup / "setup-token").symlink_to(house.folder / "keys/cluster.key")
         restored.refuses(restore, 3, "is a symbolic link")
         (backup / "setup-token").unlink()
-        restored.ask(restore)
+        restored.refuses(restore, 1, "failed verification")  # Only the empty cluster.gavel is left to object to.
 
     def test_users_in_an_invitation(self) -> None:
         """an invitation ignores edits by the node's user, and cannot name root"""

@@ -134,6 +134,7 @@ MAY_INCLUDE = {
 }
 for reader in (ACCESS, GATEWAY, REMOTE, FILE_CLIENT, DOCUMENTS, STAFF, CLI, WEB, MAIL, TOOLS):
     MAY_INCLUDE[reader].append(REQUESTS)
+MAY_INCLUDE[SERVE].append(FILE_CLIENT)
 for reader in (CLI, TOOLS, "tests"):
     MAY_INCLUDE[reader].append(SCREEN)
 

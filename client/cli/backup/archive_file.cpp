@@ -69,10 +69,11 @@ wire::Archive read_archive(const std::string& file, const wire::TakePiece& take_
   auto archive = wire::read_archive(read, take_piece, [&](BytesView hash, BytesView contents) -> Result<void> {
     if (!take_file) return {};
     if (!contents.empty()) return take_file(hash, contents);
-    return survivor::read_linked_file(file, hash).and_then([&](const Bytes& linked) {
-      linked_bytes += linked.size();
-      return take_file(hash, linked);
-    });
+    const auto linked = survivor::read_linked_file(file, hash);
+    if (!linked && linked.error().code == ErrorCode::corrupt) return take_file(hash, {});
+    if (!linked) return tl::unexpected<Error>(linked.error());
+    linked_bytes += linked->size();
+    return take_file(hash, *linked);
   });
   if (archive) archive->file_bytes += linked_bytes;
   if (!archive && magic == kGzipMagic)

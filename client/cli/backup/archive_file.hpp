@@ -18,6 +18,7 @@ inline constexpr std::string_view kStandardStream = "-";
 inline constexpr const char* kPartialSuffix = ".partial";
 
 /// Throws Failure: not_found if there is no such file, internal if it is damaged, usage if it is none.
+/// `take_file` receives empty contents for a file that is missing from the backup's folder.
 wire::Archive read_archive(const std::string& file, const wire::TakePiece& take_piece = {},
                            const wire::TakeFile& take_file = {});
 /// Where an archive named so goes: a file of its own or one that it replaces, through a link if it is one. Throws

@@ -52,30 +52,38 @@ std::optional<Bytes> archive_on_node(const Settings& settings, const NodeAnswer&
   }
 }
 
-std::string advice_on_lost_archive(const std::string& id) {
-  return "no node has the archived sale " + id + ". If you have a copy of " + id +
-         ".gavel, put it into the folder archive/ of a node's data directory, and back up again";
-}
+std::uint64_t revision_of_archive(const UnpackedGroup& parts) { return parts.sale->book().record().moves.revision(); }
 
 }  // namespace
 
-ArchivedSales::ArchivedSales(Cluster& cluster, std::vector<NodeAnswer> nodes)
-    : cluster_(cluster), nodes_(std::move(nodes)), files_(cluster.settings()) {
+std::string advice_on_lost_archive(const std::string& id) {
+  return "no node has the archived sale " + id + ". If you have a copy of " + id +
+         ".gavel, put it into the folder archive/ of a node's data directory, and back up again. Otherwise, run: gavel "
+         "files give-up " +
+         id;
+}
+
+ArchivedSales::ArchivedSales(Cluster& cluster, std::vector<NodeAnswer> nodes, StoreReader& reader)
+    : cluster_(cluster), nodes_(std::move(nodes)), reader_(reader), files_(cluster.settings()) {
   const auto replicas = live_replicas(nodes_, kDirectoryGroup);
   if (replicas.empty() || !has(replicas.front().status->level, Feature::stored_archives)) return;
   sales_ = need(cluster.sales());
+  if (sales_.empty()) return;
+  // A reopened sale is not archived, but the files of its former archive are still needed.
   std::erase_if(sales_, [](const directory::Sale& sale) { return !sale.archived; });
-  if (!sales_.empty()) stored_ = newest_metadata(cluster.settings(), nodes_).archives;
+  auto metadata = newest_metadata(cluster.settings(), nodes_);
+  stored_ = std::move(metadata.archives);
+  is_in_bucket_ = metadata.file_store.current && metadata.file_store.current->is_s3();
 }
 
-std::optional<Bytes> ArchivedSales::copy_from_nodes(const directory::Sale& sale) const {
+std::optional<Bytes> ArchivedSales::copy_from_nodes(const directory::Sale& sale, std::uint64_t revision) const {
   const Settings& settings = cluster_.settings();
   std::optional<Bytes> copy;
   std::vector<std::string> failures;
   const auto provides = [&](const NodeAnswer& node, const auto& fetch) {
     const std::string why = failure_of([&] {
       copy = fetch();
-      if (copy) check_sale_archive(*copy, sale.id, sale.group);
+      if (copy && revision_of_archive(check_sale_archive(*copy, sale.id, sale.group).parts) < revision) copy.reset();
     });
     if (!why.empty()) failures.push_back(harmless(node.node.name) + ": " + why);
     return why.empty() && copy;
@@ -95,58 +103,61 @@ std::optional<Bytes> ArchivedSales::copy_from_nodes(const directory::Sale& sale)
   return {};
 }
 
-Bytes ArchivedSales::download(const files::Hash& hash) {
-  Bytes contents;
-  need(files_.get_any(hash, [&contents](BytesView piece, std::uint64_t /*size*/) {
-    contents += piece;
-    return true;
-  }));
-  return contents;
-}
-
 files::Hash ArchivedSales::upload(BytesView contents) {
   need(files_.restore(contents));
   files::Hash hash = hash_of_file(contents);
-  download(hash);  // This verifies the stored copy.
+  // This verifies the stored copy.
+  need(files_.get_any(hash, [](BytesView /*piece*/, std::uint64_t /*size*/) { return true; }));
   return hash;
 }
 
-void ArchivedSales::store(const directory::Sale& sale) {
+void ArchivedSales::store(const directory::Sale& sale, BytesView bytes) {
   directory::StoredArchive record{sale.id, sale.group};
-  if (const auto bytes = copy_from_nodes(sale)) {
-    for (std::size_t at = 0; at < bytes->size(); at += directory::kArchivePieceBytes)
-      record.pieces.push_back(upload(BytesView(*bytes).substr(at, directory::kArchivePieceBytes)));
-    const auto parts = check_sale_archive(*bytes, sale.id, sale.group).parts;
-    if (parts.sale) record.revision = parts.sale->book().record().moves.revision();
-    // A node writes the same sorted list, so it does not matter whose record counts.
-    std::string list;
-    for (const files::Hash& hash : std::set<files::Hash>(parts.files.begin(), parts.files.end())) list += hash;
-    if (!list.empty()) record.file_list = upload(list);
-    std::cerr << "gavel: copied the archived sale " << sale.id << " to the file store\n";
-  } else {
-    // A restore from a backup of version 1.1.0 loses archived sales. That must not make every later backup partial.
-    std::cerr << "gavel: " << advice_on_lost_archive(sale.id) << '\n';
-    if (stored_.contains(sale.group)) return;
-  }
+  const auto parts = check_sale_archive(bytes, sale.id, sale.group).parts;
+  record.revision = revision_of_archive(parts);
+  for (std::size_t at = 0; at < bytes.size(); at += directory::kArchivePieceBytes)
+    record.pieces.push_back(upload(bytes.substr(at, directory::kArchivePieceBytes)));
+  // A node writes the same sorted list, so it does not matter whose record counts.
+  std::string list;
+  for (const files::Hash& hash : std::set<files::Hash>(parts.files.begin(), parts.files.end())) list += hash;
+  if (!list.empty()) record.file_list = upload(list);
   need(cluster_.call(directory::RecordArchive{record}));
   stored_[sale.group] = std::move(record);
+  std::cerr << "gavel: copied the archived sale " << sale.id << " to the file store\n";
+}
+
+void ArchivedSales::store_if_missing(const directory::Sale& sale) {
+  const bool has_record = stored_.contains(sale.group);
+  const auto known = has_record ? stored_.at(sale.group) : directory::StoredArchive{sale.id, sale.group};
+  Bytes whole;
+  std::vector<files::Hash> bad;
+  for (const files::Hash& hash : known.pieces) {
+    if (const auto piece = reader_.read(hash))
+      whole += *piece;
+    else
+      bad.push_back(hash);
+  }
+  const bool has_list = known.file_list.empty() || reader_.read(known.file_list);
+  if (const auto& outage = reader_.outage()) fail_with(*outage);
+  const bool is_readable = !whole.empty() && bad.empty();
+  if (is_readable && (!known.is_outdated() || live_replicas(nodes_, sale.group).empty())) {
+    if (!has_list) store(sale, whole);
+    return;
+  }
+  const bool is_waived =
+      !bad.empty() && std::ranges::all_of(bad, [this](const auto& hash) { return is_given_up(reader_, hash); });
+  // An older copy must not replace the record while another machine's backup may still have the lost pieces.
+  if (const auto copy = copy_from_nodes(sale, is_waived ? 0 : known.revision)) return store(sale, *copy);
+  if (!is_readable && !is_waived) unreadable_.push_back(sale.id);
+  // A restore from a backup of version 1.1.0 loses archived sales. That must not make every later backup partial.
+  if (!has_record) need(cluster_.call(directory::RecordArchive{known}));
 }
 
 std::map<GroupId, std::string> ArchivedSales::store_missing() {
-  std::set<files::Hash> present;
-  const auto list_store = [&] {
-    for (const files::Entry& entry : need(files_.list())) present.insert(entry.hash);
-  };
-  const bool is_listed = !stored_.empty() && failure_of(list_store).empty();
-  const auto is_lost = [&](const files::Hash& hash) { return is_listed && !hash.empty() && !present.contains(hash); };
+  if (is_in_bucket_) reader_.list(true);
   std::map<GroupId, std::string> failures;
-  for (const directory::Sale& sale : sales_) {
-    const auto known = stored_.find(sale.group);
-    const bool is_stored = known != stored_.end() && !known->second.pieces.empty() &&
-                           std::ranges::none_of(known->second.pieces, is_lost) && !is_lost(known->second.file_list);
-    if (is_stored && (!known->second.is_outdated() || live_replicas(nodes_, sale.group).empty())) continue;
-    if (auto why = failure_of([&] { store(sale); }); !why.empty()) failures[sale.group] = std::move(why);
-  }
+  for (const directory::Sale& sale : sales_)
+    if (auto why = failure_of([&] { store_if_missing(sale); }); !why.empty()) failures[sale.group] = std::move(why);
   return failures;
 }
 
@@ -154,27 +165,28 @@ wire::ArchivedGroup ArchivedSales::read(const directory::Sale& sale) {
   Bytes whole;
   const std::string why = failure_of([&] {
     if (const auto known = stored_.find(sale.group); known != stored_.end())
-      for (const files::Hash& piece : known->second.pieces) whole += download(piece);
+      for (const files::Hash& piece : known->second.pieces) whole += need(reader_.read(piece));
   });
   if (!why.empty() || whole.empty()) whole = copy_from_nodes(sale).value_or(Bytes());
   if (whole.empty()) fail_with(Exit::not_found, (why.empty() ? "" : why + ", and ") + advice_on_lost_archive(sale.id));
   return check_sale_archive(whole, sale.id, sale.group).state;
 }
 
-std::set<files::Hash> ArchivedSales::files_in_use(std::vector<std::string>* unread) {
-  std::set<files::Hash> hashes;
-  for (const auto& [group, archive] : stored_) {
-    if (archive.file_list.empty()) continue;
-    Bytes list;
-    const auto read = [this, &list, &hash = archive.file_list] { list = download(hash); };
-    if (unread == nullptr)
-      read();
-    else if (!failure_of(read).empty())
-      unread->push_back(archive.sale);
-    for (std::size_t at = 0; at < list.size(); at += files::kHashBytes)
-      hashes.insert(list.substr(at, files::kHashBytes));
+NeededFiles ArchivedSales::needed_with(const std::vector<files::Hash>& used) {
+  return needed_files(used, stored_, [this](const files::Hash& hash) { return reader_.read(hash); });
+}
+
+std::vector<directory::Sale> ArchivedSales::lost() const {
+  std::vector<directory::Sale> sales;
+  for (const directory::Sale& sale : sales_) {
+    const auto known = stored_.find(sale.group);
+    if (known != stored_.end() && !known->second.pieces.empty()) continue;
+    // If a node does not respond, only an earlier record shows that the sale is lost.
+    bool is_lost = known != stored_.end();
+    failure_of([&] { is_lost = !copy_from_nodes(sale); });
+    if (is_lost) sales.push_back(sale);
   }
-  return hashes;
+  return sales;
 }
 
 std::vector<directory::Sale> unstored_sales(const UnpackedDirectory& metadata) {
@@ -189,7 +201,7 @@ CheckedSaleArchive archived_sale_in(const std::string& backup, const directory::
     fail_with(Exit::usage, "cannot read an archived sale from the standard input; save the backup to a file first");
   std::map<files::Hash, Bytes> pieces;
   read_archive(backup, {}, [&](BytesView hash, BytesView contents) -> Result<void> {
-    if (std::ranges::count(stored.pieces, hash) > 0) pieces.emplace(hash, contents);
+    if (!contents.empty() && std::ranges::count(stored.pieces, hash) > 0) pieces.emplace(hash, contents);
     return {};
   });
   Bytes whole;

@@ -5,6 +5,7 @@
 
 #include "client/cli/backup/archive_file.hpp"
 #include "client/cli/backup/archived_sales.hpp"
+#include "client/cli/backup/disk_room.hpp"
 #include "client/cli/backup/live_backup.hpp"
 #include "client/cli/backup/stored_files.hpp"
 #include "client/cli/backup/survivor.hpp"
@@ -17,8 +18,9 @@ namespace gavel::cli {
 namespace {
 
 struct BackupOptions {
-  std::vector<std::string> groups;
-  std::string file, data_dir, previous;
+  std::vector<std::string> groups, previous;
+  std::string file, data_dir;
+  bool leave_room = false;
   bool separate_files = false;
 };
 
@@ -32,25 +34,15 @@ std::string backup_written(const std::string& file) {
   return "backup written to " + file + "; for restore instructions, run: gavel cluster restore " + file;
 }
 
-/// Takes a file that the store has lost from the previous backup, so that its last copy does not expire.
-FileSource with_previous_files(FileSource source, const std::string& previous) {
-  if (previous.empty()) return source;
-  source.read = [read = source.read, previous](const files::Hash& hash) -> ClusterResult<Bytes> {
-    auto contents = read(hash);
-    if (contents || (contents.error().kind != ErrorKind::not_found && contents.error().kind != ErrorKind::internal))
-      return contents;
-    auto kept = survivor::read_linked_file(previous, hash);
-    if (!kept || !check_file(hash, *kept)) return contents;
-    std::cerr << "gavel: " << contents.error().message
-              << "; using the previous backup's copy. To repair the store, run: gavel cluster restore BACKUP --files\n";
-    return *std::move(kept);
-  };
-  return source;
-}
-
 /// Returns false if the backup got another name. See ArchiveFile::finish.
-bool write_backup(const std::string& file, wire::Archive& archive, const DatabaseCopies& databases,
-                  const FileSource& files, const BackupOptions& options) {
+bool write_backup(const std::string& file, wire::Archive& archive, const DatabaseCopies& databases, FileSource files,
+                  const BackupOptions& options) {
+  const auto check_room = [&](std::uint64_t bytes) {
+    if (options.leave_room) require_room(scratch_place_for(file), bytes);
+  };
+  std::uint64_t group_bytes = 0;
+  for (const auto& group : archive.groups) group_bytes += group.state->size() + group.database;
+  check_room(group_bytes);
   const auto has_database = [](const auto& group) { return group.database > 0; };
   const bool extended = !archive.warnings.empty() || !files.empty();
   // Use the oldest format that can hold the backup, so that older programs read it too.
@@ -62,18 +54,24 @@ bool write_backup(const std::string& file, wire::Archive& archive, const Databas
   out.begin(archive.cluster, archive.made, extended);
   for (const auto& group : archive.groups)
     out.add(group, has_database(group) ? databases.at(group.group).get() : nullptr);
-  const wire::TakeFile write_beside = [&](BytesView hash, BytesView contents) {
-    return survivor::write_linked_file(file, options.previous, hash, contents);
-  };
-  write_files(with_previous_files(files, options.previous), out, archive,
-              options.separate_files ? write_beside : nullptr);
+  write_files(files, archive, [&](BytesView hash, BytesView contents) {
+    const bool is_shared =
+        options.separate_files && survivor::link_previous_file(file, options.previous, hash, contents);
+    check_room(is_shared ? 0 : contents.size());
+    out.add_file(hash, options.separate_files ? BytesView() : contents);
+    if (!options.separate_files || is_shared) return;
+    if (const auto written = survivor::write_linked_file(file, hash, contents); !written)
+      fail_with(Exit::internal, written.error().message);
+  });
   if (options.separate_files && archive.files > 0)
     if (const auto synced = survivor::sync_linked_files(file); !synced)
       fail_with(Exit::internal, synced.error().message);
   return out.finish(archive.warnings);
 }
 
-void finish_report(Output& output, const std::string& file, const wire::Archive& archive) {
+/// Reads the backup back, and verifies each file, before it reports success.
+void verify_and_report(Output& output, const std::string& file, const wire::Archive& archive) {
+  if (file != kStandardStream) read_archive(file, {}, BackupFileCheck());
   if (archive.files > 0) output.text(files_in(archive) + " from the file store");
   output.text((archive.warnings.empty() ? "" : "partial ") + backup_written(file));
   if (archive.warnings.empty()) return;
@@ -93,9 +91,11 @@ void record_backup(Cluster& cluster, const LiveBackup& backup) {
 
 void backup(Context& context, const BackupOptions& options) {
   const std::string file = place_for_archive(options.file);
-  LiveBackup backup = copy_cluster(context.cluster(), options.groups, scratch_place_for(file));
-  const bool as_named =
-      write_backup(file, backup.archive, backup.databases, files_of_cluster(context.settings, backup.groups), options);
+  StoreReader reader(context.settings, options.previous);
+  LiveBackup backup =
+      copy_cluster(context.cluster(), options.groups, scratch_place_for(file), reader, options.leave_room);
+  auto stored = files_of_cluster(context.settings, std::move(reader), backup.groups, !backup.archive.warnings.empty());
+  const bool as_named = write_backup(file, backup.archive, backup.databases, std::move(stored), options);
 
   Section section = unpacked_section();
   for (const UnpackedGroup& one : backup.groups) {
@@ -104,7 +104,7 @@ void backup(Context& context, const BackupOptions& options) {
   }
   Output output = output_beside(context, file);
   output.list(section);
-  finish_report(output, as_named ? options.file : file + kPartialSuffix, backup.archive);
+  verify_and_report(output, as_named ? options.file : file + kPartialSuffix, backup.archive);
   if (options.groups.empty()) record_backup(context.cluster(), backup);
 }
 
@@ -163,8 +163,9 @@ void backup_survivor(Context& context, const BackupOptions& options) {
   const auto* known = survivor.directory_group();
   const auto metadata = known != nullptr ? known->directory : std::nullopt;
   choose(survivor, options);
-  const bool as_named = write_backup(file, survivor.archive, survivor.databases,
-                                     files_of_stopped_node(metadata ? &*metadata : nullptr, survivor.groups), options);
+  const bool as_named =
+      write_backup(file, survivor.archive, survivor.databases,
+                   files_of_stopped_node(metadata ? &*metadata : nullptr, survivor.groups, options.previous), options);
   Output output = output_beside(context, file);
   output.list(section_of(survivor));
   output.text(doubt());
@@ -181,7 +182,7 @@ void backup_survivor(Context& context, const BackupOptions& options) {
         std::cerr << "gavel: " << harmless(service.name)
                   << " is NOT in the backup: " << survivor.why_missing(service.group) << '\n';
   }
-  finish_report(output, as_named ? options.file : file + kPartialSuffix, survivor.archive);
+  verify_and_report(output, as_named ? options.file : file + kPartialSuffix, survivor.archive);
 }
 
 }  // namespace
@@ -214,8 +215,13 @@ void add_backup_commands(args::Command& app, Context& context) {
       ->type_name("DIRECTORY");
   make->add_flag("--separate-files", options->separate_files,
                  "Write photographs and other files to the folder FILE.files");
-  make->add_option("--previous", options->previous, "With --separate-files, share unchanged files with this backup")
+  make->add_option(
+          "--previous", options->previous,
+          "With --separate-files, share unchanged files with this backup, and repair the store from it; repeatable")
+      ->allow_extra_args(false)
       ->type_name("FILE");
+  make->add_flag("--leave-room", options->leave_room,
+                 "Stop before the disk has less than 1 GiB or a tenth free, whichever is smaller");
   make->callback(context.deferred([&context, options] {
     if (!options->previous.empty() && !options->separate_files)
       fail_with(Exit::usage, "--previous requires --separate-files");

@@ -6,6 +6,7 @@
 #include <thread>
 #include <utility>
 
+#include "client/cli/backup/disk_room.hpp"
 #include "client/cli/backup/unpacked_group.hpp"
 #include "common/base/digest.hpp"
 #include "common/bus/clock.hpp"
@@ -54,6 +55,8 @@ class Download {
   /// Writes the database that follows the state to `path`, and returns its size and digest.
   order::StateCopy::Extent database(const std::string& path) {
     const auto first = first_piece();
+    if (request_.leaves_room)
+      if (auto why = lack_of_room(request_.scratch, first.database); !why.empty()) throw LocalFailure{std::move(why)};
     auto file = store::File::open(path, true, nullptr);
     if (!file) throw LocalFailure{file.error().message};
     Digest digest;

@@ -21,6 +21,7 @@ struct CopyRequest {
   std::string title;
   /// A directory with room for the group's database. It must outlive the copy.
   std::string scratch = {};
+  bool leaves_room = false;  ///< See disk_room.hpp.
 };
 
 /// A failure of this machine, such as a full disk. Trying another replica does not help.

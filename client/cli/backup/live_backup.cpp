@@ -24,7 +24,8 @@ constexpr std::array<std::string_view, 4> kDatabases{"shop/customers", "shop/pro
 
 class Copier {
  public:
-  Copier(Cluster& cluster, std::string scratch_place) : cluster_(cluster), scratch_place_(std::move(scratch_place)) {
+  Copier(Cluster& cluster, std::string scratch_place, StoreReader& reader, bool leaves_room)
+      : cluster_(cluster), scratch_place_(std::move(scratch_place)), reader_(reader), leaves_room_(leaves_room) {
     backup_.archive.cluster = cluster.settings().cluster;
     backup_.archive.made = bus::now().wall;
     nodes_ = survey_nodes(cluster);
@@ -56,7 +57,7 @@ class Copier {
     } else {
       for (const auto name : kDatabases)
         if (const auto open = need(cluster_.standing(std::string(name)))) copy({open->group, open->name});
-      not_stored = ArchivedSales(cluster_, nodes_).store_missing();
+      not_stored = ArchivedSales(cluster_, nodes_, reader_).store_missing();
     }
     copy({kDirectoryGroup, "directory"});
     // The copied metadata decides which groups follow, so that the backup is consistent.
@@ -106,7 +107,7 @@ class Copier {
     if (!found || found->size() != 1 || !found->front().archived || has_leader(nodes_, found->front().group))
       return false;
     if (const directory::Sale& sale = found->front(); tried_.insert(sale.group).second)
-      keep({sale.group, sale.id}, {ArchivedSales(cluster_, nodes_).read(sale)});
+      keep({sale.group, sale.id}, {ArchivedSales(cluster_, nodes_, reader_).read(sale)});
     return true;
   }
 
@@ -132,7 +133,8 @@ class Copier {
   void copy(const KnownGroup& group) {
     if (!tried_.insert(group.id).second) return;
     if (is_database(group.title) && !backup_.scratch) backup_.scratch = std::make_unique<Scratch>(scratch_place_);
-    const CopyRequest request{group.id, group.title, backup_.scratch ? backup_.scratch->path() : std::string()};
+    const CopyRequest request{group.id, group.title, backup_.scratch ? backup_.scratch->path() : std::string(),
+                              leaves_room_};
     const auto confirmed = confirmed_index(group);
     std::string refusals;
     for (const LiveReplica& replica : live_replicas(nodes_, group.id)) {
@@ -175,6 +177,8 @@ class Copier {
 
   Cluster& cluster_;
   std::string scratch_place_;
+  StoreReader& reader_;
+  bool leaves_room_;
   std::vector<NodeAnswer> nodes_;
   std::set<GroupId> tried_;
   bool has_waited_ = false;
@@ -183,8 +187,9 @@ class Copier {
 
 }  // namespace
 
-LiveBackup copy_cluster(Cluster& cluster, const std::vector<std::string>& named, const std::string& scratch_place) {
-  Copier copier(cluster, scratch_place);
+LiveBackup copy_cluster(Cluster& cluster, const std::vector<std::string>& named, const std::string& scratch_place,
+                        StoreReader& reader, bool leaves_room) {
+  Copier copier(cluster, scratch_place, reader, leaves_room);
   named.empty() ? copier.copy_all() : copier.copy_named(named);
   return copier.finish();
 }

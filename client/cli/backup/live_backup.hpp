@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "client/cli/backup/store_reader.hpp"
 #include "client/cli/backup/survivor.hpp"
 #include "client/remote/cluster.hpp"
 
@@ -22,6 +23,7 @@ struct LiveBackup {
 
 /// Copies the named groups, or all groups if none is named. The databases go to a temporary directory within
 /// `scratch_place`. Throws Failure if nothing can be copied, or if a full backup would lack the metadata.
-LiveBackup copy_cluster(Cluster& cluster, const std::vector<std::string>& named, const std::string& scratch_place);
+LiveBackup copy_cluster(Cluster& cluster, const std::vector<std::string>& named, const std::string& scratch_place,
+                        StoreReader& reader, bool leaves_room);
 
 }  // namespace gavel::cli

@@ -11,6 +11,7 @@
 #include "client/print/rows.hpp"
 #include "client/remote/auction_ids.hpp"
 #include "client/remote/group_view.hpp"
+#include "client/serve/backups.hpp"
 #include "common/base/digest.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
@@ -287,7 +288,8 @@ void restore_files_of(Context& context, const std::vector<Task>& tasks, const st
   }
 }
 
-void restore(Context& context, const RestoreOptions& options) {
+void restore(Context& context, RestoreOptions options) {
+  options.file = serve::cluster_backup_in(options.file);
   if (options.files) {
     if (!options.auctions.empty() || options.force || !options.to.empty())
       fail_with(Exit::usage, "--files restores only the files of the file store; omit the other arguments");
@@ -330,7 +332,7 @@ void add_restore_command(args::Command& app, Context& context) {
                                  "Exit code 1: the file is corrupt.\n"
                                  "Exit code 3: the auction still has a leader, or has closed.");
   auto* options = app.keep<RestoreOptions>();
-  use->add_option("FILE", options->file, "Read this backup file")->required();
+  use->add_option("FILE", options->file, "Read this backup file, or a backup folder of gavel serve")->required();
   use->add_option("AUCTION", options->auctions, "Restore these auctions or sales (default: none)");
   use->add_option("--to", options->to, "Restore onto this node (default: a surviving member, or the least busy node)")
       ->type_name("NODE");

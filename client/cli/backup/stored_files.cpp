@@ -6,8 +6,10 @@
 #include <memory>
 #include <utility>
 
+#include "client/cli/backup/archived_sales.hpp"
 #include "client/cli/backup/unpacked_group.hpp"
 #include "client/files/file_client.hpp"
+#include "client/serve/backup_notes.hpp"
 #include "common/bus/clock.hpp"
 #include "common/store/file.hpp"
 
@@ -16,11 +18,27 @@ namespace {
 
 static_assert(files::kMaxFileBytes <= wire::kLargestArchivedFile);
 
-/// The files that the sales and the metadata refer to. A shop's references are in its database.
-std::set<files::Hash> files_named_in(const std::vector<UnpackedGroup>& groups) {
-  std::set<files::Hash> hashes;
-  for (const UnpackedGroup& group : groups) hashes.insert(group.files.begin(), group.files.end());
-  return hashes;
+/// Adds the files that the groups need. Returns false if an archived sale may need others too.
+bool add_needed_files(FileSource& source, const std::vector<UnpackedGroup>& groups) {
+  NeededFiles needed = needed_files(groups, [&source](const files::Hash& hash) { return source.reader.read(hash); });
+  source.required.merge(needed.hashes);
+  bool is_certain = needed.unlisted.empty();
+  for (const UnpackedGroup& group : groups) {
+    if (!group.directory) continue;
+    const UnpackedDirectory& metadata = *group.directory;
+    for (const directory::Sale& sale : metadata.sales) {
+      const auto stored = metadata.archives.find(sale.group);
+      if (stored == metadata.archives.end() || !stored->second.pieces.empty()) continue;
+      is_certain = false;
+      if (!metadata.file_store.current || !is_given_up(source.reader, sale))
+        std::cerr << serve::kMissingNote << advice_on_lost_archive(sale.id) << '\n';
+    }
+  }
+  return is_certain;
+}
+
+bool refers_to_files(const std::vector<UnpackedGroup>& groups) {
+  return std::ranges::any_of(groups, [](const UnpackedGroup& one) { return !one.files.empty(); });
 }
 
 /// With the metadata, the shop or the ledger, a backup contains the whole store. That includes the files of archived
@@ -60,44 +78,49 @@ class FileProgress {
 
 }  // namespace
 
-FileSource files_of_cluster(const Settings& settings, const std::vector<UnpackedGroup>& groups) {
-  const auto client = std::make_shared<FileClient>(settings);
-  FileSource source;
-  source.required = files_named_in(groups);
-  source.read = [client](const files::Hash& hash) -> ClusterResult<Bytes> {
-    Bytes contents;
-    const auto got = client->get_any(hash, [&](BytesView piece, std::uint64_t /*size*/) {
-      contents += piece;
-      return true;
-    });
-    if (!got) return fail(got.error());
-    return contents;
-  };
-  const auto has_no_store = [](const UnpackedGroup& one) {
-    return one.directory && !one.directory->file_store.current;
-  };
-  if (!needs_whole_store(groups) || std::ranges::any_of(groups, has_no_store)) return source;
-
-  // The groups of the shop and archived sales name files too. One without a quorum has been reported already.
-  if (const auto used = client->used()) source.required.insert(used->begin(), used->end());
-  // Files move from the former store to the current one, so this order misses none.
-  for (const auto store : {FileClient::Store::former, FileClient::Store::current}) {
-    const auto entries = client->list(store);
-    if (!entries && entries.error().kind == ErrorKind::interrupted) need(entries);
-    if (!entries) return {{}, {}, {}, {"the photographs and other files are missing: " + entries.error().message}};
-    for (const auto& entry : *entries) source.optional.insert(entry.hash);
+FileSource files_of_cluster(const Settings& settings, StoreReader reader, const std::vector<UnpackedGroup>& groups,
+                            bool is_partial) {
+  FileSource source{std::move(reader)};
+  std::set<files::Hash> previous = source.reader.files_of_previous();
+  bool is_whole = needs_whole_store(groups);
+  bool is_bucket = false;
+  for (const UnpackedGroup& group : groups) {
+    if (!group.directory) continue;
+    const auto& store = group.directory->file_store.current;
+    // A cluster that was just restored has files before it has recorded its store.
+    is_whole = store || refers_to_files(groups) || !previous.empty();
+    is_bucket = store && store->is_s3();
   }
+  if (!is_whole) {
+    add_needed_files(source, groups);
+    return source;
+  }
+  const auto used = FileClient(settings).used();
+  if (used)
+    source.required.insert(used->begin(), used->end());
+  else if (!is_partial && std::ranges::any_of(groups, [](const auto& one) { return one.directory.has_value(); }))
+    source.warnings.push_back("cannot tell which files are in use: " + used.error().message);
+  source.optional = source.reader.list(is_bucket);
+  // In doubt, any file of a previous backup may be the last copy of one that the house needs.
+  if (!add_needed_files(source, groups) || !used || is_partial || source.reader.outage())
+    source.optional.merge(previous);
   return source;
 }
 
-FileSource files_of_stopped_node(const UnpackedDirectory* metadata, const std::vector<UnpackedGroup>& groups) {
+FileSource files_of_stopped_node(const UnpackedDirectory* metadata, const std::vector<UnpackedGroup>& groups,
+                                 const std::vector<std::string>& previous) {
   namespace fs = std::filesystem;
-  FileSource source;
-  source.required = files_named_in(groups);
+  const auto reader_of = [&previous](const std::vector<std::string>& folders) {
+    return StoreReader([folders](const files::Hash& hash) { return read_local_file(folders, hash); }, previous);
+  };
+  FileSource source{reader_of({})};
   const bool whole = metadata != nullptr && needs_whole_store(groups);
-  if (source.required.empty() && !whole) return source;
-  const auto missing = [](const std::string& why) {
-    return FileSource{{}, {}, {}, {"the photographs and other files are missing: " + why}};
+  if (!refers_to_files(groups) && !whole) return source;
+  // A stopped node does not report the files that its databases refer to.
+  if (whole) source.optional = source.reader.files_of_previous();
+  const auto missing = [&source](const std::string& why) {
+    source.warnings.push_back("the photographs and other files are missing: " + why);
+    return source;
   };
   if (metadata == nullptr) return missing("this node has no metadata, which says where they are");
 
@@ -114,15 +137,22 @@ FileSource files_of_stopped_node(const UnpackedDirectory* metadata, const std::v
       if (const auto hash = files::hash_from_hex(at->path().filename().string())) source.optional.insert(*hash);
     if (error) return missing("cannot read " + harmless(location->address) + ": " + error.message());
   }
-  source.read = [stores](const files::Hash& hash) { return read_local_file(stores, hash); };
+  source.reader = reader_of(stores);
+  add_needed_files(source, groups);
   return source;
 }
 
-void write_files(const FileSource& source, ArchiveFile& out, wire::Archive& archive,
-                 const wire::TakeFile& write_beside) {
+void write_files(FileSource& source, wire::Archive& archive,
+                 const std::function<void(BytesView hash, BytesView contents)>& write) {
   archive.warnings.insert(archive.warnings.end(), source.warnings.begin(), source.warnings.end());
+  const auto add = [&](const files::Hash& hash, BytesView contents) {
+    write(hash, contents);
+    ++archive.files;
+    archive.file_bytes += contents.size();
+  };
   auto all = source.optional;
   all.insert(source.required.begin(), source.required.end());
+  StoreReader& reader = source.reader;
   FileProgress progress;
   std::size_t tried = 0;
   std::size_t missing = 0;
@@ -131,32 +161,47 @@ void write_files(const FileSource& source, ArchiveFile& out, wire::Archive& arch
     if (interrupted())
       fail_with(Exit::interrupted, "interrupted before the backup was complete; run the command again");
     progress.show(tried++, " of " + std::to_string(all.size()));
-    const auto contents = source.read(hash);
+    const bool is_needed = source.required.contains(hash);
+    const auto contents = is_needed ? reader.read(hash) : reader.read_unneeded(hash);
     if (contents) {
-      if (write_beside)
-        if (const auto written = write_beside(hash, *contents); !written)
-          fail_with(Exit::internal, written.error().message);
-      out.add_file(hash, write_beside ? BytesView() : BytesView(*contents));
-      ++archive.files;
-      archive.file_bytes += contents->size();
-      continue;
+      add(hash, *contents);
+    } else if (!is_needed) {
+      if (contents.error().kind == ErrorKind::internal)
+        std::cerr << "gavel: skipped the corrupt file " << files::to_hex(hash) << ", which is not known to be in use\n";
+    } else if (is_given_up(reader, hash)) {
+      if (const Bytes waiver = waiver_for(hash); !all.contains(hash_of_file(waiver))) add(hash_of_file(waiver), waiver);
+    } else if (is_bad_file(contents.error()) && missing++ == 0) {
+      first_cause = contents.error().message;
     }
-    const ErrorKind kind = contents.error().kind;
-    if (kind == ErrorKind::interrupted) need(contents);
-    if (kind == ErrorKind::not_found && !source.required.contains(hash)) continue;
-    if (missing++ == 0) first_cause = contents.error().message;
-    if (kind == ErrorKind::not_found || kind == ErrorKind::internal) continue;
-    missing += all.size() - tried;  // The store is unavailable, and each further file would take a timeout.
-    break;
   }
-  if (missing > 0)
-    archive.warnings.push_back(plural(missing, "file") + " of the file store " + (missing == 1 ? "is" : "are") +
-                               " missing: " + first_cause + ". For details, run: gavel files verify");
+  if (const auto& outage = reader.outage())
+    archive.warnings.push_back("the photographs and other files are missing, unless a previous backup had them: " +
+                               outage->message);
+  if (missing == 0) return;
+  archive.warnings.push_back(plural(missing, "file") + " of the file store " + (missing == 1 ? "is" : "are") +
+                             " missing: " + first_cause + ". For details, run: gavel files verify");
+  std::cerr << serve::kMissingNote << "the file store has lost " << plural(missing, "file")
+            << ", and the backup found no other copy. Run: gavel files verify\n";
 }
 
-Result<void> check_file(BytesView hash, BytesView contents) {
-  if (hash_of_file(contents) == hash) return {};
-  return fail(ErrorCode::corrupt, "is corrupt: file " + files::to_hex(Bytes(hash)) + " does not match its hash");
+Result<void> BackupFileCheck::operator()(BytesView hash, BytesView contents) {
+  if (hash_of_file(contents) != hash)
+    return fail(ErrorCode::corrupt, "is corrupt: file " + files::to_hex(Bytes(hash)) +
+                                        (contents.empty() ? " is missing" : " does not match its hash"));
+  seen_.emplace(hash);
+  if (may_be_file_list(contents)) lists_.emplace(hash, contents);
+  return {};
+}
+
+std::size_t BackupFileCheck::count_missing(const std::vector<UnpackedGroup>& groups) const {
+  NeededFiles needed = needed_files(groups, [this](const files::Hash& hash) -> ClusterResult<Bytes> {
+    if (!lists_.contains(hash)) return fail(ErrorKind::not_found, "the backup lacks the list");
+    return lists_.at(hash);
+  });
+  std::erase_if(needed.hashes, [this](const files::Hash& hash) {
+    return seen_.contains(hash) || seen_.contains(hash_of_file(waiver_for(hash)));
+  });
+  return needed.hashes.size();
 }
 
 std::size_t restore_files(const Settings& settings, const std::string& backup,
@@ -164,13 +209,21 @@ std::size_t restore_files(const Settings& settings, const std::string& backup,
   FileClient client(settings);
   FileProgress progress;
   std::size_t restored = 0;
+  std::size_t damaged = 0;
   read_archive(backup, {}, [&](BytesView hash, BytesView contents) -> Result<void> {
     if (wanted && !wanted->contains(Bytes(hash))) return {};
-    if (auto checked = check_file(hash, contents); !checked) return checked;
+    if (hash_of_file(contents) != hash) {
+      ++damaged;
+      return {};
+    }
     need(client.restore(contents));
     progress.show(++restored, " restored");
     return {};
   });
+  if (damaged > 0)
+    fail_with(Exit::internal, "restored " + plural(restored, "file") + ", but " + backup + " has no intact copy of " +
+                                  std::to_string(damaged) +
+                                  " more. To see what is still missing, run: gavel files verify");
   return restored;
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "client/cli/backup/archive_file.hpp"
+#include "client/cli/backup/needed_files.hpp"
 #include "client/print/cluster_error.hpp"
 #include "client/print/settings.hpp"
 #include "common/wire/stored_file.hpp"
@@ -17,27 +18,38 @@ namespace gavel::cli {
 
 /// The files that a backup should contain, and where to read them.
 struct FileSource {
-  std::set<files::Hash> required;  ///< A copied group refers to these.
-  std::set<files::Hash> optional;  ///< These are in the store, but a clean-up may remove them at any time.
-  /// Returns verified contents. The error is `not_found` or `internal` if only that file is affected.
-  std::function<ClusterResult<Bytes>(const files::Hash&)> read;
-  std::vector<std::string> warnings;
+  StoreReader reader;
+  std::set<files::Hash> required = {};  ///< See needed_files.hpp.
+  std::set<files::Hash> optional = {};  ///< A clean-up may remove these at any time.
+  std::vector<std::string> warnings = {};
 
-  bool empty() const { return required.empty() && optional.empty() && warnings.empty(); }
+  bool empty() const { return required.empty() && optional.empty() && warnings.empty() && !reader.outage(); }
 };
 
 /// The files that belong to these groups, from a running cluster. Throws Failure if the user interrupts.
-FileSource files_of_cluster(const Settings& settings, const std::vector<UnpackedGroup>& groups);
+/// `is_partial` says that a group is missing or uncertain.
+FileSource files_of_cluster(const Settings& settings, StoreReader reader, const std::vector<UnpackedGroup>& groups,
+                            bool is_partial);
 /// The same from a directory store on this machine. `metadata` may be null.
-FileSource files_of_stopped_node(const UnpackedDirectory* metadata, const std::vector<UnpackedGroup>& groups);
+FileSource files_of_stopped_node(const UnpackedDirectory* metadata, const std::vector<UnpackedGroup>& groups,
+                                 const std::vector<std::string>& previous);
 
-/// Writes the files, counts them in `archive`, and adds a warning there for those that cannot be read.
-/// With `write_beside`, the backup itself only lists them.
-void write_files(const FileSource& source, ArchiveFile& out, wire::Archive& archive,
-                 const wire::TakeFile& write_beside = {});
+/// Passes each file to `write`, counts them in `archive`, and adds a warning there for those that cannot be read.
+void write_files(FileSource& source, wire::Archive& archive,
+                 const std::function<void(BytesView hash, BytesView contents)>& write);
 
-/// Fails unless the contents match the hash. For read_archive().
-Result<void> check_file(BytesView hash, BytesView contents);
+/// Verifies the files of a backup while read_archive() reads it.
+class BackupFileCheck {
+ public:
+  /// Fails unless the contents match the hash.
+  Result<void> operator()(BytesView hash, BytesView contents);
+  /// How many files these groups need that were neither read nor given up.
+  std::size_t count_missing(const std::vector<UnpackedGroup>& groups) const;
+
+ private:
+  std::set<files::Hash> seen_;
+  std::map<files::Hash, Bytes> lists_;
+};
 
 /// Uploads the files of a backup, or only the `wanted` ones, to the cluster's store. Returns how many. Throws Failure.
 std::size_t restore_files(const Settings& settings, const std::string& backup,

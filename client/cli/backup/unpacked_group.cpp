@@ -127,7 +127,9 @@ void verify_file(Context& context, const std::string& file) {
     databases.take(group, offset, piece);
     return Result<void>();
   };
-  const auto archive = read_archive(file, take_piece, check_file);
+  BackupFileCheck stored;
+  const auto archive = read_archive(file, take_piece, std::ref(stored));
+  std::vector<UnpackedGroup> groups;
   Section section = unpacked_section();
   section.columns.push_back({"verdict", "VERDICT"});
   std::string wrong;
@@ -140,7 +142,12 @@ void verify_file(Context& context, const std::string& file) {
     all["verdict"] = fault.empty() ? "holds" : fault;
     if (!fault.empty()) wrong += (wrong.empty() ? "" : ", ") + fault;
     section.rows.push_back(std::move(all));
+    if (parts) groups.push_back(*parts);
   }
+  // A partial backup says itself what it lacks, and a node's archive of one sale never contains files.
+  if (wrong.empty() && archive.warnings.empty() && archive.find(kDirectoryGroup) != nullptr)
+    if (const std::size_t missing = stored.count_missing(groups); missing > 0)
+      wrong = "it lacks " + counted_things(missing, "file") + " that the house needs";
   context.output().list(section);
   if (!wrong.empty()) fail_with(Exit::internal, file + " failed verification: " + wrong + "; use another backup");
   if (archive.files > 0) context.output().text(files_in(archive) + " from the file store, all intact");

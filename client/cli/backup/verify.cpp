@@ -9,6 +9,7 @@
 #include "client/cli/commands.hpp"
 #include "client/remote/group_view.hpp"
 #include "client/remote/replica_history.hpp"
+#include "client/serve/backups.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/services/auction_chain.hpp"
@@ -217,7 +218,7 @@ void add_verify_command(args::Command& app, Context& context) {
   command->callback([&context, title, file, data_dir] {
     if (title->empty() && file->empty() && data_dir->empty()) args::fail_required("GROUP or --file or --data-dir");
     context.action = [&context, title, file, data_dir] {
-      if (!file->empty()) return verify_file(context, *file);
+      if (!file->empty()) return verify_file(context, serve::cluster_backup_in(*file));
       if (!data_dir->empty()) return verify_survivor(context.output(), *data_dir);
       verify(context, *title);
     };

@@ -61,11 +61,6 @@ void for_each_stored(Context& context, const std::string& verb, std::size_t coun
   if (failure) fail_with(*failure);
 }
 
-/// Whether a download failed because of the file, and not because of the cluster.
-bool is_bad_file(const ClusterError& error) {
-  return error.kind == ErrorKind::not_found || error.kind == ErrorKind::internal;
-}
-
 files::Setting store_setting(const client::Outcome& outcome) {
   const wire::Decoded<directory::Answer> answer(outcome.body);
   if (const auto* refused = answer.get_if<directory::Refused>();
@@ -229,48 +224,147 @@ void move_store(Context& context, const StoreChoice& choice) {
                           text);
 }
 
-void verify_store(Context& context) {
+struct DamagedFile {
+  files::Hash hash;
+  std::string problem;  ///< "missing" or "corrupt"
+  std::string user = {};
+};
+
+/// The lists omit what is given up.
+struct StoreDamage {
+  std::size_t needed = 0;
+  std::size_t intact = 0;
+  std::vector<DamagedFile> damaged;
+  std::vector<directory::Sale> lost_sales;
+  std::vector<std::string> unchecked_sales;
+  std::vector<std::string> given_up;
+};
+
+StoreDamage find_store_damage(Context& context) {
   store_setting(context);
-  auto used = need(FileClient(context.settings).used());
-  std::vector<std::string> unread;
-  auto all = ArchivedSales(context.cluster(), survey_nodes(context.cluster())).files_in_use(&unread);
-  all.insert(used.begin(), used.end());
-  used.assign(all.begin(), all.end());
-  std::vector<std::string> problems(used.size());
-  for_each_stored(context, "verified", used.size(), [&](FileClient& worker, std::size_t i) -> ClusterResult<void> {
-    const auto got = worker.get_any(used[i], [](BytesView /*piece*/, std::uint64_t /*size*/) { return true; });
+  const auto used = need(FileClient(context.settings).used());
+  StoreReader reader(context.settings);
+  ArchivedSales archived(context.cluster(), survey_nodes(context.cluster()), reader);
+  const NeededFiles needed = archived.needed_with(used);
+  const std::vector<files::Hash> hashes(needed.hashes.begin(), needed.hashes.end());
+  std::vector<std::string> problems(hashes.size());
+  for_each_stored(context, "verified", hashes.size(), [&](FileClient& worker, std::size_t i) -> ClusterResult<void> {
+    const auto got = worker.get_any(hashes[i], [](BytesView /*piece*/, std::uint64_t /*size*/) { return true; });
     if (got || !is_bad_file(got.error())) return got;
     problems[i] = got.error().kind == ErrorKind::not_found ? "missing" : "corrupt";
     return {};
   });
-  Row result{{"files", used.size()}, {"missing", Row::array()}, {"corrupt", Row::array()}};
+  StoreDamage damage;
+  damage.needed = hashes.size();
   std::vector<files::Hash> lost;
-  for (std::size_t i = 0; i < used.size(); ++i)
-    if (!problems[i].empty()) lost.push_back(used[i]);
-  std::vector<std::string> users(lost.size());
-  if (!lost.empty() && has(need(context.cluster().level()), Feature::stored_archives))
-    users = FileClient(context.settings).users_of(lost);
+  for (std::size_t i = 0; i < hashes.size(); ++i) {
+    if (problems[i].empty())
+      ++damage.intact;
+    else if (is_given_up(reader, hashes[i]))
+      damage.given_up.push_back(files::to_hex(hashes[i]));
+    else
+      damage.damaged.push_back({lost.emplace_back(hashes[i]), problems[i]});
+  }
+  if (!lost.empty() && has(need(context.cluster().level()), Feature::stored_archives)) {
+    const auto users = FileClient(context.settings).users_of(lost);
+    for (std::size_t i = 0; i < lost.size(); ++i) damage.damaged[i].user = users[i];
+  }
+  for (const directory::Sale& sale : archived.lost())
+    is_given_up(reader, sale) ? damage.given_up.push_back(sale.id) : damage.lost_sales.push_back(sale);
+  for (const directory::StoredArchive& archive : needed.unlisted)
+    if (!is_given_up(reader, archive.file_list)) damage.unchecked_sales.push_back(archive.sale);
+  return damage;
+}
+
+std::string describe_store_damage(const StoreDamage& damage) {
   std::string text;
-  for (std::size_t i = 0, next = 0; i < used.size(); ++i) {
-    if (problems[i].empty()) continue;
-    result[problems[i]].push_back(files::to_hex(used[i]));
-    const std::string& user = users[next++];
-    if (!user.empty()) result["used_by"][files::to_hex(used[i])] = user;
-    const std::string line = problems[i] + ": " + (user.empty() ? files::to_hex(used[i]) : harmless(user)) + "\n";
+  for (const DamagedFile& file : damage.damaged) {
+    const std::string line =
+        file.problem + ": " + (file.user.empty() ? files::to_hex(file.hash) : harmless(file.user)) + "\n";
     if (text.find(line) == std::string::npos) text += line;  // A photograph has several files.
   }
-  for (const std::string& sale : unread) {
+  for (const directory::Sale& sale : damage.lost_sales)
+    text += "missing: the archived sale " + harmless(sale.id) + "\n";
+  return text;
+}
+
+void verify_store(Context& context) {
+  const StoreDamage damage = find_store_damage(context);
+  Row result{{"files", damage.needed}, {"missing", Row::array()}, {"corrupt", Row::array()}};
+  for (const DamagedFile& file : damage.damaged) {
+    result[file.problem].push_back(files::to_hex(file.hash));
+    if (!file.user.empty()) result["used_by"][files::to_hex(file.hash)] = file.user;
+  }
+  for (const directory::Sale& sale : damage.lost_sales) result["missing_sales"].push_back(sale.id);
+  std::string text = describe_store_damage(damage);
+  for (const std::string& sale : damage.unchecked_sales) {
     result["unchecked_sales"].push_back(sale);
     text += "not checked: the files of the archived sale " + harmless(sale) + ", because their list is unreadable\n";
   }
-  const std::size_t bad = result["missing"].size() + result["corrupt"].size();
+  if (!damage.given_up.empty()) {
+    result["given_up"] = damage.given_up;
+    text += "given up: " + plural(damage.given_up.size(), "file") + "\n";
+  }
   context.output().record(
-      result, text + "intact: " + std::to_string(used.size() - bad) + " of " + plural(used.size(), "file") + " in use");
-  if (bad > 0)
+      result, text + "intact: " + std::to_string(damage.intact) + " of " + plural(damage.needed, "file") + " in use");
+  if (!damage.damaged.empty())
     fail_with(Exit::rejected,
               "restore the files from a backup, or remove those photographs from their lots and add them again. To "
-              "render lost documents again, run: gavel ledger pdf --store-missing");
-  if (!unread.empty()) fail_with(Exit::no_quorum, "some files were not checked. Run gavel health, then try again");
+              "render lost documents again, run: gavel ledger pdf --store-missing\n"
+              "If no copy is left anywhere, run: gavel files give-up");
+  if (!damage.lost_sales.empty()) fail_with(Exit::rejected, advice_on_lost_archive(damage.lost_sales.front().id));
+  if (!damage.unchecked_sales.empty())
+    fail_with(Exit::no_quorum, "some files were not checked. Run gavel health, then try again");
+}
+
+void give_up_files(Context& context, const std::vector<std::string>& names) {
+  StoreDamage damage = find_store_damage(context);
+  const auto is_left_out = [&names](const std::string& name) {
+    return !names.empty() && std::ranges::count(names, name) == 0;
+  };
+  std::erase_if(damage.damaged, [&](const DamagedFile& file) { return is_left_out(files::to_hex(file.hash)); });
+  std::erase_if(damage.lost_sales, [&](const directory::Sale& sale) { return is_left_out(sale.id); });
+  std::map<std::string, Bytes> waivers;
+  for (const DamagedFile& file : damage.damaged) waivers[files::to_hex(file.hash)] = waiver_for(file.hash);
+  for (const directory::Sale& sale : damage.lost_sales) waivers[sale.id] = waiver_for(sale);
+  for (const std::string& name : names)
+    if (!waivers.contains(name) && std::ranges::count(damage.given_up, name) == 0)
+      fail_with(Exit::not_found, "cannot give up " + harmless(name) +
+                                     ": it is not a lost file or sale. To list those, run: gavel files verify -o json");
+  Row result{{"given_up", Row::array()}};
+  if (waivers.empty()) return context.output().record(result, "there is nothing to give up");
+  std::cerr << describe_store_damage(damage);
+  confirm(context, "count backups as complete without " + plural(waivers.size(), "lost file") + "?");
+  FileClient client(context.settings);
+  for (const auto& [name, waiver] : waivers) {
+    need(client.restore(waiver));
+    result["given_up"].push_back(name);
+  }
+  context.output().record(result,
+                          "gave up " + plural(waivers.size(), "file") + ", and deleted nothing. Take a backup now");
+}
+
+/// Fails unless it is certain which files every sale needs.
+std::set<files::Hash> files_to_keep(Context& context, const std::vector<files::Entry>& stored) {
+  const auto used = need(FileClient(context.settings).used());
+  StoreReader reader(context.settings);
+  ArchivedSales archived(context.cluster(), survey_nodes(context.cluster()), reader);
+  if (const auto failures = archived.store_missing(); !failures.empty())
+    fail_with(Exit::no_quorum, "cannot tell which files an archived sale uses: " + failures.begin()->second +
+                                   ". Run gavel health, then try again");
+  const NeededFiles needed = archived.needed_with(used);
+  std::vector<std::string> unreadable = archived.unreadable();
+  for (const directory::StoredArchive& archive : needed.unlisted) unreadable.push_back(archive.sale);
+  if (!unreadable.empty())
+    fail_with(Exit::no_quorum, "removed nothing, because the archived sale " + harmless(unreadable.front()) +
+                                   " is unreadable and may need any file. Run: gavel files verify");
+  std::set<files::Hash> kept = needed.hashes;
+  // A waiver stays for as long as its file is lost.
+  for (const files::Hash& hash : needed.hashes)
+    if (auto waiver = hash_of_file(waiver_for(hash));
+        std::ranges::binary_search(stored, waiver, {}, &files::Entry::hash) && !reader.read(hash))
+      kept.insert(std::move(waiver));
+  return kept;
 }
 
 void clean_store(Context& context, bool dry_run) {
@@ -280,15 +374,9 @@ void clean_store(Context& context, bool dry_run) {
   // The list comes first. Every receipt for a file that is old by then has expired, so no group can add a reference
   // to it after used() has looked. A new upload changes the file's time, and the node then keeps the file.
   auto unused = need(client.list());
-  const auto used = need(client.used());
-  std::erase_if(unused, [&](const auto& entry) { return std::ranges::binary_search(used, entry.hash); });
-  ArchivedSales archived(context.cluster(), survey_nodes(context.cluster()));
-  if (const auto failures = archived.store_missing(); !failures.empty())
-    fail_with(Exit::no_quorum, "cannot tell which files an archived sale uses: " + failures.begin()->second +
-                                   ". Run gavel health, then try again");
-  const auto of_archives = archived.files_in_use();
-  const std::size_t in_use =
-      used.size() + std::erase_if(unused, [&](const auto& entry) { return of_archives.contains(entry.hash); });
+  const auto needed = files_to_keep(context, unused);
+  const std::size_t in_use = needed.size();
+  std::erase_if(unused, [&](const auto& entry) { return needed.contains(entry.hash); });
   std::size_t recent = std::erase_if(unused, [](const auto& entry) { return entry.age < files::kMinAgeToRemove; });
   if (has(need(context.cluster().level()), Feature::stored_archives))
     for_each_stored(context, "checked", unused.size(), [&](FileClient& worker, std::size_t i) {
@@ -331,7 +419,9 @@ void add_location_command(args::Command& noun, Context& context, const char* nam
   auto* choice = noun.keep<StoreChoice>();
   command->add_option("LOCATION", choice->address, "Use this absolute directory, or https://HOST/BUCKET[/PREFIX]")
       ->required();
-  command->add_option("--region", choice->region, "Sign S3 requests for this region (default: us-east-1)")
+  command
+      ->add_option("--region", choice->region,
+                   "Sign S3 requests for this region (default: the node's setting for this bucket, or us-east-1)")
       ->type_name("NAME");
   command->add_option("--on", choice->node, "Set up the store from this node (default: the first node)")
       ->type_name("NODE");
@@ -372,6 +462,17 @@ void add_files_commands(args::Command& app, Context& context) {
                        "Examples:\n"
                        "  gavel files verify")
       ->callback(context.deferred([&context] { verify_store(context); }));
+  auto* give_up =
+      noun->add_subcommand("give-up",
+                           "Accept the loss of files that have no copy left\n\n"
+                           "Examples:\n"
+                           "  gavel files give-up\n"
+                           "  gavel files give-up winter --yes\n\n"
+                           "Backups then count as complete without these files. Nothing is deleted, and you\n"
+                           "can still restore a copy that you find later.");
+  auto* names = app.keep<std::vector<std::string>>();
+  give_up->add_option("NAME", *names, "Give up only these hashes or archived sales (default: all that are lost)");
+  give_up->callback(context.deferred([&context, names] { give_up_files(context, *names); }));
   auto* clean = noun->add_subcommand("clean",
                                      "Remove the files that nothing uses\n\n"
                                      "Examples:\n"

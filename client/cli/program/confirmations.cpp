@@ -36,6 +36,7 @@ constexpr auto kConfirmations = std::to_array<Confirmation>({
     {"cluster recover"},
     {"files use", "switch the file store to {} without copying the files?"},
     {"files clean"},
+    {"files give-up"},
     {"person merge"},
     {"person delete"},
     {"account delete"},

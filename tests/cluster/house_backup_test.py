@@ -1,0 +1,274 @@
+"""The backups and the file store of `gavel serve`: last copies, repairs, disks, buckets and the off-site copy."""
+
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import textwrap
+from unittest import mock
+
+from after_restore_test import make_old, put_file
+from awkward_bucket import REGION, AwkwardBucket
+from examples_test import commands
+from file_store_test import REJECTED, UNAVAILABLE, stored_files
+from harness import ROOT
+from processes import plain_environment, stat_of
+from served import PATIENCE, Served, ServeTest, until
+
+CORRUPT, NOT_FOUND = 1, 4
+SIZES = 2  # The files that make up the sample photograph.
+OFF_SITE = "tools/docs/how-to/copy-backups-off-site.md"
+
+
+class KeyedBucket(AwkwardBucket):
+    """It accepts one access key, and records downloads."""
+
+    def __init__(self, key: str) -> None:
+        super().__init__()
+        self.key = key
+        self.downloads: set[str] = set()
+        self.refusals.append(0)
+        self.settings = f"--set files.store={self.url} --set files.region={REGION} --set files.access-key={key} --set files.secret-key=x"
+
+    def respond(self, method: str, target: str, authorization: str, body: bytes) -> tuple[int, bytes]:
+        if f"Credential={self.key}/" not in authorization:
+            return 403, b""
+        if method == "GET" and target.startswith("/photos/files/"):
+            self.downloads.add(target)
+        return super().respond(method, target, authorization, body)
+
+    def files(self) -> dict[str, bytes]:
+        return {key: data for key, data in list(self.objects.items()) if key.startswith("files/")}
+
+
+class HouseBackupTest(ServeTest):
+    def open_house(self, options: str = "") -> Served:
+        self.house = Served(self, "north").start(f"--set backups.every=0 --set 'machine.options=--retain-closed 1' {options}")
+        self.house.open_sale()
+        return self.house
+
+    def store(self) -> pathlib.Path:
+        return pathlib.Path(self.house.ask("files status")["location"])
+
+    def wait_for_store(self, location: object) -> None:
+        def has_moved() -> bool:
+            status = json.loads(self.house.run("files status -o json").stdout or "{}")
+            return status.get("location") == str(location) and not status["moving_from"]
+        until(f"the files are in {location}", has_moved)
+
+    def archive_sale(self) -> pathlib.Path:
+        """Returns the node's own copy."""
+        for line in ("sale end may --reason test", "sale archive may --unsettled"):
+            self.house.ask(line, "office")
+        copy = self.house.folder / "data/node/archive/may.gavel"
+        until("the sale's replica has retired", copy.exists)
+        return copy
+
+    def back_up(self) -> pathlib.Path:
+        return pathlib.Path(self.house.ask(f"serve {self.house.folder} --back-up")["backup"])
+
+    def fail_to_back_up(self, words: str) -> None:
+        self.house.refuses(f"serve {self.house.folder} --back-up", UNAVAILABLE, words)
+
+    def backups(self, kind: str) -> list[pathlib.Path]:
+        return sorted(self.house.folder.glob(f"backups/{kind}-*"))
+
+    def lose_everywhere(self, file: pathlib.Path) -> None:
+        for copy in list(self.house.folder.rglob(file.name)):
+            copy.unlink()
+
+    def wait_for_findings(self, *codes: str) -> None:
+        known = {"backup_failed", "backup_command_failed", "file_missing"}
+        until(f"health reports {codes}", lambda: self.house.gaps() & known == set(codes))
+
+
+class LastCopies(HouseBackupTest):
+    def test_archived_sale(self) -> None:
+        """a backup repairs an archived sale and its photographs, and is partial until what is lost everywhere is given up"""
+        house = self.open_house("--set backups.keep=1")
+        store = self.store()
+        photographs = {file: file.read_bytes() for file in stored_files(store).values()}
+        own_copy = self.archive_sale()
+
+        def pieces() -> list[pathlib.Path]:
+            return [file for file in stored_files(store).values() if file.read_bytes().startswith(b"GAVLARC")]
+        for piece in pieces():
+            piece.write_bytes(b"damaged")
+        self.back_up()  # Only the node has a copy.
+        house.ask("files verify")
+        own_copy.unlink()
+
+        lost, damaged = photographs
+        lost.unlink()
+        for file in (damaged, *pieces()):
+            file.write_bytes(b"damaged")
+        self.assertEqual([self.back_up()], self.backups("backup"))
+        self.assertEqual({file: file.read_bytes() for file in photographs}, photographs)
+        house.ask("files verify")
+
+        for file in (lost, *pieces()):
+            self.lose_everywhere(file)
+        unused = put_file(store, b"an unused photograph")
+        self.fail_to_back_up("2 files of the file store are missing")
+        self.wait_for_findings("backup_failed", "file_missing")
+        house.refuses("files clean --yes", UNAVAILABLE, "may is unreadable")
+        house.refuses(f"files give-up {damaged.name} --yes", NOT_FOUND, "not a lost file")
+        self.assertEqual(house.ask(f"files give-up {lost.name} --yes")["given_up"], [lost.name])
+        house.refuses("files verify", REJECTED, "give-up")
+        house.ask("files give-up --yes")
+        self.assertTrue(unused.exists())
+        for file in stored_files(store).values():
+            make_old(file)
+        house.ask("files clean --yes")
+        self.assertEqual((unused.exists(), damaged.exists()), (False, True))
+        self.assertEqual(len(house.ask("files verify")["given_up"]), 2)
+        house.ask(f"cluster verify --file {self.back_up()}")
+        self.assertEqual(self.backups("partial"), [])
+        self.wait_for_findings()
+
+    def test_lost_store(self) -> None:
+        """partial backups keep the last copy of a file and of the journal, and nothing writes to a lost store's mount point"""
+        old, new = self.directory / "old", self.directory / "new"
+        house = self.open_house(f"--set files.store={old}")
+        self.wait_for_store(old)
+        lost, *others = stored_files(old).values()
+        lost.unlink()
+        self.fail_to_back_up("is partial")
+        shutil.rmtree(old)
+        old.mkdir()
+        self.fail_to_back_up("is partial")
+        _, last_with_journal = self.backups("partial")
+        broken = house.folder / "data/payment/stripe-test"
+        broken.mkdir()
+        (broken / "payments.db").write_text("damaged")
+        for _ in range(3):
+            self.fail_to_back_up("is partial")
+        self.assertEqual(self.backups("partial")[:-3], [last_with_journal])
+
+        house.ask(f"files use {new} --yes")
+        house.ask(f"cluster restore {self.backups('partial')[-1]} --files")
+        self.assertEqual(stored_files(new).keys(), {file.name for file in others})
+        house.stop()
+        house.start()
+        until("the log explains the setting", lambda: f"the files stay in {new}" in house.log.read_text())
+        self.assertEqual((self.store(), list(old.iterdir())), (new, []))
+
+
+class Disks(HouseBackupTest):
+    def test_backup_disk(self) -> None:
+        """a backup notices that its disk is not mounted, and does not fill it"""
+        disk = self.directory / "disk"
+        self.open_house(f"--set backups.folder={disk}")
+        self.back_up()
+        disk.rename(self.directory / "unplugged")
+        disk.mkdir()
+        self.fail_to_back_up("not mounted")
+        self.assertEqual(list(disk.iterdir()), [])
+        self.wait_for_findings("backup_failed")
+
+        if subprocess.run(["mount", "-t", "tmpfs", "-o", "size=8m,mode=700", "tmpfs", disk], check=False).returncode != 0:
+            self.skipTest("mounting a small file system needs root")
+        self.addCleanup(subprocess.run, ["umount", "--lazy", disk], check=True)
+        (disk / ".gavel-backups").touch()
+        kept = self.back_up()
+        self.wait_for_findings()
+        put_file(self.store(), bytes(shutil.disk_usage(disk).free - 500_000))
+        self.fail_to_back_up("too full")
+        self.assertEqual([path for path in disk.iterdir() if path.is_dir()], [kept])
+
+
+class Buckets(HouseBackupTest):
+    def test_providers(self) -> None:
+        """a backup samples and repairs a bucket, and the files move to a provider with other keys"""
+        self.enterContext(mock.patch.dict(os.environ, no_proxy="127.0.0.1"))
+        old, new = KeyedBucket("old"), KeyedBucket("new")
+        for stop in (old.server_close, old.shutdown, new.server_close, new.shutdown):
+            self.addCleanup(stop)
+        house = self.open_house(old.settings)
+        self.wait_for_store(old.url)
+        files = old.files()
+        for downloads in (SIZES, 1):
+            old.downloads.clear()
+            self.back_up()
+            self.assertEqual(len(old.downloads), downloads)
+        del old.objects[min(files)]
+        old.objects[max(files)] = b"cut"
+        self.back_up()
+        self.assertEqual(old.files(), files)
+
+        house.stop()
+        house.start(f"{new.settings} --set files.former-access-key=old --set files.former-secret-key=x")
+        self.wait_for_store(new.url)
+        self.assertEqual(new.files(), files)
+        house.ask(f"files move {new.url} --take-over")  # The region comes from the settings.
+
+    def test_second_machine(self) -> None:
+        """files.store takes effect on a machine that does not run the payment service"""
+        house = self.open_house("--address 127.0.0.1")
+        house.ask(f"cluster invite {house.folder} --to house.invite")
+        Served(self, "south").start(f"--join {self.directory}/house.invite --set files.store={self.directory}/shared")
+        self.wait_for_store(self.directory / "shared")
+        self.assertEqual(len(stored_files(self.directory / "shared")), SIZES)
+
+
+class OffSite(HouseBackupTest):
+    def localized(self, text: str, house: Served) -> str:
+        """Puts the manual's paths and bucket into the test's folder."""
+        text = text.replace("s3:https://s3.example.net", "/srv").replace("/var/lib/gavel-house", str(house.folder))
+        return re.sub(r"/(etc|srv|var/cache)/", rf"{self.directory}/\1/", re.sub(" -[og] gavel", "", text))
+
+    def shell(self, line: str, house: Served) -> None:
+        environment = {**plain_environment(), "PATH": f"{self.programs}:{os.environ['PATH']}", "HOME": str(self.directory)}
+        subprocess.run(["sh", "-ec", self.localized(line, house)], env=environment, check=True, timeout=PATIENCE)
+
+    def test_restic(self) -> None:
+        """the manual's restic copy alone restores a house with every photograph, and --check finds damage"""
+        house = self.open_house()
+        self.archive_sale()
+        files = {name: file.read_bytes() for name, file in stored_files(self.store()).items()}
+        first, *rest = commands(OFF_SITE, "Set up the copy")
+        self.shell(first, house)
+        for name, text in re.findall(r"(?s)Write `(\S+)`.*?```sh\n(.*?) *```", (ROOT / OFF_SITE).read_text()):
+            pathlib.Path(self.localized(name, house)).write_text(self.localized(textwrap.dedent(text), house))
+        for line in rest:
+            if line == "systemctl restart gavel-serve":
+                house.stop()
+                house.start()
+            else:
+                self.shell(line, house)
+        self.assertEqual(list(house.folder.glob("findings/backup*")), [])
+        house.stop()
+        for folder in (house.folder, self.directory / "var"):
+            shutil.rmtree(folder)
+
+        self.house = Served(self, "south")
+        for line in commands(OFF_SITE, "Restore from the copy"):
+            self.shell(line, self.house)
+        (backup,) = self.directory.glob("srv/restored/backup-*")
+        self.house.start(f"--restore {backup.parent}")
+        self.assertEqual(self.house.ask("files verify")["files"], SIZES + 2)  # The archive and its list of files.
+        self.assertEqual({name: file.read_bytes() for name, file in stored_files(self.store()).items()}, files)
+        self.assertNotIn("gavel-restic", (self.house.folder / "house.toml").read_text())
+
+        spare = Served(self, "west")
+        for file in (backup / "cluster.gavel", backup / "cluster.gavel.files" / min(files), next(backup.glob("payment/*/*"))):
+            intact = file.read_bytes()
+            file.write_bytes(intact[:len(intact) // 2])
+            spare.refuses(spare.arguments(f"--restore {backup} --check"), CORRUPT, file.name)
+            self.assertFalse(spare.folder.exists())
+            file.write_bytes(intact)
+
+    def test_failing_command(self) -> None:
+        """a backup command that fails or hangs is a finding, and the backup still counts"""
+        script, pid = self.directory / "copy", self.directory / "pid"
+        house = self.open_house(f"--set 'machine.backup-command=sh {script}' --set machine.backup-command-timeout=3s")
+        for text, words in (("exit 7", "exited with code 7"), (f"sleep 300 & echo $! > {pid}; wait", "did not finish within 3s")):
+            script.write_text(text)
+            house.refuses(f"serve {house.folder} --back-up", 0, words)
+        until("the command's child has ended", lambda: (stat_of(int(pid.read_text())) or "Z")[0] == "Z")
+        self.wait_for_findings("backup_command_failed")
+        script.write_text('cd "$BACKUP" && sha256sum --check SHA256SUMS')
+        self.back_up()
+        self.wait_for_findings()
