@@ -198,7 +198,7 @@ house-trials: deps-tests
 
 serve-trials: deps modules ## test gavel serve on three machines, with separate users and with mocks of outside services (needs root)
 	@$(call targets,release,$(served))
-	@GAVEL_BIN=$(CURDIR)/build/release/bin python3 tests/cluster/run.py serve_trial
+	@GAVEL_BIN=$(CURDIR)/build/release/bin python3 tests/cluster/run.py serve_trial trouble_trial
 	@GAVEL_BIN=$(CURDIR)/build/release/bin node tests/web/serve.trial.js
 
 screenshots: deps modules ## take the screenshots of the README and the manual again

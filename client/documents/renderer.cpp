@@ -12,6 +12,7 @@
 
 #include "client/pdf/protocol.hpp"
 #include "client/print/output.hpp"
+#include "common/bus/watchdog.hpp"
 #include "common/wire/codec.hpp"
 
 namespace gavel::documents {
@@ -80,6 +81,7 @@ Result<Bytes> Renderer::render_parts(std::string title, const office::Parts<offi
       bool is_sent = pdf::send_message(socket_, request);
       for (std::size_t index = 0; is_sent && index < documents.count; ++index)
         is_sent = pdf::send_message(socket_, wire::encode(documents.make(index)));
+      bus::Watchdog::pause();  // The wait for the file has its own, longer timeout.
       return is_sent;
     } catch (...) {
       stop();  // Otherwise the child would read the next request as a document of this one.

@@ -263,7 +263,7 @@ ClusterResult<Sight> look_around(Cluster& cluster, const Sight* before) {
   const auto responded = [](const NodeAnswer& one) { return one.report.has_value(); };
   if (!std::ranges::all_of(sight.nodes, responded) || leaders_word(sight.nodes, kDirectoryGroup) == nullptr) {
     sight.joining = ask_elsewhere(cluster, sight.nodes);
-    find_hung_nodes(sight.nodes);
+    find_hung_nodes(cluster.settings(), sight.nodes);
   }
   if (interrupted()) return fail(ErrorKind::interrupted, "");
   const auto is_member = [](const NodeAnswer& one) { return one.report && !is_joining(one); };

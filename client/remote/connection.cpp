@@ -9,6 +9,7 @@
 #include "client/remote/pass.hpp"
 #include "common/bus/clock.hpp"
 #include "common/bus/endpoint.hpp"
+#include "common/bus/watchdog.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -247,6 +248,7 @@ void Connection::turn(TimePoint until) {
   client_.tick(bus::steady_now());
   carry_out();
   check_outage(now);
+  bus::Watchdog::feed();  // A program that waits for the cluster is not hung.
 }
 
 void Connection::check_outage(TimePoint now) {

@@ -10,6 +10,7 @@
 #include <set>
 #include <thread>
 
+#include "client/remote/pass.hpp"
 #include "common/bus/endpoint.hpp"
 
 namespace gavel::cli {
@@ -21,14 +22,15 @@ constexpr Duration kToTheDead = 150ms;
 constexpr std::size_t kMostOtherEndpoints = 32;
 
 /// The kernel accepts connections for a process that is stopped or blocked, but not for one that has exited.
-bool accepts_connections(const std::string& endpoint) {
+bool accepts_connections(const std::string& endpoint, int port_offset = 0) {
   const auto address = bus::parse_endpoint(endpoint);
   if (!address) return false;
   addrinfo wanted{};
   wanted.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV;
   wanted.ai_socktype = SOCK_STREAM;
   addrinfo* found = nullptr;
-  if (::getaddrinfo(address->host.c_str(), std::to_string(address->port).c_str(), &wanted, &found) != 0) return false;
+  if (::getaddrinfo(address->host.c_str(), std::to_string(address->port + port_offset).c_str(), &wanted, &found) != 0)
+    return false;
   pollfd socket{::socket(found->ai_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0), POLLOUT, 0};
   const bool begun =
       socket.fd >= 0 && (::connect(socket.fd, found->ai_addr, found->ai_addrlen) == 0 || errno == EINPROGRESS);
@@ -142,11 +144,15 @@ std::vector<NodeAnswer> ask_elsewhere(Cluster& cluster, std::vector<NodeAnswer>&
   return others;
 }
 
-void find_hung_nodes(std::vector<NodeAnswer>& nodes) {
+void find_hung_nodes(const Settings& settings, std::vector<NodeAnswer>& nodes) {
+  const auto pass = pass_for(settings);
   at_once(nodes.size(), [&](std::size_t i) {
     NodeAnswer& one = nodes[i];
     one.hung = !one.report && !one.address_taken && one.silence.kind == ErrorKind::unavailable &&
                accepts_connections(one.node.endpoints.client);
+    // Each key has its own port, on which only a node with that key listens.
+    one.lacks_key = one.hung && pass && !accepts_connections(one.node.endpoints.client, pass->door);
+    if (one.lacks_key) one.hung = false;
   });
 }
 

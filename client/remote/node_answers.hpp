@@ -23,6 +23,8 @@ struct NodeAnswer {
   bool address_taken = false;
   /// Set if the node responded only at an endpoint other than the one that it advertises.
   std::string reached_at = {};
+  /// There is no report, because the node runs without this client's key, as during a key rotation.
+  bool lacks_key = false;
 };
 
 /// The node responded, and is not a member of the cluster.
@@ -40,8 +42,8 @@ std::vector<NodeAnswer> ask_nodes(Cluster& cluster, std::vector<directory::NodeR
 /// the entries of `nodes` that did not respond, and returns the responding nodes that are not among them.
 std::vector<NodeAnswer> ask_elsewhere(Cluster& cluster, std::vector<NodeAnswer>& nodes);
 
-/// Sets NodeAnswer::hung.
-void find_hung_nodes(std::vector<NodeAnswer>& nodes);
+/// Sets NodeAnswer::hung and NodeAnswer::lacks_key.
+void find_hung_nodes(const Settings& settings, std::vector<NodeAnswer>& nodes);
 
 /// Runs `ask` with each index from 0 to `count` - 1, at the same time.
 void at_once(std::size_t count, const std::function<void(std::size_t)>& ask);

@@ -7,6 +7,7 @@
 #include "client/serve/programs.hpp"
 #include "client/serve/store_setting.hpp"
 #include "common/bus/clock.hpp"
+#include "common/bus/watchdog.hpp"
 #include "common/requests/accounts.hpp"
 
 namespace gavel::serve {
@@ -20,9 +21,13 @@ class Agent {
   explicit Agent(const House& house)
       : house_(house),
         cluster_(cli::need(cli::Cluster::at(house.operator_settings()))),
-        payment_(house, cluster_, supervisor_) {}
+        supervisor_(house),
+        alerts_(house),
+        server_(house, alerts_),
+        payment_(house, cluster_, supervisor_, server_) {}
 
   void run() {
+    bus::Watchdog::start();
     std::string last_trouble;
     while (!cli::interrupted()) {
       const std::string trouble = failure_of([this] {
@@ -89,6 +94,8 @@ class Agent {
   const House& house_;
   cli::Cluster cluster_;
   Supervisor supervisor_;
+  Alerts alerts_;
+  PeerServer server_;
   PaymentRole payment_;
   bool is_ready_ = false;
   StoreMove store_move_{house_, cluster_, supervisor_};

@@ -1,5 +1,6 @@
 // The agent is the child of gavel serve that talks to the cluster, so that the parent, which may be root, need not.
-// It runs the payment service when it is this machine's turn, schedules backups, and keeps the file store in place.
+// It runs the payment service when it is this machine's turn, schedules backups, sends alerts, and keeps the file store
+// in place.
 #pragma once
 
 #include "client/serve/house.hpp"

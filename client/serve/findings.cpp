@@ -33,7 +33,9 @@ void prepare_findings(const House& house) {
 }
 
 void raise_finding(const House& house, const char* code, const std::string& text, const std::string& subject) {
-  std::string line = text.substr(0, wire::finding::kLongestText);
+  std::size_t size = std::min(text.size(), wire::finding::kLongestText);
+  while (size > 0 && (static_cast<unsigned char>(text[size]) & 0xC0U) == 0x80U) --size;  // Keep UTF-8 sequences whole.
+  std::string line = text.substr(0, size);
   std::ranges::replace(line, '\n', ' ');
   const fs::path file = finding_file(house, code, subject);
   if (finding_has_text(file, line)) return;

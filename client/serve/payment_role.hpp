@@ -12,8 +12,8 @@ namespace gavel::serve {
 
 class PaymentRole {
  public:
-  PaymentRole(const House& house, cli::Cluster& cluster, Supervisor& supervisor)
-      : house_(house), cluster_(cluster), supervisor_(supervisor), server_(house) {}
+  PaymentRole(const House& house, cli::Cluster& cluster, Supervisor& supervisor, PeerServer& server)
+      : house_(house), cluster_(cluster), supervisor_(supervisor), server_(server) {}
 
   /// Takes the next step. Call it again after a failure.
   void turn();
@@ -29,7 +29,7 @@ class PaymentRole {
   const House& house_;
   cli::Cluster& cluster_;
   Supervisor& supervisor_;
-  PeerServer server_;
+  PeerServer& server_;
   directory::PaymentHost host_;
   TimePoint copy_at_ = kLongAgo;
 };

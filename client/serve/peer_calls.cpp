@@ -2,6 +2,7 @@
 
 #include "common/bus/client_socket.hpp"
 #include "common/bus/clock.hpp"
+#include "common/bus/watchdog.hpp"
 
 namespace gavel::serve {
 namespace {
@@ -33,8 +34,11 @@ Result<Bytes> ask_agent(const bus::Address& agent, const keys::Key& key, const A
   socket.set_pass(pass);
   PieceCollector response;
   if (socket.connect(bus::to_endpoint(agent)) && socket.send(wire::encode(request)))
-    while (!response.complete && response.error.empty() && bus::steady_now() < response.deadline && !cli::interrupted())
+    while (!response.complete && response.error.empty() && bus::steady_now() < response.deadline &&
+           !cli::interrupted()) {
       socket.poll(bus::steady_now() + 100ms, response);
+      bus::Watchdog::feed();
+    }
   if (response.complete) return std::move(response.bytes);
   return fail("gavel serve at " + bus::to_text(agent) +
               (response.error.empty() ? " does not respond" : ": " + response.error));

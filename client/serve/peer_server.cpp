@@ -37,8 +37,11 @@ bool write_http(const Descriptor& socket, BytesView message) {
 
 }  // namespace
 
-PeerServer::PeerServer(const House& house)
-    : house_(house), key_(house.cluster_key()), webhooks_(listen_on(house.config.address(Port::webhook_relay))) {
+PeerServer::PeerServer(const House& house, const Alerts& alerts)
+    : house_(house),
+      alerts_(alerts),
+      key_(house.cluster_key()),
+      webhooks_(listen_on(house.config.address(Port::webhook_relay))) {
   if (!webhooks_) fail_with_errno("cannot listen on " + bus::to_text(house.config.address(Port::webhook_relay)));
   bus::ServerOptions options;
   options.listen = bus::to_text(house.config.address(Port::agent));
@@ -65,6 +68,7 @@ directory::PaymentHost PeerServer::payment_host() {
 }
 
 Bytes PeerServer::respond_to(const AgentRequest& request) {
+  if (request.action == "alerts") return alerts_.report();
   if (request.action == "mode") return house_.config.payment_mode();
   if (request.action == "webhook") {
     const Descriptor service = connect_to(house_.config.address(Port::payment_http));

@@ -5,6 +5,7 @@
 #include <mutex>
 #include <thread>
 
+#include "client/serve/alerts.hpp"
 #include "client/serve/house.hpp"
 #include "client/serve/peer_calls.hpp"
 #include "common/bus/server_socket.hpp"
@@ -13,7 +14,7 @@ namespace gavel::serve {
 
 class PeerServer final : private bus::ServerSink {
  public:
-  explicit PeerServer(const House& house);
+  PeerServer(const House& house, const Alerts& alerts);
 
   /// If `host` is another machine, call this only after the local payment service has stopped.
   void publish(const directory::PaymentHost& host);
@@ -25,6 +26,7 @@ class PeerServer final : private bus::ServerSink {
   directory::PaymentHost payment_host();
 
   const House& house_;
+  const Alerts& alerts_;
   const keys::Key key_;
   std::unique_ptr<bus::ServerSocket> socket_;
   Descriptor webhooks_;

@@ -195,6 +195,7 @@ Program caddy_program(const House& house) {
   caddy.environment = {"HOME=" + (house.root / "caddy").string()};
   caddy.binds_low_ports =
       std::min(house.config.number("site.http-port"), house.config.number("site.https-port")) < kFirstOpenPort;
+  caddy.http_probe = house.config.caddy_address("site.http-port");
   return caddy;
 }
 

@@ -92,7 +92,7 @@ void run_house(const House& house, const std::function<void(const std::string&)>
   }
 
   bool is_ready = false;
-  Supervisor supervisor;
+  Supervisor supervisor(house);
   for (Program& program : programs) {
     // An error during start-up needs the operator. Later, the rest of the house keeps serving.
     program.on_exit = [&house, &is_ready, name = program.name](int code) {

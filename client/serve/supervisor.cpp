@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <linux/capability.h>
 #include <poll.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -14,7 +15,9 @@
 #include <cstdio>
 
 #include "client/print/times.hpp"
+#include "client/serve/findings.hpp"
 #include "common/bus/clock.hpp"
+#include "common/bus/watchdog.hpp"
 
 namespace gavel::serve {
 namespace {
@@ -23,6 +26,9 @@ constexpr Duration kFirstRestartDelay = 250ms;
 constexpr Duration kLongestRestartDelay = 30s;
 /// A program that ran for this long restarts with the first delay again.
 constexpr Duration kStableRun = 10s;
+constexpr Duration kSilenceToReport = 15s;
+constexpr Duration kSilenceToRestart = 60s;
+constexpr Duration kRunWithoutHang = 10min;
 constexpr Duration kTimeToStop = 20s;
 constexpr std::size_t kLongestLine = 65'536;
 
@@ -36,6 +42,7 @@ std::vector<char*> pointers_to(Words& words) {
 /// The operator's own GAVEL_ variables and saved logins must not configure the children.
 Words environment_for(const Program& program) {
   Words variables = program.environment;
+  variables.push_back("GAVEL_WATCHDOG=" + std::to_string(::getpid()));
   for (char** entry = environ; *entry != nullptr; ++entry) {
     const std::string_view variable(*entry);
     // These open the file store, which has invoices and archived bids.
@@ -44,6 +51,14 @@ Words environment_for(const Program& program) {
       variables.emplace_back(variable);
   }
   return variables;
+}
+
+/// The text stays in memory, because it may be a secret and the disk may be full.
+Descriptor input_for(const Program& program) {
+  if (program.input.empty()) return Descriptor(::open("/dev/null", O_RDONLY | O_CLOEXEC));
+  Descriptor file(::memfd_create("input", MFD_CLOEXEC));
+  if (::pwrite(file.get(), program.input.data(), program.input.size(), 0) < 0) return Descriptor();
+  return file;
 }
 
 bool drop_privileges(const Program& program) {
@@ -77,6 +92,7 @@ void Supervisor::stop(const std::string& name) {
   const auto child = std::ranges::find_if(children_, [&](const Child& one) { return one.program.name == name; });
   if (child == children_.end()) return;
   terminate(*child);
+  if (house_ != nullptr) clear_finding(*house_, wire::finding::kChildHung, name);
   children_.erase(child);
 }
 
@@ -88,11 +104,12 @@ void Supervisor::spawn(Child& child) {
   const std::string complaint = "cannot run " + program.command.front() + "; check that its user may run it\n";
   const pid_t parent = ::getpid();
   std::array<int, 2> ends{-1, -1};
-  const pid_t pid = ::pipe2(ends.data(), O_CLOEXEC) == 0 ? ::fork() : -1;
+  const Descriptor input = input_for(program);
+  const pid_t pid = input && ::pipe2(ends.data(), O_CLOEXEC) == 0 ? ::fork() : -1;
   if (pid == 0) {
     static_cast<void>(std::signal(SIGTERM, SIG_DFL));
     ::setsid();  // Ctrl-C reaches only the supervisor, which stops the children in order.
-    ::dup2(::open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
+    ::dup2(input.get(), STDIN_FILENO);
     ::dup2(ends[1], STDOUT_FILENO);
     ::dup2(ends[1], STDERR_FILENO);
     // A change of user clears the death signal, so it comes first.
@@ -105,6 +122,7 @@ void Supervisor::spawn(Child& child) {
   child.output = Descriptor(ends[0]);
   ::fcntl(ends[0], F_SETFL, O_NONBLOCK);
   child.pid = std::max(pid, 0);
+  child.liveness = {};
   child.started = bus::steady_now();
   child.restart_at = child.started + kStableRun;
 }
@@ -115,6 +133,7 @@ void Supervisor::read_output(Child& child) {
   const ssize_t count = ::read(child.output.get(), buffer.data(), buffer.size());
   if (count < 0) return;
   std::string& text = child.partial_line.append(buffer, 0, static_cast<std::size_t>(count));
+  child.liveness.take_signs(text);
   if (count == 0) child.output = Descriptor();
   if (count == 0 || text.size() > 2 * kLongestLine) text += '\n';
   std::size_t begin = 0;
@@ -126,6 +145,7 @@ void Supervisor::read_output(Child& child) {
 }
 
 void Supervisor::copy_output(Duration wait) {
+  bus::Watchdog::feed();
   std::vector<pollfd> pipes;
   for (const Child& child : children_) pipes.push_back({child.output.get(), POLLIN, 0});
   if (::poll(pipes.data(), pipes.size(), static_cast<int>(wait / 1ms)) > 0)
@@ -143,18 +163,45 @@ std::optional<int> Supervisor::reap(Child& child) {
 void Supervisor::turn(Duration wait) {
   copy_output(wait);
   const TimePoint now = bus::steady_now();
+  for (Child& child : children_) watch(child, now);
   children_.remove_if([now](Child& child) {
     if (child.pid == 0 && now >= child.restart_at) spawn(child);
     const auto code = reap(child);
     if (!code) return false;
     if (child.program.on_exit && !child.program.on_exit(*code)) return true;
-    if (now >= child.started + kStableRun) child.delay = {};
+    if (child.hangs == 0 && now >= child.started + kStableRun) child.delay = {};
     child.delay = std::clamp(2 * child.delay, kFirstRestartDelay, kLongestRestartDelay);
     child.restart_at = now + child.delay;
     log("serve", child.program.name + (*code < 0 ? " was killed by signal " : " exited with code ") +
                      std::to_string(std::abs(*code)) + "; restarting it in " + cli::print(child.delay));
     return false;
   });
+}
+
+void Supervisor::watch(Child& child, TimePoint now) const {
+  if (house_ == nullptr || child.pid == 0) return;
+  const std::string& name = child.program.name;
+  if (child.program.http_probe) child.liveness.probe(*child.program.http_probe, now);
+  child.liveness.advance(now, [&child] { return disk_wait_of(child.pid); });
+  if (!child.liveness.is_watched()) return;
+  if (now >= child.started + kRunWithoutHang && std::exchange(child.hangs, 0) > 0) child.delay = {};
+  if (child.liveness.silence() < kSilenceToReport) {
+    // If a restart did not help, the finding stays long enough to cause an alert.
+    if (child.hangs < 2 && std::exchange(child.may_have_finding, false))
+      clear_finding(*house_, wire::finding::kChildHung, name);
+    return;
+  }
+  if (!std::exchange(child.may_have_finding, true))
+    raise_finding(*house_, wire::finding::kChildHung,
+                  "the " + name +
+                      " process has stopped responding, and is restarted whenever that lasts for a minute. If this "
+                      "repeats, check the machine's memory and read its log",
+                  name);
+  if (child.liveness.silence() < kSilenceToRestart) return;
+  log("serve", name + " has not responded for " + cli::print(kSilenceToRestart) + "; killing it");
+  ::kill(child.pid, SIGKILL);
+  child.liveness = {};
+  ++child.hangs;
 }
 
 void Supervisor::terminate(Child& child) {

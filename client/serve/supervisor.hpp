@@ -1,12 +1,14 @@
-// Starts child processes, restarts those that end, and merges their output into this process's log.
+// Starts child processes, restarts those that end or hang, and merges their output into this process's log.
 #pragma once
 
 #include <functional>
 #include <list>
 
-#include "client/serve/system.hpp"
+#include "client/serve/liveness.hpp"
 
 namespace gavel::serve {
+
+struct House;
 
 /// Writes one line to stderr, behind the name of its source.
 void log(const std::string& source, const std::string& text);
@@ -21,14 +23,19 @@ struct Program {
   std::function<void(const std::string&)> on_line = {};
   /// Receives the exit code, or the negated signal, and returns whether to restart. The default is to restart.
   std::function<bool(int)> on_exit = {};
+  std::string input = {};  ///< Its standard input.
+  /// For a program without a bus::Watchdog: where it responds to HTTP unless it hangs.
+  std::optional<bus::Address> http_probe = {};
 
   void add(const Words& words) { command.insert(command.end(), words.begin(), words.end()); }
 };
 
-/// Use it on the main thread, because children receive SIGTERM when the thread that started them ends.
+/// Use it on one thread, because children receive SIGTERM when the thread that started them ends.
 class Supervisor {
  public:
   Supervisor() = default;
+  /// Also restarts children that hang, and raises a finding for each.
+  explicit Supervisor(const House& house) : house_(&house) {}
   Supervisor(const Supervisor&) = delete;
   Supervisor& operator=(const Supervisor&) = delete;
   /// Stops the children one at a time, the latest first.
@@ -51,13 +58,18 @@ class Supervisor {
     TimePoint started = kLongAgo;
     TimePoint restart_at = kLongAgo;
     Duration delay = {};
+    Liveness liveness = {};
+    int hangs = 0;                 ///< How often it has hung without a long run in between.
+    bool may_have_finding = true;  ///< An earlier supervisor may have left one.
   };
   static void spawn(Child& child);
   static void read_output(Child& child);
   static std::optional<int> reap(Child& child);
   void copy_output(Duration wait);
   void terminate(Child& child);
+  void watch(Child& child, TimePoint now) const;
 
+  const House* house_ = nullptr;
   std::list<Child> children_;
 };
 

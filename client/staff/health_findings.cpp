@@ -96,6 +96,14 @@ const std::vector<Uid>* assigned_nodes(const GroupView& group) {
   return group.sale ? &group.sale->members : group.auction ? &group.auction->members : nullptr;
 }
 
+/// Some voters do not accept this client's key, so their silence says nothing, and no test read has failed.
+bool is_hidden_by_key(const Sight& sight, const GroupView& group) {
+  const auto lacks_key = [&](const NodeAnswer& one) { return one.lacks_key && group.config.is_voter(one.node.uid); };
+  const auto is_leaderless = [](const MemberView& member) { return member.own != nullptr && !member.own->leader; };
+  return !group.stands_still && std::ranges::any_of(sight.nodes, lacks_key) &&
+         std::ranges::none_of(group.members, is_leaderless);
+}
+
 class Search {
  public:
   Search(const Sight& sight, const std::vector<GroupView>& groups, std::uint64_t most_lag)
@@ -219,6 +227,10 @@ void Search::look_at_absent(const NodeAnswer& one, const std::string& name) {
                "; if this persists, check the network between it and the leader of the directory group");
   else if (successor_of(sight_, node.uid) != nullptr)
     report(finding::kNodeReplaced, what + "; a node without its data has taken its place. " + advice_for_old_id(node));
+  else if (one.lacks_key)
+    report(finding::kKeyMismatch,
+           "is running, but does not accept the key that this command uses. During a key rotation, restart it with the "
+           "new key, or check the cluster with the former key");
   else if (one.hung)
     report(finding::kNodeHung,
            what +
@@ -325,7 +337,7 @@ void Search::look_at_healing(const GroupView& group) {
 }
 
 void Search::look_at(const GroupView& group) {
-  if (group.ended) return;
+  if (group.ended || is_hidden_by_key(sight_, group)) return;
   if (!group.has_majority()) {
     const auto [code, what] = diagnose_quorum(sight_, group);
     if (!group.leader)
@@ -482,9 +494,10 @@ std::size_t going_on(const std::vector<GroupView>& groups) {
       std::count_if(groups.begin(), groups.end(), [](const GroupView& group) { return !group.ended; }));
 }
 
-std::size_t without_leader(const std::vector<GroupView>& groups) {
-  return static_cast<std::size_t>(std::count_if(groups.begin(), groups.end(),
-                                                [](const GroupView& group) { return !group.ended && !group.leader; }));
+std::size_t without_leader(const Sight& sight, const std::vector<GroupView>& groups) {
+  return static_cast<std::size_t>(std::count_if(groups.begin(), groups.end(), [&](const GroupView& group) {
+    return !group.ended && !group.leader && !is_hidden_by_key(sight, group);
+  }));
 }
 
 std::size_t led_in_vain(const std::vector<GroupView>& groups) {
@@ -535,7 +548,7 @@ std::string summary_of(const Sight& sight, const std::vector<GroupView>& groups,
   const std::size_t up = nodes_up(sight);
   if (up == 0) return kNobodyAnswers;
   const std::size_t there = going_on(groups);
-  const std::size_t leaderless = without_leader(groups);
+  const std::size_t leaderless = without_leader(sight, groups);
   const std::string nodes = up == sight.nodes.size()
                                 ? counted(up, "node")
                                 : std::to_string(up) + " of " + counted(sight.nodes.size(), "node");
@@ -561,7 +574,7 @@ Row summary_row(const Sight& sight, const std::vector<GroupView>& groups, const 
           {"nodes", sight.nodes.size()},
           {"nodes_up", nodes_up(sight)},
           {"groups", there},
-          {"groups_led", there - without_leader(groups)},
+          {"groups_led", there - without_leader(sight, groups)},
           {"groups_stalled", led_in_vain(groups)},
           {"versions", std::move(versions)},
           {"findings", findings.size()}};

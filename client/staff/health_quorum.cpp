@@ -111,6 +111,13 @@ std::vector<std::string> empty_nodes(const Sight& sight, const AbsentVoters& abs
   return names;
 }
 
+/// A node that has restarted looks for the others at the addresses that it remembers.
+bool waits_after_restart(const NodeAnswer& one) {
+  return one.report && std::ranges::any_of(one.report->coded_alarms, [](const wire::Alarm& alarm) {
+           return alarm.code == wire::finding::kRestartWaiting;
+         });
+}
+
 }  // namespace
 
 const NodeAnswer* successor_of(const Sight& sight, Uid uid) {
@@ -153,6 +160,10 @@ QuorumDiagnosis diagnose_quorum(const Sight& sight, const GroupView& group) {
   if (absent.running == absent.names.size()) return {wire::finding::kNoQuorum, what};
   if (const auto empty = empty_nodes(sight, absent); !empty.empty())
     what += " (" + joined(empty) + " started without data and cannot vote)";
+  if (std::ranges::any_of(sight.nodes, waits_after_restart))
+    what +=
+        ". If their addresses have changed, list the new ones in the file DIR/peers of gavel serve, or after --join, "
+        "and restart";
   return {wire::finding::kNoQuorum, what + ". If their data is permanently gone, run: " + recover_command(group)};
 }
 

@@ -5,6 +5,7 @@
 #include "client/web/api/openapi.hpp"
 #include "client/web/customer/routes.hpp"
 #include "client/web/feed/sales.hpp"
+#include "client/web/health.hpp"
 #include "client/web/house/house.hpp"
 #include "client/web/office/tasks.hpp"
 #include "client/web/options.hpp"
@@ -27,36 +28,10 @@ void serve_openapi(const Call& call) {
   call.visit->answer({200, call.services.state<CompressedOpenApi>(call.services.options.base_path).content});
 }
 
-/// A test read through the metadata group's log. Requests share it, so visitors cannot make the log grow faster.
-struct CommitProbe {
-  static constexpr Duration kValidFor = 2s;
-  TimePoint finished = kLongAgo;
-  bool commits = false;
-  std::vector<std::function<void(bool)>> waiting;
-};
-
-void serve_health(const Call& call) {
-  const auto respond = [visit = call.visit, &options = call.services.options](bool commits) {
-    visit->answer(commits ? json_response(text_of({{"house", options.house}}))
-                          : refusal(503, "unavailable", "the cluster cannot commit changes. Run: gavel health"));
-  };
-  if (!call.services.link) return respond(true);
-  if (!call.link().connection().client().welcomed())
-    return call.visit->answer(refusal(503, "unavailable", "this web server cannot reach any node"));
-  auto& probe = call.services.state<CommitProbe>();
-  if (bus::steady_now() < probe.finished + CommitProbe::kValidFor) return respond(probe.commits);
-  probe.waiting.emplace_back(respond);
-  if (probe.waiting.size() > 1) return;
-  call.link().connection().begin_query(kDirectoryGroup,
-                                       wire::encode_as<directory::Question>(directory::AskHouseRules{}), Link::kTimeout,
-                                       [&probe](const client::Outcome& outcome) {
-                                         probe.finished = bus::steady_now();
-                                         probe.commits = !is_outage(outcome);
-                                         for (const auto& one : std::exchange(probe.waiting, {})) one(probe.commits);
-                                       });
-}
-
 void add_server_routes(Routes& routes) {
+  static constexpr Parameter kOfHealth[]{
+      {"bidding", kStringSchema,
+       "If present, also fail while bidders cannot log in, or cannot bid in a published sale"}};
   routes.push_back({.method = "GET",
                     .path = "/api/openapi.json",
                     .access = Access::anyone,
@@ -68,6 +43,7 @@ void add_server_routes(Routes& routes) {
                     .summary = "Check that this web server can reach a node, and that the cluster commits",
                     .handle = serve_health,
                     .reply = json_body("ServerHealth"),
+                    .parameters = kOfHealth,
                     .needs_cluster = false,
                     .tag = "Server"});
 }

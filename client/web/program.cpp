@@ -13,6 +13,7 @@
 #include "common/base/quick_build.hpp"
 #include "common/bus/clock.hpp"
 #include "common/bus/standard_streams.hpp"
+#include "common/bus/watchdog.hpp"
 #include "common/keys/key_text.hpp"
 
 namespace gavel::web {
@@ -97,6 +98,12 @@ void run(WebOptions options) {
                                                               : text_of({{"url", url}}))
             << std::endl;
   if (kIsQuickBuild) std::cerr << "gavel-web: " << kQuickBuildNotice << '\n';
+  bus::Watchdog::start();
+  Timer watchdog(loop, [&watchdog] {
+    bus::Watchdog::feed();
+    watchdog.within(1s);
+  });
+  watchdog.within({});
   loop.run();
   std::_Exit(0);  // it keeps nothing, and visitors go on elsewhere
 }

@@ -14,6 +14,7 @@
 #include "common/base/quick_build.hpp"
 #include "common/base/version.hpp"
 #include "common/bus/interfaces.hpp"
+#include "common/bus/watchdog.hpp"
 #include "common/text/link_keys.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "common/wire/key_messages.hpp"
@@ -296,6 +297,7 @@ Result<void> Runtime::publish_card() const {
 
 host::Exit Runtime::run() {
   carry_out();
+  bus::Watchdog::start();
   while (!exit_) {
     if (!serving_) begin_to_serve();
     TimePoint deadline =
@@ -311,10 +313,12 @@ host::Exit Runtime::run() {
     tap_->tick(woken);
     process_faults_.tick(woken);
   }
+  bus::Watchdog::pause();  // The node may now restart itself, and recover a long log.
   return finish();
 }
 
 void Runtime::look_around() {
+  bus::Watchdog::feed();
   const Now now = bus::now();
   lookout_.look(now, *node_, *bus_);
   if (disk_watch_ && !storage_failed_) look_at_disk(now);

@@ -213,7 +213,7 @@ class Buckets(HouseBackupTest):
         self.assertEqual(len(stored_files(self.directory / "shared")), SIZES)
 
 
-class OffSite(HouseBackupTest):
+class OffSiteTest(HouseBackupTest):
     def localized(self, text: str, house: Served) -> str:
         """Puts the manual's paths and bucket into the test's folder."""
         text = text.replace("s3:https://s3.example.net", "/srv").replace("/var/lib/gavel-house", str(house.folder))
@@ -223,11 +223,7 @@ class OffSite(HouseBackupTest):
         environment = {**plain_environment(), "PATH": f"{self.programs}:{os.environ['PATH']}", "HOME": str(self.directory)}
         subprocess.run(["sh", "-ec", self.localized(line, house)], env=environment, check=True, timeout=PATIENCE)
 
-    def test_restic(self) -> None:
-        """the manual's restic copy alone restores a house with every photograph, and --check finds damage"""
-        house = self.open_house()
-        self.archive_sale()
-        files = {name: file.read_bytes() for name, file in stored_files(self.store()).items()}
+    def set_up_off_site_copy(self, house: Served) -> None:
         first, *rest = commands(OFF_SITE, "Set up the copy")
         self.shell(first, house)
         for name, text in re.findall(r"(?s)Write `(\S+)`.*?```sh\n(.*?) *```", (ROOT / OFF_SITE).read_text()):
@@ -239,15 +235,28 @@ class OffSite(HouseBackupTest):
             else:
                 self.shell(line, house)
         self.assertEqual(list(house.folder.glob("findings/backup*")), [])
-        house.stop()
-        for folder in (house.folder, self.directory / "var"):
-            shutil.rmtree(folder)
 
-        self.house = Served(self, "south")
+    def restore_off_site_copy(self, name: str) -> pathlib.Path:
+        self.house = Served(self, name)
         for line in commands(OFF_SITE, "Restore from the copy"):
             self.shell(line, self.house)
         (backup,) = self.directory.glob("srv/restored/backup-*")
         self.house.start(f"--restore {backup.parent}")
+        return backup
+
+
+class OffSite(OffSiteTest):
+    def test_restic(self) -> None:
+        """the manual's restic copy alone restores a house with every photograph, and --check finds damage"""
+        house = self.open_house()
+        self.archive_sale()
+        files = {name: file.read_bytes() for name, file in stored_files(self.store()).items()}
+        self.set_up_off_site_copy(house)
+        house.stop()
+        for folder in (house.folder, self.directory / "var"):
+            shutil.rmtree(folder)
+
+        backup = self.restore_off_site_copy("south")
         self.assertEqual(self.house.ask("files verify")["files"], SIZES + 2)  # The archive and its list of files.
         self.assertEqual({name: file.read_bytes() for name, file in stored_files(self.store()).items()}, files)
         self.assertNotIn("gavel-restic", (self.house.folder / "house.toml").read_text())

@@ -7,11 +7,13 @@ import shutil
 import subprocess
 import time
 import sys
+import urllib.error
 import urllib.request
 
+import web_server
 from harness import ROOT
 from local_cluster import LocalCluster, Node
-from processes import plain_environment, wait_until
+from processes import Process, plain_environment, wait_until
 from sales_test import SaleTest
 
 sys.path.insert(0, str(ROOT / "tests" / "released"))
@@ -55,6 +57,16 @@ class RecoveryTest(SaleTest):
 class LostSale(RecoveryTest):
     NODES = 5
 
+    def wait_for_web_health(self, plain: int, bidding: int) -> None:
+        def status(query: str) -> int:
+            try:
+                with urllib.request.urlopen(f"{url}/api/health{query}", timeout=30) as response:
+                    return int(response.status)
+            except urllib.error.HTTPError as error:
+                return error.code
+        url = wait_until("gavel-web listens", lambda: re.search(r"http://\S+", (self.directory / "web.log").read_text()), 60)[0]
+        wait_until(f"/api/health?bidding returns {bidding}", lambda: (status(""), status("?bidding")) == (plain, bidding), 60, interval=0.3)
+
     def test_sale(self) -> None:
         """a sale that lost two of four replicas is backed up as uncertain, and recovered with every bid and no restart"""
         self.open_sale()
@@ -68,6 +80,9 @@ class LostSale(RecoveryTest):
         self.typed("bid winter/1 30 --as bob")
         self.kill(*lost)
         processes = [node.process.pid for node in self.cluster.live()]
+        web = Process.start([*web_server.command(self.cluster, False), "--listen", "127.0.0.1:0"], self.directory / "web.log", tied=True)
+        self.addCleanup(web.kill)
+        self.wait_for_web_health(200, 503)
 
         self.assertIn("--yes", self.typed("cluster recover winter", USAGE))
         earlier = self.directory / "partial.gavel"
@@ -93,6 +108,7 @@ class LostSale(RecoveryTest):
         self.assertEqual(self.price(), "30.00 EUR")
         self.typed("bid winter/1 40 --as ann")
         self.assertEqual([node.process.pid for node in self.cluster.live()], processes)
+        self.wait_for_web_health(200, 200)
 
         self.restart(*lost)
         self.wait_for_replicas("winter", 4)

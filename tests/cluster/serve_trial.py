@@ -1,5 +1,6 @@
 """`gavel serve` on several machines, with outside services and with separate users. `make trials` runs these tests."""
 
+import email
 import os
 import pathlib
 import pwd
@@ -213,6 +214,13 @@ keep = 2
         self.assertEqual([name for name in readable_by("www-data") if not name.startswith("search/lots.sqlite")], ["run/web.key"])
         self.assertEqual(readable_by("nobody"), [])
         self.assertNotIn("one_user", house.gaps())
+        house.ask("account details --name Owner --email owner@example.org", "office")
+        until("the admin's link is mailed", lambda: house.has_mail_for("owner"))
+        letter = next(file.read_bytes() for file in house.folder.glob("mail/*.eml") if b"owner@" in file.read_bytes())
+        text = next(part for part in email.message_from_bytes(letter).walk() if not part.is_multipart()).get_payload(decode=True)
+        house.ask("account verify " + re.findall(rb"http\S+token=\S+", text)[0].decode(), "office")
+        house.ask(f"serve {house.folder} --test-alert")
+        self.assertEqual([file.owner() for file in house.folder.glob("data/mail/*.eml")], ["daemon"])
         house.ask(f"serve {house.folder} --back-up")
         house.stop()
         shutil.rmtree(house.folder / "data")

@@ -75,6 +75,11 @@ def mistakes_in(page: pathlib.Path, text: str) -> list[str]:
     return found
 
 
+def finding_codes() -> list[str]:
+    headers = "".join((ROOT / "common/wire" / name).read_text() for name in ("finding_codes.hpp", "machine_findings.hpp"))
+    return re.findall(r'(?m)^inline constexpr .* = "(.*)";', headers)
+
+
 class Manual(unittest.TestCase):
     def test_what_the_pages_name_is_there(self) -> None:
         found = [f"{page.relative_to(ROOT)}: {mistake}" for page in PAGES for mistake in mistakes_in(page, page.read_text())]
@@ -87,13 +92,13 @@ class Manual(unittest.TestCase):
         self.assertEqual(pages - linked, set())
 
     def test_the_troubleshooting_page_has_a_section_for_every_code_and_for_no_other(self) -> None:
-        codes = re.findall(r'(?m)^inline constexpr .* = "(.*)";', (ROOT / "common/wire/finding_codes.hpp").read_text())
+        codes = finding_codes()
         sections = re.findall(r"(?m)^### `(.*)`\n\n[^#]", (ROOT / "tools/docs/how-to/troubleshooting.md").read_text())
         self.assertIn("no_quorum", codes)
         self.assertEqual(sorted(codes), sorted(set(sections)))
 
     def test_a_cluster_test_causes_every_code(self) -> None:
-        codes = re.findall(r'(?m)^inline constexpr .* = "(.*)";', (ROOT / "common/wire/finding_codes.hpp").read_text())
+        codes = finding_codes()
         tests = "".join(path.read_text() for path in (ROOT / "tests/cluster").glob("*_test.py"))
         # Only an injected bug causes this finding, and the programs that the cluster tests run have none.
         codes.remove("document_unbalanced")

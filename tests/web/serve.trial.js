@@ -11,7 +11,7 @@ await test('gavel serve prints a link that sets up the house, and a visitor bids
   try {
     const port = randomInt(10000, 19000);
     const settings = ['site.authority=internal', 'machine.bind=127.0.0.1', `machine.port=${port}`, `site.listen=127.0.0.1:${port + 13}`,
-      `site.http-port=${port + 14}`, `site.https-port=${port + 15}`];
+      `site.http-port=${port + 14}`, `site.https-port=${port + 15}`, 'machine.backup-command=false'];
     const serve = house.start('gavel', 'serve', 'house', '--domain', '127.0.0.1', ...settings.flatMap(one => ['--set', one]));
     house.atEnd.push(() => serve.kill() && once(serve, 'exit'));
     const link = await until(() => serve.said.includes('certificate obtained') && serve.said.match(/(https:\S+#\/setup\/\w+)\n/)?.[1]);
@@ -22,7 +22,10 @@ await test('gavel serve prints a link that sets up the house, and a visitor bids
     await fillIn(office, 'Create the first admin account', { 'User name': 'office', Password: password });
     assert.equal(office.url(), `${origin}/office#/setup`);
     await fillIn(office, 'Set up your auction house', { Name: 'Moor', 'Bidders need a name': false, 'Add a sample': false });
+    await house.gavel('serve house --back-up');
+    await until(async () => (await (await office.request.get(`${origin}/api/settings/readiness`)).text()).includes('backup_command_failed'));
     await follow(office, 'Settings');
+    await shows(office, 'li', '[backup_command_failed]');
     await shows(office, 'li', 'E-mail does not reach your customers.');
     await look(office, 'office-readiness');
 

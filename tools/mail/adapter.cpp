@@ -8,8 +8,10 @@
 #include "client/print/advice.hpp"
 #include "client/remote/people_queries.hpp"
 #include "client/remote/uninterrupted.hpp"
+#include "common/base/escape.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
+#include "common/bus/watchdog.hpp"
 #include "common/requests/directory.hpp"
 #include "common/wire/people/notices.hpp"
 #include "tools/mail/content.hpp"
@@ -205,6 +207,7 @@ Delivery Adapter::transmit(const Job& job, const Message& message) {
   const TimePoint began = bus::steady_now();
   TimePoint renew_at = began + kRenewalInterval;
   return transport_.send(message, [&] {
+    bus::Watchdog::feed();
     const TimePoint now = bus::steady_now();
     if (cli::interrupted()) return now < began + kUsualAttempt;
     if (can_pause_ && now >= renew_at) {
@@ -251,6 +254,19 @@ void Adapter::report(const Job& job, const Delivery& delivery) {
     }
     pause();
   }
+}
+
+Delivery send_alert_message(const Options& options, Transport& transport) {
+  const WallTime now = bus::wall_now();
+  const Message message{
+      .id = std::to_string(now.micros) + "." + in_hex(bus::random_bytes(4)) + ".alert@" + host_of(options.site),
+      .date = now,
+      .from = {"Gavel", options.from},
+      .to = {"", options.alert.to},
+      .subject = options.alert.subject,
+      .text = options.alert.text,
+      .html = "<p>" + html_escaped(options.alert.text, "<br>\n") + "</p>"};
+  return transport.send(message, [] { return true; });
 }
 
 Delivery send_test_message(const Options& options, const Templates& templates, Transport& transport) {

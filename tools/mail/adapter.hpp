@@ -64,6 +64,8 @@ class Adapter {
 
 void log_line(const std::string& text);
 
+/// Uses neither the cluster nor a template, because either may be what is broken.
+Delivery send_alert_message(const Options& options, Transport& transport);
 /// Sends the test message, without the cluster.
 Delivery send_test_message(const Options& options, const Templates& templates, Transport& transport);
 

@@ -16,8 +16,21 @@ T value_or_exit(Result<T> result, cli::Exit code) {
   return *std::move(result);
 }
 
+void require_sent(const Delivery& delivery, const std::string& what) {
+  if (delivery.outcome == Outcome::sent) return;
+  cli::fail_with(
+      delivery.outcome == Outcome::rejected ? cli::Exit::rejected : cli::Exit::no_quorum,
+      what + " was not sent: " + delivery.reason + (delivery.response.empty() ? "" : " (" + delivery.response + ")"));
+}
+
 void run(const Options& options) {
   cli::Output output(std::cout, options.settings.format);
+  if (options.action == Options::Action::alert) {
+    require_sent(send_alert_message(options, *transport_for(options)), "the alert");
+    return output.record({{"to", options.alert.to}}, options.smtp.url.empty()
+                                                         ? "wrote the alert to the folder " + options.folder
+                                                         : "sent the alert to " + options.alert.to);
+  }
   if (options.action == Options::Action::write_templates) {
     const std::size_t files = value_or_exit(Templates::write_built_in(options.templates), cli::Exit::internal);
     return output.record({{"directory", options.templates}, {"files", files}},
@@ -32,11 +45,7 @@ void run(const Options& options) {
   const auto transport = transport_for(options);
   const std::string destination = uses_smtp ? options.smtp.url : options.folder;
   if (options.action == Options::Action::test) {
-    const Delivery delivery = send_test_message(options, templates, *transport);
-    if (delivery.outcome != Outcome::sent)
-      cli::fail_with(delivery.outcome == Outcome::rejected ? cli::Exit::rejected : cli::Exit::no_quorum,
-                     "the test message was not sent: " + delivery.reason +
-                         (delivery.response.empty() ? "" : " (" + delivery.response + ")"));
+    require_sent(send_test_message(options, templates, *transport), "the test message");
     return output.record({{"to", options.test_address}, {"destination", destination}},
                          uses_smtp
                              ? destination + " accepted the test message for " + options.test_address

@@ -166,6 +166,14 @@ std::variant<int, Options> parse_options(int argc, char** argv) {
   app.remove_option("--as");
   args::Command* test = app.add_subcommand("test", "Send a test message, without connecting to the cluster");
   test->add_option("ADDRESS", options.test_address, "Send to this address")->required()->check(check_email);
+  args::Command* alert =
+      app.add_subcommand("alert",
+                         "Send an alert, without connecting to the cluster\n\n"
+                         "Examples:\n"
+                         "  gavel-mail alert you@example.org --subject 'Disk full' --text 'Free some space.'");
+  alert->add_option("ADDRESS", options.alert.to, "Send to this address")->required()->check(check_email);
+  alert->add_option("--subject", options.alert.subject, "Use this subject")->required();
+  alert->add_option("--text", options.alert.text, "Send this text")->required();
   args::Command* templates = app.add_subcommand("templates", "Write the built-in templates, so that you can edit them");
   templates->add_option("DIR", directory, "Write to this directory, and keep the files that exist")
       ->required()
@@ -176,6 +184,7 @@ std::variant<int, Options> parse_options(int argc, char** argv) {
     options.templates = directory;
     return options;
   }
+  if (&app.chosen() == alert) options.action = Options::Action::alert;
   if (&app.chosen() == test) options.action = Options::Action::test;
   options.settings.stays = true;
   if (const std::string wrong = complete(options, password_file); !wrong.empty()) return refuse(wrong);

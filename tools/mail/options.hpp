@@ -11,7 +11,7 @@
 namespace gavel::mail {
 
 struct Options {
-  enum class Action : std::uint8_t { run, test, write_templates };
+  enum class Action : std::uint8_t { run, test, alert, write_templates };
 
   Action action = Action::run;
   cli::Settings settings = {};
@@ -23,6 +23,11 @@ struct Options {
   std::string templates = {};
   std::string language = "en";
   std::string test_address = {};
+  struct {
+    std::string to;
+    std::string subject;
+    std::string text;
+  } alert = {};
   std::size_t connections = 3;
   bool check_config = false;
 };

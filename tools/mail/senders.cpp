@@ -7,6 +7,7 @@
 
 #include "client/documents/background_filer.hpp"
 #include "client/print/advice.hpp"
+#include "common/bus/watchdog.hpp"
 
 namespace gavel::mail {
 namespace {
@@ -43,6 +44,7 @@ void run_senders(const Options& options, cli::Cluster& cluster, const Templates&
   Adapter first(options, cluster, templates, transport);
   std::atomic<bool> has_backlog = false;
   std::vector<std::jthread> others;
+  bus::Watchdog::start();
   for (std::size_t taken = 0; !cli::interrupted();) {
     taken = first.step() ? taken + 1 : 0;
     has_backlog = taken >= kBacklogJobs;

@@ -10,6 +10,7 @@
 #include "common/base/check.hpp"
 #include "common/base/quick_build.hpp"
 #include "common/bus/standard_streams.hpp"
+#include "common/bus/watchdog.hpp"
 #include "common/store/file.hpp"
 #include "tools/payment/key.hpp"
 #include "tools/payment/log.hpp"
@@ -60,8 +61,11 @@ Result<void> run(const Settings& settings) {
   (*service)->stop_at(end);
   say("serving cluster '" + settings.cluster + "' at " + (*service)->endpoint() + ", " + (*service)->description());
   if (kIsQuickBuild) say(kQuickBuildNotice);
-  while (!(*service)->stopped())
-    if (auto turned = (*service)->turn(kNever); !turned) return turned;
+  bus::Watchdog::start();
+  while (!(*service)->stopped()) {
+    bus::Watchdog::feed();
+    if (auto turned = (*service)->turn(bus::steady_now() + 1s); !turned) return turned;
+  }
   say("stopped");
   return {};
 }

@@ -6,6 +6,7 @@
 
 #include "client/cli/commands.hpp"
 #include "client/serve/agent.hpp"
+#include "client/serve/alerts.hpp"
 #include "client/serve/backups.hpp"
 #include "client/serve/invitation.hpp"
 #include "client/serve/opening.hpp"
@@ -20,6 +21,7 @@ struct ServeOptions {
   serve::Opening opening;
   std::vector<std::string> assignments;
   bool back_up = false;
+  bool test_alert = false;
   bool agent = false;
 };
 
@@ -50,12 +52,26 @@ void announce_house(const Context& context, const serve::House& house, const std
   std::cout.flush();
 }
 
-void back_up_house(const Context& context, const serve::House& house) {
-  house.config.validate("backups");
-  // The backup must belong to the user who later removes it.
+void become_node_user(const serve::House& house) {
   if (struct stat owner{}; ::geteuid() == 0 && ::stat(house.data().c_str(), &owner) == 0 && owner.st_uid != 0)
     if (!serve::become({owner.st_uid, owner.st_gid})) serve::fail_with_errno("cannot switch to the node's user");
   std::filesystem::current_path(house.root);
+}
+
+void test_alerts(const Context& context, const serve::House& house) {
+  become_node_user(house);  // Real alerts are sent as this user.
+  const serve::TestAlert sent = serve::send_test_alert(house);
+  const std::string recipients = harmless(joined(sent.recipients));
+  context.output().record({{"recipients", sent.recipients}, {"destination", sent.destination}},
+                          house.config.has("mail.smtp") ? "sent a test alert to " + recipients
+                                                        : "wrote a test alert for " + recipients + " to the folder " +
+                                                              sent.destination + "; to send alerts, set mail.smtp");
+}
+
+void back_up_house(const Context& context, const serve::House& house) {
+  house.config.validate("backups");
+  // The backup must belong to the user who later removes it.
+  become_node_user(house);
   if (::isatty(STDERR_FILENO) != 0) std::cerr << "gavel: backing up to " << house.backups().string() << '\n';
   const std::string backup = serve::take_backup(house);
   context.output().record({{"backup", backup}}, "backup written to " + backup);
@@ -78,6 +94,7 @@ void serve_house(const Context& context, ServeOptions options) {
     if (equals == std::string::npos) fail_with(Exit::usage, "--set expects SECTION.KEY=VALUE, such as backups.keep=30");
     opening.settings.emplace_back(assignment.substr(0, equals), assignment.substr(equals + 1));
   }
+  if (options.test_alert) return test_alerts(context, serve::started_house(opening.folder));
   if (options.agent) return serve::run_agent(serve::started_house(opening.folder));
   if (options.back_up) return back_up_house(context, serve::started_house(opening.folder));
   const serve::OpenHouse open = serve::open_house(opening);
@@ -122,6 +139,7 @@ void add_serve_command(args::Command& app, Context& context) {
       "  gavel serve house                            try it on this machine\n"
       "  gavel serve house --domain bid.example.org   serve HTTPS to the public\n"
       "  gavel serve house --join house.invite        add this machine to a house\n"
+      "  gavel serve house --test-alert               check that alerts reach the admins\n"
       "  gavel serve house --restore /mnt/backups     restore the latest backup\n\n"
       "The first run creates the keys, the cluster and DIR/house.toml, and prints a link to the set-up. Options that "
       "change a setting are saved in that file. "
@@ -164,7 +182,10 @@ void add_serve_command(args::Command& app, Context& context) {
   auto* back_up = command->add_flag("--back-up", options->back_up, "Back up the running house now, and exit");
   auto* agent = command->add_flag("--agent", options->agent, "Run only the agent (gavel serve starts it for you)")
                     ->excludes(back_up);
-  for (args::Option* change : changes) change->excludes(back_up)->excludes(agent);
+  auto* test_alert = command->add_flag("--test-alert", options->test_alert, "Send a test alert to the admins, and exit")
+                         ->excludes(back_up)
+                         ->excludes(agent);
+  for (args::Option* change : changes) change->excludes(test_alert)->excludes(back_up)->excludes(agent);
   command->callback(
       context.deferred([&context, options] { explain_file_errors([&] { serve_house(context, *options); }); }));
 }

@@ -1323,6 +1323,7 @@ export interface components {
         };
         Readiness: {
             gaps: components["schemas"]["ProductionGap"][];
+            problems: components["schemas"]["ProductionGap"][];
         };
         Receipt: {
             sale: string;

@@ -1,6 +1,8 @@
 // Reports the cluster's health for the settings page.
+#include "client/staff/health_check.hpp"
 #include "client/staff/readiness.hpp"
 #include "client/web/office/tasks.hpp"
+#include "common/requests/directory.hpp"
 
 namespace gavel::web {
 namespace {
@@ -22,20 +24,25 @@ NodeCount count_nodes(TaskCall& call, const NoFields& /*none*/) {
 
 struct Readiness {
   std::vector<staff::ProductionGap> gaps;
-  GAVEL_FIELDS(gaps);
+  std::vector<staff::ProductionGap> problems;  ///< The other findings that fail gavel health --production.
+  GAVEL_FIELDS(gaps, problems);
 };
 
 Readiness check_readiness(TaskCall& call, const NoFields& /*none*/) {
-  auto nodes = must(call.cluster.nodes());
-  std::erase_if(nodes, [](const auto& node) { return node.life != directory::Life::up; });
-  return {must(staff::production_gaps(call.cluster, cli::ask_nodes(call.cluster, nodes)))};
+  must(call.cluster.call(directory::AskDeployment{}));  // Only an admin gets past this, and may start the test reads.
+  const cli::HealthReport report = must(cli::check_health(call.cluster, {.production = true}));
+  Readiness readiness;
+  for (const cli::Finding& one : report.findings)
+    if (one.health != cli::Health::healthy)
+      (one.kind == "production" ? readiness.gaps : readiness.problems).push_back({one.code, cli::with_subject(one)});
+  return readiness;
 }
 
 }  // namespace
 
 void add_cluster_tasks(Routes& routes) {
-  routes.push_back(
-      task<check_readiness>("GET", "/api/settings/readiness", Access::admin, "List what is not ready for real money"));
+  routes.push_back(task<check_readiness>("GET", "/api/settings/readiness", Access::admin,
+                                         "List current problems, and what is not ready for real money"));
   routes.push_back(task<count_nodes>("GET", "/api/settings/nodes", Access::clerk,
                                      "Count the cluster's nodes, and those that are up"));
 }

@@ -1346,6 +1346,9 @@ export default {
     'Dieser Server hat noch keinen Administrator. Um einen anzulegen, brauchen Sie den Einrichtungscode, den der erste Knoten beim Start ausgegeben hat.',
   'This server has no admin yet.': 'Dieser Server hat noch keinen Administrator.',
   'This auction house takes no card payments.': 'Dieses Auktionshaus nimmt keine Kartenzahlungen an.',
+  'Problems on the server': 'Probleme auf dem Server',
+  'Pass these messages on to your server’s operator.':
+    'Leiten Sie diese Meldungen an den Betreiber Ihres Servers weiter.',
   'Before you take real money': 'Vor dem Echtbetrieb',
   'Traffic between the server’s programs is not encrypted.':
     'Der Datenverkehr zwischen den Serverprogrammen ist unverschlüsselt.',

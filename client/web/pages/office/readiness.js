@@ -1,4 +1,4 @@
-// Lists what the operator should change before the house handles real money.
+// Lists current problems, and what the operator should change before the house handles real money.
 import { gavel } from '../all/site.js';
 import { t } from '../all/words.js';
 import { h, section } from './view.js';
@@ -16,8 +16,18 @@ const explanations = () => ({
   file_store_local: t('Photographs and documents are kept on only one machine.'),
 });
 
-/** A cluster that is not upgraded cannot report them. @returns {Promise<Gap[]>} */
-export const readGaps = async () => (await gavel.get('/api/settings/readiness').catch(() => null))?.gaps ?? [];
+/** A cluster that is not upgraded cannot report them. @returns {Promise<{ gaps: Gap[], problems?: Gap[] }>} */
+export const readFindings = () => gavel.get('/api/settings/readiness').catch(() => ({ gaps: [] }));
+
+/** The messages are for the operator, and are in English. @param {Gap[]} problems */
+export const problemsSection = problems =>
+  problems.length > 0 &&
+  section(
+    t('Problems on the server'),
+    null,
+    h('ul', { lang: 'en' }, ...problems.map(({ code, message }) => h('li', null, `${message} [${code}]`))),
+    h('p.cap', null, t('Pass these messages on to your server’s operator.')),
+  );
 
 /** @param {Gap[]} gaps */
 export const readinessSection = gaps =>

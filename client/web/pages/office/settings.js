@@ -5,7 +5,7 @@ import { date, t } from '../all/words.js';
 import { listAccounts } from './data.js';
 import { amount, choice, count, edit, lines, onlyChanged, required, searchable, text, tick } from './forms.js';
 import { pickFiles } from './photos.js';
-import { readGaps, readinessSection } from './readiness.js';
+import { problemsSection, readFindings, readinessSection } from './readiness.js';
 import { editRights } from './rights.js';
 import { issuerSection, readLedgerSettings, taxSection } from './tax.js';
 import { taxRulesSection } from './tax_rules.js';
@@ -167,13 +167,14 @@ export async function settingsScreen() {
     gavel.get('/api/people/mail/pause').catch(() => ({})),
     gavel.get('/api/ledger/provider'),
   ]);
-  const gaps = await readGaps();
+  const { gaps, problems = [] } = await readFindings();
   const archiving = await gavel.get('/api/settings/archiving').catch(() => null);
   config.house.name = profile.name;
   const defaultTerms = await defaultTermsSection(ledger.tax, rules.limit.currency);
   const yesOrNo = (/** @type {boolean} */ value) => (value ? t('Yes') : t('No'));
   return () => [
     heading(t('Settings'), null, status(up === nodes ? 'lead' : 'out', t('{0} of {1} nodes are up', up, nodes))),
+    problemsSection(problems),
     readinessSection(gaps),
     h(
       'div.columns',

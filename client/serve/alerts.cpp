@@ -1,0 +1,283 @@
+#include "client/serve/alerts.hpp"
+
+#include <algorithm>
+#include <mutex>
+#include <thread>
+
+#include "client/serve/alert_delivery.hpp"
+#include "client/serve/findings.hpp"
+#include "client/serve/machine_checks.hpp"
+#include "client/serve/peer_calls.hpp"
+#include "client/serve/supervisor.hpp"
+#include "client/staff/health_check.hpp"
+#include "common/bus/clock.hpp"
+
+namespace gavel::serve {
+namespace {
+
+constexpr int kChecksPerMonitorRequest = 4;
+constexpr int kChecksPerRetry = 10;
+/// Finding the admins reads every account, so a large house does it less often.
+constexpr std::size_t kAccountsPerCheck = 500;
+/// A machine whose checks are stuck for this long leaves the sending to the next one.
+constexpr Duration kStuckCheck = 10min;
+constexpr Duration kWebServerAbsence = 30s;
+constexpr const char* kNoWebServer =
+    "the web server does not start, so this machine serves no visitors. Read the log lines that start with web";
+constexpr const char* kNoAlertRecipient =
+    "no admin has a verified e-mail address. Log in as an admin, enter an address on the account page, and open the "
+    "link that you receive";
+
+/// What a machine keeps on its disk, so that it can send alerts after a restart without a quorum.
+struct AlertState {
+  Words recipients = {};
+  Words other_nodes = {};  ///< Their client addresses.
+  SentAlerts sent = {};
+  GAVEL_FIELDS(recipients, other_nodes, sent);
+};
+
+struct AlertReport {
+  std::string name = {};
+  bool can_send = false;
+  bool has_smtp = false;
+  SentAlerts sent = {};
+  Words settings = {};
+  GAVEL_FIELDS(name, can_send, has_smtp, sent, settings);
+
+  bool sends_before(const AlertReport& other) const {
+    return can_send && (has_smtp != other.has_smtp ? has_smtp : name < other.name);
+  }
+};
+
+fs::path alert_state_file(const House& house) { return house.data() / "alerts"; }
+
+/// The cluster and the other machines replace a file that is missing or corrupt.
+AlertState read_alert_state(const House& house) {
+  AlertState state;
+  failure_of([&] { state = or_fail(wire::decode<AlertState>(read_file(alert_state_file(house)))); });
+  return state;
+}
+
+cli::Cluster connect_for_alerts(const House& house, const AlertState& state) {
+  cli::Settings settings = house.operator_settings();
+  settings.nodes.insert(settings.nodes.end(), state.other_nodes.begin(), state.other_nodes.end());
+  return cli::need(cli::Cluster::at(settings));
+}
+
+}  // namespace
+
+class Alerts::Watch {
+ public:
+  explicit Watch(const House& house)
+      : house_(house),
+        key_(house.cluster_key()),
+        interval_(std::clamp<Duration>(house.config.duration("alerts.after") / 5, 1s, 30s)),
+        history_(house.config.duration("alerts.after")),
+        state_(read_alert_state(house)),
+        saved_(wire::encode(state_)),
+        own_{house.config["machine.name"], false, house.config.has("mail.smtp"), state_.sent, shared_settings(house)},
+        thread_([this](const std::stop_token& stop) { run(stop); }) {}
+
+  AlertReport report() const {
+    const std::lock_guard lock(mutex_);
+    AlertReport current = own_;
+    current.can_send = own_.can_send && bus::steady_now() < published_ + kStuckCheck;
+    return current;
+  }
+
+ private:
+  void run(const std::stop_token& stop) {
+    TimePoint check_site_at = kLongAgo;
+    TimePoint check_house_at = bus::steady_now() + std::min<Duration>(interval_, 5s);
+    for (; !stop.stop_requested() && !cli::interrupted(); std::this_thread::sleep_for(100ms)) {
+      if (bus::steady_now() >= check_site_at) {
+        attempt("check the site", [this] { check_site(); });
+        check_site_at = bus::steady_now() + (site_is_up_ ? interval_ : Duration(1s));
+      }
+      if (bus::steady_now() < check_house_at) continue;
+      attempt("check the house", [this] { check_house(); });
+      check_house_at = bus::steady_now() + interval_;
+    }
+  }
+
+  /// Logs a failure only if it differs from the last one.
+  bool attempt(const std::string& what, const std::function<void()>& work) {
+    const std::string failure = failure_of(work);
+    if (std::exchange(failures_[what], failure) != failure && !failure.empty() && !cli::interrupted())
+      log("alerts", "cannot " + what + ": " + failure);
+    return failure.empty();
+  }
+
+  void check_site() {
+    const bool listens = static_cast<bool>(connect_to(house_.config.web_address()));
+    if (listens) {
+      web_seen_ = bus::steady_now();
+      clear_finding(house_, wire::finding::kCannotStart, "site");
+    } else if (bus::steady_now() > web_seen_ + kWebServerAbsence) {
+      raise_finding(house_, wire::finding::kCannotStart, kNoWebServer, "site");
+    }
+    site_is_up_ = check_certificates(house_) && listens;
+  }
+
+  void check_house() {
+    cli::Cluster cluster = connect_for_alerts(house_, state_);
+    const Problems present = find_problems(cluster);
+    const bool is_serving = std::ranges::none_of(present, &Problem::stops_bidding);
+    // If these fail, the stored lists remain, and a finding has the reason.
+    failure_of([&] { find_other_nodes(cluster); });
+    if (bus::steady_now() >= find_admins_at_ && (is_serving || state_.recipients.empty()))
+      failure_of([&] { find_admins(cluster); });
+    publish();
+    const bool is_first = consult_other_machines();
+    if (cli::interrupted()) return;
+    const Problems lasting = history_.update(present, state_.sent.problems, bus::steady_now());
+    if (bus::steady_now() >= retry_at_) {
+      if (const auto alert = alert_due(state_.sent, lasting, bus::wall_now()); alert && is_first) {
+        if (is_serving) failure_of([&] { find_admins(cluster); });
+        latest_ = *alert;
+        unreached_ = state_.recipients;
+        if (unreached_.empty()) attempt("alert anyone", [] { fail_with(Exit::not_found, kNoAlertRecipient); });
+      }
+      deliver();
+    }
+    publish();
+    if (is_serving && site_is_up_ && lasting.empty()) notify_monitor();
+  }
+
+  Problems find_problems(cli::Cluster& cluster) const {
+    auto health = cli::check_health(cluster, {.production = true});
+    // The checks for production fail while a cluster is being upgraded, or if it has just lost its quorum.
+    if (!health) health = cli::check_health(cluster, {});
+    auto findings = health ? health->findings : std::vector{cli::no_sight(health.error())};
+    for (cli::Finding& one : findings) {
+      if (wire::finding::is_for_production(one.code)) one.health = cli::Health::degraded;
+      const bool closes_site = one.code == wire::finding::kCertificateMissing ||
+                               (one.code == wire::finding::kCannotStart && one.what == kNoWebServer);
+      if (closes_site && state_.other_nodes.empty()) one.health = cli::Health::broken;
+    }
+    const Duration backups = house_.config.duration("backups.every");
+    return problems_in(findings, backups > Duration{} && backups <= 24h);
+  }
+
+  void find_other_nodes(cli::Cluster& cluster) {
+    const auto nodes = cli::need(cluster.nodes());
+    if (nodes.empty()) return;
+    state_.other_nodes.clear();
+    for (const directory::NodeRecord& node : nodes)
+      if (const auto address = bus::parse_endpoint(node.endpoints.client); address && node.name != own_.name)
+        state_.other_nodes.push_back(bus::to_text(*address));
+  }
+
+  void find_admins(cli::Cluster& cluster) {
+    AlertRecipients found = read_alert_recipients(cluster);
+    state_.recipients = std::move(found.addresses);
+    find_admins_at_ = bus::steady_now() + interval_ * static_cast<int>(found.accounts_read / kAccountsPerCheck);
+  }
+
+  /// Adopts what the others have sent, and compares the settings. Returns whether this machine is the one to send.
+  bool consult_other_machines() {
+    std::vector<AlertReport> others(state_.other_nodes.size());
+    cli::at_once(others.size(), [&](std::size_t i) {
+      failure_of([&] {
+        const bus::Address agent = agent_beside(or_fail(bus::parse_address(state_.other_nodes[i])), Port::node);
+        others[i] = or_fail(wire::decode<AlertReport>(or_fail(ask_agent(agent, key_, {"alerts"}))));
+      });
+    });
+    Words differences;
+    for (const AlertReport& other : others) {
+      if (state_.sent.is_older_than(other.sent)) {
+        state_.sent = other.sent;
+        unreached_.clear();
+      }
+      if (const Words names = differing_settings(own_.settings, other.settings); !names.empty())
+        differences.push_back(other.name + " (" + cli::joined(names) + ")");
+    }
+    if (differences.empty())
+      clear_finding(house_, wire::finding::kSettingsDiffer, "shared");
+    else
+      raise_finding(house_, wire::finding::kSettingsDiffer,
+                    "its settings differ from those of " + cli::joined(differences) +
+                        ". Give every machine the same values in house.toml, and restart those that you change",
+                    "shared");
+    return std::ranges::none_of(others, [this](const AlertReport& other) { return other.sends_before(own_); });
+  }
+
+  /// An alert counts as sent once one admin has it. The others are retried until the next alert replaces it.
+  void deliver() {
+    if (unreached_.empty() || (!state_.sent.is_older_than(latest_.record) && bus::steady_now() < resend_at_)) return;
+    const std::size_t reached = std::erase_if(unreached_, [this](const std::string& address) {
+      return attempt("send an alert", [&] { send_alert(house_, address, latest_); });
+    });
+    resend_at_ = bus::steady_now() + kChecksPerRetry * interval_;
+    if (reached > 0) {
+      log("alerts", "sent to " + cli::plural(reached, "admin") + ": " + latest_.subject);
+      state_.sent = latest_.record;
+    } else if (state_.sent.is_older_than(latest_.record)) {
+      unreached_.clear();
+      retry_at_ = resend_at_;
+    }
+  }
+
+  void publish() {
+    {
+      const std::lock_guard lock(mutex_);
+      published_ = bus::steady_now();
+      own_.can_send = !state_.recipients.empty() && published_ >= retry_at_;
+      own_.sent = state_.sent;
+    }
+    const Bytes bytes = wire::encode(state_);
+    if (bytes != saved_ &&
+        attempt("save the state of the alerts", [&] { write_file(alert_state_file(house_), bytes); }))
+      saved_ = bytes;
+  }
+
+  void notify_monitor() {
+    if (!house_.config.has("machine.monitor-url") || bus::steady_now() < std::max(monitor_at_, retry_at_)) return;
+    if (attempt("reach machine.monitor-url", [this] { request_monitor_url(house_); }))
+      monitor_at_ = bus::steady_now() + kChecksPerMonitorRequest * interval_;
+  }
+
+  const House& house_;
+  const keys::Key key_;
+  const Duration interval_;
+  ProblemHistory history_;
+  AlertState state_;
+  Bytes saved_;
+  Alert latest_;
+  Words unreached_;                 ///< The admins who still lack `latest_`.
+  TimePoint resend_at_ = kLongAgo;  ///< When to try them again.
+  TimePoint retry_at_ = kLongAgo;   ///< After an alert has reached no one, other machines send until then.
+  TimePoint find_admins_at_ = kLongAgo;
+  TimePoint monitor_at_ = kLongAgo;
+  TimePoint web_seen_ = bus::steady_now();
+  bool site_is_up_ = false;
+  std::map<std::string, std::string> failures_;
+  mutable std::mutex mutex_;  ///< Guards changes to the next two, and their use by other threads.
+  AlertReport own_;
+  TimePoint published_ = kLongAgo;
+  std::jthread thread_;
+};
+
+Alerts::Alerts(const House& house) : watch_(std::make_unique<Watch>(house)) {}
+Alerts::~Alerts() = default;
+Bytes Alerts::report() const { return wire::encode(watch_->report()); }
+
+TestAlert send_test_alert(const House& house) {
+  AlertState state = read_alert_state(house);
+  cli::Cluster cluster = connect_for_alerts(house, state);
+  const std::string outage = failure_of([&] { state.recipients = read_alert_recipients(cluster).addresses; });
+  if (state.recipients.empty())
+    fail_with(outage.empty() ? Exit::not_found : Exit::no_quorum,
+              "cannot send a test alert: " + (outage.empty() ? kNoAlertRecipient : outage));
+  const Alert alert{"Test alert", "This is a test. Alerts about your auction house reach you at this address.\n\n"};
+  Words failures;
+  for (const std::string& address : state.recipients)
+    if (const std::string failure = failure_of([&] { send_alert(house, address, alert); }); !failure.empty())
+      failures.push_back(cli::harmless(address) + " (" + failure + ")");
+  if (!failures.empty())
+    fail_with(Exit::no_quorum, "the test alert did not reach " + cli::joined(failures) +
+                                   ". Check the mail settings in " + house.settings_file().string());
+  return {state.recipients, house.config.has("mail.smtp") ? house.config["mail.smtp"] : alert_folder(house).string()};
+}
+
+}  // namespace gavel::serve

@@ -1,0 +1,31 @@
+// Checks the house at intervals, and alerts its admins. It has its own thread in the agent, and needs no quorum.
+#pragma once
+
+#include <memory>
+
+#include "client/serve/house.hpp"
+
+namespace gavel::serve {
+
+class Alerts {
+ public:
+  explicit Alerts(const House& house);
+  Alerts(const Alerts&) = delete;
+  Alerts& operator=(const Alerts&) = delete;
+  ~Alerts();
+
+  /// The response to another agent's "alerts" request. Any thread may call it.
+  Bytes report() const;
+
+ private:
+  class Watch;
+  std::unique_ptr<Watch> watch_;
+};
+
+struct TestAlert {
+  Words recipients;
+  std::string destination;  ///< The mail server or the folder.
+};
+TestAlert send_test_alert(const House& house);
+
+}  // namespace gavel::serve

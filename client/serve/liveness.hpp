@@ -1,0 +1,32 @@
+// Measures how long a child's own loop has been silent.
+#pragma once
+
+#include "client/serve/system.hpp"
+
+namespace gavel::serve {
+
+/// Which of a process's threads wait for a disk.
+enum class DiskWait : std::uint8_t { none, other_thread, main_thread };
+DiskWait disk_wait_of(pid_t pid);
+
+class Liveness {
+ public:
+  /// Removes the signs of bus::Watchdog from a child's output. Silence counts only after the first one.
+  void take_signs(std::string& output);
+  /// For a server without a watchdog, a response to an HTTP request is the sign. This does not wait for it.
+  void probe(const bus::Address& server, TimePoint now);
+  /// Time in which the child waits for a disk does not count, because a restart would not help.
+  void advance(TimePoint now, const std::function<DiskWait()>& disk_wait);
+
+  bool is_watched() const { return is_watched_; }
+  Duration silence() const { return silence_; }
+
+ private:
+  bool is_watched_ = false;
+  Duration silence_ = {};
+  std::optional<TimePoint> advanced_;
+  Descriptor probe_ = Descriptor();
+  TimePoint probe_at_ = kLongAgo;
+};
+
+}  // namespace gavel::serve

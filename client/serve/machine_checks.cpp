@@ -1,0 +1,107 @@
+#include "client/serve/machine_checks.hpp"
+
+#include <openssl/ssl.h>
+
+#include <algorithm>
+#include <array>
+#include <ctime>
+#include <memory>
+
+#include "client/print/times.hpp"
+#include "client/serve/findings.hpp"
+#include "common/bus/clock.hpp"
+
+namespace gavel::serve {
+namespace {
+
+struct CertificateLife {
+  WallTime from;
+  WallTime until;
+};
+
+WallTime certificate_time(const ASN1_TIME* time) {
+  std::tm parts{};
+  ASN1_TIME_to_tm(time, &parts);
+  return WallTime{} + std::chrono::seconds(::timegm(&parts));
+}
+
+std::optional<CertificateLife> served_certificate(const bus::Address& server, std::string name) {
+  const Descriptor socket = connect_to(server);
+  const std::unique_ptr<SSL_CTX, void (*)(SSL_CTX*)> context(SSL_CTX_new(TLS_client_method()), SSL_CTX_free);
+  const std::unique_ptr<SSL, void (*)(SSL*)> tls(SSL_new(context.get()), SSL_free);
+  if (!socket || !tls) return {};
+  limit_waiting(socket);
+  SSL_set_fd(tls.get(), socket.get());
+  if (!name.empty()) SSL_ctrl(tls.get(), SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name, name.data());
+  const X509* certificate = SSL_connect(tls.get()) == 1 ? SSL_get0_peer_certificate(tls.get()) : nullptr;
+  if (certificate == nullptr) return {};
+  return CertificateLife{certificate_time(X509_get0_notBefore(certificate)),
+                         certificate_time(X509_get0_notAfter(certificate))};
+}
+
+/// `name` is empty for the operator's own certificate.
+bool check_certificate(const House& house, const bus::Address& server, const std::string& name, const char* subject) {
+  const auto life = served_certificate(server, name);
+  const WallTime now = bus::wall_now();
+  const std::string site = name.empty() ? "the site" : name;
+  const std::string advice = name.empty() ? "Renew the file that site.certificate names"
+                                          : "Check that the name points to this machine and that ports 80 and 443 are "
+                                            "open, and read the log lines that start with caddy";
+  const bool is_valid = life && now >= life->from && now < life->until;
+  if (is_valid)
+    clear_finding(house, wire::finding::kCertificateMissing, subject);
+  else
+    raise_finding(house, wire::finding::kCertificateMissing,
+                  "serves no valid certificate for " + site + ", so browsers cannot connect. " + advice, subject);
+  if (life && is_valid && life->until - now < (life->until - life->from) / 4)
+    raise_finding(house, wire::finding::kCertificateExpiring,
+                  "the certificate for " + site + " expires at " + cli::iso(life->until) + ". " + advice, subject);
+  else
+    clear_finding(house, wire::finding::kCertificateExpiring, subject);
+  return is_valid;
+}
+
+bool is_shared_setting(const std::string& name) {
+  if (name.ends_with(".options")) return false;  // These often name local files.
+  constexpr std::array kShared{"site.domain", "site.url",     "mail.",  "payment.",
+                               "files.store", "files.region", "alerts."};
+  return std::ranges::any_of(kShared, [&name](const char* start) { return name.starts_with(start); });
+}
+
+}  // namespace
+
+bool check_certificates(const House& house) {
+  const Config& config = house.config;
+  if (config.has("site.certificate")) return check_certificate(house, config.web_address(), "", "site");
+  if (!config.has("site.domain")) return true;
+  const bus::Address caddy = config.caddy_address("site.https-port");
+  const bool has_alias =
+      !config.has("machine.alias") || check_certificate(house, caddy, config["machine.alias"], "alias");
+  return check_certificate(house, caddy, config["site.domain"], "site") && has_alias;
+}
+
+Words shared_settings(const House& house) {
+  const Bytes secret = house.cluster_key().secret;
+  Words hashes;
+  for (const std::string& name : Config::names()) {
+    if (!is_shared_setting(name)) continue;
+    const Bytes salted = Bytes(secret).append(name).append("=").append(house.config[name]);
+    std::array<unsigned char, EVP_MAX_MD_SIZE> hash{};
+    EVP_Digest(salted.data(), salted.size(), hash.data(), nullptr, EVP_sha256(), nullptr);
+    hashes.push_back((name + "=").append(hash.begin(), hash.begin() + 16));
+  }
+  return hashes;
+}
+
+Words differing_settings(const Words& own, const Words& other) {
+  Words names;
+  for (const std::string& setting : own) {
+    const std::string name = setting.substr(0, setting.find('='));
+    if (std::ranges::any_of(other,
+                            [&](const std::string& one) { return one.starts_with(name + "=") && one != setting; }))
+      names.push_back(name);
+  }
+  return names;
+}
+
+}  // namespace gavel::serve

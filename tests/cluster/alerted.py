@@ -1,0 +1,46 @@
+"""A house under `gavel serve` whose admin receives alerts through an SMTP server."""
+
+import json
+import re
+
+from served import Served, ServeTest, until
+from smtp_inbox import PASSWORD, USER, Inbox
+
+ADMIN = "owner@example.org"
+
+
+class AlertTest(ServeTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.inbox = Inbox(self.directory)
+        self.addCleanup(self.inbox.stop)
+
+    def with_smtp(self, name: str) -> Served:
+        house = Served(self, name)
+        house.folder.mkdir()
+        (house.folder / "house.toml").write_text(f"""[mail]
+smtp = "smtp://127.0.0.1:{self.inbox.port}"
+from = "bids@example.org"
+user = "{USER}"
+password = "{PASSWORD}"
+options = ["--smtp-ca", "{self.inbox.certificate}"]
+""")
+        return house
+
+    def verify_admin(self, house: Served) -> None:
+        house.ask(f"account details --name Owner --email {ADMIN}", "office")
+        house.ask("account verify " + re.findall(r"http\S+token=\S+", self.inbox.wait_for(ADMIN)["text"])[0], "office")
+
+    def alerts(self, code: str, subject: str = "") -> list[str]:
+        """The texts of the alerts that name this finding."""
+        return [mail["text"] for mail in self.inbox.messages(ADMIN, subject) if f"[{code}]" in mail["text"]]
+
+    def wait_for_alert(self, code: str, subject: str = "") -> str:
+        return str(until(f"an alert names {code}", lambda: self.alerts(code, subject))[0])
+
+
+def wait_for_finding(house: Served, code: str, options: str = "") -> dict[str, str]:
+    def matches() -> list[dict[str, str]]:
+        findings = json.loads(house.run(f"health {options} -o json").stdout or "{}").get("findings", [])
+        return [finding for finding in findings if finding["code"] == code]
+    return dict(until(f"health lists {code}", matches)[0])
