@@ -13,20 +13,6 @@
 #include "common/bus/clock.hpp"
 
 namespace gavel::serve {
-namespace {
-
-constexpr int kChecksPerMonitorRequest = 4;
-constexpr int kChecksPerRetry = 10;
-/// Finding the admins reads every account, so a large house does it less often.
-constexpr std::size_t kAccountsPerCheck = 500;
-/// A machine whose checks are stuck for this long leaves the sending to the next one.
-constexpr Duration kStuckCheck = 10min;
-constexpr Duration kWebServerAbsence = 30s;
-constexpr const char* kNoWebServer =
-    "the web server does not start, so this machine serves no visitors. Read the log lines that start with web";
-constexpr const char* kNoAlertRecipient =
-    "no admin has a verified e-mail address. Log in as an admin, enter an address on the account page, and open the "
-    "link that you receive";
 
 /// What a machine keeps on its disk, so that it can send alerts after a restart without a quorum.
 struct AlertState {
@@ -48,6 +34,21 @@ struct AlertReport {
     return can_send && (has_smtp != other.has_smtp ? has_smtp : name < other.name);
   }
 };
+
+namespace {
+
+constexpr int kChecksPerMonitorRequest = 4;
+constexpr int kChecksPerRetry = 10;
+/// Finding the admins reads every account, so a large house does it less often.
+constexpr std::size_t kAccountsPerCheck = 500;
+/// A machine whose checks are stuck for this long leaves the sending to the next one.
+constexpr Duration kStuckCheck = 10min;
+constexpr Duration kWebServerAbsence = 30s;
+constexpr const char* kNoWebServer =
+    "the web server does not start, so this machine serves no visitors. Read the log lines that start with web";
+constexpr const char* kNoAlertRecipient =
+    "no admin has a verified e-mail address. Log in as an admin, enter an address on the account page, and open the "
+    "link that you receive";
 
 fs::path alert_state_file(const House& house) { return house.data() / "alerts"; }
 

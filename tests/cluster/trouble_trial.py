@@ -26,6 +26,9 @@ class Outside(http.server.ThreadingHTTPServer):
                 paths.append(self.path)
                 self.send_response_only(200)
                 self.end_headers()
+
+            def log_message(self, *_: object) -> None:
+                pass
         super().__init__(("127.0.0.1", 0), Handler)
         self.paths = paths
         self.url = f"http://127.0.0.1:{self.server_port}"
@@ -87,8 +90,9 @@ class Trouble(AlertTest, OffSiteTest):
         for folder in (north.folder, south.folder, west.folder, disk, self.directory / "var"):
             shutil.rmtree(folder)
         self.restore_off_site_copy("spare")
+        self.wait_for_store(store)
         self.assertEqual(self.house.ask("files verify")["files"], len(photographs))
-        self.assertEqual({name: file.read_bytes() for name, file in stored_files(self.store()).items()}, photographs)
+        self.assertEqual({name: file.read_bytes() for name, file in stored_files(store).items()}, photographs)
         self.assertIn('"bids":1,', self.house.http("/api/sales/may")[1])
         self.assertNotIn(outside.url, (self.house.folder / "house.toml").read_text())
 

@@ -25,7 +25,7 @@ await test('gavel serve prints a link that sets up the house, and a visitor bids
     await house.gavel('serve house --back-up');
     await until(async () => (await (await office.request.get(`${origin}/api/settings/readiness`)).text()).includes('backup_command_failed'));
     await follow(office, 'Settings');
-    await shows(office, 'li', '[backup_command_failed]');
+    await shows(office, 'p', '[backup_command_failed]');
     await shows(office, 'li', 'E-mail does not reach your customers.');
     await look(office, 'office-readiness');
 

@@ -25,7 +25,7 @@ export const problemsSection = problems =>
   section(
     t('Problems on the server'),
     null,
-    h('ul', { lang: 'en' }, ...problems.map(({ code, message }) => h('li', null, `${message} [${code}]`))),
+    ...problems.map(({ code, message }) => h('p', { lang: 'en' }, `${message} [${code}]`)),
     h('p.cap', null, t('Pass these messages on to your server’s operator.')),
   );
 
