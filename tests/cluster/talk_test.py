@@ -86,7 +86,7 @@ class Talk(ClusterTest):
         self.go_on(load)
         lines = self.assert_heard_by_all(load, "lobby")
         self.assertTrue([line for line in lines.values() if line[0] == "serving"])
-        self.assertRegex(former.log.read_text(), rf"\(lobby\).* handing_over: transfers the leadership to n{newcomer.uid}")
+        self.assertRegex(former.log.read_text(), rf"\(lobby\).* handing_over: transfers the leadership to {newcomer.name}\b")
 
     def test_auctioneers_calls(self):
         """an auction's room has the bids, both calls and the sale in one order with what people say, its leader killed or not"""
