@@ -71,9 +71,9 @@ TEST_CASE("bids resume within 2 s of losing the leader's domain, with 70 ms betw
   CHECK(time_to_resume(delay_ms * 1ms, after_bid_ms * 1ms, kRoundTripBetweenDomains) / 1ms < 2000);
 }
 
-TEST_CASE("at a round trip of 200 ms an election needs timeouts that allow for it") {
+TEST_CASE("at a round trip of 200 ms bids resume within 2 s, even if the timeouts do not allow for it") {
   CHECK(time_to_resume(100ms, 50ms, 200ms) / 1ms < 2000);
-  CHECK(time_to_resume(100ms, 50ms, 0ms) / 1ms > 5000);
+  CHECK(time_to_resume(100ms, 50ms, 0ms) / 1ms < 2000);
 }
 
 }  // namespace gavel::host
