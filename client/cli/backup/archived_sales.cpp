@@ -146,8 +146,8 @@ void ArchivedSales::store_if_missing(const directory::Sale& sale) {
   }
   const bool is_waived =
       !bad.empty() && std::ranges::all_of(bad, [this](const auto& hash) { return is_given_up(reader_, hash); });
-  // An older copy must not replace the record while another machine's backup may still have the lost pieces.
-  if (const auto copy = copy_from_nodes(sale, is_waived ? 0 : known.revision)) return store(sale, *copy);
+  // An older copy never replaces the record, because a clean-up would then delete the newer pieces and files.
+  if (const auto copy = copy_from_nodes(sale, known.revision)) return store(sale, *copy);
   if (!is_readable && !is_waived) unreadable_.push_back(sale.id);
   // A restore from a backup of version 1.1.0 loses archived sales. That must not make every later backup partial.
   if (!has_record) need(cluster_.call(directory::RecordArchive{known}));
