@@ -84,6 +84,14 @@ Config settings_in_backup(const House& house, const fs::path& file) {
   return config.for_another_machine();
 }
 
+/// A rehearsal would add its own backups to those of the real house, and expire the real ones.
+void leave_shared_backups(House& house) {
+  if (is_within(house.backups(), house.root) || !has_backups(house)) return;
+  log("serve", "the restore omits backups.folder, because the old house may still use " +
+                   cli::harmless(house.backups().string()) + ". Unless this is a rehearsal, set it again");
+  house.config.set("backups.folder", "");
+}
+
 /// A machine that cannot reach the cluster, or whose name is taken, must not start a node.
 void check_admission(const House& house, const Invitation& invitation) {
   cli::Settings settings = house.operator_settings();
@@ -117,9 +125,11 @@ void configure(House& house, const Opening& opening) {
   if (!opening.check && changed.empty()) return;
   // Mail, payment, files and backups must not delay a start or a recovery, unless this command has changed them.
   const bool is_strict = opening.check && !opening.restore && opening.invitation.empty();
+  // A restore saves the old machine's site settings, so that the operator can then edit them.
+  const bool needs_site = !(opening.restore && opening.check);
   std::string errors;
   for (const auto& [section, text] : check_settings(house)) {
-    if (is_strict || changed.contains(section) || section == "site" || section == "machine")
+    if (is_strict || section == "machine" || (section == "site" ? needs_site : changed.contains(section)))
       errors.append("\n  [").append(section).append("] ").append(text);
     else
       log("serve", "warning: " + text);
@@ -182,8 +192,10 @@ void restore_house(House& house, const Opening& opening) {
                   data + " " + data + ".old");
   const fs::path backup = find_backup(opening.backup.empty() ? house.backups() : fs::path(opening.backup));
   refuse_links_in(backup);
-  if (!fs::exists(house.settings_file()) && fs::exists(backup / "house.toml"))
+  if (!fs::exists(house.settings_file()) && fs::exists(backup / "house.toml")) {
     house.config = settings_in_backup(house, backup / "house.toml");
+    if (opening.check) leave_shared_backups(house);
+  }
   configure(house, opening);
   check_backup(backup, opening.check);
   plan_bootstrap(house, backup);

@@ -179,6 +179,43 @@ class Disks(HouseBackupTest):
         self.assertEqual([path for path in disk.iterdir() if path.is_dir()], [kept])
 
 
+class Rehearsal(HouseBackupTest):
+    def test_beside_the_house(self) -> None:
+        """a rehearsal only warns of a missing certificate, and changes neither the real store nor the real backups"""
+        real = self.directory / "real"
+        self.open_house(f"--set files.store={real}/store --set backups.folder={real}/backups --set backups.keep=1")
+        self.wait_for_store(real / "store")
+        self.back_up()
+
+        def contents() -> dict[pathlib.Path, bytes]:
+            return {file: file.read_bytes() for file in real.rglob("*") if file.is_file()}
+        before = contents()
+        self.house = house = Served(self, "south")
+        site = "--set site.certificate=gone.pem --set site.certificate-key=gone.pem --set site.url=https://bid.example"
+        house.refuses(house.arguments(f"--restore {real}/backups --check {site}"), 0, "gone.pem")
+        house.start(re.sub(r"=\S+", "=", site))
+        until("the store refuses the rehearsal", lambda: "file store of another cluster" in house.log.read_text())
+        house.ask("files verify")
+        self.assertEqual([self.back_up()], self.backups("backup"))
+        self.assertEqual(contents(), before)
+
+
+class Timer(ServeTest):
+    def test_last_copy(self) -> None:
+        """the timer's script keeps the newest copy of a missing group"""
+        client = self.directory / "gavel"
+        client.write_text('#!/bin/sh\ntouch "$4"; echo "  may is missing: no replica" >&2; exit 5\n')
+        client.chmod(0o755)
+        old = [self.directory / f"partial-2020010{day}T030000Z.gavel" for day in range(1, 6)]
+        for file, missing in zip(old, ("june", "june", "may", "may", "may")):
+            file.touch()
+            file.with_suffix(".gavel.missing").write_text(missing + "\n")
+        environment = {"PATH": f"{self.directory}:{os.environ['PATH']}", "DIRECTORY": str(self.directory)}
+        done = subprocess.run([ROOT / "tools/package/gavel-backup"], env=environment, capture_output=True, timeout=PATIENCE, check=False)
+        self.assertEqual((done.returncode, done.stderr), (UNAVAILABLE, b"  may is missing: no replica\n"))
+        self.assertEqual(sorted(self.directory.glob("*.gavel"))[:-1], [old[1], *old[3:]])
+
+
 class Buckets(HouseBackupTest):
     def test_providers(self) -> None:
         """a backup samples and repairs a bucket, and the files move to a provider with other keys"""
