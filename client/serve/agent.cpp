@@ -14,7 +14,6 @@ namespace gavel::serve {
 namespace {
 
 constexpr Duration kNewHouseArchivesAfter = 90 * 24h;
-constexpr Duration kJobRetry = 10min;
 
 class Agent {
  public:
@@ -77,15 +76,30 @@ class Agent {
     const TimePoint now = bus::steady_now();
     if (now < back_up_at_ || supervisor_.has(kStoreMoveJob)) return;
     back_up_at_ = now + 1s;
-    if (is_backup_due(house_, bus::wall_now()))
-      start_job({"backup", {find_program("gavel", "gavel"), "serve", house_.root, "--back-up"}}, back_up_at_, kLongAgo);
+    if (!is_backup_due(house_, bus::wall_now()))
+      note_current_backup();
+    else if (now >= retry_at_)
+      start_backup();
   }
 
-  void start_job(Program job, TimePoint& due, TimePoint after_success) {
-    due = kNever;
-    job.on_exit = [&due, after_success, name = job.name](int code) {
-      due = code == 0 ? after_success : bus::steady_now() + kJobRetry;
-      if (code != 0) log(name, "failed; retrying in " + std::to_string(kJobRetry / 1min) + " minutes");
+  void note_current_backup() {
+    alerts_.note_current_backup();
+    retry_at_ = kLongAgo;
+    retry_delay_ = {};
+  }
+
+  void start_backup() {
+    back_up_at_ = kNever;
+    Program job{"backup", {find_program("gavel", "gavel"), "serve", house_.root, "--back-up"}};
+    job.on_exit = [this](int code) {
+      back_up_at_ = kLongAgo;
+      if (code == 0) {
+        note_current_backup();
+      } else {
+        retry_delay_ = next_backup_retry(retry_delay_, house_.config.duration("backups.every"));
+        retry_at_ = bus::steady_now() + retry_delay_;
+        log("backup", "failed; retrying in " + std::to_string(retry_delay_ / 1min) + " minutes");
+      }
       return false;
     };
     supervisor_.start(std::move(job));
@@ -100,6 +114,8 @@ class Agent {
   bool is_ready_ = false;
   StoreMove store_move_{house_, cluster_, supervisor_};
   TimePoint back_up_at_ = bus::steady_now() + 3s;  ///< The other programs start first.
+  TimePoint retry_at_ = kLongAgo;
+  Duration retry_delay_{};
 };
 
 }  // namespace

@@ -3,6 +3,8 @@
 // in place.
 #pragma once
 
+#include <algorithm>
+
 #include "client/serve/house.hpp"
 
 namespace gavel::serve {
@@ -10,6 +12,11 @@ namespace gavel::serve {
 /// The agent prints one of these lines when the cluster accepts requests.
 inline constexpr std::string_view kAgentReady = "ready";
 inline constexpr std::string_view kAgentReadyForSetup = "ready for set-up";
+
+/// The delay after a failed backup. It doubles, because each partial backup reads the file store and runs a command.
+inline Duration next_backup_retry(Duration last_delay, Duration every) {
+  return std::max<Duration>(10min, std::min<Duration>(2 * last_delay, every));
+}
 
 /// Runs until SIGTERM.
 void run_agent(const House& house);

@@ -31,6 +31,19 @@ void run_delivery(Program program) {
   if (code != 0) fail_with(Exit::no_quorum, code ? last_line : "the server did not respond in time");
 }
 
+Program alert_mail_program(const House& house) {
+  // This process runs as the node's user, who can neither become the mail user nor open that user's files.
+  House own = house;
+  own.config.set("users.node", "");
+  Program mail = mail_program(own);
+  mail.user.reset();
+  std::ranges::replace(mail.command, (house.run() / "mail.key").string(), house.operator_settings().key);
+  std::ranges::replace(mail.command, (house.root / "mail").string(), alert_folder(house).string());
+  std::ranges::replace(mail.command, (house.run() / "smtp-password").string(), std::string("/dev/stdin"));
+  mail.input = house.config["mail.password"];
+  return mail;
+}
+
 }  // namespace
 
 AlertRecipients read_alert_recipients(cli::Cluster& cluster) {
@@ -53,19 +66,20 @@ fs::path alert_folder(const House& house) {
 }
 
 void send_alert(const House& house, const std::string& address, const Alert& alert) {
-  // This process runs as the node's user, who can neither become the mail user nor open that user's files.
-  House own = house;
-  own.config.set("users.node", "");
-  Program mail = mail_program(own);
-  mail.user.reset();
-  std::ranges::replace(mail.command, (house.run() / "mail.key").string(), house.operator_settings().key);
-  std::ranges::replace(mail.command, (house.root / "mail").string(), alert_folder(house).string());
-  std::ranges::replace(mail.command, (house.run() / "smtp-password").string(), std::string("/dev/stdin"));
-  mail.input = house.config["mail.password"];
+  Program mail = alert_mail_program(house);
   const std::string site = house.config.site_url();
-  mail.add({"alert", address, "--subject", "[" + site.substr(site.find("://") + 3) + "] " + alert.subject, "--text",
-            alert.text + "Gavel on the machine " + house.config["machine.name"] + " sent this alert to the admins of " +
-                site + "\n"});
+  mail.add({"alert"});
+  // Every user can read a command line, but not the environment.
+  mail.environment = {"GAVEL_MAIL_ALERT_TO=" + address,
+                      "GAVEL_MAIL_ALERT_SUBJECT=[" + site.substr(site.find("://") + 3) + "] " + alert.subject,
+                      "GAVEL_MAIL_ALERT_TEXT=" + alert.text + "Gavel on the machine " + house.config["machine.name"] +
+                          " sent this alert to the admins of " + site + "\n"};
+  run_delivery(std::move(mail));
+}
+
+void check_alert_settings(const House& house) {
+  Program mail = alert_mail_program(house);
+  mail.add({"--check-config"});
   run_delivery(std::move(mail));
 }
 

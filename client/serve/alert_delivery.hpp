@@ -15,6 +15,8 @@ AlertRecipients read_alert_recipients(cli::Cluster& cluster);
 
 /// Fails unless the mail server accepts the message.
 void send_alert(const House& house, const std::string& address, const Alert& alert);
+/// Fails if this user cannot use the mail settings and the files that they name. It sends nothing.
+void check_alert_settings(const House& house);
 /// Where alerts go without a mail server.
 fs::path alert_folder(const House& house);
 

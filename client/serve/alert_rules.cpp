@@ -11,7 +11,7 @@ namespace {
 constexpr Duration kDigestInterval = 1h;
 constexpr Duration kReminderInterval = 24h;
 constexpr Duration kTimeToClear = 1min;
-// These two keep a digest within the size of one command-line argument.
+// These two keep a digest within the size of one environment variable.
 constexpr std::size_t kMostProblems = 30;
 constexpr std::size_t kLongestProblem = 1500;
 

@@ -1,6 +1,7 @@
 #include "client/serve/alerts.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <mutex>
 #include <thread>
 
@@ -28,7 +29,8 @@ struct AlertReport {
   bool has_smtp = false;
   SentAlerts sent = {};
   Words settings = {};
-  GAVEL_FIELDS(name, can_send, has_smtp, sent, settings);
+  std::uint8_t domain_certificate = 0;  ///< A CertificateState.
+  GAVEL_FIELDS(name, can_send, has_smtp, sent, settings, domain_certificate);
 
   bool sends_before(const AlertReport& other) const {
     return can_send && (has_smtp != other.has_smtp ? has_smtp : name < other.name);
@@ -44,6 +46,7 @@ constexpr std::size_t kAccountsPerCheck = 500;
 /// A machine whose checks are stuck for this long leaves the sending to the next one.
 constexpr Duration kStuckCheck = 10min;
 constexpr Duration kWebServerAbsence = 30s;
+constexpr Duration kLongestBackup = 6h;
 constexpr const char* kNoWebServer =
     "the web server does not start, so this machine serves no visitors. Read the log lines that start with web";
 constexpr const char* kNoAlertRecipient =
@@ -86,6 +89,8 @@ class Alerts::Watch {
     return current;
   }
 
+  void note_current_backup() { backup_current_at_ = bus::steady_now(); }
+
  private:
   void run(const std::stop_token& stop) {
     TimePoint check_site_at = kLongAgo;
@@ -96,6 +101,7 @@ class Alerts::Watch {
         check_site_at = bus::steady_now() + (site_is_up_ ? interval_ : Duration(1s));
       }
       if (bus::steady_now() < check_house_at) continue;
+      attempt("check the backups", [this] { check_backup_delay(); });
       attempt("check the house", [this] { check_house(); });
       check_house_at = bus::steady_now() + interval_;
     }
@@ -117,7 +123,22 @@ class Alerts::Watch {
     } else if (bus::steady_now() > web_seen_ + kWebServerAbsence) {
       raise_finding(house_, wire::finding::kCannotStart, kNoWebServer, "site");
     }
-    site_is_up_ = check_certificates(house_) && listens;
+    const SiteCertificates certificates = check_certificates(house_, domain_elsewhere_);
+    domain_here_ = certificates.domain;
+    site_is_up_ = certificates.are_sufficient && listens;
+  }
+
+  /// It must not touch the backup disk.
+  void check_backup_delay() const {
+    const Duration every = house_.config.duration("backups.every");
+    const Duration allowed = std::min(every, kLongestBackup) + house_.config.duration("machine.backup-command-timeout");
+    if (every == Duration{} || bus::steady_now() < backup_current_at_.load() + allowed ||
+        fs::exists(findings_folder(house_) / wire::finding::kBackupFailed))
+      return clear_finding(house_, wire::finding::kBackupFailed, "overdue");
+    raise_finding(house_, wire::finding::kBackupFailed,
+                  "the backup is overdue. Check that the disk of backups.folder and the file store respond, and read "
+                  "the log lines that start with backup",
+                  "overdue");
   }
 
   void check_house() {
@@ -152,8 +173,9 @@ class Alerts::Watch {
     auto findings = health ? health->findings : std::vector{cli::no_sight(health.error())};
     for (cli::Finding& one : findings) {
       if (wire::finding::is_for_production(one.code)) one.health = cli::Health::degraded;
-      const bool closes_site = one.code == wire::finding::kCertificateMissing ||
-                               (one.code == wire::finding::kCannotStart && one.what == kNoWebServer);
+      const bool closes_site =
+          (one.code == wire::finding::kCertificateMissing && domain_here_ == CertificateState::missing) ||
+          (one.code == wire::finding::kCannotStart && one.what == kNoWebServer);
       if (closes_site && state_.other_nodes.empty()) one.health = cli::Health::broken;
     }
     const Duration backups = house_.config.duration("backups.every");
@@ -185,8 +207,11 @@ class Alerts::Watch {
       });
     });
     Words differences;
+    domain_elsewhere_ = CertificateState::missing;
     for (const AlertReport& other : others) {
-      if (state_.sent.is_older_than(other.sent)) {
+      domain_elsewhere_ = std::max(domain_elsewhere_, CertificateState{other.domain_certificate});
+      // An alert in another machine's folder has reached no one.
+      if ((other.has_smtp || !own_.has_smtp) && state_.sent.is_older_than(other.sent)) {
         state_.sent = other.sent;
         unreached_.clear();
       }
@@ -225,6 +250,7 @@ class Alerts::Watch {
       published_ = bus::steady_now();
       own_.can_send = !state_.recipients.empty() && published_ >= retry_at_;
       own_.sent = state_.sent;
+      own_.domain_certificate = static_cast<std::uint8_t>(domain_here_);
     }
     const Bytes bytes = wire::encode(state_);
     if (bytes != saved_ &&
@@ -234,6 +260,8 @@ class Alerts::Watch {
 
   void notify_monitor() {
     if (!house_.config.has("machine.monitor-url") || bus::steady_now() < std::max(monitor_at_, retry_at_)) return;
+    if (!attempt("send alerts, so machine.monitor-url gets no requests", [this] { check_alert_settings(house_); }))
+      return;
     if (attempt("reach machine.monitor-url", [this] { request_monitor_url(house_); }))
       monitor_at_ = bus::steady_now() + kChecksPerMonitorRequest * interval_;
   }
@@ -252,6 +280,9 @@ class Alerts::Watch {
   TimePoint monitor_at_ = kLongAgo;
   TimePoint web_seen_ = bus::steady_now();
   bool site_is_up_ = false;
+  CertificateState domain_here_ = CertificateState::missing;
+  CertificateState domain_elsewhere_ = CertificateState::missing;
+  std::atomic<TimePoint> backup_current_at_{bus::steady_now()};
   std::map<std::string, std::string> failures_;
   mutable std::mutex mutex_;  ///< Guards changes to the next two, and their use by other threads.
   AlertReport own_;
@@ -262,6 +293,7 @@ class Alerts::Watch {
 Alerts::Alerts(const House& house) : watch_(std::make_unique<Watch>(house)) {}
 Alerts::~Alerts() = default;
 Bytes Alerts::report() const { return wire::encode(watch_->report()); }
+void Alerts::note_current_backup() { watch_->note_current_backup(); }
 
 TestAlert send_test_alert(const House& house) {
   AlertState state = read_alert_state(house);

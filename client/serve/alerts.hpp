@@ -16,6 +16,8 @@ class Alerts {
 
   /// The response to another agent's "alerts" request. Any thread may call it.
   Bytes report() const;
+  /// Call it whenever no backup is due. If the calls stop, as they do when the backup disk hangs, that is a finding.
+  void note_current_backup();
 
  private:
   class Watch;

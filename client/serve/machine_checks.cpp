@@ -39,26 +39,29 @@ std::optional<CertificateLife> served_certificate(const bus::Address& server, st
                          certificate_time(X509_get0_notAfter(certificate))};
 }
 
-/// `name` is empty for the operator's own certificate.
-bool check_certificate(const House& house, const bus::Address& server, const std::string& name, const char* subject) {
+/// `name` is empty for the operator's own certificate. There is no finding if the one `elsewhere` is better.
+CertificateState check_certificate(const House& house, const bus::Address& server, const std::string& name,
+                                   const char* subject, CertificateState elsewhere = CertificateState::missing) {
   const auto life = served_certificate(server, name);
   const WallTime now = bus::wall_now();
   const std::string site = name.empty() ? "the site" : name;
   const std::string advice = name.empty() ? "Renew the file that site.certificate names"
                                           : "Check that the name points to this machine and that ports 80 and 443 are "
                                             "open, and read the log lines that start with caddy";
-  const bool is_valid = life && now >= life->from && now < life->until;
-  if (is_valid)
+  CertificateState state = CertificateState::missing;
+  if (life && now >= life->from && now < life->until)
+    state = life->until - now < (life->until - life->from) / 4 ? CertificateState::expiring : CertificateState::good;
+  if (std::max(state, elsewhere) != CertificateState::missing)
     clear_finding(house, wire::finding::kCertificateMissing, subject);
   else
     raise_finding(house, wire::finding::kCertificateMissing,
                   "serves no valid certificate for " + site + ", so browsers cannot connect. " + advice, subject);
-  if (life && is_valid && life->until - now < (life->until - life->from) / 4)
+  if (life && state == CertificateState::expiring && elsewhere != CertificateState::good)
     raise_finding(house, wire::finding::kCertificateExpiring,
                   "the certificate for " + site + " expires at " + cli::iso(life->until) + ". " + advice, subject);
   else
     clear_finding(house, wire::finding::kCertificateExpiring, subject);
-  return is_valid;
+  return state;
 }
 
 bool is_shared_setting(const std::string& name) {
@@ -70,14 +73,21 @@ bool is_shared_setting(const std::string& name) {
 
 }  // namespace
 
-bool check_certificates(const House& house) {
+SiteCertificates check_certificates(const House& house, CertificateState elsewhere) {
+  constexpr auto kAbsent = CertificateState::missing;
   const Config& config = house.config;
-  if (config.has("site.certificate")) return check_certificate(house, config.web_address(), "", "site");
-  if (!config.has("site.domain")) return true;
+  if (config.has("site.certificate")) {
+    const CertificateState own = check_certificate(house, config.web_address(), "", "site");
+    return {own, own != kAbsent};
+  }
+  if (!config.has("site.domain")) return {};
   const bus::Address caddy = config.caddy_address("site.https-port");
   const bool has_alias =
-      !config.has("machine.alias") || check_certificate(house, caddy, config["machine.alias"], "alias");
-  return check_certificate(house, caddy, config["site.domain"], "site") && has_alias;
+      config.has("machine.alias") && check_certificate(house, caddy, config["machine.alias"], "alias") != kAbsent;
+  // If visitors reach this machine by its alias, the main domain may point to another one.
+  if (!has_alias) elsewhere = kAbsent;
+  const CertificateState domain = check_certificate(house, caddy, config["site.domain"], "site", elsewhere);
+  return {domain, std::max(domain, elsewhere) != kAbsent && (has_alias || !config.has("machine.alias"))};
 }
 
 Words shared_settings(const House& house) {

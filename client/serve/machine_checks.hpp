@@ -5,8 +5,17 @@
 
 namespace gavel::serve {
 
-/// Connects as a visitor would, and raises or clears the findings about certificates. Returns false if one is missing.
-bool check_certificates(const House& house);
+/// From worst to best.
+enum class CertificateState : std::uint8_t { missing, expiring, good };
+
+struct SiteCertificates {
+  CertificateState domain = CertificateState::good;
+  bool are_sufficient = true;  ///< None is missing that this machine needs.
+};
+
+/// Connects as a visitor would, and raises or clears the findings about certificates. `elsewhere` is the best
+/// certificate that another machine has for the main domain.
+SiteCertificates check_certificates(const House& house, CertificateState elsewhere);
 
 /// NAME=HASH for each setting that all machines must share. The cluster key salts the hashes, because some are secrets.
 Words shared_settings(const House& house);

@@ -1,7 +1,10 @@
 """A house in trouble tells its admin, and restarts what hangs. `make serve-trials` runs these tests."""
 
+import fcntl
 import http.server
 import os
+import pathlib
+import pwd
 import shutil
 import signal
 import threading
@@ -35,13 +38,77 @@ class Outside(http.server.ThreadingHTTPServer):
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
 
+def withhold_certificate(house: Served, name: str) -> None:
+    """Caddy waits for this lock before it issues the certificate."""
+    locks = house.folder / "caddy/storage/locks"
+    locks.mkdir(parents=True)
+    (locks / f"issue_cert_{name}.lock").write_text('{"updated": "2200-01-01T00:00:00Z"}')
+
+
 class Trouble(AlertTest, OffSiteTest):
-    def test_four_losses(self) -> None:
-        """three machines lose a backup disk, the file store, a certificate and the quorum; the admin is told, and restic has it all"""
+    def start_monitor(self) -> Outside:
         self.enterContext(mock.patch.dict(os.environ, no_proxy="127.0.0.1"))
         outside = Outside()
         self.addCleanup(outside.server_close)
         self.addCleanup(outside.shutdown)
+        return outside
+
+    def test_alias(self) -> None:
+        """a machine with an alias needs the main domain's certificate only if no other machine has it"""
+        outside = self.start_monitor()
+        north, south = Served(self, "north"), Served(self, "south")
+        north.start(f"--domain {DOMAIN} --address 127.0.0.1 --set alerts.after=3s --set backups.every=0")
+        north.ask(f"cluster invite {north.folder}")
+        south.ask(south.arguments(f"--join house.invite --set machine.alias=south.example --set machine.monitor-url={outside.url} --check"))
+        withhold_certificate(south, DOMAIN)
+        south.process = Process.start(south.command(south.arguments("")), south.log, tied=True)
+        until("the monitor gets a request", lambda: outside.paths)
+        north.stop()
+        until("the certificate is missing", (south.folder / "findings/certificate_missing.site").exists)
+
+    def test_missing_alias(self) -> None:
+        """a missing certificate for an alias does not mean that bidding has stopped"""
+        house = self.with_smtp("north")
+        withhold_certificate(house, "north.example")
+        house.start(f"--domain {DOMAIN} --set machine.alias=north.example --set alerts.after=3s --set backups.every=0").open_sale()
+        self.verify_admin(house)
+        self.assertIn("north.example", self.wait_for_alert("certificate_missing"))
+        self.assertEqual(self.alerts("certificate_missing", "Bidding has stopped"), [])
+
+    def test_hung_backup(self) -> None:
+        """a backup that never finishes is a finding"""
+        house = Served(self, "north").start("--set alerts.after=3s --set backups.every=5s --set machine.backup-command-timeout=1s")
+        with (house.folder / "backups/.lock").open("w") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            self.assertIn("overdue", wait_for_finding(house, "backup_failed")["what"])
+        until("the finding ends", lambda: "backup_failed" not in house.gaps())
+
+    def test_unreadable_mail_file(self) -> None:
+        """the monitor gets no requests while alerts cannot read a file that they need"""
+        outside = self.start_monitor()
+        house = self.with_smtp("north").start(f"--set alerts.after=3s --set backups.every=0 --set machine.monitor-url={outside.url}")
+        until("the monitor gets a request", lambda: outside.paths)
+        moved = pathlib.Path(self.inbox.certificate).rename(self.directory / "moved")
+        until("the log has the reason", lambda: "gets no requests" in house.log.read_text())
+        outside.paths.clear()
+        time.sleep(5)
+        self.assertEqual(outside.paths, [])
+        moved.rename(self.inbox.certificate)
+        until("the requests resume", lambda: outside.paths)
+
+    def test_user_of_a_manual_backup(self) -> None:
+        """root runs no command from settings that another user can edit"""
+        if os.geteuid() != 0:
+            self.skipTest("needs root")
+        house = Served(self, "north").start(f"--set backups.every=0 --set 'machine.backup-command=touch {self.directory}/ran'")
+        for owner, words in ((pwd.getpwnam("daemon").pw_uid, "Permission denied"), (54321, "cannot switch to user 54321")):
+            os.chown(house.folder / "run/house.toml", owner, 0)
+            house.refuses(f"serve {house.folder} --back-up", 1, words)
+        self.assertFalse((self.directory / "ran").exists())
+
+    def test_four_losses(self) -> None:
+        """three machines lose a backup disk, the file store, a certificate and the quorum; the admin is told, and restic has it all"""
+        outside = self.start_monitor()
         store, disk, after = self.directory / "shared", self.directory / "disk", 30
         north, south, west = self.with_smtp("north"), Served(self, "south"), Served(self, "west")
         self.house = north.start(f"--domain {DOMAIN} --address 127.0.0.1 --set files.store={store} --set alerts.after={after}s"

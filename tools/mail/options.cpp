@@ -171,9 +171,14 @@ std::variant<int, Options> parse_options(int argc, char** argv) {
                          "Send an alert, without connecting to the cluster\n\n"
                          "Examples:\n"
                          "  gavel-mail alert you@example.org --subject 'Disk full' --text 'Free some space.'");
-  alert->add_option("ADDRESS", options.alert.to, "Send to this address")->required()->check(check_email);
-  alert->add_option("--subject", options.alert.subject, "Use this subject")->required();
-  alert->add_option("--text", options.alert.text, "Send this text")->required();
+  alert->add_option("ADDRESS", options.alert.to, "Send to this address")
+      ->envname("GAVEL_MAIL_ALERT_TO")
+      ->required()
+      ->check(check_email);
+  alert->add_option("--subject", options.alert.subject, "Use this subject")
+      ->envname("GAVEL_MAIL_ALERT_SUBJECT")
+      ->required();
+  alert->add_option("--text", options.alert.text, "Send this text")->envname("GAVEL_MAIL_ALERT_TEXT")->required();
   args::Command* templates = app.add_subcommand("templates", "Write the built-in templates, so that you can edit them");
   templates->add_option("DIR", directory, "Write to this directory, and keep the files that exist")
       ->required()

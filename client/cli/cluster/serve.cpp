@@ -1,4 +1,5 @@
 // serve, cluster invite and cluster move-payment: a complete house from one folder on each machine.
+#include <pwd.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -52,9 +53,18 @@ void announce_house(const Context& context, const serve::House& house, const std
   std::cout.flush();
 }
 
+/// The running settings name commands and files, so only the user who can edit them may act on them.
 void become_node_user(const serve::House& house) {
-  if (struct stat owner{}; ::geteuid() == 0 && ::stat(house.data().c_str(), &owner) == 0 && owner.st_uid != 0)
-    if (!serve::become({owner.st_uid, owner.st_gid})) serve::fail_with_errno("cannot switch to the node's user");
+  const std::string file = house.run() / "house.toml";
+  struct stat owner {};
+  if (::lstat(file.c_str(), &owner) != 0) serve::fail_with_errno("cannot find the owner of " + file);
+  if (owner.st_uid != ::geteuid()) {
+    const passwd* entry = ::getpwuid(owner.st_uid);
+    const auto user = entry == nullptr ? std::nullopt : serve::find_user(entry->pw_name);
+    if (!user || !serve::become(*user))
+      fail_with(Exit::internal, "cannot switch to user " + std::to_string(owner.st_uid) + ", who owns " + file +
+                                    ". Run the command as that user");
+  }
   std::filesystem::current_path(house.root);
 }
 

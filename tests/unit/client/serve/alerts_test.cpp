@@ -1,6 +1,7 @@
 // When admins get an alert, and when a child counts as hung.
 #include <catch2/catch.hpp>
 
+#include "client/serve/agent.hpp"
 #include "client/serve/alert_rules.hpp"
 #include "client/serve/liveness.hpp"
 #include "common/bus/watchdog.hpp"
@@ -122,6 +123,13 @@ TEST_CASE("supervisor: silence counts only after start-up, and never while a chi
   output = bus::Watchdog::kPaused;
   child.take_signs(output);
   CHECK(silence_after(5min, DiskWait::none) == 0);
+}
+
+TEST_CASE("the delay after a failed backup doubles, up to the interval of the backups") {
+  CHECK(next_backup_retry({}, 24h) == 10min);
+  CHECK(next_backup_retry(10min, 24h) == 20min);
+  CHECK(next_backup_retry(20h, 24h) == 24h);
+  CHECK(next_backup_retry(10min, 1min) == 10min);
 }
 
 }  // namespace
