@@ -81,7 +81,7 @@ inline MutantMode cluster_mutant_mode(const std::string& mistake) {
       {"oversells", {Mode::shop, 1, 100}},
       {"keeps_stock", {Mode::shop, 1, 100}},
       {"frees_stock_early", {Mode::shop, 11, 100}},
-      {"pays_refunded", {Mode::shop, 985, 500}},
+      {"pays_refunded", {Mode::shop, 320, 500}},
       {"charges_again", {Mode::shop, 1, 100}},
   };
   const auto it = kModesOf.find(mistake);
@@ -90,7 +90,7 @@ inline MutantMode cluster_mutant_mode(const std::string& mistake) {
 
 /// The seeds that find an injected bug in sales or invoices. For a rare bug, they start just before a known one.
 inline MutantMode sale_mutant_mode(const std::string& mistake) {
-  return {Mode::sale, mistake == "repeats_requests" ? 88U : 1U, 100};
+  return {Mode::sale, mistake == "repeats_requests" ? 72U : 1U, 100};
 }
 
 }  // namespace gavel::sim
