@@ -28,7 +28,7 @@ constexpr Duration kLearns = 4s;
 constexpr Duration kUnavailablePause = 100ms;
 /// How long a client waits after a failed hash. Memory rarely becomes free sooner.
 constexpr Duration kHashFailurePause = 1s;
-/// How long a request waits before its client is told of slow disks, and how often that is repeated. Both together must
+/// How long a request waits before the gateway reports slow disks, and how often that is repeated. Both together must
 /// be shorter than a client's first attempt.
 constexpr Duration kSlowReportInterval = 200ms;
 /// Only clients that get the codes of errors are also sent these reports.

@@ -107,7 +107,7 @@ class Trouble(AlertTest, OffSiteTest):
         self.assertFalse((self.directory / "ran").exists())
 
     def test_four_losses(self) -> None:
-        """three machines lose a backup disk, the file store, a certificate and the quorum; the admin is told, and restic has it all"""
+        """three machines lose a backup disk, the file store, a certificate and the quorum; alerts name each, and restic restores"""
         outside = self.start_monitor()
         store, disk, after = self.directory / "shared", self.directory / "disk", 30
         north, south, west = self.with_smtp("north"), Served(self, "south"), Served(self, "west")
