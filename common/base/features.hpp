@@ -25,6 +25,16 @@ enum class Feature : Level {
   stored_archives = 4,     ///< Archived sales live in the file store, which protects them.
   named_calls = 4,         ///< The tap says which request a client's call contains.
   visitor_batches = 4,     ///< A web server sends several visitors' calls in one frame.
+  customer_balances = 5,   ///< Balances across sales, and transfers that can be reversed as a whole.
+  fixed_terms = 5,         ///< A correction keeps its rates and commission, and a lost dispute holds the payout.
+  bank_imports = 5,        ///< The ledger books the lines of a bank statement, each only once.
+  payout_runs = 5,         ///< Payouts are reserved, sent to the bank in one file, and confirmed together.
+  checked_edits = 5,       ///< An edit applies only to the record and the values that its author saw.
+  checked_imports = 5,     ///< Imports fill empty bank accounts, and an entered result may be below the start price.
+  charity_sales = 5,       ///< Timed and live lots in one sale, paddle raises, and more mail for bidders.
+  guest_invitations = 5,   ///< A link in an e-mail sets up the login of an imported guest.
+  folded_search = 5,       ///< Searches ignore accents and case in the same way.
+  copied_states = 5,       ///< A replica says whose snapshot it has copied, so a copy cannot outvote intact replicas.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }

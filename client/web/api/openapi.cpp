@@ -201,13 +201,13 @@ class OpenApi {
 std::string openapi_document(const std::string& base_path) {
   OpenApi api(base_path);
   // If types share a name, the first one keeps it, and generated clients depend on that. So the owners of the shared
-  // names come first, and the requests of the newest feature level come last.
+  // names come first, and the requests of each level after 3 follow those of the level before it.
   for (const auto shape : {default_shape<sale::SaleView>, default_shape<sale::Done>, default_shape<sale::Payment>,
                            default_shape<chat::Line>, default_shape<products::Delivery>})
     api.schema_of(shape());
-  for (const bool newest : {false, true})
+  for (Level level = 3; level <= kLevel; ++level)
     for (const Route& route : all_routes())
-      if (!route.summary.empty() && newest == (route.row && route.row->since == kLevel)) api.add(route);
+      if (!route.summary.empty() && level == std::max<Level>(route.row ? route.row->since : 0, 3)) api.add(route);
   return api.finish();
 }
 

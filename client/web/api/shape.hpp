@@ -43,7 +43,7 @@ struct Shape {
   std::int64_t most = kMaxExact;
   std::int64_t initial = 0;  ///< where it is not given
   std::string_view initial_text = {};
-  /// How many fields at the end of a record the previous feature level does not have.
+  /// How many fields at the end of a record feature level 3 does not have.
   std::size_t new_parts = 0;
   std::span<const FieldNote> notes = {};
 
@@ -62,7 +62,7 @@ Shape shape_from(const cli::Schema& schema, std::string_view field, std::string_
 template <class T>
 void set_initial(const T& value, Shape& shape) {
   constexpr cli::FieldType kType = cli::kSchema<T>.type;
-  if constexpr (wire::Grown<T>) shape.new_parts = T::fields_at(kLevel) - T::fields_at(kLevel - 1);
+  if constexpr (wire::Grown<T>) shape.new_parts = T::fields_at(kLevel) - T::fields_at(3);
   if constexpr (requires { T::kNotes[0].text; }) shape.notes = T::kNotes;
   if constexpr (kType == cli::FieldType::record)
     value.visit_fields([next = shape.parts.data()](const auto&... part) mutable {
