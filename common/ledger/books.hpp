@@ -2,6 +2,7 @@
 // records without IDs or numbers, which the ledger stores.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -19,6 +20,9 @@ struct Books {
   std::vector<Agreement> agreements = {};
   std::vector<Statement> statements = {};  ///< Documents of every kind, in the order of issue.
   Level level = kLevel;                    ///< The feature level whose rules apply.
+  std::vector<Agreement> standing = {};    ///< Today's standing commissions of the sale's consignors.
+  /// The tax tables that the documents were priced with, by LineTerms::tax_revision.
+  std::map<std::uint32_t, TaxTable> tax_tables = {};
 };
 
 /// Compares IDs if both parties have one, and names otherwise.
@@ -27,7 +31,8 @@ bool is_same_party(const Party& one, const Party& other);
 /// Credit notes for lines that no longer match the results, and then invoices for what is not billed, in the order of
 /// the paddles. `only` selects one buyer, or all if it is 0. Storing only the first few is safe: the next call returns
 /// the rest. Fails if a lot names a treatment that the tax table lacks.
-/// A changed rate or ownership corrects an invoice only with `reissue`.
+/// A changed rate or ownership corrects an invoice only with `reissue`. Without it, a line that is issued again keeps
+/// its tax table (fixed_terms.hpp).
 Result<std::vector<Document>> invoices_due(const Books& books, Paddle only, WallTime now, bool reissue = false);
 /// Whether the lot of this line is still sold at that hammer price and, for an invoice, to that buyer.
 bool matches_result(const Books& books, const Document& document, const Line& line);
@@ -43,9 +48,10 @@ Result<Line> proceeds_of(const Books& books, const LotResult& lot);
 struct SettleOptions {
   std::optional<Party> only = {};
   bool paid_only = false;  ///< Leaves out lots whose invoice has a balance due.
+  bool reissue = false;    ///< Applies today's commissions and tax table, also to issued settlements.
 };
-/// Corrections for lots whose hammer price or consignor has changed, and then settlements for invoiced lots that are
-/// not settled. A change to the commission does not correct a settlement. A lot without a consignor stays unsettled.
+/// Corrections for lots whose hammer price, consignor or tax treatment has changed, and then settlements for invoiced
+/// lots that are not settled. A lot without a consignor stays unsettled.
 Result<std::vector<Document>> settlements_due(const Books& books, const SettleOptions& options, WallTime now);
 
 struct CreditOptions {
@@ -54,7 +60,7 @@ struct CreditOptions {
   std::string reason = {};
 };
 /// A correction that staff ask for. Without lots or an amount it cancels the whole invoice or settlement. The next
-/// invoices_due() or settlements_due() issues the cancelled lines again, with the current details and rates.
+/// invoices_due() or settlements_due() issues the cancelled lines again, with the current details.
 Result<Document> correction_of(const Books& books, DocumentId document, const CreditOptions& options, WallTime now);
 
 /// Pairs of payments that move an excess to the same party's open documents. Call it after storing new documents.

@@ -21,6 +21,7 @@ struct TaxTotal {
   std::string wording = {};
   Amount net = 0;
   Amount tax = 0;
+  bool is_input = false;  ///< The house pays this tax to a consignor. It is never netted with the tax that it charges.
 };
 struct Totals {
   Amount subtotal = 0;  ///< Of the printed amounts.

@@ -86,7 +86,7 @@ GAVEL_REQUEST(sale::SetPresentation, sale::Done, Group::sale, needs(Role::house,
               log_as("change_terms"), kAllSecret,
               post("/api/sales/{sale}/presentation", "Set the summary, video, viewing and collection (admins only)"));
 GAVEL_REQUEST(sale::IssueSettlements, sale::Done, Group::sale, needs(Role::house, "keeping the books"), kNoSubject,
-              log_as("issue_settlements"), secret_except("paid_only net limit"), kNoRoute);
+              log_as("issue_settlements"), secret_except("paid_only net limit reissue"), kNoRoute);
 GAVEL_REQUEST(sale::PassResults, sale::Done, Group::sale, needs(Role::cashier, "keeping the books"), kNoSubject,
               kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(sale::CancelSale, sale::Done, Group::sale, needs(Role::house, "keeping the books"), kNoSubject,

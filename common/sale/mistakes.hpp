@@ -39,6 +39,10 @@ namespace gavel::sale {
 // The tests of corrections look for these.
 #define GAVEL_CORRECTION_MISTAKES(X)                                              \
   X(rate_reissues, "a changed rate reissues an invoice")                          \
+  X(forgets_tax_rates, "a correction uses today's tax table")                     \
+  X(forgets_commission, "a correction uses today's standing commission")          \
+  X(keeps_old_treatment, "a corrected treatment does not reach the settlement")   \
+  X(ignores_lost_dispute, "a lost dispute releases the payout")                   \
   X(bills_cancelled_lot, "a lot whose sale was cancelled is billed again")        \
   X(unbalanced_document, "the tax of a new document is not its rate of its base") \
   X(drops_reductions, "a reissued invoice loses its reductions")                  \

@@ -35,7 +35,7 @@ std::optional<wire::Answer> standing_for(const DirectoryState& directory, Slot a
 }
 
 void fit_documents_to_level(Bytes& response, Level level) {
-  if (has(level, Feature::party_ids)) return;
+  if (has(level, Feature::fixed_terms)) return;
   const std::uint64_t kind = wire::claimed_kind(response).value_or(0);
   if (kind == ledger::Documents::kKind) {
     if (const wire::Decoded<ledger::Answer> page(response); page) response = wire::encode_any_at(*page, level);

@@ -136,7 +136,9 @@ struct AskSettings {
 struct AskTaxTable {
   static constexpr std::uint64_t kKind = 7401;
   static constexpr Level kSince = 3;
-  GAVEL_FIELDS();
+  std::optional<std::uint32_t> revision = {};  ///< Selects the table that this revision of the settings had.
+  GAVEL_FIELDS(revision);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::fixed_terms) ? 1 : 0; }
 };
 struct AskSaleEntries {
   static constexpr std::uint64_t kKind = 7402;

@@ -239,6 +239,15 @@ struct Agreement {
 
 // Documents.
 
+/// The terms that a line was priced with, and that its corrections keep.
+struct LineTerms {
+  std::uint32_t tax_revision = 0;        ///< The Settings::revision of its tax table. 0: the oldest known table.
+  std::optional<Bands> commission = {};  ///< Set exactly for the sold lots of a settlement.
+  std::optional<Bands> standing = {};    ///< The consignor's standing commission, even if another one applied.
+  GAVEL_FIELDS(tax_revision, commission, standing);
+  bool operator==(const LineTerms&) const = default;
+};
+
 /// On an invoice, positive amounts are what the buyer owes. On a settlement, they are what the consignor receives, so
 /// the commission and fees are negative. A correction repeats the lines that it cancels with the opposite signs.
 struct Line {
@@ -254,10 +263,13 @@ struct Line {
   Amount fair_value = 0;
   Ownership ownership = Ownership::consigned;
   std::uint64_t extra = 0;  ///< The Extra that it comes from, or 0.
+  /// Absent on documents from before feature level 5.
+  std::optional<LineTerms> terms = {};
   Amount tax() const { return amount_tax + premium_tax; }
   Amount total() const { return amount + premium + tax(); }
   GAVEL_FIELDS(kind, lot, description, quantity, amount, premium, amount_tax, premium_tax, treatment, fair_value,
-               ownership, extra);
+               ownership, extra, terms);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::fixed_terms) ? 13 : 12; }
   bool operator==(const Line&) const = default;
 };
 
@@ -319,6 +331,11 @@ struct Payment {
   std::string reference = {};  ///< The bank's reference, or the key at the payment service.
   std::string reason = {};     ///< Why the payment service declined it, or why it was written off.
   bool is_write_off() const { return method == Method::offset && reference == kWriteOff; }
+  /// Offsets that add up to zero on one invoice, and move hammer prices between the journal's accounts that they name.
+  bool is_rebooking() const {
+    return method == Method::offset && (reference == "unsettled lots" || reference == "own lots" ||
+                                        reference == "donated lots" || reference == "shop");
+  }
   GAVEL_FIELDS(id, document, time, amount, method, state, reference, reason);
   bool operator==(const Payment&) const = default;
 };

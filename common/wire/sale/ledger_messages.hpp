@@ -19,7 +19,9 @@ struct IssueSettlements {
   bool paid_only = false;      ///< Leaves out lots whose invoice has a balance due.
   bool net = false;            ///< Pays the consignors' own invoices out of their settlements.
   std::uint32_t limit = 0;     ///< As in IssueInvoices.
-  GAVEL_FIELDS(consignor, paid_only, net, limit);
+  bool reissue = false;        ///< Applies today's commissions and tax table, also to issued settlements.
+  GAVEL_FIELDS(consignor, paid_only, net, limit, reissue);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::fixed_terms) ? 5 : 4; }
 };
 /// Cancels the sale of a lot. The buyer's bids become void and the lot is passed. The ledger then credits the lot's
 /// invoice and corrects its settlement. Repeating the command issues only the corrections that are still missing.

@@ -25,6 +25,8 @@ struct Options {
   std::optional<Rule> only = {};  ///< Ignores violations of the other rules.
   bool reloads = true;            ///< A new leader starts from a snapshot.
   bool draws_corrections = true;  ///< Staff also unlink accounts and correct sellers.
+  /// Adds the actions of bookkeeping, such as changed terms. Without them, a seed that found a fault stays the same.
+  bool draws_bookkeeping = false;
 };
 
 struct Report {
