@@ -9,7 +9,9 @@
 namespace gavel::serve {
 namespace {
 
-constexpr Duration kStoreMoveRetry = 10min;
+// The first retry is early, because a move also fails if the first upload creates the default store at the same time.
+constexpr Duration kFirstStoreMoveRetry = 5s;
+constexpr Duration kLongestStoreMoveRetry = 10min;
 constexpr Duration kStoreMoveStagger = 4s;
 
 std::string wanted_store(const Config& config) {
@@ -80,9 +82,10 @@ void StoreMove::start() {
       operator_command(house_, kStoreMoveJob, {"files", "move", config["files.store"], "--on", config["machine.name"]});
   if (!config["files.store"].starts_with('/')) move.add({"--region", config["files.region"]});
   move.on_exit = [this](int code) {
-    retry_at_ = bus::steady_now() + kStoreMoveRetry;
+    retry_delay_ = std::clamp(2 * retry_delay_, kFirstStoreMoveRetry, kLongestStoreMoveRetry);
+    retry_at_ = bus::steady_now() + retry_delay_;
     check_at_ = kLongAgo;
-    if (code != 0) log(kStoreMoveJob, "failed; retrying in " + std::to_string(kStoreMoveRetry / 1min) + " minutes");
+    if (code != 0) log(kStoreMoveJob, "failed; retrying in " + std::to_string(retry_delay_ / 1s) + " seconds");
     return false;
   };
   supervisor_.start(std::move(move));

@@ -35,6 +35,7 @@ class StoreMove {
   TimePoint check_at_ = kLongAgo;
   TimePoint own_turn_at_ = kNever;
   TimePoint retry_at_ = kLongAgo;
+  Duration retry_delay_{};
 };
 
 }  // namespace gavel::serve

@@ -128,6 +128,17 @@ class LastCopies(HouseBackupTest):
         self.assertEqual(self.backups("partial"), [])
         self.wait_for_findings()
 
+    def test_failed_move(self) -> None:
+        """a move to the store of the settings is soon tried again after it fails"""
+        store = self.directory / "store"
+        store.mkdir()
+        (store / "gavel-store").mkdir()  # The node cannot write its marker.
+        house = self.open_house(f"--set files.store={store}")
+        until("the move has failed", lambda: "failed; retrying" in house.log.read_text())
+        (store / "gavel-store").rmdir()
+        self.wait_for_store(store)
+        self.assertEqual(len(stored_files(store)), 2)
+
     def test_lost_store(self) -> None:
         """partial backups keep the last copy of a file and of the journal, and nothing writes to a lost store's mount point"""
         old, new = self.directory / "old", self.directory / "new"
