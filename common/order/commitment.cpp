@@ -123,21 +123,54 @@ void Commitment::mark_if_idle() {
   if (core_.commit) core_.applier.mark(core_.commit);
 }
 
+// A copy repeats the corruption of its source, so it must not decide a dispute between the source and another voter.
+bool Commitment::copy_may_count() {
+  const auto& marks = core_.applier.marks();
+  if (marks.empty()) {
+    copy_digested_at_.reset();
+    return false;
+  }
+  if (!copy_digested_at_) copy_digested_at_ = core_.now.at;
+  // A voter without a digest is about to send its first one, or is a copy too.
+  const bool has_waited = core_.now.at - *copy_digested_at_ >= core_.options.suspicion;
+  std::size_t agreeing = 0;
+  bool unanimous = true;
+  for (const auto voter : core_.config().voters) {
+    const auto* peer = core_.peers.find(voter);
+    if (peer == nullptr || !core_.peers.hears(voter, core_.now.at) || (!peer->ack.digest_slot && has_waited)) continue;
+    const auto mine = marks.find(peer->ack.digest_slot);
+    if (mine != marks.end() && mine->second == peer->ack.digest)
+      ++agreeing;
+    else if (mine != marks.end() && voter == core_.copied_from)
+      return true;  // It no longer repeats its source.
+    else
+      unanimous = false;
+  }
+  return unanimous || agreeing >= 2;
+}
+
 bool Commitment::compare(const wire::Ack& ack) {
+  if (core_.copied_from && copy_may_count()) {
+    core_.copied_from.reset();
+    copy_digested_at_.reset();
+  }
   if (!ack.digest_slot) return false;
   const auto mine = core_.applier.marks().find(ack.digest_slot);
   if (mine == core_.applier.marks().end() || core_.diverged) return false;
   const bool same = mine->second == ack.digest;
   if (same && !core_.disputed) return false;
 
-  std::size_t agreeing = core_.is_voter() ? 1 : 0;
+  std::size_t agreeing = core_.is_voter() && !core_.copied_from ? 1 : 0;
   std::size_t against = 0;  // The voters that share the peer's digest.
   std::size_t awaited = 0;  // The live voters that have not sent a digest of this index.
+  std::size_t silent = 0;   // Those of them that send no digest at all, such as new copies.
   for (const auto voter : core_.config().voters) {
     const auto* peer = core_.peers.find(voter);
     if (voter == core_.self() || peer == nullptr) continue;
+    const bool is_live = core_.peers.hears(voter, core_.now.at);
+    if (is_live && !peer->ack.digest_slot) ++silent;
     if (peer->ack.digest_slot != ack.digest_slot)
-      awaited += core_.peers.hears(voter, core_.now.at) ? 1U : 0U;
+      awaited += is_live ? 1U : 0U;
     else if (peer->ack.digest == mine->second)
       ++agreeing;
     else if (peer->ack.digest == ack.digest)
@@ -147,7 +180,7 @@ bool Commitment::compare(const wire::Ack& ack) {
   if (same) return false;
   core_.digest_differed_at = core_.now.at;
   // While voters are down, two that agree outvote one that stands alone: two replicas do not fail in the same way.
-  const bool alone = awaited == 0 && agreeing <= 1 && against >= 2;
+  const bool alone = awaited == silent && agreeing <= 1 && against >= 2;
   if (!is_majority(against, core_.config()) && !alone) {
     if (core_.quiet()) return false;  // Its next report asks for the other voters' digests.
     if (against == 0 || against < agreeing || awaited > 0 || std::exchange(core_.disputed, true)) return false;

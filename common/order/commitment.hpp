@@ -29,11 +29,13 @@ class Commitment {
   bool snapshot_due() const;
   void apply(Slot slot);
   bool compares_by_time() const;
+  bool copy_may_count();
 
   Core& core_;
   std::vector<Slot> acked_;  // scratch
   Slot idle_at_;
   TimePoint idle_since_ = kLongAgo;
+  std::optional<TimePoint> copy_digested_at_;
 };
 
 }  // namespace gavel::order

@@ -127,7 +127,7 @@ Slot Core::ack_slot() const {
 
 wire::Ack Core::own_ack() const {
   wire::Ack ack{promised, ack_slot(), commit, {}, {}};
-  if (!applier.marks().empty() && !diverged) {
+  if (!applier.marks().empty() && !diverged && !copied_from) {
     ack.digest_slot = applier.marks().rbegin()->first;
     ack.digest = applier.marks().rbegin()->second;
   }

@@ -93,6 +93,8 @@ struct Core {
   bool diverged = false;  ///< the applied state differs from the majority's; it is not served
   bool disputed = false;  ///< Replicas have different digests, and too few agree to tell which of them is right.
   Alarm beat{alarms};     ///< the next one is due
+  /// Whose snapshot this replica has installed. Until the copy is confirmed, its digest is no evidence of its own.
+  std::optional<Uid> copied_from;
   Rest rest{options};
   TimePoint fetch_not_before = kLongAgo;
   TimePoint forget_at = kNever;                       ///< looks next for members and streams to forget

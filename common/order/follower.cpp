@@ -163,6 +163,7 @@ void Follower::on_chunk(const wire::Member& from, const wire::SnapshotChunk& chu
   if (!core_.install(whole->snapshot, whole->encoded)) return;
   if (core_.diverged) core_.say(NoteKind::repaired, "has replaced its state with a copy from " + print(from.uid));
   core_.diverged = false;
+  core_.copied_from = from.uid;
   if (chunk.recovery) {
     core_.match = std::max(std::min(before, core_.log.last()), core_.commit);
     core_.election->on_recovered(from.uid, whole->snapshot.slot);
