@@ -25,8 +25,9 @@ const SaleParty* entered_consignor(const Party& party, const sale::Roster& roste
   return seller != nullptr && (!party.key.is_set() || sale::has_had(*seller, party.key)) ? seller : nullptr;
 }
 
-/// Whether the paddle's latest invoice with lots has none of the treatments that this tax status selects.
-bool was_billed_without(const Books& books, Paddle paddle, const std::string& status) {
+/// Whether the paddle's latest invoice has none of the treatments that this tax status selects. If the paddle has lots,
+/// only invoices with lots count.
+bool was_billed_without(const Books& books, Paddle paddle, const std::string& status, bool has_lots) {
   const auto follows_status = [&](const Line& line) {
     return std::ranges::any_of(books.settings.tax.rules, [&](const TaxRule& rule) {
       return rule.buyer == status && rule.treatment == line.treatment.name;
@@ -35,7 +36,7 @@ bool was_billed_without(const Books& books, Paddle paddle, const std::string& st
   bool without = false;
   for (const Statement& one : books.statements)
     if (one.document.paddle == paddle && one.document.kind == DocumentKind::invoice &&
-        std::ranges::count(one.document.lines, LineKind::lot, &Line::kind) > 0)
+        (!has_lots || std::ranges::count(one.document.lines, LineKind::lot, &Line::kind) > 0))
       without = std::ranges::none_of(one.document.lines, follows_status);
   return without;
 }
@@ -48,12 +49,16 @@ void share_tax_statuses(Books& books) {
     seen.insert(one.paddle);
     if (one.paddle != 0 && one.party.key.person != 0) by_person.emplace(one.party.key.person, one.tax_status);
   }
-  for (const LotResult& lot : books.results) {
-    const auto status = by_person.find(lot.buyer.key.person);
-    if (status != by_person.end() && seen.insert(lot.paddle).second &&
-        !was_billed_without(books, lot.paddle, status->second))
-      books.agreements.push_back({books.terms.sale, lot.paddle, lot.buyer, status->second});
-  }
+  const auto share_with = [&](Paddle paddle, const Party& buyer, bool has_lots) {
+    const auto status = by_person.find(buyer.key.person);
+    if (status != by_person.end() && seen.insert(paddle).second &&
+        !was_billed_without(books, paddle, status->second, has_lots))
+      books.agreements.push_back({books.terms.sale, paddle, buyer, status->second});
+  };
+  for (const LotResult& lot : books.results) share_with(lot.paddle, lot.buyer, true);
+  if (!has(books.level, Feature::customer_balances)) return;
+  for (const Extra& extra : books.extras)
+    if (extra.paddle != 0) share_with(extra.paddle, extra.party, false);
 }
 
 void identify_extras(Books& books, const sale::Roster& roster, const ResolveKey& resolve) {

@@ -4,6 +4,7 @@
 #include "common/base/plain_text.hpp"
 #include "common/ledger/books.hpp"
 #include "common/ledger/drafts.hpp"
+#include "common/ledger/reversals.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::ledger {
@@ -134,7 +135,8 @@ Result<Payment> payment_for(const Statement& statement, const PaymentEntry& entr
     return fail("payment_reference_invalid"_code,
                 "the payment reference must be plain text of at most " + std::to_string(sale::kMaxName) + " bytes");
   if (!entry.reference.empty() && std::ranges::any_of(statement.payments, [&](const Payment& one) {
-        return one.reference == entry.reference && (one.amount < 0) == entry.refund;
+        return one.reference == entry.reference && (one.amount < 0) == entry.refund && !is_reversal(one) &&
+               !is_reversed(statement, one);
       }))
     return fail("payment_reference_reused"_code, "payment '" + entry.reference + "' is already recorded on this " +
                                                      kind + "; use another reference for a new payment");

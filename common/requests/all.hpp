@@ -14,6 +14,7 @@
 #include "common/requests/people.hpp"
 #include "common/requests/sale.hpp"
 #include "common/requests/shop.hpp"
+#include "common/requests/transfers.hpp"
 #include "common/wire/services/catalogue.hpp"
 
 namespace gavel::requests {

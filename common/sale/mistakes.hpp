@@ -55,8 +55,11 @@ namespace gavel::sale {
   X(shop_keeps_proceeds, "the shop's proceeds go to the house")
 
 // The model test of the whole house looks for these.
-#define GAVEL_PARTY_MISTAKES(X)                   \
-  X(ignores_merges, "the ledger ignores a merge") \
+#define GAVEL_PARTY_MISTAKES(X)                                                          \
+  X(reversal_keeps_offsets, "a reversal leaves the money on a reissued invoice")         \
+  X(names_span_sales, "a typed name has one balance in all sales")                       \
+  X(cashier_misses_sales, "the cashier does not see the uninvoiced lots of other sales") \
+  X(ignores_merges, "the ledger ignores a merge")                                        \
   X(trusts_namesakes, "an account gets a typed namesake's documents")
 
 enum class Mistake {

@@ -24,6 +24,7 @@ class Roster {
   explicit Roster(std::vector<SaleParty> parties);
 
   bool empty() const { return parties_.empty(); }
+  const std::vector<SaleParty>& all() const { return parties_; }
   const SaleParty* holder(std::uint32_t paddle) const;
   const SaleParty* seller(std::string_view name) const;
   /// The bidder who has or had one of these keys. Prefers the holder of `paddle`, but the bidder may have a new one.

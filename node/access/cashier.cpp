@@ -3,6 +3,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
+#include "common/wire/ledger/transfers.hpp"
 #include "common/wire/sale/messages.hpp"
 
 namespace gavel::access {
@@ -15,6 +16,10 @@ const char* cashiers_limit(const sale::IssueInvoices& issue) {
 const char* cashiers_limit(const ledger::RecordPayment& payment) {
   const bool is_plain = !payment.refund && !payment.allow_excess && !payment.force && payment.date == WallTime{};
   return is_plain ? nullptr : "record today's payments up to the balance, and cannot record refunds";
+}
+
+const char* cashiers_limit(const ledger::RecordTransfer& transfer) {
+  return transfer.date == WallTime{} ? nullptr : "record today's payments";
 }
 
 const char* cashiers_limit(const ledger::AddExtra& add) {
@@ -41,7 +46,29 @@ std::string limit_cashiers(Bytes& body) {
   return {};
 }
 
+template <class Message, class Family>
+void name_cashier_in(Bytes& body, const std::string& account) {
+  const wire::Decoded<Family> command(body);
+  auto* message = command.template get_if<Message>();
+  if (message == nullptr || message->recorded_by == account) return;
+  message->recorded_by = account;
+  body = wire::encode_as<Family>(*message);
+}
+
 }  // namespace
+
+void name_cashier(Bytes& message, const std::string& account) {
+  switch (wire::claimed_kind(message).value_or(0)) {
+    case ledger::RecordPayment::kKind:
+      return name_cashier_in<ledger::RecordPayment, ledger::Command>(message, account);
+    case ledger::RecordTransfer::kKind:
+      return name_cashier_in<ledger::RecordTransfer, ledger::TransferCommand>(message, account);
+    case ledger::ReverseTransfer::kKind:
+      return name_cashier_in<ledger::ReverseTransfer, ledger::TransferCommand>(message, account);
+    default:
+      return;
+  }
+}
 
 std::string limit_cashier(Bytes& message) {
   switch (wire::claimed_kind(message).value_or(0)) {
@@ -49,6 +76,8 @@ std::string limit_cashier(Bytes& message) {
       return limit_cashiers<sale::IssueInvoices, sale::Command>(message);
     case ledger::RecordPayment::kKind:
       return limit_cashiers<ledger::RecordPayment, ledger::Command>(message);
+    case ledger::RecordTransfer::kKind:
+      return limit_cashiers<ledger::RecordTransfer, ledger::TransferCommand>(message);
     case ledger::AddExtra::kKind:
       return limit_cashiers<ledger::AddExtra, ledger::OfficeCommand>(message);
     case ledger::RemoveExtra::kKind:

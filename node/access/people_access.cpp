@@ -2,6 +2,7 @@
 
 #include "common/wire/cursor.hpp"
 #include "common/wire/kind_ranges.hpp"
+#include "common/wire/ledger/transfers.hpp"
 #include "common/wire/people/messages.hpp"
 #include "common/wire/sale/messages.hpp"
 
@@ -23,6 +24,8 @@ struct AccountAndPerson {
 bool is_own_person_message(std::uint64_t kind) {
   if (kind < people::PutPeople::kKind || requests::row_of(kind).subject.name == nullptr)
     return false;  // Bids leave here.
+  // Like sale::Pay, it needs a login only where the cluster requires accounts.
+  if (kind == ledger::PayOwnInvoice::kKind) return false;
   const std::string_view service = wire::service_of_kind(kind);
   return service == "people" || service == "ledger";
 }

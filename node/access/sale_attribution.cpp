@@ -10,6 +10,7 @@
 #include "common/sale/terms.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
+#include "common/wire/ledger/transfers.hpp"
 #include "common/wire/services/directory.hpp"
 #include "node/access/likeness.hpp"
 
@@ -49,6 +50,12 @@ std::string attribute_among(Bytes& body, const customers::SessionNow* log_in, co
   return objection;
 }
 
+void attribute_to_payer(Bytes& body, const customers::SessionNow& log_in) {
+  const wire::Decoded<ledger::TransferCommand> command(body);
+  if (const auto* pay = command.get_if<ledger::PayOwnInvoice>())
+    body = wire::encode_as<ledger::TransferCommand>(ledger::PayOwnInvoice{log_in.account, pay->document, true});
+}
+
 /// The name could be mistaken for one that the gateway gives out, such as "Paddle 7".
 bool looks_given(const std::string& name) {
   const std::string word = name.substr(0, name.find_last_not_of("0123456789 #-_.") + 1);
@@ -60,6 +67,7 @@ bool looks_given(const std::string& name) {
 std::string attribute_in_sale(Bytes& body, const customers::SessionNow* log_in, const directory::HouseRules& rules) {
   if (wire::claims_to_be<sale::Question>(body)) return attribute_among<sale::Question>(body, log_in, rules);
   if (log_in && wire::claims_to_be<sale::Command>(body)) return attribute_among<sale::Command>(body, log_in, rules);
+  if (log_in) attribute_to_payer(body, *log_in);
   return {};
 }
 

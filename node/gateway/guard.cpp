@@ -8,7 +8,9 @@
 
 #include "common/wire/file_messages.hpp"
 #include "common/wire/ledger/files.hpp"
+#include "common/wire/ledger/transfers.hpp"
 #include "common/wire/sale/messages.hpp"
+#include "node/access/cashier.hpp"
 #include "node/access/link_access.hpp"
 #include "node/access/people_access.hpp"
 #include "node/access/recent_login.hpp"
@@ -285,7 +287,8 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
       return refusal;
   access::hash_link_secrets(call.body);
   client.uploads = kind == files::PutPiece::kKind;
-  if ((kind == sale::Pay::kKind || kind == filing::PayByLink::kKind) && !setup_.takes_payments)
+  if ((kind == sale::Pay::kKind || kind == filing::PayByLink::kKind || kind == ledger::PayOwnInvoice::kKind) &&
+      !setup_.takes_payments)
     return forbid(client, call, "no_payment_service"_code,
                   "this cluster has no payment service. Pay by bank transfer or in cash");
   if (!by_rules && !asks_sale) return {};
@@ -324,6 +327,9 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   if (sender.log_in && sender.log_in->profile.clerk && (kind == sale::Bid::kKind || kind == sale::Desk::kKind) &&
       target_has(Feature::party_ids))
     access::mark_as_clerks(call.body);
+  if (row.group == requests::Group::ledger)
+    access::name_cashier(call.body,
+                         sender.log_in && target_has(Feature::customer_balances) ? sender.log_in->account : "");
   if (kind == sale::Import::kKind && client.visitor && !has(client.level, Feature::lot_handover) &&
       target_has(Feature::lot_handover))
     access::mark_if_copy(call.body);

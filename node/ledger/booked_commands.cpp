@@ -9,6 +9,7 @@
 #include "common/wire/ledger/cards.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
+#include "common/wire/ledger/transfers.hpp"
 #include "node/ledger/stored.hpp"
 
 namespace gavel::ledger {
@@ -34,6 +35,7 @@ std::optional<MoneyCommand> read_money_command(BytesView bytes, Level level) {
   if (message == nullptr) return {};
   std::string key = std::exchange(message->idempotency_key, {});
   if constexpr (std::is_same_v<Message, RecordPayment>) message->force = false;
+  if constexpr (requires { message->recorded_by; }) message->recorded_by.clear();
   // The gateway may fill in the party's key, and a merge may change it between two attempts.
   if constexpr (std::is_same_v<Message, AddExtra>) message->extra.party.key = {};
   return MoneyCommand{
@@ -46,6 +48,12 @@ std::optional<MoneyCommand> money_command_in(BytesView bytes, Level level) {
   switch (wire::claimed_kind(bytes).value_or(0)) {
     case RecordPayment::kKind:
       return read_money_command<RecordPayment, Command, Reply>(bytes, level);
+    case RecordTransfer::kKind:
+      return read_money_command<RecordTransfer, TransferCommand, Reply>(bytes, level);
+    case ReverseTransfer::kKind:
+      return read_money_command<ReverseTransfer, TransferCommand, Reply>(bytes, level);
+    case OffsetBalances::kKind:
+      return read_money_command<OffsetBalances, TransferCommand, Reply>(bytes, level);
     case WriteOff::kKind:
       return read_money_command<WriteOff, Command, Reply>(bytes, level);
     case AddExtra::kKind:

@@ -41,6 +41,25 @@ Result<BuyerAccount> buyer_account(const Store& store, Books books, const std::v
   return account;
 }
 
+std::vector<SaleParty> paddles_of_buyer(const Store& store, const sale::Roster& roster, const PartyKey& buyer) {
+  std::vector<SaleParty> paddles;
+  for (const SaleParty& one : roster.all())
+    if (one.paddle != 0 && store.parties().resolve(one.key) == buyer) paddles.push_back(one);
+  return paddles;
+}
+
+std::vector<Agreement> agreements_for_other_paddles(const Store& store, Agreement agreement) {
+  const sale::Roster roster = store.results().roster_of(agreement.sale);
+  if (agreement.paddle == 0 || !identify(agreement.party, agreement.paddle, roster, store.parties().resolver()))
+    return {};
+  std::vector<Agreement> copies;
+  for (const SaleParty& other : paddles_of_buyer(store, roster, agreement.party.key)) {
+    const Party party{.person = other.key.person, .account = other.name, .key = other.key};
+    if (other.paddle != agreement.paddle) copies.push_back({agreement.sale, other.paddle, party, agreement.tax_status});
+  }
+  return copies;
+}
+
 bool may_cashier_remove(const Store& store, const Extra& extra) {
   return is_cashiers_line(extra) &&
          std::ranges::none_of(store.documents().of_sale(extra.sale, 0), [&extra](const Statement& one) {

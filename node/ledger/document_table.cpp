@@ -189,11 +189,18 @@ std::vector<Payment> DocumentTable::payments_of(DocumentId document) const {
   return all;
 }
 
-void DocumentTable::put(Payment payment) {
+std::optional<Payment> DocumentTable::payment(std::uint64_t id) const {
+  const auto one = payments_.find(id);
+  if (!one) return {};
+  return Payment{one->id, one->document, one->time, one->amount, one->method, one->state, one->reference, one->reason};
+}
+
+std::uint64_t DocumentTable::put(Payment payment) {
   if (payment.id == 0) payment.id = last_payment_.value_or(std::uint64_t{0}) + 1;
   put_row(payments_, payments_.find(payment.id),
           PaymentRow{payment.id, payment.document, payment.time, payment.amount, payment.method, payment.state,
                      std::move(payment.reference), std::move(payment.reason)});
+  return payment.id;
 }
 
 HistoryMark DocumentTable::mark_at(DocumentId document, std::uint64_t payment, WallTime time) const {

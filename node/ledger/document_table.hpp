@@ -65,8 +65,9 @@ class DocumentTable {
   void credit(DocumentId id, Amount amount);
 
   std::vector<Payment> payments_of(DocumentId document) const;
-  /// Adds a payment whose ID is 0, and replaces any other.
-  void put(Payment payment);
+  std::optional<Payment> payment(std::uint64_t id) const;
+  /// Adds a payment whose ID is 0, and replaces any other. Returns its ID.
+  std::uint64_t put(Payment payment);
 
   /// The sales whose totals or balances may have changed.
   ChangedSales changed_since(const HistoryMark& mark) const;

@@ -51,7 +51,18 @@ struct DocumentMailStateRow {
   GAVEL_FIELDS(id, automatic, last_mail);
 };
 
+struct DeferredMailRow {
+  static constexpr std::string_view kTable = "deferred_document_mail";
+  static constexpr std::size_t kKeys = 1;
+  static constexpr std::size_t kFixed = 1;
+  std::string number = {};
+  WallTime due = {};
+  GAVEL_FIELDS(number, due);
+};
+
 namespace {
+
+constexpr auto kWaitForDeskPayment = std::chrono::minutes(30);
 
 mail::Kind mail_kind_of(const Document& document) {
   if (is_for_consignor(document.kind)) return mail::Kind::settlement;
@@ -79,7 +90,9 @@ class DocumentFiles::State {
         hashes_(database, "SELECT hash FROM document_files WHERE hash > x'' ORDER BY hash"),
         mail_(database, sum, "CREATE INDEX IF NOT EXISTS document_mail_by_id ON document_mail (id)"),
         oldest_mail_(database, "ORDER BY id LIMIT ?"),
-        mail_state_(database, sum) {}
+        mail_state_(database, sum),
+        deferred_(database, sum),
+        oldest_deferred_(database, "ORDER BY due, number LIMIT ?") {}
 
   template <class Attach>
   Bytes attach(const Context& context, const Attach& attach, const files::Hash& lost = {}) {
@@ -161,6 +174,29 @@ class DocumentFiles::State {
       queue(context, row, document, mail_kind_of(document));
   }
 
+  void defer_mail(const Context& context, const std::string& number) {
+    const auto queued = mail_.find(number, mail::Kind::invoice);
+    if (!queued) return;
+    mail_.remove(*queued);
+    deferred_.insert({number, context.time + kWaitForDeskPayment});
+  }
+
+  void on_payment(const Context& context, const std::string& number) {
+    const auto invoice = deferred_.find(number) ? lookup_(number) : std::nullopt;
+    if (invoice && balance_of(*invoice) <= 0) add_mail(context, number, invoice->document, mail::Kind::invoice);
+  }
+
+  std::optional<WallTime> next_deferred_mail() const {
+    const auto row = oldest_deferred_.first(1);
+    return row ? std::optional(row->due) : std::nullopt;
+  }
+
+  void send_deferred_mail(const Context& context) {
+    for (const DeferredMailRow& row : oldest_deferred_.all(mail::kMaxBatch))
+      if (row.due <= context.time)
+        add_mail(context, row.number, lookup_(row.number).value().document, mail::Kind::invoice);
+  }
+
   template <class Ask>
   Bytes unfiled(const Ask& ask) const {
     const std::string sale = ask.sale.value_or("");
@@ -218,7 +254,7 @@ class DocumentFiles::State {
     return filing_answer(batch);
   }
 
-  std::uint64_t count() const { return files_.count() + mail_.count() + mail_state_.count(); }
+  std::uint64_t count() const { return files_.count() + mail_.count() + mail_state_.count() + deferred_.count(); }
 
  private:
   DocumentMailStateRow mail_state() const { return mail_state_.find(1).value_or(DocumentMailStateRow()); }
@@ -239,6 +275,7 @@ class DocumentFiles::State {
   }
 
   void add_mail(const Context& context, const std::string& name, const Document& document, mail::Kind kind) {
+    if (const auto deferred = deferred_.find(name)) deferred_.remove(*deferred);
     if (mail_.find(name, kind)) return;
     DocumentMailStateRow state = mail_state();
     Party recipient = document.party;
@@ -257,6 +294,8 @@ class DocumentFiles::State {
   shop::Table<DocumentMailRow> mail_;
   shop::Selection<DocumentMailRow> oldest_mail_;
   shop::Table<DocumentMailStateRow> mail_state_;
+  shop::Table<DeferredMailRow> deferred_;
+  shop::Selection<DeferredMailRow> oldest_deferred_;
 };
 
 DocumentFiles::DocumentFiles(SQLite::Database& database, shop::RowSum& sum, Lookup lookup)
@@ -292,6 +331,15 @@ Bytes DocumentFiles::query(BytesView question) const {
 void DocumentFiles::on_issued(const Context& context, const Document& document, bool is_migrated) {
   state_->on_issued(context, document, is_migrated);
 }
+
+void DocumentFiles::defer_mail(const Context& context, const std::string& number) {
+  state_->defer_mail(context, number);
+}
+void DocumentFiles::on_payment(const Context& context, const std::string& number) {
+  state_->on_payment(context, number);
+}
+std::optional<WallTime> DocumentFiles::next_deferred_mail() const { return state_->next_deferred_mail(); }
+void DocumentFiles::send_deferred_mail(const Context& context) { state_->send_deferred_mail(context); }
 
 std::optional<DocumentFile> DocumentFiles::file_of(const std::string& number) const { return state_->file_of(number); }
 

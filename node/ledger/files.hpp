@@ -35,6 +35,11 @@ class DocumentFiles {
 
   /// A document that a sale issued before it had a ledger is not sent automatically.
   void on_issued(const Context& context, const Document& document, bool is_migrated);
+  /// Holds back the e-mail of an invoice that was just issued, until it is paid or half an hour has passed.
+  void defer_mail(const Context& context, const std::string& number);
+  void on_payment(const Context& context, const std::string& number);
+  std::optional<WallTime> next_deferred_mail() const;
+  void send_deferred_mail(const Context& context);
 
   std::optional<DocumentFile> file_of(const std::string& number) const;
   /// `key` is DocumentFile::token. Staff need it too, because a clerk may not read the books.

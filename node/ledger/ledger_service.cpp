@@ -8,7 +8,9 @@
 #include "common/wire/family.hpp"
 #include "common/wire/kind_ranges.hpp"
 #include "common/wire/services/refusals.hpp"
+#include "node/ledger/buyer_sales.hpp"
 #include "node/ledger/card_jobs.hpp"
+#include "node/ledger/customers.hpp"
 #include "node/ledger/holds.hpp"
 #include "node/ledger/obligations.hpp"
 #include "node/ledger/recipients.hpp"
@@ -18,6 +20,14 @@ namespace gavel::ledger {
 namespace {
 
 constexpr wire::KindRange kOfficeKinds{7350, 7450};
+
+template <class Family, class Message>
+Bytes encode_or_refuse(const Result<Message>& result) {
+  if (result) return wire::encode_as<Family>(*result);
+  auto refused = refusal_from<Refused>(result.error());
+  refused.not_found = result.error().code == ErrorCode::not_found;
+  return wire::encode_as<Reply>(refused);
+}
 
 }  // namespace
 
@@ -31,7 +41,9 @@ LedgerService::LedgerService(SQLite::Database& database)
       moves_(database, sum_),
       proceeds_(database, sum_, store_, moves_, [this](Books& books) { office_.complete(books); }),
       shop_(database, sum_, store_, proceeds_),
-      credits_(database, sum_, store_, proceeds_) {
+      credits_(database, sum_, store_, proceeds_),
+      transfers_(database, sum_, store_,
+                 [this](const Context& context, const Document& settlement) { return hold_on(context, settlement); }) {
   store_.listen_to_refunds([this](const Context& context, const std::string& document, Amount amount) {
     credits_.on_refund(context, document, amount);
   });
@@ -46,7 +58,16 @@ Bytes LedgerService::apply(const Context& context, BytesView command, Events& ev
   return reply;
 }
 
-Bytes LedgerService::deadline_command() const { return wire::encode_as<filing::Command>(filing::ExpirePaymentLinks{}); }
+std::optional<WallTime> LedgerService::next_deadline() const {
+  const auto expiry = links_.next_expiry();
+  const auto deferred = store_.files().next_deferred_mail();
+  return deferred && (!expiry || *deferred < *expiry) ? deferred : expiry;
+}
+
+Bytes LedgerService::deadline_command() const {
+  if (next_deadline() != links_.next_expiry()) return wire::encode_as<TransferCommand>(SendDeferredMail{});
+  return wire::encode_as<filing::Command>(filing::ExpirePaymentLinks{});
+}
 
 Bytes LedgerService::dispatch(const Context& context, BytesView command, Events& events) {
   const std::uint64_t kind = wire::claimed_kind(command).value_or(0);
@@ -55,6 +76,8 @@ Bytes LedgerService::dispatch(const Context& context, BytesView command, Events&
   if (filing::is_filing_kind(kind)) return store_.files().apply(context, command);
   if (has(context.level, Feature::lot_handover) && wire::claims_to_be<consigned::Command>(command))
     return execute_consigned(context, command);
+  if (has(context.level, Feature::customer_balances) && wire::claims_to_be<TransferCommand>(command))
+    return execute_transfer(context, command);
   if (auto credited = credits_.apply(context, command)) return *std::move(credited);
   if (!kOfficeKinds.contains(kind)) return wire::encode_any(execute(context, command));
   Bytes reply = office_.apply(context, command);
@@ -87,6 +110,33 @@ Bytes LedgerService::execute_consigned(const Context& context, BytesView bytes) 
     return wire::encode_any(proceeds_.on(context, *issue, office_.settings()));
   proceeds_.on(std::get<consigned::ReturnReported>(*command));
   return wire::encode_as<Reply>(Done{});
+}
+
+Bytes LedgerService::execute_transfer(const Context& context, BytesView bytes) {
+  const wire::Decoded<TransferCommand> command(bytes, context.level);
+  if (!command)
+    return wire::encode_as<Reply>(
+        with_code("malformed"_code, Refused{"invalid ledger command: " + command.error().message}));
+  if (const auto* record = command.get_if<RecordTransfer>())
+    return encode_or_refuse<TransferReply>(transfers_.record(context, *record));
+  if (const auto* reverse = command.get_if<ReverseTransfer>())
+    return encode_or_refuse<TransferReply>(transfers_.reverse(context, *reverse));
+  if (const auto* offset = command.get_if<OffsetBalances>())
+    return encode_or_refuse<TransferReply>(transfers_.offset(context, *offset));
+  if (const auto* pay = command.get_if<PayOwnInvoice>()) return wire::encode_any(pay_own_invoice(context, *pay));
+  store_.files().send_deferred_mail(context);
+  return wire::encode_as<Reply>(Done{});
+}
+
+Reply LedgerService::pay_own_invoice(const Context& context, const PayOwnInvoice& pay) {
+  const auto row = store_.documents().row(pay.document);
+  if (!row || row->position == 0 ||
+      !(pay.vouched ? store_.parties().belongs_to(*row, pay.account, 0) : row->account == pay.account))
+    return with_code("unknown_document"_code,
+                     Refused{"you have no invoice " + gavel::quoted(pay.document) + "; check the number", true});
+  const auto begun = sales_.pay_by_card(context, store_.documents().statement(*row), pay.account);
+  if (!begun) return refusal_from<Refused>(begun.error());
+  return Done{};
 }
 
 Reply LedgerService::execute(const Context& context, BytesView bytes) {
@@ -134,7 +184,10 @@ Reply LedgerService::record_payment(const Context& context, const RecordPayment&
   if (is_current && document.kind == DocumentKind::settlement && !payment.refund && !payment.force)
     if (auto why = hold_on(context, document); !why.empty())
       return with_code("payout_held"_code, Refused{std::move(why)});
-  store_.add_payment(*checked);
+  if (has(context.level, Feature::customer_balances))
+    transfers_.add(context, {*checked}, payment.recorded_by);
+  else
+    store_.add_payment(*checked);
   if (payment.refund) credits_.on_refund(context, document.number, -checked->amount);
   store_.reverse_write_off(context, document.number);
   if (is_current && payment.allow_excess && !payment.refund && !document.sale.empty())
@@ -170,6 +223,7 @@ Bytes LedgerService::query(BytesView question) const {
     if (const wire::Decoded<consigned::Question> ask(question); ask)
       return wire::encode_as<consigned::Answer>(shop_.on(std::get<consigned::AskUninvoiced>(*ask)));
   if (wire::claims_to_be<consigned::Question>(question)) return proceeds_.query(question);
+  if (wire::claims_to_be<TransferQuestion>(question)) return query_transfers(question);
   if (kOfficeKinds.contains(kind)) return office_.query(question);
   const wire::Decoded<Question> asked(question);
   if (!asked)
@@ -186,6 +240,17 @@ Bytes LedgerService::query(BytesView question) const {
     return wire::encode_as<Answer>(store_.documents().changed_since(ask->since));
   if (const auto* own = asked.get_if<AskOwnDocuments>()) return wire::encode_as<Answer>(own_documents(*own));
   return wire::encode_as<Answer>(store_.page_of(store_.documents().select(std::get<AskDocuments>(*asked))));
+}
+
+Bytes LedgerService::query_transfers(BytesView bytes) const {
+  const wire::Decoded<TransferQuestion> asked(bytes);
+  if (const auto* ask = asked.get_if<AskBalance>())
+    return encode_or_refuse<TransferAnswer>(customer_balance(store_.documents(), *ask));
+  if (const auto* ask = asked.get_if<AskBuyerSales>())
+    return encode_or_refuse<TransferAnswer>(buyer_sales(store_, office_, *ask));
+  if (const auto* ask = asked.get_if<AskTransfers>()) return wire::encode_as<TransferAnswer>(transfers_.list(*ask));
+  return wire::encode_as<Answer>(
+      with_code("malformed"_code, Refused{"invalid ledger query: " + asked.error().message}));
 }
 
 Documents LedgerService::own_documents(const AskOwnDocuments& ask) const {

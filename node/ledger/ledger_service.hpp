@@ -13,6 +13,7 @@
 #include "node/ledger/shop_credits.hpp"
 #include "node/ledger/shop_invoices.hpp"
 #include "node/ledger/store.hpp"
+#include "node/ledger/transfers.hpp"
 #include "node/outbox/job.hpp"
 
 namespace gavel::ledger {
@@ -27,14 +28,14 @@ class LedgerService {
   Bytes apply(const Context& context, BytesView command, Events& events);
   Bytes query(BytesView question) const;
 
-  std::optional<WallTime> next_deadline() const { return links_.next_expiry(); }
+  std::optional<WallTime> next_deadline() const;
   Bytes deadline_command() const;
 
   Digest digest() const { return shop::digest_from(sum_.stored()); }
   /// The same digest, computed from all rows.
   Digest count_digest() const {
     return shop::digest_from(store_.count() + office_.count() + shop_.count() + proceeds_.count() + credits_.count() +
-                             moves_.count() + booked_.count() + links_.count());
+                             moves_.count() + booked_.count() + links_.count() + transfers_.count());
   }
 
   bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const {
@@ -48,6 +49,9 @@ class LedgerService {
  private:
   Bytes dispatch(const Context& context, BytesView command, Events& events);
   Bytes execute_consigned(const Context& context, BytesView bytes);
+  Bytes execute_transfer(const Context& context, BytesView bytes);
+  Bytes query_transfers(BytesView bytes) const;
+  Reply pay_own_invoice(const Context& context, const PayOwnInvoice& pay);
   Reply execute(const Context& context, BytesView bytes);
   Reply record_payment(const Context& context, const RecordPayment& payment);
   Reply write_off(const Context& context, const WriteOff& command);
@@ -64,6 +68,7 @@ class LedgerService {
   ProceedsBook proceeds_;
   ShopInvoices shop_;
   ShopCredits credits_;
+  Transfers transfers_;
 };
 
 /// The ledger's outbox jobs: card payments and e-mail.

@@ -135,6 +135,10 @@ std::string name_of(const Agreement& agreement) {
   return name;
 }
 
+std::string name_with_holder(const Agreement& agreement) {
+  return name_of(agreement) + " " + std::to_string(agreement.party.person) + " " + agreement.party.account;
+}
+
 }  // namespace
 
 Office::Office(SQLite::Database& database, shop::RowSum& sum, Store& store)
@@ -167,6 +171,10 @@ void Office::complete(Books& books) const {
     postpone_orphaned_extras(books, roster, resolve);
   identify(books, roster, resolve);
   add_standing_terms(books, std::get<StandingTermsList>(on(AskStandingTerms{})));
+}
+
+std::vector<Delivery> Office::deliveries(const std::string& sale) const {
+  return tables_->all<Delivery>("delivery", sale);
 }
 
 std::uint64_t Office::count() const { return tables_->rows.count(); }
@@ -219,7 +227,7 @@ OfficeReply Office::on(const Context& context, const PutAgreement& put) {
   bool existed = false;
   if (has(context.level, Feature::party_ids)) {
     // The party may have had another name or paddle, and the paddle another holder.
-    if (agreement.paddle != 0) name += " " + std::to_string(agreement.party.person) + " " + agreement.party.account;
+    if (agreement.paddle != 0) name = name_with_holder(agreement);
     const sale::Roster roster = store_.results().roster_of(agreement.sale);
     const ResolveKey resolve = store_.parties().resolver();
     for (const OfficeRow& row :
@@ -227,7 +235,7 @@ OfficeReply Office::on(const Context& context, const PutAgreement& put) {
       auto earlier = Tables::decoded<Agreement>(row);
       if (row.name != name && !have_one_party(earlier, agreement, roster, resolve)) continue;
       // After a merge, the status that was agreed for the person's other paddle must not lapse.
-      if (!agreement.tax_status.empty() &&
+      if (!agreement.tax_status.empty() && !has(context.level, Feature::customer_balances) &&
           current_paddle(earlier, roster, resolve) != current_paddle(agreement, roster, resolve)) {
         earlier.tax_status = agreement.tax_status;
         tables_->put({row.kind, row.sale, row.name, {wire::encode(earlier)}});
@@ -244,6 +252,9 @@ OfficeReply Office::on(const Context& context, const PutAgreement& put) {
     return with_code("too_many_agreements"_code, OfficeRefused{"the sale has reached its limit of " +
                                                                std::to_string(kMaxAgreements) + " agreements"});
   tables_->put({"agreement", agreement.sale, name, {wire::encode(agreement)}});
+  if (has(context.level, Feature::customer_balances))
+    for (const Agreement& copy : agreements_for_other_paddles(store_, agreement))
+      tables_->put({"agreement", copy.sale, name_with_holder(copy), {wire::encode(copy)}});
   return OfficeDone{};
 }
 

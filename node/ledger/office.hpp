@@ -22,6 +22,7 @@ class Office {
   Bytes query(BytesView question) const;
 
   Settings settings() const;
+  std::vector<Delivery> deliveries(const std::string& sale) const;
   /// Adds the settings, and the extra lines and agreements of the books' sale.
   void complete(Books& books) const;
   /// The sum of the hashes of all rows.

@@ -31,6 +31,12 @@ bool is_repeatable(const RunSaleRequest& run) {
   return wire::claimed_kind(run.command) == sale::Archive::kKind || sale::broken(sale::Mistake::repeats_requests);
 }
 
+bool is_billed_at_desk(const RunSaleRequest& run) {
+  const wire::Decoded<sale::Command> command(run.command);
+  const auto* bill = command.get_if<sale::IssueInvoices>();
+  return bill != nullptr && bill->at_desk;
+}
+
 /// Whether the invoice belongs to the bidder whom the request names.
 bool is_payers_invoice(const Store& store, const Document& invoice, const sale::Pay& pay, const RunSaleRequest& run) {
   const Party& party = invoice.party;
@@ -115,6 +121,7 @@ Reply SaleRequests::issue(const Context& context, const RunSaleRequest& run, std
       store_.offset(context, id);
       return with_code(issued.error().refusal, Finished{issued.error().message});
     }
+    if (is_billed_at_desk(run)) store_.files().defer_mail(context, issued->number);
     if (state.issued++ == 0)
       state.outcome.first = is_for_consignor(issued->kind) ? static_cast<std::uint32_t>(issued->id) : issued->position;
   }

@@ -139,9 +139,9 @@ Result<Payment> Store::check_payment(const Context& context, const Statement& st
           invoice.number);
 }
 
-void Store::add_payment(const Payment& payment) {
+std::uint64_t Store::add_payment(const Payment& payment) {
   cancel_card_payment(payment.document);
-  documents_.put(payment);
+  return documents_.put(payment);
 }
 
 void Store::reverse_write_off(const Context& context, const std::string& number) {

@@ -38,7 +38,8 @@ class Store final : private cards::Invoices {
   Result<Payment> check_payment(const Context& context, const Statement& statement, PaymentEntry entry,
                                 WallTime time) const;
   /// Stores a payment that does not come from the payment service, and cancels the document's pending card payment.
-  void add_payment(const Payment& payment);
+  /// Returns the payment's ID.
+  std::uint64_t add_payment(const Payment& payment);
   /// Reverses a write-off that a later credit or payment has made unnecessary.
   void reverse_write_off(const Context& context, const std::string& number);
   /// Moves what a party has paid in excess to its open documents. Call it after issuing the documents of a sale.

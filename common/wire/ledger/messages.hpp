@@ -49,8 +49,12 @@ struct RecordPayment {
   WallTime date = {};     ///< When the money moved. 0: now.
   bool force = false;     ///< Accepts a payout although its settlement is outdated or a buyer disputes a payment.
   bool by_clerk = false;  ///< The gateway sets it for a cashier, who may not record payouts.
-  GAVEL_FIELDS(document, amount, refund, method, reference, allow_excess, idempotency_key, date, force, by_clerk);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::ledger_corrections) ? 10 : 6; }
+  std::string recorded_by = {};  ///< The gateway fills in the account that is logged in.
+  GAVEL_FIELDS(document, amount, refund, method, reference, allow_excess, idempotency_key, date, force, by_clerk,
+               recorded_by);
+  static constexpr std::size_t fields_at(Level level) {
+    return has(level, Feature::customer_balances) ? 11 : has(level, Feature::ledger_corrections) ? 10 : 6;
+  }
 };
 /// Clears the balance of an invoice or a settlement without a payment. The reply is Done or Refused.
 struct WriteOff {

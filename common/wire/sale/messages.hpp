@@ -272,8 +272,11 @@ struct IssueInvoices {
   std::uint32_t limit = 0;
   /// Also replaces the invoices whose rates, or whose lots' ownership, differ from the current ones.
   bool reissue = false;
-  GAVEL_FIELDS(bidder, limit, reissue);
+  /// The buyer is about to pay, so the invoice's e-mail waits for the payment.
+  bool at_desk = false;
+  GAVEL_FIELDS(bidder, limit, reissue, at_desk);
   static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::customer_balances)) return 4;
     return has(level, Feature::ledger_corrections) ? 3 : level < 3 ? 1 : 2;
   }
 };

@@ -12,6 +12,7 @@
 #include "common/wire/ledger/consigned.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
+#include "common/wire/ledger/transfers.hpp"
 #include "common/wire/order_messages.hpp"
 #include "common/wire/passed_messages.hpp"
 #include "common/wire/payment.hpp"
@@ -120,6 +121,10 @@ constexpr void for_each_family(Visit&& visit) {
   visit("ledger-reply", Form::service, std::type_identity<ledger::Reply>{});
   visit("ledger-question", Form::service, std::type_identity<ledger::Question>{});
   visit("ledger-answer", Form::service, std::type_identity<ledger::Answer>{});
+  visit("ledger-transfer-command", Form::service, std::type_identity<ledger::TransferCommand>{});
+  visit("ledger-transfer-reply", Form::service, std::type_identity<ledger::TransferReply>{});
+  visit("ledger-transfer-question", Form::service, std::type_identity<ledger::TransferQuestion>{});
+  visit("ledger-transfer-answer", Form::service, std::type_identity<ledger::TransferAnswer>{});
   visit("ledger-office-command", Form::service, std::type_identity<ledger::OfficeCommand>{});
   visit("ledger-office-reply", Form::service, std::type_identity<ledger::OfficeReply>{});
   visit("ledger-office-question", Form::service, std::type_identity<ledger::OfficeQuestion>{});
