@@ -107,10 +107,6 @@ void apply_new_numbers(SaleBook& book, const NewNumbers& numbers) {
   book.billing().link().touch();
 }
 
-std::uint64_t lasting_identity(const Lot& lot) {
-  return lot.record().identity != 0 ? lot.record().identity : digest_of(lot_key(lot.terms().number)).value;
-}
-
 std::string identity_in_key(const Lot& lot) { return '#' + std::to_string(lasting_identity(lot)) + '#'; }
 std::string fingerprint_in_key(const Lot& lot) { return std::to_string(fingerprint_of(lot.terms()).value); }
 
@@ -130,6 +126,10 @@ bool can_start_afresh(const Lot& lot) {
 }
 
 }  // namespace
+
+std::uint64_t lasting_identity(const Lot& lot) {
+  return lot.record().identity != 0 ? lot.record().identity : digest_of(lot_key(lot.terms().number)).value;
+}
 
 void identify_new_lot(SaleBook& book, LotIndex index, WallTime now) {
   if (!book.record().moves.renumbered) return;

@@ -83,6 +83,8 @@ std::string epoch_of(const SaleBook& book);
 bool knows_its_moves(const SaleBook& book);
 /// Why this sale can no longer change or sell the lot with this number. Empty if it can.
 std::string why_gone(const SaleBook& book, const std::string& number);
+/// Identifies a lot within its sale, whatever its number is.
+std::uint64_t lasting_identity(const Lot& lot);
 /// Distinguishes a new lot from any that had its number before.
 void identify_new_lot(SaleBook& book, std::uint32_t index, WallTime now);
 /// The end of a move's key in a renumbered sale. It identifies the lot in a backup that has other numbers.

@@ -15,6 +15,7 @@
 #include "common/text/text.hpp"
 #include "node/sale/archive.hpp"
 #include "node/sale/mail_jobs.hpp"
+#include "node/sale/moves.hpp"
 #include "node/sale/obligations.hpp"
 #include "node/sale/parties.hpp"
 #include "node/sale/privacy.hpp"
@@ -66,6 +67,11 @@ LotEntry whole_entry(const SaleBook& book, const Query& reader, LotIndex index) 
     return {std::move(terms), public_view(lot, book.now()), lot.size() > 0, book.galleries().of(index)};
   }
   return {lot.terms(), lot.view(book.now()), lot.size() > 0, book.galleries().of(index)};
+}
+
+void add_to_catalogue(Catalogue& page, const SaleBook& book, const Query& reader, LotIndex index) {
+  page.lots.push_back(whole_entry(book, reader, index));
+  if (has(reader.level, Feature::checked_edits)) page.ids.push_back(std::to_string(lasting_identity(book.lot(index))));
 }
 
 /// An upper bound on the bytes of an entry's long texts and photographs.
@@ -182,7 +188,7 @@ Answer catalogue_after(const SaleBook& book, const Query& reader, const std::str
   std::size_t text = 0;
   for (auto at = book.by_number().upper_bound(number);
        at != book.by_number().end() && page.lots.size() < kMaxPage && text < wire::kMaxFrameBytes / 2; ++at) {
-    page.lots.push_back(whole_entry(book, reader, at->second));
+    add_to_catalogue(page, book, reader, at->second);
     text += reader.level >= 3 ? bulk_of(page.lots.back()) : page.lots.back().terms.description.size();
   }
   static_assert(kMaxPage * kMaxShortDescription < wire::kMaxFrameBytes / 2);
@@ -197,7 +203,9 @@ Answer answer(const SaleBook& book, const Query& reader, const AskCatalogue& ask
   if (!ask.alone) return catalogue_after(book, reader, ask.lot);
   const auto index = book.find(ask.lot);
   if (!index) return no_such_lot(book, ask.lot);
-  return Catalogue{{whole_entry(book, reader, *index)}};
+  Catalogue page;
+  add_to_catalogue(page, book, reader, *index);
+  return page;
 }
 
 Answer answer(const SaleBook& book, const Query& /*reader*/, const AskPicture& ask) {

@@ -656,7 +656,10 @@ struct Catalogue {
   static constexpr std::uint64_t kKind = 561;
   static constexpr Level kSince = 2;
   std::vector<LotEntry> lots;
-  GAVEL_FIELDS(lots);
+  /// One for each lot. A lot keeps its ID when it is edited or renumbered, and no other lot of the sale gets it.
+  std::vector<std::string> ids = {};
+  GAVEL_FIELDS(lots, ids);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 2 : 1; }
 };
 struct Picture {
   static constexpr std::uint64_t kKind = 562;
