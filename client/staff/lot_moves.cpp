@@ -8,6 +8,7 @@
 #include "client/remote/pages.hpp"
 #include "client/staff/unsold_lot.hpp"
 #include "common/bus/clock.hpp"
+#include "common/requests/directory.hpp"
 #include "common/sale/lot_number.hpp"
 
 namespace gavel::staff {
@@ -103,7 +104,8 @@ cli::ClusterResult<LotMoves> LotMover::move(const std::vector<sale::LotEntry>& l
 }
 
 cli::ClusterResult<LotMoves> LotMover::append_to(const std::string& target, const std::vector<std::string>& numbers,
-                                                 cli::FileClient& files, const cli::RemoteSale::Progress& progress) {
+                                                 bool keep_numbers, cli::FileClient& files,
+                                                 const cli::RemoteSale::Progress& progress) {
   std::vector<sale::LotEntry> chosen;
   std::set<std::string> seen;
   for (const std::string& number : numbers) {
@@ -116,14 +118,21 @@ cli::ClusterResult<LotMoves> LotMover::append_to(const std::string& target, cons
   const auto present = receiver->lots();
   if (!present) return cli::fail(present.error());
   std::uint64_t highest = 0;
-  for (const sale::LotEntry& lot : *present) {
+  std::set<std::string> taken;
+  const auto take = [&](const std::string& number) {
     std::uint64_t value = 0;
-    std::from_chars(lot.terms.number.data(), lot.terms.number.data() + lot.terms.number.size(), value);
+    std::from_chars(number.data(), number.data() + number.size(), value);
     highest = std::max(highest, value);
-  }
+    return taken.insert(sale::lot_key(number)).second;
+  };
+  for (const sale::LotEntry& lot : *present) take(lot.terms.number);
+  std::set<std::string> kept;
+  for (const sale::LotEntry& lot : chosen)
+    if (keep_numbers && take(lot.terms.number)) kept.insert(lot.terms.number);
   LotMoves all;
   for (const sale::LotEntry& lot : chosen) {
-    auto moved = move({lot}, {target, std::to_string(++highest)}, files);
+    const std::string number = kept.contains(lot.terms.number) ? lot.terms.number : std::to_string(++highest);
+    auto moved = move({lot}, {target, number}, files);
     if (!moved && !all.empty()) moved.error().message += ". The lots before it have moved";
     if (!moved) return moved;
     all.push_back(moved->at(0));
@@ -139,6 +148,27 @@ cli::ClusterResult<handover::LotMove> LotMover::recall(const std::string& lot) {
   const handover::LotMove& now = finished->front();
   if (!is_away(now.state)) return now;
   return cli::fail(cli::ErrorKind::rejected, "cannot recall lot " + now.lot + ": " + cli::harmless(now.reason));
+}
+
+cli::ClusterResult<bool> publish_without_moved_lots(cli::Cluster& cluster, cli::RemoteSale& draft) {
+  const auto view = draft.view();
+  if (!view) return cli::fail(view.error());
+  const auto moves = LotMover(cluster, draft).list();
+  if (!moves) return cli::fail(moves.error());
+  sale::EditLots edit{.edition = view->edition};
+  for (const handover::LotMove& one : *moves)
+    if (is_away(one.state) && !one.to.sale.empty()) edit.remove.push_back(one.lot);
+  if (!edit.remove.empty()) {
+    // A sale that is published, or in which bidding has begun, refuses this permanently and keeps the lots.
+    const auto removed = draft.call(edit);
+    if (!removed &&
+        (removed.error().code == "edit_conflict"_code || removed.error().kind == cli::ErrorKind::unavailable ||
+         removed.error().kind == cli::ErrorKind::unknown || removed.error().kind == cli::ErrorKind::interrupted))
+      return cli::fail(removed.error());
+  }
+  const auto published = cluster.call(directory::PublishSale{draft.id()}, {cli::Remedy::see_sales});
+  if (!published) return cli::fail(published.error());
+  return published->changed;
 }
 
 }  // namespace gavel::staff

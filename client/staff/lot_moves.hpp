@@ -24,9 +24,11 @@ class LotMover {
   /// Fails if the target refuses a lot. The other lots move all the same.
   cli::ClusterResult<LotMoves> move(const std::vector<sale::LotEntry>& lots, const handover::Destination& to,
                                     cli::FileClient& files, const cli::RemoteSale::Progress& progress = {});
-  /// Moves these lots one at a time. They get the numbers that follow the target's highest one.
+  /// Moves these lots one at a time. They get the numbers that follow the target's highest one. With `keep_numbers`,
+  /// only those do whose own number is taken there.
   cli::ClusterResult<LotMoves> append_to(const std::string& target, const std::vector<std::string>& numbers,
-                                         cli::FileClient& files, const cli::RemoteSale::Progress& progress = {});
+                                         bool keep_numbers, cli::FileClient& files,
+                                         const cli::RemoteSale::Progress& progress = {});
   cli::ClusterResult<handover::LotMove> recall(const std::string& lot);
 
   /// Whether a command failed because the cluster is below feature level 4.
@@ -41,6 +43,9 @@ class LotMover {
   cli::RemoteSale& sale_;
   bool needs_upgrade_ = false;
 };
+
+/// Publishes a draft, without the lots that have moved to another sale. Returns false if it was already published.
+cli::ClusterResult<bool> publish_without_moved_lots(cli::Cluster& cluster, cli::RemoteSale& draft);
 
 /// Waits briefly before the next query of a poll.
 void pause_polling(cli::Cluster& cluster);

@@ -56,7 +56,8 @@ void append_typed_lots(Context& context, const TypedWords& typed) {
   {
     ProgressLine progress("moving the lots");
     moved = need(staff::LotMover(context.cluster(), opened.sale)
-                     .append_to(typed["--to"], numbers, files, [&](auto done, auto all) { progress.show(done, all); }));
+                     .append_to(typed["--to"], numbers, typed.has("--keep-numbers"), files,
+                                [&](auto done, auto all) { progress.show(done, all); }));
   }
   print_lot_moves(context, moved, {});
 }
@@ -88,7 +89,8 @@ void add_move_commands(args::Command& app, Context& context) {
               "lot assign stock 4 7 12 --to spring")
       .of_sale()
       .takes_many("NUMBER", "The lots, in the order in which they get their new numbers")
-      .needs("--to SALE", "Move them to this sale");
+      .needs("--to SALE", "Move them to this sale")
+      .flag("--keep-numbers", "Keep each lot's number if it is free there");
   SaleCommand(lot, context, recall_typed_lot, "recall", "Bring a lot back from another sale or from the shop (admin)",
               "lot recall winter/12A")
       .of_lot();

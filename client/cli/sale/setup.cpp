@@ -10,6 +10,7 @@
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/placement.hpp"
 #include "client/sheet/text_file.hpp"
+#include "client/staff/lot_moves.hpp"
 #include "client/staff/new_sale.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/lines.hpp"
@@ -204,9 +205,9 @@ void set_sale(Context& context, const TypedWords& typed) {
 }
 
 void publish_sale(Context& context, const TypedWords& typed) {
-  const auto opened = open_sale(context, typed["SALE"]);
-  const bool changed = need(context.cluster().call(directory::PublishSale{opened.id()}, {Remedy::see_sales})).changed;
-  context.output().record(sale_row(opened.view).row,
+  auto opened = open_sale(context, typed["SALE"]);
+  const bool changed = need(staff::publish_without_moved_lots(context.cluster(), opened.sale));
+  context.output().record(sale_row(opened.sale.view().value_or(opened.view)).row,
                           changed ? "published sale " + opened.id() : "sale " + opened.id() + " is already published");
 }
 

@@ -1,5 +1,6 @@
 // Creates, copies and publishes a draft sale.
 
+#include "client/staff/lot_moves.hpp"
 #include "client/staff/lot_order.hpp"
 #include "client/staff/new_sale.hpp"
 #include "client/web/office/tasks.hpp"
@@ -59,9 +60,9 @@ NewLotNumbers reorder_draft(TaskCall& call, const LotOrder& order) {
 }
 
 SaleChanged publish_draft(TaskCall& call, const NoFields& /*none*/) {
-  const std::string id = call.open_sale().id();
-  must(call.cluster.call(directory::PublishSale{id}));
-  return {id};
+  cli::RemoteSale draft = call.open_sale();
+  must(staff::publish_without_moved_lots(call.cluster, draft));
+  return {draft.id()};
 }
 
 }  // namespace

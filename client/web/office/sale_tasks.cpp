@@ -35,13 +35,15 @@ handover::LotMove move_to_sale(TaskCall& call, const MoveRequest& request) {
 struct ChosenLots {
   std::string to = {};  ///< The ID of the sale that receives the lots.
   std::vector<std::string> lots = {};
-  GAVEL_FIELDS(to, lots);
+  bool keep_numbers = false;  ///< A lot keeps its number if that is free there.
+  GAVEL_FIELDS(to, lots, keep_numbers);
 };
 
 handover::LotMoves move_chosen_lots(TaskCall& call, const ChosenLots& request) {
   if (request.to.empty()) throw TaskFailure(cli::ErrorKind::misused, "set `to` to the sale that receives the lots");
   cli::RemoteSale sale = call.open_sale();
-  return {must(staff::LotMover(call.cluster, sale).append_to(request.to, request.lots, call.files))};
+  return {
+      must(staff::LotMover(call.cluster, sale).append_to(request.to, request.lots, request.keep_numbers, call.files))};
 }
 
 handover::LotMove recall_moved_lot(TaskCall& call, const NoFields& /*none*/) {
