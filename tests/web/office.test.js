@@ -81,9 +81,10 @@ await inHouse({}, async (house, claim) => {
     await type(other, 'Title, Lot 4', 'Wool rug');
     await until(async () => (await termsOf('4')).terms.title === 'Wool rug');
     await type(page, 'Title, Lot 4', 'Silk rug');
-    await shows(page, '#notice', 'A colleague');
+    await shows(page, '#notice', 'Title: Wool rug');
     const [{ terms }, rug] = [await termsOf('2'), await termsOf('4')];
     assert.deepEqual([terms.title, terms.reserve, rug.terms.title], ['Bracket clock', 9000, 'Wool rug']);
+    await page.reload();
     await other.close();
   });
 
@@ -156,6 +157,8 @@ await inHouse({}, async (house, claim) => {
     const colleague = await open('/office#/sales/winter/invoices');
     await press(colleague, `Refund: ${anns}`);
     await fillIn(page, `Refund: ${anns}`);
+    await colleague.click('dialog[open] button.main');
+    await read(colleague, 'dialog .wrong', 'Balance: €0.00');
     await colleague.click('dialog[open] button.main');
     await shows(colleague, 'dialog .wrong', 'not overpaid');
     await colleague.close();

@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { programs, root } from './house.js';
+import { browserFor, logIn, press } from './browser.js';
+import { inHouse, programs, root } from './house.js';
 
 /** The requests that the pages send only through a task. @type {Record<string, string[]>} */
 const sentByTasks = {
@@ -81,4 +82,56 @@ test('no page names a command or an option, not even in an error from the cluste
     ['12.50 EUR is not flagged; see gavel ledger card list --flagged', '12.50 EUR is not flagged.'],
     ['it is sold. Run gavel lot cancel, or use --force. Then retry', 'It is sold. Then retry.'],
   ]) assert.equal(wordsFor({ message }), shown);
+});
+
+const termNames = { 'soft-close': 'window', disclosure: 'full_disclosure' };
+/**
+ * Each command that edits a record, with the screen and the buttons of its forms. An option needs a field of its own name,
+ * unless `names` has another one, or `without` says why it has none.
+ * @type {{command: string, screen: string, forms: string[], names?: Record<string, string>, without?: Record<string, string>}[]}
+ */
+const records = [
+  { command: 'lot correct', screen: 'sales/winter/lots', forms: ['Edit: Lot 1'], names: { reason: 'why', estimate: 'estimate_low', 'tax-on': 'taxed' },
+    without: { picture: 'The table takes the files.' } },
+  { command: 'sale set', screen: 'sales/winter/overview', forms: ['Edit terms', 'Edit viewing and collection', 'Edit summary'],
+    names: { ...termNames, summary: 'description' }, without: { cover: 'The screen takes the file.', replicas: 'An operator sets this.' } },
+  { command: 'sale start', screen: 'sales/winter/overview', forms: ['Schedule'], names: { at: 'start', until: 'end', duration: 'end', live: 'kind' } },
+  { command: 'person set', screen: 'people/1', forms: ['Edit'] },
+  { command: 'person bank', screen: 'people/1', forms: ['Change the bank account'], without: { remove: 'Staff clear the fields.' } },
+  { command: 'person terms', screen: 'people/1', forms: ['Set the commission'], without: { currency: 'The form uses the currency of the house.' } },
+  { command: 'person requirements', screen: 'settings', forms: ['Edit rules'],
+    names: { email: 'email_required', address: 'address_required', approval: 'bidders_approved' } },
+  { command: 'sale defaults', screen: 'settings', forms: ['Edit default terms'], names: termNames,
+    without: { currency: 'The form uses the currency of the house.', reset: 'Staff clear the fields.' } },
+  { command: 'ledger house', screen: 'settings', forms: ['Edit invoice details'], names: { name: 'company', paper: 'letter_paper' } },
+  { command: 'cluster profile', screen: 'settings', forms: ['Edit branding'], without: { logo: 'The screen takes the file.' } },
+  { command: 'cluster settings', screen: 'settings', forms: ['Edit rules', 'Default limit', 'Edit archiving'],
+    names: { accounts: 'accounts_required', bidders: 'bidders_approved', 'archive-after': 'after', limit: 'minor' }, without: { replicas: 'An operator sets this.' } },
+  { command: 'account policy', screen: 'settings', forms: ['Login rules'], names: { 'password-rules': 'strong_passwords', 'min-length': 'minimum_length' } },
+];
+
+await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
+  await house.sale('winter', 1);
+  await house.gavel('person add --name Sue');
+  const { url } = await house.web();
+  const page = await (await browserFor(house))(`${url}/office`);
+  await press(page, 'Log in');
+  await logIn(page, 'office');
+  await page.locator('dialog').waitFor({ state: 'detached' });
+
+  for (const { command, screen, forms, names = {}, without = {} } of records)
+    await claim(`the office has a field for each option of gavel ${command}`, async () => {
+      const [help] = String(execFileSync(`${programs}/gavel`, [...command.split(' '), '--help'])).split('Global options:');
+      const options = [...help.matchAll(/^ {2}--([a-z-]+)/gm)].map(found => found[1]);
+      assert.ok(options.length > 1, help);
+      await page.goto(`${url}/office#/${screen}`);
+      const fields = [];
+      for (const form of forms) {
+        await press(page, form);
+        await page.locator('dialog[open]').waitFor();
+        fields.push(...await page.locator('dialog[open] [data-field]').evaluateAll(all => all.map(one => one.dataset.field)));
+        await press(page, 'Cancel');
+      }
+      assert.deepEqual(options.filter(option => !fields.includes(names[option] ?? option.replaceAll('-', '_'))).sort(), Object.keys(without).sort());
+    });
 });

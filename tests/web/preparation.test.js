@@ -41,12 +41,12 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await hasTitle(9, 'Rug');
     await tick(9);
     await fillIn(page, 'Move to another sale');
-    await shows(page, '#notice', '9 → 1');
+    await shows(page, '#notice', '9 → 9');
   });
 
   await claim('a wrong date is corrected, and visitors read how to view and collect', async () => {
     await follow(page, 'Overview');
-    await shows(page, '.entries li', 'Withdrawn lots that the catalogue would show: 9');
+    await shows(page, '.entries li', 'Lots in the catalogue: 2');
     await fillIn(page, 'Schedule', { 'Close the first lot': inDays(30) });
     await fillIn(page, 'Reschedule', { 'Close the first lot': inDays(3) });
     await fillIn(page, 'Edit viewing and collection', { Viewing: 'Friday <b>10</b> to 6', Collection: 'Within a week' });

@@ -216,6 +216,7 @@ export interface components {
         };
         Catalogue: {
             lots: components["schemas"]["LotEntry"][];
+            ids: string[];
         };
         Categories: {
             categories: string[];

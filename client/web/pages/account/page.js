@@ -38,6 +38,10 @@ const parts = new Map();
 /** @type {Map<string, Card>} */
 const cards = new Map();
 
+/** When the bids were last read, or 0 if the device has been offline since. */
+let readAt = 0;
+
+const isCurrent = () => Date.now() - readAt < 2 * refreshInterval;
 const now = () => performance.now() + clockOffset;
 const awaitsInvoice = () =>
   sales.some(
@@ -87,7 +91,7 @@ function rowOf(sale, own) {
   set(fill(name, ...nameOf(terms)), { href: lotUrl(sale.sale, view.number) });
   fill(
     state,
-    standingOf(fate, highest),
+    standingOf(own, isCurrent()),
     ' ',
     !['won', 'offered'].includes(fate) &&
       el('span.quiet', isCountingDown(lot) && `${t('Closes in')} `, timeOrState(lot)),
@@ -133,7 +137,7 @@ function drawWatchlist() {
       const card = cards.get(`${sale}/${lot}`) ?? new Card();
       const own = sales.find(one => one.sale === sale)?.lots.find(one => one.view.number === lot);
       cards.set(`${sale}/${lot}`, card);
-      return card.draw({ sale, terms, view, now: now() }, own && standingOf(own.fate, own.highest));
+      return card.draw({ sale, terms, view, now: now() }, own && standingOf(own, isCurrent()));
     }),
   );
   $('no-watched').hidden = watchlist.lots.length > 0;
@@ -180,6 +184,7 @@ async function read(all, readList = readBids) {
   await Promise.all([readList(), readWatchlist().catch(complain)]);
   if (reading !== readings) return;
   sales = bids.sales;
+  readAt = Date.now();
   clockOffset = bids.now - performance.now();
   if (all || awaitsInvoice() || invoices.all().some(one => one.balance !== 0))
     await readInvoices(sales.filter(sale => sale.available).map(viewOf)).catch(complain);
@@ -222,4 +227,9 @@ startPage(async () => {
 });
 setInterval(() => $('own').hidden || document.hidden || draw(), 1000);
 setInterval(refresh, refreshInterval);
+addEventListener('offline', () => {
+  readAt = 0;
+  draw();
+});
+addEventListener('online', refresh);
 document.addEventListener('visibilitychange', refresh);

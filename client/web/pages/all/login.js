@@ -128,6 +128,26 @@ function showCodeIfNeeded(place, error) {
   place.querySelector('input')?.focus();
 }
 
+/** Replaces a login that has ended, and leaves the page as it is. @param {string} name */
+export function logInAgain(name) {
+  const secondFactor = set(el('div'), { hidden: '' });
+  return ask(
+    t('Your login has ended.'),
+    [el('p.renewal', t('To keep what you typed, log in again as {0}.', name)), passwordField(), secondFactor],
+    t('Log in'),
+    async ({ password, code = '' }) => {
+      try {
+        const remember = Boolean(account.me?.remembered_use);
+        const me = await gavel.signIn({ name, password, code: code.trim(), remember, device: device() });
+        await become(me, false, !account.me);
+      } catch (error) {
+        showCodeIfNeeded(secondFactor, error);
+        throw error;
+      }
+    },
+  );
+}
+
 /** @param {(label: string, step: Step) => HTMLElement} goTo @param {string} name */
 function askForLogin(goTo, name) {
   const nameField = field(t('E-mail address or user name'), {

@@ -83,11 +83,13 @@ export const nameOf = terms => [
 
 /**
  * Returns a bidder's standing as a shape and a word.
- * @param {Api['MyLot']['fate']} fate
- * @param {number} [highest] the bidder's highest valid bid
+ * @param {{fate: Api['MyLot']['fate'], view: Api['LotView'], highest?: number}} own with the highest valid bid
+ * @param {boolean} isCurrent false if the page may have missed a bid
  */
-export function standingOf(fate, highest) {
-  if (fate === 'outbid' && highest === 0) return el('span.st.out', t('Bid voided'));
+export function standingOf({ fate, view, highest }, isCurrent) {
+  if (['outbid', 'waits'].includes(fate) && highest === 0) return el('span.st.out', t('Bid voided'));
+  if (fate === 'leads' && !isCurrent) return el('span.st.watch', t('Status unknown'));
+  if (fate === 'leads' && view.reserve === 'not_met') return el('span.st.move.long', t('Leading, reserve not met'));
   const [shape, word] = {
     waits: ['watch', t('Bid placed')],
     leads: ['lead', t('Leading')],

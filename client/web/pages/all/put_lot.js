@@ -8,7 +8,7 @@ import { t } from './words.js';
  * The cluster accepts a change only for the catalogue's current edition. If another change came first, this starts
  * again.
  * @param {string} api the sale's path @param {string} number
- * @param {((current: Api['LotTerms']) => Api['LotTerms']) | null} change null adds the lot `added`
+ * @param {((current: Api['LotTerms'], id?: string) => Api['LotTerms']) | null} change null adds the lot `added`
  * @param {string} reason @param {object} [added] @returns {Promise<Api['LotTerms']>}
  */
 export async function putLot(api, number, change, reason, added) {
@@ -19,7 +19,7 @@ export async function putLot(api, number, change, reason, added) {
       .get(`${api}/catalogue`, { lot: number, alone: true })
       .catch(error => (!change && error.status === 404 ? null : Promise.reject(error)));
     if (!change && found) throw new Error(t('Lot {0} already exists. Choose another number.', number));
-    const lot = change ? change(found.lots[0].terms) : added;
+    const lot = change ? change(found.lots[0].terms, found.ids[0]) : added;
     try {
       await gavel.command(`${api}/catalogue`, { lot, reason, edition });
       return /** @type {Api['LotTerms']} */ (lot);

@@ -1,15 +1,26 @@
 // The dialog that corrects a sold lot's buyer or price, at the clerk's desk and in the back office.
+import { stateCheck } from './changes.js';
 import { checkbox, el, field } from './dom.js';
 import { PaddleNames } from './paddles.js';
 import { ask, gavel, isStaff } from './site.js';
-import { bareAmount, priceIn, t } from './words.js';
+import { checkAmount } from './slips.js';
+import { bareAmount, money, priceIn, t } from './words.js';
 
 /** @import { Api } from './words.js' */
 
 export const overrideLabel = () => t('Override the reserve, other bids and the bidding limit');
 
+/** Describes what a correction of the lot would replace. @param {Api['LotView']} view */
+export function outcomeOf({ state, leader, price, offered_to }) {
+  if (offered_to) return t('Offered to paddle {0}', offered_to);
+  if (state === 'sold') return `${t('Sold')}: ${t('Paddle {0}', leader)}, ${money(price)}`;
+  return state === 'passed' ? t('Unsold') : state === 'withdrawn' ? t('Withdrawn') : t('Still available');
+}
+
 /** @param {string} api the sale's address @param {Api['LotView']} view */
-export function correctResult(api, { number: lot, leader, price }) {
+export function correctResult(api, view) {
+  const { number: lot, leader, price } = view;
+  const checkState = stateCheck(view, outcomeOf);
   const paddle = field(t('Paddle number'), {
     name: 'paddle',
     value: leader,
@@ -34,8 +45,10 @@ export function correctResult(api, { number: lot, leader, price }) {
       isStaff() && checkbox(overrideLabel(), { name: 'force' }),
     ],
     t('Confirm'),
-    typed =>
-      gavel.command(`${api}/results`, {
+    async typed => {
+      if (!typed.unsold) await checkAmount(t('Hammer price'), priceIn(typed.price, price.currency), price.minor);
+      checkState((await gavel.get(`${api}/catalogue`, { lot, alone: true })).lots[0].view);
+      await gavel.command(`${api}/results`, {
         results: [
           typed.unsold
             ? { lot }
@@ -44,7 +57,8 @@ export function correctResult(api, { number: lot, leader, price }) {
         reason: typed.reason.trim(),
         replace: true,
         force: Boolean(typed.force),
-      }),
+      });
+    },
   );
   paddle.querySelector('input')?.select();
   return answer;

@@ -29,6 +29,10 @@ export const watch = await openBoard();
 export const { board } = watch;
 document.querySelector('main')?.removeAttribute('hidden');
 
+/** The socket notices a lost network only after several seconds, so this lasts from then until its next message. */
+let wasOffline = false;
+export const isCurrent = () => watch.connected && board.available && !wasOffline;
+
 /**
  * Has `draw` called now, with each change, and when the clock moves on.
  * @param {(changes?: Api['SaleBoard']) => void} draw
@@ -36,15 +40,25 @@ document.querySelector('main')?.removeAttribute('hidden');
 export function follow(draw) {
   let available = true;
   // A web server can be back before the sale is.
-  watch.onconnection = connected => (connected && !board.available) || tellConnection(connected);
+  watch.onconnection = connected => {
+    if (!connected || board.available) tellConnection(connected);
+    draw();
+  };
+  addEventListener('offline', () => {
+    wasOffline = true;
+    tellConnection(false);
+    draw();
+  });
   watch.onchange = changes => {
+    const isBack = wasOffline && navigator.onLine;
+    if (isBack) wasOffline = false;
     if (!board.available)
       notice(
         'out',
         t('Temporarily unavailable'),
         t('Bidding will resume automatically. No lot closes during the outage.'),
       );
-    else if (!available) tellConnection(true);
+    else if (!available || isBack) tellConnection(true);
     available = board.available;
     draw(changes);
   };

@@ -21,6 +21,8 @@ export const account = {
   isLeaving: false,
   /** @type {() => unknown} */
   onchange: () => undefined,
+  /** Runs when the login has ended, and returns whether the user has replaced it. */
+  renew: async () => false,
 };
 
 export const isStaff = () => account.me?.profile.role === 'house';
@@ -34,13 +36,13 @@ let changes = 0;
 let nextCheck;
 
 /** @param {Api['SessionNow'] | null} me @param {boolean} [hasEnded] */
-export async function become(me, hasEnded = false) {
+export async function become(me, hasEnded = false, redraws = true) {
   ++changes;
   isKnown = true;
   Object.assign(account, { me, hasEnded, isLeaving: false });
   if (navigator.cookieEnabled && me) localStorage.setItem(loginKey, '');
   else if (navigator.cookieEnabled && !hasEnded) localStorage.removeItem(loginKey);
-  await account.onchange();
+  if (redraws) await account.onchange();
 }
 
 /**
@@ -56,6 +58,7 @@ export async function checkLogin() {
     .catch(error => (['no_session', 'not_open'].includes(verdictOf(error)) ? null : undefined));
   if (before !== changes) return;
   clearTimeout(nextCheck);
+  if (me === null && !account.isLeaving && ((await account.renew()) || before !== changes)) return;
   if (me === undefined) nextCheck = setTimeout(checkLogin, 5000);
   if (me && !me.remembered_use) gavel.command('/api/account/stay').catch(explain);
   if (isKnown && (me === undefined || summaryOf(me) === summaryOf(account.me))) return;
@@ -82,7 +85,8 @@ export async function recognise() {
 
 /** As wordsFor, and a login that has ended is forgotten. @param {unknown} error */
 export function explain(error) {
-  if (verdictOf(error) === 'no_session' && account.me) void checkLogin();
+  // Without a login, a draft sale does not exist.
+  if (['no_session', 'unknown_sale'].includes(verdictOf(error)) && (account.me || account.hasEnded)) void checkLogin();
   return wordsFor(error);
 }
 
@@ -129,7 +133,7 @@ export function tellConnection(connected) {
  * @param {(values: Record<string, string>) => unknown} submit @returns {Promise<boolean>} whether it succeeded
  */
 export function ask(title, content, action, submit) {
-  const dialog = set(document.createElement('dialog'), { 'aria-label': title });
+  const dialog = set(document.createElement('dialog'), { 'aria-label': title, 'data-account': account.me?.account });
   const wrong = set(el('p.wrong'), { role: 'alert' });
   const form = fill(
     document.createElement('form'),

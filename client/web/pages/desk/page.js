@@ -25,6 +25,7 @@ import {
 } from '../all/sale.js';
 import { accountButton, loggedIn } from '../all/login.js';
 import { account, ask, complain, explain, gavel, isStaff, notice, recognise, verdictOf } from '../all/site.js';
+import { checkBid } from '../all/slips.js';
 import { priceIn, t, time, translatePage } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -147,6 +148,7 @@ function askAnother(view) {
     t('Confirm'),
     async ({ typed, reason }) => {
       const price = priceIn(typed, currency);
+      await checkBid({ terms: board.lots[view.number], view }, price.minor, board.sale.terms.factor);
       if (!isStaff() && !view.bids && price.minor < board.lots[view.number].start_price.minor)
         throw new Error(t('Only an admin can open a lot below its start price.'));
       if (mayLower && price.minor < board.lots[view.number].start_price.minor) {

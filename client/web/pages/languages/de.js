@@ -427,6 +427,68 @@ export default {
   'Last day': 'Letzter Tag',
   'Last lot closes': 'Letztes Los endet',
   'Leading': 'Führend',
+  'This has changed since you opened it, so nothing was saved. It now has:':
+    'Dies wurde inzwischen geändert, daher wurde nichts gespeichert. Aktueller Stand:',
+  'To go ahead anyway, submit it again.': 'Um trotzdem fortzufahren, senden Sie Ihre Eingabe noch einmal ab.',
+  '{0}: {1} is {2} times as much as {3}.': '{0}: {1} ist {2}-mal so viel wie {3}.',
+  '{0}: {1} is far below {2}.': '{0}: {1} liegt weit unter {2}.',
+  'Discard your changes?': 'Änderungen verwerfen?',
+  'What you entered has not been saved.': 'Ihre Eingaben sind nicht gespeichert.',
+  'Discard': 'Verwerfen',
+  'You are logged in again. You can now save your changes.':
+    'Sie sind wieder angemeldet und können Ihre Änderungen jetzt speichern.',
+  'To keep what you typed, log in again as {0}.': 'Melden Sie sich erneut als {0} an, um Ihre Eingaben zu behalten.',
+  'The lots have just been renumbered. Try again.':
+    'Die Lose wurden gerade neu nummeriert. Versuchen Sie es noch einmal.',
+  'Ownership': 'Eigentum',
+  'Our own stock': 'Eigenware',
+  'Donated': 'Gespendet',
+  'No royalty': 'Kein Folgerecht',
+  'The buyer pays it': 'Zahlt der Käufer',
+  'The seller pays it': 'Zahlt der Verkäufer',
+  'Set a commission for this lot': 'Eigene Provision für dieses Los',
+  'Set a premium for this lot': 'Eigenes Aufgeld für dieses Los',
+  'Symbols beside the number, such as *': 'Zeichen neben der Nummer, etwa *',
+  'Without a treatment, tax applies to': 'Ohne Steuerbehandlung wird besteuert',
+  'The premium': 'Das Aufgeld',
+  'The premium and the hammer price': 'Aufgeld und Zuschlagspreis',
+  'Kind of auction': 'Auktionsart',
+  'Rising bids': 'Steigende Gebote',
+  'Falling price (Dutch)': 'Fallender Preis (holländisch)',
+  'Sealed bids, second price (Vickrey)': 'Verdeckte Gebote, Zweitpreis (Vickrey)',
+  'Dutch auction: price drop': 'Holländische Auktion: Abschlag',
+  'Dutch auction: seconds between drops': 'Holländische Auktion: Sekunden zwischen Abschlägen',
+  'More fields': 'Weitere Felder',
+  'A colleague has deleted or replaced lot {0}, {1}, so nothing was saved. Copy what you need, then reload the page.':
+    'Jemand hat Los {0}, {1}, gelöscht oder ersetzt, daher wurde nichts gespeichert. Kopieren Sie, was Sie brauchen, und laden Sie die Seite neu.',
+  'A colleague has merged or deleted this record, so nothing was saved. Copy what you need, then reload the page.':
+    'Jemand hat diesen Eintrag zusammengeführt oder gelöscht, daher wurde nichts gespeichert. Kopieren Sie, was Sie brauchen, und laden Sie die Seite neu.',
+  'A colleague has changed these lots, so none was deleted. Check them, then try again.':
+    'Jemand hat diese Lose geändert, daher wurde keines gelöscht. Prüfen Sie die Lose und versuchen Sie es noch einmal.',
+  'Keep their numbers where they are free': 'Nummern behalten, soweit sie frei sind',
+  'The lots keep their consignors and photographs. A lot that needs a new number goes to the end.':
+    'Die Lose behalten ihre Einlieferer und Fotos. Ein Los, das eine neue Nummer braucht, kommt ans Ende.',
+  'Longest extension of a lot in minutes (empty: no limit)':
+    'Längste Verlängerung eines Loses in Minuten (leer: unbegrenzt)',
+  'Ask about bids above this many times the minimum (empty: never)':
+    'Nachfragen bei Geboten über diesem Vielfachen des Mindestgebots (leer: nie)',
+  'Seconds without the clerk until a live lot pauses (empty: never)':
+    'Sekunden ohne Verbindung zum Pult, bis ein Live-Los pausiert (leer: nie)',
+  'Letterhead': 'Briefkopf',
+  'These lots have moved to another sale. They leave this catalogue, and you can no longer recall them: {0}':
+    'Diese Lose sind in einer anderen Auktion. Sie werden aus diesem Katalog entfernt und lassen sich nicht mehr zurückholen: {0}',
+  'Delivery: street': 'Lieferung: Straße',
+  'Delivery: postcode': 'Lieferung: Postleitzahl',
+  'Delivery: city': 'Lieferung: Ort',
+  'Delivery: state or region': 'Lieferung: Bundesland oder Region',
+  'Delivery: country code': 'Lieferung: Ländercode',
+  'Currently: {0}': 'Derzeit: {0}',
+  'Status unknown': 'Stand unbekannt',
+  'Leading, reserve not met': 'Führend, Mindestpreis nicht erreicht',
+  'Leading on {0}, reserve not met on {1}': 'Führend bei {0}, Mindestpreis nicht erreicht bei {1}',
+  'We have not received your last bid on lot {0}.': 'Ihr letztes Gebot auf Los {0} ist nicht eingegangen.',
+  'Reason (on the credit note, and public on the page of a cancelled lot)':
+    'Grund (steht auf der Gutschrift und öffentlich auf der Seite eines stornierten Loses)',
   'Leading on {0}': 'Führend bei {0}',
   'Leave out': 'Auslassen',
   'Left out': 'Ausgelassen',
@@ -733,8 +795,6 @@ export default {
   'All lots get new numbers from 1, without gaps. Print labels and receipts afterwards.':
     'Alle Lose werden lückenlos ab 1 nummeriert. Drucken Sie Etiketten und Belege erst danach.',
   'Move to another sale': 'In andere Auktion verschieben',
-  'The lots get the next free numbers there, and keep their consignors and photographs.':
-    'Die Lose erhalten dort die nächsten freien Nummern und behalten Einlieferer und Fotos.',
   'Select lot {0}': 'Los {0} auswählen',
   'Clear the selection ({0})': 'Auswahl aufheben ({0})',
   'Select all': 'Alle auswählen',

@@ -1,6 +1,7 @@
 // Repairs of an issued document: credit notes, cancelled settlements and reversed payments.
 import { gavel } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
+import { balanceCheck } from './data.js';
 import { amount, choice, edit, required, text } from './forms.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -37,7 +38,11 @@ export async function credit(invoice, reissue) {
         invoice.sale ? t('Only these lots, separated by spaces') : t('Only these line numbers, separated by spaces'),
       ),
       amount: part,
-      reason: required(t('Reason (the credit note prints it)')),
+      reason: required(
+        hasLots
+          ? t('Reason (on the credit note, and public on the page of a cancelled lot)')
+          : t('Reason (the credit note prints it)'),
+      ),
     },
     async ({ outcome: chosen, lots, ...rest }) => {
       const decides = !outcome.element.hidden;
@@ -48,6 +53,7 @@ export async function credit(invoice, reissue) {
     },
     {
       action: t('Issue'),
+      check: balanceCheck(invoice),
       about: hasLots
         ? t(
             'Without lots, this applies to all lots of the invoice. An amount only reduces the price. Bidders can see why a sale was cancelled.',

@@ -1,8 +1,10 @@
 // What staff agree with one buyer or consignor in a sale: extra charges, a tax status and a commission.
+import { changeWarning } from '../all/changes.js';
 import { gavel, whole } from '../all/site.js';
+import { checkAmount } from '../all/slips.js';
 import { rate, t } from '../all/words.js';
 import { nameOf, personFinder, readPeople, sum } from './data.js';
-import { amount, choice, count, doubleCheck, edit, required, tick, tiers } from './forms.js';
+import { amount, choice, count, doubleCheck, edit, editRecord, required, tick, tiers } from './forms.js';
 import { readLedgerSettings, treatmentOptions } from './tax.js';
 import { h, orEmpty, rowAction, section, table } from './view.js';
 
@@ -62,6 +64,7 @@ export async function addExtra(sale, seller) {
         await doubleCheck(
           t('The discount of {0} is more than the hammer total of {1}.', sale.money(extra.amount), sale.money(hammer)),
         );
+      else await checkAmount(extra.description, { minor: extra.amount, currency: sale.currency }, hammer);
       await gavel.command('/api/ledger/extras', { extra: { ...extra, sale: sale.id, party } });
     },
     {
@@ -80,13 +83,18 @@ export async function setTaxStatus(sale, old) {
     name,
     name || t('The usual one'),
   ]);
+  const warn = changeWarning();
   return edit(
     t('Set a tax status'),
     { paddle: count(t('Paddle'), old?.paddle ?? 0), tax_status: choice(t('Tax status'), statuses, old?.tax_status) },
-    async values =>
-      gavel.command('/api/ledger/agreements', {
+    async values => {
+      const stored = (await readAgreements(sale)).find(one => one.paddle === values.paddle)?.tax_status ?? '';
+      const seen = old?.paddle === values.paddle ? old.tax_status : '';
+      warn([seen, values.tax_status].includes(stored) ? [] : [`${t('Tax status')}: ${stored || t('The usual one')}`]);
+      await gavel.command('/api/ledger/agreements', {
         agreement: { ...values, sale: sale.id, party: await buyerWith(sale, values.paddle) },
-      }),
+      });
+    },
     { about: t('It applies when you next issue invoices. The tax rules under Settings define the statuses.') },
   );
 }
@@ -110,22 +118,31 @@ export function taxStatuses(sale, agreements) {
 
 /** @param {Sale} sale @param {Api['SaleParty']} seller @param {string} name @param {Api['Band'][] | null | undefined} agreed */
 const setCommission = (sale, seller, name, agreed) =>
-  edit(
+  editRecord(
     name,
-    {
+    agreed,
+    async () => commissionOf(await readAgreements(sale), seller),
+    agreed => ({
       bands: tiers(t('Seller’s commission'), 'rate', agreed ?? sale.view.terms.commission, sale.currency),
       usual: tick(t('Use the usual commission instead')),
-    },
+    }),
     ({ bands, usual }) =>
       gavel.command('/api/ledger/agreements', {
         agreement: { sale: sale.id, party: consignorOf(seller), commission: usual ? null : bands },
       }),
-    { about: t('This applies to the lots of this sale that are not settled and have no commission of their own.') },
+    {
+      about: t('This applies to the lots of this sale that are not settled and have no commission of their own.'),
+      together: true,
+    },
   );
 
 /** @param {Api['Party']} party @param {Api['SaleParty']} seller */
 const isSeller = (party, seller) =>
   party.key.person ? party.key.person === seller.key.person : party.account === seller.name;
+
+/** @param {Api['Agreement'][]} agreements @param {Api['SaleParty']} seller */
+const commissionOf = (agreements, seller) =>
+  agreements.find(one => !one.paddle && isSeller(one.party, seller))?.commission;
 
 /**
  * A sale remembers every name that a consignor has had. Keep one for each person, preferably one that a lot uses.
@@ -155,7 +172,7 @@ export async function consignorsSection(sale) {
   const findPerson = personFinder(await readPeople(sellers.map(seller => seller.key.person)));
   const rows = sellers.map(seller => {
     const person = findPerson(`person:${seller.key.person}`);
-    const agreed = agreements.find(one => !one.paddle && isSeller(one.party, seller))?.commission;
+    const agreed = commissionOf(agreements, seller);
     return { seller, name: person ? nameOf(person) : seller.name, agreed };
   });
   return () =>

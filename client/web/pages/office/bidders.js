@@ -1,7 +1,10 @@
 // The bidders of one sale: approvals, paddles, limits and absentee bids.
+import { changeWarning } from '../all/changes.js';
 import { gavel, isStaff, notice } from '../all/site.js';
+import { checkBid } from '../all/slips.js';
 import { t } from '../all/words.js';
-import { amount, count, edit, onlyChanged, required } from './forms.js';
+import { isSameLot } from './data.js';
+import { amount, count, edit, editRecord, onlyChanged, required } from './forms.js';
 import { doubts, identify, personChoice, reviewParties } from './parties.js';
 import { approvals, editPerson, personLink } from './people.js';
 import { RemoteList } from './remote.js';
@@ -60,33 +63,44 @@ const registerKnown = async sale =>
 
 /** @param {Sale} sale @param {Api['BidderEntry']} bidder @param {Api['FoundBidder']['person']} person */
 const editPaddle = (sale, bidder, person) =>
-  edit(
+  editRecord(
     t('Paddle {0}', bidder.paddle),
-    { paddle: count(t('Paddle'), bidder.paddle), limit: amount(t('Bidding limit'), bidder.limit, sale.currency) },
-    values =>
+    bidder,
+    () => sale.currentBidder(bidder),
+    bidder => ({
+      paddle: count(t('Paddle'), bidder.paddle),
+      limit: amount(t('Bidding limit'), bidder.limit, sale.currency),
+    }),
+    (values, bidder) =>
       person && bidder.person
         ? register(sale, { person: person.id, ...onlyChanged(bidder, values) })
         : gavel.command(`${sale.api}/bidders`, { bidder: bidder.name, ...onlyChanged(bidder, values) }),
   );
 
 /** @param {Sale} sale @param {Api['BidderEntry']} bidder */
-const absenteeBid = (sale, bidder) =>
-  edit(
+function absenteeBid(sale, bidder) {
+  const warn = changeWarning();
+  return edit(
     t('Absentee bid for paddle {0}', bidder.paddle),
     { lot: required(t('Lot number')), minor: amount(t('Maximum bid'), 0, sale.currency) },
     async ({ lot, minor }) => {
-      const kind = sale.lots.find(one => one.terms.number.toLowerCase() === lot.toLowerCase())?.terms.kind ?? 'english';
+      const seen = sale.lots.find(one => one.terms.number.toLowerCase() === lot.toLowerCase());
+      const current = await sale.readLot(lot);
+      const name = `${t('Lot {0}', lot)}, ${current.terms.title}`;
+      warn(seen && !isSameLot(seen, current) ? [name] : []);
+      await checkBid(current, minor, sale.view.terms.factor);
       const { verdict } = await gavel.command(`${sale.lotApi(lot)}/bids`, {
         bidder: bidder.name,
         amount: { minor, currency: sale.currency },
-        maximum: kind === 'english',
+        maximum: current.terms.kind === 'english',
         meant: true,
         via: 'absentee',
       });
       if (verdict === 'outbid') notice('out', t('Outbid by an earlier maximum bid'));
-      else notice('lead', t('Bid placed'), `${t('Lot {0}', lot)}, ${sale.money(minor)}`);
+      else notice('lead', t('Bid placed'), `${name}, ${sale.money(minor)}`);
     },
   );
+}
 
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function biddersTab(sale) {

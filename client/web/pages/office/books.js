@@ -1,4 +1,5 @@
 // The books of all sales and the shop: totals, open balances, card payments and the journal.
+import { changeWarning } from '../all/changes.js';
 import { url } from '../all/config.js';
 import { gavel } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
@@ -136,8 +137,9 @@ const exportJournal = () =>
   );
 
 /** @param {string[]} accounts @param {Api['AccountNumber']} [old] */
-const editAccountNumber = (accounts, old) =>
-  edit(
+function editAccountNumber(accounts, old) {
+  const warn = changeWarning();
+  return edit(
     t('Set an account number'),
     {
       account: choice(
@@ -147,8 +149,15 @@ const editAccountNumber = (accounts, old) =>
       tax_code: text(t('Only for this tax code, such as output-19'), old?.tax_code, { readonly: old && '' }),
       number: text(t('Number (empty: remove it)'), old?.number),
     },
-    values => gavel.command('/api/ledger/accounts', { numbers: [values] }),
+    async values => {
+      /** @type {Api['AccountNumbers']} */
+      const { numbers } = await orEmpty(gavel.get('/api/ledger/accounts'), { numbers: [] });
+      const stored = numbers.find(one => one.account === values.account && one.tax_code === values.tax_code)?.number;
+      warn([old?.number, values.number].includes(stored) ? [] : [`${values.account}: ${stored ?? '–'}`]);
+      await gavel.command('/api/ledger/accounts', { numbers: [values] });
+    },
   );
+}
 
 /** @returns {Promise<Draw>} */
 export async function booksScreen() {

@@ -1,6 +1,7 @@
 // Corrections of a lot or a sale: pause, resume, end, withdraw, reopen, offer and void. Each needs a reason.
+import { stateCheck } from '../all/changes.js';
 import { isKnockedDown } from '../all/lots.js';
-import { correctResult } from '../all/result_dialog.js';
+import { correctResult, outcomeOf } from '../all/result_dialog.js';
 import { gavel, isStaff, whole } from '../all/site.js';
 import { t, time } from '../all/words.js';
 import { choice, edit, moment, reason } from './forms.js';
@@ -39,9 +40,11 @@ function possibleFor({ state, bids, offered_to }) {
 }
 
 /** @param {Sale} sale @param {Api['LotEntry']} lot */
-async function correct(sale, { terms: { number }, view }) {
+async function correct(sale, lot) {
+  const { view } = lot;
+  const checkState = stateCheck(view, outcomeOf);
   /** @type {Api['Bids']} */
-  const book = isStaff() ? await whole(`${sale.lotApi(number)}/book`, 'bids') : { bids: [], voided: [] };
+  const book = isStaff() ? await whole(`${await sale.currentApi(lot)}/book`, 'bids') : { bids: [], voided: [] };
   /** @type {[string, string][]} */
   const voidable = book.bids
     .filter(bid => !book.voided.includes(bid.ordinal))
@@ -55,12 +58,12 @@ async function correct(sale, { terms: { number }, view }) {
   const actions = possibleFor(view);
   const [isTimed, tomorrow] = [sale.view.last_end > 0, 60000 * Math.ceil(Date.now() / 60000) + 86400000];
   const respond = async (/** @type {boolean} */ takes) =>
-    gavel.command(`${sale.lotApi(number)}/respond`, {
+    gavel.command(`${sale.lotApi(view.number)}/respond`, {
       bidder: (await sale.bidders()).find(one => one.paddle === view.offered_to)?.name,
       takes,
     });
   return edit(
-    t('Correct lot {0}', number),
+    t('Correct lot {0}', lot.terms.number),
     {
       action: choice(t('Correction'), [...actions, ...voidable]),
       ...(actions.some(([name]) => name === 'reopen') && {
@@ -68,7 +71,10 @@ async function correct(sale, { terms: { number }, view }) {
       }),
       reason: reason(),
     },
-    ({ action, until, reason }) => {
+    async ({ action, until, reason }) => {
+      const current = await sale.current(lot);
+      const { number } = current.terms;
+      checkState(current.view);
       if (Number(action)) return gavel.command(`${sale.lotApi(number)}/void`, { ordinal: Number(action), reason });
       if (action === 'accept' || action === 'decline') return respond(action === 'accept');
       // A lot that is reopened without a closing time goes to the clerk's desk.

@@ -1,12 +1,21 @@
 // Reads what several screens need, with all its pages.
+import { stateCheck } from '../all/changes.js';
 import { gavel, isStaff, whole } from '../all/site.js';
 import { money, t } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
+/** @typedef {Api['LotEntry'] & {id?: string}} Lot The ID stays the same when the lot is renumbered. */
+
+/** @param {Api['Catalogue']} page @returns {Lot[]} */
+const lotsOf = ({ lots, ids }) => lots.map((lot, i) => ({ ...lot, id: ids[i] }));
+
+/** A node that is not upgraded sends no IDs. @param {Lot} a @param {Lot} b */
+export const isSameLot = (a, b) =>
+  a.id && b.id ? a.id === b.id : a.terms.number === b.terms.number && a.terms.title === b.terms.title;
 
 /** A sale as staff see it. */
 export class Sale {
-  /** @param {Api['SaleView']} view @param {Api['LotEntry'][]} lots @param {boolean} isDraft */
+  /** @param {Api['SaleView']} view @param {Lot[]} lots @param {boolean} isDraft */
   constructor(view, lots, isDraft) {
     this.view = view;
     this.lots = lots;
@@ -23,11 +32,11 @@ export class Sale {
       gavel.get(`${api}/terms`),
       /** @type {Promise<Api['SaleList']>} */ (gavel.get('/api/sales', { sale: id })),
     ]);
-    /** @type {Api['LotEntry'][]} */
+    /** @type {Lot[]} */
     const lots = [];
     for (let more = true; more;) {
       const page = await gavel.get(`${api}/catalogue`, { lot: lots.at(-1)?.terms.number });
-      lots.push(...page.lots);
+      lots.push(...lotsOf(page));
       more = page.lots.length > 0;
     }
     return new Sale(
@@ -35,6 +44,43 @@ export class Sale {
       lots,
       listed.some(one => one.sale === id && one.draft),
     );
+  }
+
+  /** Finds a lot that was read earlier, whatever its number is now. @param {Lot} seen */
+  find(seen) {
+    const found = this.lots.find(lot => isSameLot(lot, seen));
+    if (found) return found;
+    throw new Error(
+      t(
+        'A colleague has deleted or replaced lot {0}, {1}, so nothing was saved. Copy what you need, then reload the page.',
+        seen.terms.number,
+        seen.terms.title,
+      ),
+    );
+  }
+
+  /** @param {string} number */
+  async readLot(number) {
+    return lotsOf(await gavel.get(`${this.api}/catalogue`, { lot: number, alone: true }))[0];
+  }
+
+  /** Reads a lot again. Use the result's number, because a colleague may have renumbered the lots. @param {Lot} seen */
+  async current(seen) {
+    const holder = await this.readLot(seen.terms.number).catch(error =>
+      error.status === 404 ? null : Promise.reject(error),
+    );
+    return holder && isSameLot(holder, seen) ? holder : (await Sale.load(this.id)).find(seen);
+  }
+
+  /** @param {Lot} seen */
+  async currentApi(seen) {
+    return this.lotApi((await this.current(seen)).terms.number);
+  }
+
+  /** Reads a bidder again, whose paddle a colleague may have changed. @param {Api['BidderEntry']} seen */
+  async currentBidder({ name, person }) {
+    const bidders = await this.bidders();
+    return existing(bidders.find(one => one.name === name) ?? bidders.find(one => person && one.person === person));
   }
 
   /** @param {number} minor */
@@ -82,6 +128,37 @@ export async function readPeople(wanted) {
   const people = [];
   while (names.length) people.push(...(await gavel.post('/api/people/lookup', { names: names.splice(0, 500) })).people);
   return people;
+}
+
+/** @template T @param {T | undefined} record that was read again */
+export function existing(record) {
+  if (record) return record;
+  throw new Error(
+    t('A colleague has merged or deleted this record, so nothing was saved. Copy what you need, then reload the page.'),
+  );
+}
+
+/** After a merge, the ID leads to another record, which the user has not seen. @param {{id: number}} seen */
+export const currentPerson = async ({ id }) =>
+  existing((await readPeople([id])).find(one => one.id === id && one.state !== 'deleted'));
+
+/** @param {Api['Account']} seen */
+export const currentAccount = async ({ name }) => existing((await listAccounts()).find(one => one.name === name));
+
+/**
+ * Returns a check that reports a payment or a correction that was booked after the document was shown.
+ * @param {Api['DocumentSummary']} seen
+ */
+export function balanceCheck(seen) {
+  const check = stateCheck(seen, one => `${t('Balance')}: ${money(one.balance, true)}`);
+  return async () => {
+    /** @type {Api['DocumentSummaries']} */
+    const { documents } = await gavel
+      .get(seen.sale ? `/api/sales/${seen.sale}/documents` : '/api/ledger/shop/documents')
+      // The ledger keeps the documents of a sale that no longer exists.
+      .catch(error => (error.status === 404 ? { documents: [] } : Promise.reject(error)));
+    check(documents.find(one => one.number === seen.number) ?? seen);
+  };
 }
 
 export const nameOf = (/** @type {Api['Person']} */ person) =>

@@ -2,6 +2,7 @@
 import { PaddleNames } from '../all/paddles.js';
 import { correctResult, overrideLabel } from '../all/result_dialog.js';
 import { explain, gavel, isStaff, notice } from '../all/site.js';
+import { checkBid } from '../all/slips.js';
 import { priceIn, t } from '../all/words.js';
 import { sum } from './data.js';
 import { choice, edit, required, text, tick } from './forms.js';
@@ -37,7 +38,7 @@ class TypedResults {
     if (missing) return form[missing[0]].focus();
     if (this.isSaving)
       return this.stop(form, t('The server was still busy with the previous key. Press the key again.'));
-    const { sale, typed, force } = this;
+    const { sale, lot: seen, typed, force } = this;
     // The next sheet can be typed while this one is saved. A refusal brings this one back.
     Object.assign(this, {
       typed: { ...typed, lot: '', price: '', paddle: '' },
@@ -49,10 +50,11 @@ class TypedResults {
     form.lot.focus();
     try {
       const result = {
-        lot: typed.lot.trim(),
+        lot: seen && sale.isDraft ? (await sale.current(seen)).terms.number : typed.lot.trim(),
         paddle: Number(typed.paddle),
         price: priceIn(typed.price, sale.currency).minor,
       };
+      if (seen) await checkBid(seen, result.price, sale.view.terms.factor);
       const done = await gavel.command(`${sale.api}/results`, {
         results: [result],
         reason: typed.reason.trim(),
@@ -96,7 +98,10 @@ class TypedResults {
     const { sale, lot, typed } = this;
     return h(
       'form.stack',
-      { onSubmit: (/** @type {SubmitEvent} */ event) => this.save(event) },
+      {
+        'data-unsaved': Boolean(typed.price || typed.paddle),
+        onSubmit: (/** @type {SubmitEvent} */ event) => this.save(event),
+      },
       h('p.wrong', { role: 'alert', tabIndex: -1 }, this.problem),
       h(
         'div.entry',

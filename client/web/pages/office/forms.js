@@ -1,9 +1,19 @@
 // Dialogs that edit a record. Each field shows a value and reads it back in the same type.
+import { fieldMerger, same, wordsIn } from '../all/changes.js';
 import { button, checkbox, el, labelled, set } from '../all/dom.js';
-import { ask, confirmed, explain, notice, verdictOf } from '../all/site.js';
+import { ask, explain, notice, verdictOf } from '../all/site.js';
+import { checkAmount, doubleCheck } from '../all/slips.js';
 import { bareAmount, readAmount, t } from '../all/words.js';
+import { hasWords } from './view.js';
 
-/** @template T @typedef {{element: HTMLElement, read: () => T}} Field */
+export { doubleCheck };
+
+/**
+ * `check` asks about a value that is probably a slip.
+ * @template T @typedef {{element: HTMLElement, read: () => T, check?: () => Promise<void>, isRare?: boolean}} Field
+ */
+/** @template {Record<string, Field<unknown>>} Fields @typedef {{[Key in keyof Fields]: ReturnType<Fields[Key]['read']>}} Values */
+/** @typedef {{action?: string, about?: import('../all/dom.js').Child}} Wording */
 
 /**
  * @param {string} label
@@ -47,11 +57,17 @@ function rateIn(label, typed, decimals = 3) {
 export const amountText = (/** @type {number} */ minor, /** @type {string} */ currency) =>
   minor ? bareAmount({ minor, currency }) : '';
 
-/** @param {string} label @param {number} minor @param {string} currency */
-export const amount = (label, minor, currency) =>
-  converted(text(`${label}, ${currency}`, amountText(minor, currency), { inputmode: 'decimal' }), typed =>
+/**
+ * @param {string} label @param {number} minor @param {string} currency
+ * @param {number} [usual] the form asks about an amount far above this one, unless it is 0
+ * @returns {Field<number>}
+ */
+export function amount(label, minor, currency, usual = minor) {
+  const field = converted(text(`${label}, ${currency}`, amountText(minor, currency), { inputmode: 'decimal' }), typed =>
     minorIn(label, typed, currency),
   );
+  return { ...field, check: () => checkAmount(label, { minor: field.read(), currency }, usual) };
+}
 
 /** @param {string} label @param {number} thousandths */
 export const percentage = (label, thousandths) =>
@@ -117,17 +133,11 @@ export function searchable(label, options) {
   const select = /** @type {HTMLSelectElement} */ (list.element.querySelector('select'));
   const all = [...select.options];
   search.element.oninput = () => {
-    const words = search.read().toLowerCase().split(/\s+/);
-    select.replaceChildren(...all.filter(option => words.every(word => option.text.toLowerCase().includes(word))));
+    select.replaceChildren(...all.filter(option => hasWords(search.read(), option.text)));
     select.selectedIndex = 0;
     select.required = select.length === 0;
   };
   return { element: el('div.stack', search.element, list.element), read: list.read };
-}
-
-/** Asks about a value that is probably a slip. If the user declines, the form stays open. @param {string} doubt */
-export async function doubleCheck(doubt) {
-  if (!(await confirmed(t('Is this correct?'), [el('p', doubt)], t('Confirm')))) throw new Error(doubt);
 }
 
 /**
@@ -172,44 +182,109 @@ export function tiers(label, key, rows, currency) {
 }
 
 /**
+ * Percentages that replace the usual ones. The value is null unless the box is ticked.
+ * @param {string} question @param {string} label @param {{from: number, rate: number}[] | null | undefined} bands
+ * @param {string} currency
+ */
+export function ownRates(question, label, bands, currency) {
+  const [isOwn, rates] = [tick(question, Boolean(bands)), tiers(label, 'rate', bands ?? [], currency)];
+  rates.element.hidden = !bands;
+  isOwn.element.onchange = () => void (rates.element.hidden = !isOwn.read());
+  return { element: el('div', isOwn.element, rates.element), read: () => (isOwn.read() ? rates.read() : null) };
+}
+
+/** Puts fields under "More fields". @template {Record<string, Field<unknown>>} Fields @param {Fields} fields */
+export function rare(fields) {
+  for (const field of Object.values(fields)) field.isRare = true;
+  return fields;
+}
+
+/** @template {Record<string, Field<unknown>>} Fields @param {Fields} fields */
+const valuesOf = fields =>
+  /** @type {Values<Fields>} */ (
+    Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, field.read()]))
+  );
+
+/**
  * Shows a dialog, and passes its values to `save`. Returns false if the user cancels.
  * @template {Record<string, Field<unknown>>} Fields
- * @param {string} title @param {Fields} fields
- * @param {(values: {[Key in keyof Fields]: ReturnType<Fields[Key]['read']>}) => unknown} save
- * @param {{action?: string, about?: import('../all/dom.js').Child}} [options]
+ * @param {string} title @param {Fields} fields @param {(values: Values<Fields>) => unknown} save
+ * @param {Wording & {repeatable?: boolean, check?: () => Promise<void>}} [options] `repeatable` means that saving twice
+ *   does no harm. `check` runs just before `save`.
  */
-export const edit = (title, fields, save, { action = t('Save'), about } = {}) =>
-  ask(
+export function edit(title, fields, save, { action = t('Save'), about, repeatable = false, check } = {}) {
+  const [usual, more] = [false, true].map(isRare =>
+    Object.entries(fields)
+      .filter(([, field]) => Boolean(field.isRare) === isRare)
+      .map(([name, field]) => set(field.element, { 'data-field': name })),
+  );
+  return ask(
     title,
-    [about && el('div.small', about), ...Object.values(fields).map(field => field.element)],
+    [
+      about && el('div.small', about),
+      ...usual,
+      more.length > 0 && el('details', el('summary', t('More fields')), el('div.stack', ...more)),
+    ],
     action,
     async () => {
       try {
-        await save(
-          /** @type {any} */ (Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, field.read()]))),
-        );
+        const values = valuesOf(fields);
+        for (const field of Object.values(fields)) await field.check?.();
+        await check?.();
+        await save(values);
       } catch (error) {
         // The change may have been made. The dialog closes and the screen reloads, so that the user sees the result
         // before retrying.
-        if (verdictOf(error) !== 'unknown') throw error;
+        if (verdictOf(error) !== 'unknown' || repeatable) throw error;
         notice('out', t('Error'), explain(error));
       }
     },
   );
+}
+
+/**
+ * Edits a record that colleagues may change meanwhile. `save` gets the current record, and its current values for the
+ * fields that the user has not edited. Returns false if the screen needs no reload.
+ * @template Stored @template {Record<string, Field<unknown>>} Fields
+ * @param {string} title @param {Stored} seen @param {() => Promise<NoInfer<Stored>>} read gets the current record
+ * @param {(record: Stored) => Fields | Promise<Fields>} fieldsOf
+ * @param {(values: Values<Fields>, current: Stored) => unknown} save
+ * @param {Wording & {together?: boolean}} [options] `together` never mixes two users' values
+ */
+export async function editRecord(title, seen, read, fieldsOf, save, { together, ...wording } = {}) {
+  const fields = await fieldsOf(seen);
+  const merge = fieldMerger(valuesOf(fields), together);
+  let wasSubmitted = false;
+  const submit = async (/** @type {Values<Fields>} */ typed) => {
+    wasSubmitted = true;
+    const current = await read();
+    const stored = await fieldsOf(current);
+    await save(
+      merge(typed, valuesOf(stored), name => wordsIn(stored[name].element)),
+      current,
+    );
+  };
+  await edit(title, fields, submit, { ...wording, repeatable: true });
+  return wasSubmitted;
+}
+
+/** @template T @param {T} seen @param {T} current */
+export function requireUnchanged(seen, current) {
+  if (!same(seen, current))
+    throw new Error(
+      t('A colleague has just changed this, so your change was not saved. Reload the page, then try again.'),
+    );
+}
 
 /**
  * Applies one user's edit to the current record. It fails if another user has changed one of the same fields meanwhile.
  * @template {object} T @param {T} seen @param {Partial<T>} edited @param {T} current @returns {T}
  */
 export function merged(seen, edited, current) {
-  const same = (/** @type {unknown} */ a, /** @type {unknown} */ b) => JSON.stringify(a) === JSON.stringify(b);
   const result = { ...current };
   for (const key of /** @type {(keyof T)[]} */ (Object.keys(edited))) {
     if (same(edited[key], seen[key])) continue;
-    if (!same(current[key], seen[key]) && !same(current[key], edited[key]))
-      throw new Error(
-        t('A colleague has just changed this, so your change was not saved. Reload the page, then try again.'),
-      );
+    if (!same(current[key], edited[key])) requireUnchanged(seen[key], current[key]);
     Object.assign(result, { [key]: edited[key] });
   }
   return result;

@@ -5,7 +5,7 @@ import { confirmed, gavel, notice, whole } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { cancelSettlement, credit, lotsIn, paymentMethods, reverse, reversible } from './adjustments.js';
 import { addExtra, consignorsSection, readAgreements, setTaxStatus, taxStatuses, titleOf } from './agreements.js';
-import { Sale, nameOf, personFinder, readPeople } from './data.js';
+import { Sale, balanceCheck, nameOf, personFinder, readPeople } from './data.js';
 import { amount, calendarDay, choice, count, edit, reason, required, text, tick } from './forms.js';
 import { billWithPreview, issueWithPreview, settleWithPreview } from './previews.js';
 import { results } from './results.js';
@@ -66,6 +66,7 @@ async function recordPayment(one, title, refund) {
         ? gavel.command('/api/ledger/refunds', { payment: one.number, amount })
         : gavel.command('/api/ledger/payments', { document: one.number, amount, method, reference, refund, ...rest });
     },
+    { check: balanceCheck(one) },
   );
 }
 
@@ -78,7 +79,11 @@ const writeOff = one =>
       reason: required(t('Reason (the recipient can see it)')),
     },
     values => gavel.command('/api/ledger/write-offs', { document: one.number, ...values }),
-    { action: t('Write off'), about: t('This clears the balance without a payment. The tax stays the same.') },
+    {
+      action: t('Write off'),
+      about: t('This clears the balance without a payment. The tax stays the same.'),
+      check: balanceCheck(one),
+    },
   );
 
 /** @param {Sale} sale */
@@ -86,7 +91,11 @@ const takeBack = sale =>
   edit(
     t('Take back a lot'),
     { lot: required(t('Lot')), reason: reason() },
-    ({ lot, ...rest }) => gavel.command(`${sale.api}/lots/${encodeURIComponent(lot)}/cancel`, rest),
+    ({ lot, ...rest }) => {
+      // The paddle protects a lot that has been sold to another buyer since.
+      const paddle = sale.lots.find(one => one.terms.number.toLowerCase() === lot.toLowerCase())?.view.leader;
+      return gavel.command(`${sale.lotApi(lot)}/cancel`, { ...rest, paddle });
+    },
     {
       action: t('Take back'),
       about: t(

@@ -17,12 +17,19 @@ export async function lotsAway(sale) {
 }
 
 /** @param {Sale} sale @param {Api['LotEntry']} lot */
-const listInShop = (sale, { terms }) =>
+const listInShop = (sale, lot) =>
   edit(
-    t('List lot {0} in the shop', terms.number),
-    { price: amount(t('Price'), terms.reserve ? 0 : terms.start_price.minor, sale.currency) },
+    t('List lot {0} in the shop', lot.terms.number),
+    {
+      price: amount(
+        t('Price'),
+        lot.terms.reserve ? 0 : lot.terms.start_price.minor,
+        sale.currency,
+        lot.terms.reserve || lot.terms.start_price.minor,
+      ),
+    },
     async ({ price }) => {
-      const { item } = await runTask(`${sale.lotApi(terms.number)}/shop`, { price });
+      const { item } = await runTask(`${await sale.currentApi(lot)}/shop`, { price });
       notice('lead', t('Listed in the shop'), `${item.name}, ${sale.money(item.price.minor)}`);
     },
     {
@@ -32,7 +39,8 @@ const listInShop = (sale, { terms }) =>
   );
 
 /** @param {Sale} sale @param {Api['LotEntry']} lot */
-async function moveToSale(sale, { terms }) {
+async function moveToSale(sale, lot) {
+  const { terms } = lot;
   const others = (await listSales()).filter(one => one.sale !== sale.id);
   if (!others.length) throw new Error(t('There is no other sale. Create one first.'));
   return edit(
@@ -44,7 +52,7 @@ async function moveToSale(sale, { terms }) {
       ),
       number: required(t('Lot number'), terms.number),
     },
-    values => runTask(`${sale.lotApi(terms.number)}/move`, values),
+    async values => runTask(`${await sale.currentApi(lot)}/move`, values),
     { action: t('Move'), about: t('The lot leaves this sale, with its consignor, tax treatment and photographs.') },
   );
 }
@@ -58,12 +66,12 @@ export const moveActions = (sale, lot) =>
     rowAction(t('List in shop'), t('Lot {0}', lot.terms.number), () => listInShop(sale, lot)),
   ];
 
-/** Shows where the lot is. @param {Sale} sale @param {Api['LotMove']} [move] */
-export const movedLot = (sale, move) =>
+/** Shows where the lot is. @param {Sale} sale @param {Api['LotEntry']} lot @param {Api['LotMove']} [move] */
+export const movedLot = (sale, lot, move) =>
   move && [
     move.state !== 'moved'
       ? status('watch', t('In transit'))
       : status('done', move.to.sale ? t('Moved to {0}', move.to.sale) : t('In the shop')),
     !sale.view.archived &&
-      rowAction(t('Recall'), t('Lot {0}', move.lot), () => runTask(`${sale.lotApi(move.lot)}/recall`, {})),
+      rowAction(t('Recall'), t('Lot {0}', move.lot), async () => runTask(`${await sale.currentApi(lot)}/recall`, {})),
   ];

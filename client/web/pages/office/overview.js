@@ -1,45 +1,53 @@
 // A sale's progress from draft to settled, its checklist, its terms and its schedule.
+import { stateCheck } from '../all/changes.js';
 import { el } from '../all/dom.js';
 import { hasEnded } from '../all/lots.js';
 import { confirmed, gavel } from '../all/site.js';
 import { date, t } from '../all/words.js';
+import { Sale } from './data.js';
 import {
   choice,
   count,
   edit,
+  editRecord,
   lines,
-  merged,
   moment,
   onlyChanged,
   reason as reasonField,
+  requireUnchanged,
   required,
   text,
 } from './forms.js';
+import { lotsAway } from './moves.js';
 import { pickFiles } from './photos.js';
 import { readLedgerSettings } from './tax.js';
 import { termFacts, termFields } from './terms.js';
 import { action, facts, h, section, status } from './view.js';
 
-/** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+/** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+
+/** @param {string} api @returns {Promise<Api['SaleView']>} */
+const readView = api => gavel.get(`${api}/terms`);
 
 /** @param {Sale} sale @param {Api['TaxTable']} tax */
 function editTerms(sale, tax) {
-  const { terms } = sale.view;
-  return edit(
+  return editRecord(
     t('Terms of the sale'),
-    {
+    sale.view,
+    () => readView(sale.api),
+    ({ terms }) => ({
       title: required(t('Title'), terms.title),
       ...termFields(terms, tax),
       reason: text(t('Reason, if the sale has bids (bidders can see it)')),
-    },
-    async ({ reason, limit, tax: single, ...values }) => {
-      /** @type {Api['SaleView']} */
-      const now = await gavel.get(`${sale.api}/terms`);
-      const changed = merged(
-        terms,
-        { ...values, tax: single.rate, tax_tenths: single.tenths, limit: { minor: limit, currency: sale.currency } },
-        now.terms,
-      );
+    }),
+    async ({ reason, limit, tax: single, ...values }, now) => {
+      const changed = {
+        ...now.terms,
+        ...values,
+        tax: single.rate,
+        tax_tenths: single.tenths,
+        limit: { ...now.terms.limit, minor: limit },
+      };
       await gavel.command(`${sale.api}/terms`, {
         terms: changed,
         revision: now.revision,
@@ -52,31 +60,46 @@ function editTerms(sale, tax) {
 
 /** @param {Sale} sale */
 const editPresentation = ({ api, view: { presentation } }) =>
-  edit(
+  editRecord(
     t('Summary and video'),
-    {
+    presentation,
+    async () => (await readView(api)).presentation,
+    presentation => ({
       description: text(t('Summary for the home page'), presentation.description),
       video: text(t('Address of a video stream'), presentation.video, { type: 'url' }),
-    },
-    values => gavel.command(`${api}/presentation`, onlyChanged(presentation, values)),
+    }),
+    (values, current) => gavel.command(`${api}/presentation`, onlyChanged(current, values)),
   );
 
 /** @param {Sale} sale */
 const editVisiting = ({ api, view: { presentation } }) =>
-  edit(
+  editRecord(
     t('Viewing and collection'),
-    {
+    presentation,
+    async () => (await readView(api)).presentation,
+    presentation => ({
       viewing: lines(t('Viewing'), presentation.viewing),
       collection: lines(t('Collection and shipping'), presentation.collection),
-    },
-    values => gavel.command(`${api}/presentation`, onlyChanged(presentation, values)),
+    }),
+    (values, current) => gavel.command(`${api}/presentation`, onlyChanged(current, values)),
   );
+
+/** @param {Api['SaleView']} view */
+const timesOf = ({ start, first_end, last_end }) =>
+  [
+    start && `${t('Opens')}: ${date(start)}`,
+    first_end && `${t('First lot closes')}: ${date(first_end)}`,
+    last_end && `${t('Last lot closes')}: ${date(last_end)}`,
+  ]
+    .filter(Boolean)
+    .join('\n');
 
 /** @param {Sale} sale @param {boolean} again whether to change the times of open lots too */
 function schedule(sale, again) {
   const ends = again ? sale.lots.filter(({ view }) => !hasEnded(view)).map(({ view }) => view.end) : [];
   const ifAhead = (time = 0) => (time > Date.now() ? 1000 * Math.ceil(time / 1000) : 0);
   const hasBids = again && sale.lots.some(lot => lot.has_bids);
+  const checkTimes = stateCheck(sale.view, timesOf);
   return edit(
     t('Schedule the sale'),
     {
@@ -93,7 +116,8 @@ function schedule(sale, again) {
       every: count(t('Seconds between the lots’ closing times'), Math.max(0, ends[1] - ends[0]), 1000),
       ...(again && { reason: hasBids ? reasonField() : text(t('Reason, if the sale has bids (bidders can see it)')) }),
     },
-    ({ kind, end, every, ...rest }) => {
+    async ({ kind, end, every, ...rest }) => {
+      checkTimes(await readView(sale.api));
       if (kind === 'timed' && !end) throw new Error(t('Enter when the first lot closes.'));
       return gavel.command(
         again ? `${sale.api}/reschedule` : `${sale.api}/schedule`,
@@ -114,11 +138,21 @@ function schedule(sale, again) {
   );
 }
 
-/** @param {Sale} sale */
-const publish = async sale =>
+/** @param {Sale} sale @param {string[]} moved the lots that are in another sale */
+const publish = async (sale, moved) =>
   (await confirmed(
     t('Publish the sale?'),
-    [el('p', t('Everyone can then see the catalogue. You cannot undo this.'))],
+    [
+      el('p', t('Everyone can then see the catalogue. You cannot undo this.')),
+      moved.length > 0 &&
+        el(
+          'p',
+          t(
+            'These lots have moved to another sale. They leave this catalogue, and you can no longer recall them: {0}',
+            moved.join(', '),
+          ),
+        ),
+    ],
     t('Publish'),
   )) && gavel.post(`${sale.api}/publish`, {});
 
@@ -235,6 +269,14 @@ function checklist({ id, lots, view, isDraft }, issuer) {
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function overviewTab(sale) {
   const [documents, settings] = await Promise.all([sale.documents(), readLedgerSettings()]);
+  const moved = sale.isDraft
+    ? [...(await lotsAway(sale)).values()].filter(move => move.to.sale).map(move => move.lot)
+    : [];
+  const toPublish = new Sale(
+    sale.view,
+    sale.lots.filter(lot => !moved.includes(lot.terms.number)),
+    sale.isDraft,
+  );
   const { terms, presentation, start, first_end, last_end } = sale.view;
   const waiting = sale.lots.filter(lot => lot.view.state === 'planned');
   const timed = sale.lots.filter(({ view }) => !hasEnded(view) && view.end > 0);
@@ -245,14 +287,14 @@ export async function overviewTab(sale) {
     h(
       'div.columns',
       null,
-      section(t('Checklist'), null, checklist(sale, settings.issuer)),
+      section(t('Checklist'), null, checklist(toPublish, settings.issuer)),
       section(
         t('Schedule and publish'),
         [
           !sale.view.archived && !start && action(t('Schedule'), () => schedule(sale, false)),
           start > 0 && hasLateLots && action(t('Schedule late lots'), () => schedule(sale, false)),
           !sale.view.archived && start > 0 && action(t('Reschedule'), () => schedule(sale, true)),
-          sale.isDraft && action(t('Publish'), () => publish(sale), 'button.main'),
+          sale.isDraft && action(t('Publish'), () => publish(sale, moved), 'button.main'),
         ],
         facts([
           [t('Opens'), start > 0 && date(start)],
@@ -281,7 +323,10 @@ export async function overviewTab(sale) {
           [t('Video'), presentation.video],
           [t('Cover picture'), presentation.cover?.name],
         ]),
-        pickFiles(t('Choose a cover picture'), ([file]) => gavel.upload(`${sale.api}/cover`, file)),
+        pickFiles(t('Choose a cover picture'), async ([file]) => {
+          requireUnchanged(presentation.cover, (await readView(sale.api)).presentation.cover);
+          await gavel.upload(`${sale.api}/cover`, file);
+        }),
       ),
     ),
   ];

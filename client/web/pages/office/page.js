@@ -4,6 +4,7 @@ import { $, fill } from '../all/dom.js';
 import { applyColour, setTitle } from '../all/frame.js';
 import { logIn, logOut } from '../all/login.js';
 import { account, explain, gavel, isStaff, recognise } from '../all/site.js';
+import { hasUnsavedWork, mayDiscard, openForms, protectTypedWork } from '../all/unsaved.js';
 import { t, translatePage } from '../all/words.js';
 import { booksScreen } from './books.js';
 import { peopleImport } from './import.js';
@@ -133,10 +134,22 @@ screen.reload = async () => {
   if (isNew) title?.focus();
 };
 
-addEventListener('hashchange', () => {
+let isDiscarding = false;
+
+addEventListener('hashchange', async ({ oldURL }) => {
+  if (!isDiscarding && hasUnsavedWork()) {
+    // The address has already changed, so it is restored while the user decides.
+    history.pushState(null, '', oldURL);
+    isDiscarding = await mayDiscard();
+    if (isDiscarding) history.back();
+    return;
+  }
+  isDiscarding = false;
+  for (const dialog of openForms()) dialog.close();
   fill($('notice'));
   void screen.reload();
 });
+protectTypedWork();
 translatePage();
 applyColour();
 account.onchange = screen.reload;

@@ -1,9 +1,10 @@
 // Bidders, consignors and records whose identity staff must decide.
+import { stateCheck } from '../all/changes.js';
 import { el } from '../all/dom.js';
-import { confirmed, gavel, isStaff } from '../all/site.js';
+import { confirmed, gavel, isStaff, whole } from '../all/site.js';
 import { t } from '../all/words.js';
-import { nameOf, personFinder, readPeople, searchPeople } from './data.js';
-import { edit } from './forms.js';
+import { currentPerson, existing, nameOf, personFinder, readPeople, searchPeople } from './data.js';
+import { edit, requireUnchanged } from './forms.js';
 import { remoteChoice } from './remote.js';
 import { h, rowAction, section, table } from './view.js';
 
@@ -46,8 +47,22 @@ export const reviewParties = async sale =>
  * @param {Sale} sale @param {{paddle: number, name: string}} party a seller has the paddle 0
  * @param {string} [account] an account to offer besides the people
  */
-export const identify = async (sale, { paddle, name }, account) =>
-  edit(
+export async function identify(sale, { paddle, name }, account) {
+  /** Returns who the party is now. */
+  const readIdentity = async () => {
+    /** @type {Api['Parties']} */
+    const { parties } = await whole(`${sale.api}/parties`, 'parties');
+    const { key } = existing(parties.find(one => one.paddle === paddle && one.name === name));
+    const [person] = await readPeople([key.person]);
+    return person
+      ? describe(person)
+      : key.kind === 'account'
+        ? `${t('Account')} ${key.name}`
+        : t('A name without an account');
+  };
+  const seen = await readIdentity();
+  const checkIdentity = stateCheck(seen, String);
+  return edit(
     t('Who is {0}?', name),
     {
       who: await personChoice(
@@ -59,13 +74,17 @@ export const identify = async (sale, { paddle, name }, account) =>
         ]),
       ),
     },
-    ({ who }) =>
-      gavel.post(`${sale.api}/parties/confirm`, {
+    async ({ who }) => {
+      checkIdentity(await readIdentity());
+      await gavel.post(`${sale.api}/parties/confirm`, {
         paddle,
         seller: paddle ? '' : name,
         ...(who === 'account' ? { account } : { person: Number(who) }),
-      }),
+      });
+    },
+    { about: t('Currently: {0}', seen) },
   );
+}
 
 /** @param {Sale} sale @param {Api['PartyReview']} review */
 export async function doubts(sale, { sellers, findings }) {
@@ -127,6 +146,7 @@ export async function merge(duplicate, into) {
     ))
   )
     return false;
+  for (const person of [duplicate, into]) requireUnchanged(describe(person), describe(await currentPerson(person)));
   return gavel.command('/api/people/merge', { duplicate: duplicate.id, into: into.id });
 }
 

@@ -1,8 +1,9 @@
 // Bidders and consignors: the list, and one person's record and history.
+import { addressParts } from '../all/address.js';
 import { gavel, isStaff, notice } from '../all/site.js';
 import { day, t } from '../all/words.js';
-import { listAccounts, nameOf, personFinder, readPeople, saleNameOf, searchPeople } from './data.js';
-import { edit, lines, merged, required, text } from './forms.js';
+import { currentPerson, listAccounts, nameOf, personFinder, readPeople, saleNameOf, searchPeople } from './data.js';
+import { edit, editRecord, lines, rare, required, text } from './forms.js';
 import { documentTable } from './money.js';
 import { duplicates } from './parties.js';
 import { personActions } from './person_actions.js';
@@ -19,50 +20,67 @@ const list = new RemoteList(async (q, after) => {
 });
 const taxList = new ListState();
 
+/** @param {Api['Person']} [person] @param {import('./forms.js').Field<unknown>} [further] */
+function personFields(person, further) {
+  const details = person?.details;
+  return {
+    name: (details?.company ? text : required)(t('Name'), details?.name),
+    ...(further && { further: { ...further, read: () => undefined } }),
+    company: text(t('Company'), details?.company),
+    email: text(t('E-mail address'), details?.email, { inputmode: 'email' }),
+    phone: text(t('Phone'), details?.phone, { type: 'tel' }),
+    street: text(t('Street'), details?.billing.street, { rows: 2 }),
+    postcode: text(t('Postcode'), details?.billing.postcode),
+    city: text(t('City'), details?.billing.city),
+    region: text(t('State or region'), details?.billing.region),
+    country: text(t('Country code, such as DE'), details?.billing.country, { maxlength: 2 }),
+    language: text(t('Language code, such as de'), details?.language),
+    vat_number: text(t('VAT number'), details?.vat_number),
+    tax_exemption: text(t('Tax exemption'), details?.tax_exemption),
+    reference: text(t('Customer number'), person?.staff.reference),
+    notes: lines(t('Staff notes'), person?.staff.notes),
+    ...rare({
+      delivery_street: text(t('Delivery: street'), details?.delivery.street, { rows: 2 }),
+      delivery_postcode: text(t('Delivery: postcode'), details?.delivery.postcode),
+      delivery_city: text(t('Delivery: city'), details?.delivery.city),
+      delivery_region: text(t('Delivery: state or region'), details?.delivery.region),
+      delivery_country: text(t('Delivery: country code'), details?.delivery.country, { maxlength: 2 }),
+    }),
+  };
+}
+
+/** @param {Record<string, unknown>} values */
+function recordIn(values) {
+  const address = (/** @type {string} */ prefix) => ({
+    ...Object.fromEntries(addressParts.map(part => [part, values[prefix + part]])),
+    country: String(values[`${prefix}country`]).toUpperCase().replace('UK', 'GB'),
+  });
+  const { name, company, email, phone, language, vat_number, tax_exemption, reference, notes } = values;
+  const [billing, delivery] = [address(''), address('delivery_')];
+  return {
+    details: { name, company, email, phone, billing, delivery, language, vat_number, tax_exemption },
+    staff: { reference, notes },
+  };
+}
+
 /**
  * @param {string} title @param {Api['Person']} [person] absent for a new one
  * @param {(id: number) => unknown} [then] runs in the same dialog, after the record is saved
- * @param {import('./forms.js').Field<unknown>} [further] a field that `then` reads
+ * @param {import('./forms.js').Field<unknown>} [further] a field of a new record's form that `then` reads
  */
 export function editPerson(title, person, then, further) {
-  const details = person?.details;
   let id = person?.id ?? 0;
-  return edit(
-    title,
-    {
-      name: (details?.company ? text : required)(t('Name'), details?.name),
-      ...(further && { further: { ...further, read: () => undefined } }),
-      company: text(t('Company'), details?.company),
-      email: text(t('E-mail address'), details?.email, { inputmode: 'email' }),
-      phone: text(t('Phone'), details?.phone, { type: 'tel' }),
-      street: text(t('Street'), details?.billing.street, { rows: 2 }),
-      postcode: text(t('Postcode'), details?.billing.postcode),
-      city: text(t('City'), details?.billing.city),
-      region: text(t('State or region'), details?.billing.region),
-      country: text(t('Country code, such as DE'), details?.billing.country, { maxlength: 2 }),
-      language: text(t('Language code, such as de'), details?.language),
-      vat_number: text(t('VAT number'), details?.vat_number),
-      tax_exemption: text(t('Tax exemption'), details?.tax_exemption),
-      reference: text(t('Customer number'), person?.staff.reference),
-      notes: lines(t('Staff notes'), person?.staff.notes),
-    },
-    async ({ street, postcode, city, region, country, reference, notes, ...rest }) => {
-      const billing = { street, postcode, city, region, country: country.toUpperCase().replace('UK', 'GB') };
-      const now = person && (await readPeople([id])).find(one => one.id === id);
-      const put =
-        person && now
-          ? {
-              id,
-              revision: now.revision,
-              details: merged(person.details, { ...rest, billing }, now.details),
-              staff: merged(person.staff, { reference, notes }, now.staff),
-            }
-          : { id, details: { ...rest, billing }, staff: { reference, notes } };
-      // If `then` fails, the next attempt must not add a second record.
-      [id] = (await gavel.command('/api/people', { people: [put] })).ids;
-      await then?.(id);
-    },
-  );
+  /** @param {Record<string, unknown>} values @param {Api['Person']} [current] */
+  const save = async (values, current) => {
+    // If `then` fails, the next attempt must not add a second record.
+    [id] = (
+      await gavel.command('/api/people', { people: [{ id, revision: current?.revision, ...recordIn(values) }] })
+    ).ids;
+    await then?.(id);
+  };
+  return person
+    ? editRecord(title, person, () => currentPerson(person), personFields, save)
+    : edit(title, personFields(undefined, further), save);
 }
 
 /** An account that has entered no details has no record yet. @param {string} name @param {boolean} approved */
@@ -171,7 +189,7 @@ export async function personScreen(id) {
   const taxWarning = await invalidTaxValues(person);
   const actions = isStaff() && (await personActions(person, registrations));
   const toggleApproval = async () => {
-    await approve(saleNameOf(person), !person.approved);
+    await approve(saleNameOf(await currentPerson(person)), !person.approved);
     if (person.approved)
       notice('watch', t('Done'), t('This may not stop their bids. To stop them, an admin selects Block.'));
   };

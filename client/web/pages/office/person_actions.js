@@ -3,8 +3,8 @@ import { url } from '../all/config.js';
 import { el } from '../all/dom.js';
 import { confirmed, gavel } from '../all/site.js';
 import { t } from '../all/words.js';
-import { listAccounts, nameOf, readPeople } from './data.js';
-import { edit, text } from './forms.js';
+import { currentPerson, listAccounts, nameOf, readPeople } from './data.js';
+import { edit, editRecord, requireUnchanged, text } from './forms.js';
 import { merge, personChoice } from './parties.js';
 import { editRights, setBlocked } from './rights.js';
 import { action, h, status } from './view.js';
@@ -26,9 +26,11 @@ async function mergeInto(person) {
 
 /** @param {Api['Person']} person */
 const linkAccount = ({ id, account }) =>
-  edit(
+  editRecord(
     t('Link an account'),
-    { name: text(t('User name (empty: no account)'), account) },
+    account,
+    async () => (await currentPerson({ id })).account,
+    account => ({ name: text(t('User name (empty: no account)'), account) }),
     ({ name }) => gavel.command('/api/people/link', { id, name }),
     { about: t('The account gets this person’s bids and documents, so first make sure that it is theirs.') },
   );
@@ -39,6 +41,8 @@ async function remove(person) {
     'This permanently deletes the record and the account, as soon as no bid or invoice is open. Issued documents are kept.',
   );
   if (!(await confirmed(nameOf(person), [el('p', warning)], t('Delete')))) return false;
+  const current = await currentPerson(person);
+  requireUnchanged([person.account, person.merged_ids], [current.account, current.merged_ids]);
   await gavel.command('/api/people/delete', { person: { id: person.id } });
   location.hash = '#/people';
   return false;

@@ -47,8 +47,13 @@ export const dropTarget = take => ({
 /**
  * A lot's files go in order, and two lots go at once. A file that fails does not stop the others.
  * @param {Sale} sale @param {[string, File[]][]} lots @param {string[]} [problems] that are known already
+ * @param {Api['LotEntry'][]} [seen] these lots get their files even if a colleague renumbers them
  */
-export async function upload(sale, lots, problems = []) {
+export async function upload(sale, lots, problems = [], seen = sale.lots) {
+  const send = async (/** @type {string} */ number, /** @type {File} */ file) => {
+    const lot = sale.isDraft && seen.find(one => one.terms.number === number);
+    return gavel.upload(`${lot ? await sale.currentApi(lot) : sale.lotApi(number)}/photos`, file);
+  };
   const total = lots.flatMap(([, files]) => files).length;
   const queue = lots.values();
   const warn = (/** @type {Event} */ event) => event.preventDefault();
@@ -59,7 +64,7 @@ export async function upload(sale, lots, problems = []) {
       for (const [lot, files] of queue)
         for (const file of files) {
           notice('watch', t('Uploading'), t('{0} of {1}', ++tried, total));
-          await gavel.upload(`${sale.lotApi(lot)}/photos`, file).then(
+          await send(lot, file).then(
             () => ++added,
             error => problems.push(`${file.name}: ${explain(error)}`),
           );
@@ -100,6 +105,7 @@ export async function uploadByName(sale, files, rows = []) {
     sale,
     [...lots],
     matched.unmatched.map(name => t('{0}: this is not a picture that is named after a lot.', name)),
+    rows.length ? [] : sale.lots,
   );
 }
 
@@ -110,7 +116,7 @@ export function arrangePhotos(sale, lot) {
   const list = el('ul.entries');
   const show = (/** @type {Api['Photo'][]} */ next) => {
     photos = next;
-    fill(list);
+    set(fill(list), { 'data-unsaved': photos !== lot.photos });
     list.append(
       ...photos.map((photo, i) => {
         const rest = photos.filter(other => other !== photo);
@@ -142,13 +148,13 @@ export function arrangePhotos(sale, lot) {
       reason: text(t('Reason, if the lot is open or has bids (bidders can see it)')),
     },
     async ({ photos, files, reason }) => {
+      const now = await sale.current(lot);
       if (photos !== lot.photos) {
-        const [now] = (await gavel.get(`${sale.api}/catalogue`, { lot: number, alone: true })).lots;
         /** @type {Api['Photo'][]} */
         const kept = merged(lot, { photos }, now).photos;
         const change =
           kept.length > mostInCommand ? { append: true, order: kept.map(({ hash }) => ({ hash })) } : { photos: kept };
-        await gavel.command(`${sale.lotApi(number)}/photo-order`, { ...change, reason });
+        await gavel.command(`${sale.lotApi(now.terms.number)}/photo-order`, { ...change, reason });
       }
       if (files.length) await upload(sale, [[number, files]]);
     },

@@ -2,8 +2,8 @@
 import { el } from '../all/dom.js';
 import { confirmed, gavel } from '../all/site.js';
 import { t } from '../all/words.js';
-import { Sale } from './data.js';
-import { amount, choice, edit, onlyChanged } from './forms.js';
+import { Sale, currentAccount } from './data.js';
+import { amount, choice, editRecord, onlyChanged } from './forms.js';
 
 /** @import { Api } from '../all/words.js' */
 /** @typedef {{sale: string, bidder: Api['BidderEntry']}} Registration */
@@ -35,17 +35,24 @@ export async function setBlocked(registrations, blocked, rights) {
   ];
   if (!(await confirmed(title, content, title))) return false;
   if (rights) await gavel.command('/api/accounts/rights', rights);
-  for (const { sale, bidder } of paddles) await gavel.command(`${sale.api}/block`, { paddle: bidder.paddle, blocked });
+  for (const { sale, bidder } of paddles)
+    await gavel.command(`${sale.api}/block`, { paddle: (await sale.currentBidder(bidder)).paddle, blocked });
   return true;
 }
 
 /** @param {Api['Account']} account */
-export async function editRights({ name, profile }) {
+export async function editRights(account) {
+  const { name, profile } = account;
   const { currency } = profile.limit.minor ? profile.limit : (await gavel.get('/api/settings')).rules.limit;
-  const seen = { role: profile.clerk ? 'clerk' : profile.role, minor: profile.limit.minor };
-  return edit(
+  const rightsOf = (/** @type {Api['Account']} */ { profile }) => ({
+    role: profile.clerk ? 'clerk' : profile.role,
+    minor: profile.limit.minor,
+  });
+  return editRecord(
     name,
-    {
+    rightsOf(account),
+    () => currentAccount(account).then(rightsOf),
+    rights => ({
       role: choice(
         t('Role'),
         [
@@ -56,12 +63,12 @@ export async function editRights({ name, profile }) {
           ['clerk', t('Clerk')],
           ['house', t('Admin')],
         ],
-        seen.role,
+        rights.role,
       ),
-      minor: amount(t('Bidding limit'), seen.minor, currency),
-    },
-    values => {
-      const { role, minor } = onlyChanged(seen, values);
+      minor: amount(t('Bidding limit'), rights.minor, currency),
+    }),
+    (values, current) => {
+      const { role, minor } = onlyChanged(current, values);
       return gavel.command('/api/accounts/rights', {
         name,
         ...(role === 'clerk' ? { role: 'bidder', clerk: true } : { role }),

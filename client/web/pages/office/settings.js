@@ -2,8 +2,21 @@
 import { config } from '../all/config.js';
 import { account, gavel } from '../all/site.js';
 import { date, t } from '../all/words.js';
-import { listAccounts } from './data.js';
-import { amount, choice, count, edit, lines, onlyChanged, required, searchable, text, tick } from './forms.js';
+import { currentAccount, listAccounts } from './data.js';
+import {
+  amount,
+  choice,
+  count,
+  edit,
+  editRecord,
+  lines,
+  onlyChanged,
+  requireUnchanged,
+  required,
+  searchable,
+  text,
+  tick,
+} from './forms.js';
 import { pickFiles } from './photos.js';
 import { problemsSection, readFindings, readinessSection } from './readiness.js';
 import { editRights } from './rights.js';
@@ -14,11 +27,18 @@ import { action, facts, h, heading, orEmpty, rowAction, section, status, table }
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
+/** @returns {Promise<Api['SettingsHouseProfile']>} */
+const readProfile = async () => (await gavel.get('/api/settings/profile')).profile;
+/** @returns {Promise<Api['HouseRules']>} */
+const readRules = async () => (await gavel.get('/api/settings')).rules;
+
 /** @param {Api['SettingsHouseProfile']} profile */
 const editProfile = profile =>
-  edit(
+  editRecord(
     t('Branding'),
-    {
+    profile,
+    readProfile,
+    profile => ({
       name: required(t('Name'), profile.name),
       tagline: text(t('Tagline'), profile.tagline),
       colour: text(t('Colour'), profile.colour || '#1c3236', { type: 'color' }),
@@ -27,15 +47,17 @@ const editProfile = profile =>
       phone: text(t('Phone'), profile.phone),
       legal: lines(t('Legal notice'), profile.legal),
       privacy: lines(t('Privacy policy'), profile.privacy),
-    },
-    values => gavel.command('/api/settings/profile', onlyChanged(profile, values)),
+    }),
+    (values, current) => gavel.command('/api/settings/profile', onlyChanged(current, values)),
   );
 
 /** @param {Api['HouseRules']} rules @param {Api['RegistrationRules']} registration */
 const editRules = (rules, registration) =>
-  edit(
+  editRecord(
     t('Rules'),
-    {
+    { rules, registration },
+    async () => ({ rules: await readRules(), registration: await gavel.get('/api/registration') }),
+    ({ rules, registration }) => ({
       zone: choice(
         t('Time zone'),
         [...new Set([rules.zone, ...Intl.supportedValuesOf('timeZone')])].map(zone => [zone, zone || '–']),
@@ -50,8 +72,8 @@ const editRules = (rules, registration) =>
       bidders_approved: tick(t('Staff approve each bidder'), rules.bidders_approved),
       email_required: tick(t('Bidders need a verified e-mail address'), registration.email),
       address_required: tick(t('Bidders need a name and a postal address'), registration.address),
-    },
-    async ({ email_required, address_required, currency, ...values }) => {
+    }),
+    async ({ email_required, address_required, currency, ...values }, { rules, registration }) => {
       const limit =
         currency.toUpperCase() === rules.limit.currency ? null : { minor: 0, currency: currency.toUpperCase() };
       await gavel.command('/api/settings', { ...onlyChanged(rules, values), limit });
@@ -102,8 +124,12 @@ const addStaff = () =>
 
 /** @param {Api['Account']} member */
 const editStaff = member =>
-  edit(member.name, { role: choice(t('Role'), [...roles(), ['', t('No longer staff')]], roleOf(member)) }, ({ role }) =>
-    setRole(member.name, role),
+  editRecord(
+    member.name,
+    member,
+    () => currentAccount(member),
+    member => ({ role: choice(t('Role'), [...roles(), ['', t('No longer staff')]], roleOf(member)) }),
+    ({ role }) => setRole(member.name, role),
   );
 
 /** @param {Api['Account'][]} accounts */
@@ -125,32 +151,40 @@ async function chooseAccount(accounts) {
 }
 
 /** @param {Api['Money']} limit */
-const editLimit = ({ minor, currency }) =>
-  edit(t('Default limit'), { minor: amount(t('Bidding limit'), minor, currency) }, values =>
-    gavel.command('/api/settings', { limit: { ...values, currency } }),
+const editLimit = limit =>
+  editRecord(
+    t('Default limit'),
+    limit,
+    async () => (await readRules()).limit,
+    ({ minor, currency }) => ({ minor: amount(t('Bidding limit'), minor, currency) }),
+    (values, { currency }) => gavel.command('/api/settings', { limit: { ...values, currency } }),
   );
 
 const DAY = 86_400_000;
 
 /** @param {number} after */
 const editArchiving = after =>
-  edit(
+  editRecord(
     t('Archiving'),
-    { after: count(t('Days until a settled sale is archived (empty: never)'), after, DAY) },
+    after,
+    async () => (await gavel.get('/api/settings/archiving')).after,
+    after => ({ after: count(t('Days until a settled sale is archived (empty: never)'), after, DAY) }),
     values => gavel.command('/api/settings/archiving', values),
   );
 
 async function editPolicy() {
   /** @type {Api['SignInPolicy']} */
   const policy = await gavel.get('/api/account/policy');
-  return edit(
+  return editRecord(
     t('Login rules'),
-    {
+    policy,
+    () => gavel.get('/api/account/policy'),
+    policy => ({
       minimum_length: count(t('Minimum length of a password'), policy.minimum_length),
       strong_passwords: tick(t('Apply the password rules to older programs too'), policy.strong_passwords),
       staff_totp: tick(t('Staff need two-step login. Turn on your own first'), policy.staff_totp),
-    },
-    values => gavel.command('/api/accounts/policy', onlyChanged(policy, values)),
+    }),
+    (values, current) => gavel.command('/api/accounts/policy', onlyChanged(current, values)),
   );
 }
 
@@ -188,7 +222,10 @@ export async function settingsScreen() {
           [t('E-mail address'), profile.email],
           [t('Logo'), profile.logo?.name],
         ]),
-        pickFiles(t('Choose a logo'), ([file]) => gavel.upload('/api/settings/logo', file)),
+        pickFiles(t('Choose a logo'), async ([file]) => {
+          requireUnchanged(profile.logo, (await readProfile()).logo);
+          await gavel.upload('/api/settings/logo', file);
+        }),
       ),
       section(
         t('Rules'),

@@ -2,7 +2,21 @@
 import { el } from '../all/dom.js';
 import { confirmed, gavel } from '../all/site.js';
 import { rate, t } from '../all/words.js';
-import { choice, count, doubleCheck, edit, lines, merged, required, taxRate, text, tick } from './forms.js';
+import { existing } from './data.js';
+import {
+  choice,
+  count,
+  doubleCheck,
+  edit,
+  editRecord,
+  lines,
+  merged,
+  requireUnchanged,
+  required,
+  taxRate,
+  text,
+  tick,
+} from './forms.js';
 import { action, facts, h, orEmpty, rowAction, section, status, table } from './view.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -43,13 +57,11 @@ export async function saveLedgerSettings(seen, part, change) {
 
 /** @param {Api['Settings']} settings */
 function editIssuer(settings) {
-  const {
-    issuer,
-    issuer: { party },
-  } = settings;
-  return edit(
+  return editRecord(
     t('Invoice details'),
-    {
+    settings,
+    readLedgerSettings,
+    ({ issuer, issuer: { party } }) => ({
       company: required(t('Legal name'), party.company),
       address: lines(t('Address'), party.address),
       email: text(t('E-mail address'), party.email),
@@ -70,11 +82,11 @@ function editIssuer(settings) {
       due_days: count(t('Days until an invoice is due'), issuer.due_days),
       letter_paper: tick(t('Use US Letter paper'), issuer.letter_paper),
       charity: tick(t('We are a charity'), issuer.charity),
-    },
-    ({ company, address, email, phone, vat_id, language, ...rest }) =>
-      saveLedgerSettings(settings, 'issuer', {
+    }),
+    ({ company, address, email, phone, vat_id, language, ...rest }, current) =>
+      saveLedgerSettings(current, 'issuer', {
         ...rest,
-        party: { ...party, company, address, email, phone, vat_id, language },
+        party: { ...current.issuer.party, company, address, email, phone, vat_id, language },
       }),
   );
 }
@@ -101,11 +113,19 @@ const useExample = settings =>
     },
   );
 
+/** @param {Api['Treatment']} [seen] */
+async function currentTreatment(seen) {
+  const settings = await readLedgerSettings();
+  return { settings, old: seen && existing(settings.tax.treatments.find(one => one.name === seen.name)) };
+}
+
 /** @param {Api['Settings']} settings @param {Api['Treatment']} [old] */
 const editTreatment = (settings, old) =>
-  edit(
+  editRecord(
     t('Tax treatment'),
-    {
+    { settings, old },
+    () => currentTreatment(old),
+    ({ old }) => ({
       name: text(t('Name'), old?.name, { required: '', readonly: old && '' }),
       hammer: taxRate(t('Tax on the hammer price'), old?.hammer_rate, old?.hammer_tenths),
       premium: taxRate(t('Tax on the premium'), old?.premium_rate, old?.premium_tenths),
@@ -114,8 +134,8 @@ const editTreatment = (settings, old) =>
       gross_premium: tick(t('The quoted premium includes its tax'), old?.gross_premium),
       included: tick(t('Do not show the tax (margin scheme)'), old?.included),
       wording: text(t('Wording on invoices'), old?.wording),
-    },
-    async ({ hammer, premium, commission, payout, ...rest }) => {
+    }),
+    async ({ hammer, premium, commission, payout, ...rest }, { settings, old }) => {
       const tiny = [hammer, premium, commission, payout].find(one => one.rate > 0 && one.rate < 1000);
       if (tiny)
         await doubleCheck(
@@ -174,7 +194,10 @@ export const taxSection = settings =>
         'p.line',
         null,
         status('watch', t('This table is an example.')),
-        action(t('My accountant has checked it'), () => saveLedgerSettings(settings, 'tax', { example: false })),
+        action(t('My accountant has checked it'), async () => {
+          requireUnchanged(settings.tax, (await readLedgerSettings()).tax);
+          await saveLedgerSettings(settings, 'tax', { example: false });
+        }),
       ),
     table(
       t('Tax'),

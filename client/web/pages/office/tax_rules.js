@@ -2,8 +2,8 @@
 import { el } from '../all/dom.js';
 import { confirmed } from '../all/site.js';
 import { t } from '../all/words.js';
-import { amount, choice, edit, required, tiers } from './forms.js';
-import { saveLedgerSettings, treatmentOptions } from './tax.js';
+import { amount, choice, edit, editRecord, requireUnchanged, required, tiers } from './forms.js';
+import { readLedgerSettings, saveLedgerSettings, treatmentOptions } from './tax.js';
 import { action, rowAction, section, table } from './view.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -17,10 +17,13 @@ const addRule = settings =>
       lot: choice(t('For lots with the treatment'), treatmentOptions(settings.tax, t('All'))),
       treatment: choice(t('Use this treatment instead'), treatmentOptions(settings.tax, '').slice(1)),
     },
-    rule => {
-      const others = settings.tax.rules.filter(one => one.buyer !== rule.buyer || one.lot !== rule.lot);
+    async rule => {
+      const current = await readLedgerSettings();
+      const isReplaced = (/** @type {Api['TaxRule']} */ one) => one.buyer === rule.buyer && one.lot === rule.lot;
+      requireUnchanged(settings.tax.rules.find(isReplaced), current.tax.rules.find(isReplaced));
+      const others = current.tax.rules.filter(one => !isReplaced(one));
       // The first rule that matches applies, so a rule for one treatment comes before a rule for all.
-      return saveLedgerSettings(settings, 'tax', { rules: rule.lot ? [rule, ...others] : [...others, rule] });
+      return saveLedgerSettings(current, 'tax', { rules: rule.lot ? [rule, ...others] : [...others, rule] });
     },
   );
 
@@ -31,31 +34,35 @@ const removeRule = async (settings, rule) =>
 
 /** @param {Api['Settings']} settings */
 const editDefaults = settings =>
-  edit(
+  editRecord(
     t('Default treatments'),
-    {
+    settings,
+    readLedgerSettings,
+    settings => ({
       services: choice(
         t('Shipping and fees'),
         treatmentOptions(settings.tax, t('The sale’s tax rate')),
         settings.tax.services,
       ),
       shop: choice(t('Shop'), treatmentOptions(settings.tax, t('No tax')), settings.tax.shop),
-    },
-    values => saveLedgerSettings(settings, 'tax', values),
+    }),
+    (values, current) => saveLedgerSettings(current, 'tax', values),
   );
 
 /** @param {Api['Settings']} settings @param {string} houseCurrency */
 function editRoyalty(settings, houseCurrency) {
   const { royalty } = settings.tax;
   const currency = royalty.bands.length ? royalty.currency : houseCurrency;
-  return edit(
+  return editRecord(
     t('Resale royalty'),
-    {
+    settings,
+    readLedgerSettings,
+    ({ tax: { royalty } }) => ({
       bands: tiers(t('Resale royalty'), 'rate', royalty.bands, currency),
       threshold: amount(t('Lowest hammer price'), royalty.threshold, currency),
       cap: amount(t('Highest royalty'), royalty.cap, currency),
-    },
-    values => saveLedgerSettings(settings, 'tax', { royalty: { currency, ...values } }),
+    }),
+    (values, current) => saveLedgerSettings(current, 'tax', { royalty: { currency, ...values } }),
   );
 }
 

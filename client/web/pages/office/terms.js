@@ -1,8 +1,8 @@
 // The terms of a sale, the house's defaults for them, and a consignor's standing terms and bank account.
 import { gavel, verdictOf } from '../all/site.js';
 import { date, duration, money, rate, t } from '../all/words.js';
-import { Sale, listSales, personFinder } from './data.js';
-import { amount, choice, count, edit, lines, taxRate, text, tick, tiers } from './forms.js';
+import { Sale, currentPerson, listSales, personFinder } from './data.js';
+import { amount, choice, count, editRecord, lines, rare, taxRate, text, tick, tiers } from './forms.js';
 import { treatmentOptions } from './tax.js';
 import { action, facts, h, orEmpty, section } from './view.js';
 
@@ -26,6 +26,20 @@ export function termFields(terms, tax, currency = terms.limit.currency) {
     conditions: lines(t('Conditions of sale'), terms.conditions),
     full_disclosure: tick(t('Publish all bids and reserves after each lot ends'), terms.full_disclosure),
     steps: tiers(t('Bid increments'), 'step', terms.steps, currency),
+    ...rare({
+      cap: count(t('Longest extension of a lot in minutes (empty: no limit)'), terms.cap, minute),
+      factor: count(t('Ask about bids above this many times the minimum (empty: never)'), terms.factor),
+      patience: count(t('Seconds without the clerk until a live lot pauses (empty: never)'), terms.patience, 1000),
+      zone: choice(
+        t('Time zone'),
+        [...new Set(['', terms.zone, ...Intl.supportedValuesOf('timeZone')])].map(zone => [
+          zone,
+          zone || t('The usual one'),
+        ]),
+        terms.zone,
+      ),
+      letterhead: lines(t('Letterhead'), terms.letterhead),
+    }),
   };
 }
 
@@ -49,16 +63,19 @@ export const termFacts = terms =>
 
 /** @param {Api['TaxTable']} tax @param {string} currency the house's @returns {Promise<Draw>} */
 export async function defaultTermsSection(tax, currency) {
-  /** @type {Api['Terms']} */
-  const terms = await gavel.get('/api/ledger/default-terms', { currency });
+  /** @returns {Promise<Api['Terms']>} */
+  const read = () => gavel.get('/api/ledger/default-terms', { currency });
+  const terms = await read();
   const change = () =>
-    edit(
+    editRecord(
       t('Default terms'),
-      termFields(terms, tax),
-      ({ limit, tax: single, ...values }) =>
+      terms,
+      read,
+      one => termFields(one, tax),
+      ({ limit, tax: single, ...values }, current) =>
         gavel.command('/api/ledger/default-terms', {
           terms: {
-            ...terms,
+            ...current,
             ...values,
             tax: single.rate,
             tax_tenths: single.tenths,
@@ -97,31 +114,42 @@ async function editStandingTerms(person, standing) {
   ];
   if (unsettled.length > 0)
     about.push(t('It also applies to lots that are sold but not settled in: {0}.', unsettled.join(', ')));
-  return edit(
+  return editRecord(
     t('Standing terms'),
-    {
+    standing,
+    async () => {
+      await currentPerson(person);
+      return (await orEmpty(gavel.get('/api/ledger/standing-terms', { person: person.id }), { terms: [] })).terms[0];
+    },
+    standing => ({
       commission: tiers(t('Seller’s commission'), 'rate', standing?.commission ?? [], currency),
       usual: tick(t('Use each sale’s commission instead')),
-    },
+    }),
     ({ commission, usual }) =>
       gavel.command('/api/ledger/standing-terms', {
         terms: { person: person.id, commission: usual ? null : commission, currency },
       }),
-    { about: about.join(' ') },
+    { about: about.join(' '), together: true },
   );
 }
 
 /** @param {Api['Person']} person @param {Api['BankAccount']} account */
 const editBankAccount = ({ id, details }, account) =>
-  edit(
+  editRecord(
     t('Bank account'),
-    {
+    account,
+    async () => {
+      await currentPerson({ id });
+      return (await gavel.get('/api/people/bank-account', { person: id })).bank_account;
+    },
+    account => ({
       holder: text(t('Account holder'), account.holder),
       number: text(t('IBAN or account number'), account.number),
       bank: text(t('BIC or bank code'), account.bank),
-    },
+    }),
     bank_account => gavel.command('/api/people/bank-account', { person: id, bank_account }),
     {
+      together: true,
       about: details.email
         ? t('The change is logged, and reported to {0}.', details.email)
         : t('This person has no e-mail address, so confirm the change with them yourself.'),

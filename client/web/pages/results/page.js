@@ -53,7 +53,7 @@ startPage(() => {
   return Promise.all([readMine(), account.me && readInvoices([board.sale])]).catch(complain);
 }, '/#past');
 follow(changes => {
-  noticeChanges(changes?.views ?? {});
+  noticeChanges(changes ?? {});
   if (changes) draw();
 });
 draw();

@@ -7,7 +7,7 @@ import { isPaused, isSealed, priceLabel } from '../all/lots.js';
 import { keepBid, keptBid } from '../all/resume.js';
 import { amount, api, board, currency, id, lotOf, priceOf } from '../all/sale.js';
 import { logIn } from '../all/login.js';
-import { account, explain, gavel, verdictOf } from '../all/site.js';
+import { account, explain, gavel, notice, verdictOf } from '../all/site.js';
 import { bareAmount, number, readAmount, signOf, t } from '../all/words.js';
 import { additionsTo, totalOf } from './charges.js';
 import { fateAt, mine, offeredPrice, readMine, register, showTerms, standingAt } from './mine.js';
@@ -32,8 +32,14 @@ let reviewed = 0;
 let staysUntil = 0;
 /** The lot for which the page has looked for an amount from before the registration. */
 let resumed = '';
+/** A request that got no response. @type {{lot: string, isBid: boolean, highest: number, since: number} | undefined} */
+let unanswered;
 
-const say = (/** @type {string} */ words) => void fill($('wrong'), words);
+/** @param {string} words */
+function say(words) {
+  unanswered = undefined;
+  fill($('wrong'), words);
+}
 
 /** Returns what the lot accepts from this visitor now. */
 function situation() {
@@ -42,7 +48,7 @@ function situation() {
   const view = own && own.view.state === shared.state && own.view.bids > shared.bids ? own.view : shared;
   const fate = fateAt(view);
   const isEnglish = terms.kind === 'english';
-  const holds = fate === 'leads' || fate === 'waits';
+  const holds = fate === 'leads' || (fate === 'waits' && own?.highest !== 0);
   const highest = holds ? (own?.highest ?? 0) : 0;
   const asking = Math.max(1, terms.kind === 'dutch' ? priceOf(view) : view.enough);
   return {
@@ -100,6 +106,7 @@ async function send(what, fields) {
   if (sending.has(at)) return;
   const tell = (/** @type {string} */ words) => say(at === lot ? words : `${t('Lot {0}', at)}: ${words}`);
   const wasConfirmed = !$('confirm').hidden;
+  const highest = mine.lots.get(at)?.highest ?? 0;
   sending.add(at);
   if ($('notice').textContent?.includes(t('You are registered. Registering does not place a bid.'))) fill($('notice'));
   say('');
@@ -114,7 +121,10 @@ async function send(what, fields) {
     if (verdictOf(error) === 'limit_exceeded') await readMine([at]);
     if (at === lot) reviewed = 0;
     tell(whyNot(error));
-    if (verdictOf(error) === 'unknown') void readMine([at]);
+    if (verdictOf(error) === 'unknown') {
+      unanswered = { lot: at, isBid: what === 'bids', highest, since: performance.now() };
+      void readMine(undefined, explain);
+    }
     if (verdictOf(error) === 'no_session') void logIn().then(done => done && say(''));
   } finally {
     sending.delete(at);
@@ -231,12 +241,7 @@ function drawEntry(now) {
   fill($('sign'), signOf(currency));
   fill($('label'), label);
   fill($('help'), help);
-  fill(
-    $('current'),
-    ...(terms.kind === 'dutch'
-      ? []
-      : [standingAt(view), ` ${priceLabel(lotOf(lot))} `, el('b', amount(priceOf(view)))]),
-  );
+  fill($('own-state'), standingAt(view));
   fill($('increment'), isEnglish && step && t('Bid increment {0}', amount(step)));
   const isWrong = Boolean(problem) && submitted && !account.hasEnded;
   const asksForMore =
@@ -368,19 +373,34 @@ function resumeBid() {
   typed = true;
 }
 
+/** Replaces "may have gone through" with the outcome, once the visitor's bids have been read again. */
+function drawOutcome() {
+  if (!unanswered || mine.readSince < unanswered.since || !account.me) return;
+  const { lot: at, isBid, highest } = unanswered;
+  if (!isBid) return say('');
+  // The request may still arrive, so the next draw checks again.
+  if ([0, highest].includes(mine.lots.get(at)?.highest ?? 0))
+    return void fill($('wrong'), t('We have not received your last bid on lot {0}.', at));
+  if (at === lot) reset();
+  say('');
+  notice('lead', t('Bid placed'), t('Lot {0}', at));
+}
+
 /** @param {string} shown */
 export function drawBid(shown) {
   if (shown !== lot) reset();
   lot = shown;
   if (account.me && resumed !== lot) resumeBid();
+  drawOutcome();
   const now = situation();
   const isOffered = now.offered !== undefined;
   const isOver = !now.takesBids && !isPaused(lotOf(lot));
   if (isOver && isEditing() && !sending.has(lot)) {
     // If a bid was sent, the message about its outcome stays.
-    const outcome = $('wrong').textContent;
+    const [outcome, pending] = [$('wrong').textContent, unanswered];
     reset();
     say(outcome || t('Bidding on this lot has closed. The amount that you entered was not bid.'));
+    unanswered = pending;
     staysUntil = performance.now() + readingTime;
   }
   // A message about an earlier phase is stale once the lot reopens or is offered to the visitor.

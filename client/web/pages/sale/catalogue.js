@@ -2,7 +2,7 @@
 import { saleUrl, url } from '../all/config.js';
 import { $, arrange, button, el, fill, input, link, set } from '../all/dom.js';
 import { hasEnded, isSealed } from '../all/lots.js';
-import { api, board, id, now, priceOf, views } from '../all/sale.js';
+import { api, board, id, isCurrent, now, priceOf, views } from '../all/sale.js';
 import { loggedIn } from '../all/login.js';
 import { complain, gavel, isStaff } from '../all/site.js';
 import { isWatched } from '../all/watchlist.js';
@@ -139,10 +139,18 @@ function drawHeading(all) {
     button('button.link', t('Sale terms'), showTerms),
   );
   const fates = all.map(fateAt);
+  const belowReserve = all.filter((view, i) => fates[i] === 'leads' && view.reserve === 'not_met').length;
   const count = (/** @type {string} */ fate) => fates.filter(one => one === fate).length;
   fill(
     $('tally'),
-    count('leads') > 0 && el('span.st.lead', t('Leading on {0}', number(count('leads')))),
+    count('leads') > 0 &&
+      isCurrent() &&
+      (belowReserve
+        ? el(
+            'span.st.move.long',
+            t('Leading on {0}, reserve not met on {1}', number(count('leads')), number(belowReserve)),
+          )
+        : el('span.st.lead', t('Leading on {0}', number(count('leads'))))),
     count('outbid') > 0 && el('span.st.out', t('Outbid on {0}', number(count('outbid')))),
     count('won') > 0 && el('span.st.lead', t('Won {0}', number(count('won')))),
     mine.paddle

@@ -121,6 +121,9 @@ function drawPrice(lot) {
   fill($('phase'), phase);
   fill($('left'), left).classList.toggle('soon', endsSoon(lot));
   fill($('ends'), ends);
+  // On a phone, the bid form covers these figures, so it repeats them.
+  fill($('current'), `${priceLabel(lot)} `, el('b.fig', price));
+  fill($('closing'), phase, ' ', el(endsSoon(lot) ? 'b.left.fig.soon' : 'b.left.fig', left));
   fill($('standing'), standingAt(lot.view), ' ', afterStanding(lot));
 }
 

@@ -1,7 +1,7 @@
-// The visitor's paddle and bids in this sale. They are read again only when the visitor's standing has changed.
+// The visitor's paddle and bids in this sale.
 import { el } from '../all/dom.js';
 import { hasEnded, isSealed, standingOf } from '../all/lots.js';
-import { amount, api, board } from '../all/sale.js';
+import { amount, api, board, isCurrent } from '../all/sale.js';
 import { loggedIn } from '../all/login.js';
 import { account, complain, inform, whole } from '../all/site.js';
 import { duration, rate, t } from '../all/words.js';
@@ -14,6 +14,8 @@ export const mine = {
   committed: 0,
   /** @type {Map<string, Api['MyLot']>} */
   lots: new Map(),
+  /** When the latest successful read of all lots began, by `performance.now`. */
+  readSince: 0,
   onchange: () => {},
   /** Called after each read with the lots on which the visitor has lost the lead. @type {(lots: string[]) => void} */
   onoutbid: () => {},
@@ -26,12 +28,12 @@ let [wholeAsked, wholeRead] = [0, -1];
 const readAt = new Map();
 
 /** @param {string[]} [lots] reads only these, once all lots are known @returns {Promise<void>} */
-export async function readMine(lots) {
-  const reading = ++readings;
+export async function readMine(lots, onerror = complain) {
+  const [reading, began] = [++readings, performance.now()];
   if (!lots || lots.length > 50 || wholeRead !== wholeAsked) [lots, wholeAsked] = [undefined, reading];
   /** @type {Api['Mine'] | undefined} */
   const read = account.me
-    ? await whole(`${api}/mine`, 'lots', 'from', lots && { lots: String(lots) }).catch(lots ? () => {} : complain)
+    ? await whole(`${api}/mine`, 'lots', 'from', lots && { lots: String(lots) }).catch(lots ? () => {} : onerror)
     : { paddle: 0, limit: 0, committed: 0, lots: [] };
   if (reading < wholeAsked) return;
   // A node of version 1.1.0 cannot read single lots.
@@ -42,7 +44,7 @@ export async function readMine(lots) {
   for (const lot of lots ?? mine.lots.keys()) if (isNew(lot)) mine.lots.delete(lot);
   for (const lot of fresh) mine.lots.set(lot.view.number, lot);
   if (isNew('')) Object.assign(mine, read, { lots: mine.lots });
-  if (!lots) wholeRead = reading;
+  if (!lots) [wholeRead, mine.readSince] = [reading, began];
   mine.onchange();
   mine.onoutbid(lost.map(lot => lot.view.number));
 }
@@ -66,18 +68,20 @@ export function offeredPrice(view) {
   return fateAt(view) === 'offered' && own?.fate === 'offered' ? own.view.price.minor : undefined;
 }
 
-/** @param {Record<string, Api['LotView']>} changed */
-export function noticeChanges(changed) {
-  const views = Object.values(changed).filter(
-    view => view.number in board.lots && fateAt(view) !== mine.lots.get(view.number)?.fate,
+/** A note means that staff have corrected the lot, for example by voiding a maximum bid. @param {Partial<Api['SaleBoard']>} changes */
+export function noticeChanges({ views = {}, notes = {} }) {
+  const lots = Object.keys({ ...views, ...notes }).filter(
+    lot =>
+      lot in board.lots &&
+      (fateAt(board.views[lot]) !== mine.lots.get(lot)?.fate || (notes[lot]?.reason && mine.lots.has(lot))),
   );
-  if (views.length) void readMine(views.map(view => view.number));
+  if (lots.length) void readMine(lots);
 }
 
 /** @param {Api['LotView']} view */
 export function standingAt(view) {
   const fate = fateAt(view);
-  return fate && standingOf(fate, mine.lots.get(view.number)?.highest);
+  return fate && standingOf({ ...mine.lots.get(view.number), fate, view }, isCurrent());
 }
 
 export const softClose = () =>

@@ -2,8 +2,8 @@
 import { lotUrl, saleUrl } from '../all/config.js';
 import { $, el, fill, link, set } from '../all/dom.js';
 import { setTitle, showPaddle, startPage } from '../all/frame.js';
-import { board, follow, id } from '../all/sale.js';
-import { account, complain } from '../all/site.js';
+import { board, follow, id, isCurrent } from '../all/sale.js';
+import { account, complain, explain } from '../all/site.js';
 import { adoptLocalWatchlist, readWatchlist, watchlist } from '../all/watchlist.js';
 import { t } from '../all/words.js';
 import { drawCatalogue, readChoices } from './catalogue.js';
@@ -101,6 +101,8 @@ document.addEventListener(
   'visibilitychange',
   () => !document.hidden && account.me && Promise.all([readMine(), refreshWatchlist()]),
 );
+// No event announces a new paddle or limit, or a bid that staff enter for the visitor.
+setInterval(() => !document.hidden && account.me && isCurrent() && readMine(undefined, explain), 30000);
 
 startPage(async () => {
   await Promise.all([readMine(), refreshWatchlist()]);
@@ -111,11 +113,14 @@ startPage(async () => {
 set($('onward'), { href: saleUrl(id) });
 noteAddress();
 if (!currentLot()) readChoices();
+let wasCurrent = true;
 follow(changes => {
-  if (changes?.available && account.me) void readMine(); // The connection is back after a break.
-  noticeChanges(changes?.views ?? {});
+  const connectionChanged = wasCurrent !== isCurrent();
+  wasCurrent = isCurrent();
+  if ((changes?.available || connectionChanged) && wasCurrent && account.me) void readMine();
+  if (changes) noticeChanges(changes);
   if (changes && !currentLot()) drawSoon();
-  else draw(!$('count').textContent);
+  else draw(connectionChanged || !$('count').textContent);
 });
 import('./lot.js').then(loaded => {
   lotPage = loaded;

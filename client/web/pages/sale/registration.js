@@ -6,6 +6,7 @@ import { commandWithRecentLogin } from '../all/login.js';
 import { missingFor, readPerson } from '../all/person.js';
 import { api, board } from '../all/sale.js';
 import { ask, gavel, inform, notice } from '../all/site.js';
+import { protectTypedWork } from '../all/unsaved.js';
 import { language, t } from '../all/words.js';
 import { mine, readMine, saleTerms } from './mine.js';
 
@@ -14,6 +15,8 @@ import { mine, readMine, saleTerms } from './mine.js';
 
 /** How often, in milliseconds, a waiting page checks whether the address is verified or the account is approved. */
 const checkInterval = 3000;
+
+protectTypedWork();
 
 /** @param {Details} details */
 const hasAddress = details =>

@@ -1,26 +1,31 @@
 // The form with the visitor's name, contact details and addresses.
 import { addressFields, addressIn, addressParts, optional, select } from '../all/address.js';
+import { fieldMerger, same, wordsIn } from '../all/changes.js';
 import { config } from '../all/config.js';
 import { button, checkbox, el, fill, labelled, set } from '../all/dom.js';
 import { commandWithRecentLogin } from '../all/login.js';
-import { resendButton, tellLinkSent } from '../all/person.js';
+import { readPerson, resendButton, tellLinkSent } from '../all/person.js';
 import { complain, explain, gavel, markField } from '../all/site.js';
 import { language, t } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
 
-/** @param {HTMLFormElement} form */
-function detailsIn(form) {
-  const data = new FormData(form);
-  const text = (/** @type {string} */ name) =>
-    String(data.get(name) ?? '')
-      .replaceAll('\r', '')
-      .trim();
+/** @param {HTMLFormElement} form @returns {Record<string, string>} */
+const valuesIn = form => ({
+  delivers_elsewhere: '',
+  ...Object.fromEntries(
+    [...new FormData(form)].map(([name, value]) => [name, String(value).replaceAll('\r', '').trim()]),
+  ),
+});
+
+/** @param {Record<string, string>} values */
+function detailsIn(values) {
+  const text = (/** @type {string} */ name) => values[name];
   return {
     ...Object.fromEntries(['name', 'company', 'phone', 'vat_number', 'language'].map(name => [name, text(name)])),
     email: text('email'),
     billing: addressIn('billing', text),
-    delivery: data.has('delivers_elsewhere') ? addressIn('delivery', text) : {},
+    delivery: values.delivers_elsewhere ? addressIn('delivery', text) : {},
   };
 }
 
@@ -50,8 +55,8 @@ export function drawEmail(person, newEmail, onchange) {
   );
 }
 
-/** @param {Api['Person'] | undefined} person @param {() => Promise<unknown>} onsaved */
-export function detailsForm(person, onsaved) {
+/** @param {Api['Person'] | undefined} person @param {HTMLElement} [belowEmail] */
+function fieldsFor(person, belowEmail) {
   const details = person?.details;
   const languages = [...new Set(['en', ...config.languages])].map(code => [
     code,
@@ -59,8 +64,7 @@ export function detailsForm(person, onsaved) {
   ]);
   const delivery = addressFields('delivery', t('Delivery address'), details?.delivery);
   delivery.hidden = !addressParts.some(part => details?.delivery[part]);
-  const outcome = set(el('p.small'), { role: 'status' });
-  const form = fill(
+  return fill(
     set(document.createElement('form'), { class: 'stack' }),
     optional(t('Full name'), 'name', details?.name, { autocomplete: 'name' }),
     optional(t('E-mail address'), 'email', details?.email, {
@@ -69,7 +73,7 @@ export function detailsForm(person, onsaved) {
       autocapitalize: 'none',
       spellcheck: 'false',
     }),
-    emailState,
+    belowEmail,
     el(
       'div.pair',
       optional(t('Phone (optional)'), 'phone', details?.phone, { type: 'tel', autocomplete: 'tel' }),
@@ -88,18 +92,52 @@ export function detailsForm(person, onsaved) {
       onchange: () => void (delivery.hidden = !delivery.hidden),
     }),
     delivery,
-    el('div.line', el('button.main', t('Save details')), outcome),
   );
-  form.oninput = () => fill(outcome);
+}
+
+/** @param {Api['Person'] | undefined} person @param {() => Promise<unknown>} onsaved */
+export function detailsForm(person, onsaved, isSaved = false) {
+  const outcome = set(el('p.small', isSaved && el('span.st.lead', t('Saved'))), { role: 'status' });
+  const form = fieldsFor(person, emailState);
+  form.append(el('div.line', el('button.main', t('Save details')), outcome));
+  // drawEmail keeps the address current, so it counts as edited only if it differs from the saved one.
+  const read = (source = form) => {
+    const values = valuesIn(source);
+    return { ...values, email: values.email === savedEmail ? null : values.email };
+  };
+  let seen = read();
+  let merge = fieldMerger(seen);
+  form.oninput = () => {
+    fill(outcome);
+    set(form, { 'data-unsaved': !same(read(), seen) });
+  };
   form.onsubmit = async event => {
     event.preventDefault();
     fill(outcome);
     markField(form, null);
     try {
-      const typed = detailsIn(form);
-      if (!(await commandWithRecentLogin('/api/person', { details: typed })))
+      const typed = read();
+      const stored = fieldsFor(await readPerson());
+      const values = merge(typed, read(stored), name =>
+        wordsIn(stored.querySelector(`label:has([name=${name}])`) ?? stored),
+      );
+      if (
+        !(await commandWithRecentLogin('/api/person', {
+          details: detailsIn({ ...values, email: values.email ?? savedEmail }),
+        }))
+      )
         return void fill(outcome, el('span.error', t('Not saved')));
-      if (typed.email && typed.email !== savedEmail) tellLinkSent(typed.email);
+      if (typed.email) tellLinkSent(typed.email);
+      const hasTypedOn = !same(read(), typed);
+      set(form, { 'data-unsaved': hasTypedOn });
+      // The saved details include changes from elsewhere, so the page draws the form again.
+      if (!hasTypedOn && !same(values, typed)) {
+        await onsaved();
+        form.replaceWith(detailsForm(await readPerson(), onsaved, true));
+        return;
+      }
+      seen = { ...typed, email: null };
+      merge = fieldMerger(seen);
       await onsaved();
       fill(outcome, el('span.st.lead', t('Saved')));
     } catch (error) {

@@ -4,6 +4,7 @@ import { $, el, fill } from '../all/dom.js';
 import { startPage } from '../all/frame.js';
 import { missingFor, readNewEmail, readPerson } from '../all/person.js';
 import { account, become, complain, gavel, notice, verdictOf } from '../all/site.js';
+import { protectTypedWork } from '../all/unsaved.js';
 import { t } from '../all/words.js';
 import { detailsForm, drawEmail } from './details.js';
 import { drawNotifications } from './notifications.js';
@@ -51,13 +52,14 @@ async function drawOwn() {
   ++readings;
   clearTimeout(nextCheck);
   drawHeading();
-  if (!account.me) return;
+  if (!account.me) return $('details-form').replaceChildren();
   const [person] = await Promise.all([drawPerson(), drawSecurity()]);
   $('details-form').replaceChildren(detailsForm(person, () => Promise.all([drawPerson(), drawSecurity()])));
   $('own').hidden = !account.me;
   scrollToSection();
 }
 
+protectTypedWork();
 startPage(() => drawOwn().catch(complain));
 // The visitor may have verified the address in another tab.
 document.addEventListener(

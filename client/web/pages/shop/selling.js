@@ -1,11 +1,16 @@
 // A seller's own items, and the orders for them.
+import { fieldMerger } from '../all/changes.js';
 import { $, button, checkbox, el, field, fill, labelled, set } from '../all/dom.js';
 import { account, ask, explain, gavel, notice } from '../all/site.js';
+import { checkAmount } from '../all/slips.js';
+import { protectTypedWork } from '../all/unsaved.js';
 import { date, money, priceIn, t } from '../all/words.js';
 import { deliveriesOf, deliveryLines } from './delivery.js';
 import { listed, listingsOf, rowOf } from './items.js';
 
 /** @import { Api } from '../all/words.js' */
+
+protectTypedWork();
 
 const picturesField = () =>
   field(t('Add pictures'), { name: 'pictures', type: 'file', accept: 'image/*,.heic', multiple: '', required: false });
@@ -89,11 +94,24 @@ function offer() {
   );
 }
 
+/** @param {Api['ShopItem']} item @param {Api['Listing']} [listing] */
+const editableIn = ({ name, category, keywords, price }, listing) => ({
+  name,
+  description: listing?.description,
+  category,
+  keywords,
+  listed: listing?.listed,
+  price: price.minor,
+});
+
 /** @param {Api['ShopItem']} item @param {Api['Listing']} [listing] absent in a cluster that is not upgraded */
 async function change(item, listing) {
-  /** @type {Api['Photo'][]} */
-  const photos = (listing && (await gavel.get('/api/shop/photos', { items: [item.id] })).items[0]?.photos) || [];
+  /** @returns {Promise<Api['Photo'][]>} */
+  const readPhotos = async () =>
+    (listing && (await gavel.get('/api/shop/photos', { items: [item.id] })).items[0]?.photos) || [];
+  const photos = await readPhotos();
   const chooser = picturesField();
+  const merge = fieldMerger(editableIn(item, listing));
   return ask(
     item.name,
     [
@@ -109,14 +127,25 @@ async function change(item, listing) {
       chooser,
     ],
     t('Save'),
-    async ({ price, more, listed, ...texts }) => {
-      if (listing)
-        await gavel.command(`/api/shop/items/${item.id}/edit`, { ...textsIn(texts), listed: Boolean(listed) });
-      if (price)
-        await gavel.command(`/api/shop/items/${item.id}/price`, { price: priceIn(price, item.price.currency) });
+    async ({ price, more, listed: isListed, ...texts }) => {
+      const wanted = price ? priceIn(price, item.price.currency) : item.price;
+      await checkAmount(t('Price'), wanted, item.price.minor);
+      if (listing) {
+        const now = (await listed('/api/shop/managed', 'items', 'from')).find(one => one.id === item.id) ?? item;
+        const stored = editableIn(now, (await listingsOf([item])).get(item.id));
+        /** @type {Record<string, unknown>} */
+        const shown = { ...stored, price: money(now.price) };
+        const values = merge(
+          { ...textsIn(texts), listed: Boolean(isListed), price: wanted.minor },
+          stored,
+          name => String(shown[name]) || '–',
+        );
+        await gavel.command(`/api/shop/items/${item.id}/edit`, { ...values, price: undefined });
+      }
+      if (price) await gavel.command(`/api/shop/items/${item.id}/price`, { price: wanted });
       if (Number(more)) await gavel.command(`/api/shop/items/${item.id}/units`, { difference: Number(more) });
-      const order = photos.filter(({ hash }) => !texts[hash]).map(({ hash }) => ({ hash }));
-      if (order.length < photos.length)
+      const order = (await readPhotos()).filter(({ hash }) => !texts[hash]).map(({ hash }) => ({ hash }));
+      if (photos.some(({ hash }) => texts[hash]))
         await gavel.command(`/api/shop/items/${item.id}/photo-order`, { append: order.length > 0, order });
       await upload(item.id, chooser);
     },
