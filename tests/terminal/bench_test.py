@@ -150,6 +150,15 @@ class Bench(BenchTest):
             self.assertGreater(figures[f"{load}: CPU of all servers, us"], figures[f"{load}: CPU of gavel-web, us"])
         self.assertIn("must contain gavel-node", self.run_bench("https", "--against", self.place, code=2).stderr)
 
+    def test_bidders_through_caddy(self):
+        rows = self.ask("https", "--caddy", "--runs", 1, "--for", "300ms", "--bidders", 4, "--connections", 4)
+        figures = {row["what"]: row["today"] for row in rows}
+        self.assertGreater(figures["accepted bids: CPU of Caddy, us"], 0)
+        self.assertGreater(figures["slowest bid while others connect, ms"], 0)
+        [row] = self.ask("rush", "--caddy", "--bidders", 12, "--rate", 10, "--for", "1s")
+        self.assertEqual((row["accepted"] + row["too_low"], row["failed"]), (10, 0))
+        self.assertGreater(row["caddy_percent"], 0)
+
     def test_every_outbid_bidder_of_a_rush_gets_mail(self):
         [row] = self.ask("rush", "--bidders", 12, "--rate", 10, "--for", "2s")
         self.assertEqual((row["accepted"] + row["too_low"], row["failed"]), (20, 0))

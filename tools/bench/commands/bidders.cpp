@@ -11,6 +11,7 @@ constexpr const char* kHttpsAbout =
     "Measure bids, a bidder's lists and lot pages over HTTPS, with logins and e-mail\n\n"
     "Examples:\n"
     "  gavel-bench https --runs 1\n"
+    "  gavel-bench https --caddy               measure the path of gavel serve --domain\n"
     "  gavel-bench https --against old/bin     compare with an earlier release";
 
 constexpr const char* kRushAbout =
@@ -39,8 +40,9 @@ cli::Exit measure_https(const Context& context, const HttpsTyped& typed) {
   const Duration length = length_option("--for", typed.length);
   const auto measure = [&](std::size_t run, bool today) {
     context.say("run " + std::to_string(run) + " of " + std::to_string(typed.runs) + (today ? "" : ", older version"));
-    return measure_request_costs({context.target, today ? typed.site.programs : typed.against, typed.site.bidders},
-                                 typed.connections, length);
+    return measure_request_costs(
+        {context.target, today ? typed.site.programs : typed.against, typed.site.bidders, 0, typed.site.caddy},
+        typed.connections, length);
   };
   if (!typed.against.empty()) {
     context.show({compare_in_turns("https", {"released", "RELEASED"}, {"today", "TODAY"}, typed.runs, measure)});
@@ -80,7 +82,8 @@ cli::Row rush_row(const RushFigures& rush, Duration length) {
           {"web_percent", percent(rush.used.web)},
           {"nodes_percent", percent(rush.used.nodes)},
           {"mail_percent", percent(rush.used.mail)},
-          {"client_percent", percent(rush.used.bench)}};
+          {"client_percent", percent(rush.used.bench)},
+          {"caddy_percent", percent(rush.used.caddy)}};
 }
 
 cli::Exit measure_rush(const Context& context, const RushTyped& typed) {
@@ -91,8 +94,8 @@ cli::Exit measure_rush(const Context& context, const RushTyped& typed) {
   if (!has_enough_bidders(bidders, rate, length))
     cli::fail_with(cli::Exit::usage, "too few bidders for that many bids; raise --bidders, or lower --rate or --for");
   context.say("signing up " + std::to_string(bidders) + " bidders");
-  BidderSite site(
-      {context.target, typed.site.programs, bidders, (bidders + typed.per_address - 1) / typed.per_address});
+  BidderSite site({context.target, typed.site.programs, bidders, (bidders + typed.per_address - 1) / typed.per_address,
+                   typed.site.caddy});
   context.say("bidding for " + typed.length);
   const RushFigures rush = measure_closing_rush(site, rate, length);
   if (!rush.first_refusal.empty()) context.say("the first refusal was " + cli::harmless(rush.first_refusal));
@@ -137,6 +140,7 @@ void add_site_options(args::Command& command, Context& context, SiteOptions& sit
       .add_option("--dir", context.target.own.place,
                   "Store the data in this directory (default: the system's temporary directory)")
       ->type_name("DIR");
+  command.add_flag("--caddy", site.caddy, "Send all requests through Caddy, as gavel serve --domain does");
   command.add_flag("--keep", context.target.own.keep, "Keep the data and logs after the run");
 }
 

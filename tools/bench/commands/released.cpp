@@ -40,7 +40,8 @@ Measured measure_accepted(const TargetOptions& options, std::size_t clients, con
       .measure(load);
 }
 
-NamedFigures measure_in_sale(const TargetOptions& options, Duration length) {
+/// The first call sets `common_rate` to half of its best rate. That call measures the older node.
+NamedFigures measure_in_sale(const TargetOptions& options, Duration length, double& common_rate) {
   NamedFigures figures = measure_basics(options, length, {}, kComparedLots, Amounts::rising);
   const Duration warm_up = std::min<Duration>(length, 500ms);
   double best = figures.front().second;
@@ -56,6 +57,18 @@ NamedFigures measure_in_sale(const TargetOptions& options, Duration length) {
                                  {"at 40 % of its best rate: 99 %, us", micros_of(steady, 99)},
                                  {"at 40 % of its best rate: 99 %, in medians",
                                   micros_of(steady, 99) / std::max(micros_of(steady, 50), 1.0)}});
+  const auto deep =
+      measure_accepted(options, 64, {.in_flight = 4096, .share = 64, .warm_up = warm_up, .length = length});
+  const double deep_rate = deep.load.per_second() * accepted_percent(deep) / 100;
+  if (common_rate == 0) common_rate = std::max(best, deep_rate) / 2;
+  const auto half =
+      measure_accepted(options, 16, {.share = 64, .rate = common_rate, .warm_up = warm_up, .length = length});
+  figures.insert(figures.end(),
+                 {{"bids a second, 4,096 in flight", deep_rate},
+                  {"half of the older node's best rate", common_rate},
+                  {"at that rate: median, us", micros_of(half, 50)},
+                  {"at that rate: 99 %, us", micros_of(half, 99)},
+                  {"at that rate: a node's memory, MB", static_cast<double>(half.node_rss.value_or(0)) / 1e6}});
   return figures;
 }
 
@@ -67,12 +80,13 @@ cli::Exit compare_released(const Context& context, const ReleasedTyped& typed) {
     cli::fail_with(cli::Exit::usage, "--at-least: invalid ratio 'nan': expected a number");
   const Duration length = length_option("--for", typed.length);
   const bool in_sale = has_sales(context.target);
+  double common_rate = 0;
   const auto measure = [&](std::size_t run, bool today) {
     context.say("run " + std::to_string(run) + " of " + std::to_string(typed.runs) +
                 (today ? ", current version" : ", older version"));
     TargetOptions options = context.target;
     if (today) options.own.program.clear();
-    return in_sale ? measure_in_sale(options, length) : measure_basics(options, length);
+    return in_sale ? measure_in_sale(options, length, common_rate) : measure_basics(options, length);
   };
   const auto section = compare_in_turns("released", {"released", "RELEASED"}, {"today", "TODAY"}, typed.runs, measure);
   context.show({section});

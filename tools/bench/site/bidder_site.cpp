@@ -42,6 +42,8 @@ TargetOptions site_cluster(const SiteOptions& options, const std::filesystem::pa
   return target;
 }
 
+}  // namespace
+
 void wait_for_site(const std::string& what, Duration patience, const std::function<bool()>& condition) {
   for (const TimePoint limit = bus::steady_now() + patience; !condition(); std::this_thread::sleep_for(20ms)) {
     if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
@@ -49,8 +51,6 @@ void wait_for_site(const std::string& what, Duration patience, const std::functi
       cli::fail_with(cli::Exit::no_quorum, "timed out waiting until " + what + "; run with --keep and read the logs");
   }
 }
-
-}  // namespace
 
 void require_success(const HttpResponse& response) {
   if (response.status == 0) cli::fail_with(cli::Exit::internal, "gavel-web closed a connection");
@@ -68,6 +68,7 @@ BidderSite::BidderSite(const SiteOptions& options)
       target_(site_cluster(options, programs_)),
       directory_(std::filesystem::path(target_.settings().key).parent_path()),
       nodes_(target_.pids()) {
+  if (options.caddy) caddy_.emplace(programs_ / "gavel", directory_);
   cli::need(cluster().open_standing("house/people"));
   sign_up(options);
   cli::need(cluster().set({.accounts_required = true}));
@@ -93,17 +94,25 @@ std::unique_ptr<NodeProcess> BidderSite::launch(const std::string& name, std::ve
 }
 
 void BidderSite::launch_servers() {
-  write_certificate(directory_ / "tls.pem");
-  web_ = launch("web", {"--listen", "127.0.0.1:0", "--certificate", directory_ / "tls.pem", "--proxy=127.0.0.1"});
+  std::vector<std::string> arguments{"--listen", "127.0.0.1:0", "--proxy=127.0.0.1"};
+  if (!caddy_) {
+    write_certificate(directory_ / "tls.pem");
+    arguments.push_back("--certificate=" + (directory_ / "tls.pem").string());
+  }
+  web_ = launch("web", arguments);
   mail_ = launch("mail", {"--folder", mail_folder(), "--site", "https://localhost"});
   wait_for_site("gavel-web listens", 30s, [this] {
-    constexpr std::string_view kAddress = "https://127.0.0.1:";
+    const std::string_view address = caddy_ ? "http://127.0.0.1:" : "https://127.0.0.1:";
     std::ifstream log(directory_ / "web.log");
     for (std::string line; std::getline(log, line) && !log.eof();)
-      if (const auto at = line.find(kAddress); at != std::string::npos)
-        port_ = static_cast<std::uint16_t>(std::stoi(line.substr(at + kAddress.size())));
+      if (const auto at = line.find(address); at != std::string::npos)
+        port_ = static_cast<std::uint16_t>(std::stoi(line.substr(at + address.size())));
     return port_ != 0;
   });
+  if (caddy_) {
+    caddy_->start(port_);
+    port_ = caddy_->port();
+  }
   get("/api/sales");  // The response shows that the server has reached the cluster.
 }
 
@@ -188,7 +197,8 @@ void BidderSite::kill_node(pid_t node) {
 SiteUsage BidderSite::usage() const {
   const auto seconds = [](std::chrono::duration<double> time) { return time.count(); };
   return {seconds(processor_time(web_->pid())), seconds(processor_time(nodes_) + killed_cpu_),
-          seconds(processor_time(mail_->pid())), seconds(own_processor_time())};
+          seconds(processor_time(mail_->pid())), seconds(own_processor_time()),
+          caddy_ ? seconds(processor_time(caddy_->pid())) : 0};
 }
 
 }  // namespace gavel::bench

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "tools/bench/cluster/target.hpp"
+#include "tools/bench/site/caddy_proxy.hpp"
 #include "tools/bench/site/https_clients.hpp"
 
 namespace gavel::bench {
@@ -18,6 +19,7 @@ struct SiteOptions {
   std::size_t bidders = 0;
   /// The bidders come from this many addresses, and the default limits apply. 0 turns the rate limits off.
   std::size_t addresses = 0;
+  bool caddy = false;  ///< Caddy serves HTTPS in front of gavel-web.
 };
 
 /// CPU time in seconds.
@@ -26,9 +28,11 @@ struct SiteUsage {
   double nodes = 0;
   double mail = 0;
   double bench = 0;
+  double caddy = 0;
 
   SiteUsage operator-(const SiteUsage& earlier) const {
-    return {web - earlier.web, nodes - earlier.nodes, mail - earlier.mail, bench - earlier.bench};
+    return {web - earlier.web, nodes - earlier.nodes, mail - earlier.mail, bench - earlier.bench,
+            caddy - earlier.caddy};
   }
 };
 
@@ -68,10 +72,13 @@ class BidderSite {
   std::chrono::nanoseconds killed_cpu_{};
   std::unique_ptr<NodeProcess> web_;
   std::unique_ptr<NodeProcess> mail_;
+  std::optional<CaddyProxy> caddy_;
   std::uint16_t port_ = 0;
   std::vector<std::string> headers_;
 };
 
+/// Throws cli::Failure after `patience`, or on Ctrl-C.
+void wait_for_site(const std::string& what, Duration patience, const std::function<bool()>& condition);
 /// Throws cli::Failure unless the status is 200.
 void require_success(const HttpResponse& response);
 std::string bid_json(std::int64_t amount);

@@ -49,7 +49,9 @@ void write_certificate(const std::filesystem::path& file) {
 }
 
 std::string http_request(const std::string& path, const std::string& headers, const std::string& body) {
-  std::string text = (body.empty() ? "GET " : "POST ") + path + " HTTP/1.1\r\nHost: localhost\r\n" + headers;
+  std::string text = (body.empty() ? "GET " : "POST ") + path + " HTTP/1.1\r\nHost: " + kSiteHost + "\r\n" + headers;
+  // Without this header, a proxy may ask for gzip and send the response in chunks.
+  if (headers.find("Accept-Encoding") == std::string::npos) text += "Accept-Encoding: identity\r\n";
   if (!body.empty())
     text += "Content-Type: application/json\r\nContent-Length: " + std::to_string(body.size()) + "\r\n";
   text.append("\r\n").append(body);
@@ -109,6 +111,7 @@ void HttpsClients::open(Stream& stream) {
       ::epoll_ctl(epoll_, EPOLL_CTL_ADD, fd, &readable) != 0)
     cli::fail_with(cli::Exit::internal, std::string("cannot connect to gavel-web: ") + std::strerror(errno));
   stream.tls = SSL_new(context_);
+  SSL_ctrl(stream.tls, SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name, std::string(kSiteHost).data());
   BIO* socket = BIO_new_socket(fd, BIO_CLOSE);
   SSL_set_bio(stream.tls, socket, socket);
   SSL_connect(stream.tls);  // Reading continues the handshake, and reports its failure.

@@ -19,6 +19,8 @@ struct ssl_ctx_st;
 
 namespace gavel::bench {
 
+inline constexpr const char* kSiteHost = "bench.localhost";
+
 /// Writes a new private key and a self-signed certificate to one PEM file.
 void write_certificate(const std::filesystem::path& file);
 

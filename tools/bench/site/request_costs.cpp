@@ -1,6 +1,7 @@
 #include "tools/bench/site/request_costs.hpp"
 
 #include <algorithm>
+#include <future>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -71,12 +72,38 @@ NamedFigures measure_requests(const BidderSite& site, HttpsClients& clients, con
   const std::chrono::duration<double> took = bus::steady_now() - begun;
   const SiteUsage used = site.usage() - before;
   const double scale = 1e6 / succeeded;
-  return {{load.name + ": per second", succeeded / took.count()},
-          {load.name + ": CPU of all servers, us", scale * (used.web + used.nodes + used.mail)},
-          {load.name + ": CPU of gavel-web, us", scale * used.web},
-          {load.name + ": CPU of the nodes, us", scale * used.nodes},
-          {load.name + ": CPU of gavel-mail, us", scale * used.mail},
-          {load.name + ": CPU of gavel-bench, us", scale * used.bench}};
+  NamedFigures figures{
+      {load.name + ": per second", succeeded / took.count()},
+      {load.name + ": CPU of all servers, us", scale * (used.web + used.nodes + used.mail + used.caddy)},
+      {load.name + ": CPU of gavel-web, us", scale * used.web},
+      {load.name + ": CPU of the nodes, us", scale * used.nodes},
+      {load.name + ": CPU of gavel-mail, us", scale * used.mail},
+      {load.name + ": CPU of gavel-bench, us", scale * used.bench}};
+  if (used.caddy > 0) figures.emplace_back(load.name + ": CPU of Caddy, us", scale * used.caddy);
+  return figures;
+}
+
+/// Bids on the open connections while as many visitors connect from another thread. Returns the slowest bid's time.
+Duration slowest_while_others_connect(const BidderSite& site, HttpsClients& clients, std::size_t connections,
+                                      const std::function<std::string()>& next_bid) {
+  auto arrivals = std::async(std::launch::async, [&] {
+    HttpsClients visitors(site.port(), connections);
+    for (std::size_t visitor = 0; visitor < connections; ++visitor)
+      visitors.send(visitor, http_request("/api/sales", {}), require_success);
+    visitors.drain();
+  });
+  Duration slowest{};
+  std::function<void(std::size_t)> next = [&](std::size_t connection) {
+    clients.send(connection, next_bid(), [&, connection, sent = bus::steady_now()](const HttpResponse& response) {
+      if (response.status != 409) require_success(response);
+      slowest = std::max(slowest, bus::steady_now() - sent);
+      if (arrivals.wait_for(0s) != std::future_status::ready) next(connection);
+    });
+  };
+  for (std::size_t connection = 0; connection < std::min(connections, kListConnections); ++connection) next(connection);
+  clients.drain();
+  arrivals.get();
+  return slowest;
 }
 
 }  // namespace
@@ -112,14 +139,18 @@ NamedFigures measure_request_costs(const SiteOptions& options, std::size_t conne
           {"lot page", connections, length / 6, [&](std::size_t turn) { return get(lot_path(read, turn), turn); }})};
 
   const directory::Sale contested = site.open_sale(kCostLots);
-  const auto bid = [&](std::size_t turn) {
+  std::size_t bids = 0;
+  const auto bid = [&] {
+    const std::size_t turn = bids++;
     const std::size_t round = turn / kCostLots;
     return http_request("/api" + lot_path(contested, turn) + "/bids",
                         site.headers_of((turn % kCostLots + round) % site.bidders()),
                         bid_json(static_cast<std::int64_t>(10'000 + 100 * round)));
   };
-  NamedFigures figures = measure({"accepted bids", connections, length, bid});
+  NamedFigures figures = measure({"accepted bids", connections, length, [&](std::size_t /*turn*/) { return bid(); }});
   for (const NamedFigures& one : reads) figures.insert(figures.end(), one.begin(), one.end());
+  figures.emplace_back("slowest bid while others connect, ms",
+                       1.0 * slowest_while_others_connect(site, clients, connections, bid) / 1ms);
   return figures;
 }
 
