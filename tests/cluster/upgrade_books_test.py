@@ -1,4 +1,4 @@
-"""A cluster of version 1.1.0 is upgraded node by node while it keeps people, accounts, the books and a shop."""
+"""A cluster of a released version is upgraded node by node while it keeps people, accounts, the books and a shop."""
 
 import json
 import shlex
@@ -20,10 +20,12 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
     LANE = "patient"
     RECORDS = False
     OPTIONS = (*upgrade_test.MixedClusterTest.OPTIONS, *past_sale.OPTIONS)
+    SAMPLES = released.FORMAT_3
+    LEVEL = 3
     maxDiff = None
 
     def make_cluster(self) -> MixedCluster:
-        cluster = MixedCluster(self.directory, self.OPTIONS, released.FORMAT_3)
+        cluster = MixedCluster(self.directory, self.OPTIONS, self.SAMPLES)
         payment = Service(self.directory)
         payment.start("--cluster", cluster.name, "--approve", "100")
         self.addCleanup(payment.kill)
@@ -79,7 +81,7 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         self.gavel(f"person merge {duplicate} {walk_in}")  # After this, 1.1.0 would issue the walk-in's invoice again.
 
     def work(self, sale: str) -> None:
-        """Runs commands whose effects differ at level 4, and compares all replicas."""
+        """Runs commands whose effects differ between levels, and compares all replicas."""
         self.gavel(f"account details --email {sale}@example.org", "ann")
         self.gavel("account password", "ann")
         self.gavel("shop cart add 1 1", "ann")
@@ -110,17 +112,21 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         self.upgrade(first)
         self.lead(first, *GROUPS, "spring")
         self.work("summer")
+        self.go_back(first)
+        for group in GROUPS:
+            self.gavel(f"cluster verify {group}")
+        self.upgrade(first)
         self.upgrade(second)
         self.lead(third, *GROUPS, "spring")
         self.uses_released_client = False
         self.work("autumn")
-        self.assertEqual(self.levels(), {3})
+        self.assertEqual(self.levels(), {self.LEVEL})
         self.uses_released_client = True
         before = self.books()
         self.assertEqual([len(before[key]) for key in ("documents", "ann", "sue")], [22, 6, 3])
 
         self.upgrade(third)
-        wait_until("all groups are at level 4", lambda: self.levels() == {4}, 60)
+        wait_until("all groups are at level 5", lambda: self.levels() == {5}, 60)
         self.uses_released_client = False
         self.assertEqual(released.lost(before, self.books()), [])
         for sale in self.sales:
@@ -136,3 +142,12 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         self.gavel("sale paid summer-0002 --by bank")
         self.assertEqual(self.gavel("ledger show summer-0002")["open_minor"], 0)
         past.check()
+
+
+class UpgradeFromLevel4(UpgradeWithBooks):
+    SAMPLES = released.FORMAT_4
+    LEVEL = 4
+
+    def test_node_by_node(self) -> None:
+        """nodes of 1.2.0 are upgraded one by one while the office works, replicas agree, and no document or balance changes"""
+        super().test_node_by_node()

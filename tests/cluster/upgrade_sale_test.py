@@ -53,7 +53,7 @@ class UpgradeDuringSale(SaleTest, upgrade_test.MixedClusterTest):
         before = self.data("sale export winter results"), self.data("audit winter")
 
         self.upgrade(third)
-        wait_until("all groups are at level 4", lambda: self.levels() == {4}, 20)
+        wait_until("all groups are at level 5", lambda: self.levels() == {5}, 20)
         self.assertEqual((self.data("sale export winter results"), self.data("audit winter")), before)
         self.office_work(5)
         self.typed("lot add winter/9 --title Jug --start 10 --maker Meissen")
