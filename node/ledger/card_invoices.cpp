@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "common/ledger/balances.hpp"
 #include "common/ledger/totals.hpp"
 #include "node/ledger/numbering.hpp"
 
@@ -11,14 +10,6 @@ namespace {
 
 /// The reference of an offset and the description of a card payment both end with an invoice's number.
 std::string invoice_named_in(const std::string& text) { return text.substr(text.rfind(' ') + 1); }
-
-/// Only staff move money to another sale, so no more can cross than returns from such a move.
-Amount movable_between(const DocumentTable& documents, const std::string& from, const std::string& to, Amount wanted) {
-  if (wanted <= 0 || documents.row(from).value().sale == documents.row(to).value().sale) return wanted;
-  for (const TransferPart& received : offsets_by_counterpart(documents.find(from).value()))
-    if (received.document == to) return std::min(wanted, received.amount);
-  return 0;
-}
 
 }  // namespace
 
@@ -32,7 +23,9 @@ std::vector<cards::InvoiceFunds> linked_invoices(const DocumentTable& documents,
     linked.push_back({numbers[i], invoice->document.currency, paid_of(*invoice), balance_of(*invoice)});
     for (const Payment& payment : invoice->payments) {
       std::string other = invoice_named_in(payment.reference);
-      if (payment.method == Method::offset && std::ranges::count(numbers, other) == 0)
+      if (payment.method != Method::offset || std::ranges::count(numbers, other) != 0) continue;
+      // Only staff move money between sales, so a card's refunds and disputes stay in the sale that it paid.
+      if (const auto row = documents.row(other); !row || row->sale == invoice->document.sale)
         numbers.push_back(std::move(other));
     }
   }
@@ -58,8 +51,7 @@ std::vector<Payment> offsets_after_card_change(const DocumentTable& documents, c
     book(to, amount, "from invoice " + from.document);
   };
   for (auto& from : linked)
-    for (auto& to : linked)
-      transfer(from, to, movable_between(documents, from.document, to.document, std::min(-from.balance, to.balance)));
+    for (auto& to : linked) transfer(from, to, std::min(-from.balance, to.balance));
   // If no excess covers what was paid back, the invoices that received the money are open again.
   for (auto& from : linked)
     transfer(from, linked.front(), std::min({from.paid, -linked.front().paid, linked.front().balance}));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <map>
 #include <utility>
 
 #include "common/ledger/balances.hpp"
@@ -48,6 +49,21 @@ class TransferDocuments {
 /// The part of `amount` that lies between 0 and `limit`. Both can have either sign.
 Amount clamped_to(Amount amount, Amount limit) {
   return std::clamp(amount, std::min<Amount>(limit, 0), std::max<Amount>(limit, 0));
+}
+
+/// Whether staff have undone this payment with a refund. An invoice's cheque can still bounce after a real refund, so
+/// there the refund must mirror the payment.
+bool is_undone_by_refund(const Statement& statement, const Payment& payment) {
+  Amount kept = 0;
+  bool is_mirrored = false;
+  for (const Payment& one : statement.payments) {
+    if (!is_recorded_by_staff(one.method)) continue;
+    kept += one.amount;
+    is_mirrored =
+        is_mirrored || (one.id > payment.id && one.amount == -payment.amount && one.method == payment.method &&
+                        (one.reference.empty() || one.reference == payment.reference));
+  }
+  return payment.amount > 0 && kept < payment.amount && (is_mirrored || is_for_consignor(statement.document.kind));
 }
 
 void note_document(TransferBooked& booked, const std::string& number) {
@@ -143,18 +159,21 @@ bool Transfers::is_reversed(TransferId transfer) const {
   return first && ledger::is_reversed({.payments = store_.documents().payments_of(first->document)}, *first);
 }
 
-/// The document's own rows take precedence. A reissued document has its money through offsets from earlier ones.
+/// A reissued document has its money through offsets from earlier ones. If staff name a payment, the document's own
+/// rows take precedence. If they do not, only the document's sale counts.
 Result<TransferId> Transfers::select(const Statement& start, const ReverseTransfer& command) const {
-  std::set<TransferId> matches;
+  const bool is_named = command.payment != 0 || !command.reference.empty();
+  std::map<TransferId, Payment> matches;
   std::vector<std::string> numbers{start.document.number};
-  for (std::size_t i = 0; i < numbers.size() && (i != 1 || matches.empty()); ++i) {
+  for (std::size_t i = 0; i < numbers.size() && (i != 1 || !is_named || matches.empty()); ++i) {
     const auto one = store_.find(numbers[i]);
-    if (!one || one->document.kind != start.document.kind) continue;
+    if (!one || one->document.kind != start.document.kind || (!is_named && one->document.sale != start.document.sale))
+      continue;
     for (const Payment& row : one->payments)
       if (is_recorded_by_staff(row.method) && !is_reversal(row) && !is_refunded_as_reversal(*one, row) &&
           (command.payment == 0 || command.payment == row.id) &&
           (command.reference.empty() || command.reference == row.reference))
-        matches.insert(transfer_of(row.id));
+        matches.emplace(transfer_of(row.id), row);
     for (const TransferPart& source : offsets_by_counterpart(*one))
       if (source.amount > 0 && std::ranges::count(numbers, source.document) == 0) numbers.push_back(source.document);
   }
@@ -164,12 +183,17 @@ Result<TransferId> Transfers::select(const Statement& start, const ReverseTransf
                 number + " has no matching payment by bank transfer, cash, card terminal or cheque. " +
                     "List its payments with gavel ledger show " + number,
                 ErrorCode::not_found);
-  const TransferId latest = *matches.rbegin();
-  std::erase_if(matches, [this](TransferId id) { return is_reversed(id); });
-  if (matches.size() <= 1) return matches.empty() ? latest : *matches.begin();
-  return fail("payment_ambiguous"_code, "several payments of " + number +
-                                            " match. Choose one with --reference or --payment, as gavel ledger show " +
-                                            number + " lists them");
+  const TransferId latest = matches.rbegin()->first;
+  std::erase_if(matches, [this](const auto& match) { return is_reversed(match.first); });
+  if (matches.size() <= 1) return matches.empty() ? latest : matches.begin()->first;
+  std::string choices;
+  for (const auto& [id, row] : matches) {
+    choices.append(choices.empty() ? "" : ", ").append("--payment " + std::to_string(row.id));
+    choices.append(" (" + format({row.amount, start.document.currency}) + ", ")
+        .append(words_for(row.method))
+        .append(")");
+  }
+  return fail("payment_ambiguous"_code, "several payments of " + number + " match. Choose one of " + choices);
 }
 
 Result<TransferBooked> Transfers::reverse(const Context& context, const ReverseTransfer& command) {
@@ -186,6 +210,9 @@ Result<TransferBooked> Transfers::reverse(const Context& context, TransferId tra
   for (const Payment& row : rows_of(transfer)) {
     const Statement statement = statement_of(row.document);
     if (!is_recorded_by_staff(row.method) || is_refunded_as_reversal(statement, row)) continue;
+    if (is_undone_by_refund(statement, row))
+      return fail("already_reversed"_code, "cannot reverse the payment: a refund on " + statement.document.number +
+                                               " has already returned it. Reverse that refund first");
     if (statement.payments.size() >= kMaxRowsWithReversals)
       return fail("too_many_payments"_code,
                   "cannot reverse the payment: " + statement.document.number + " has reached its limit of payments");
