@@ -18,6 +18,10 @@ target_include_directories(gavel_office PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
 gavel_library(gavel_books import books)
 target_link_libraries(gavel_books PUBLIC gavel_office gavel_sheet gavel_print PRIVATE gavel_text gavel_unicode sodium)
 
+# Reads bank statements, and matches their lines with invoices.
+gavel_library(gavel_bank_statements bank)
+target_link_libraries(gavel_bank_statements PUBLIC gavel_accounting PRIVATE gavel_sheet gavel_print gavel_text gavel_unicode)
+
 # People's records: search, duplicates and import plans.
 gavel_library(gavel_people_office people)
 target_link_libraries(gavel_people_office PUBLIC gavel_books gavel_text PRIVATE gavel_unicode icuuc)

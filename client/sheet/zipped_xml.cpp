@@ -26,6 +26,13 @@ void* reallocate_for_parser(void* block, std::size_t size) {
   return parser_bytes > kMostParserBytes ? nullptr : std::realloc(block, size);
 }
 
+std::unique_ptr<XML_ParserStruct, void (*)(XML_Parser)> bounded_xml_parser(const char* encoding) {
+  parser_bytes = 0;
+  const XML_Memory_Handling_Suite memory{[](std::size_t size) { return reallocate_for_parser(nullptr, size); },
+                                         reallocate_for_parser, std::free};
+  return {XML_ParserCreate_MM(encoding, &memory, nullptr), XML_ParserFree};
+}
+
 const char* without_xml_prefix(const char* name) {
   const char* colon = std::strchr(name, ':');
   return colon == nullptr ? name : colon + 1;
@@ -89,11 +96,7 @@ Result<void> ZippedXml::read(const std::string& path, XmlHandler& handler) {
   const std::unique_ptr<zip_file_t, int (*)(zip_file_t*)> in(
       archive_ ? zip_fopen(archive_.get(), path.c_str(), ZIP_FL_NOCASE) : nullptr, zip_fclose);
   if (!in) return workbook_corrupt();
-  parser_bytes = 0;
-  const XML_Memory_Handling_Suite memory{[](std::size_t size) { return reallocate_for_parser(nullptr, size); },
-                                         reallocate_for_parser, std::free};
-  const std::unique_ptr<XML_ParserStruct, void (*)(XML_Parser)> parser(XML_ParserCreate_MM(nullptr, &memory, nullptr),
-                                                                       XML_ParserFree);
+  const auto parser = bounded_xml_parser(nullptr);
   XmlProgress progress{handler, parser.get()};
   forward_xml_events(progress);
   std::array<char, 65'536> piece{};
@@ -105,6 +108,42 @@ Result<void> ZippedXml::read(const std::string& path, XmlHandler& handler) {
     if (unpacked_ > kMostUnpackedBytes || parser_bytes > kMostParserBytes) return workbook_too_large();
     if (status != XML_STATUS_OK) return workbook_corrupt();
   }
+  return {};
+}
+
+Result<std::map<std::string, Bytes>> ZippedXml::unpack(std::size_t most) {
+  const auto corrupt =
+      fail(ErrorCode::corrupt, "the ZIP file is corrupt or has a password; download it again, or unpack it");
+  if (!archive_) return corrupt;
+  std::map<std::string, Bytes> files;
+  std::array<char, 65'536> piece{};
+  for (zip_uint64_t index = 0; const char* path = zip_get_name(archive_.get(), index, 0); ++index) {
+    const std::unique_ptr<zip_file_t, int (*)(zip_file_t*)> in(zip_fopen_index(archive_.get(), index, 0), zip_fclose);
+    if (!in) return corrupt;
+    Bytes& content = files[path];
+    while (const zip_int64_t count = zip_fread(in.get(), piece.data(), piece.size())) {
+      if (count < 0) return corrupt;
+      unpacked_ += static_cast<std::size_t>(count);
+      if (unpacked_ > most)
+        return fail(ErrorCode::too_large, "the ZIP file is too large: the limit is " + std::to_string(most >> 20U) +
+                                              " MiB after unpacking. Import its files one at a time");
+      content.append(piece.data(), static_cast<std::size_t>(count));
+    }
+  }
+  return files;
+}
+
+Result<void> read_xml(std::string_view text, XmlHandler& handler) {
+  const auto parser = bounded_xml_parser("UTF-8");
+  XmlProgress progress{handler, parser.get()};
+  forward_xml_events(progress);
+  do {
+    const std::string_view piece = text.substr(0, 65'536);
+    text.remove_prefix(piece.size());
+    if (XML_Parse(parser.get(), piece.data(), static_cast<int>(piece.size()), text.empty() ? 1 : 0) != XML_STATUS_OK)
+      return fail(ErrorCode::corrupt, "invalid XML in line " + std::to_string(XML_GetCurrentLineNumber(parser.get())) +
+                                          ": " + XML_ErrorString(XML_GetErrorCode(parser.get())));
+  } while (!text.empty() && !handler.is_done());
   return {};
 }
 

@@ -1,7 +1,8 @@
-// Streams the XML files in a ZIP archive through Expat. A small workbook can unpack to gigabytes, so no file is ever
-// in memory as a whole.
+// Streams the XML files in a ZIP archive through Expat. A small workbook can unpack to gigabytes, so read() never has
+// a whole file in memory.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -39,11 +40,16 @@ class ZippedXml {
   explicit ZippedXml(BytesView file);
   bool contains(const char* path) const;
   Result<void> read(const std::string& path, XmlHandler& handler);
+  /// All files by their paths. Fails with ErrorCode::too_large if they have more than `most` bytes together.
+  Result<std::map<std::string, Bytes>> unpack(std::size_t most);
 
  private:
   std::unique_ptr<zip, void (*)(zip*)> archive_;
   std::size_t unpacked_ = 0;
 };
+
+/// Reads a document in memory. It must be UTF-8, whatever it declares.
+Result<void> read_xml(std::string_view text, XmlHandler& handler);
 
 tl::unexpected<Error> workbook_corrupt();
 tl::unexpected<Error> workbook_too_large();

@@ -17,9 +17,9 @@ bool has_open_balance(const ledger::Statement& one) {
 void add_summary(ledger::Summary& sum, const ledger::Summary& part) {
   using ledger::Summary;
   sum.currency = part.currency;
-  for (const auto field :
-       {&Summary::invoiced, &Summary::settled, &Summary::unsettled, &Summary::income, &Summary::tax,
-        &Summary::royalties, &Summary::buyers_owe, &Summary::owed_to_consignors, &Summary::written_off})
+  for (const auto field : {&Summary::invoiced, &Summary::settled, &Summary::unsettled, &Summary::income, &Summary::tax,
+                           &Summary::royalties, &Summary::buyers_owe, &Summary::owed_to_consignors,
+                           &Summary::written_off, &Summary::to_refund, &Summary::to_reclaim})
     sum.*field += part.*field;
 }
 

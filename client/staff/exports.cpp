@@ -9,6 +9,7 @@
 #include "client/sheet/text_file.hpp"
 #include "client/staff/billing.hpp"
 #include "client/staff/consignments.hpp"
+#include "client/staff/reports.hpp"
 #include "client/staff/sale_records.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/released.hpp"
@@ -84,6 +85,11 @@ class SaleExporter {
     auto books = source_.books(sale_);
     if (!books) return fail(books.error());
     records_.ledger = *std::move(books);
+    // Only an admin gets the ledger's documents, and with them the IDs of the payments.
+    if (request_.name != "payments" || source_.cluster() == nullptr || records_.ledger.statements.empty()) return {};
+    auto cashiers = read_cashiers(*source_.cluster());
+    if (!cashiers) return fail(cashiers.error());
+    records_.cashiers = *std::move(cashiers);
     return {};
   }
 

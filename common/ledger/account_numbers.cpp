@@ -27,13 +27,18 @@ bool is_tax_code(std::string_view code) {
   return whole == rate || (is_digits(rate.substr(whole.size() + 1)) && !rate.ends_with('0'));
 }
 
-Result<void> check_account_number(const AccountNumber& one) {
+bool is_supply_code(std::string_view code) {
+  return code == "export" || code == "intra-eu" || code == "exempt" || code == "margin" || code == "untaxed";
+}
+
+Result<void> check_account_number(const AccountNumber& one, Level level) {
   bool is_account = false;
   for (std::size_t i = 0; i < kAccounts; ++i)
     is_account = is_account || words_for(static_cast<Account>(i)) == one.account;
   if (!is_account)
     return fail("unknown_journal_account"_code, "the journal has no account with this name; see gavel ledger accounts");
-  if (!one.tax_code.empty() && !is_tax_code(one.tax_code))
+  if (!one.tax_code.empty() && !is_tax_code(one.tax_code) &&
+      !(has(level, Feature::bank_imports) && is_supply_code(one.tax_code)))
     return fail("tax_code_invalid"_code,
                 "invalid tax code: use input, output, or a code from the journal, such as output-19 or input-5.5");
   const auto is_alphanumeric = [](char c) {
@@ -51,10 +56,10 @@ Result<void> check_account_number(const AccountNumber& one) {
 }  // namespace
 
 Result<std::vector<AccountNumber>> with_account_numbers(std::vector<AccountNumber> numbers,
-                                                        const std::vector<AccountNumber>& changes) {
+                                                        const std::vector<AccountNumber>& changes, Level level) {
   const auto key_of = [](const AccountNumber& one) { return std::tie(one.account, one.tax_code); };
   for (const AccountNumber& change : changes) {
-    if (const auto valid = check_account_number(change); !valid)
+    if (const auto valid = check_account_number(change, level); !valid)
       return fail(valid.error().refusal, valid.error().message);
     std::erase_if(numbers, [&](const AccountNumber& one) { return key_of(one) == key_of(change); });
     if (!change.number.empty()) numbers.push_back(change);
@@ -67,8 +72,9 @@ Result<std::vector<AccountNumber>> with_account_numbers(std::vector<AccountNumbe
 }
 
 std::string account_number_for(const std::vector<AccountNumber>& numbers, std::string_view account,
-                               std::string_view tax_code) {
-  for (const std::string_view code : {tax_code, side_of_tax_code(tax_code), std::string_view()})
+                               std::string_view tax_code, std::string_view supply_code) {
+  for (const std::string_view code :
+       {supply_code.empty() ? tax_code : supply_code, tax_code, side_of_tax_code(tax_code), std::string_view()})
     for (const AccountNumber& one : numbers)
       if (one.account == account && one.tax_code == code) return one.number;
   return {};

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "common/ledger/parties.hpp"
+#include "common/ledger/reversals.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::ledger {
@@ -51,6 +52,20 @@ Account account_of(const Payment& payment) {
   return account_of(payment.method);
 }
 
+/// The code of the line's amount or premium, which is taxed at `rate`.
+std::string supply_code_of(const Line& line, TaxRate rate, TaxSide side) {
+  const Treatment& treatment = line.treatment;
+  const bool is_taxed = rate != TaxRate{};
+  if (!is_taxed && (side == TaxSide::input || line.kind == LineKind::donation || line.kind == LineKind::royalty))
+    return {};
+  if (treatment.included) return "margin";
+  if (is_taxed) return "taxed";
+  // A treatment with a legal notice is an exemption. A tax return lists each exemption separately.
+  const bool is_exemption = !treatment.wording.empty() || treatment.name == "export" || treatment.name == "intra-eu" ||
+                            treatment.name == "exempt";
+  return is_exemption ? treatment.name : "untaxed";
+}
+
 void post(std::vector<JournalRow>& rows, JournalRow row, Account account, Amount amount, TaxRate rate = {},
           TaxSide side = TaxSide::output) {
   if (amount == 0) return;
@@ -76,11 +91,14 @@ void post_statement(std::vector<JournalRow>& rows, const Statement& statement) {
                         .party_id = recipient_of(document).text(),
                         .vat_id = document.party.vat_id,
                         .description = document.reason,
-                        .currency = document.currency};
+                        .currency = document.currency,
+                        .original = document.corrects_number.empty() ? document.number : document.corrects_number,
+                        .is_consignors = is_consignors};
   post(rows, head, personal, debit * total_of(document));
   for (const Line& line : document.lines) {
     JournalRow row = head;
     row.lot = line.lot;
+    row.extra = line.extra;
     row.description = line.description;
     row.treatment = line.treatment.name;
     const bool is_bought = is_consignors && (line.kind == LineKind::lot || line.kind == LineKind::goods);
@@ -88,8 +106,10 @@ void post_statement(std::vector<JournalRow>& rows, const Statement& statement) {
     const Account premium = line.kind == LineKind::allowance || line.kind == LineKind::discount ? Account::discounts
                             : is_consignors                                                     ? Account::commission
                                                                                                 : Account::premium;
+    row.supply_code = supply_code_of(line, line.treatment.hammer_tax(), side);
     post(rows, row, account_of(line), -debit * line.amount, line.treatment.hammer_tax(), side);
     post(rows, row, Account::tax, -debit * line.amount_tax, line.treatment.hammer_tax(), side);
+    row.supply_code = supply_code_of(line, line.treatment.premium_tax(), TaxSide::output);
     post(rows, row, premium, -debit * line.premium, line.treatment.premium_tax());
     post(rows, row, Account::tax, -debit * line.premium_tax, line.treatment.premium_tax());
   }
@@ -99,6 +119,7 @@ void post_statement(std::vector<JournalRow>& rows, const Statement& statement) {
     if (payment.state != PaymentState::made) continue;
     JournalRow row = head;
     row.time = payment.time;
+    row.payment = payment.id;
     row.transaction += "/" + std::to_string(position);
     row.description = payment.is_write_off() ? payment.reason : payment.reference;
     const Account account = account_of(payment);
@@ -106,6 +127,8 @@ void post_statement(std::vector<JournalRow>& rows, const Statement& statement) {
       row.entry = kWriteOff;
     else if (account == Account::transfers || payment.method == Method::offset)
       row.entry = words_for(payment.method);
+    else if (is_reversal(payment))
+      row.entry = "reversal";
     else if (is_consignors)
       row.entry = payment.amount < 0 ? "repayment" : "payout";
     else
@@ -139,6 +162,8 @@ std::vector<Summary> summaries_of(const std::vector<Statement>& statements) {
     Summary& summary = by_currency[statement.document.currency];
     summary.currency = statement.document.currency;
     (is_for_consignor(statement.document.kind) ? summary.settled : summary.invoiced) += total_of(statement.document);
+    (is_for_consignor(statement.document.kind) ? summary.to_reclaim : summary.to_refund) -=
+        std::min<Amount>(balance_of(statement), 0);
     std::vector<JournalRow> rows;
     post_statement(rows, statement);
     for (const JournalRow& row : rows) {

@@ -36,6 +36,7 @@ enum class Account : std::uint8_t {
 inline constexpr std::size_t kAccounts = static_cast<std::size_t>(Account::write_offs) + 1;
 std::string_view words_for(Account account);
 constexpr bool is_income(Account account) { return account >= Account::premium && account <= Account::donations; }
+constexpr bool is_money(Account account) { return account >= Account::bank && account <= Account::cheques; }
 
 /// The house charges output tax on what it sells, and pays input tax on what a consignor sells to it.
 enum class TaxSide : std::uint8_t { output, input };
@@ -60,6 +61,11 @@ struct JournalRow {
   std::string treatment = {};
   TaxRate tax_rate = {};
   TaxSide tax_side = TaxSide::output;
+  std::string supply_code = {};  ///< Such as "taxed" or "export". Empty for a row that is neither a supply nor its tax.
+  std::string original = {};     ///< The invoice or settlement that the row belongs to, also through a correction.
+  bool is_consignors = false;    ///< That document is a settlement.
+  std::uint64_t extra = 0;       ///< Line::extra.
+  std::uint64_t payment = 0;     ///< Payment::id.
 };
 /// In the order of time.
 std::vector<JournalRow> journal_of(const std::vector<Statement>& statements);
@@ -73,9 +79,14 @@ struct Summary {
   Amount income = 0;
   Amount tax = 0;
   Amount royalties = 0;
-  Amount buyers_owe = 0;
-  Amount owed_to_consignors = 0;
-  Amount written_off = 0;  ///< What the house has lost by write-offs. `income` is before this.
+  Amount buyers_owe = 0;          ///< Less `to_refund`.
+  Amount owed_to_consignors = 0;  ///< Less `to_reclaim`.
+  Amount written_off = 0;         ///< What the house has lost by write-offs. `income` is before this.
+  Amount to_refund = 0;           ///< The excess on invoices.
+  Amount to_reclaim = 0;          ///< What consignors owe on settlements.
+
+  Amount to_collect() const { return buyers_owe + to_refund; }
+  Amount to_pay_out() const { return owed_to_consignors + to_reclaim; }
 };
 /// One for each currency.
 std::vector<Summary> summaries_of(const std::vector<Statement>& statements);

@@ -5,6 +5,7 @@
 
 #include "common/requests/accounts.hpp"
 #include "common/requests/auction.hpp"
+#include "common/requests/bank.hpp"
 #include "common/requests/chat.hpp"
 #include "common/requests/directory.hpp"
 #include "common/requests/files.hpp"

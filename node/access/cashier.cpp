@@ -1,6 +1,7 @@
 #include "node/access/cashier.hpp"
 
 #include "common/wire/family.hpp"
+#include "common/wire/ledger/bank.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
 #include "common/wire/ledger/transfers.hpp"
@@ -61,6 +62,8 @@ void name_cashier(Bytes& message, const std::string& account) {
   switch (wire::claimed_kind(message).value_or(0)) {
     case ledger::RecordPayment::kKind:
       return name_cashier_in<ledger::RecordPayment, ledger::Command>(message, account);
+    case ledger::BookBankLines::kKind:
+      return name_cashier_in<ledger::BookBankLines, ledger::BankCommand>(message, account);
     case ledger::RecordTransfer::kKind:
       return name_cashier_in<ledger::RecordTransfer, ledger::TransferCommand>(message, account);
     case ledger::ReverseTransfer::kKind:

@@ -43,7 +43,8 @@ LedgerService::LedgerService(SQLite::Database& database)
       shop_(database, sum_, store_, proceeds_),
       credits_(database, sum_, store_, proceeds_),
       transfers_(database, sum_, store_,
-                 [this](const Context& context, const Document& settlement) { return hold_on(context, settlement); }) {
+                 [this](const Context& context, const Document& settlement) { return hold_on(context, settlement); }),
+      bank_lines_(database, sum_, store_, transfers_) {
   store_.listen_to_refunds([this](const Context& context, const std::string& document, Amount amount) {
     credits_.on_refund(context, document, amount);
   });
@@ -78,6 +79,7 @@ Bytes LedgerService::dispatch(const Context& context, BytesView command, Events&
     return execute_consigned(context, command);
   if (has(context.level, Feature::customer_balances) && wire::claims_to_be<TransferCommand>(command))
     return execute_transfer(context, command);
+  if (auto reply = bank_lines_.apply(context, command)) return *std::move(reply);
   if (auto credited = credits_.apply(context, command)) return *std::move(credited);
   if (!kOfficeKinds.contains(kind)) return wire::encode_any(execute(context, command));
   Bytes reply = office_.apply(context, command);
@@ -217,6 +219,7 @@ Reply LedgerService::write_off(const Context& context, const WriteOff& command) 
 Bytes LedgerService::query(BytesView question) const {
   const std::uint64_t kind = wire::claimed_kind(question).value_or(0);
   if (cards::is_card_kind(kind)) return store_.cards().query(question);
+  if (auto answer = bank_lines_.query(question)) return *std::move(answer);
   if (auto answer = links_.query(question)) return *std::move(answer);
   if (filing::is_filing_kind(kind)) return store_.files().query(question);
   if (kind == consigned::AskUninvoiced::kKind)

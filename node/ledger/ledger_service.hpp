@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "node/ledger/bank_lines.hpp"
 #include "node/ledger/booked_commands.hpp"
 #include "node/ledger/move_table.hpp"
 #include "node/ledger/office.hpp"
@@ -35,7 +36,8 @@ class LedgerService {
   /// The same digest, computed from all rows.
   Digest count_digest() const {
     return shop::digest_from(store_.count() + office_.count() + shop_.count() + proceeds_.count() + credits_.count() +
-                             moves_.count() + booked_.count() + links_.count() + transfers_.count());
+                             moves_.count() + booked_.count() + links_.count() + transfers_.count() +
+                             bank_lines_.count());
   }
 
   bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const {
@@ -69,6 +71,7 @@ class LedgerService {
   ShopInvoices shop_;
   ShopCredits credits_;
   Transfers transfers_;
+  BankLines bank_lines_;
 };
 
 /// The ledger's outbox jobs: card payments and e-mail.

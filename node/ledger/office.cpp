@@ -321,8 +321,9 @@ OfficeReply Office::on(const Context& context, const MarkLots& mark) {
   return done;
 }
 
-OfficeReply Office::on(const Context& /*context*/, const SetAccountNumbers& set) {
-  auto numbers = with_account_numbers(std::get<AccountNumbers>(on(AskAccountNumbers{})).numbers, set.numbers);
+OfficeReply Office::on(const Context& context, const SetAccountNumbers& set) {
+  auto numbers =
+      with_account_numbers(std::get<AccountNumbers>(on(AskAccountNumbers{})).numbers, set.numbers, context.level);
   if (!numbers) return refusal(numbers.error());
   tables_->put({"settings", "", "account numbers", {wire::encode(AccountNumbers{*std::move(numbers)})}});
   return OfficeDone{};

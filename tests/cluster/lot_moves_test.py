@@ -56,6 +56,7 @@ class LotMoves(people_test.PeopleTest):
         self.assertEqual(self.column("shop list", "item"), [1])
         self.assertEqual(self.column("shop orders --open", "buyer"), ["ann"])
         wait_until("the sale is invoiced", lambda: self.column("ledger shop", "seller") == ["Carl Roe"], 30, interval=0.2)
+        self.assertIn(("Carl Roe", 400), [(row["consignor"], row["unsettled"]) for row in self.data("office", "ledger report consignors")])
         self.follow("office", "Settlements", "tools/docs/reference/shop.md")
         settlement = self.data("office", "ledger show SHOP-S0001")
         self.assertEqual((settlement["name"], settlement["paid"]), ("Carl Roe", "352.40 EUR"))  # 400 less 10% and its tax

@@ -28,6 +28,7 @@ const sentByTasks = {
   '/api/settings/readiness': ['directory::AskDeployment'],
   '/api/ledger/cards/search': ['cards::AskLatestCardPayments'],
   '/api/ledger/summary': ['ledger::AskChangedSales'],
+  '/api/ledger/bank/import': ['ledger::BookBankLines', 'ledger::AskBankLines', 'ledger::AskTransfers'],
   '/api/ledger/default-terms': ['ledger::AskDefaultTerms'],
   '/api/ledger/shop/settle': ['consigned::SettleShop'],
   '/api/ledger/shop/proceeds': ['consigned::AskShopProceeds'],

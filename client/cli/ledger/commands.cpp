@@ -137,7 +137,9 @@ void add_ledger_commands(args::Command& app, Context& context) {
        {add_ledger_settings, add_ledger_entries, add_ledger_documents, add_ledger_settlements, add_ledger_pickup})
     add(ledger, context);
   add_ledger_cards(ledger, context);
+  add_ledger_bank(ledger, context);
   add_document_commands(ledger, context);
+  add_ledger_reports(ledger, context);
   add_ledger_accounts(ledger, context);
 }
 

@@ -15,6 +15,8 @@ void add_ledger_entries(args::Command& ledger, Context& context);
 void add_ledger_documents(args::Command& ledger, Context& context);
 void add_ledger_settlements(args::Command& ledger, Context& context);
 void add_ledger_accounts(args::Command& ledger, Context& context);
+void add_ledger_bank(args::Command& ledger, Context& context);
+void add_ledger_reports(args::Command& ledger, Context& context);
 void add_ledger_cards(args::Command& ledger, Context& context);
 void add_ledger_pickup(args::Command& ledger, Context& context);
 

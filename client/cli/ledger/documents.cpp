@@ -92,9 +92,10 @@ void write_off_balance(Context& context, const TypedWords& typed) {
 }
 
 void show_summary(Context& context, const TypedWords& typed) {
-  Section section =
-      sale_section("summary", "invoiced settled unsettled income tax royalties buyers_owe to_pay_out written_off",
-                   "there are no documents yet");
+  Section section = sale_section(
+      "summary",
+      "invoiced settled unsettled income tax royalties buyers_owe to_pay_out written_off to_refund to_reclaim",
+      "there are no documents yet");
   const auto statements = need(read_statements(context.cluster(), typed_scope(context, typed)));
   for (const ledger::Summary& summary : ledger::summaries_of(statements))
     section.rows.push_back(office::summary_row(summary));

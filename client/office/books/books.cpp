@@ -157,18 +157,21 @@ Book invoices_book(const SaleRecords& records) {
 }
 
 Book payments_book(const SaleRecords& records) {
-  Book book{"payments", "invoice buyer date amount currency method state reference", "there are no payments yet"};
+  Book book{"payments", "invoice buyer date amount currency method state reference cashier",
+            "there are no payments yet"};
   for (const auto& [invoice, credited, payments] : statements_of(records))
     for (const auto& payment : payments)
-      book.rows.push_back(SaleRow(records.currency())
-                              .text("invoice", invoice.number)
-                              .text("buyer", invoice.party.account)
-                              .text("date", records.date_of(payment.time))
-                              .money("amount", payment.amount)
-                              .text("method", payment.is_write_off() ? ledger::kWriteOff : words_for(payment.method))
-                              .text("state", words_for(payment.state))
-                              .text("reference", payment.reference)
-                              .row);
+      book.rows.push_back(
+          SaleRow(records.currency())
+              .text("invoice", invoice.number)
+              .text("buyer", invoice.party.account)
+              .text("date", records.date_of(payment.time))
+              .money("amount", payment.amount)
+              .text("method", payment.is_write_off() ? ledger::kWriteOff : words_for(payment.method))
+              .text("state", words_for(payment.state))
+              .text("reference", payment.reference)
+              .text("cashier", records.cashiers.contains(payment.id) ? records.cashiers.at(payment.id) : "")
+              .row);
   return book;
 }
 
@@ -183,12 +186,20 @@ Book settlements_book(const SaleRecords& records) {
   for (const auto& lot : records.lots)
     if (records.seller.empty() || seller_key(lot.terms.seller) == seller_key(records.seller))
       by_seller.emplace(seller_key(lot.terms.seller), &lot);
-  Book book{"settlements", "seller lot title state hammer commission tax payout currency buyer_paid"};
+  Book book{"settlements", "seller lot title state hammer commission tax payout currency buyer_paid seller_name"};
+  // A backup has no people, but its settlements name them.
+  std::map<std::string, std::string> names;
+  for (const ledger::Statement& one : records.ledger.statements)
+    if (is_for_consignor(one.document.kind))
+      names[one.document.party.account] = ledger::display_name(one.document.party);
+  for (const ledger::LotResult& lot : records.ledger.results)
+    names[lot.consignor.account] = ledger::display_name(lot.consignor);
   const auto proceeds = proceeds_of(records);
   for (const auto& [seller, entry] : by_seller) {
     const auto& [lot, view, has_bids, photos] = *entry;
     SaleRow one(records.currency());
     one.text("seller", lot.seller)
+        .text("seller_name", names.contains(lot.seller) ? names.at(lot.seller) : lot.seller)
         .text("lot", lot.number)
         .text("title", lot.title)
         .text("state", words_for(view.state));

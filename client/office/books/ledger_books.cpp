@@ -14,15 +14,6 @@
 namespace gavel::office {
 namespace {
 
-std::string day_of(WallTime time, const std::string& zone) { return cli::moment_at(time, zone).substr(0, 10); }
-
-/// Such as "output-19". Empty for a row without tax.
-std::string tax_code_of(const ledger::JournalRow& row) {
-  if (row.tax_rate == sale::TaxRate{}) return {};
-  const std::string rate = print_rate(row.tax_rate);
-  return (row.tax_side == ledger::TaxSide::input ? "input-" : "output-") + rate.substr(0, rate.find('%'));
-}
-
 SaleRow invoice_summary_row(const ledger::Document& invoice) {
   SaleRow row(invoice.currency);
   row.text("invoice", invoice.number)
@@ -34,43 +25,67 @@ SaleRow invoice_summary_row(const ledger::Document& invoice) {
 
 }  // namespace
 
+std::string day_of(WallTime time, const std::string& zone) { return cli::moment_at(time, zone).substr(0, 10); }
+
+std::string tax_code_of(const ledger::JournalRow& row) {
+  if (row.tax_rate == sale::TaxRate{}) return {};
+  const std::string rate = print_rate(row.tax_rate);
+  return (row.tax_side == ledger::TaxSide::input ? "input-" : "output-") + rate.substr(0, rate.find('%'));
+}
+
+Result<void> check_period(const Period& period) {
+  for (const std::string& date : {period.from, period.to})
+    if (!date.empty() && (date.size() != 10 || !cli::parse_time(date + " 12:00", "UTC")))
+      return fail("invalid date: write it like 2027-01-31");
+  if (!period.to.empty() && period.to < period.from) return fail("the last day must not be before the first day");
+  return {};
+}
+
+std::vector<ledger::JournalRow> journal_in(const Statements& statements, const Period& period) {
+  std::vector<ledger::JournalRow> rows = ledger::journal_of(statements);
+  std::erase_if(rows, [&period](const ledger::JournalRow& row) {
+    const std::string date = day_of(row.time, row.zone);
+    return date < period.from || (!period.to.empty() && date > period.to);
+  });
+  return rows;
+}
+
 Book journal_book(const Statements& statements, const Period& period,
                   const std::vector<ledger::AccountNumber>& numbers) {
   Book book{"journal",
             "date document entry account debit credit currency sale lot description party vat_id treatment tax_rate "
-            "transaction party_id account_number tax_code",
+            "transaction party_id account_number tax_code supply_code",
             "the journal has no entries"};
-  for (const ledger::JournalRow& row : ledger::journal_of(statements)) {
-    const std::string date = day_of(row.time, row.zone);
-    if (date < period.from || (!period.to.empty() && date > period.to)) continue;
+  for (const ledger::JournalRow& row : journal_in(statements, period)) {
     const std::string tax_code = tax_code_of(row);
-    book.rows.push_back(
-        SaleRow(row.currency)
-            .text("date", date)
-            .text("document", row.document)
-            .text("entry", row.entry)
-            .text("account", words_for(row.account))
-            .money_if_any("debit", std::max<sale::Amount>(row.amount, 0))
-            .money_if_any("credit", std::max<sale::Amount>(-row.amount, 0))
-            .text("currency", row.currency.code())
-            .text("sale", row.sale)
-            .text("lot", row.lot)
-            .text("description", row.description)
-            .text("party", row.party)
-            .text("vat_id", row.vat_id)
-            .text("treatment", row.treatment)
-            .text("tax_rate", tax_code.empty() ? "" : print_rate(row.tax_rate))
-            .text("transaction", row.transaction)
-            .text("party_id", row.party_id)
-            .text("account_number", ledger::account_number_for(numbers, words_for(row.account), tax_code))
-            .text("tax_code", tax_code)
-            .row);
+    book.rows.push_back(SaleRow(row.currency)
+                            .text("date", day_of(row.time, row.zone))
+                            .text("document", row.document)
+                            .text("entry", row.entry)
+                            .text("account", words_for(row.account))
+                            .money_if_any("debit", std::max<sale::Amount>(row.amount, 0))
+                            .money_if_any("credit", std::max<sale::Amount>(-row.amount, 0))
+                            .text("currency", row.currency.code())
+                            .text("sale", row.sale)
+                            .text("lot", row.lot)
+                            .text("description", row.description)
+                            .text("party", row.party)
+                            .text("vat_id", row.vat_id)
+                            .text("treatment", row.treatment)
+                            .text("tax_rate", tax_code.empty() ? "" : print_rate(row.tax_rate))
+                            .text("transaction", row.transaction)
+                            .text("party_id", row.party_id)
+                            .text("account_number", ledger::account_number_for(numbers, words_for(row.account),
+                                                                               tax_code, row.supply_code))
+                            .text("tax_code", tax_code)
+                            .text("supply_code", row.supply_code)
+                            .row);
   }
   return book;
 }
 
 Document printed_journal(Book journal, WallTime now) {
-  journal.columns = "date transaction entry account debit credit currency lot party tax_code";
+  journal.columns = "date transaction entry account debit credit currency lot party tax_code supply_code";
   return printed_list(journal, {}, "Journal", now);
 }
 

@@ -6,6 +6,7 @@
 
 #include "client/office/books/books.hpp"
 #include "client/office/document.hpp"
+#include "common/ledger/journal.hpp"
 #include "common/ledger/pickup.hpp"
 #include "common/wire/ledger/office.hpp"
 
@@ -18,6 +19,12 @@ struct Period {
   std::string from = {};
   std::string to = {};
 };
+Result<void> check_period(const Period& period);
+std::string day_of(WallTime time, const std::string& zone);
+
+std::vector<ledger::JournalRow> journal_in(const Statements& statements, const Period& period);
+/// Such as "output-19". Empty for a row without tax.
+std::string tax_code_of(const ledger::JournalRow& row);
 /// The rows may be in different currencies.
 Book journal_book(const Statements& statements, const Period& period = {},
                   const std::vector<ledger::AccountNumber>& numbers = {});

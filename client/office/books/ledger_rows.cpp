@@ -148,9 +148,11 @@ cli::Row summary_row(const ledger::Summary& summary) {
       .money("income", summary.income)
       .money("tax", summary.tax)
       .money("royalties", summary.royalties)
-      .money("buyers_owe", summary.buyers_owe)
-      .money("to_pay_out", summary.owed_to_consignors)
+      .money("buyers_owe", summary.to_collect())
+      .money("to_pay_out", summary.to_pay_out())
       .money("written_off", summary.written_off)
+      .money("to_refund", summary.to_refund)
+      .money("to_reclaim", summary.to_reclaim)
       .row;
 }
 

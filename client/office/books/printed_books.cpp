@@ -78,18 +78,33 @@ std::vector<Document> printed_settlements(const SaleRecords& records, const std:
   std::vector<Document> documents;
   for (auto next = rows.begin(); next != rows.end();) {
     const std::string seller = cli::cell(next->at("seller"));
+    const std::string name = cli::cell(next->at("seller_name"));
     Book own{"Settlement", "lot title state buyer_paid hammer commission tax payout"};
     while (next != rows.end() && seller_key(cli::cell(next->at("seller"))) == seller_key(seller))
       own.rows.push_back(*next++);
     Document& document = documents.emplace_back(printed(records, std::move(own), now, true));
-    document.above.insert(
-        0, (seller.empty() ? "Lots without a seller" : seller) + "\nAs of " + records.date_of(now) + "\n");
+    document.above.insert(0,
+                          (seller.empty() ? "Lots without a seller" : name) + "\nAs of " + records.date_of(now) + "\n");
     if (!terms.commission.empty())
       document.notes = {"Commission: " + print_bands(terms.commission, records.currency()) +
                         "\nTax on it: " + print_rate(terms.tax_rate())};
     document.table.drop_empty_columns();
   }
   return documents;
+}
+
+/// The total omits card payments that were not completed, and entries that move no money.
+Document printed_payments(const SaleRecords& records, std::vector<cli::Row> rows, WallTime now) {
+  sale::Amount total = 0;
+  for (const cli::Row& row : rows)
+    if (cli::cell(row.at("state")) == words_for(sale::PaymentState::made) &&
+        !sheet::is_among(cli::cell(row.at("method")), "offset netting write-off"))
+      total += row.at("amount_minor").get<sale::Amount>();
+  rows.push_back(SaleRow(records.currency()).text("invoice", "Total received").money("amount", total).row);
+  Document document = printed(
+      records, {"Payments", "invoice buyer date amount method state reference cashier", {}, std::move(rows)}, now);
+  document.table.rows.back().style = RowStyle::total;
+  return document;
 }
 
 }  // namespace
@@ -119,7 +134,7 @@ std::vector<Document> documents_of(const Book& book, const SaleRecords& records,
     for (const char* heading : {"Hammer price", "Buyer"}) add_blank_column(documents.back().table, heading);
   }
   if (book.name == "bidders") add("Bidders", "paddle bidder limit");
-  if (book.name == "payments") add("Payments", "invoice buyer date amount method state reference");
+  if (book.name == "payments") documents.push_back(printed_payments(records, book.rows, now));
   for (Document& document : documents) finish(document);
   return documents;
 }

@@ -25,7 +25,10 @@ struct CurrencyTotals {
   sale::Amount buyers_owe = 0;
   sale::Amount to_pay_out = 0;
   sale::Amount written_off = 0;
-  GAVEL_FIELDS(currency, invoiced, settled, unsettled, income, tax, royalties, buyers_owe, to_pay_out, written_off);
+  sale::Amount to_refund = 0;
+  sale::Amount to_reclaim = 0;
+  GAVEL_FIELDS(currency, invoiced, settled, unsettled, income, tax, royalties, buyers_owe, to_pay_out, written_off,
+               to_refund, to_reclaim);
 };
 struct BookTotals {
   std::vector<CurrencyTotals> totals = {};
@@ -40,7 +43,8 @@ BookTotals book_totals(TaskCall& call, const TotalsRequest& request) {
        request.sale ? ledger::summaries_of(must(cli::read_statements(call.cluster, {.sale = request.sale})))
                     : must(call.books.totals(call.cluster)))
     all.totals.push_back({std::string(one.currency.code()), one.invoiced, one.settled, one.unsettled, one.income,
-                          one.tax, one.royalties, one.buyers_owe, one.owed_to_consignors, one.written_off});
+                          one.tax, one.royalties, one.to_collect(), one.to_pay_out(), one.written_off, one.to_refund,
+                          one.to_reclaim});
   for (std::size_t i = 0; i < ledger::kAccounts; ++i)
     all.accounts.emplace_back(words_for(static_cast<ledger::Account>(i)));
   return all;

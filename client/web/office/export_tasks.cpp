@@ -1,9 +1,10 @@
 // A sale's books as spreadsheets and PDF files, and its lot labels.
 
 #include "client/documents/renderer.hpp"
-#include "client/print/zones.hpp"
+#include "client/office/books/reports.hpp"
 #include "client/sheet/text_file.hpp"
 #include "client/staff/exports.hpp"
+#include "client/staff/reports.hpp"
 #include "client/web/customer/qr_code.hpp"
 #include "client/web/http/headers.hpp"
 #include "client/web/office/tasks.hpp"
@@ -49,17 +50,63 @@ struct JournalRequest {
   GAVEL_FIELDS(format, from, until);
 };
 
-Response journal_file(TaskCall& call, const JournalRequest& request) {
+office::Period checked_period(const JournalRequest& request) {
   if (request.format != "csv" && request.format != "xlsx" && request.format != "pdf")
     throw TaskFailure(cli::ErrorKind::misused, "invalid format: expected csv, xlsx or pdf");
-  for (const std::string& date : {request.from, request.until})
-    if (!date.empty() && (date.size() != 10 || !cli::parse_time(date + " 12:00", "UTC")))
-      throw TaskFailure(cli::ErrorKind::misused, "invalid date: write it like 2027-01-31");
-  if (!request.until.empty() && request.until < request.from)
-    throw TaskFailure(cli::ErrorKind::misused, "the last day must not be before the first day");
+  must(office::check_period({request.from, request.until}));
+  return {request.from, request.until};
+}
+
+Response journal_file(TaskCall& call, const JournalRequest& request) {
+  return export_response(
+      must(staff::export_journal(call.cluster, call.files, checked_period(request), request.format == "pdf")),
+      "journal", '.' + request.format);
+}
+
+Response report_file(TaskCall& call, const JournalRequest& request) {
+  const std::string& name = call.named.at("report");
+  return export_response(
+      must(staff::export_report(call.cluster, call.files, {name, checked_period(request), request.format == "pdf"})),
+      name, '.' + request.format);
+}
+
+struct ReportPeriod {
+  std::string from = {};
+  std::string until = {};
+  GAVEL_FIELDS(from, until);
+};
+struct ReportRow {
+  std::vector<std::string> texts = {};
+  std::vector<Money> amounts = {};
+  GAVEL_FIELDS(texts, amounts);
+};
+struct ReportTable {
+  std::vector<std::string> columns = {};
+  std::vector<ReportRow> rows = {};
+  std::vector<ReportRow> totals = {};
+  GAVEL_FIELDS(columns, rows, totals);
+  static constexpr FieldNote kNotes[]{{"columns", "The names of a row's texts, and then of its amounts"},
+                                      {"totals", "One row for each currency"}};
+};
+
+ReportTable report_table(TaskCall& call, const ReportPeriod& request) {
   const office::Period period{request.from, request.until};
-  return export_response(must(staff::export_journal(call.cluster, call.files, period, request.format == "pdf")),
-                         "journal", '.' + request.format);
+  must(office::check_period(period));
+  office::Book book =
+      must(staff::export_report(call.cluster, call.files, {call.named.at("report"), period})).book.make(0);
+  const std::size_t rows = book.rows.size();
+  office::add_totals(book);
+  ReportTable table{sheet::split_at(book.columns, " ")};
+  std::erase(table.columns, "currency");
+  for (const cli::Row& row : book.rows) {
+    ReportRow& shown = (table.rows.size() < rows ? table.rows : table.totals).emplace_back();
+    for (const std::string& column : table.columns)
+      if (const auto minor = row.find(column + "_minor"); minor != row.end())
+        shown.amounts.push_back({minor->get<sale::Amount>(), must(Currency::parse(cli::cell(row.at("currency"))))});
+      else
+        shown.texts.push_back(cli::cell(row.value(column, cli::Row())));
+  }
+  return table;
 }
 
 /// See staff::ExportRequest.
@@ -114,6 +161,11 @@ void add_export_tasks(Routes& routes) {
   routes.push_back(task<journal_file>(
       "GET", "/api/ledger/journal", Access::admin,
       "Export the journal of all sales and the shop as csv, xlsx or pdf, between days such as 2027-01-31"));
+  routes.push_back(
+      task<report_table>("GET", "/api/ledger/reports/{report}", Access::admin,
+                         "Report takings or tax for a period, or open-items or consignors at the day `until`"));
+  routes.push_back(task<report_file>("GET", "/api/ledger/reports/{report}/file", Access::admin,
+                                     "Export such a report as csv, xlsx or pdf"));
   routes.push_back(task<export_file>(
       "GET", "/api/sales/{sale}/exports/{file}", Access::admin,
       "Export auctioneer, bidders, bids, catalogue, consignments, invoices, journal, liveauctioneers, payments, "

@@ -101,6 +101,7 @@ void add_preview_tasks(Routes& routes);
 void add_result_tasks(Routes& routes);
 void add_cashier_tasks(Routes& routes);
 void add_cluster_tasks(Routes& routes);
+void add_bank_tasks(Routes& routes);
 void add_import_tasks(Routes& routes);
 void add_export_tasks(Routes& routes);
 /// Adds all of the above.

@@ -8,6 +8,7 @@
 
 #include "common/wire/client_messages.hpp"
 #include "common/wire/file_messages.hpp"
+#include "common/wire/ledger/bank.hpp"
 #include "common/wire/ledger/cards.hpp"
 #include "common/wire/ledger/consigned.hpp"
 #include "common/wire/ledger/messages.hpp"
@@ -133,6 +134,10 @@ constexpr void for_each_family(Visit&& visit) {
   visit("ledger-cards-reply", Form::service, std::type_identity<cards::Reply>{});
   visit("ledger-cards-question", Form::service, std::type_identity<cards::Question>{});
   visit("ledger-cards-answer", Form::service, std::type_identity<cards::Answer>{});
+  visit("ledger-bank-command", Form::service, std::type_identity<ledger::BankCommand>{});
+  visit("ledger-bank-reply", Form::service, std::type_identity<ledger::BankReply>{});
+  visit("ledger-bank-question", Form::service, std::type_identity<ledger::BankQuestion>{});
+  visit("ledger-bank-answer", Form::service, std::type_identity<ledger::BankAnswer>{});
   visit("ledger-filing-command", Form::service, std::type_identity<filing::Command>{});
   visit("ledger-filing-reply", Form::service, std::type_identity<filing::Reply>{});
   visit("ledger-filing-question", Form::service, std::type_identity<filing::Question>{});

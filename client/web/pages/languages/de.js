@@ -52,6 +52,7 @@ export default {
   'All your devices are logged out. Log in with your new password.':
     'Alle Ihre Geräte sind abgemeldet. Melden Sie sich mit dem neuen Passwort an.',
   'Allow rows to replace a different lot or person': 'Zeilen dürfen ein anderes Los oder eine andere Person ersetzen',
+  'Already recorded?': 'Schon erfasst?',
   'Also move its unsold lots here': 'Auch ihre unverkauften Lose hierher verschieben',
   'Also replace invoices whose rates or ownership have changed':
     'Auch Rechnungen ersetzen, deren Sätze oder Eigentumsangaben sich geändert haben',
@@ -81,6 +82,7 @@ export default {
   'Asks for a code from an authenticator app when you log in.':
     'Fragt bei der Anmeldung nach einem Code aus einer Authenticator-App.',
   'Ask…': 'Aufruf…',
+  'Assign': 'Zuordnen',
   'Assign to an invoice': 'Einer Rechnung zuordnen',
   'At least {0} characters. A few unrelated words make a good password.':
     'Mindestens {0} Zeichen. Ein paar zufällige Wörter ergeben ein gutes Passwort.',
@@ -90,6 +92,7 @@ export default {
   'Back to the buyer’s card': 'Zurück auf die Karte des Käufers',
   'Balance': 'Saldo',
   'Bank details': 'Bankverbindung',
+  'Bank statement': 'Kontoauszug',
   'Bank transfer': 'Überweisung',
   'Before premium and tax': 'Ohne Aufgeld und Steuer',
   'Before you can register': 'Bevor Sie sich registrieren können',
@@ -121,6 +124,9 @@ export default {
   'Block': 'Sperren',
   'Blocked': 'Gesperrt',
   'Blocked a paddle': 'Bieternummer gesperrt',
+  'Book the selected lines': 'Ausgewählte Umsätze buchen',
+  'Booked: {0}. Already recorded: {1}. Refused: {2}.': 'Gebucht: {0}. Schon erfasst: {1}. Abgelehnt: {2}.',
+  'Booking date': 'Buchungstag',
   'Books': 'Buchhaltung',
   'Branding': 'Auftritt',
   'Browse': 'Entdecken',
@@ -130,6 +136,7 @@ export default {
   'Buy-now price': 'Sofortkaufpreis',
   'Buy-now price: {0}. A bid or maximum bid of this amount buys the lot immediately.':
     'Sofortkaufpreis: {0}. Ein Gebot oder Maximalgebot in dieser Höhe kauft das Los sofort.',
+  'Buyer owes': 'Forderung an Käufer',
   'Buyer’s premium': 'Aufgeld',
   'Buyer’s premium before tax': 'Aufgeld ohne Steuer',
   'Buyer’s premium, {0}': 'Aufgeld, {0}',
@@ -141,6 +148,8 @@ export default {
   'By staff': 'Durch das Haus',
   'Cancel settlement': 'Abrechnung stornieren',
   'Cancel the change': 'Änderung abbrechen',
+  'CAMT.053, also zipped, or CSV, up to 50,000 lines and 24 MB':
+    'CAMT.053, auch als ZIP, oder CSV, bis 50.000 Umsätze und 24 MB',
   'Cancel': 'Abbrechen',
   'Cancel payment': 'Zahlung abbrechen',
   'Cancel the deletion': 'Löschung abbrechen',
@@ -199,6 +208,7 @@ export default {
   'Condition report': 'Zustandsbericht',
   'Conditions of sale': 'Versteigerungsbedingungen',
   'Confirm': 'Bestätigen',
+  'Confirm line {0}': 'Umsatz {0} bestätigen',
   'Confirm that you entered this address for your account at {0}.':
     'Bestätigen Sie, dass Sie diese Adresse für Ihr Konto bei {0} angegeben haben.',
   'Confirm your bid on lot {0}': 'Gebot auf Los {0} bestätigen',
@@ -227,13 +237,16 @@ export default {
   'Credit': 'Korrigieren',
   'Credit note': 'Rechnungskorrektur',
   'Credit note {0} for invoice {1}': 'Gutschrift {0} zu Rechnung {1}',
+  'Credit or debit mark': 'Soll/Haben-Kennzeichen',
   'Credited: {0}.': 'Gutgeschrieben: {0}.',
   'Currency': 'Währung',
+  'Currency, if the file names none': 'Währung, falls die Datei keine nennt',
   'Current bid': 'Aktuelles Gebot',
   'Current password': 'Bisheriges Passwort',
   'Current price': 'Aktueller Preis',
   'Customer number': 'Kundennummer',
   'Customer since': 'Kunde seit',
+  'Date': 'Datum',
   'Date, if not today': 'Datum, falls nicht heute',
   'Days until an invoice is due': 'Zahlungsziel in Tagen',
   'Decide': 'Bitte entscheiden',
@@ -261,6 +274,7 @@ export default {
   'Dispute lost': 'Streitfall verloren',
   'Do not import': 'Nicht importieren',
   'Do not show the tax (margin scheme)': 'Steuer nicht ausweisen (Differenzbesteuerung)',
+  'Document': 'Beleg',
   'Documents': 'Dokumente',
   'Donation': 'Spende',
   'Done': 'Erledigt',
@@ -268,8 +282,10 @@ export default {
   'Download all data': 'Alle Daten herunterladen',
   'Download your data': 'Ihre Daten herunterladen',
   'Draft': 'Entwurf',
+  'Drop a bank statement here, or choose a file': 'Kontoauszug hier ablegen oder Datei wählen',
   'Drop a spreadsheet here, or choose a file': 'Tabelle hier ablegen oder Datei auswählen',
   'Drop photographs here, or choose files': 'Fotos hier ablegen oder Dateien auswählen',
+  'Due date': 'Fällig am',
   'Due {0}': 'Fällig am {0}',
   'Dutch auction: lowest price': 'Rückwärtsauktion: niedrigster Preis',
   'Dutch auction: price step': 'Rückwärtsauktion: Preisschritt',
@@ -383,6 +399,7 @@ export default {
   'If you lose your phone, log in with one of these codes. Each works once, and you cannot see them again.':
     'Falls Sie Ihr Telefon verlieren, melden Sie sich mit einem dieser Codes an. Jeder gilt einmal, und Sie sehen die Codes nur jetzt.',
   'Import': 'Importieren',
+  'Import a bank statement': 'Kontoauszug importieren',
   'Import a spreadsheet': 'Tabelle importieren',
   'Import as': 'Importieren als',
   'Import options': 'Importoptionen',
@@ -400,6 +417,7 @@ export default {
   'Increment': 'Schritt',
   'Invalid tax details: {0}': 'Ungültige Steuerangaben: {0}',
   'Invoice details': 'Rechnungsangaben',
+  'Invoice numbers, separated by commas': 'Rechnungsnummern, durch Kommas getrennt',
   'Invoice {0}': 'Rechnung {0}',
   'Invoice': 'Rechnung',
   'Invoiced': 'Berechnet',
@@ -413,7 +431,12 @@ export default {
     'Er gilt, wenn Sie das nächste Mal Rechnungen ausstellen. Die Steuerregeln in den Einstellungen bestimmen die Auswahl.',
   'It has expired or was already used.': 'Er ist abgelaufen oder wurde schon verwendet.',
   'Items and orders': 'Artikel und Bestellungen',
+  'It resembles a line of another statement. Confirming it books no money.':
+    'Ähnelt einem Umsatz eines anderen Auszugs. Das Bestätigen bucht kein Geld.',
+  'It resembles a typed payment. Confirming it books no money.':
+    'Ähnelt einer von Hand erfassten Zahlung. Das Bestätigen bucht kein Geld.',
   'Items': 'Artikel',
+  'Its payment was reversed.': 'Die Zahlung wurde storniert.',
   'Join rows with the same lot number': 'Zeilen mit derselben Losnummer zusammenfassen',
   'Journal account': 'Buchungskonto',
   'Journal for your accountant': 'Journal für die Buchhaltung',
@@ -541,7 +564,9 @@ export default {
   'Map a column, or use the import options.': 'Ordnen Sie eine Spalte zu oder nutzen Sie die Importoptionen.',
   'Mapped': 'Zugeordnet',
   'Mark as resolved': 'Als erledigt markieren',
+  'Matches': 'Passend',
   'Matches no invoice': 'Passt zu keiner Rechnung',
+  'Matching the lines…': 'Umsätze werden abgeglichen …',
   'Maximum bid': 'Maximalgebot',
   'Maximum bids stay private.': 'Maximalgebote bleiben vertraulich.',
   'Merge into another record': 'Mit anderem Eintrag zusammenführen',
@@ -550,6 +575,9 @@ export default {
   'Minimum length of a password': 'Mindestlänge eines Passworts',
   'Minimum {0}.': 'Mindestens {0}.',
   'Minutes (0: unmute)': 'Minuten (0: aufheben)',
+  'Money held for consignors': 'Guthaben der Einlieferer',
+  'Money in': 'Eingang',
+  'Money out': 'Ausgang',
   'More sales': 'Weitere Auktionen',
   'Move lot {0}': 'Los {0} verschieben',
   'Move': 'Verschieben',
@@ -563,6 +591,7 @@ export default {
   'Name': 'Name',
   'Name of the tax, such as Sales tax': 'Name der Steuer, etwa MwSt.',
   'Name, if the buyer is not registered': 'Name, falls der Käufer nicht registriert ist',
+  'Net change': 'Saldo',
   'New': 'Neu',
   'New documents ignore these values. Check the tax on earlier documents, then clear or correct the values.':
     'Neue Belege ignorieren diese Werte. Prüfen Sie die Steuer auf früheren Belegen, und löschen oder korrigieren Sie dann die Werte.',
@@ -587,6 +616,7 @@ export default {
   'No picture': 'Kein Bild',
   'No reserve is above its low estimate': 'Kein Limit liegt über der unteren Schätzung',
   'No tax': 'Keine Steuer',
+  'Not assigned': 'Nicht zugeordnet',
   'Not completed': 'Nicht abgeschlossen',
   'Not connected': 'Nicht verbunden',
   'Not enough in stock.': 'Nicht genug auf Lager.',
@@ -601,6 +631,7 @@ export default {
   'Note on every invoice': 'Hinweis auf jeder Rechnung',
   'Nothing due': 'Nichts offen',
   'Nothing here yet.': 'Noch keine Einträge.',
+  'Nothing is due on this invoice.': 'Auf dieser Rechnung ist nichts offen.',
   'Nothing is due. Thank you.': 'Es ist nichts mehr zu zahlen. Vielen Dank.',
   'Nothing is for sale at the moment.': 'Zurzeit wird nichts angeboten.',
   'Nothing is waiting for a settlement.': 'Es ist nichts abzurechnen.',
@@ -635,6 +666,7 @@ export default {
   'Open balances': 'Offene Posten',
   'Open bidding (empty: now)': 'Beginn (leer: sofort)',
   'Open for bidding': 'Jetzt bieten',
+  'Open items': 'Offene Posten',
   'Open lot {0}': 'Los {0} aufrufen',
   'Opening and closing times': 'Beginn und Ende',
   'Opens': 'Beginn',
@@ -648,6 +680,8 @@ export default {
   'Outbid on {0}': 'Überboten bei {0}',
   'Overdue': 'Überfällig',
   'Overview': 'Übersicht',
+  'Owed by consignors': 'Forderungen an Einlieferer',
+  'Owed to consignor': 'Guthaben des Einlieferers',
   'Paddle': 'Bieter',
   'Paddle (empty: the next free one)': 'Bieternummer (leer: die nächste freie)',
   'Paddle number': 'Bieternummer',
@@ -673,11 +707,13 @@ export default {
   'Payment declined': 'Zahlung abgelehnt',
   'Payment due': 'Zahlung fällig',
   'Payment in progress': 'Zahlung läuft',
+  'Payment method': 'Zahlungsart',
   'Payment received': 'Zahlung eingegangen',
   'Payments': 'Zahlungen',
   'Payments on this site are simulated. No money is charged.':
     'Zahlungen auf dieser Website werden simuliert. Es wird kein Geld abgebucht.',
   'Payout pending': 'Auszahlung steht aus',
+  'Pays {0} of {1}': 'Zahlt {0} von {1}',
   'People': 'Personen',
   'Person {0}': 'Person {0}',
   'Phone': 'Telefon',
@@ -701,6 +737,7 @@ export default {
   'Labels already used on the first sheet': 'Bereits verbrauchte Etiketten auf dem ersten Bogen',
   'Print at 100%, without margins or headers.': 'Drucken Sie in 100 %, ohne Ränder und Kopfzeilen.',
   'Pickup list': 'Abholliste',
+  'Payment reference': 'Verwendungszweck',
   'Payment reminders': 'Zahlungserinnerungen',
   'Donation receipts': 'Spendenbelege',
   'Picture added': 'Bild hinzugefügt',
@@ -810,6 +847,7 @@ export default {
   'This applies to all future settlements, unless you agree on another commission for a sale or a lot.':
     'Das gilt für alle künftigen Abrechnungen, sofern Sie für eine Auktion oder ein Los nichts anderes vereinbaren.',
   'Bank account': 'Bankverbindung',
+  'Account balance': 'Kontostand',
   'Account holder': 'Kontoinhaber',
   'IBAN or account number': 'IBAN oder Kontonummer',
   'BIC or bank code': 'BIC oder Bankleitzahl',
@@ -844,6 +882,7 @@ export default {
   'State or region': 'Bundesland oder Region',
   'Still here (undo a handover)': 'Noch hier (Übergabe zurücknehmen)',
   'Still to pay out': 'Noch auszuzahlen',
+  'Supply code': 'Umsatzart',
   'Symbols beside the lot number': 'Zeichen neben der Losnummer',
   'Tax on payouts to consignors with a VAT number': 'Steuer auf Auszahlungen an Einlieferer mit USt-IdNr.',
   'Tax rules': 'Steuerregeln',
@@ -865,6 +904,7 @@ export default {
   'This books the opposite entry. No money is sent.': 'Es wird eine Gegenbuchung erfasst. Es fließt kein Geld.',
   'The sale stays on the site and in the back office, but becomes read-only. Move its unsold lots first. Only an operator can reopen it.':
     'Die Auktion bleibt auf der Website und in der Verwaltung, ist aber schreibgeschützt. Verschieben Sie vorher ihre unverkauften Lose. Nur der Betreiber kann sie wieder öffnen.',
+  'This invoice replaces the named one.': 'Diese Rechnung ersetzt die genannte.',
   'This issues a correction. Change the commission or the fees, then issue settlements again.':
     'Es wird eine Korrektur ausgestellt. Ändern Sie Provision oder Gebühren und rechnen Sie dann erneut ab.',
   'This may not stop their bids. To stop them, an admin selects Block.':
@@ -899,6 +939,7 @@ export default {
   'Refund': 'Erstatten',
   'Refund due': 'Erstattung offen',
   'Refund due: {0}': 'Erstattung fällig: {0}',
+  'Refunded or reversed': 'Erstattet oder storniert',
   'Register a returning bidder': 'Bekannten Bieter registrieren',
   'Register a walk-in': 'Neuen Bieter registrieren',
   'Register for {0}': 'Für {0} registrieren',
@@ -909,6 +950,7 @@ export default {
   'Remove one': 'Eins entfernen',
   'Reopen': 'Wieder öffnen',
   'Reopen or offer until': 'Öffnen oder anbieten bis',
+  'Reports': 'Berichte',
   'Request a new link': 'Neuen Link anfordern',
   'Request an estimate': 'Schätzung anfragen',
   'Required': 'Erforderlich',
@@ -1046,13 +1088,18 @@ export default {
   'Stop e-mails of this kind from {0}?': 'Möchten Sie keine E-Mails dieser Art mehr von {0} erhalten?',
   'Street': 'Straße',
   'Street and number': 'Straße und Hausnummer',
+  'Suggestion': 'Vorschlag',
   'Summary': 'Kurztext',
   'Summary and video': 'Kurztext und Video',
   'Summary for the home page': 'Kurztext für die Startseite',
   'Tagline': 'Untertitel',
   'Take back': 'Zurücknehmen',
   'Take back a lot': 'Los zurücknehmen',
+  'Takings': 'Einnahmen',
   'Tax': 'Steuer',
+  'Tax base': 'Bemessungsgrundlage',
+  'Tax by code': 'Steuer nach Schlüssel',
+  'Tax code': 'Steuerschlüssel',
   'Tax exemption': 'Steuerbefreiung',
   'Tax exemption: {0}': 'Steuerbefreiung: {0}',
   'Tax included in the invoice price': 'Im Rechnungspreis enthaltene Steuer',
@@ -1078,11 +1125,15 @@ export default {
   'That password is too easy to guess. Choose another one.':
     'Dieses Passwort ist zu leicht zu erraten. Wählen Sie ein anderes.',
   'That password is too short.': 'Dieses Passwort ist zu kurz.',
+  'The amount differs.': 'Der Betrag weicht ab.',
   'The amount due has changed. Check the invoice and try again.':
     'Der offene Betrag hat sich geändert. Prüfen Sie die Rechnung und versuchen Sie es erneut.',
+  'The amount is the same.': 'Der Betrag stimmt überein.',
   'The artist’s resale royalty is added to the hammer price.':
     'Die Folgerechtsvergütung kommt zum Zuschlagspreis hinzu.',
   'The auction house offers you this lot for {0}.': 'Das Auktionshaus bietet Ihnen dieses Los für {0} an.',
+  'The bank returned this transfer. If you have booked it, reverse it.':
+    'Die Bank hat diese Überweisung zurückgebucht. Falls Sie sie gebucht haben, stornieren Sie sie.',
   'The bar is the estimate of the sold lots. The mark is their hammer total.':
     'Der Balken zeigt die Schätzung der verkauften Lose, der Strich ihre Zuschlagsumme.',
   'The buyer’s next invoice includes this line.': 'Der Posten steht auf der nächsten Rechnung des Käufers.',
@@ -1091,10 +1142,16 @@ export default {
   'The fair market value is {0}. Only what you pay above it can count as a donation.':
     'Der Marktwert beträgt {0}. Nur was Sie darüber hinaus zahlen, kann als Spende gelten.',
   'The file has no header row': 'Die Datei hat keine Kopfzeile',
+  'The invoice already has such a payment. Confirm only a further one.':
+    'Die Rechnung hat schon eine solche Zahlung. Bestätigen Sie nur eine weitere.',
   'The invoice includes tax, but does not show it separately.':
     'Die Rechnung enthält die Steuer, weist sie aber nicht gesondert aus.',
+  'The invoice is in another currency.': 'Die Rechnung hat eine andere Währung.',
   'The last card payment was not completed. Try again, or pay by bank transfer.':
     'Die letzte Kartenzahlung wurde nicht abgeschlossen. Versuchen Sie es erneut oder zahlen Sie per Überweisung.',
+  'The lines agree with the statement’s balances.': 'Die Umsätze passen zu den Salden des Auszugs.',
+  'The lines differ from the statement’s balances by {0}. Check that the file is complete.':
+    'Die Umsätze weichen um {0} von den Salden des Auszugs ab. Prüfen Sie, ob die Datei vollständig ist.',
   'The lot has just changed. Check the amounts and press the key again.':
     'Das Los hat sich gerade geändert. Prüfen Sie die Beträge und drücken Sie die Taste erneut.',
   'The lot leaves this sale, with its consignor, tax treatment and photographs.':
@@ -1149,8 +1206,10 @@ export default {
   'Timed sale': 'Online-Auktion',
   'Timed: lots close by the clock': 'Zeitauktion: Lose enden nach der Uhr',
   'Title': 'Titel',
+  'To check': 'Zu prüfen',
   'To do': 'Offen',
   'To fix': 'Fehlerhaft',
+  'To refund to buyers': 'An Käufer zu erstatten',
   'To repay: {0}': 'Zurückzuzahlen: {0}',
   'To use the back office, log in as an admin or a clerk.':
     'Melden Sie sich als Admin oder Protokollführer an, um die Verwaltung zu nutzen.',
@@ -1162,6 +1221,7 @@ export default {
   'Total': 'Gesamt',
   'Total estimate: {0} to {1}. Select a cell to edit it.':
     'Gesamtschätzung: {0} bis {1}. Wählen Sie eine Zelle, um sie zu bearbeiten.',
+  'Transfers': 'Überweisungen',
   'Try again': 'Erneut versuchen',
   'Turn off': 'Ausschalten',
   'Turn off two-step login': 'Zwei-Faktor-Anmeldung ausschalten',
@@ -1236,6 +1296,8 @@ export default {
   'Withdrawn': 'Zurückgezogen',
   'Without a tax table, each sale uses the single rate in its terms.':
     'Ohne Steuertabelle gilt für jede Auktion der Steuersatz in ihren Konditionen.',
+  'Without an opening and a closing balance, Gavel cannot check that the file is complete.':
+    'Ohne Anfangs- und Endsaldo kann Gavel nicht prüfen, ob die Datei vollständig ist.',
   'Without bids': 'Ohne Gebote',
   'Without lots or an amount, this cancels the whole invoice.':
     'Ohne Lose oder Betrag wird die ganze Rechnung storniert.',
@@ -1256,6 +1318,7 @@ export default {
   'You are the last admin. Make another account an admin first.':
     'Sie sind der letzte Administrator. Machen Sie zuerst ein anderes Konto zum Administrator.',
   'You are unsubscribed': 'Abbestellt',
+  'You assigned it.': 'Von Ihnen zugeordnet.',
   'You can now log in with it, and we will use it to tell you about your bids.':
     'Sie können sich jetzt damit anmelden, und wir informieren Sie dort über Ihre Gebote.',
   'You can raise your maximum bid, but you cannot lower it.': 'Sie können Ihr Maximalgebot erhöhen, aber nicht senken.',
@@ -1276,6 +1339,7 @@ export default {
     'Ihre Adresse ändert sich in {0}, sobald Sie den Link öffnen, den wir dorthin gesendet haben.',
   'Your address is already verified.': 'Ihre Adresse ist bereits bestätigt.',
   'Your address is verified': 'Ihre Adresse ist bestätigt',
+  'Your bank account': 'Ihr Bankkonto',
   'Your bid is too low. The minimum bid is {0}.': 'Ihr Gebot ist zu niedrig. Das Mindestgebot beträgt {0}.',
   'Your bid is {0}.': 'Ihr Gebot beträgt {0}.',
   'Your bid was not placed because the service is unavailable. Try again in a moment.':
@@ -1329,6 +1393,7 @@ export default {
   '{0} of {1}': '{0} von {1}',
   '{0} of {1} lots sold.': '{0} von {1} Losen verkauft.',
   '{0} of {1} nodes are up': '{0} von {1} Knoten laufen',
+  '{0} of {1} open credits selected': '{0} von {1} offenen Eingängen ausgewählt',
   '{0} of {1} ratings positive': '{0} von {1} Bewertungen positiv',
   '{0} on the hammer price, {1} on the premium': '{0} auf den Zuschlag, {1} auf das Aufgeld',
   '{0} on the portion above {1}': '{0} auf den Anteil über {1}',
@@ -1350,6 +1415,8 @@ export default {
   'Changed the rules': 'Regeln geändert',
   'Changed the branding': 'Erscheinungsbild geändert',
   'Saved a lot': 'Los gespeichert',
+  'Imported': 'Importiert',
+  'Imported a bank statement': 'Kontoauszug importiert',
   'Imported lots': 'Lose importiert',
   'Changed photographs': 'Fotos geändert',
   'Scheduled the lots': 'Zeitplan festgelegt',
@@ -1465,6 +1532,7 @@ export default {
   'Overdue invoices: {0}': 'Überfällige Rechnungen: {0}',
   'Paddle {0} is not registered for this sale.': 'Bieternummer {0} ist für diese Auktion nicht registriert.',
   'Charges': 'Zusatzposten',
+  'There is nothing to report for these dates.': 'Für diesen Zeitraum gibt es keine Einträge.',
   'These credited lots will be invoiced again, unless you take them back first: {0}':
     'Diese stornierten Lose werden erneut berechnet, wenn Sie sie nicht vorher zurücknehmen: {0}',
   'Who is {0}?': 'Wer ist {0}?',
@@ -1539,6 +1607,7 @@ export default {
   'Decimal mark': 'Dezimalzeichen',
   'Automatic': 'Automatisch',
   'Correct lots that are already sold': 'Bereits verkaufte Lose korrigieren',
+  'Read dates as': 'Datum lesen als',
   'Ready': 'Bereit',
   'Checking the file…': 'Die Datei wird geprüft…',
   'Results recorded: {0}': 'Gespeicherte Ergebnisse: {0}',
@@ -1547,14 +1616,19 @@ export default {
     'Korrigieren Sie die Datei oder überspringen Sie die fehlerhaften Zeilen.',
   'Results: {0}, for {1}. Skipped rows: {2}.': 'Ergebnisse: {0}, zusammen {1}. Übersprungene Zeilen: {2}.',
   'Record the results': 'Ergebnisse speichern',
+  'The file is larger than 24 MB. Download a shorter period.':
+    'Die Datei ist größer als 24 MB. Laden Sie einen kürzeren Zeitraum herunter.',
   'The file needs the lot, the price, and the buyer’s paddle or e-mail address. Import new buyers under Bidders first.':
     'Die Datei braucht Los, Preis und die Bieternummer oder E-Mail-Adresse des Käufers. Importieren Sie neue Käufer zuerst unter Bieter.',
   'Entered results': 'Ergebnisse erfasst',
   'Corrected a result': 'Ergebnis korrigiert',
+  'Settled, not paid out': 'Abgerechnet, nicht ausgezahlt',
   'Settlement': 'Abrechnung',
   'Preview': 'Vorschau',
   'Documents: {0}': 'Belege: {0}',
   'Without an address, which the document may need: {0}': 'Ohne Anschrift, die auf dem Beleg nötig sein kann: {0}',
+  'The name is the same.': 'Der Name stimmt überein.',
+  'The number is similar.': 'Die Nummer ist ähnlich.',
   'The preview has changed, so nothing was issued. Check it again.':
     'Die Vorschau hat sich geändert, daher wurde nichts ausgestellt. Prüfen Sie sie erneut.',
   'These sold lots are left out, because they lack an invoice, a payment or a consignor: {0}':

@@ -24,11 +24,13 @@ function totalsOf(totals) {
       [t('Tax'), shown(totals.tax)],
       [t('Resale royalty'), shown(totals.royalties)],
       [t('Settled'), shown(totals.settled)],
+      [t('Not settled'), shown(totals.unsettled)],
     ]),
     facts([
-      [t('Not settled'), shown(totals.unsettled)],
       [t('Still to collect'), shown(totals.buyers_owe)],
+      [t('To refund to buyers'), shown(totals.to_refund)],
       [t('Still to pay out'), shown(totals.to_pay_out)],
+      [t('Owed by consignors'), shown(totals.to_reclaim)],
       [t('Written off'), shown(totals.written_off)],
     ]),
   );
@@ -169,7 +171,13 @@ export async function booksScreen() {
     cardList.reload(),
   ]);
   return () => [
-    heading(t('Books'), t('All sales and the shop'), action(t('Export the journal'), exportJournal, 'button.main')),
+    heading(
+      t('Books'),
+      t('All sales and the shop'),
+      h('a.button', { href: '#/books/bank' }, t('Import a bank statement')),
+      h('a.button', { href: '#/books/reports' }, t('Reports')),
+      action(t('Export the journal'), exportJournal, 'button.main'),
+    ),
     totals.map(totalsOf),
     section(
       t('Open balances'),

@@ -32,6 +32,7 @@ const actionNames = () => ({
   cancel_sale: t('Cancelled the sale of a lot'),
   write_off: t('Wrote off a balance'),
   undo_write_off: t('Reversed a write-off'),
+  import_bank_statement: t('Imported a bank statement'),
   pause: t('Paused bidding'),
   resume: t('Resumed bidding'),
   end: t('Ended bidding'),

@@ -229,6 +229,15 @@ TEST_CASE("each seller gets one settlement, however the name is capitalized") {
   CHECK_THAT(exported(records, "settlements"), Contains(R"(892.30,"EUR","yes")") && !Contains("Tom"));
 }
 
+TEST_CASE("the printed payments add up the money that has arrived") {
+  SaleRecords records = small_sale();
+  records.invoices[0].payments = {{kEveningInLondon, 500, {}, {}, ""},
+                                  {kEveningInLondon, -100, {}, {}, ""},
+                                  {kEveningInLondon, 70, sale::Method::service, sale::PaymentState::declined, ""}};
+  const auto documents = documents_of(book_type("payments").make(records), records, kEveningInLondon);
+  CHECK(documents.at(0).table.rows.back().cells.at(3).text == "4.00");
+}
+
 TEST_CASE("an invoice keeps the heading and the time zone with which it was issued") {
   SaleRecords records = small_sale();
   records.view.restores = {{"R7K2", {}, 0}};

@@ -46,6 +46,19 @@ TEST_CASE("journal: a backdated payment renumbers nothing, and a write-off has i
         JournalLines{"1 buyers", "1 shop", "1/2 bank", "1/2 buyers", "1/1 write-offs", "1/1 buyers"});
 }
 
+TEST_CASE("journal: the summary does not net one consignor's debt against another's payout") {
+  const auto settlement = [](Amount amount) {
+    return Statement{{.kind = DocumentKind::settlement, .lines = {{.amount = amount}}}};
+  };
+  const Summary sum = summaries_of({settlement(364), settlement(-667)}).at(0);
+  CHECK(std::vector{sum.to_pay_out(), sum.to_reclaim} == std::vector<Amount>{364, 667});
+}
+
+TEST_CASE("journal: an account number for a supply code waits for the upgrade") {
+  CHECK(with_account_numbers({}, {{"premium", "export", "4120"}}));
+  CHECK_FALSE(with_account_numbers({}, {{"premium", "export", "4120"}}, level_of(Feature::journal_accounts)));
+}
+
 TEST_CASE("journal: an account number is refused if it could never apply or is not plain") {
   CHECK(with_account_numbers({}, {{"card online", "input-5.5", "1460.01"}}));
   for (const char* code : {"19", "output-", "output-019", "output-5.50", "output-5.", "output-1.2.3"})

@@ -1,0 +1,211 @@
+// ledger bank import.
+#include <charconv>
+#include <iostream>
+
+#include "client/cli/ledger/commands.hpp"
+#include "client/cli/sale/rows.hpp"
+#include "client/cli/sale/step_line.hpp"
+#include "client/cli/terminal/question.hpp"
+#include "client/office/bank/values.hpp"
+#include "client/sheet/text_file.hpp"
+#include "client/staff/bank_import.hpp"
+#include "common/text/text.hpp"
+
+namespace gavel::cli {
+namespace {
+
+constexpr std::array<std::string_view, bank::kReasonNames.size()> kBankNotes{"",
+                                                                             "assigned by you",
+                                                                             "similar number",
+                                                                             "replaces the named invoice",
+                                                                             "the amount differs",
+                                                                             "nothing is due",
+                                                                             "another currency",
+                                                                             "same name",
+                                                                             "same amount",
+                                                                             "resembles a typed payment",
+                                                                             "resembles an imported line",
+                                                                             "returned by the bank",
+                                                                             "its payment was reversed",
+                                                                             "already has such a payment"};
+
+std::size_t typed_bank_line(const std::string& option, std::string_view word) {
+  std::size_t number = 0;
+  if (std::from_chars(word.begin(), word.end(), number).ptr != word.end() || number == 0)
+    fail_with(Exit::usage, option + ": " + gavel::quoted(word) + " is not a line number from the preview");
+  return number;
+}
+
+std::set<std::size_t> typed_bank_lines(const TypedWords& typed, const std::string& option) {
+  std::set<std::size_t> numbers;
+  for (const std::string& word : sheet::split_at(typed[option], ", \n")) numbers.insert(typed_bank_line(option, word));
+  return numbers;
+}
+
+bank::Assignments typed_bank_assignments(const TypedWords& typed) {
+  bank::Assignments assignments;
+  for (const std::string& word : typed_list(typed, "--assign")) {
+    const std::size_t equals = word.find('=');
+    if (equals == std::string::npos) fail_with(Exit::usage, "--assign: expected LINE=INVOICE, such as 4=winter-0007");
+    for (const std::string& invoice : sheet::split_at(word.substr(equals + 1), ", "))
+      assignments[typed_bank_line("--assign", word.substr(0, equals))].push_back(invoice);
+  }
+  return assignments;
+}
+
+void describe_bank_file(const bank::StatementFile& file) {
+  std::vector<std::string> mapped;
+  for (std::size_t i = 0; i < file.columns.size(); ++i)
+    if (const bank::CsvColumn& column = file.columns[i]; column.field != bank::Field::none)
+      mapped.push_back((column.header.empty() ? std::to_string(i + 1) : column.header) + '=' +
+                       std::string(bank::kFieldNames[static_cast<std::size_t>(column.field)]));
+  if (!mapped.empty()) std::cerr << "gavel: columns (change them with --map): " << joined(mapped) << '\n';
+  for (const std::string& remark : file.remarks) std::cerr << "gavel: " << remark << '\n';
+  std::size_t agreeing = 0;
+  std::size_t unchecked = 0;
+  for (const bank::AccountStatement& one : file.statements) {
+    const auto difference = one.difference();
+    if (!difference || *difference == 0) {
+      ++(difference ? agreeing : unchecked);
+      continue;
+    }
+    std::cerr << "gavel: warning: the opening balance plus the lines differs from the closing balance by "
+              << format({*difference, one.currency}) << (one.account.empty() ? "" : " in account " + one.account)
+              << ". Check that the file is complete\n";
+  }
+  if (agreeing > 0)
+    std::cerr << "gavel: the lines agree with the balances of " << plural(agreeing, "statement") << '\n';
+  if (unchecked > 0)
+    std::cerr << "gavel: cannot check " << plural(unchecked, "statement")
+              << " without an opening and a closing balance\n";
+}
+
+bank::StatementFile read_typed_bank_file(const TypedWords& typed) {
+  const auto bytes = sheet::read_file(typed["FILE"], bank::kMaxFileBytes);
+  if (!bytes)
+    fail_with(bytes.error().code == ErrorCode::not_found ? Exit::not_found : Exit::usage,
+              harmless(bytes.error().message));
+  bank::StatementFile file =
+      bank::read_statement_file(*bytes, {typed["--currency"], typed_list(typed, "--map"), typed["--date-order"],
+                                         typed["--decimal"], typed["--encoding"]});
+  describe_bank_file(file);
+  if (!file.problem.empty()) fail_with(Exit::usage, harmless("cannot read " + typed["FILE"] + ": " + file.problem));
+  return file;
+}
+
+Row bank_line_row(std::size_t number, const bank::Proposal& proposal) {
+  const bank::Line& line = proposal.line;
+  SaleRow one(line.amount.currency);
+  one.count("line", number)
+      .text("date", bank::print_day(line.day))
+      .money("amount", line.amount.minor)
+      .text("name", line.name)
+      .text("text", line.text)
+      .text("status", words_for(proposal.status))
+      .text("reason", words_for(proposal.reason))
+      .text("note",
+            proposal.refusal.empty() ? kBankNotes[static_cast<std::size_t>(proposal.reason)] : proposal.refusal);
+  Row& invoices = one.row["invoices"] = Row::array();
+  for (const bank::Share& share : proposal.shares) {
+    SaleRow part(line.amount.currency);
+    part.text("invoice", share.invoice).text("buyer", share.buyer);
+    if (share.amount != 0) part.money("amount", share.amount).money("open", share.open);
+    invoices.push_back(std::move(part.row));
+  }
+  return std::move(one.row);
+}
+
+void list_bank_lines(Context& context, const std::vector<bank::Proposal>& proposals) {
+  constexpr std::size_t kTextWidth = 32;
+  Section section =
+      sale_section("lines", "line date amount name text status invoices note", "the file has no booked lines");
+  section.columns[3].shown = section.columns[4].shown = [](const Row& value) {
+    const std::string text = cell(value);
+    return width_of(text) > kTextWidth ? fitted(text, kTextWidth) : text;
+  };
+  section.columns[6].shown = [](const Row& invoices) {
+    std::vector<std::string> shown;
+    for (const Row& one : invoices)
+      shown.push_back(
+          cell(one["invoice"]) + " (" + cell(one["buyer"]) +
+          (one.contains("open") && one["open"] != one["amount"] ? ", " + cell(one["open"]) + " open)" : ")"));
+    return joined(shown);
+  };
+  for (const bank::Proposal& proposal : proposals)
+    section.rows.push_back(bank_line_row(section.rows.size() + 1, proposal));
+  context.output().list(section);
+}
+
+void summarize_bank_lines(const std::vector<bank::Proposal>& proposals) {
+  std::map<bank::Status, std::size_t> counts;
+  for (const bank::Proposal& proposal : proposals) ++counts[proposal.status];
+  std::vector<std::string> parts;
+  for (const auto& [status, count] : counts)
+    parts.push_back(std::string(words_for(status)) + ": " + std::to_string(count));
+  if (!parts.empty()) std::cerr << "gavel: " << plural(proposals.size(), "line") << " (" << joined(parts) << ")\n";
+  if (counts[bank::Status::suggestion] + counts[bank::Status::recorded] + counts[bank::Status::unmatched] > 0)
+    std::cerr << "gavel: to confirm further lines, add --accept LINE or --assign LINE=INVOICE\n";
+  for (std::size_t i = 0; i < proposals.size(); ++i) {
+    const bank::Proposal& one = proposals[i];
+    if (one.status == bank::Status::refused) std::cerr << "gavel: line " << i + 1 << ": " << one.refusal << '\n';
+    if (one.line.is_return)
+      std::cerr << "gavel: line " << i + 1
+                << " returns a transfer. If you have booked that transfer, run gavel ledger reverse\n";
+  }
+  if (const std::size_t refused = counts[bank::Status::refused]; refused > 0)
+    fail_with(Exit::rejected, "could not book " + plural(refused, "line"));
+}
+
+void import_bank_statement(Context& context, const TypedWords& typed) {
+  const bank::Choices choices{typed_bank_lines(typed, "--accept"), typed_bank_lines(typed, "--skip")};
+  const bank::Assignments assignments = typed_bank_assignments(typed);
+  const bank::StatementFile file = read_typed_bank_file(typed);
+  auto proposals = need(staff::preview_bank_lines(context.cluster(), file.lines, assignments));
+  const auto batches = typed_right("", bank::batches_for(proposals, choices));
+  for (const auto& [number, invoices] : assignments)
+    if (proposals[number - 1].status == bank::Status::imported)
+      std::cerr << "gavel: line " << number
+                << " is already imported. If it is a further transfer, record it with gavel sale paid\n";
+  const bool will_book = !typed.has("--dry-run") && !batches.empty();
+  const bool prompts = will_book && !typed.has("--yes") && somebody_is_there(context);
+  if (prompts) {
+    list_bank_lines(context, proposals);
+    std::size_t count = 0;
+    for (const bank::Batch& batch : batches) count += batch.proposals.size();
+    confirm(context, "import " + plural(count, "matching or accepted line") + "?");
+  }
+  if (will_book) need(staff::book_bank_lines(context.cluster(), batches, proposals, step_line()));
+  if (!prompts) list_bank_lines(context, proposals);
+  summarize_bank_lines(proposals);
+}
+
+}  // namespace
+
+void add_ledger_bank(args::Command& ledger, Context& context) {
+  args::Command& noun =
+      SaleCommand::group(ledger, "bank", "Book payments from bank statements", "ledger bank import december.xml");
+  SaleCommand(
+      noun, context, import_bank_statement, "import",
+      "Book the credits of a statement that match invoices. No line is booked twice",
+      "ledger bank import december.xml --dry-run\nledger bank import december.xml --accept 3,7 --assign 9=winter-0012\n"
+      "ledger bank import export.csv --currency GBP --map Memo=text")
+      .needs("FILE", "CAMT.053, a ZIP file of those, or CSV, with at most 50,000 lines and 64 MiB")
+      .flag("--dry-run", "Show the preview and change nothing")
+      .flag("--yes", "Do not prompt for confirmation")
+      .takes("--accept LINES", "Confirm these suggestions and already recorded lines, such as 3,7")
+      .takes("--assign LINE=INVOICES", "Book a line on these invoices, separated by commas (repeatable)")
+      .takes("--skip LINES", "Do not book these lines")
+      .takes("--currency CODE", "Use this currency if the file names none")
+      .takes("--map COLUMN=FIELD",
+             "Read a CSV column, by header or position, as one of these fields (repeatable): " +
+                 joined(std::vector<std::string>(bank::kFieldNames.begin(), bank::kFieldNames.end())))
+      .takes("--date-order ORDER", "Read CSV dates with the day, the month or the year first")
+      .one_of({"dmy", "mdy", "ymd"})
+      .takes("--decimal MARK", "Read CSV amounts with this decimal mark")
+      .one_of({"comma", "point"})
+      .takes("--encoding NAME", "Read a CSV file in this encoding (default: Unicode or Windows-1252)");
+  for (const char* repeatable : {"--accept", "--assign", "--skip", "--map"})
+    noun.find_subcommand("import")->find_option(repeatable)->join('\n');
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,203 @@
+// CAMT.053 of any version. An account report, CAMT.052, has the same entries.
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "client/office/bank/readers.hpp"
+#include "client/office/bank/values.hpp"
+#include "client/sheet/text_file.hpp"
+#include "client/sheet/zipped_xml.hpp"
+
+namespace gavel::bank {
+namespace {
+
+/// The texts inside an element, by paths such as "/BookgDt/Dt". The texts of a repeated element are joined.
+class CamtElement {
+ public:
+  void add(const std::string& path, std::string_view text) {
+    constexpr std::size_t kMaxPaths = 500;
+    if (texts_.size() < kMaxPaths) append_text(texts_[path], text);
+  }
+  /// The first text that exists.
+  std::string get(std::initializer_list<std::string_view> paths) const {
+    for (const std::string_view path : paths)
+      if (const auto found = texts_.find(path); found != texts_.end()) return found->second;
+    return {};
+  }
+  std::optional<Money> money(const std::string& path) const {
+    const auto currency = Currency::parse(get({path + "@Ccy"}));
+    const auto minor = currency ? parse_amount(get({path}), *currency, '.') : std::nullopt;
+    return minor ? std::optional(Money{std::abs(*minor), *currency}) : std::nullopt;
+  }
+  int sign() const { return sign_of_marker(get({"/CdtDbtInd"})); }
+
+ private:
+  std::map<std::string, std::string, std::less<>> texts_;
+};
+
+/// Adds a transaction's details to the line of its entry.
+Line with_details(Line line, const CamtElement& details) {
+  line.is_return = line.is_return || !details.get({"/RtrInf/Rsn/Cd", "/RtrInf/Rsn/Prtry", "/RtrInf/AddtlInf"}).empty();
+  const std::string debtor = details.get(
+      {"/RltdPties/Dbtr/Nm", "/RltdPties/Dbtr/Pty/Nm", "/RltdPties/UltmtDbtr/Nm", "/RltdPties/UltmtDbtr/Pty/Nm"});
+  const std::string creditor = details.get({"/RltdPties/Cdtr/Nm", "/RltdPties/Cdtr/Pty/Nm"});
+  // Most banks give a return the parties of the original transfer.
+  line.name = (line.amount.minor > 0) != line.is_return ? debtor : creditor;
+  if (line.name.empty() && line.is_return) line.name = debtor + creditor;
+  for (const char* path : {"/RmtInf/Ustrd", "/RmtInf/Strd/CdtrRefInf/Ref", "/RmtInf/Strd/RfrdDocInf/Nb",
+                           "/RmtInf/Strd/AddtlRmtInf", "/Refs/EndToEndId", "/AddtlTxInf"})
+    append_text(line.text, details.get({path}));
+  append_text(line.reference, details.get({"/Refs/AcctSvcrRef"}));
+  return line;
+}
+
+/// Returns nothing unless the parts add up to what has moved.
+std::vector<Line> parts_of_batch(const Line& whole, const std::vector<CamtElement>& transactions) {
+  for (const char* path : {"/Amt", "/AmtDtls/TxAmt/Amt", "/AmtDtls/CntrValAmt/Amt", "/AmtDtls/InstdAmt/Amt"}) {
+    std::vector<Line> parts;
+    std::int64_t sum = 0;
+    for (const CamtElement& details : transactions) {
+      const auto amount = details.money(path);
+      if (!amount || amount->currency != whole.amount.currency) break;
+      Line part = whole;
+      part.amount.minor =
+          (details.sign() != 0 ? details.sign() : whole.amount.minor) < 0 ? -amount->minor : amount->minor;
+      sum += part.amount.minor;
+      parts.push_back(with_details(std::move(part), details));
+    }
+    if (parts.size() == transactions.size() && sum == whole.amount.minor) return parts;
+  }
+  return {};
+}
+
+class CamtHandler final : public sheet::XmlHandler {
+ public:
+  CamtHandler(StatementFile& file, std::size_t& lines_left) : file_(file), lines_left_(lines_left) {}
+
+  void open(const sheet::XmlElement& element) override {
+    const std::string_view name = element.name;
+    text_.clear();
+    if (scopes_.empty()       ? name == "Stmt" || name == "Rpt"
+        : scopes_.size() == 1 ? name == "Ntry" || name == "Bal"
+                              : scopes_.size() == 2 && name == "TxDtls") {
+      scopes_.emplace_back();
+    } else if (!scopes_.empty()) {
+      Scope& scope = scopes_.back();
+      scope.path.append("/").append(name);
+      if (scope.path.size() > kMaxPathBytes) outcome_ = fail("the XML is nested too deeply for a bank statement");
+      if (name == "Amt" && outcome_) scope.element.add(scope.path + "@Ccy", element.attribute("Ccy"));
+    }
+  }
+
+  void text(std::string_view piece) override {
+    if (!text_.empty() || piece.find_first_not_of(" \t\n") != std::string_view::npos) text_ += piece;
+  }
+
+  void close(std::string_view name, std::size_t /*depth*/) override {
+    if (scopes_.empty() || !outcome_) return;
+    Scope& scope = scopes_.back();
+    if (!scope.path.empty()) {
+      if (!text_.empty()) scope.element.add(scope.path, text_);
+      text_.clear();
+      scope.path.resize(scope.path.size() - name.size() - 1);
+      return;
+    }
+    if (name == "TxDtls")
+      transactions_.push_back(std::move(scope.element));
+    else if (name == "Ntry")
+      outcome_ = add_entry(scope.element, std::exchange(transactions_, {}));
+    else if (name == "Bal")
+      add_balance(scope.element);
+    else
+      end_statement(scope.element);
+    scopes_.pop_back();
+    if (std::max(transactions_.size(), file_.statements.size()) > kMaxFileLines) outcome_ = too_many_lines();
+  }
+
+  bool is_done() const override { return !outcome_; }
+  const Result<void>& outcome() const { return outcome_; }
+
+ private:
+  static constexpr std::size_t kMaxPathBytes = 400;
+  struct Scope {
+    std::string path = {};
+    CamtElement element = {};
+  };
+
+  Result<void> add_entry(const CamtElement& entry, const std::vector<CamtElement>& transactions) {
+    const std::string which = "entry " + std::to_string(++entries_);
+    if (const std::string status = entry.get({"/Sts", "/Sts/Cd", "/Sts/Prtry"}); !status.empty() && status != "BOOK") {
+      ++file_.pending;
+      return {};
+    }
+    const auto amount = entry.money("/Amt");
+    const auto day = parse_day(entry.get({"/BookgDt/Dt", "/BookgDt/DtTm", "/ValDt/Dt", "/ValDt/DtTm"}).substr(0, 10));
+    if (!amount || !day || entry.sign() == 0)
+      return fail(which + " has no valid " +
+                  (!amount ? "amount and currency"
+                   : !day  ? "booking date"
+                           : "credit or debit mark") +
+                  ". Download the statement again, or use CSV");
+    Line whole{.day = *day,
+               .amount = {entry.sign() * amount->minor, amount->currency},
+               .reference = entry.get({"/AcctSvcrRef"}),
+               .is_return = sheet::is_among(entry.get({"/RvslInd"}), "true 1")};
+    std::vector<Line> lines;
+    if (transactions.size() > 1) lines = parts_of_batch(whole, transactions);
+    if (lines.empty()) {
+      for (const CamtElement& details : transactions) whole = with_details(std::move(whole), details);
+      if (transactions.size() > 1) whole.name.clear();
+      for (const char* path : {"/AddtlNtryInf", "/NtryDtls/Btch/PmtInfId"}) append_text(whole.text, entry.get({path}));
+      lines.push_back(std::move(whole));
+    }
+    if (lines.size() > lines_left_) return too_many_lines();
+    lines_left_ -= lines.size();
+    std::ranges::move(lines, std::back_inserter(statement_.lines));
+    return {};
+  }
+
+  void add_balance(const CamtElement& balance) {
+    const auto amount = balance.money("/Amt");
+    const std::string type = balance.get({"/Tp/CdOrPrtry/Cd", "/Tp/Cd"});
+    if (!amount || !sheet::is_among(type, "OPBD PRCD CLBD") || (type == "PRCD" && statement_.opening)) return;
+    statement_.currency = amount->currency;
+    (type == "CLBD" ? statement_.closing : statement_.opening) = balance.sign() < 0 ? -amount->minor : amount->minor;
+  }
+
+  void end_statement(const CamtElement& head) {
+    statement_.account = head.get({"/Acct/Id/IBAN", "/Acct/Id/Othr/Id"});
+    file_.statements.push_back(std::exchange(statement_, {}));
+  }
+
+  StatementFile& file_;
+  std::size_t& lines_left_;
+  std::vector<Scope> scopes_;  ///< The open statement, entry or balance, and transaction.
+  std::string text_;
+  std::vector<CamtElement> transactions_;
+  AccountStatement statement_;
+  std::size_t entries_ = 0;
+  Result<void> outcome_;
+};
+
+/// Empty for UTF-8 and UTF-16. Those are detected, because some banks declare them wrongly.
+std::string declared_encoding(BytesView bytes) {
+  if (!bytes.starts_with("<?xml")) return {};
+  const auto words = sheet::split_at(bytes.substr(0, std::min<std::size_t>(bytes.find("?>"), 200)), " =\"'\r\n");
+  for (std::size_t i = 1; i < words.size(); ++i)
+    if (words[i - 1] == "encoding" && letters_in(words[i]) != "utf") return words[i];
+  return {};
+}
+
+}  // namespace
+
+Result<void> read_camt(BytesView bytes, StatementFile& file, std::size_t& lines_left) {
+  auto text = sheet::decode_text(bytes, declared_encoding(bytes));
+  if (!text) return fail(text.error().message);
+  text->utf8.erase(0, text->utf8.find('<'));
+  CamtHandler handler(file, lines_left);
+  if (const auto read = sheet::read_xml(text->utf8, handler); !read)
+    return fail(read.error().message + ". Download the statement again");
+  return handler.outcome();
+}
+
+}  // namespace gavel::bank

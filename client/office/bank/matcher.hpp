@@ -1,0 +1,97 @@
+// Decides what each line of a statement pays, and turns the choices of staff into commands for the ledger.
+#pragma once
+
+#include <map>
+#include <set>
+
+#include "client/office/bank/statement.hpp"
+#include "common/wire/ledger/bank.hpp"
+
+namespace gavel::bank {
+
+struct LedgerView {
+  std::vector<ledger::Statement> documents = {};
+  std::vector<ledger::TransferredPayment> transfers = {};
+  std::vector<ledger::KnownBankLine> known = {};
+};
+
+enum class Status : std::uint8_t {
+  unmatched,
+  match,       ///< It is booked unless staff skip it.
+  suggestion,  ///< It is booked if staff accept it.
+  recorded,    ///< It resembles a payment in the books. Accepting it links the two, and books no money.
+  imported,
+  debit,
+  // These are the results of booking.
+  booked,
+  linked,
+  refused
+};
+inline constexpr std::array<std::string_view, 9> kStatusNames{
+    "unmatched", "match", "suggestion", "recorded", "imported", "debit", "booked", "linked", "refused"};
+constexpr std::string_view words_for(Status status) { return kStatusNames[static_cast<std::size_t>(status)]; }
+
+enum class Reason : std::uint8_t {
+  none,
+  assigned,
+  similar_number,
+  replaced,
+  other_amount,
+  already_paid,
+  other_currency,
+  name,
+  amount,
+  typed,
+  other_statement,
+  returned,
+  reversed,
+  second_payment
+};
+inline constexpr std::array<std::string_view, 14> kReasonNames{
+    "",     "assigned", "similar_number", "replaced",        "other_amount", "already_paid", "other_currency",
+    "name", "amount",   "typed",          "other_statement", "returned",     "reversed",     "second_payment"};
+constexpr std::string_view words_for(Reason reason) { return kReasonNames[static_cast<std::size_t>(reason)]; }
+
+/// Starts the reference of a payment whose line has named its invoices exactly.
+inline constexpr std::string_view kMatchedPrefix = "bank-match-";
+
+struct Share {
+  std::string invoice = {};
+  std::string buyer = {};
+  ledger::Amount amount = 0;  ///< 0 if the line books nothing on this invoice.
+  ledger::Amount open = 0;    ///< Before the import.
+};
+
+struct Proposal {
+  Line line = {};
+  Status status = Status::unmatched;
+  Reason reason = Reason::none;
+  std::vector<Share> shares = {};
+  std::vector<ledger::TransferId> recorded = {};
+  std::string zone = {};      ///< Of the first invoice.
+  bool was_reversed = false;  ///< The line was imported, and staff reversed its payment.
+  std::string refusal = {};
+};
+
+/// The invoices that staff have chosen for a line. Lines count from 1.
+using Assignments = std::map<std::size_t, std::vector<std::string>>;
+
+/// Returns one proposal for each line. Fails for an invalid assignment.
+Result<std::vector<Proposal>> match_lines(const std::vector<Line>& lines, const LedgerView& books,
+                                          const Assignments& assignments = {});
+
+/// Changes whenever the proposals would book something else.
+std::string fingerprint_of(const std::vector<Proposal>& proposals);
+
+struct Choices {
+  std::set<std::size_t> accept = {};
+  std::set<std::size_t> skip = {};
+};
+struct Batch {
+  ledger::BookBankLines command = {};
+  std::vector<std::size_t> proposals = {};  ///< The position of each line of the command.
+};
+/// The commands must be sent in this order. Fails for an invalid choice.
+Result<std::vector<Batch>> batches_for(const std::vector<Proposal>& proposals, const Choices& choices = {});
+
+}  // namespace gavel::bank

@@ -1,0 +1,67 @@
+// The ledger's invoices and bank payments, indexed for the matcher.
+#pragma once
+
+#include <map>
+#include <set>
+
+#include "client/office/bank/invoice_numbers.hpp"
+#include "client/office/bank/matcher.hpp"
+
+namespace gavel::bank {
+
+using Words = std::set<std::string>;
+/// Positions in Receivables::invoices.
+using InvoiceList = std::vector<std::size_t>;
+
+struct Receivable {
+  const ledger::Document* document = nullptr;
+  ledger::Amount balance = 0;
+  ledger::Amount left = 0;  ///< The balance, less what the matcher has given to lines.
+  bool is_cancelled = false;
+  std::size_t buyer = 0;
+  std::vector<ledger::TransferId> transfers = {};
+};
+
+struct Buyer {
+  std::set<Words> names = {};
+  InvoiceList invoices = {};
+
+  bool is_named_in(const Words& text) const;
+  /// Whether the text has part of a name, such as the surname.
+  bool is_hinted_at(const Words& text) const;
+};
+
+/// Money that came in by bank transfer or by cheque.
+struct ReceivedTransfer {
+  ledger::TransferId id = 0;
+  Day day = 0;  ///< The bank's booking date, if a statement has shown it.
+  Money amount = {};
+  std::string reference = {};
+  InvoiceList invoices = {};
+  std::set<std::string> sources = {};  ///< Of its bank lines. Empty if staff have only typed it.
+  bool is_reversed = false;
+  bool is_taken = false;  ///< The matcher has found its line.
+};
+
+struct Receivables {
+  /// `books` must outlive this.
+  explicit Receivables(const LedgerView& books);
+
+  /// Looks only at buyers with an open invoice.
+  std::set<std::size_t> debtors_named_in(const Words& text) const;
+
+  std::vector<Receivable> invoices;
+  std::vector<Buyer> buyers;
+  std::map<ledger::TransferId, ReceivedTransfer> transfers;
+  InvoiceNumbers numbers;
+
+ private:
+  void add_payments(const ledger::Statement& statement, const std::map<std::uint64_t, ledger::TransferId>& transfer_of);
+  void index_debtors();
+
+  std::multimap<std::string, std::size_t> debtors_by_rarest_word_;
+};
+
+Words word_set(std::string_view text);
+
+}  // namespace gavel::bank

@@ -1,0 +1,20 @@
+// Fetches what the accountant's reports need.
+#pragma once
+
+#include "client/staff/exports.hpp"
+
+namespace gavel::staff {
+
+struct ReportRequest {
+  std::string name = {};  ///< "takings", "tax", "open-items" or "consignors".
+  /// The last two reports show balances, so they accept no first day. Takings without a period are those of today.
+  office::Period period = {};
+  bool printed = false;
+  bool with_totals = false;  ///< A printed report always has them.
+};
+cli::ClusterResult<Export> export_report(cli::Cluster& cluster, cli::FileClient& files, ReportRequest request);
+
+/// Who recorded each payment, by its ID.
+cli::ClusterResult<std::map<std::uint64_t, std::string>> read_cashiers(cli::Cluster& cluster);
+
+}  // namespace gavel::staff

@@ -1,0 +1,130 @@
+// Previews and books a bank statement.
+#include "client/office/bank/values.hpp"
+#include "client/staff/bank_import.hpp"
+#include "client/web/office/tasks.hpp"
+
+namespace gavel::web {
+namespace {
+
+struct BankAssignment {
+  std::uint32_t line = 0;
+  std::vector<std::string> invoices = {};
+  GAVEL_FIELDS(line, invoices);
+};
+struct BankImportRequest {
+  std::string file = {};
+  std::string currency = {};
+  std::vector<std::string> columns = {};
+  std::string date_order = {};
+  std::string decimal_mark = {};
+  std::string encoding = {};
+  std::vector<BankAssignment> assign = {};
+  std::vector<std::uint32_t> accept = {};
+  std::vector<std::uint32_t> skip = {};
+  std::string confirm = {};
+  GAVEL_FIELDS(file, currency, columns, date_order, decimal_mark, encoding, assign, accept, skip, confirm);
+  static constexpr FieldNote kNotes[]{{"file", "CAMT.053, a ZIP file of those, or CSV, in base64"},
+                                      {"columns", "Corrects the columns of a CSV file, such as 3=amount"},
+                                      {"confirm", "The preview's fingerprint. Without it, nothing is booked"}};
+};
+
+struct BankColumn {
+  std::string header = {};
+  std::string sample = {};
+  std::string field = {};
+  GAVEL_FIELDS(header, sample, field);
+};
+struct BankBalanceCheck {
+  std::string account = {};
+  std::optional<Money> difference = {};
+  GAVEL_FIELDS(account, difference);
+  static constexpr FieldNote kNotes[]{
+      {"difference", "Opening balance plus lines less closing balance, if both are known"}};
+};
+struct BankShare {
+  std::string invoice = {};
+  std::string buyer = {};
+  sale::Amount amount = 0;
+  sale::Amount open = 0;
+  GAVEL_FIELDS(invoice, buyer, amount, open);
+};
+struct BankPreviewLine {
+  std::uint32_t line = 0;
+  std::string date = {};
+  Money amount = {};
+  std::string name = {};
+  std::string text = {};
+  std::string status = {};
+  std::string reason = {};
+  std::string refusal = {};
+  std::vector<BankShare> invoices = {};
+  GAVEL_FIELDS(line, date, amount, name, text, status, reason, refusal, invoices);
+};
+struct BankPreview {
+  std::string problem = {};
+  std::vector<std::string> remarks = {};
+  std::vector<BankColumn> columns = {};
+  std::vector<BankBalanceCheck> statements = {};
+  std::vector<BankPreviewLine> lines = {};
+  std::string fingerprint = {};
+  GAVEL_FIELDS(problem, remarks, columns, statements, lines, fingerprint);
+  static constexpr FieldNote kNotes[]{{"problem", "Why the file cannot be read"}};
+};
+
+BankPreviewLine bank_preview_line(std::size_t number, const bank::Proposal& proposal) {
+  const bank::Line& line = proposal.line;
+  BankPreviewLine shown{static_cast<std::uint32_t>(number),
+                        bank::print_day(line.day),
+                        line.amount,
+                        line.name,
+                        line.text,
+                        std::string(words_for(proposal.status)),
+                        std::string(words_for(proposal.reason)),
+                        proposal.refusal};
+  for (const bank::Share& share : proposal.shares)
+    shown.invoices.push_back({share.invoice, share.buyer, share.amount, share.open});
+  return shown;
+}
+
+BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
+  const bank::StatementFile file = bank::read_statement_file(
+      call.file, {request.currency, request.columns, request.date_order, request.decimal_mark, request.encoding});
+  BankPreview preview{file.problem, file.remarks};
+  for (const bank::CsvColumn& column : file.columns)
+    preview.columns.push_back(
+        {column.header, column.sample, std::string(bank::kFieldNames[static_cast<std::size_t>(column.field)])});
+  if (!file.problem.empty()) {
+    if (!request.confirm.empty()) throw TaskFailure(cli::ErrorKind::misused, file.problem);
+    return preview;
+  }
+  for (const bank::AccountStatement& one : file.statements) {
+    preview.statements.push_back({one.account});
+    if (const auto difference = one.difference())
+      preview.statements.back().difference = Money{*difference, one.currency};
+  }
+  bank::Assignments assignments;
+  for (const BankAssignment& one : request.assign) assignments[one.line] = one.invoices;
+  auto proposals = must(staff::preview_bank_lines(call.cluster, file.lines, assignments));
+  preview.fingerprint = bank::fingerprint_of(proposals);
+  if (!request.confirm.empty()) {
+    if (request.confirm != preview.fingerprint)
+      throw TaskFailure(cli::ErrorKind::rejected,
+                        "nothing was booked, because the books have changed since the preview. Check the lines again",
+                        ("bank_preview_outdated"_code).name);
+    const bank::Choices choices{{request.accept.begin(), request.accept.end()},
+                                {request.skip.begin(), request.skip.end()}};
+    must(staff::book_bank_lines(call.cluster, must(bank::batches_for(proposals, choices)), proposals));
+  }
+  for (const bank::Proposal& proposal : proposals)
+    preview.lines.push_back(bank_preview_line(preview.lines.size() + 1, proposal));
+  return preview;
+}
+
+}  // namespace
+
+void add_bank_tasks(Routes& routes) {
+  routes.push_back(task<import_bank_file>("POST", "/api/ledger/bank/import", Access::admin,
+                                          "Preview a bank statement, or book its matching and accepted lines"));
+}
+
+}  // namespace gavel::web

@@ -1,0 +1,404 @@
+// Imports a bank statement. The server matches the lines again after each change to a column or an assignment.
+import { notice } from '../all/site.js';
+import { day, money, t } from '../all/words.js';
+import { choice, edit, text } from './forms.js';
+import { base64Of } from './import.js';
+import { dropTarget, pickFiles } from './photos.js';
+import { ListState, action, h, heading, report, rowAction, runTask, screen, section, status, table } from './view.js';
+
+/** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+/** @typedef {Api['BankPreviewLine']} Line */
+
+const PATH = '/api/ledger/bank/import';
+const MAX_FILE_BYTES = 24e6;
+
+const fieldNames = () => ({
+  none: t('Do not import'),
+  date: t('Booking date'),
+  amount: t('Amount'),
+  credit: t('Money in'),
+  debit: t('Money out'),
+  sign: t('Credit or debit mark'),
+  currency: t('Currency'),
+  name: t('Name'),
+  text: t('Payment reference'),
+  account: t('Your bank account'),
+  balance: t('Account balance'),
+  status: t('Status'),
+});
+
+/** @param {Line} line */
+const statusOf = line =>
+  ({
+    match: status('lead', t('Matches')),
+    suggestion: status('watch', t('Suggestion')),
+    recorded: status('watch', t('Already recorded?')),
+    unmatched: status('out', t('Not assigned')),
+    imported: status('done', t('Imported')),
+    debit: status('done', t('Money out')),
+  })[line.status];
+
+/** @param {Line} line */
+const reasonOf = line =>
+  ({
+    assigned: t('You assigned it.'),
+    similar_number: t('The number is similar.'),
+    replaced: t('This invoice replaces the named one.'),
+    other_amount: t('The amount differs.'),
+    already_paid: t('Nothing is due on this invoice.'),
+    other_currency: t('The invoice is in another currency.'),
+    name: t('The name is the same.'),
+    amount: t('The amount is the same.'),
+    typed: t('It resembles a typed payment. Confirming it books no money.'),
+    other_statement: t('It resembles a line of another statement. Confirming it books no money.'),
+    returned: t('The bank returned this transfer. If you have booked it, reverse it.'),
+    reversed: t('Its payment was reversed.'),
+    second_payment: t('The invoice already has such a payment. Confirm only a further one.'),
+  })[line.reason];
+
+/** @param {Line} line */
+const invoicesOf = ({ invoices, amount: { currency } }) =>
+  invoices.map(({ invoice, buyer, amount, open }) =>
+    h(
+      'div',
+      null,
+      invoice,
+      h('span.cap', null, buyer),
+      amount > 0 &&
+        amount !== open &&
+        h(
+          'span.cap',
+          null,
+          t('Pays {0} of {1}', ...[amount, Math.max(open, 0)].map(minor => money({ minor, currency }, true))),
+        ),
+    ),
+  );
+
+/** @param {Api['BankBalanceCheck'][]} statements */
+function balanceCheck(statements) {
+  const warnings = statements.flatMap(({ account, difference }) =>
+    difference?.minor
+      ? h(
+          'p.wrong',
+          { role: 'alert' },
+          account && `${account}: `,
+          t(
+            'The lines differ from the statement’s balances by {0}. Check that the file is complete.',
+            money(difference, true),
+          ),
+        )
+      : [],
+  );
+  if (warnings.length || !statements.length) return warnings;
+  return statements.every(one => one.difference)
+    ? h('p', null, status('lead', t('The lines agree with the statement’s balances.')))
+    : h('p.cap', null, t('Without an opening and a closing balance, Gavel cannot check that the file is complete.'));
+}
+
+const noOptions = () => ({
+  currency: '',
+  date_order: '',
+  decimal_mark: '',
+  encoding: '',
+  columns: /** @type {string[]} */ ([]),
+});
+
+/** Files with the same headers share their saved columns. @param {Api['BankPreview']} preview */
+const layoutKey = preview => `gavel-bank:${preview.columns.map(column => column.header).join()}`;
+
+/** What a tick refers to. A line loses its tick when its proposal changes. @param {Line} line */
+const proposalOf = line => JSON.stringify(line);
+
+const canConfirm = (/** @type {Line} */ line) => ['match', 'suggestion', 'recorded'].includes(line.status);
+const isOpenCredit = (/** @type {Line} */ line) => canConfirm(line) || line.status === 'unmatched';
+
+class BankImport {
+  name = '';
+  file = '';
+  options = noOptions();
+  /** @type {Api['BankAssignment'][]} */
+  assign = [];
+  /** @type {Map<string, boolean>} */
+  ticks = new Map();
+  /** @type {Line[]} */
+  refused = [];
+  /** @type {Api['BankPreview'] | undefined} */
+  preview;
+  list = new ListState();
+  isBusy = false;
+  isEdited = false;
+  showsColumns = false;
+
+  /** The controls are disabled meanwhile, so responses cannot overtake each other. @returns {Promise<Api['BankPreview']>} */
+  async send(fields = {}) {
+    this.isBusy = true;
+    screen.draw();
+    try {
+      return await runTask(PATH, { file: this.file, ...this.options, assign: this.assign, ...fields });
+    } finally {
+      this.isBusy = false;
+      screen.draw();
+    }
+  }
+
+  /** Keeps the changes only if the server accepts them. */
+  async update(options = this.options, assign = this.assign) {
+    const preview = await this.send({ ...options, assign });
+    Object.assign(this, { preview, options, assign });
+    this.showsColumns ||= Boolean(preview.problem);
+    screen.draw();
+    return preview;
+  }
+
+  /** Like the other actions, it returns false, so that the screen keeps its state. @param {File} file */
+  async open(file) {
+    if (this.isBusy) return false;
+    if (file.size > MAX_FILE_BYTES) throw new Error(t('The file is larger than 24 MB. Download a shorter period.'));
+    Object.assign(this, new BankImport(), { name: file.name, file: await base64Of(file) });
+    const saved = localStorage.getItem(layoutKey(await this.update()));
+    this.showsColumns ||= Boolean(saved);
+    if (saved) await this.update({ ...noOptions(), ...JSON.parse(saved) });
+    return false;
+  }
+
+  async editOptions() {
+    const { options } = this;
+    await edit(
+      t('Import options'),
+      {
+        currency: text(t('Currency, if the file names none'), options.currency, { maxlength: 3 }),
+        date_order: choice(
+          t('Read dates as'),
+          [
+            ['', t('Automatic')],
+            ['dmy', '31/12/26'],
+            ['mdy', '12/31/26'],
+            ['ymd', '26/12/31'],
+          ],
+          options.date_order,
+        ),
+        decimal_mark: choice(
+          t('Read amounts as'),
+          [
+            ['', t('Automatic')],
+            ['point', '1,234.50'],
+            ['comma', '1.234,50'],
+          ],
+          options.decimal_mark,
+        ),
+        encoding: text(t('Character encoding'), options.encoding),
+      },
+      values => this.update({ ...options, ...values, currency: values.currency.toUpperCase() }, []),
+    );
+    return false;
+  }
+
+  /** @param {Line} line */
+  async editAssignment({ line, name, amount, invoices, text: reference }) {
+    await edit(
+      t('Assign to an invoice'),
+      { numbers: text(t('Invoice numbers, separated by commas'), invoices.map(one => one.invoice).join(', ')) },
+      ({ numbers }) => {
+        const others = this.assign.filter(one => one.line !== line);
+        return this.update(
+          this.options,
+          numbers ? [...others, { line, invoices: numbers.split(/[\s,]+/).filter(Boolean) }] : others,
+        );
+      },
+      { about: [money(amount, true), name, reference].filter(Boolean).join(', ') },
+    );
+    return false;
+  }
+
+  /** @param {Line} line */
+  isTicked(line) {
+    return canConfirm(line) && (this.ticks.get(proposalOf(line)) ?? line.status === 'match');
+  }
+
+  /** @param {Api['BankPreview']} preview */
+  async commit(preview) {
+    const numbers = (/** @type {(line: Line) => boolean} */ test) => preview.lines.filter(test).map(one => one.line);
+    try {
+      const { lines } = await this.send({
+        confirm: preview.fingerprint,
+        accept: numbers(line => line.status !== 'match' && this.isTicked(line)),
+        skip: numbers(line => line.status === 'match' && !this.isTicked(line)),
+      });
+      const having = (/** @type {string} */ result) => lines.filter(line => line.status === result);
+      this.refused = having('refused');
+      this.assign = [];
+      this.isEdited = false;
+      notice(
+        this.refused.length ? 'out' : 'lead',
+        t('Bank statement'),
+        t(
+          'Booked: {0}. Already recorded: {1}. Refused: {2}.',
+          having('booked').length,
+          having('linked').length,
+          this.refused.length,
+        ),
+      );
+      const { columns, date_order, decimal_mark } = this.options;
+      if (columns.length || date_order || decimal_mark)
+        localStorage.setItem(layoutKey(preview), JSON.stringify({ columns, date_order, decimal_mark }));
+    } catch (error) {
+      report(error);
+    }
+    await this.update();
+  }
+
+  /** @param {Api['BankPreview']} preview */
+  columns(preview) {
+    const map = (/** @type {string} */ mapping) =>
+      this.update({ ...this.options, columns: [...this.options.columns, mapping] }, []).catch(report);
+    return h(
+      'details',
+      {
+        open: this.showsColumns,
+        onToggle: (/** @type {{currentTarget: HTMLDetailsElement}} */ event) =>
+          (this.showsColumns = event.currentTarget.open),
+      },
+      h('summary', null, t('Columns')),
+      table(
+        t('Columns'),
+        preview.columns.map((column, i) => ({ ...column, number: i + 1 })),
+        [
+          [t('Your column'), column => column.header || column.number],
+          [t('Samples'), column => h('span.sample', null, column.sample)],
+          [
+            t('Import as'),
+            ({ header, number, field }) =>
+              h(
+                'select',
+                {
+                  value: field,
+                  'aria-label': t('Field for column {0}', header || number),
+                  onChange: (/** @type {{currentTarget: HTMLSelectElement}} */ event) =>
+                    map(`${number}=${event.currentTarget.value}`),
+                },
+                Object.entries(fieldNames()).map(([value, label]) => h('option', { value }, label)),
+              ),
+          ],
+        ],
+      ),
+    );
+  }
+
+  /** @param {Line} line */
+  tickBox(line) {
+    const onChange = () => {
+      this.ticks.set(proposalOf(line), !this.isTicked(line));
+      this.isEdited = true;
+      screen.draw();
+    };
+    return h('input', {
+      type: 'checkbox',
+      'aria-label': t('Confirm line {0}', line.line),
+      checked: this.isTicked(line),
+      onChange,
+    });
+  }
+
+  /** @param {Line[]} lines */
+  lines(lines) {
+    const [filters, rows] = this.list.filtered(
+      lines.filter(
+        line => !this.list.text || this.list.matches(line.name, line.text, ...line.invoices.map(one => one.invoice)),
+      ),
+      [
+        [t('All'), () => true],
+        [t('To check'), line => (isOpenCredit(line) && line.status !== 'match') || line.reason === 'returned'],
+        [t('Matches'), line => line.status === 'match'],
+      ],
+    );
+    return section(
+      t('Transfers'),
+      this.list.search(t('Search')),
+      filters,
+      this.list.paged(rows, some =>
+        table(
+          t('Transfers'),
+          some,
+          [
+            [t('Booking date'), line => day(new Date(`${line.date}T12:00`))],
+            [t('Name'), line => [line.name, h('span.cap', null, line.text)]],
+            [t('Amount'), line => money(line.amount, true), 'num fig'],
+            [t('Status'), line => [statusOf(line), h('span.cap', null, reasonOf(line))]],
+            [t('Invoice'), invoicesOf],
+            [t('Confirm'), line => canConfirm(line) && this.tickBox(line)],
+            [
+              '',
+              line =>
+                isOpenCredit(line) && rowAction(t('Assign'), t('Row {0}', line.line), () => this.editAssignment(line)),
+            ],
+          ],
+          { props: line => ({ key: line.line }) },
+        ),
+      ),
+    );
+  }
+
+  /** @param {Api['BankPreview']} preview */
+  footer(preview) {
+    const ticked = preview.lines.filter(line => this.isTicked(line));
+    const isEdited = this.isEdited || this.assign.length > 0;
+    return h(
+      'div.commit.spread',
+      { 'data-unsaved': isEdited ? 'true' : undefined },
+      h(
+        'p',
+        { role: 'status' },
+        t('{0} of {1} open credits selected', ticked.length, preview.lines.filter(isOpenCredit).length),
+      ),
+      h(
+        'button.main',
+        { type: 'button', disabled: !ticked.length, onClick: () => this.commit(preview).catch(report) },
+        t('Book the selected lines'),
+      ),
+    );
+  }
+
+  draw() {
+    const { preview } = this;
+    const take = (/** @type {File[]} */ [file]) => this.open(file);
+    return [
+      heading(t('Bank statement'), h('a', { href: '#/books' }, t('Books'))),
+      h(
+        'fieldset.stack.bank',
+        { disabled: this.isBusy, 'aria-label': t('Bank statement'), 'aria-busy': String(this.isBusy) },
+        h(
+          'div.drop',
+          dropTarget(take),
+          pickFiles(t('Drop a bank statement here, or choose a file'), take, { accept: '.xml,.zip,.csv,.tsv,.txt' }),
+          h(
+            'p.cap',
+            { role: 'status' },
+            this.isBusy
+              ? t('Matching the lines…')
+              : this.name || t('CAMT.053, also zipped, or CSV, up to 50,000 lines and 24 MB'),
+          ),
+        ),
+        preview && [
+          preview.problem && h('p.wrong', { role: 'alert' }, preview.problem),
+          this.refused.map(line => h('p.wrong', null, `${line.name} ${money(line.amount, true)}: ${line.refusal}`)),
+          balanceCheck(preview.statements),
+          preview.remarks.map(remark => h('p.cap', null, remark)),
+          (preview.problem || preview.columns.length > 0) &&
+            h(
+              'p',
+              null,
+              action(t('Import options'), () => this.editOptions()),
+            ),
+          preview.columns.length > 0 && this.columns(preview),
+          !preview.problem && [this.lines(preview.lines), this.footer(preview)],
+        ],
+      ),
+    ];
+  }
+}
+
+/** @returns {Draw} */
+export function bankScreen() {
+  const state = new BankImport();
+  return () => state.draw();
+}

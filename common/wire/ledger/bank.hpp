@@ -1,0 +1,90 @@
+// The ledger's messages for the lines of bank statements. Kinds 7140 to 7159. A refusal is Refused.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "common/wire/ledger/transfers.hpp"
+
+namespace gavel::ledger {
+
+/// The most parts and recorded transfers of one command.
+inline constexpr std::size_t kMaxBankParts = 100;
+
+struct BankPart {
+  std::string invoice = {};
+  Amount amount = 0;
+  Amount open = 0;  ///< The balance that staff saw. The ledger refuses the line if the invoice has another one.
+  GAVEL_FIELDS(invoice, amount, open);
+};
+
+/// A credit on a statement. It has either `parts` or `recorded`.
+struct BankBooking {
+  std::string key = {};     ///< A digest of the line. The ledger books each key once.
+  std::string source = {};  ///< A digest of the bank account and the file's format.
+  WallTime date = {};
+  Currency currency = {};
+  std::string reference = {};
+  std::vector<BankPart> parts = {};
+  std::vector<TransferId> recorded = {};  ///< The transfers that have already booked this money.
+  bool again = false;                     ///< Accepts a known key if staff have reversed all its transfers.
+  GAVEL_FIELDS(key, source, date, currency, reference, parts, recorded, again);
+};
+
+/// Books each line completely or not at all.
+struct BookBankLines {
+  static constexpr std::uint64_t kKind = 7140;
+  static constexpr Level kSince = level_of(Feature::bank_imports);
+  std::vector<BankBooking> lines = {};
+  std::string recorded_by = {};  ///< The gateway fills it in.
+  GAVEL_FIELDS(lines, recorded_by);
+};
+using BankCommand = std::variant<BookBankLines>;
+
+struct RefusedBankLine {
+  std::uint32_t index = 0;  ///< In BookBankLines::lines.
+  std::string message = {};
+  std::string code = {};
+  GAVEL_FIELDS(index, message, code);
+};
+struct BankLinesBooked {
+  static constexpr std::uint64_t kKind = 7145;
+  static constexpr Level kSince = level_of(Feature::bank_imports);
+  std::vector<RefusedBankLine> refused = {};
+  GAVEL_FIELDS(refused);
+};
+using BankReply = std::variant<BankLinesBooked>;
+
+struct AskBankLines {
+  static constexpr std::uint64_t kKind = 7150;
+  static constexpr Level kSince = level_of(Feature::bank_imports);
+  std::uint64_t after = 0;
+  GAVEL_FIELDS(after);
+};
+using BankQuestion = std::variant<AskBankLines>;
+
+/// Links a line to one of its transfers.
+struct KnownBankLine {
+  std::string key = {};
+  std::string source = {};
+  WallTime date = {};
+  TransferId transfer = 0;
+  GAVEL_FIELDS(key, source, date, transfer);
+};
+struct KnownBankLines {
+  static constexpr std::uint64_t kKind = 7155;
+  static constexpr Level kSince = level_of(Feature::bank_imports);
+  std::vector<KnownBankLine> lines = {};
+  std::uint64_t next = 0;  ///< The `after` of the next page, or 0 if this is the last one.
+  GAVEL_FIELDS(lines, next);
+};
+using BankAnswer = std::variant<KnownBankLines>;
+
+}  // namespace gavel::ledger
+
+GAVEL_CODECS(extern, gavel::ledger::BankCommand);
+GAVEL_CODECS(extern, gavel::ledger::BankReply);
+GAVEL_CODECS(extern, gavel::ledger::BankQuestion);
+GAVEL_CODECS(extern, gavel::ledger::BankAnswer);

@@ -1,0 +1,117 @@
+#include "node/ledger/bank_lines.hpp"
+
+#include <set>
+
+#include "common/base/plain_text.hpp"
+#include "common/ledger/totals.hpp"
+#include "common/ledger/write_offs.hpp"
+#include "common/sale/mistakes.hpp"
+#include "common/text/text.hpp"
+#include "common/wire/family.hpp"
+
+namespace gavel::ledger {
+namespace {
+
+constexpr std::size_t kBankLinesPerPage = 2'000;
+constexpr std::size_t kMaxBankKeyBytes = 64;
+
+}  // namespace
+
+BankLines::BankLines(SQLite::Database& database, shop::RowSum& sum, Store& store, Transfers& transfers)
+    : store_(store),
+      transfers_(transfers),
+      rows_(database, sum, "CREATE INDEX IF NOT EXISTS bank_lines_by_line ON bank_lines (line)"),
+      of_line_(database, "WHERE line = ? ORDER BY id"),
+      page_(database, "WHERE id > ? ORDER BY id LIMIT ?"),
+      last_id_(database, "SELECT max(id) FROM bank_lines") {}
+
+std::optional<Bytes> BankLines::apply(const Context& context, BytesView bytes) {
+  if (wire::claimed_kind(bytes) != BookBankLines::kKind) return {};
+  const wire::Decoded<BankCommand> decoded_command(bytes, context.level);
+  const auto* command = decoded_command.get_if<BookBankLines>();
+  if (command == nullptr) return {};
+  std::size_t parts = 0;
+  for (const BankBooking& line : command->lines) parts += line.parts.size() + line.recorded.size();
+  if (std::max(parts, command->lines.size()) > kMaxBankParts)
+    return wire::encode_as<Reply>(
+        with_code("batch_too_large"_code,
+                  Refused{"cannot book more than " + std::to_string(kMaxBankParts) + " payments in one request"}));
+  BankLinesBooked reply;
+  std::set<std::string> overpaid_sales;
+  for (std::uint32_t index = 0; index < command->lines.size(); ++index) {
+    const BankBooking& line = command->lines[index];
+    if (const auto booked = book(context, line, command->recorded_by); !booked) {
+      reply.refused.push_back({index, booked.error().message, booked.error().refusal.name});
+      continue;
+    }
+    for (const BankPart& part : line.parts)
+      if (part.amount > part.open) overpaid_sales.insert(store_.documents().row(part.invoice).value().sale);
+  }
+  for (const std::string& id : overpaid_sales)
+    if (!id.empty()) store_.offset(context, id);
+  return wire::encode_as<BankReply>(reply);
+}
+
+Result<void> BankLines::check(const BankBooking& line) const {
+  if (!is_plain_text(line.key, 1, kMaxBankKeyBytes) || !is_plain_text(line.source, 0, kMaxBankKeyBytes) ||
+      line.parts.empty() == line.recorded.empty())
+    return fail("bank_line_invalid"_code, "a bank line needs a key, and either invoices or recorded transfers");
+  for (const Row& row : of_line_.all(line.key))
+    if ((!line.again || !transfers_.is_reversed(row.transfer)) && !sale::broken(sale::Mistake::forgets_bank_lines))
+      return fail("bank_line_known"_code, "this line is already imported");
+  for (const TransferId transfer : line.recorded)
+    if (transfers_.rows_of(transfer).empty() || transfers_.is_reversed(transfer))
+      return fail("bank_preview_outdated"_code,
+                  "the recorded payment was reversed or does not exist. Import the file again");
+  return {};
+}
+
+Result<Payment> BankLines::check_part(const Context& context, const BankBooking& line, const BankPart& part) const {
+  const auto statement = store_.find(part.invoice);
+  if (!statement || statement->document.kind != DocumentKind::invoice)
+    return fail("unknown_document"_code, "there is no invoice " + gavel::quoted(part.invoice));
+  const Document& invoice = statement->document;
+  if (invoice.currency != line.currency || part.amount <= 0)
+    return fail("bank_line_invalid"_code,
+                invoice.number + " needs an amount above 0 in " + std::string(invoice.currency.code()));
+  // A colleague may have typed the same transfer, or imported it from another format, where it has another key.
+  if (balance_of(*statement) != part.open && !sale::broken(sale::Mistake::books_outdated_preview))
+    return fail("bank_preview_outdated"_code,
+                "the balance of " + invoice.number + " has changed since the preview. Import the file again");
+  return booking_time(invoice, line.date, context.time).and_then([&](WallTime time) {
+    return store_.check_payment(context, *statement,
+                                {.amount = part.amount, .reference = line.reference, .allow_excess = true}, time);
+  });
+}
+
+Result<void> BankLines::book(const Context& context, const BankBooking& line, const std::string& recorded_by) {
+  if (auto valid = check(line); !valid) return valid;
+  std::vector<Payment> payments;
+  for (const BankPart& part : line.parts) {
+    auto payment = check_part(context, line, part);
+    if (!payment) return fail(payment.error().refusal, payment.error().message);
+    if (std::ranges::count(payments, payment->document, &Payment::document) > 0)
+      return fail("bank_line_invalid"_code, "the line lists " + part.invoice + " twice");
+    payments.push_back(*std::move(payment));
+  }
+  std::vector<TransferId> linked = line.recorded;
+  if (!payments.empty()) linked.push_back(transfers_.add(context, payments, recorded_by).transfer);
+  for (const TransferId transfer : linked)
+    rows_.insert({last_id_.value_or(std::uint64_t{0}) + 1, line.key, line.source, line.date, transfer});
+  return {};
+}
+
+std::optional<Bytes> BankLines::query(BytesView bytes) const {
+  if (wire::claimed_kind(bytes) != AskBankLines::kKind) return {};
+  const wire::Decoded<BankQuestion> question(bytes);
+  const auto* ask = question.get_if<AskBankLines>();
+  if (ask == nullptr) return {};
+  KnownBankLines page;
+  for (const Row& row : page_.all(ask->after, kBankLinesPerPage)) {
+    page.lines.push_back({row.line, row.source, row.time, row.transfer});
+    if (page.lines.size() == kBankLinesPerPage) page.next = row.id;
+  }
+  return wire::encode_as<BankAnswer>(page);
+}
+
+}  // namespace gavel::ledger

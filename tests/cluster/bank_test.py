@@ -1,0 +1,117 @@
+"""Bank statements and the accountant's reports on real processes."""
+
+import csv
+import datetime
+import json
+import re
+from concurrent.futures import ThreadPoolExecutor
+from decimal import Decimal
+from typing import Any
+
+from examples_test import ManualTest
+from harness import ROOT
+
+LOTS = "Lot,Title,Start,Consignor,Tax treatment\n" + "".join(
+    f"{lot},Vase {lot},1000,{seller},{treatment}\n" for lot, (seller, treatment) in enumerate(
+        [("person:1", "standard")] * 2 + [("Tom", "agent"), ("Tom", "margin-art"), ("person:1", "standard")], 1))
+
+
+def days_ago(days: int) -> str:
+    return str(datetime.datetime.now(datetime.timezone.utc).date() - datetime.timedelta(days=days))
+
+
+class Bank(ManualTest):
+    def data(self, line: str, code: int = 0) -> Any:
+        done = self.shell(f"gavel --timeout 30 -o json {line}")
+        self.assertEqual(done.returncode, code, done.stderr)
+        return done.stderr if code else json.loads(done.stdout)
+
+    def statuses(self, options: str) -> str:
+        return " ".join(row["status"] for row in self.data(f"ledger bank import {options}"))
+
+    def balances(self) -> list[int]:
+        return [row["open_minor"] // 100 for row in self.data("sale invoices winter")]
+
+    def hledger(self, query: str) -> int:
+        done = self.shell(f"LANG=C.UTF-8 hledger -f books.csv balance not:clearing {query} -O csv")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return int(Decimal(list(csv.reader(done.stdout.splitlines()))[-1][1].split()[0]) * 100)
+
+    def test_statement_to_reports(self) -> None:
+        """each transfer is booked once, and the reports agree with hledger"""
+        (self.directory / "lots.csv").write_text(LOTS)
+        self.typed([f"gavel --timeout 30 {line}" for line in (
+            "ledger tax use de", "person add --name 'Sue Brandt' --vat-number DE000000003",
+            "sale add winter Winter --premium 10 --commission 10", "sale import winter lots.csv", "sale start winter --duration 1h",
+            *(line for lot in range(1, 6) for line in (f"sale register winter --bidder buyer{lot} --accept", f"bid winter/{lot} 1000 --bidder buyer{lot}")),
+            "sale end winter --reason over", "ledger buyer winter 1 --tax-status export", "ledger buyer winter 2 --tax-status eu-business",
+            "sale bill winter", "sale paid winter-0003 500 --by bank")])
+        self.assertEqual(self.balances(), [1100, 1100, 619, 1119, 1309])
+        self.check_imports()
+        self.check_reports()
+        self.data("verify house/ledger")
+
+    def check_imports(self) -> None:
+        day = days_ago(3)
+        rows = ["1100,WINTER 0001", "1090,winter-2", "500,winter-0003", "100,deposit", "-9.90,fee"]
+
+        def download() -> None:
+            (self.directory / "december.csv").write_text("Date,Amount (EUR),Reference\n" + "".join(f"{day},{row}\n" for row in rows))
+        download()
+        preview, booking = re.findall(r"\$ gavel ledger bank import (.*)", (ROOT / "tools/docs/how-to/import-bank-statements.md").read_text())
+        self.assertEqual(self.statuses(preview), "match suggestion recorded unmatched debit")
+        for wrong in ("--accept 4", "--skip 6", "--accept x", "--assign 5=winter-0001", "--assign 4=winter-0099", "--map 2=price"):
+            self.data(f"ledger bank import december.csv {wrong}", 2)
+        self.assertEqual(self.statuses(booking), "booked booked linked booked debit")
+        self.assertEqual(self.balances(), [0, 10, 619, 1019, 1309])
+
+        self.kill(self.leader("house/ledger"))
+        rows += ["100,deposit", "1309,winter-0005"]
+        download()
+        with ThreadPoolExecutor() as pool:
+            results = " ".join(pool.map(self.statuses, ["december.csv --assign 6=winter-0004"] * 2))
+        self.assertEqual(results.count("booked"), 2)
+        self.assertEqual(self.balances(), [0, 10, 619, 919, 0])
+
+        [payment] = self.data("ledger show winter-0005")["payments"]
+        self.assertEqual(payment["time"][:10], day)
+        self.data(f"ledger reverse winter-0005 --reference {payment['reference']}")
+        self.assertRegex(self.statuses("december.csv"), "imported unmatched$")
+        self.assertRegex(self.statuses("december.csv --assign 7=winter-0004,winter-0003"), "imported booked$")
+        self.assertEqual(self.balances(), [0, 10, 229, 0, 1309])
+        (self.directory / "future.csv").write_text(f"{days_ago(-5)},1309.00,winter-0005\n")
+        self.assertIn("in the future", self.data("ledger bank import future.csv --currency EUR", 3))
+
+    def check_reports(self) -> None:
+        for line in ("sale paid winter-0005 300 --by cash", "ledger credit winter-0001 --amount 50 --reason chipped",
+                     "ledger settle winter --consignor 1", "ledger payout winter-S0001 200 --by cash",
+                     "ledger accounts premium=4400 premium:export=4120", "ledger journal books.csv"):
+            self.data(line)
+        page = (ROOT / "tools/docs/how-to/export-the-journal.md").read_text()
+        (self.directory / "books.csv.rules").write_text(page.split("```text\n")[1].split("```")[0])
+        self.typed(re.findall(r"\$ (gavel ledger report .*)", page))
+        self.assertEqual({row["supply_code"] for row in self.data("ledger journal") if row["account_number"] == "4120"}, {"export"})
+
+        for first, last, methods in ((3, 3, ["bank"]), (2, -1, ["bank", "cash"])):
+            takings = self.data(f"ledger report takings --from {days_ago(first)} --until {days_ago(last)}")
+            end = f"-e {days_ago(last - 1)}"
+            self.assertEqual({row["method"]: row["net_minor"] for row in takings},
+                             {method: self.hledger(f"{method} -b {days_ago(first)} {end}") for method in methods})
+            items = self.data(f"ledger report open-items --date {days_ago(last)}")
+            held = self.data(f"ledger report consignors --date {days_ago(last)}")
+            self.assertEqual(sum(row["buyer_owes_minor"] for row in items), self.hledger(f"buyers {end}"))
+            self.assertEqual(sum(row["owed_to_consignor_minor"] for row in items), -self.hledger(f"consignors {end}"))
+            self.assertEqual(sum(row["held_minor"] for row in held), -self.hledger(f"consignors unsettled {end}"))
+        self.assertEqual((takings[1]["takings"], takings[1]["paid_out"]), (300, 200))
+        self.assertEqual([(row["consignor"], row["unsettled"], row["settled"]) for row in held], [("Tom", 2000, 0), ("Sue Brandt", 0, 3013)])
+
+        tax = self.data("ledger report tax")
+        self.assertEqual({row["supply_code"] for row in tax}, {"export", "intra-eu", "margin", "taxed", "untaxed"})
+        for row in tax:
+            code = f"'tag:code=^{row['supply_code']}/{row['tax_code'] or ''}$'"
+            self.assertEqual((row["base_minor"], row["tax_minor"]), (-self.hledger(f"not:tax {code}"), -self.hledger(f"tax {code}")), row)
+        self.assertEqual(sum(row["tax_minor"] for row in tax), -self.hledger("tax"))
+        self.assertEqual(self.data(f"ledger report tax --until {days_ago(2)}"), [])
+        self.assertEqual({row["seller_name"] for row in self.data("sale export winter settlements")}, {"Sue Brandt", "Tom"})
+        self.data("sale archive winter --unsettled")
+        self.assertEqual(self.data("ledger report consignors"), held)

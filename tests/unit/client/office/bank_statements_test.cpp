@@ -1,0 +1,203 @@
+// Reading bank statements, and matching their lines. The files in statements/ are invented, in the layouts of real
+// banks.
+#include <catch2/catch.hpp>
+
+#include "client/office/bank/matcher.hpp"
+#include "client/office/bank/values.hpp"
+#include "client/sheet/text_file.hpp"
+#include "common/ledger/reversals.hpp"
+
+namespace gavel::bank {
+namespace {
+
+using Texts = std::vector<std::string>;
+
+Bytes sample(const std::string& name) { return sheet::read_file(GAVEL_STATEMENTS "/" + name, kMaxFileBytes).value(); }
+
+/// Each line's month, day and amount, and then each statement's difference from its balances.
+std::string outline(BytesView bytes, const ReadOptions& options = {"EUR"}) {
+  const StatementFile file = read_statement_file(bytes, options);
+  std::string text = file.problem;
+  for (const Line& line : file.lines) text += print_day(line.day).substr(5) + ' ' + format_amount(line.amount) + ", ";
+  for (const AccountStatement& one : file.statements)
+    text += one.difference() ? '=' + std::to_string(one.difference().value_or(0)) : "?";
+  return text;
+}
+
+std::string camt(int opening, int closing, const std::string& details = {}) {
+  const auto balance = [](const std::string& type, int amount) {
+    return "<Bal><Tp><CdOrPrtry><Cd>" + type + "</Cd></CdOrPrtry></Tp><Amt Ccy='EUR'>" + std::to_string(amount) +
+           "</Amt></Bal>";
+  };
+  return "<Stmt>" + balance("PRCD", opening) + balance("CLBD", closing) +
+         "<Ntry><Amt Ccy='EUR'>5</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts>BOOK</Sts>"
+         "<BookgDt><DtTm>2026-12-01T23:59:00-05:00</DtTm></BookgDt><NtryDtls>" +
+         details + "</NtryDtls></Ntry></Stmt>";
+}
+
+struct BankDesk {
+  BankDesk() {
+    invoice("winter-0001", "Jörg Müßig", 1355);
+    invoice("winter-0002", "Anna Probe", 650);
+    invoice("winter-0003", "Bert Muster", 250);
+  }
+  ledger::Statement& invoice(const std::string& number, const std::string& buyer, ledger::Amount euros) {
+    return books.documents.emplace_back(ledger::Statement{{.number = number,
+                                                           .sale = number.substr(0, number.rfind('-')),
+                                                           .party = {.account = buyer},
+                                                           .lines = {{.amount = euros * 100}}}});
+  }
+  ledger::Payment pay(std::size_t position, ledger::Amount euros) {
+    return books.documents[position - 1].payments.emplace_back(
+        ledger::Payment{.id = ++payments, .time = noon, .amount = euros * 100});
+  }
+  /// Each row is "amount,name,text".
+  static std::vector<Line> lines(const Texts& rows) {
+    std::string csv = "Date,Amount,Name,Reference\n";
+    for (const std::string& row : rows) csv += "2026-12-01," + row + '\n';
+    return read_statement_file(csv, {"EUR"}).lines;
+  }
+  Texts proposals(const std::vector<Line>& all) const {
+    Texts texts;
+    const auto matched = match_lines(all, books);
+    for (const Proposal& one : matched.value()) {
+      std::string& text = texts.emplace_back(words_for(one.status));
+      if (one.reason != Reason::none) text.append(" ").append(words_for(one.reason));
+      for (const Share& share : one.shares) text += ' ' + share.invoice;
+    }
+    return texts;
+  }
+  std::string proposal(const std::string& row) const { return proposals(lines({row})).at(0); }
+
+  LedgerView books;
+  std::uint64_t payments = 0;
+  WallTime noon = WallTime{} + std::chrono::hours(24 * parse_day("2026-12-01").value_or(0) + 12);
+};
+
+}  // namespace
+
+TEST_CASE("bank: a CAMT statement gives the booked amounts that have moved") {
+  CHECK(outline(sample("traps.xml")) ==
+        "12-01 1355.00, 12-01 650.00, 12-01 250.00, 12-02 1985.00, 12-02 862.07, 12-02 -3200.00, 12-03 -650.00, 12-04 "
+        "821.50, =0");
+  CHECK(read_statement_file(sample("traps.xml")).lines.at(0).name == "Jörg Müßig");
+  const std::string part = "<TxDtls><Amt Ccy='EUR'>3</Amt></TxDtls>";
+  CHECK(outline(camt(0, 4, part + part)) == "12-01 5.00, =100");
+}
+
+TEST_CASE("bank: overlapping statements list a transfer once, and identical transfers all count") {
+  CHECK(outline(sample("overlap.zip")) == "12-07 40.00, 12-08 100.00, 12-08 100.00, 12-08 100.00, 12-09 -9.90, =0=0=0");
+  CHECK(outline("<a>" + camt(0, 5) + camt(5, 10) + camt(5, 10) + "</a>") == "12-01 5.00, 12-01 5.00, =0=0=0");
+}
+
+TEST_CASE("bank: the key of a line stays the same, because ledgers have stored it") {
+  CHECK(read_statement_file(sample("traps.xml")).lines.at(0).key == "6069758162815436455-1");
+  CHECK(read_statement_file(sample("sparkasse.csv")).lines.at(1).key == "15320660856367020707-2");
+}
+
+TEST_CASE("bank: CSV files need no mapping") {
+  CHECK(outline(sample("sparkasse.csv"), {}) == "12-03 100.00, 12-03 100.00, 12-02 1355.00, 12-01 -12.90, ?");
+  CHECK(outline(sample("deutsche-bank.csv"), {}) == "12-09 -821.50, 12-03 1355.00, 12-01 900.00, =0");
+  CHECK(outline(sample("ing-nl.csv"), {}) == "12-04 -2100.00, 12-02 1355.00, 12-01 650.00, =0");
+  CHECK(outline(sample("lloyds.csv"), {"GBP"}) == "12-04 -821.50, 12-02 650.00, 12-01 1355.00, =0");
+  CHECK(outline(sample("wells-fargo.csv"), {"USD"}) == "12-04 -821.50, 12-02 1355.00, 12-01 1985.00, ?");
+  for (const char* csv :
+       {"Buchungstag;Umsatz;\n1.12.26;1.200,00;H\n2.12.26;5,50;S\n",
+        "Date opération;Libellé;Débit euros;Crédit euros\n01/12/2026;a;;1 200,00\n02/12/2026;b;5,50;\n",
+        "Date,Memo,Amount\n\"Dec 1, 2026\",a,\"$1,200.00\"\n\"Dec 2, 2026\",b,($5.50)\nTotal,,1194.50\n",
+        "Nap\tKözlemény\tÖsszeg\n2026.12.01.\talma\t1'200.00\n2026.12.02.\tdió\t5.50-\n",
+        "Amount,Completed Date,State\n1200,2026-12-01 09:30:00,COMPLETED\n7,,PENDING\n-5.5,2026-12-02T10:00Z,COMPLETED",
+        "01-Dec-26,rent,,1200.00\n02-Dec-26,fee,5.50,\n"}) {
+    CAPTURE(csv);
+    CHECK(outline(csv) == "12-01 1200.00, 12-02 -5.50, ?");
+  }
+  CHECK(outline("2026-12-01,9.00,0.00,19.00\n2026-12-02,0.00,2.00,17.00\n") == "12-01 9.00, 12-02 -2.00, =0");
+  CHECK(outline("Date,Amount,Balance\n2026-12-01,1,11\n2026-12-03,2,20\n") == "12-01 1.00, 12-03 2.00, =-700");
+}
+
+TEST_CASE("bank: staff can correct how a CSV file is read") {
+  CHECK(outline("Date;Amount;Ours\n01/02/2026;9;1.500\n", {"EUR", {"ours=credit"}, "mdy", "point"}) == "01-02 1.50, ?");
+  CHECK_THAT(outline("Date,Amount\n", {"EUR", {"3=text"}}), Catch::Contains("no column '3'"));
+}
+
+TEST_CASE("bank: a file that cannot be read completely is refused") {
+  CHECK_THAT(outline(sample("lloyds.csv"), {}), Catch::Contains("names no currency"));
+  CHECK_THAT(outline(sample("traps.xml").substr(0, 5000)), Catch::Contains("invalid XML"));
+  CHECK_THAT(outline(sample("overlap.zip").substr(0, 900)), Catch::Contains("corrupt"));
+  CHECK_THAT(outline("<!DOCTYPE a [<!ENTITY b 'c'>]><a>&b;</a>"), Catch::Contains("invalid XML"));
+  CHECK_THAT(outline("<html/>"), Catch::Contains("no CAMT.053"));
+  CHECK_THAT(outline(""), Catch::Contains("no column"));
+  for (const std::string row : {"2026-02-30,1,a", "2026-12-01,1e3,a", "2026-12-01,1.005,a", "2026-12-01,12,50,a",
+                                "2026-12-01", "2026-12-01,99999999999999999999,a"})
+    CHECK_THAT(outline("Date,Amount,Text\n2026-12-01,1.00,a\n" + row), Catch::StartsWith("row 3: "));
+  std::string large;
+  for (std::size_t i = 0; i < kMaxFileLines + 100; ++i) large += "1\n";
+  CHECK_THAT(outline(large), Catch::Contains("the limit is 50000"));
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: a credit matches the invoices whose numbers and open amounts it has") {
+  invoice("mid-winter-0001", "Dora", 1355);
+  for (const std::string text : {"winter-0001", "Rechnung WINT ER-00 01", "WINTER0001 4000002", "Nr.winter.0001danke"})
+    CHECK(proposal("1355,," + text) == "match winter-0001");
+  CHECK(proposal("1355,,mid winter 0001") == "match mid-winter-0001");
+  CHECK(proposal("900,,winter-0002 + winter-0003") == "match winter-0002 winter-0003");
+  CHECK(proposal("-650,,winter-0002") == "debit");
+  CHECK(proposal("650 USD,,winter-0002") == "unmatched other_currency winter-0002");
+  CHECK(proposals(lines({"650,Anna Probe,", "650,,winter-0002", "650,,winter-0002"})) ==
+        Texts{"unmatched", "match winter-0002", "suggestion already_paid winter-0002"});
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: weaker evidence is only a suggestion") {
+  for (const std::string text : {"winter-1", "winter-OOO1", "winter-000177"})
+    CHECK(proposal("1355,," + text) == "suggestion similar_number winter-0001");
+  CHECK(proposal("1340,,winter-0001") == "suggestion other_amount winter-0001");
+  CHECK(proposal("100,MUESSIG JOERG,") == "suggestion name winter-0001");
+  CHECK(proposal("250,Bert Muster,winter-0002") == "suggestion name winter-0003");
+  CHECK(proposal("250,,") == "suggestion amount winter-0003");
+  books.documents[1].credited = 650'00;
+  invoice("winter-0005", "Anna Probe", 650);
+  CHECK(proposal("650,,winter-0002") == "suggestion replaced winter-0005");
+  invoice("win-ter-0003", "Dora", 250);
+  CHECK_THAT(proposal("250,,winter 0003"), Catch::StartsWith("suggestion"));
+  CHECK(proposal("250,,") == "unmatched");
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: a returned transfer is not booked") {
+  CHECK(proposals(lines({"650,,winter-0002", "-650,,Rückbuchung winter-0002"}))[0] == "unmatched returned winter-0002");
+  invoice("winter-0009", "Clara Beispiel", 900);
+  const Texts all = proposals(read_statement_file(sample("traps.xml")).lines);
+  CHECK(Texts{all[0], all[1], all[2], all[6], all[7]} == Texts{"match winter-0001", "unmatched returned winter-0002",
+                                                               "match winter-0003", "debit returned winter-0002",
+                                                               "unmatched returned"});
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: a typed payment is offered for one line only") {
+  pay(2, 325);
+  CHECK(proposals(lines({"325,,winter-0002", "325,,winter-0002"})) ==
+        Texts{"recorded typed winter-0002", "match winter-0002"});
+  CHECK(proposal("325,Anna Probe,") == "recorded typed winter-0002");
+  CHECK(match_lines(lines({"325,,"}), books, {{1, {"winter-0002"}}})->at(0).reason == Reason::second_payment);
+  pay(3, 250);
+  CHECK(proposal("575,,winter-0002 winter-0003") == "recorded typed winter-0002 winter-0003");
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: an imported line does not match again, in any format or after its reversal") {
+  const std::vector<Line> first = lines({"325,,winter-0002"});
+  const std::vector<Line> other = read_statement_file("2026-12-02;325,00;Winter 0002", {"EUR"}).lines;
+  const ledger::Payment payment = pay(2, 325);
+  books.known = {{first[0].key, first[0].source, noon, payment.id}};
+  CHECK(proposals(first) == Texts{"imported winter-0002"});
+  CHECK(proposals(other) == Texts{"recorded other_statement winter-0002"});
+  books.documents[1].payments.push_back(ledger::reversal_of(payment, noon));
+  CHECK(proposals(first) == Texts{"unmatched reversed"});
+  CHECK(proposals(other) == Texts{"unmatched reversed winter-0002"});
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: a transfer that staff gave to another invoice does not match in a second format") {
+  books.known = {{"key", "CAMT", noon, pay(2, 250).id}};
+  CHECK(proposal("250,,winter-0003") == "recorded other_statement winter-0002");
+  books.documents[1].payments[0].reference = kMatchedPrefix;
+  CHECK(proposal("250,,winter-0003") == "match winter-0003");
+}
+
+}  // namespace gavel::bank
