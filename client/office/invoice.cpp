@@ -55,6 +55,7 @@ class Layout {
     add_totals();
     if (!is_correction_) add_balance();
     if (is_invoice) add_payment_panels();
+    if (is_for_consignor_ && balance_ < 0) add_bank_panel();
     if (source_.issuer.charity && !is_for_consignor_) add_charity_panel();
     if (is_invoice && source_.party.delivery_address != source_.party.address)
       add_panel("deliver_to", unicode::with_country_in(words_.code(), source_.party.delivery_address));
@@ -84,7 +85,8 @@ class Layout {
   Document receipt() && {
     WallTime paid = source_.issued;
     for (const ledger::Payment& payment : statement_.payments)
-      if (payment.state == ledger::PaymentState::made && payment.amount > 0) paid = std::max(paid, payment.time);
+      if (payment.state == ledger::PaymentState::made && payment.amount > 0 && !payment.is_rebooking())
+        paid = std::max(paid, payment.time);
     add_head("receipt", "donor", paid);
     add_fact("issue_date", date(paid));
     add_fact("invoice_number", source_.number, true);
@@ -147,7 +149,7 @@ class Layout {
     if (invoice.credited != 0) rows.push_back({{{say("credited")}, amount(-invoice.credited), {}}, RowStyle::extra});
     Amount received = 0;
     for (const ledger::Payment& payment : invoice.payments) {
-      if (payment.state != ledger::PaymentState::made) continue;
+      if (payment.state != ledger::PaymentState::made || payment.is_rebooking()) continue;
       if (payment.method == ledger::Method::offset || payment.method == ledger::Method::netting) {
         rows.push_back({{{label_of(payment)}, amount(-payment.amount), {}}, RowStyle::extra});
         continue;
@@ -234,6 +236,16 @@ class Layout {
     return !tax.included && line.premium != 0 && tax.hammer_tax() != tax.premium_tax();
   }
 
+  /// The bands that this price reaches, such as "15%, 10% above €5,000.00".
+  std::string rates_in(const ledger::Bands& bands, Amount price) const {
+    std::string text;
+    for (const sale::Band& band : bands) {
+      const std::string rate = words_.percent(band.rate);
+      if (band.from < price) add_part(text, ", ", band.from == 0 ? rate : say("rate_above", {rate, money(band.from)}));
+    }
+    return text;
+  }
+
   std::string note_of(const ledger::Line& line) const {
     const std::string quantity = std::to_string(line.quantity);
     std::string note;
@@ -246,6 +258,8 @@ class Layout {
     } else if (line.quantity > 1) {
       note = say("quantity", {quantity});
     }
+    if (line.terms && line.terms->commission && line.premium != 0)
+      add_part(note, " ", say("commission_rate", {rates_in(*line.terms->commission, std::abs(line.amount))}));
     if (source_.issuer.charity && !is_for_consignor_ && line.fair_value != 0)
       add_part(note, " ", say("fair_value_of_lot", {money(std::abs(line.fair_value))}));
     return note;
@@ -295,6 +309,7 @@ class Layout {
 
   void add_totals() {
     const ledger::Totals totals = ledger::totals_of(source_);
+    const bool is_self_billed = std::ranges::any_of(totals.by_rate, &ledger::TaxTotal::is_input);
     if (totals.tax != 0) out_.totals.push_back({say("subtotal"), money(totals.subtotal)});
     if (mentions_tax())
       out_.summary.columns = {{say("tax_summary", {tax_name_})},
@@ -304,7 +319,9 @@ class Layout {
     for (const ledger::TaxTotal& part : totals.by_rate) {
       if (out_.summary.columns.empty()) break;
       const std::string rate = words_.percent(part.rate);
-      const std::string label = (part.included ? say("margin_scheme") : rate) + footnote(part.wording, part.included);
+      const std::string side =
+          is_self_billed && part.tax != 0 ? say(part.is_input ? "on_your_supply" : "on_our_charges", {rate}) : rate;
+      const std::string label = (part.included ? say("margin_scheme") : side) + footnote(part.wording, part.included);
       out_.summary.rows.push_back({{{label},
                                     part.included ? TableCell() : amount(part.net),
                                     part.included ? TableCell() : amount(part.tax),
@@ -338,23 +355,30 @@ class Layout {
     if (statement_.credited != 0 && !options_.as_issued)
       subtract(say(is_for_consignor_ ? "corrected" : "credited"), statement_.credited);
     bool has_payments = false;
+    Amount paid_out = 0;
     for (const ledger::Payment& payment : statement_.payments) {
       if (payment.state != ledger::PaymentState::made || (options_.as_issued && payment.time > source_.issued))
         continue;
+      if (payment.is_rebooking()) continue;
+      if (!payment.is_write_off()) paid_out += payment.amount;
       subtract(label_of(payment), payment.amount);
       has_payments = true;
     }
     const char* owed = is_for_consignor_ ? "payout_due" : "amount_due";
     const char* excess = is_for_consignor_ ? "repayment_due" : "to_refund";
     out_.result = {say(balance_ < 0 ? excess : owed), money(std::abs(balance_))};
+    if (is_for_consignor_ && balance_ == 0 && paid_out > 0) {
+      out_.result = {say("proceeds"), money(paid_out)};
+      out_.result_note = say("settled_in_full");
+    }
     if (is_for_consignor_) return;
     if (balance_ > 0 && source_.due != WallTime()) out_.result_note = say("due_by", {date(source_.due)});
     if (balance_ == 0 && has_payments) out_.result_note = say("paid_in_full");
   }
 
   /// A line of the bank details that has the form "IBAN: DE00..." becomes a label and a value.
-  void add_payment_panels() {
-    if (balance_ > 0 && !source_.issuer.bank.empty()) {
+  void add_bank_panel() {
+    if (!source_.issuer.bank.empty()) {
       Panel& panel = out_.panels.emplace_back(Panel{say("pay_by_transfer")});
       std::istringstream lines(source_.issuer.bank);
       for (std::string line; std::getline(lines, line);) {
@@ -366,6 +390,10 @@ class Layout {
       }
       panel.facts.push_back({say("reference"), source_.number, true});
     }
+  }
+
+  void add_payment_panels() {
+    if (balance_ > 0) add_bank_panel();
     add_panel("please_note", source_.issuer.note);
   }
 

@@ -5,6 +5,7 @@
 
 #include "client/remote/pages.hpp"
 #include "client/remote/people_queries.hpp"
+#include "common/ledger/fixed_terms.hpp"
 #include "common/ledger/lines.hpp"
 #include "common/ledger/parties.hpp"
 #include "common/ledger/released.hpp"
@@ -219,6 +220,11 @@ ClusterResult<ledger::Books> read_books(Cluster& cluster, RemoteSale& sale) {
     const auto standing = cluster.call(ledger::AskStandingTerms{});
     if (!standing) return fail(standing.error());
     ledger::add_standing_terms(books, *standing);
+  }
+  for (const std::uint32_t revision : ledger::earlier_tax_revisions(books)) {
+    auto earlier = cluster.call(ledger::AskTaxTable{revision});
+    if (!earlier) return fail(earlier.error());
+    books.tax_tables[revision] = std::move(earlier->table);
   }
   return books;
 }

@@ -67,7 +67,9 @@ ClusterResult<std::uint32_t> issue_invoices(cli::RemoteSale& sale, const BillReq
 ClusterResult<Settled> preview_settlements(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request) {
   const auto books = cli::read_books(cluster, sale);
   if (!books) return fail(books.error());
-  ledger::SettleOptions options{.paid_only = request.paid_only};
+  if (request.reissue && !has(books->level, Feature::fixed_terms))
+    return fail("needs_upgrade"_code, ErrorKind::rejected, "cannot reissue settlements yet: upgrade every node first");
+  ledger::SettleOptions options{.paid_only = request.paid_only, .reissue = request.reissue};
   if (!request.consignor.empty()) {
     ledger::Party only{.person = people::id_in(request.consignor), .account = request.consignor};
     for (const ledger::LotResult& lot : books->results)
@@ -98,8 +100,8 @@ ClusterResult<Settled> issue_settlements(cli::Cluster& cluster, cli::RemoteSale&
   Settled settled;
   if (request.net)
     if (const auto read = add_netted(cluster, sale.id(), -1, settled); !read) return fail(read.error());
-  const auto first =
-      issue_in_batches(sale, sale::IssueSettlements{request.consignor, request.paid_only, request.net}, progress);
+  const auto first = issue_in_batches(
+      sale, sale::IssueSettlements{request.consignor, request.paid_only, request.net, 0, request.reissue}, progress);
   if (!first) return fail(first.error());
   if (request.net)
     if (const auto read = add_netted(cluster, sale.id(), 1, settled); !read) return fail(read.error());
@@ -141,6 +143,12 @@ ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale,
   if (!in_shop) return fail(in_shop.error());
   for (ledger::Statement& one : *in_shop) settled->settlements.push_back(std::move(one));
   return settled;
+}
+
+bool lacks_vat_id(const ledger::Document& document) {
+  return document.kind == ledger::DocumentKind::invoice && document.party.vat_id.empty() &&
+         std::ranges::any_of(document.lines,
+                             [](const ledger::Line& line) { return line.treatment.name == "intra-eu"; });
 }
 
 ClusterResult<std::vector<sale::Invoice>> visible_invoices(cli::RemoteSale& sale, const std::string& buyer,

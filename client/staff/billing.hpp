@@ -27,6 +27,7 @@ struct SettleRequest {
   bool paid_only = false;      ///< Leaves out lots whose buyer has not paid in full.
   bool net = false;            ///< Pays the consignors' own invoices out of their settlements.
   bool preview = false;        ///< Returns drafts and issues nothing.
+  bool reissue = false;        ///< Applies today's commissions and tax table, also to issued settlements.
 };
 struct Settled {
   Statements settlements = {};
@@ -36,6 +37,9 @@ struct Settled {
 /// Issues the settlements that are due, including those for the sale's lots that the shop has sold.
 cli::ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,
                                         const StepProgress& progress = {});
+
+/// Whether this invoice exempts an intra-EU supply, but does not show the buyer's VAT ID.
+bool lacks_vat_id(const ledger::Document& document);
 
 /// The invoices of `buyer`, or else all. A user who may not read all gets those of `own_name()`, if that is set.
 cli::ClusterResult<std::vector<sale::Invoice>> visible_invoices(cli::RemoteSale& sale, const std::string& buyer,

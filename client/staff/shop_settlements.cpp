@@ -97,7 +97,9 @@ cli::ClusterResult<std::vector<ledger::Statement>> preview_shop(cli::Cluster& cl
   if (const auto named = name_owners(cluster, *due); !named) return cli::fail(named.error());
   const auto settings = cluster.call(ledger::AskSettings{});
   if (!settings) return cli::fail(settings.error());
-  const auto drafts = ledger::shop_settlements(*due, settings->settings, bus::now().wall);
+  const auto level = cluster.level();
+  if (!level) return cli::fail(level.error());
+  const auto drafts = ledger::shop_settlements(*due, settings->settings, bus::now().wall, *level);
   if (!drafts)
     return cli::fail(drafts.error().refusal, cli::ErrorKind::rejected, cli::harmless(drafts.error().message));
   std::vector<ledger::Statement> statements;

@@ -42,9 +42,6 @@ std::vector<Document> corrections_for_lot(const Books& books, const std::string&
 /// Whether the next invoices_due() would credit a line of this invoice. Such an invoice must not be charged to a card.
 bool is_outdated(const Books& books, DocumentId invoice);
 
-/// The line that a new settlement would have for this lot.
-Result<Line> proceeds_of(const Books& books, const LotResult& lot);
-
 struct SettleOptions {
   std::optional<Party> only = {};
   bool paid_only = false;  ///< Leaves out lots whose invoice has a balance due.

@@ -5,8 +5,10 @@
 
 #include "common/ledger/checks.hpp"
 #include "common/ledger/drafts.hpp"
+#include "common/ledger/fixed_terms.hpp"
 #include "common/ledger/lines.hpp"
 #include "common/ledger/reductions.hpp"
+#include "common/ledger/sellerless_lots.hpp"
 #include "common/sale/mistakes.hpp"
 
 namespace gavel::ledger {
@@ -42,7 +44,8 @@ Result<std::string> agreed_status(const TaxTable& table, const std::map<Paddle, 
 }
 
 /// Every line that the results and the extras call for: lots in their order, and then extras.
-Result<std::vector<Charge>> charges_of(const Books& books, const StandingLines& standing) {
+Result<std::vector<Charge>> charges_of(const Books& books, const StandingLines& standing, bool reissue) {
+  const FixedTerms fixed(books, DocumentKind::invoice, reissue);
   std::map<Paddle, const Agreement*> agreements;
   for (const Agreement& one : books.agreements)
     if (one.paddle != 0 && !one.tax_status.empty()) agreements[one.paddle] = &one;
@@ -50,16 +53,18 @@ Result<std::vector<Charge>> charges_of(const Books& books, const StandingLines& 
       !books.terms.tax_treatment.empty() ||
       std::ranges::any_of(books.results, [](const LotResult& lot) { return !lot.billing.tax_treatment.empty(); });
   std::vector<Charge> charges;
-  const auto add = [&](Paddle paddle, const Party& buyer, WallTime supplied, const auto& price) -> Result<void> {
-    const auto agreed = agreed_status(books.settings.tax, agreements, paddle, buyer);
+  const auto add = [&](Paddle paddle, const Party& buyer, WallTime supplied, const FixedTerms::Tax& tax,
+                       const auto& price) -> Result<void> {
+    const auto agreed = agreed_status(*tax.table, agreements, paddle, buyer);
     if (!agreed) return fail(agreed.error().refusal, agreed.error().message);
     const auto price_for = [&](const Party& party) {
-      return price(Pricing(books.settings.tax, books.terms, tax_status_of(*agreed, party, uses_table),
+      return price(Pricing(*tax.table, books.terms, tax_status_of(*agreed, party, uses_table),
                            language_of(party, books.settings)));
     };
     Result<Line> line = price_for(buyer);
     if (!line) return fail(line.error().refusal, line.error().message);
     if (line->kind == LineKind::royalty && line->amount == 0) return {};
+    line->terms = tax.terms;
     const auto billed = standing.find(item_of(*line));
     Result<Line> as_billed = billed == standing.end() ? line : price_for(billed->second.statement->document.party);
     if (!as_billed) return fail(as_billed.error().refusal, as_billed.error().message);
@@ -71,16 +76,24 @@ Result<std::vector<Charge>> charges_of(const Books& books, const StandingLines& 
   for (const LotResult* lot : in_lot_order(books.results)) {
     if (lot->state != sale::State::sold) continue;
     buyers[lot->paddle] = &lot->buyer;
-    auto added = add(lot->paddle, lot->buyer, lot->ended, [lot](const Pricing& by) { return by.purchase(*lot); });
+    const FixedTerms::Tax tax = fixed.tax_of(*lot);
+    auto added = add(lot->paddle, lot->buyer, lot->ended, tax, [lot](const Pricing& by) { return by.purchase(*lot); });
+    // Giving a lot without a seller to the house is no reason for a reissue, because the ledger rebooks it.
+    if (added && has(books.level, Feature::fixed_terms) && belongs_to_house(*lot) && lot->consignor.account.empty())
+      if (const auto billed = standing.find({LineKind::lot, lot->lot, 0});
+          billed != standing.end() && billed->second.line->ownership == Ownership::consigned)
+        charges.back().as_billed.ownership = Ownership::consigned;
     if (added && lot->billing.resale_right == ResaleRight::buyer)
-      added = add(lot->paddle, lot->buyer, lot->ended, [lot](const Pricing& by) { return by.royalty(*lot); });
+      added = add(lot->paddle, lot->buyer, lot->ended, tax, [lot](const Pricing& by) { return by.royalty(*lot); });
     if (!added) return fail(added.error().refusal, added.error().message);
   }
   for (const Extra& extra : books.extras) {
     if (extra.paddle == 0) continue;
     const Party& buyer = *buyers.try_emplace(extra.paddle, &extra.party).first->second;
     if (!is_same_buyer(buyer, extra.party)) continue;
-    if (auto added = add(extra.paddle, buyer, {}, [&extra](const Pricing& by) { return by.extra(extra); }); !added)
+    if (auto added =
+            add(extra.paddle, buyer, {}, fixed.tax_of(extra), [&extra](const Pricing& by) { return by.extra(extra); });
+        !added)
       return fail(added.error().refusal, added.error().message);
   }
   return charges;
@@ -121,7 +134,7 @@ struct Differences {
 
 Result<Differences> differences_of(const Books& books, bool reissue = false) {
   StandingLines standing = standing_lines(books.statements, DocumentKind::invoice);
-  auto charges = charges_of(books, standing);
+  auto charges = charges_of(books, standing, reissue);
   if (!charges) return fail(charges.error().refusal, charges.error().message);
   Differences differences;
   std::string changed_lot;

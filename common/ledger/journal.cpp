@@ -46,8 +46,8 @@ Account account_of(Method method) {
 
 Account account_of(const Payment& payment) {
   if (payment.is_write_off()) return Account::write_offs;
-  // An offset that names an account rebooks a shop lot whose ownership was corrected.
-  for (const Account account : {Account::unsettled, Account::shop})
+  // An offset that names an account rebooks a lot whose ownership was corrected.
+  for (const Account account : {Account::unsettled, Account::shop, Account::own_lots, Account::donated_lots})
     if (payment.method == Method::offset && payment.reference == words_for(account)) return account;
   return account_of(payment.method);
 }

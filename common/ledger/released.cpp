@@ -102,8 +102,9 @@ sale::Invoice to_released(const Statement& statement) {
                              line.treatment.premium_tenths});
   }
   for (const Payment& one : statement.payments)
-    invoice.payments.push_back(
-        {one.time, one.amount, released_method(one.method), one.state, one.reference, one.reason});
+    if (!one.is_rebooking())
+      invoice.payments.push_back(
+          {one.time, one.amount, released_method(one.method), one.state, one.reference, one.reason});
   return invoice;
 }
 

@@ -11,17 +11,28 @@
 namespace gavel::ledger {
 namespace {
 
-Result<std::vector<Line>> shop_settlement_lines(const consigned::ShopProceeds& sold, const Settings& settings) {
+Result<std::vector<Line>> shop_settlement_lines(const consigned::ShopProceeds& sold, const Settings& settings,
+                                                Level level) {
   const SaleTerms& terms = sold.goods.terms;
   LotResult lot = sold.goods.lot;
   lot.billing.tax_treatment = sold.treatment.name;
   TaxTable table = settings.tax;
   table.treatments.push_back(sold.treatment);  // It is found only if the house has removed the original.
+  if (has(level, Feature::fixed_terms)) {
+    // The invoice fixes the rates. Its wording is in the buyer's language.
+    Treatment& listed = *std::ranges::find(table.treatments, sold.treatment.name, &Treatment::name);
+    Treatment invoiced = sold.treatment;
+    invoiced.wording = listed.wording;
+    invoiced.translations = listed.translations;
+    listed = std::move(invoiced);
+  }
   SaleTerms single_rate = terms;
   single_rate.tax_treatment.clear();
   const Pricing pricing(table, single_rate, {}, language_of(lot.consignor, settings));
-  auto proceeds = pricing.proceeds(lot, lot.billing.commission.value_or(terms.commission));
+  const Bands commission = lot.billing.commission.value_or(terms.commission);
+  auto proceeds = pricing.proceeds(lot, commission);
   if (!proceeds) return fail(proceeds.error().refusal, proceeds.error().message);
+  if (has(level, Feature::fixed_terms)) proceeds->terms = LineTerms{.commission = commission};
   proceeds->ownership = lot.billing.ownership;
   std::vector<Line> lines{*std::move(proceeds)};
   // The shop adds nothing to its price, so a royalty comes out of the proceeds even if the buyer was to pay it.
@@ -49,10 +60,10 @@ void tax_as_lot(Line& line, const handover::Consignment& goods, const Settings& 
 }
 
 Result<std::vector<Document>> shop_settlements(const std::vector<consigned::ShopProceeds>& proceeds,
-                                               const Settings& settings, WallTime now) {
+                                               const Settings& settings, WallTime now, Level level) {
   std::vector<Document> drafts;
   for (const consigned::ShopProceeds& sold : proceeds) {
-    const auto lines = shop_settlement_lines(sold, settings);
+    const auto lines = shop_settlement_lines(sold, settings, level);
     if (!lines) return fail(lines.error().refusal, lines.error().message);
     const SaleTerms& terms = sold.goods.terms;
     auto draft = std::ranges::find_if(drafts, [&](const Document& one) {

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "common/ledger/drafts.hpp"
-
 namespace gavel::ledger {
 
 void add_standing_terms(Books& books, const StandingTermsList& standing) {
@@ -15,11 +13,7 @@ void add_standing_terms(Books& books, const StandingTermsList& standing) {
     if (found == standing.terms.end() || found->person != person || !seen.insert(person).second) continue;
     const auto& commission = found->commission;
     if (!commission || (commission->size() > 1 && found->currency != books.terms.currency.code())) continue;
-    const auto is_theirs = [&lot](const Agreement& one) {
-      return one.paddle == 0 && one.commission && is_same_consignor(one.party, lot.consignor);
-    };
-    if (std::ranges::none_of(books.agreements, is_theirs))
-      books.agreements.push_back({.sale = books.terms.sale, .party = lot.consignor, .commission = commission});
+    books.standing.push_back({.sale = books.terms.sale, .party = lot.consignor, .commission = commission});
   }
 }
 

@@ -6,7 +6,7 @@
 
 namespace gavel::ledger {
 
-/// Adds an agreement for each consignor who has standing terms but no agreement. The parties must have their keys.
+/// Fills in Books::standing. The parties must have their keys.
 void add_standing_terms(Books& books, const StandingTermsList& standing);
 
 }  // namespace gavel::ledger

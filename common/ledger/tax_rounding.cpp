@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <map>
 #include <set>
+#include <tuple>
 
 #include "common/ledger/standing_lines.hpp"
 #include "common/ledger/totals.hpp"
@@ -13,18 +14,20 @@
 namespace gavel::ledger {
 namespace {
 
-/// A row of the tax summary: a rate and its legal notice.
-using TaxRow = std::pair<TaxRate, std::string>;
+/// A row of the tax summary: a rate, its legal notice, and whether the house pays the tax to a consignor.
+using TaxRow = std::tuple<TaxRate, std::string, bool>;
 
 /// Calls `visit(row, net, tax)` for the premium and the amount of a line whose tax is shown.
 template <class AnyLine, class Visit>
 void for_each_taxed_part(AnyLine& line, const Visit& visit) {
   const Treatment& treatment = line.treatment;
   if (treatment.included) return;
+  // Settlements from before feature level 5 have no terms, and round their input and output tax together.
+  const bool is_input = line.terms && line.terms->commission;
   if (line.premium != 0 || line.premium_tax != 0)
-    visit(TaxRow(treatment.premium_tax(), treatment.wording), line.premium, line.premium_tax);
+    visit(TaxRow(treatment.premium_tax(), treatment.wording, false), line.premium, line.premium_tax);
   if (line.amount != 0 || line.amount_tax != 0)
-    visit(TaxRow(treatment.hammer_tax(), treatment.wording), line.amount, line.amount_tax);
+    visit(TaxRow(treatment.hammer_tax(), treatment.wording, is_input), line.amount, line.amount_tax);
 }
 
 /// Whether a part of the line was agreed including tax. `part` refers to the line's amount or premium.
@@ -92,10 +95,10 @@ void round_tax(Document& draft, const std::vector<Statement>& statements) {
           tax -= std::exchange(rest->second, 0);
         } else if (gross) {
           const Amount agreed = net + tax;
-          tax = sale::tax_within(sum.net + sum.tax + agreed, row.first) - sum.tax;
+          tax = sale::tax_within(sum.net + sum.tax + agreed, std::get<TaxRate>(row)) - sum.tax;
           net = agreed - tax;
         } else {
-          tax = sale::tax_on(sum.net + net, row.first) - sum.tax;
+          tax = sale::tax_on(sum.net + net, std::get<TaxRate>(row)) - sum.tax;
         }
         sum.net += net;
         sum.tax += tax;
@@ -127,7 +130,8 @@ Result<void> check_balance(const Document& draft, const std::vector<Statement>& 
     });
   }
   for (const auto& [row, sum] : sums)
-    if (!left.cancelled.contains(row) && std::abs(sum.tax - sale::tax_on(sum.net, row.first)) > (sum.has_gross ? 1 : 0))
+    if (!left.cancelled.contains(row) &&
+        std::abs(sum.tax - sale::tax_on(sum.net, std::get<TaxRate>(row))) > (sum.has_gross ? 1 : 0))
       return fail("document_unbalanced"_code, "its tax does not match its rate and its base");
   return {};
 }

@@ -7,13 +7,15 @@
 namespace gavel::ledger {
 namespace {
 
-void add_to(std::vector<TaxTotal>& rows, const Treatment& treatment, TaxRate rate, Amount net, Amount tax) {
+void add_to(std::vector<TaxTotal>& rows, const Treatment& treatment, TaxRate rate, Amount net, Amount tax,
+            bool is_input = false) {
   if (net == 0 && tax == 0) return;
   if (treatment.included) rate = {};
   auto row = std::ranges::find_if(rows, [&](const TaxTotal& one) {
-    return one.rate == rate && one.included == treatment.included && one.wording == treatment.wording;
+    return one.rate == rate && one.included == treatment.included && one.wording == treatment.wording &&
+           one.is_input == is_input;
   });
-  if (row == rows.end()) row = rows.insert(rows.end(), {rate, treatment.included, treatment.wording});
+  if (row == rows.end()) row = rows.insert(rows.end(), {rate, treatment.included, treatment.wording, 0, 0, is_input});
   row->net += net;
   row->tax += tax;
 }
@@ -32,6 +34,7 @@ Document for_recipient(Document document) {
   for (Line& line : document.lines) {
     line = as_printed(std::move(line));
     line.ownership = Ownership::consigned;
+    if (!is_for_consignor(document.kind)) line.terms.reset();
   }
   return document;
 }
@@ -42,7 +45,9 @@ Totals totals_of(const Document& document) {
     const Line line = as_printed(stored);
     totals.subtotal += line.amount + line.premium;
     totals.tax += line.tax();
-    add_to(totals.by_rate, line.treatment, line.treatment.hammer_tax(), line.amount, line.amount_tax);
+    const bool is_input =
+        is_for_consignor(document.kind) && line.kind == LineKind::lot && line.treatment.hammer_tax() != TaxRate();
+    add_to(totals.by_rate, line.treatment, line.treatment.hammer_tax(), line.amount, line.amount_tax, is_input);
     add_to(totals.by_rate, line.treatment, line.treatment.premium_tax(), line.premium, line.premium_tax);
   }
   totals.total = totals.subtotal + totals.tax;

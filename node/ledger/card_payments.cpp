@@ -113,10 +113,10 @@ class Cards::State {
     return std::max<std::int64_t>(left, 0);
   }
 
-  bool is_disputed(const std::string& document) const {
+  bool has_dispute(const std::string& document, DisputeState wanted) const {
     for (const auto& row : named(document, true))
       for (const auto& dispute : disputes_of_.all(row.key))
-        if (dispute.state == DisputeState::open) return true;
+        if (dispute.state == wanted) return true;
     return false;
   }
 
@@ -644,7 +644,10 @@ std::optional<CardPayment> Cards::under_way(const std::string& document) const {
 }
 
 std::int64_t Cards::left_to_pay_back(const std::string& document) const { return state_->left_to_pay_back(document); }
-bool Cards::is_disputed(const std::string& document) const { return state_->is_disputed(document); }
+bool Cards::is_disputed(const std::string& document) const { return state_->has_dispute(document, DisputeState::open); }
+bool Cards::has_lost_dispute(const std::string& document) const {
+  return state_->has_dispute(document, DisputeState::lost);
+}
 
 std::uint64_t Cards::count() const { return state_->count(); }
 

@@ -145,8 +145,9 @@ class DocumentFiles::State {
     const auto statement = lookup_(number);
     if (!statement) return filing_reply(no_such_document(number));
     const Document& invoice = statement->document;
-    const auto is_received = [](const Payment& one) {
-      return one.state == PaymentState::made && one.amount > 0 && !one.is_write_off();
+    const auto is_received = [&context](const Payment& one) {
+      return one.state == PaymentState::made && one.amount > 0 && !one.is_write_off() &&
+             !(one.is_rebooking() && has(context.level, Feature::fixed_terms));
     };
     if (invoice.kind != DocumentKind::invoice || std::ranges::none_of(statement->payments, is_received))
       return filing_reply(filing::DocumentsSent{.skipped = {invoice.number}});

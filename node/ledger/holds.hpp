@@ -13,7 +13,8 @@ namespace gavel::ledger {
 
 std::string hold_on_lots(const Books& books, const cards::Cards& cards, const std::vector<PickupRow>& rows);
 std::string hold_on_payout(const Books& books, const cards::Cards& cards, const Document& settlement);
-/// The sale's documents, without the settlements of lots whose payment is disputed or was written off.
-std::vector<Statement> without_held_settlements(const std::vector<Statement>& statements, const cards::Cards& cards);
+/// The sale's documents, without the settlements of lots whose payment is disputed, taken back or written off.
+std::vector<Statement> without_held_settlements(const std::vector<Statement>& statements, const cards::Cards& cards,
+                                                Level level = kLevel);
 
 }  // namespace gavel::ledger

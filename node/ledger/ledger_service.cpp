@@ -36,7 +36,7 @@ LedgerService::LedgerService(SQLite::Database& database)
       booked_(database, sum_),
       store_(database, sum_),
       office_(database, sum_, store_),
-      sales_(store_, [this](Books& books) { office_.complete(books); }),
+      sales_(store_, office_),
       links_(database, sum_, store_, sales_),
       moves_(database, sum_),
       proceeds_(database, sum_, store_, moves_, [this](Books& books) { office_.complete(books); }),
@@ -264,7 +264,10 @@ Documents LedgerService::own_documents(const AskOwnDocuments& ask) const {
     if (store_.parties().belongs_to(*row, ask.account, ask.person)) rows.push_back(*row);
   }
   Documents page = store_.page_of(rows);
-  for (DocumentView& view : page.documents) view.statement.document = for_recipient(std::move(view.statement.document));
+  for (DocumentView& view : page.documents) {
+    view.statement.document = for_recipient(std::move(view.statement.document));
+    std::erase_if(view.statement.payments, [](const Payment& one) { return one.is_rebooking(); });
+  }
   return page;
 }
 

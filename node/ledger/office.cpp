@@ -10,7 +10,9 @@
 #include "common/ledger/account_numbers.hpp"
 #include "common/ledger/checks.hpp"
 #include "common/ledger/drafts.hpp"
+#include "common/ledger/fixed_terms.hpp"
 #include "common/ledger/pickup.hpp"
+#include "common/ledger/sellerless_lots.hpp"
 #include "common/ledger/standing_terms.hpp"
 #include "common/ledger/write_offs.hpp"
 #include "common/sale/charges.hpp"
@@ -26,7 +28,7 @@ struct OfficeRow {
   static constexpr std::string_view kTable = "office_entries";
   static constexpr std::size_t kKeys = 3;
   static constexpr std::size_t kFixed = 3;
-  std::string kind = {};  ///< "settings", "extra", "last extra", "agreement", "standing" or "delivery".
+  std::string kind = {};  ///< "settings", "tax table", "extra", "last extra", "agreement", "standing" or "delivery".
   std::string sale = {};
   std::string name = {};  ///< Unique among the rows of that kind and sale.
   shop::Blob record = {};
@@ -37,6 +39,8 @@ struct Office::Tables {
   Tables(SQLite::Database& database, shop::RowSum& sum)
       : rows(database, sum),
         page(database, "WHERE kind = ? AND sale = ? ORDER BY length(name), name LIMIT ? OFFSET ?"),
+        tax_table(database,
+                  "WHERE kind = 'tax table' AND CAST(name AS INTEGER) >= ? ORDER BY length(name), name LIMIT 1"),
         size(database, "SELECT count(*) FROM office_entries WHERE kind = ? AND sale = ?") {}
 
   template <class Record>
@@ -75,6 +79,7 @@ struct Office::Tables {
 
   shop::Table<OfficeRow> rows;
   shop::Selection<OfficeRow> page;
+  shop::Selection<OfficeRow> tax_table;  ///< A replaced table is named after the last revision that had it.
   shop::Statement size;
 };
 
@@ -171,6 +176,22 @@ void Office::complete(Books& books) const {
     postpone_orphaned_extras(books, roster, resolve);
   identify(books, roster, resolve);
   add_standing_terms(books, std::get<StandingTermsList>(on(AskStandingTerms{})));
+  for (const std::uint32_t revision : earlier_tax_revisions(books)) books.tax_tables[revision] = tax_table_at(revision);
+}
+
+TaxTable Office::tax_table_at(std::uint32_t revision) const {
+  const auto row = tables_->tax_table.first(std::int64_t{revision});
+  return row ? Tables::decoded<TaxTable>(*row) : settings().tax;
+}
+
+void Office::rebook_lots(const Context& context, const std::string& sale) {
+  if (!has(context.level, Feature::fixed_terms)) return;
+  if (const auto books = store_.books_of(sale, context.level))
+    for (const Payment& row : rebookings_due(*books, context.time)) store_.documents().put(row);
+}
+
+void Office::forget_delivery(const std::string& sale, const std::string& lot) {
+  tables_->remove("delivery", sale, lot);
 }
 
 std::vector<Delivery> Office::deliveries(const std::string& sale) const {
@@ -179,11 +200,13 @@ std::vector<Delivery> Office::deliveries(const std::string& sale) const {
 
 std::uint64_t Office::count() const { return tables_->rows.count(); }
 
-OfficeReply Office::on(const Context& /*context*/, const PutSettings& put) {
+OfficeReply Office::on(const Context& context, const PutSettings& put) {
   if (auto valid = check_settings(put.settings); !valid) return refusal(valid.error());
   if (put.settings.revision != settings().revision)
     return with_code("edit_conflict"_code,
                      OfficeRefused{"another user changed the ledger's settings at the same time; try again"});
+  if (const Settings old = settings(); has(context.level, Feature::fixed_terms) && old.tax != put.settings.tax)
+    tables_->put({"tax table", "", std::to_string(old.revision), {wire::encode(old.tax)}});
   Settings next = put.settings;
   ++next.revision;
   tables_->put({"settings", "", "", {wire::encode(next)}});
@@ -283,6 +306,7 @@ OfficeReply Office::on(const Context& context, const CorrectDocument& correct) {
   const auto issued = store_.issue(context, *std::move(correction));
   if (!issued) return refusal(issued.error());
   store_.offset(context, sale);
+  rebook_lots(context, sale);
   return OfficeDone{.document = issued->number};
 }
 
@@ -403,7 +427,9 @@ OfficeAnswer Office::on(const AskBuyerAccount& ask) const {
 
 OfficeAnswer Office::on(const AskSettings& /*ask*/) const { return SettingsNow{settings()}; }
 
-OfficeAnswer Office::on(const AskTaxTable& /*ask*/) const { return TaxTableNow{settings().tax}; }
+OfficeAnswer Office::on(const AskTaxTable& ask) const {
+  return TaxTableNow{ask.revision ? tax_table_at(*ask.revision) : settings().tax};
+}
 
 OfficeAnswer Office::on(const AskSaleEntries& ask) const {
   SaleEntries page{tables_->all<Extra>("extra", ask.sale, kEntriesPerPage, ask.from),

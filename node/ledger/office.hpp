@@ -25,10 +25,15 @@ class Office {
   std::vector<Delivery> deliveries(const std::string& sale) const;
   /// Adds the settings, and the extra lines and agreements of the books' sale.
   void complete(Books& books) const;
+  /// Books the hammer prices of invoiced lots to the accounts that their ownership calls for.
+  void rebook_lots(const Context& context, const std::string& sale);
+  /// The lot is back in the house, so its next buyer has not collected it.
+  void forget_delivery(const std::string& sale, const std::string& lot);
   /// The sum of the hashes of all rows.
   std::uint64_t count() const;
 
  private:
+  TaxTable tax_table_at(std::uint32_t revision) const;
   OfficeReply on(const Context& context, const PutSettings& put);
   OfficeReply on(const Context& context, const AddExtra& add);
   OfficeReply on(const Context& context, const RemoveExtra& remove);

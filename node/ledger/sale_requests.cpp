@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/ledger/released.hpp"
+#include "common/ledger/sellerless_lots.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/sale/invoice_pages.hpp"
 #include "common/sale/mistakes.hpp"
@@ -37,6 +38,14 @@ bool is_billed_at_desk(const RunSaleRequest& run) {
   return bill != nullptr && bill->at_desk;
 }
 
+/// Frequent requests must not read all documents of a sale without need.
+bool may_rebook(const Store& store, const RunSaleRequest& run) {
+  const auto kind = wire::claimed_kind(run.command);
+  if (kind == sale::PassResults::kKind)
+    return std::ranges::any_of(store.results().lots_of(run.stamp.sale), belongs_to_house, &PassedLot::result);
+  return kind != sale::Pay::kKind && kind != sale::EnterPayment::kKind;
+}
+
 /// Whether the invoice belongs to the bidder whom the request names.
 bool is_payers_invoice(const Store& store, const Document& invoice, const sale::Pay& pay, const RunSaleRequest& run) {
   const Party& party = invoice.party;
@@ -51,7 +60,7 @@ bool is_payers_invoice(const Store& store, const Document& invoice, const sale::
 
 Books SaleRequests::books_of(const std::string& id, Level level, Paddle only) const {
   Books books = store_.books_of(id, level, only).value_or(Books{});
-  complete_(books);
+  office_.complete(books);
   return books;
 }
 
@@ -66,6 +75,7 @@ Reply SaleRequests::on(const Context& context, const RunSaleRequest& run) {
   }
   Reply reply = execute(context, run, *state);
   const auto* outcome = std::get_if<Finished>(&reply);
+  if (outcome != nullptr && may_rebook(store_, run)) office_.rebook_lots(context, run.stamp.sale);
   state->finished = outcome != nullptr;
   if (outcome != nullptr) state->outcome = *outcome;
   if (!has(context.level, Feature::refusal_codes)) state->outcome.code.clear();
@@ -79,11 +89,13 @@ Reply SaleRequests::execute(const Context& context, const RunSaleRequest& run, S
     return issue(
         context, run, bill->limit,
         [&](const Books& books) { return invoices_due(books, run.paddle, context.time, bill->reissue); }, state);
-  if (const auto* cancel = command.get_if<sale::CancelSale>())
+  if (const auto* cancel = command.get_if<sale::CancelSale>()) {
+    if (has(context.level, Feature::fixed_terms)) office_.forget_delivery(run.stamp.sale, cancel->lot);
     return issue(
         context, run, 0,
         [&](const Books& books) { return corrections_for_lot(books, cancel->lot, cancel->reason, context.time); },
         state);
+  }
   if (const auto* settlements = command.get_if<sale::IssueSettlements>())
     return settle(context, run, *settlements, state);
   if (const auto* payment = command.get_if<sale::EnterPayment>()) return finished_with(enter(context, state, *payment));
@@ -139,7 +151,7 @@ Reply SaleRequests::issue(const Context& context, const RunSaleRequest& run, std
 
 Reply SaleRequests::settle(const Context& context, const RunSaleRequest& run, const sale::IssueSettlements& command,
                            SaleState& state) {
-  SettleOptions options{.paid_only = command.paid_only};
+  SettleOptions options{.paid_only = command.paid_only, .reissue = command.reissue};
   if (!command.consignor.empty()) options.only = Party{people::id_in(command.consignor), command.consignor};
   const sale::Roster roster = store_.results().roster_of(run.stamp.sale);
   Reply reply = issue(
@@ -154,7 +166,7 @@ Reply SaleRequests::settle(const Context& context, const RunSaleRequest& run, co
   if (!command.net || outcome == nullptr || !outcome->refusal.empty()) return reply;
   std::vector<Statement> statements = store_.documents().of_sale(run.stamp.sale);
   if (has(context.level, Feature::ledger_corrections))
-    statements = without_held_settlements(statements, store_.cards());
+    statements = without_held_settlements(statements, store_.cards(), context.level);
   for (const Payment& payment : nettings_due(statements, options.only, context.time)) store_.add_payment(payment);
   return reply;
 }
@@ -176,6 +188,11 @@ Result<void> SaleRequests::check_archive(const Context& context, const SaleState
       return fail("sale_not_settled"_code, "cannot archive the sale: " + std::string(words_for(one.document.kind)) +
                                                " " + one.document.number + " is not settled");
   }
+  if (const auto lot = std::ranges::find_if(books.results, needs_seller);
+      lot != books.results.end() && has(context.level, Feature::fixed_terms))
+    return fail("seller_missing"_code,
+                "cannot archive the sale: sold lots without a seller, such as lot " + lot->lot +
+                    ", are not settled. Name their seller, or mark them as own or donated. Use gavel ledger owner");
   // No settlement can be issued after the sale is archived.
   if (!has_settlements && !has(context.level, Feature::lot_handover)) return {};
   if (const auto due = settlements_due(books, {}, context.time); !due || !due->empty())

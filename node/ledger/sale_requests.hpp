@@ -5,14 +5,14 @@
 #include <string>
 
 #include "common/wire/sale/messages.hpp"
+#include "node/ledger/office.hpp"
 #include "node/ledger/store.hpp"
 
 namespace gavel::ledger {
 
 class SaleRequests {
  public:
-  /// `complete` adds the settings, extras and agreements to a sale's books.
-  SaleRequests(Store& store, std::function<void(Books&)> complete) : store_(store), complete_(std::move(complete)) {}
+  SaleRequests(Store& store, Office& office) : store_(store), office_(office) {}
 
   Reply on(const Context& context, const RunSaleRequest& run);
   Reply on(const Context& context, const MoveInvoices& move);
@@ -35,7 +35,7 @@ class SaleRequests {
   Books books_of(const std::string& id, Level level, Paddle only = 0) const;
 
   Store& store_;
-  std::function<void(Books&)> complete_;
+  Office& office_;
 };
 
 }  // namespace gavel::ledger

@@ -1,9 +1,11 @@
 #include "node/ledger/shop_proceeds.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "common/ledger/drafts.hpp"
+#include "common/ledger/fixed_terms.hpp"
 #include "common/ledger/journal.hpp"
 #include "common/ledger/lines.hpp"
 #include "common/ledger/shop_documents.hpp"
@@ -176,6 +178,29 @@ consigned::ShopProceeds ProceedsBook::current(const Row& row, SaleBooks& cache) 
 
 // Settlements.
 
+std::vector<Statement> ProceedsBook::corrected_settlements(Level level) const {
+  std::vector<Statement> corrected;
+  if (!has(level, Feature::fixed_terms)) return corrected;
+  for (const DocumentRow& row : settlements_.all())
+    if (row.credited != 0) corrected.push_back(store_.documents().statement(row));
+  return corrected;
+}
+
+Result<LineTerms> ProceedsBook::apply_standing_terms(consigned::ShopProceeds& sold, const SaleBooks& cache,
+                                                     const std::vector<Statement>& corrected) {
+  LotResult& lot = sold.goods.lot;
+  StandingLine earlier;
+  for (const Statement& one : corrected)
+    for (const Line& line : one.document.lines)
+      if (line.extra == sold.id && line.kind == LineKind::lot && is_same_consignor(one.document.party, lot.consignor))
+        earlier = {&one, &line};
+  const Books& books = cache.at(sold.goods.terms.sale).books;
+  auto terms =
+      commission_terms(lot, agreed_commission(books.standing, lot.consignor), sold.goods.terms.commission, earlier);
+  if (terms && !lot.billing.commission) lot.billing.commission = terms->standing;
+  return terms;
+}
+
 void ProceedsBook::set_state(std::uint64_t id, ProceedsState state, DocumentId settlement) {
   const Row before = rows_.find(id).value();
   Row now = before;
@@ -193,7 +218,11 @@ Reply ProceedsBook::on(const Context& context, const consigned::SettleShop& sett
   for (const std::uint64_t id : settle.proceeds)
     if (const auto row = rows_.find(id))
       if (auto sold = current(*row, cache); sold.state == ProceedsState::due) due.push_back(std::move(sold));
-  if (const auto drafts = shop_settlements(due, settings, context.time); !drafts)
+  const std::vector<Statement> corrected = corrected_settlements(context.level);
+  for (consigned::ShopProceeds& sold : due)
+    if (const auto terms = apply_standing_terms(sold, cache, corrected); !terms)
+      return refusal_from<Refused>(terms.error());
+  if (const auto drafts = shop_settlements(due, settings, context.time, context.level); !drafts)
     return refusal_from<Refused>(drafts.error());
   for (const consigned::ShopProceeds& sold : due) set_state(sold.id, ProceedsState::settling);
   return Done{};
@@ -203,14 +232,18 @@ Reply ProceedsBook::on(const Context& context, const consigned::IssueShopSettlem
   SaleBooks cache;
   PartiesNeeded needed;
   std::vector<consigned::ShopProceeds> ready;
+  const std::vector<Statement> corrected = corrected_settlements(context.level);
+  std::map<std::uint64_t, LineTerms> fixed;
   for (const Row& row : settling_.all(kProceedsAtOnce)) {
     consigned::ShopProceeds sold = current(row, cache);
     Party& owner = sold.goods.lot.consignor;
-    if (!is_owed_to_seller(sold.goods.lot)) {
+    const auto terms = apply_standing_terms(sold, cache, corrected);
+    if (!terms || !is_owed_to_seller(sold.goods.lot)) {
       reopen(context, row);
     } else if (const auto known = std::ranges::find(issue.parties, owner.key, &Party::key);
                known != issue.parties.end()) {
       owner = *known;
+      fixed[row.id] = *terms;
       // The settlement takes the proceeds from the account that the invoice has booked them to.
       sold.goods.lot.billing.ownership = decoded<consigned::ShopProceeds>(row.record).goods.lot.billing.ownership;
       ready.push_back(std::move(sold));
@@ -220,9 +253,13 @@ Reply ProceedsBook::on(const Context& context, const consigned::IssueShopSettlem
       needed.parties.push_back(owner);
     }
   }
-  for (Document& draft : shop_settlements(ready, settings, context.time).value_or(std::vector<Document>()))
+  for (Document& draft :
+       shop_settlements(ready, settings, context.time, context.level).value_or(std::vector<Document>())) {
+    for (Line& line : draft.lines)
+      if (line.terms) line.terms = fixed.at(line.extra);
     if (const auto issued = store_.issue(context, std::move(draft)))
       for (const Line& line : issued->lines) set_state(line.extra, ProceedsState::settled, issued->id);
+  }
   if (!ready.empty()) offset_settlements(context);
   if (needed.parties.empty()) return Done{};
   return needed;
@@ -300,6 +337,9 @@ Bytes ProceedsBook::query(BytesView question) const {
     SaleBooks cache;
     for (const Row& row : (ask->unsettled ? unsettled_ : page_).all(ask->after, kProceedsAtOnce))
       page.proceeds.push_back(current(row, cache));
+    // An unknown rate is refused when staff settle. Until then, the list has the sale's commission.
+    const std::vector<Statement> corrected = corrected_settlements(kLevel);
+    for (consigned::ShopProceeds& sold : page.proceeds) std::ignore = apply_standing_terms(sold, cache, corrected);
     if (page.proceeds.size() == kProceedsAtOnce) page.next = page.proceeds.back().id;
   } else if (const auto row =
                  asked.get_if<consigned::AskProceedsWork>()->returns ? unreported_.first() : settling_.first(1)) {

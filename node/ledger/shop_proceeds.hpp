@@ -70,6 +70,11 @@ class ProceedsBook {
 
   void follow_sale(handover::Consignment& goods, bool is_invoiced, SaleBooks& cache) const;
   consigned::ShopProceeds current(const Row& row, SaleBooks& cache) const;
+  /// The settlements that have a correction, which fix the commission of their proceeds. None below feature level 5.
+  std::vector<Statement> corrected_settlements(Level level) const;
+  /// Gives current() proceeds the standing commission, unless they have their own.
+  static Result<LineTerms> apply_standing_terms(consigned::ShopProceeds& sold, const SaleBooks& cache,
+                                                const std::vector<Statement>& corrected);
   bool is_contested(const std::string& invoice) const;
   void reopen(const Context& context, const Row& row);
   void rebook_own_lots(const Context& context, DocumentId id);

@@ -108,7 +108,8 @@ class ArchivedSales(ArchiveTest):
 class ChangedBuyers(ArchiveTest):
     def sell_to_ann(self) -> None:
         self.sign_up("ann")
-        self.staff("lot add winter/1 --title Vase --start 10", "sale start winter --duration 1h", "sale register winter --bidder ann")
+        self.staff("lot add winter/1 --title Vase --start 10 --ownership own", "sale start winter --duration 1h",
+                   "sale register winter --bidder ann")
         self.gavel("ann", "bid winter/1 --max 77")
         self.staff("sale end winter --reason over --yes", "sale bill winter", "sale paid winter-0001 --by bank",
                    "sale archive winter --yes")

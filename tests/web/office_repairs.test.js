@@ -139,6 +139,33 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.equal((await house.gavel('ledger pdf --store-missing')).stored, 0);
   });
 
+  await claim('an admin is warned of a missing VAT ID, gives sold lots their owners, and reissues a settlement', async () => {
+    writeFileSync(`${house.directory}/lots.csv`, 'lot,title,start\n1,Urn,100\n2,Jug,100\n3,Mat,100\n');
+    for (const line of ['ledger tax treatment intra-eu --hammer 0', 'sale add spring Spring --commission 20 --tax-treatment intra-eu',
+      'sale import spring lots.csv', 'sale register spring --bidder Eva',
+      ...[1, 2, 3].map(lot => `lot sell spring/${lot} --paddle 1 --price 100 --reason Sheet`)]) await house.gavel(line);
+    await go('/sales/spring/invoices');
+    await press(page, 'Issue invoices');
+    await shows(page, 'dialog', 'VAT ID, which is missing for: Eva');
+    await look(page, 'office-missing-vat-id');
+    await submit(page);
+    await go('/sales/spring/settlements');
+    await look(page, 'office-sellerless-lots');
+    await press(page, 'Set the owner');
+    await look(page, 'office-lot-owner');
+    await submit(page, { Lots: '1, 2', Owner: 'donated' });
+    await assert.rejects(admin.post('/api/sales/spring/owners', { lots: ['3', '1'], ownership: 'own' }), /already has an owner/);
+    assert.deepEqual((await house.gavel('ledger owner spring --seller person:1')).lots, ['3']);
+    for (const line of ['ledger settle spring', 'person terms 1 --commission 5']) await house.gavel(line);
+    await press(page, 'Issue settlements');
+    await page.getByLabel('Only lots that').uncheck();
+    await page.getByLabel('Also replace').check();
+    await shows(page, 'dialog', '95.00');
+    await submit(page);
+    const [summary] = await house.gavel('ledger summary spring');
+    assert.deepEqual([summary.unsettled_minor, summary.income_minor], [0, 20500]);
+  });
+
   await claim('an admin discards a message, changes the login rules and removes a picture from the shop', async () => {
     await ann.command('/api/person', { details: { email: 'ann@example.org' } });
     await go('/settings/mail');

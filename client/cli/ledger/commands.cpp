@@ -8,6 +8,7 @@
 #include "client/print/zones.hpp"
 #include "client/remote/people_queries.hpp"
 #include "client/sheet/text_file.hpp"
+#include "client/staff/billing.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/people/person.hpp"
 
@@ -96,7 +97,6 @@ std::optional<ledger::Statement> record_typed_payment(Context& context, const Ty
 }
 
 void warn_about_drafts(Context& context, const std::vector<ledger::Statement>& issued) {
-  const auto is_intra_eu = [](const ledger::Line& line) { return line.treatment.name == "intra-eu"; };
   std::vector<std::string> unaddressed;
   std::string without_vat_id;
   bool uses_table = false;
@@ -108,7 +108,7 @@ void warn_about_drafts(Context& context, const std::vector<ledger::Statement>& i
     uses_table = true;
     lacks_issuer = lacks_issuer || document.issuer.party.address.empty();
     if (!document.number.empty() && document.party.address.empty()) unaddressed.push_back(document.number);
-    if (document.party.vat_id.empty() && std::ranges::any_of(document.lines, is_intra_eu))
+    if (staff::lacks_vat_id(document))
       without_vat_id += (without_vat_id.empty() ? "" : ", ") + std::to_string(document.paddle);
   }
   if (!uses_table) return;

@@ -9,6 +9,7 @@
 #include "client/office/books/ledger_rows.hpp"
 #include "client/remote/remote_sale.hpp"
 #include "client/staff/billing.hpp"
+#include "client/staff/lot_owners.hpp"
 #include "client/staff/shop_settlements.hpp"
 #include "common/ledger/totals.hpp"
 
@@ -37,9 +38,25 @@ void print_settlements(Context& context, const std::vector<ledger::Statement>& s
   warn_about_drafts(context, statements);
 }
 
+void set_lot_owner(Context& context, const TypedWords& typed) {
+  staff::OwnerAssignment request{typed_list(typed, "LOT"), typed["--seller"]};
+  if (typed.has("--ownership"))
+    request.ownership = typed["--ownership"] == "own" ? sale::Ownership::own : sale::Ownership::donated;
+  auto opened = open_sale(context, typed["SALE"]);
+  Row row = SaleRow().text("sale", opened.id()).row;
+  {
+    ProgressLine progress("setting the owner");
+    row["lots"] =
+        need(staff::assign_owner(opened.sale, request, [&](auto done, auto all) { progress.show(done, all); })).lots;
+  }
+  context.output().record(row, row["lots"].empty() ? "every sold lot of " + opened.id() + " already has an owner"
+                                                   : "set the owner of " + plural(row["lots"].size(), "lot"));
+}
+
 void settle_sale(Context& context, const TypedWords& typed) {
   if (typed.has("--shop")) {
     if (typed.has("--net")) fail_with(Exit::usage, "--net applies to a sale's invoices, so omit it with --shop");
+    if (typed.has("--reissue")) fail_with(Exit::usage, "--reissue applies to a sale's lots, so omit it with --shop");
     if (typed.has("SALE")) need(RemoteSale::open(context.cluster(), typed["SALE"]));
     return print_settlements(context, settle_in_shop(context, typed, {typed["SALE"], typed["--consignor"]}),
                              "List the shop's sales with gavel ledger shop");
@@ -51,7 +68,8 @@ void settle_sale(Context& context, const TypedWords& typed) {
       std::cerr << "gavel: the seller " << harmless(party.name)
                 << " counts as a typed name until you confirm its account. See gavel person review " << opened.id()
                 << '\n';
-  staff::SettleRequest request{{}, typed.has("--paid-only"), typed.has("--net"), typed.has("--preview")};
+  staff::SettleRequest request{
+      {}, typed.has("--paid-only"), typed.has("--net"), typed.has("--preview"), typed.has("--reissue")};
   if (typed.has("--consignor")) request.consignor = consignor_named(context, opened, typed["--consignor"]).account;
   const auto [statements, netted] = need(staff::settle_sale(context.cluster(), opened.sale, request, step_line()));
   // The shop's settlements belong to no sale.
@@ -60,12 +78,13 @@ void settle_sale(Context& context, const TypedWords& typed) {
       store_issued_files(context, id);
   for (const auto& [invoice, amount] : netted)
     std::cerr << "gavel: netted " << opened.money(amount) << " against invoice " << harmless(invoice) << '\n';
-  print_settlements(context, statements, "A lot is settled only after gavel sale bill has invoiced it");
+  print_settlements(context, statements,
+                    std::string("A lot is settled only after gavel sale bill has invoiced it") +
+                        (request.paid_only ? ", and its buyer has paid" : ""));
   for (const sale::LotEntry& lot : need(opened.sale.catalogue()))
-    if (request.consignor.empty() && lot.view.state == sale::State::sold && lot.terms.seller.empty() &&
-        lot.terms.billing.ownership == sale::Ownership::consigned) {
+    if (request.consignor.empty() && staff::needs_seller(lot)) {
       std::cerr << "gavel: sold lots without a seller, such as lot " << lot.terms.number
-                << ", are not settled. Set --seller or --ownership with gavel lot correct\n";
+                << ", are not settled. Set --seller or --ownership with gavel ledger owner\n";
       break;
     }
 }
@@ -95,7 +114,15 @@ void add_ledger_settlements(args::Command& ledger, Context& context) {
       .takes("--consignor NAME", "Settle only with this seller, given by name or by the person's ID")
       .flag("--paid-only", "Leave out lots whose buyer has not paid in full")
       .flag("--net", "Pay the consignors' own open invoices in this sale out of their settlements")
+      .flag("--reissue", "Apply today's commissions and tax table, and replace issued settlements that differ")
       .flag("--preview", "Show the settlements without issuing them");
+  SaleCommand(ledger, context, set_lot_owner, "owner", "Set the owner of sold lots that have no seller",
+              "ledger owner winter --ownership donated\nledger owner winter 12 14 --seller person:4")
+      .of_sale()
+      .takes_many("LOT", "The lot numbers (default: all sold lots without an owner)")
+      .takes("--seller NAME", "Name their consignor, such as person:4")
+      .takes("--ownership WORD", "Book their hammer prices as the house's income: own or donated")
+      .one_of({"own", "donated"});
   add_ledger_shop_sales(ledger, context);
   SaleCommand payout(ledger, context, record_payout, "payout", "Record a payout to a consignor",
                      "ledger payout winter-S0001 --by bank --reference 2027-0042");

@@ -9,6 +9,7 @@
 #include "client/office/invoice.hpp"
 #include "client/print/zones.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/ledger/fixed_terms.hpp"
 #include "common/ledger/released.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/sale/charges.hpp"
@@ -61,12 +62,13 @@ std::map<std::string, ledger::Line> proceeds_of(const SaleRecords& records) {
   std::map<std::string, ledger::Line> lines;
   for (const ledger::Statement& one : books.statements)
     add_lot_lines(lines, one.document, ledger::DocumentKind::settlement);
+  const ledger::FixedTerms fixed(books, ledger::DocumentKind::settlement);
   for (const ledger::LotResult& lot : books.results) {
     const auto settled = lines.find(lot.lot);
     if (lot.state != sale::State::sold || lot.billing.ownership != sale::Ownership::consigned)
       lines.erase(lot.lot);
     else if (settled == lines.end() || settled->second.amount != lot.hammer)
-      if (const auto line = ledger::proceeds_of(books, lot)) lines[lot.lot] = ledger::as_printed(*line);
+      if (const auto line = fixed.proceeds_of(lot)) lines[lot.lot] = ledger::as_printed(*line);
   }
   return lines;
 }

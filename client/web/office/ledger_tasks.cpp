@@ -2,6 +2,7 @@
 #include "client/office/books/tax_tables.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/staff/billing.hpp"
+#include "client/staff/lot_owners.hpp"
 #include "client/staff/shop_settlements.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/ledger/totals.hpp"
@@ -21,7 +22,8 @@ struct SettlementRequest {
   std::string consignor = {};
   bool paid_only = false;
   bool net = false;
-  GAVEL_FIELDS(consignor, paid_only, net);
+  bool reissue = false;
+  GAVEL_FIELDS(consignor, paid_only, net, reissue);
 };
 
 DocumentsIssued bill_sale(TaskCall& call, const BillingRequest& request) {
@@ -31,8 +33,13 @@ DocumentsIssued bill_sale(TaskCall& call, const BillingRequest& request) {
 
 DocumentsIssued settle_sale(TaskCall& call, const SettlementRequest& request) {
   cli::RemoteSale sale = call.open_sale();
-  const staff::SettleRequest settle{request.consignor, request.paid_only, request.net};
+  const staff::SettleRequest settle{request.consignor, request.paid_only, request.net, false, request.reissue};
   return {!must(staff::settle_sale(call.cluster, sale, settle)).settlements.empty()};
+}
+
+staff::AssignedLots assign_lot_owner(TaskCall& call, const staff::OwnerAssignment& request) {
+  cli::RemoteSale sale = call.open_sale();
+  return must(staff::assign_owner(sale, request));
 }
 
 DocumentsIssued settle_shop_sales(TaskCall& call, const NoFields& /*none*/) {
@@ -115,6 +122,8 @@ void add_ledger_tasks(Routes& routes) {
                                    "Issue the invoices and credit notes that are due"));
   routes.push_back(
       task<settle_sale>("POST", "/api/sales/{sale}/settle", Access::admin, "Issue the settlements that are due"));
+  routes.push_back(task<assign_lot_owner>("POST", "/api/sales/{sale}/owners", Access::admin,
+                                          "Set the owner of sold lots that have no seller"));
   routes.push_back(task<documents_of_sale>("GET", "/api/sales/{sale}/documents", Access::admin,
                                            "List a sale's invoices, credit notes and settlements"));
   routes.push_back(task<settle_shop_sales>("POST", "/api/ledger/shop/settle", Access::admin,

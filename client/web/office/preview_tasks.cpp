@@ -15,7 +15,8 @@ struct DraftSummary {
   sale::Paddle paddle = 0;
   std::vector<std::string> lots = {};
   Money total = {};
-  GAVEL_FIELDS(kind, corrects, recipient, person, paddle, lots, total);
+  bool lacks_vat_id = false;  ///< It exempts an intra-EU supply, and the buyer has no VAT ID.
+  GAVEL_FIELDS(kind, corrects, recipient, person, paddle, lots, total, lacks_vat_id);
 };
 struct DraftSummaries {
   std::vector<DraftSummary> drafts = {};
@@ -28,7 +29,8 @@ struct BillingPreview {
 struct SettlementPreview {
   std::string consignor = {};
   bool paid_only = false;
-  GAVEL_FIELDS(consignor, paid_only);
+  bool reissue = false;
+  GAVEL_FIELDS(consignor, paid_only, reissue);
 };
 
 DraftSummaries summarize_drafts(const staff::Statements& statements) {
@@ -41,7 +43,8 @@ DraftSummaries summarize_drafts(const staff::Statements& statements) {
                           draft.party.person,
                           draft.paddle,
                           {},
-                          Money{ledger::total_of(draft), draft.currency}});
+                          Money{ledger::total_of(draft), draft.currency},
+                          staff::lacks_vat_id(draft)});
     for (const ledger::Line& line : draft.lines)
       if (line.kind == ledger::LineKind::lot) all.drafts.back().lots.push_back(line.lot);
   }
@@ -55,7 +58,8 @@ DraftSummaries preview_billing(TaskCall& call, const BillingPreview& request) {
 
 DraftSummaries preview_settling(TaskCall& call, const SettlementPreview& request) {
   cli::RemoteSale sale = call.open_sale();
-  const staff::SettleRequest settle{.consignor = request.consignor, .paid_only = request.paid_only, .preview = true};
+  const staff::SettleRequest settle{
+      .consignor = request.consignor, .paid_only = request.paid_only, .preview = true, .reissue = request.reissue};
   return summarize_drafts(must(staff::settle_sale(call.cluster, sale, settle)).settlements);
 }
 

@@ -19,6 +19,7 @@ Actions people_actions();
 Actions lot_actions();
 Actions shop_actions();
 Actions billing_actions();
+Actions terms_actions();
 Actions payment_actions();
 Actions operator_actions();
 Actions correction_actions();
@@ -29,6 +30,8 @@ Identity& seller_meant(World& world, Sale& in, Identity& party);
 void back_up(World& world, Sale& in);
 /// Issues all invoices and settlements that are due in a sale.
 void bill_and_settle(World& world, Sale& in);
+/// Runs a command that applies today's terms, and remembers the documents that it issued.
+bool run_reissue(World& world, Sale& in, const std::string& verb, wire::MessageRef<sale::Command> command);
 bool settle_shop(World& world);
 /// Records a bank transfer. A negative amount goes in the opposite direction of the document.
 bool transfer(World& world, const Paper& paper, Amount amount);

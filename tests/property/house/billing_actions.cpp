@@ -31,8 +31,8 @@ bool bill_sale(World& world) {
 bool reissue_invoices(World& world) {
   Sale& in = world.pick_sale();
   for (const ListedLot& listed : world.lots())
-    if (listed.in == &in) listed.object->invoice_may_change = true;
-  return run_in_ledger(world, in, "reissue the invoices of", sale::IssueInvoices{{}, 0, true});
+    if (listed.in == &in) listed.object->result_changed();
+  return run_reissue(world, in, "reissue the invoices of", sale::IssueInvoices{{}, 0, true});
 }
 
 bool settle_sale(World& world) {
@@ -173,6 +173,13 @@ bool archive_sale(World& world) {
 }
 
 }  // namespace
+
+bool run_reissue(World& world, Sale& in, const std::string& verb, wire::MessageRef<sale::Command> command) {
+  const std::size_t before = read_papers(world).size();
+  const bool succeeded = run_in_ledger(world, in, verb, command);
+  for (std::size_t id = read_papers(world).size(); id > before; --id) in.reissued.insert(id);
+  return succeeded;
+}
 
 void bill_and_settle(World& world, Sale& in) {
   const bool nets = world.options.seed % 4 == 2 ||

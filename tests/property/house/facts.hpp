@@ -22,6 +22,7 @@ struct Human {
   std::string name = {};      ///< Unique. The name in each of their records starts with it.
   sale::Rate commission = 0;  ///< What they pay if they have an agreement.
   Identity* account = nullptr;
+  std::set<sale::Rate> standing_rates = {};  ///< Each standing commission that they have had.
   /// By sale, or "" for the shop: what they paid for invoices by bank, less what they got back.
   std::map<std::string, Amount> paid = {};
   Amount paid_out = 0;  ///< What they received for settlements, less what they returned.

@@ -29,9 +29,11 @@ std::pair<std::uint64_t, std::uint64_t> chosen_seeds() {
 
 /// Runs seeds with only one rule's checker, until it reports a violation that contains `symptom`.
 /// The search starts at `first`, which for a rare bug is a seed that is known to find it, and wraps around.
-Options find_violation(Rule rule, const std::string& symptom, Level level, std::uint64_t first = 1) {
+Options find_violation(Rule rule, const std::string& symptom, Level level, std::uint64_t first = 1,
+                       bool bookkeeping = false) {
   for (std::uint64_t tried = 0; tried < kSeedsToFindBug; ++tried) {
     Options options{(first - 1 + tried) % kSeedsToFindBug + 1, level, rule};
+    options.draws_bookkeeping = bookkeeping;
     const Report report = run(options);
     if (report.broken != rule || report.failure.find(symptom) == std::string::npos) continue;
     SUCCEED("seed " << options.seed << ": " << report.failure);
@@ -43,10 +45,11 @@ Options find_violation(Rule rule, const std::string& symptom, Level level, std::
 
 /// The seed that fails with the bug must pass without it.
 template <class Mistake>
-void check_catches(Rule rule, Mistake bug, const std::string& symptom, std::uint64_t first = 1) {
+void check_catches(Rule rule, Mistake bug, const std::string& symptom, std::uint64_t first = 1,
+                   bool bookkeeping = false) {
   Mistake& active = std::get<Mistake&>(std::tie(sale::active_mistake(), shop::active_mistake()));
   active = bug;
-  const Options failing = find_violation(rule, symptom, kLevel, first);
+  const Options failing = find_violation(rule, symptom, kLevel, first, bookkeeping);
   active = Mistake::none;
   CHECK(run(failing).failure == "");
 }
@@ -58,7 +61,7 @@ TEST_CASE("every cent reaches the right person, whatever staff, visitors and job
   std::map<std::string, int> successes;
   int failures = 0;
   for (std::uint64_t seed = first; seed <= last; ++seed) {
-    const Report report = run({seed});
+    const Report report = run({.seed = seed, .draws_bookkeeping = true});
     for (const auto& [name, count] : report.successes) successes[name] += count;
     if (seed % 100 == 0) std::cout << "reached seed " << seed << " of " << last << std::endl;
     if (first == last || (!report.failure.empty() && failures == 0)) std::cout << report.story;
@@ -118,6 +121,17 @@ TEST_CASE("the rule about objects catches its injected bugs") {
 TEST_CASE("the rule about billing again catches its injected bugs") {
   check_catches(Rule::billing, sale::Mistake::rate_reissues, "nothing about it has changed", 19);
   check_catches(Rule::billing, sale::Mistake::drops_reductions, "lacks a reduction", 68);
+}
+
+TEST_CASE("the rules about terms and chargebacks catch their injected bugs, and the faults of version 1.2.0") {
+  const auto check = [](Rule rule, sale::Mistake bug, const std::string& symptom, std::uint64_t first) {
+    check_catches(rule, bug, symptom, first, true);
+    find_violation(rule, symptom, 4, first, true);
+  };
+  check(Rule::billing, sale::Mistake::forgets_tax_rates, "has other tax rates", 4);
+  check(Rule::billing, sale::Mistake::forgets_commission, "has another commission", 6);
+  check(Rule::billing, sale::Mistake::keeps_old_treatment, "keeps the former treatment", 8);
+  check(Rule::object, sale::Mistake::ignores_lost_dispute, "after the chargeback", 24);
 }
 
 TEST_CASE("the rule about balances catches its injected bugs") {

@@ -79,7 +79,8 @@ void check_commission(World& world, const Paper& settlement, const ledger::Line&
   const auto is_at = [&line](Amount rate) {
     return -line.premium == (line.amount * rate + sale::kWhole / 2) / sale::kWhole;
   };
-  if (is_at(owner->human->commission) ? !may_be_agreed : must_be_agreed || !is_at(kUsualCommission))
+  const bool is_usual = is_at(kUsualCommission) || std::ranges::any_of(owner->human->standing_rates, is_at);
+  if (is_at(owner->human->commission) ? !may_be_agreed : must_be_agreed || !is_usual)
     world.violated(Rule::object, settlement.number + " has the wrong commission for " + object.title);
 }
 

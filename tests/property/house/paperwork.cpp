@@ -32,7 +32,9 @@ Papers read_papers(World& world) {
   papers.reserve(statements.size());
   for (ledger::Statement& statement : statements) {
     const Amount balance = ledger::balance_of(statement);
-    std::erase_if(statement.payments, [](const ledger::Payment& one) { return one.state != sale::PaymentState::made; });
+    std::erase_if(statement.payments, [](const ledger::Payment& one) {
+      return one.state != sale::PaymentState::made || one.is_rebooking();
+    });
     Paper& paper = papers.emplace_back(Paper{std::move(statement.document), std::move(statement.payments), balance});
     Paper& original = paper.corrects != 0 ? papers.at(paper.corrects - 1) : paper;
     if (paper.corrects != 0) paper.concerns = original.concerns;

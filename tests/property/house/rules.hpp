@@ -19,6 +19,7 @@ void check_single_offer(World& world);
 
 /// Checks the documents from the position `first_new` on, which are those of this round.
 void check_billing(World& world, const Papers& papers, std::size_t first_new);
+void check_fixed_terms(World& world, const Papers& papers);
 
 /// Pays, refunds, pays out and reclaims what the ledger shows as open, without --force and without write-offs.
 void clear_balances(World& world);

@@ -50,6 +50,8 @@ class Director {
     for (const auto list :
          {people_actions, lot_actions, shop_actions, billing_actions, payment_actions, operator_actions})
       for (Action& action : list()) actions_.push_back(std::move(action));
+    if (world.options.draws_bookkeeping)
+      for (Action& action : terms_actions()) actions_.push_back(std::move(action));
     if (world.options.draws_corrections)
       for (Action& action : correction_actions()) actions_.push_back(std::move(action));
     const std::set<std::string> theme = theme_of(world.options.seed);
@@ -106,6 +108,7 @@ class Director {
     Papers papers = read_papers(world_);
     check_people(world_, papers);
     check_objects(world_, papers);
+    if (world_.options.draws_bookkeeping) check_fixed_terms(world_, papers);
     check_billing(world_, papers, std::exchange(checked_, papers.size()));
     for (auto& [title, object] : world_.objects) object.invoice_may_change = object.settlement_may_change = false;
     world_.narrate("-- checked " + std::to_string(checked_) + " documents");

@@ -22,6 +22,7 @@ struct Sale {
   SaleFacts backed_up = {};
   int restored_in_round = 0;       ///< 0 if it was never restored.
   bool lacks_corrections = false;  ///< Its backup may be older than a corrected seller or an unlinked account.
+  std::set<ledger::DocumentId> reissued = {};  ///< Staff asked for today's terms on these documents.
 
   const std::string& id() const { return group.name; }
   const sale::SaleBook& book() const { return group.book(); }

@@ -654,6 +654,18 @@ export default {
   'Online payment is not available. Pay by bank transfer or in cash.':
     'Online-Zahlung ist nicht verfügbar. Zahlen Sie per Überweisung oder bar.',
   'Only for this tax code, such as output-19': 'Nur für diesen Steuerschlüssel, etwa output-19',
+  'An exempt intra-EU supply requires the buyer’s VAT ID, which is missing for: {0}':
+    'Eine steuerfreie innergemeinschaftliche Lieferung erfordert die USt-IdNr. des Käufers. Sie fehlt bei: {0}',
+  'Also replace settlements whose commission or tax rates have changed':
+    'Auch Abrechnungen ersetzen, deren Provision oder Steuersätze sich geändert haben',
+  'Sold lots without a consignor': 'Verkaufte Lose ohne Einlieferer',
+  'The hammer prices of these lots are neither income nor owed to anyone: {0}':
+    'Die Zuschläge dieser Lose sind weder Ertrag noch jemandem geschuldet: {0}',
+  Owner: 'Eigentümer',
+  'Set the owner': 'Eigentümer festlegen',
+  'The house’s own stock': 'Eigenware des Hauses',
+  'Donated to the house': 'Dem Haus gespendet',
+  'Choose the lots and their owner.': 'Wählen Sie die Lose und ihren Eigentümer.',
   'Only lots that their buyers have paid for': 'Nur Lose, die ihre Käufer bezahlt haben',
   'Only staff can see this sale until it is published.':
     'Bis zur Veröffentlichung sehen nur Mitarbeiter diese Auktion.',

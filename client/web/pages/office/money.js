@@ -7,6 +7,7 @@ import { cancelSettlement, credit, lotsIn, paymentMethods, reverse, reversible }
 import { addExtra, consignorsSection, readAgreements, setTaxStatus, taxStatuses, titleOf } from './agreements.js';
 import { Sale, balanceCheck, nameOf, personFinder, readPeople } from './data.js';
 import { amount, calendarDay, choice, count, edit, reason, required, text, tick } from './forms.js';
+import { sellerlessLots } from './lot_owners.js';
 import { billWithPreview, issueWithPreview, settleWithPreview } from './previews.js';
 import { results } from './results.js';
 import { ListState, action, h, heading, orEmpty, rowAction, runTask, section, status, table } from './view.js';
@@ -321,6 +322,7 @@ export async function settlementsTab(sale) {
       ],
       filteredTable(settlementList, t('Settlements'), settlements),
     ),
+    sellerlessLots(sale),
     consignors(),
     extrasSection(
       sale,

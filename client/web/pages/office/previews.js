@@ -56,8 +56,11 @@ export async function issueWithPreview(title, path, { selection = {}, others = {
     const { drafts } = await runTask(`${path}/preview`, values);
     const findPerson = personFinder(await readPeople(drafts.map(one => one.person)));
     const lacking = drafts.filter(one => !one.corrects && !findPerson(`person:${one.person}`)?.details.billing.street);
+    const withoutVatId = drafts.filter(one => one.lacks_vat_id).map(one => one.recipient);
     const warnings = [
       warning(drafts),
+      withoutVatId.length > 0 &&
+        t('An exempt intra-EU supply requires the buyer’s VAT ID, which is missing for: {0}', withoutVatId.join(', ')),
       lacking.length > 0 &&
         t('Without an address, which the document may need: {0}', lacking.map(one => one.recipient).join(', ')),
     ];
@@ -127,7 +130,10 @@ export async function settleWithPreview(sale) {
     .map(lot => lot.terms.number)
     .filter(lot => latest.get(lot) !== 'settlement');
   return issueWithPreview(t('Issue settlements'), `${sale.api}/settle`, {
-    selection: { paid_only: tick(t('Only lots that their buyers have paid for'), true) },
+    selection: {
+      paid_only: tick(t('Only lots that their buyers have paid for'), true),
+      reissue: tick(t('Also replace settlements whose commission or tax rates have changed')),
+    },
     others: { net: tick(t('Deduct the consignors’ own unpaid invoices')) },
     warning(drafts) {
       const included = new Set(drafts.flatMap(one => one.lots));

@@ -167,6 +167,21 @@ TEST_CASE("in German, only a self-billed settlement is called Gutschrift") {
   CHECK_THAT(german(), Contains("Gutschrift"));
 }
 
+TEST_CASE("a settlement shows its commission rate, both taxes, and the proceeds or where to repay") {
+  ledger::Statement one = invoice_with({lot_line("1", 100'000, -15'000, 19'000)});
+  one.document.kind = DocumentKind::settlement;
+  one.document.issuer.bank = "IBAN: DE00 1234";
+  one.document.lines[0].terms =
+      ledger::LineTerms{.commission = sale::Bands{{0, 20'000}, {50'000, 10'000}, {900'000, 0}}};
+  one.payments = {{.time = kIssued, .amount = ledger::total_of(one.document)}};
+  const Document paid = ledger_document(one, {});
+  CHECK_THAT(html_of(paid), Contains("Commission 20%, 10% above €500.00.") && Contains("190.00") && Contains("28.50") &&
+                                !Contains("DE00 1234"));
+  CHECK(paid.result.value == "€1,011.50");
+  one.credited = 100;
+  CHECK_THAT(html_of(ledger_document(one, {})), Contains("Due from you") && Contains("DE00 1234"));
+}
+
 TEST_CASE("a German document has no English in its netted payments and its allowances") {
   ledger::Statement one = invoice_with({lot_line("1", 100'000, 25'000, 0)});
   one.document.lines[0].kind = LineKind::allowance;

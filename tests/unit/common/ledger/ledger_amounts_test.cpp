@@ -226,7 +226,7 @@ TEST_CASE("an invoice with three treatments and extra lines has totals by rate")
   CHECK(figures == Amounts{19'000, 882'00, 167'58, 7'000, 525'00, 36'75, 0, 2'335'50, 0});
 }
 
-TEST_CASE("a new tax rate leaves issued invoices alone until staff cancel them") {
+TEST_CASE("a new tax rate leaves issued invoices alone, also when staff cancel them") {
   House house;
   house.sell(100'00);
   house.bill();
@@ -234,8 +234,8 @@ TEST_CASE("a new tax rate leaves issued invoices alone until staff cancel them")
   office::treatment_named(house.settings.tax, "standard").hammer_rate = 20'000;
   CHECK(house.bill().empty());
   CHECK(house.credit(1) == Amounts{-148'75});
-  CHECK(house.bill() == Amounts{149'75});
-  CHECK(Amounts{house.balance(1), house.balance(3)} == Amounts{0, 1'00});
+  CHECK(house.bill() == Amounts{148'75});
+  CHECK(Amounts{house.balance(1), house.balance(3)} == Amounts{0, 0});
 }
 
 TEST_CASE("billing a lot's new buyer credits the former buyer, with the royalty") {

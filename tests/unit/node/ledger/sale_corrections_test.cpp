@@ -32,6 +32,26 @@ struct Bookkeeper : sale::BilledRoom {
     edit(terms);
     done(sale::SetTerms{terms, sale.book().record().revision, "a reason"});
   }
+  void change_lot(const std::string& number, const std::function<void(sale::LotTerms&)>& edit) {
+    sale::LotTerms terms = sale.book().lot(sale.book().find(number).value()).terms();
+    edit(terms);
+    done(sale::PutLot{terms, "a reason"});
+  }
+  void change_price(const std::string& number, Amount price) {
+    done(sale::EnterResults{{{number, 1, price}}, "misread", true, true});
+  }
+  void change_table(const std::function<void(TaxTable&)>& edit) {
+    const wire::Decoded<OfficeAnswer> answer(ledger->query(wire::encode_as<OfficeQuestion>(AskSettings{})));
+    Settings settings = answer.get_if<SettingsNow>()->settings;
+    edit(settings.tax);
+    accept(PutSettings{settings});
+  }
+  /// Debits less credits.
+  Amount booked_to(Account account) const {
+    Amount sum = 0;
+    for (const JournalRow& row : journal_of(statements())) sum += row.account == account ? row.amount : 0;
+    return sum;
+  }
   /// Returns the refusal, if any.
   template <class Message>
   std::string tell(const Message& message) {
@@ -226,6 +246,167 @@ TEST_CASE("lots, payouts and netting are held back while a payment is disputed, 
   report(1, payment::DisputeState::won);
   house.accept(MarkLots{"winter", {"1"}});
   house.accept(RecordPayment{"winter-S0001"});
+}
+
+TEST_CASE("a lost dispute holds the payout until the buyer pays again, also after a reissue") {
+  Bookkeeper house;
+  house.sell("1", "ann");
+  house.issue();
+  house.done(sale::Pay{1, "ann"});
+  const cards::CardPayment card = house.ledger->store().cards().under_way("winter-0001").value();
+  house.end_card_payment(card.key, cards::CardState::paid);
+  house.issue(sale::IssueSettlements{});
+  const payment::Status lost{card.key,    card.payer, "",
+                             card.amount, {},         {{"dp_1", card.amount.minor, payment::DisputeState::lost}}};
+  house.to_ledger(wire::encode_as<cards::Command>(cards::RecordCardUpdates{"journal", 0, 1, {lost}}));
+  CHECK_THAT(house.tell(RecordPayment{"winter-S0001"}), Contains("taken back"));
+  CHECK(without_held_settlements(house.statements(), house.ledger->store().cards()).size() == 1);
+  house.accept(CorrectDocument{"winter-0001", {}, 0, "wrong address"});
+  house.issue();
+  house.accept(RecordPayment{"winter-0003", 10'00});
+  CHECK_THAT(house.tell(RecordPayment{"winter-S0001"}), Contains("taken back"));
+  house.accept(RecordPayment{"winter-0003"});
+  house.accept(RecordPayment{"winter-S0001"});
+}
+
+TEST_CASE("a later tax table reaches a lot, its royalty and an extra line only with a reissue") {
+  Bookkeeper house(GENERATE(Level{4}, kLevel));
+  house.sell("1", "ann", 1'000);
+  house.change_lot("1", [](sale::LotTerms& lot) { lot.billing.resale_right = ResaleRight::buyer; });
+  house.add_extra(LineKind::shipping, 100'00);
+  CHECK(house.issue() == Amounts{1'646'50});
+  house.change_table(
+      [](TaxTable& table) { table.treatments.front() = {"standard", 21'000, 21'000, false, false, 21'000}; });
+  house.level = kLevel;
+  house.change_table([](TaxTable& table) {
+    table.royalty.bands = {{0, 5'000}};
+    table.services = "reduced";
+  });
+  CHECK(house.issue().empty());
+  house.accept(CorrectDocument{"winter-0001", {}, 0, "wrong address"});
+  CHECK(house.issue() == Amounts{1'646'50});
+  CHECK(house.issue(sale::IssueSettlements{}) == Amounts{821'50});
+
+  CHECK(house.issue(sale::IssueInvoices{{}, 0, true}) == Amounts{-1'646'50, 1'669'50});
+  CHECK(house.issue(sale::IssueSettlements{}) == Amounts{-821'50, 818'50});
+  house.change_table([](TaxTable& table) { table = {}; });
+  house.accept(CorrectDocument{"winter-0005", {}, 0, "wrong address"});
+  CHECK(house.issue() == Amounts{1'669'50});
+}
+
+TEST_CASE("a corrected treatment has the rates of the first invoice's table, unless it is new") {
+  Bookkeeper house;
+  house.sell("1", "ann", 1'000);
+  house.issue();
+  house.issue(sale::IssueSettlements{});
+  house.change_table([](TaxTable& table) {
+    office::treatment_named(table, "reduced").hammer_rate = 9'000;
+    office::treatment_named(table, "books").hammer_rate = 5'000;
+  });
+  house.change_lot("1", [](sale::LotTerms& lot) { lot.billing.tax_treatment = "reduced"; });
+  CHECK(house.issue() == Amounts{-1'487'50, 1'337'50});
+  house.change_lot("1", [](sale::LotTerms& lot) { lot.billing.tax_treatment = "books"; });
+  house.done(sale::PassResults{});
+  CHECK_THAT(house.tell(RecordPayment{"winter-S0001"}), Contains("out of date"));
+  CHECK(house.issue(sale::IssueSettlements{}) == Amounts{-821'50, 850'00});
+  CHECK_THAT(house.tell(RecordPayment{"winter-S0003"}), Contains("invoice winter-0003 is out of date"));
+  CHECK(house.issue() == Amounts{-1'337'50, 1'300'00});
+  house.accept(RecordPayment{"winter-S0003"});
+}
+
+TEST_CASE("staff confirm the commission of an old settlement that today's terms do not explain") {
+  Bookkeeper house(4);
+  for (const char* lot : {"1", "2"}) house.sell(lot, "ann", 1'000);
+  house.issue();
+  house.issue(sale::IssueSettlements{});
+  house.level = kLevel;
+  house.change_price("2", 2'000'00);
+  house.issue();
+  CHECK(house.issue(sale::IssueSettlements{}) == Amounts{-821'50, 1'643'00});
+
+  house.change_terms([](sale::Terms& terms) { terms.commission = {{0, 20'000}}; });
+  CHECK(house.issue(sale::IssueSettlements{}).empty());
+  house.change_price("1", 2'000'00);
+  house.issue();
+  CHECK(house.ask(sale::IssueSettlements{}).code == "commission_unknown");
+  house.change_lot("1", [](sale::LotTerms& lot) { lot.billing.commission = Bands{{0, 15'000}}; });
+  CHECK(house.issue(sale::IssueSettlements{}) == Amounts{-821'50, 1'643'00});
+  CHECK(house.issue(sale::IssueSettlements{.paid_only = true, .reissue = true}) == Amounts{-1'643'00, 1'524'00});
+  CHECK(house.issue(sale::IssueSettlements{.reissue = true}).empty());
+}
+
+TEST_CASE("a self-billing invoice rounds and shows its input tax and its output tax separately") {
+  Books books{.settings = {.tax = office::example_tax_table("de").value()},
+              .terms = {.sale = "winter", .commission = {{0, 15'000}}, .tax_treatment = "standard"}};
+  for (int lot = 1; lot <= 8; ++lot)
+    books.results.push_back({.lot = std::to_string(lot),
+                             .state = sale::State::sold,
+                             .hammer = 12'50,
+                             .paddle = 1,
+                             .consignor = {.account = "dee", .vat_id = "DE000000002"}});
+  books.statements.push_back({invoices_due(books, 0, {}).value().at(0)});
+  const auto rows = totals_of(settlements_due(books, {}, {}).value().at(0)).by_rate;
+  REQUIRE(rows.size() == 2);
+  CHECK(Amounts{rows[0].net, rows[0].tax, rows[1].net, rows[1].tax} == Amounts{100'00, 19'00, -15'04, -2'86});
+}
+
+TEST_CASE("settling only paid lots never asks a consignor for money while their lot is unpaid") {
+  const sale::IssueSettlements paid_only{.paid_only = true};
+  Bookkeeper house;
+  house.sell("1", "ann", 5'000);
+  house.accept(
+      AddExtra{{0, "winter", 0, {.account = house.sale.book().lot(0).terms().seller}, LineKind::fee, "", 25'00}});
+  house.issue();
+  CHECK(house.issue(paid_only).empty());
+  house.accept(RecordPayment{"winter-0001"});
+  CHECK(house.issue(paid_only) == Amounts{4'077'75});
+  house.accept(RecordPayment{"winter-S0001"});
+
+  house.change_price("1", 5'100'00);
+  house.issue();
+  CHECK(house.issue(paid_only).empty());
+  house.accept(RecordPayment{"winter-0003"});
+  house.issue(paid_only);
+  CHECK(house.open_balances() == Amounts{82'15});
+}
+
+TEST_CASE("a sold lot without a seller blocks the archive, and becomes income without a new invoice") {
+  Bookkeeper house;
+  house.sell("1", "ann");
+  house.change_lot("1", [](sale::LotTerms& lot) { lot.seller.clear(); });
+  house.issue();
+  house.accept(RecordPayment{"winter-0001"});
+  CHECK(house.ask(sale::Archive{}).code == "seller_missing");
+  house.change_lot("1", [](sale::LotTerms& lot) { lot.billing.ownership = Ownership::own; });
+  CHECK(house.issue(sale::IssueInvoices{{}, 0, true}).empty());
+  CHECK(house.booked_to(Account::own_lots) == -100'00);
+  CHECK(house.invoices("ann").at(0).payments.size() == 1);
+
+  house.change_lot("1", [](sale::LotTerms& lot) {
+    lot.billing.ownership = Ownership::donated;
+    lot.seller = "A donor";
+  });
+  if (GENERATE(false, true)) {
+    house.accept(CorrectDocument{"winter-0001", {}, 0, "wrong address"});
+    CHECK(house.booked_to(Account::unsettled) == 0);
+    house.issue();
+  }
+  house.done(sale::Archive{});
+  CHECK(house.booked_to(Account::unsettled) == 0);
+  CHECK(house.booked_to(Account::own_lots) == 0);
+  CHECK(house.booked_to(Account::donated_lots) == -100'00);
+}
+
+TEST_CASE("a returned lot that is sold to the same paddle again can be collected again") {
+  Bookkeeper house;
+  house.sell("1", "ann");
+  house.issue();
+  house.accept(RecordPayment{"winter-0001"});
+  house.accept(MarkLots{"winter", {"1"}});
+  house.issue(sale::CancelSale{"1", "returned"});
+  house.change_price("1", 100'00);
+  house.issue();
+  CHECK(house.tell(MarkLots{"winter", {"1"}}) == "");
 }
 
 TEST_CASE("a command with an idempotency key is booked once, also after the ledger restarts") {
