@@ -8,6 +8,7 @@
 
 #include "client/print/zones.hpp"
 #include "common/ledger/released.hpp"
+#include "common/ledger/reversals.hpp"
 #include "common/ledger/standing_lines.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/sale/charges.hpp"
@@ -117,7 +118,8 @@ class Layout {
     out_.number.clear();
     out_.page_label = say("page");
     add_fact("issue_date", date(now));
-    add_sale_facts();
+    if (std::ranges::all_of(invoices, [this](const auto& one) { return one.document.sale == source_.sale; }))
+      add_sale_facts();
     out_.table.columns = {{say("description"), ColumnStyle::title},
                           {say("invoiced", {symbol_}), ColumnStyle::number},
                           {say("receipt_paid", {symbol_}), ColumnStyle::number}};
@@ -335,6 +337,7 @@ class Layout {
 
   std::string label_of(const ledger::Payment& payment) const {
     if (payment.is_write_off()) return say("write_off", {date(payment.time)});
+    if (ledger::is_reversal(payment)) return say("reversal", {date(payment.time)});
     const bool is_back = payment.amount < 0;
     if (payment.method == ledger::Method::offset || payment.method == ledger::Method::netting) {
       const std::string label = say(words_for(payment.method), {date(payment.time)});

@@ -7,8 +7,10 @@
 #include "common/ledger/totals.hpp"
 #include "common/ledger/write_offs.hpp"
 #include "common/requests/ledger.hpp"
+#include "common/requests/transfers.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/text/tax_ids.hpp"
+#include "common/wire/family.hpp"
 
 namespace gavel::staff {
 namespace {
@@ -20,28 +22,21 @@ cli::ClusterResult<Bytes> render_for_cashier(const std::vector<office::Document>
   return *std::move(pdf);
 }
 
-}  // namespace
-
-std::vector<ledger::Statement> CashierAccount::paid_invoices() const {
-  std::vector<ledger::Statement> paid;
-  for (const ledger::Statement& one : books.documents)
-    if (ledger::paid_of(one) > 0) paid.push_back(one);
-  return paid;
-}
-
-std::vector<CashierLine> CashierAccount::lines() const {
+std::vector<CashierLine> cashier_lines_of(const ledger::BuyerSale& books) {
   std::vector<CashierLine> all;
-  const auto add = [&all](const ledger::Line& line) -> CashierLine& {
+  const auto add = [&](const ledger::Line& line, sale::Paddle paddle) -> CashierLine& {
     return all.emplace_back(CashierLine{.kind = line.kind,
                                         .lot = line.lot,
                                         .description = line.description,
                                         .amount = line.amount,
                                         .total = line.total(),
-                                        .extra = line.extra});
+                                        .extra = line.extra,
+                                        .sale = books.sale,
+                                        .paddle = paddle});
   };
   for (const auto& [item, standing] : ledger::standing_lines(books.documents, ledger::DocumentKind::invoice)) {
     const ledger::Document& invoice = standing.statement->document;
-    CashierLine& line = add(*standing.line);
+    CashierLine& line = add(*standing.line, invoice.paddle);
     line.invoice = invoice.number;
     line.paid = ledger::balance_of(*standing.statement) <= 0 && !ledger::is_bad_debt(*standing.statement);
     for (const ledger::Delivery& delivery : books.deliveries)
@@ -52,45 +47,174 @@ std::vector<CashierLine> CashierAccount::lines() const {
     return !one.lot.empty() && (other.lot.empty() || sale::LotNumberLess()(one.lot, other.lot));
   });
   for (const ledger::Document& draft : books.drafts)
-    for (const ledger::Line& line : draft.lines) add(line);
+    for (const ledger::Line& line : draft.lines) add(line, draft.paddle);
   return all;
 }
 
+CashierSale cashier_summary_of(const ledger::BuyerSale& books) {
+  CashierSale summary{books.sale, books.title, {0, books.currency}, {0, books.currency}, false, books.problem};
+  for (const ledger::Document& draft : books.drafts) summary.uninvoiced.minor += ledger::total_of(draft);
+  for (const ledger::Statement& one : books.documents) summary.balance.minor += ledger::balance_of(one);
+  return summary;
+}
+
+/// Prefers the gateway's own copy, so that an upcoming sale without a quorum does not hold up the desk.
+bool has_no_buyers_yet(cli::Cluster& cluster, const directory::Sale& listed) {
+  const auto near = cluster.connection().local(listed.group, wire::encode_as<sale::Question>(sale::AskSale{}));
+  const wire::Decoded<sale::Answer> answer(near.body);
+  const auto is_upcoming = [](const sale::SaleView& view) {
+    return view.bidders == 0 || (view.hammer == 0 && view.start == WallTime{});
+  };
+  if (const auto* copy = answer.get_if<sale::SaleView>()) return is_upcoming(*copy);
+  const auto view = cli::RemoteSale(cluster, listed).view();
+  return view && is_upcoming(*view);
+}
+
+/// The ledger learns of a sale only with its first billing command. Returns whether it has learned of one now.
+cli::ClusterResult<bool> introduce_sales_to_ledger(cli::Cluster& cluster, const std::vector<std::string>& known,
+                                                   std::vector<CashierSale>& unreadable) {
+  const auto current = cluster.current_sales(true);
+  if (!current) return cli::fail(current.error());
+  bool has_learned = false;
+  for (const directory::Sale& listed : *current) {
+    if (listed.archived || std::ranges::count(known, listed.id) > 0 || has_no_buyers_yet(cluster, listed)) continue;
+    cli::RemoteSale other(cluster, listed);
+    const auto passed = other.call(sale::PassResults{});
+    if (passed) has_learned = true;
+    if (!passed && passed.error().kind != cli::ErrorKind::not_found && passed.error().code != "sale_archived"_code)
+      unreadable.push_back({.sale = listed.id, .title = listed.id, .problem = passed.error().message});
+  }
+  return has_learned;
+}
+
+cli::ClusterResult<void> add_buyer_sales(cli::Cluster& cluster, ledger::AskBuyerSales ask, bool all_sales,
+                                         CashierAccount& account) {
+  const auto now = cluster.now();
+  if (!now) return cli::fail(now.error());
+  account.today = ask.paid_since = *now + -std::chrono::hours(12);
+  auto found = cluster.call(ask);
+  if (!found) return cli::fail(found.error());
+  const auto has_learned = introduce_sales_to_ledger(cluster, found->known, account.others);
+  if (!has_learned) return cli::fail(has_learned.error());
+  if (*has_learned) found = cluster.call(ask);
+  if (!found) return cli::fail(found.error());
+  for (ledger::BuyerSale& one : found->sales) {
+    if (!account.sales.empty()) {
+      CashierSale& other = account.others.emplace_back(cashier_summary_of(one));
+      // A credit must not lower what is due here, because only an admin moves money between sales.
+      other.can_include = one.currency == account.sales.front().currency && one.problem.empty() &&
+                          other.balance.minor + other.uninvoiced.minor >= 0;
+      if (!all_sales || !other.can_include) continue;
+    }
+    account.sales.push_back(std::move(one));
+  }
+  return {};
+}
+
+}  // namespace
+
+std::vector<ledger::Statement> CashierAccount::documents() const {
+  const auto is_todays = [this](const ledger::Payment& payment) { return payment.time >= today; };
+  std::vector<ledger::Statement> all;
+  for (const ledger::BuyerSale& books : sales)
+    for (const ledger::Statement& one : books.documents)
+      if (&books == &sales.front() || ledger::balance_of(one) != 0 || std::ranges::any_of(one.payments, is_todays))
+        all.push_back(one);
+  std::ranges::sort(all, {}, [](const ledger::Statement& one) { return one.document.id; });
+  return all;
+}
+
+std::vector<ledger::Statement> CashierAccount::paid_invoices() const {
+  std::vector<ledger::Statement> paid = documents();
+  std::erase_if(paid, [](const ledger::Statement& one) { return ledger::paid_of(one) <= 0; });
+  return paid;
+}
+
+std::vector<CashierLine> CashierAccount::lines() const {
+  std::vector<CashierLine> all;
+  for (const ledger::BuyerSale& books : sales)
+    for (CashierLine& line : cashier_lines_of(books)) all.push_back(std::move(line));
+  return all;
+}
+
+bool CashierAccount::needs_billing() const {
+  return std::ranges::any_of(sales, [](const ledger::BuyerSale& books) { return !books.drafts.empty(); });
+}
+
 sale::Amount CashierAccount::balance() const {
-  sale::Amount sum = 0;
-  for (const ledger::Statement& one : books.documents) sum += ledger::balance_of(one);
-  return sum;
+  sale::Amount due = 0;
+  sale::Amount overpaid = 0;
+  for (const ledger::BuyerSale& books : sales) {
+    const sale::Amount open = cashier_summary_of(books).balance.minor;
+    (open > 0 ? due : overpaid) += open;
+  }
+  return due > 0 ? due : overpaid;
 }
 
 sale::Amount CashierAccount::uninvoiced() const {
   sale::Amount sum = 0;
-  for (const ledger::Document& draft : books.drafts) sum += ledger::total_of(draft);
+  for (const ledger::BuyerSale& books : sales) sum += cashier_summary_of(books).uninvoiced.minor;
   return sum;
 }
 
 cli::ClusterResult<CashierAccount> read_cashier_account(cli::Cluster& cluster, cli::RemoteSale& sale,
-                                                        sale::Paddle paddle) {
+                                                        sale::Paddle paddle, bool all_sales) {
   if (const auto ready = cluster.require_level(ledger::AskBuyerAccount::kSince); !ready)
     return cli::fail(ready.error());
+  const auto level = cluster.level();
+  if (!level) return cli::fail(level.error());
   if (const auto passed = sale.call(sale::PassResults{}); !passed && passed.error().code != "sale_archived"_code)
     return cli::fail(passed.error());
   auto buyer = find_buyer(cluster, sale, paddle);
   if (!buyer) return cli::fail(buyer.error());
-  auto books = cluster.call(
-      ledger::AskBuyerAccount{sale.id(), paddle, people::effective_tax_exemption(buyer->person.details.tax_exemption)});
+  const std::string exemption = people::effective_tax_exemption(buyer->person.details.tax_exemption);
+  CashierAccount account{.buyer = *std::move(buyer), .has_transfers = has(*level, Feature::customer_balances)};
+  if (account.has_transfers) {
+    if (const auto added = add_buyer_sales(cluster, {sale.id(), paddle, exemption}, all_sales, account); !added)
+      return cli::fail(added.error());
+    return account;
+  }
+  auto books = cluster.call(ledger::AskBuyerAccount{sale.id(), paddle, exemption});
   if (!books) return cli::fail(books.error());
-  return CashierAccount{*std::move(buyer), *std::move(books)};
+  account.sales.push_back({.sale = sale.id(),
+                           .documents = std::move(books->documents),
+                           .drafts = std::move(books->drafts),
+                           .deliveries = std::move(books->deliveries),
+                           .bidders = {SaleParty{paddle, account.buyer.entry.name}}});
+  return account;
 }
 
-cli::ClusterResult<void> bill_buyer(cli::RemoteSale& sale, const CashierAccount& account) {
-  const auto done = sale.call(sale::IssueInvoices{account.buyer.entry.name}, cli::Remedy::see_invoices);
-  if (!done) return cli::fail(done.error());
+cli::ClusterResult<void> bill_buyer(cli::Cluster& cluster, const CashierAccount& account) {
+  for (const ledger::BuyerSale& books : account.sales) {
+    if (books.drafts.empty()) continue;
+    auto remote = cli::RemoteSale::open(cluster, books.sale);
+    if (!remote) return cli::fail(remote.error());
+    for (const SaleParty& bidder : books.bidders) {
+      const sale::IssueInvoices issue{.bidder = bidder.name, .at_desk = account.has_transfers};
+      if (const auto done = remote->call(issue, cli::Remedy::see_invoices); !done) return cli::fail(done.error());
+    }
+  }
+  return {};
+}
+
+cli::ClusterResult<void> record_desk_payment(cli::Cluster& cluster, const CashierAccount& account,
+                                             const ledger::RecordTransfer& transfer) {
+  if (account.has_transfers && transfer.parts.size() > 1)
+    return cluster.call(transfer).map([](const ledger::TransferBooked& /*booked*/) {});
+  for (const ledger::TransferPart& part : transfer.parts) {
+    const auto done = cluster.call(ledger::RecordPayment{.document = part.document,
+                                                         .amount = part.amount,
+                                                         .method = transfer.method,
+                                                         .reference = transfer.reference,
+                                                         .idempotency_key = transfer.idempotency_key});
+    if (!done) return cli::fail(done.error());
+  }
   return {};
 }
 
 cli::ClusterResult<Bytes> print_invoices(DocumentSource& source, const CashierAccount& account) {
   std::vector<office::Document> pages;
-  for (const ledger::Statement& one : account.books.documents) {
+  for (const ledger::Statement& one : account.documents()) {
     auto page = source.lay_out(one);
     if (!page) return cli::fail(page.error());
     pages.push_back(*std::move(page));

@@ -6,7 +6,7 @@
 
 #include "client/staff/buyers.hpp"
 #include "client/staff/document_source.hpp"
-#include "common/wire/ledger/office.hpp"
+#include "common/wire/ledger/transfers.hpp"
 
 namespace gavel::staff {
 
@@ -21,17 +21,37 @@ struct CashierLine {
   bool paid = false;
   ledger::Handover handover = ledger::Handover::waiting;
   std::uint64_t extra = 0;
-  GAVEL_FIELDS(kind, lot, description, amount, total, invoice, paid, handover, extra);
+  std::string sale = {};
+  sale::Paddle paddle = 0;
+  GAVEL_FIELDS(kind, lot, description, amount, total, invoice, paid, handover, extra, sale, paddle);
+};
+
+/// The buyer's purchases in another sale.
+struct CashierSale {
+  std::string sale = {};
+  std::string title = {};
+  Money uninvoiced = {};
+  Money balance = {};
+  bool can_include = false;  ///< It has the desk's currency, and no refund is due in it.
+  std::string problem = {};  ///< Why the amounts may be incomplete.
+  GAVEL_FIELDS(sale, title, uninvoiced, balance, can_include, problem);
 };
 
 struct CashierAccount {
   Buyer buyer = {};
-  ledger::BuyerAccount books = {};
+  std::vector<ledger::BuyerSale> sales = {};  ///< Those that the desk checks out, starting with its own.
+  std::vector<CashierSale> others = {};       ///< All but the desk's own, whether they are checked out or not.
+  bool has_transfers = false;                 ///< The cluster has Feature::customer_balances.
+  WallTime today = {};                        ///< The earliest payment that counts as part of this visit.
 
   /// What is invoiced and not credited, and then what the next billing adds or credits.
   std::vector<CashierLine> lines() const;
+  /// Invoices and credit notes, oldest first. Those of other sales count only if they are open or were paid today.
+  std::vector<ledger::Statement> documents() const;
+  bool needs_billing() const;
   /// The invoices for which money has been received.
   std::vector<ledger::Statement> paid_invoices() const;
+  /// What is due in all sales. If nothing is, it is negative for a refund that is due.
   sale::Amount balance() const;
   sale::Amount uninvoiced() const;
   /// For an extra line.
@@ -40,11 +60,14 @@ struct CashierAccount {
   }
 };
 
-/// Includes every lot that was sold before this call.
+/// Includes every lot of `sale` that was sold before this call, on any of the buyer's paddles.
 cli::ClusterResult<CashierAccount> read_cashier_account(cli::Cluster& cluster, cli::RemoteSale& sale,
-                                                        sale::Paddle paddle);
-/// Issues this buyer's invoice, and the credit notes for corrected lots.
-cli::ClusterResult<void> bill_buyer(cli::RemoteSale& sale, const CashierAccount& account);
+                                                        sale::Paddle paddle, bool all_sales);
+/// Issues an invoice for each of this buyer's paddles, and the credit notes for corrected lots.
+cli::ClusterResult<void> bill_buyer(cli::Cluster& cluster, const CashierAccount& account);
+/// A cluster without transfers books each part as a payment of its own.
+cli::ClusterResult<void> record_desk_payment(cli::Cluster& cluster, const CashierAccount& account,
+                                             const ledger::RecordTransfer& transfer);
 
 /// Each returns a PDF file, and fails if there is nothing to print. `source` has a cluster.
 cli::ClusterResult<Bytes> print_invoices(DocumentSource& source, const CashierAccount& account);

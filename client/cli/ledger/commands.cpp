@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/cli/ledger/balances.hpp"
 #include "client/cli/ledger/repeats.hpp"
 #include "client/cli/sale/export.hpp"
 #include "client/office/books/books.hpp"
@@ -90,6 +91,7 @@ std::optional<ledger::Statement> record_typed_payment(Context& context, const Ty
                    payment.amount == 0 || !payment.reference.empty());
   if (is_payout && !payment.force) pass_latest_results(context, document.sale);
   need(context.cluster().call(payment, {Remedy::see_document, document.number}));
+  mention_other_balances(context, document);
   auto now = find_statement(context.cluster(), document.number);
   if (now) return std::move(*now);
   std::cerr << "gavel: the payment is recorded. See the balance with gavel ledger show " << document.number << '\n';
@@ -136,6 +138,7 @@ void add_ledger_commands(args::Command& app, Context& context) {
   for (const auto add :
        {add_ledger_settings, add_ledger_entries, add_ledger_documents, add_ledger_settlements, add_ledger_pickup})
     add(ledger, context);
+  add_ledger_balances(ledger, context);
   add_ledger_cards(ledger, context);
   add_ledger_bank(ledger, context);
   add_document_commands(ledger, context);

@@ -1,6 +1,7 @@
 // ledger settle and payout.
 #include <algorithm>
 
+#include "client/cli/ledger/balances.hpp"
 #include "client/cli/ledger/commands.hpp"
 #include "client/cli/ledger/shop_sales.hpp"
 #include "client/cli/sale/export.hpp"
@@ -90,10 +91,13 @@ void settle_sale(Context& context, const TypedWords& typed) {
 }
 
 void record_payout(Context& context, const TypedWords& typed) {
-  const ledger::Document document = need(find_statement(context.cluster(), typed["SETTLEMENT"])).document;
+  const ledger::Statement before = need(find_statement(context.cluster(), typed["SETTLEMENT"]));
+  const ledger::Document& document = before.document;
   if (!is_for_consignor(document.kind))
     fail_with(Exit::rejected, document.number + " is not a settlement. Record a buyer's payment with gavel sale paid");
-  const auto now = record_typed_payment(context, typed, document, false);
+  std::optional<ledger::Statement> now;
+  if (offer_deduction(context, typed, before)) now = need(find_statement(context.cluster(), document.number));
+  if (!now || ledger::balance_of(*now) > 0) now = record_typed_payment(context, typed, document, false);
   if (!now) return;
   const Row row = office::settlement_row(*now);
   const sale::Amount open = ledger::balance_of(*now);
@@ -127,7 +131,8 @@ void add_ledger_settlements(args::Command& ledger, Context& context) {
   SaleCommand payout(ledger, context, record_payout, "payout", "Record a payout to a consignor",
                      "ledger payout winter-S0001 --by bank --reference 2027-0042");
   takes_payment(payout.needs("SETTLEMENT", "The settlement's number, such as winter-S0001"),
-                "Record money that the consignor returned, or reverse a payout that was recorded by mistake")
+                "Record money that the consignor returned")
+      .flag("--deduct", "First deduct what the consignor owes in any sale")
       .flag("--force", "Record the payout although the settlement is out of date or a buyer disputes a payment");
 }
 

@@ -91,7 +91,7 @@ constexpr const char* kWordsOfSales = R"bash(  case $whole in
       for i in $(gavel --timeout 1 sale list -o jsonl 2>/dev/null | cut -d'"' -f4); do
         [[ $i == "$word"* || $word == "$i"* ]] && words+=" $(gavel --timeout 1 sale invoices "$i" -o jsonl 2>/dev/null | cut -d'"' -f4)"
       done ;;
-    "ledger show"|"ledger credit"|"ledger payout"|"ledger pdf"|"ledger send"|"ledger remind")
+    "ledger show"|"ledger balance"|"ledger offset"|"ledger reverse"|"ledger credit"|"ledger payout"|"ledger pdf"|"ledger send"|"ledger remind")
       words+=" $(gavel --timeout 1 ledger list -o jsonl 2>/dev/null | cut -d'"' -f4)" ;;
     "ledger accounts") words+=" $(gavel --timeout 1 ledger accounts -o jsonl 2>/dev/null | cut -d'"' -f4 | tr ' ' -)" ;;
     "ledger card "*) words+=" $(gavel --timeout 1 ledger card list -o jsonl 2>/dev/null | cut -d'"' -f4) $(gavel --timeout 1 ledger list -o jsonl 2>/dev/null | cut -d'"' -f4)" ;;

@@ -44,6 +44,8 @@ constexpr auto kConfirmations = std::to_array<Confirmation>({
     {"ledger payout"},
     {"ledger credit"},
     {"ledger write-off"},
+    {"ledger offset"},
+    {"ledger reverse", "reverse this payment of {} on all documents that it paid?"},
     {"ledger extra add"},
     {"ledger card refund"},
     {"sale start"},

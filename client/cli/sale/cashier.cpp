@@ -2,11 +2,13 @@
 #include "client/staff/cashier.hpp"
 
 #include <iostream>
+#include <map>
 
 #include "client/cli/ledger/commands.hpp"
 #include "client/cli/ledger/repeats.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
+#include "client/office/people/person_search.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::cli {
@@ -48,7 +50,8 @@ class CashiersDesk {
   }
 
   void refresh() {
-    account_ = need(staff::read_cashier_account(context_.cluster(), opened_.sale, typed_paddle(typed_, "PADDLE")));
+    account_ = need(staff::read_cashier_account(context_.cluster(), opened_.sale, typed_paddle(typed_, "PADDLE"),
+                                                typed_.has("--all-sales")));
   }
 
   /// A later step can fail, so each one reports at once.
@@ -58,7 +61,8 @@ class CashiersDesk {
   }
 
   void remove_line(std::uint64_t id) {
-    if (id == 0 || std::ranges::count(account_.lines(), id, &staff::CashierLine::extra) == 0)
+    const auto is_it = [&](const staff::CashierLine& line) { return line.extra == id && line.sale == opened_.id(); };
+    if (id == 0 || std::ranges::none_of(account_.lines(), is_it))
       fail_with(Exit::not_found, "this buyer has no extra line " + std::to_string(id) + "; see the column EXTRA");
     need(context_.cluster().call(ledger::RemoveExtra{opened_.id(), id}));
     finish_step("removed extra line " + std::to_string(id));
@@ -71,16 +75,16 @@ class CashiersDesk {
   }
 
   void bill() {
-    if (account_.books.drafts.empty()) return;
+    if (!account_.needs_billing()) return;
     confirm(context_,
             "invoice " + opened_.money(account_.uninvoiced()) + " to " + harmless(account_.buyer.name()) + "?");
-    need(staff::bill_buyer(opened_.sale, account_));
+    need(staff::bill_buyer(context_.cluster(), account_));
     finish_step("issued the invoice");
   }
 
   /// An amount goes to the oldest open invoice. Without one, every open invoice is paid in full.
   void take_payment(sale::Amount amount) {
-    if (!account_.books.drafts.empty())
+    if (account_.needs_billing())
       fail_with(Exit::rejected, "this buyer has lots or corrections that are not invoiced; add --bill");
     if (account_.balance() <= 0 && amount == 0) return finish_step("nothing is due, so no payment was recorded");
     if (account_.balance() <= 0) fail_with(Exit::rejected, "nothing is due, so no payment was recorded");
@@ -88,16 +92,12 @@ class CashiersDesk {
     confirm(context_, "record " + payment + "?");
     const auto method = static_cast<ledger::Method>(std::ranges::find(ledger::kMethodNames, typed_["--pay"]) -
                                                     ledger::kMethodNames.begin());
-    for (const ledger::Statement& one : account_.books.documents) {
-      if (ledger::balance_of(one) <= 0) continue;
-      const std::string& number = one.document.number;
-      need(context_.cluster().call(ledger::RecordPayment{.document = number,
-                                                         .amount = amount != 0 ? amount : ledger::balance_of(one),
-                                                         .method = method,
-                                                         .reference = typed_["--reference"],
-                                                         .idempotency_key = amount != 0 ? key_for("payment") : ""}));
-      if (amount != 0) break;
-    }
+    ledger::RecordTransfer transfer{
+        .method = method, .reference = typed_["--reference"], .idempotency_key = amount != 0 ? key_for("payment") : ""};
+    for (const ledger::Statement& one : account_.documents())
+      if (ledger::balance_of(one) > 0 && (amount == 0 || transfer.parts.empty()))
+        transfer.parts.push_back({one.document.number, amount != 0 ? amount : ledger::balance_of(one)});
+    need(staff::record_desk_payment(context_.cluster(), account_, transfer));
     finish_step("recorded " + payment);
   }
 
@@ -117,18 +117,41 @@ class CashiersDesk {
   }
 
   void hand_over() {
-    ledger::MarkLots mark{opened_.id()};
+    std::map<std::string, std::vector<std::string>> by_sale;
     for (const staff::CashierLine& line : account_.lines())
       if (line.kind == ledger::LineKind::lot && line.handover == ledger::Handover::waiting)
-        mark.lots.push_back(line.lot);
-    if (mark.lots.empty()) return;
-    if (!account_.books.drafts.empty())
+        by_sale[line.sale].push_back(line.lot);
+    if (!by_sale.empty() && account_.needs_billing())
       fail_with(Exit::rejected, "this buyer has lots or corrections that are not invoiced; add --bill");
-    finish_step("handed over: " + joined(need(context_.cluster().call(mark)).lots));
+    for (const auto& [id, lots] : by_sale)
+      finish_step("handed over" + (id == opened_.id() ? "" : " in " + id) + ": " +
+                  joined(need(context_.cluster().call(ledger::MarkLots{id, lots})).lots));
+  }
+
+  /// Mentions what this command leaves open in other sales, and returns it as rows.
+  Row mention_other_sales() const {
+    Row rows = Row::array();
+    for (const staff::CashierSale& other : account_.others) {
+      const Money open{other.uninvoiced.minor + other.balance.minor, other.balance.currency};
+      if (!other.problem.empty())
+        std::cerr << "gavel: warning: cannot check the sale " << other.sale << ": " << harmless(other.problem) << '\n';
+      if (open.minor == 0 || (other.can_include && typed_.has("--all-sales"))) continue;
+      std::cerr << "gavel: in the sale " << other.sale << ", this buyer " << (open.minor > 0 ? "owes " : "is owed ")
+                << format({std::abs(open.minor), open.currency})
+                << (other.can_include ? ". To include it, add --all-sales\n" : "\n");
+      rows.push_back(SaleRow(open.currency)
+                         .text("sale", other.sale)
+                         .money("uninvoiced", other.uninvoiced.minor)
+                         .money("balance", other.balance.minor)
+                         .row);
+    }
+    return rows;
   }
 
   void show() {
-    Section section = sale_section("lines", "lot title amount total invoice status extra", "this buyer has no lots");
+    Section section = sale_section(
+        "lines", std::string(typed_.has("--all-sales") ? "sale " : "") + "lot title amount total invoice status extra",
+        "this buyer has no lots");
     for (const staff::CashierLine& line : account_.lines()) {
       const std::string_view status = line.handover != ledger::Handover::waiting ? words_for(line.handover)
                                       : line.invoice.empty()                     ? "not invoiced"
@@ -142,6 +165,8 @@ class CashiersDesk {
                                  .text("invoice", line.invoice)
                                  .text("status", status)
                                  .number("extra", line.extra)
+                                 .text("sale", line.sale)
+                                 .number("paddle", line.paddle)
                                  .row);
     }
     if (context_.output().for_people()) context_.output().list(section);
@@ -152,6 +177,7 @@ class CashiersDesk {
                   .money("balance", account_.balance())
                   .row;
     all["lines"] = section.rows;
+    all["other_sales"] = mention_other_sales();
     context_.output().record(all, as_lines(all, "paddle name uninvoiced balance"));
   }
 
@@ -161,7 +187,23 @@ class CashiersDesk {
   staff::CashierAccount account_;
 };
 
-void run_cashier(Context& context, const TypedWords& typed) { CashiersDesk(context, typed).run(); }
+void find_buyers_by_name(Context& context, const TypedWords& typed) {
+  for (const auto& [name, value] : typed.words)
+    if (!value.empty() && name != "SALE" && name != "--find")
+      fail_with(Exit::usage, "--find only lists paddles, so omit " + name);
+  auto opened = open_sale(context, typed["SALE"]);
+  Section section = sale_section("buyers", "paddle name", "no bidder in this sale has that name");
+  for (const staff::Buyer& buyer : need(staff::list_buyers(context.cluster(), opened.sale)))
+    if (office::contains_words(buyer.name(), typed["--find"]))
+      section.rows.push_back(SaleRow().number("paddle", buyer.entry.paddle).text("name", buyer.name()).row);
+  context.output().list(section);
+}
+
+void run_cashier(Context& context, const TypedWords& typed) {
+  if (typed.has("--find")) return find_buyers_by_name(context, typed);
+  if (!typed.has("PADDLE")) fail_with(Exit::usage, "PADDLE is required. To look it up, use --find NAME");
+  CashiersDesk(context, typed).run();
+}
 
 }  // namespace
 
@@ -169,10 +211,13 @@ void add_sale_cashier(const SaleGroups& under, Context& context) {
   SaleCommand command(under.sale, context, run_cashier, "cashier",
                       "Show, invoice and check out one buyer (cashier or admin)\n\n"
                       "The steps run in the order of the options below, and stop at the first failure.",
+                      "sale cashier winter --find young\n"
                       "sale cashier winter 218\n"
                       "sale cashier winter 218 --donation 20 --bill --pay cash --receipt 218.pdf --collect");
   command.of_sale()
-      .needs("PADDLE", "The buyer's paddle")
+      .takes("PADDLE", "One of the buyer's paddles")
+      .takes("--find NAME", "List the paddles of the buyers with this name instead")
+      .flag("--all-sales", "Include the buyer's purchases in other sales of the same currency")
       .takes("--remove ID", "Remove a donation or shipping")
       .takes("--donation AMOUNT", "Add a donation")
       .takes("--shipping AMOUNT", "Add shipping, before tax")

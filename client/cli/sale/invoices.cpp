@@ -15,6 +15,7 @@
 #include "common/ledger/reductions.hpp"
 #include "common/ledger/released.hpp"
 #include "common/ledger/totals.hpp"
+#include "common/requests/transfers.hpp"
 #include "common/sale/charges.hpp"
 #include "common/text/text.hpp"
 
@@ -198,8 +199,11 @@ void pay_invoice(Context& context, const TypedWords& typed) {
   auto [opened, number] = open_invoice(context, typed["INVOICE"], true);
   const std::string id = opened.id();
   const std::string bidder = own_bidder(context);
-  need(invoice_numbered(opened, bidder, number));
-  need(opened.sale.call(sale::Pay{number, bidder}, Remedy::see_invoices));
+  const std::string name = need(invoice_numbered(opened, bidder, number)).name;
+  if (opened.view.archived != WallTime{} && has(need(context.cluster().level()), Feature::customer_balances))
+    need(context.cluster().call(ledger::PayOwnInvoice{bidder, name}, {Remedy::see_invoices, id}));
+  else
+    need(opened.sale.call(sale::Pay{number, bidder}, Remedy::see_invoices));
   std::optional<cards::CardPayment> checkout;
   for (TimePoint give_up = bus::steady_now() + context.settings.timeout;
        bus::steady_now() < give_up && !interrupted();) {
@@ -247,7 +251,7 @@ void add_sale_invoices(const SaleGroups& under, Context& context) {
                    "Record a payment by bank transfer, cash, card terminal or cheque (staff only)",
                    "sale paid winter-0007 --by cash\nsale paid winter-0007 500 --by bank --reference 2026-1187");
   takes_payment(paid.needs("INVOICE", "The invoice number, such as winter-0007"),
-                "Record a refund, or reverse a payment that was recorded by mistake")
+                "Record a refund. To undo a payment, use gavel ledger reverse")
       .flag("--excess",
             "Accept more than the open balance. The excess pays the buyer's other invoices in this sale, and the rest "
             "is due as a refund");

@@ -1,6 +1,7 @@
 #include "client/office/books/ledger_rows.hpp"
 
 #include "client/office/invoice.hpp"
+#include "common/ledger/reversals.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::office {
@@ -57,7 +58,8 @@ cli::Row invoice_row(const ledger::Statement& statement) {
   row.count("lots", sums.lots).money("hammer", sums.hammer).money("premium", sums.premium);
   row.money("extras", sums.extras).money("tax", sums.tax);
   return add_balance(row, statement)
-      .text("decline_reason", statement.payments.empty() || statement.payments.back().is_write_off()
+      .text("decline_reason", statement.payments.empty() || statement.payments.back().is_write_off() ||
+                                      ledger::is_reversal(statement.payments.back())
                                   ? ""
                                   : statement.payments.back().reason)
       .row;
@@ -101,6 +103,8 @@ cli::Row payment_row(const ledger::Payment& payment, Currency currency) {
       .text("method", payment.is_write_off() ? ledger::kWriteOff : words_for(payment.method))
       .text("state", words_for(payment.state))
       .text("reference", payment.is_write_off() ? payment.reason : payment.reference)
+      .number("payment", payment.id)
+      .flag("reversal", ledger::is_reversal(payment))
       .row;
 }
 

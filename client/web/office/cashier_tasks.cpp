@@ -1,4 +1,6 @@
 // The cashier's desk. The router admits every clerk, and the cluster refuses those who are not cashiers.
+#include <set>
+
 #include "client/staff/cashier.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/ledger/totals.hpp"
@@ -11,7 +13,8 @@ struct CashierInvoice {
   sale::Amount total = 0;
   sale::Amount paid = 0;
   sale::Amount balance = 0;
-  GAVEL_FIELDS(number, total, paid, balance);
+  std::string sale = {};
+  GAVEL_FIELDS(number, total, paid, balance, sale);
   static constexpr FieldNote kNotes[]{{"total", "Less its credit notes"}};
 };
 struct CashierView {
@@ -25,55 +28,79 @@ struct CashierView {
   sale::Amount uninvoiced = 0;
   sale::Amount balance = 0;
   std::vector<std::string> leading = {};
-  GAVEL_FIELDS(bidder, name, person, has_address, email, lines, invoices, uninvoiced, balance, leading);
-  static constexpr FieldNote kNotes[]{{"leading", "The open lots on which the buyer has the highest bid"}};
+  std::vector<staff::CashierSale> other_sales = {};
+  bool has_transfers = false;
+  GAVEL_FIELDS(bidder, name, person, has_address, email, lines, invoices, uninvoiced, balance, leading, other_sales,
+               has_transfers);
+  static constexpr FieldNote kNotes[]{{"leading", "The open lots on which the buyer has the highest bid"},
+                                      {"has_transfers", "Whether the cluster accepts POST /api/ledger/transfers"}};
+};
+struct CashierScope {
+  bool all_sales = false;
+  GAVEL_FIELDS(all_sales);
+  static constexpr FieldNote kNotes[]{{"all_sales", "Include the buyer's other sales that have can_include"}};
 };
 struct BuyerBilling {
   std::optional<sale::Amount> uninvoiced = {};
-  GAVEL_FIELDS(uninvoiced);
+  bool all_sales = false;
+  GAVEL_FIELDS(uninvoiced, all_sales);
   static constexpr FieldNote kNotes[]{{"uninvoiced", "If set, nothing is issued unless this amount is still current"}};
 };
 
-staff::CashierAccount account_at_desk(TaskCall& call, cli::RemoteSale& sale) {
+staff::CashierAccount account_at_desk(TaskCall& call, cli::RemoteSale& sale, bool all_sales) {
   const std::uint64_t paddle = number_in(call.named.at("paddle")).value_or(0);
   if (paddle == 0 || paddle > sale::kMaxPaddle)
     throw TaskFailure(cli::ErrorKind::misused,
                       "invalid paddle: expected a number from 1 to " + std::to_string(sale::kMaxPaddle));
-  return must(staff::read_cashier_account(call.cluster, sale, static_cast<sale::Paddle>(paddle)));
+  return must(staff::read_cashier_account(call.cluster, sale, static_cast<sale::Paddle>(paddle), all_sales));
 }
 
-CashierView show_buyer(TaskCall& call, const NoFields& /*none*/) {
+CashierView show_buyer(TaskCall& call, const CashierScope& scope) {
   cli::RemoteSale sale = call.open_sale();
-  const staff::CashierAccount account = account_at_desk(call, sale);
+  const staff::CashierAccount account = account_at_desk(call, sale, scope.all_sales);
   const people::Person& person = account.buyer.person;
-  CashierView view{account.buyer.entry,  account.buyer.name(), person.id, !person.details.billing.street.empty(),
-                   person.details.email, account.lines(),      {},        account.uninvoiced(),
-                   account.balance()};
-  for (const ledger::Statement& one : account.books.documents)
+  CashierView view{account.buyer.entry,
+                   account.buyer.name(),
+                   person.id,
+                   !person.details.billing.street.empty(),
+                   person.details.email,
+                   account.lines(),
+                   {},
+                   account.uninvoiced(),
+                   account.balance(),
+                   {},
+                   account.others,
+                   account.has_transfers};
+  for (const ledger::Statement& one : account.documents())
     if (one.document.kind == ledger::DocumentKind::invoice)
       view.invoices.push_back({one.document.number, ledger::total_of(one.document) - one.credited, ledger::paid_of(one),
-                               ledger::balance_of(one)});
-  for (const sale::MyLot& lot : must(sale.mine(view.bidder.name)).lots)
-    if (lot.fate == sale::Fate::leads) view.leading.push_back(lot.view.number);
+                               ledger::balance_of(one), one.document.sale});
+  std::set<std::string> names{view.bidder.name};
+  if (!account.sales.empty())
+    for (const SaleParty& bidder : account.sales.front().bidders) names.insert(bidder.name);
+  for (const std::string& name : names)
+    for (const sale::MyLot& lot : must(sale.mine(name)).lots)
+      if (lot.fate == sale::Fate::leads && std::ranges::count(view.leading, lot.view.number) == 0)
+        view.leading.push_back(lot.view.number);
   return view;
 }
 
 CashierView invoice_buyer(TaskCall& call, const BuyerBilling& request) {
   cli::RemoteSale sale = call.open_sale();
-  const staff::CashierAccount account = account_at_desk(call, sale);
+  const staff::CashierAccount account = account_at_desk(call, sale, request.all_sales);
   if (request.uninvoiced && request.uninvoiced != account.uninvoiced())
     throw TaskFailure(cli::ErrorKind::rejected,
                       "nothing was issued, because this buyer's lots have changed; check them and try again",
                       ("edit_conflict"_code).name);
-  must(staff::bill_buyer(sale, account));
-  return show_buyer(call, {});
+  must(staff::bill_buyer(call.cluster, account));
+  return show_buyer(call, {request.all_sales});
 }
 
 template <auto kPrint>
-Response print_for_buyer(TaskCall& call, const NoFields& /*none*/) {
+Response print_for_buyer(TaskCall& call, const CashierScope& scope) {
   cli::RemoteSale sale = call.open_sale();
   staff::DocumentSource source(call.cluster, call.files);
-  return {200, {"application/pdf", share(must(kPrint(source, account_at_desk(call, sale))))}};
+  return {200, {"application/pdf", share(must(kPrint(source, account_at_desk(call, sale, scope.all_sales))))}};
 }
 
 }  // namespace

@@ -105,7 +105,13 @@ async function pay(shown) {
   await readInvoices();
   if (!documents.some(one => one.number === shown.number && one.balance === shown.balance))
     return notice('out', t('Not paid'), t('The amount due has changed. Check the invoice and try again.'));
-  await gavel.command(`/api/sales/${shown.sale}/invoices/${shown.position}/pay`);
+  await gavel
+    .command(`/api/sales/${shown.sale}/invoices/${shown.position}/pay`)
+    .catch(error =>
+      error.code === 'sale_archived'
+        ? gavel.command('/api/ledger/pay', { document: shown.number })
+        : Promise.reject(error),
+    );
   [awaited, pause] = [shown.number, 200];
   await readInvoices();
 }

@@ -322,7 +322,6 @@ export default {
   'Enter when the first lot closes.': 'Geben Sie an, wann das erste Los endet.',
   'Enter your account’s address. If it is not verified yet, you get a new verification link instead.':
     'Geben Sie die Adresse Ihres Kontos ein. Ist sie noch nicht bestätigt, erhalten Sie stattdessen einen neuen Bestätigungslink.',
-  'Entry that was recorded by mistake': 'Irrtümlich erfasste Buchung',
   'Error': 'Fehler',
   'Estimate': 'Schätzpreis',
   'Estimate range': 'Schätzpreis von–bis',
@@ -882,6 +881,26 @@ export default {
   'Returned a node to service': 'Knoten wieder in Betrieb genommen',
   'Removed a node': 'Knoten entfernt',
   'Reverse': 'Zurückbuchen',
+  'Entry that bounced or was recorded by mistake': 'Zurückgegebene oder irrtümlich erfasste Buchung',
+  'This books the opposite entry on every document that it paid. No money is sent.':
+    'Dies erfasst die Gegenbuchung auf jedem damit bezahlten Beleg. Es wird kein Geld gesendet.',
+  'The house owes': 'Das Haus schuldet',
+  'The customer owes': 'Der Kunde schuldet',
+  'Other open documents': 'Weitere offene Belege',
+  'Offset': 'Verrechnen',
+  'This customer has no balance in the other direction.': 'Dieser Kunde hat keinen Saldo in der Gegenrichtung.',
+  'Select at least one document.': 'Wählen Sie mindestens einen Beleg.',
+  'Or find by name': 'Oder nach Namen suchen',
+  'No bidder in this sale has that name.': 'In dieser Auktion hat kein Bieter diesen Namen.',
+  'Type more of the name to see the others.': 'Geben Sie mehr vom Namen ein, um weitere zu sehen.',
+  'Offset balances': 'Salden verrechnet',
+  'Reversed a payment': 'Zahlung zurückgebucht',
+  'Deduct {0} now, and pay out {1}': '{0} jetzt abziehen und {1} auszahlen',
+  'Include other sales: {0}': 'Andere Auktionen einbeziehen: {0}',
+  'Purchases in {0} cannot be checked now. Ask an admin.':
+    'Käufe in {0} lassen sich gerade nicht prüfen. Fragen Sie einen Admin.',
+  'Also to pay in {0}: {1}': 'Außerdem zu zahlen in {0}: {1}',
+  'Refund due in {0}: {1}': 'Zu erstatten in {0}: {1}',
   'Role and limit': 'Rolle und Limit',
   'Search card payments': 'Kartenzahlungen suchen',
   'Sending of documents': 'Versand von Belegen',
@@ -913,7 +932,6 @@ export default {
   'The usual one': 'Wie üblich',
   'This applies to the lots of this sale that are not settled and have no commission of their own.':
     'Dies gilt für die Lose dieser Auktion, die nicht abgerechnet sind und keine eigene Provision haben.',
-  'This books the opposite entry. No money is sent.': 'Es wird eine Gegenbuchung erfasst. Es fließt kein Geld.',
   'The sale stays on the site and in the back office, but becomes read-only. Move its unsold lots first. Only an operator can reopen it.':
     'Die Auktion bleibt auf der Website und in der Verwaltung, ist aber schreibgeschützt. Verschieben Sie vorher ihre unverkauften Lose. Nur der Betreiber kann sie wieder öffnen.',
   'This invoice replaces the named one.': 'Diese Rechnung ersetzt die genannte.',

@@ -1,8 +1,9 @@
 // Repairs of an issued document: credit notes, cancelled settlements and reversed payments.
 import { gavel } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
+import { needsUpgrade } from './balances.js';
 import { balanceCheck } from './data.js';
-import { amount, choice, edit, required, text } from './forms.js';
+import { amount, calendarDay, choice, edit, required, text } from './forms.js';
 
 /** @import { Api } from '../all/words.js' */
 /** @typedef {Api['DocumentSummary']} Issued */
@@ -85,8 +86,11 @@ export const paymentMethods = () => [
   ['cheque', t('Cheque')],
 ];
 
-/** A document accepts each reference once, so two colleagues cannot both reverse a payment. */
+/** The reference of a reversal in a cluster that has not been upgraded, which books it as a refund. */
 const reversalOf = (/** @type {{id: number}} */ payment) => `reversal-${payment.id}`;
+/** @param {Issued['payments'][number]} one @param {{id: number}} earlier */
+const reverses = (one, earlier) =>
+  one.reason === `reverses payment ${earlier.id}` || one.reference === reversalOf(earlier);
 
 /** The entries that staff have recorded and not reversed yet, latest first. @param {Issued} one @returns {[string, string][]} */
 export function reversible({ payments, total: { currency } }) {
@@ -94,11 +98,7 @@ export function reversible({ payments, total: { currency } }) {
   const shown = (/** @type {number} */ minor) => money({ minor, currency }, true);
   /** @type {[string, string][]} */
   const entries = payments
-    .filter(
-      one =>
-        methods.has(one.method) &&
-        !payments.some(other => other.reference === reversalOf(one) || one.reference === reversalOf(other)),
-    )
+    .filter(one => methods.has(one.method) && !payments.some(other => reverses(other, one) || reverses(one, other)))
     .map(one => [
       String(one.id),
       [shown(one.amount), methods.get(one.method), day(one.time), one.reference].filter(Boolean).join(', '),
@@ -115,16 +115,26 @@ export function reversible({ payments, total: { currency } }) {
 export const reverse = one =>
   edit(
     `${t('Reverse')}: ${one.number}`,
-    { entry: choice(t('Entry that was recorded by mistake'), reversible(one)) },
-    ({ entry }) => {
+    {
+      entry: choice(t('Entry that bounced or was recorded by mistake'), reversible(one)),
+      date: calendarDay(t('Date, if not today')),
+    },
+    async ({ entry, date }) => {
       const payment = one.payments.find(({ id }) => String(id) === entry);
       if (!payment)
         return gavel.command('/api/ledger/write-offs', {
           document: one.number,
           undo: true,
+          date,
           reason: t('Recorded by mistake'),
         });
+      try {
+        return await gavel.command('/api/ledger/reversals', { document: one.number, payment: payment.id, date });
+      } catch (error) {
+        if (!needsUpgrade(error)) throw error;
+      }
       return gavel.command('/api/ledger/payments', {
+        date,
         document: one.number,
         amount: Math.abs(payment.amount),
         refund: payment.amount > 0,
@@ -133,5 +143,8 @@ export const reverse = one =>
         reference: reversalOf(payment),
       });
     },
-    { action: t('Reverse'), about: t('This books the opposite entry. No money is sent.') },
+    {
+      action: t('Reverse'),
+      about: t('This books the opposite entry on every document that it paid. No money is sent.'),
+    },
   );

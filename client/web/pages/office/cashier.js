@@ -4,6 +4,7 @@ import { $, el, fill } from '../all/dom.js';
 import { ask, gavel, notice } from '../all/site.js';
 import { money, t } from '../all/words.js';
 import { titleOf } from './agreements.js';
+import { BuyerSearch } from './buyer_search.js';
 import { amount, choice, edit, text, tick } from './forms.js';
 import { figures, h, report, rowAction, screen, status, table } from './view.js';
 
@@ -20,6 +21,15 @@ function stateOf({ handover, invoice, paid, total }) {
   return paid ? status('lead', t('Paid')) : status('watch', t('Unpaid'));
 }
 
+/** What stays open in a sale that the desk does not check out. @param {Api['CashierSale']} other */
+function noteOn({ title, uninvoiced, balance, problem }) {
+  if (problem) return h('p', null, status('out', t('Purchases in {0} cannot be checked now. Ask an admin.', title)));
+  const owed = uninvoiced.minor + balance.minor;
+  const sum = money({ ...balance, minor: Math.abs(owed) }, true);
+  const note = owed > 0 ? t('Also to pay in {0}: {1}', title, sum) : t('Refund due in {0}: {1}', title, sum);
+  return owed !== 0 && h('p', null, status('watch', note));
+}
+
 class CashiersDesk {
   /** @type {Buyer | undefined} */
   buyer;
@@ -27,10 +37,17 @@ class CashiersDesk {
   /** Counts the requests for a buyer, so that a slow response cannot replace a later one. */
   requests = 0;
   method = 'cash';
+  /** Whether the steps also cover the buyer's purchases in other sales. */
+  allSales = true;
 
   /** @param {Sale} sale */
   constructor(sale) {
     this.sale = sale;
+    this.search = new BuyerSearch(
+      sale,
+      () => this.forget(),
+      paddle => this.find(paddle),
+    );
   }
 
   /** @param {number} minor */
@@ -46,16 +63,18 @@ class CashiersDesk {
   /** @param {number} paddle */
   async load(paddle) {
     const request = ++this.requests;
-    const buyer = await gavel.get(this.api(paddle)).catch(report);
+    const buyer = await gavel.get(this.api(paddle), { all_sales: this.allSales }).catch(report);
     if (request === this.requests) this.buyer = buyer;
   }
 
-  /** @param {SubmitEvent} event */
-  async find(event) {
-    event.preventDefault();
+  /** @param {number} [paddle] by default, the one that is typed */
+  async find(paddle) {
     const input = /** @type {HTMLInputElement} */ ($('paddle'));
     fill($('notice'));
-    input.select();
+    if (paddle) input.value = String(paddle);
+    this.search.typed = '';
+    this.allSales = true;
+    this.focus();
     await this.load(Number(input.value));
     screen.draw();
   }
@@ -84,6 +103,18 @@ class CashiersDesk {
     return false;
   }
 
+  /** Names the sale or paddle of a line, unless it is the one at the desk. @param {Line} line */
+  originOf({ sale, paddle }) {
+    const other = this.buyer?.other_sales.find(one => one.sale === sale);
+    return other ? other.title : paddle === this.buyer?.bidder.paddle ? '' : t('Paddle {0}', paddle);
+  }
+
+  /** @param {Line} line */
+  labelOf(line) {
+    const origin = this.originOf(line);
+    return `${line.lot} ${titleOf(line)}${origin && ` (${origin})`}`;
+  }
+
   focus() {
     const input = /** @type {HTMLInputElement | null} */ (document.querySelector('#paddle'));
     input?.focus();
@@ -108,17 +139,17 @@ class CashiersDesk {
     return ask(
       `${t('Invoice')}: ${name}`,
       [
-        ...lines.filter(line => !line.invoice).map(line => row(`${line.lot} ${titleOf(line)}`, line.total)),
+        ...lines.filter(line => !line.invoice).map(line => row(this.labelOf(line), line.total)),
         el('b', row(t('Total'), uninvoiced)),
         !has_address && el('p.wrong', t('This buyer has no address, which an invoice may need.')),
       ],
       t('Issue'),
-      () => gavel.post(`${this.api(bidder.paddle)}/bill`, { uninvoiced }),
+      () => gavel.post(`${this.api(bidder.paddle)}/bill`, { uninvoiced, all_sales: this.allSales }),
     );
   }
 
-  /** Pays the oldest invoices first. @param {Buyer} buyer */
-  async pay({ name, balance, invoices }) {
+  /** Pays this sale's invoices first, starting with the oldest. @param {Buyer} buyer */
+  async pay({ name, balance, invoices, has_transfers }) {
     const fields = {
       received: amount(t('Amount received'), balance, this.sale.currency),
       method: choice(
@@ -147,17 +178,17 @@ class CashiersDesk {
     if (!(await answer)) return;
     this.method = fields.method.read();
     let left = fields.received.read();
-    for (const invoice of invoices) {
-      const part = Math.min(left, invoice.balance);
-      if (part <= 0) continue;
-      await gavel.command('/api/ledger/payments', {
-        document: invoice.number,
-        amount: part,
-        method: this.method,
-        reference: fields.reference.read(),
+    const isOfOtherSale = (/** @type {{sale: string}} */ one) => Number(one.sale !== this.sale.id);
+    const parts = [...invoices]
+      .sort((a, b) => isOfOtherSale(a) - isOfOtherSale(b))
+      .flatMap(invoice => {
+        const part = Math.max(Math.min(left, invoice.balance), 0);
+        left -= part;
+        return part ? [{ document: invoice.number, amount: part }] : [];
       });
-      left -= part;
-    }
+    const how = { method: this.method, reference: fields.reference.read() };
+    if (has_transfers) await gavel.command('/api/ledger/transfers', { ...how, parts });
+    else for (const part of parts) await gavel.command('/api/ledger/payments', { ...how, ...part });
     if (left) notice('watch', t('Give change: {0}', this.money(left)));
   }
 
@@ -172,7 +203,9 @@ class CashiersDesk {
   handOver({ name, lines }) {
     const ready = lines
       .filter(isReady)
-      .map(line => ({ lot: line.lot, box: tick(`${line.lot} ${titleOf(line)}`, true) }));
+      .map(line => ({ ...line, box: tick(this.labelOf(line), line.sale === this.sale.id) }));
+    /** If one sale refuses, another attempt must not repeat those before it. */
+    const handedOver = new Set();
     return edit(
       `${t('Hand over lots')}: ${name}`,
       {
@@ -182,10 +215,14 @@ class CashiersDesk {
         ]),
         note: text(t('Who collected them, or a tracking number'), '', { autofocus: '' }),
       },
-      values => {
-        const lots = ready.filter(one => one.box.read()).map(one => one.lot);
-        if (!lots.length) throw new Error(t('Select at least one lot.'));
-        return gavel.command('/api/ledger/deliveries', { ...values, sale: this.sale.id, lots });
+      async values => {
+        const chosen = ready.filter(one => one.box.read());
+        if (!chosen.length) throw new Error(t('Select at least one lot.'));
+        for (const sale of new Set(chosen.map(one => one.sale))) {
+          const lots = chosen.filter(one => one.sale === sale).map(one => one.lot);
+          if (!handedOver.has(sale)) await gavel.command('/api/ledger/deliveries', { ...values, sale, lots });
+          handedOver.add(sale);
+        }
       },
       { action: t('Confirm'), about: el('div', ...ready.map(one => one.box.element)) },
     );
@@ -193,7 +230,8 @@ class CashiersDesk {
 
   /** @param {Buyer} buyer @returns {Step[]} */
   steps(buyer) {
-    const print = (/** @type {string} */ what) => open(url(`${this.api(buyer.bidder.paddle)}/${what}`));
+    const print = (/** @type {string} */ what) =>
+      open(url(`${this.api(buyer.bidder.paddle)}/${what}?all_sales=${this.allSales}`));
     const hasPaid = buyer.invoices.some(one => one.paid > 0);
     const needsInvoice = buyer.lines.some(line => !line.invoice);
     return [
@@ -211,16 +249,18 @@ class CashiersDesk {
   /** @param {KeyboardEvent} event */
   onKey(event) {
     if (document.querySelector('dialog[open]') || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (event.target === $('buyer-name')) return;
     if (/^\d$/.test(event.key) && event.target !== $('paddle')) return this.focus();
     if (!/^[a-z]$/i.test(event.key)) return;
     event.preventDefault();
+    if (event.key.toLowerCase() === 'n') return $('buyer-name').focus();
     const step = this.buyer && this.steps(this.buyer).find(one => one.key === event.key.toLowerCase());
     if (step?.possible && !event.repeat) void this.run(step.run);
   }
 
   /** @param {Line} line */
   undoing(line) {
-    const sale = this.sale.id;
+    const { sale } = line;
     if (line.handover !== 'waiting')
       return rowAction(t('Undo'), t('Lot {0}', line.lot), () =>
         this.run(() => gavel.command('/api/ledger/deliveries', { sale, lots: [line.lot], state: 'waiting' })),
@@ -239,6 +279,22 @@ class CashiersDesk {
   }
 
   /** @param {Buyer} buyer */
+  drawOtherSales({ other_sales }) {
+    const included = other_sales.filter(one => one.can_include).map(one => one.title);
+    const onChange = () => this.run(() => (this.allSales = !this.allSales));
+    return [
+      included.length > 0 &&
+        h(
+          'label.check',
+          null,
+          h('input', { type: 'checkbox', checked: this.allSales, disabled: this.isBusy, onChange }),
+          t('Include other sales: {0}', included.join(', ')),
+        ),
+      other_sales.filter(one => !one.can_include || !this.allSales).map(noteOn),
+    ];
+  }
+
+  /** @param {Buyer} buyer */
   drawBuyer(buyer) {
     const steps = this.steps(buyer);
     const next = steps.find(one => one.possible && 'iph'.includes(one.key));
@@ -252,6 +308,7 @@ class CashiersDesk {
         ],
         [t('Lots to hand over'), buyer.lines.filter(isReady).length],
       ]),
+      this.drawOtherSales(buyer),
       buyer.balance > 0 && next?.key === 'i' && h('p', null, t('Issue the invoice before you take the payment.')),
       !buyer.email && h('p.quiet', null, t('This buyer has no e-mail address, so print the receipt.')),
       buyer.leading.length > 0 &&
@@ -277,7 +334,15 @@ class CashiersDesk {
         t('Lots'),
         buyer.lines,
         [
-          [t('Lot'), line => [h('span.fig', null, line.lot), ' ', h('span.serif', null, titleOf(line))]],
+          [
+            t('Lot'),
+            line => [
+              h('span.fig', null, line.lot),
+              ' ',
+              h('span.serif', null, titleOf(line)),
+              this.originOf(line) && h('span.cap', null, this.originOf(line)),
+            ],
+          ],
           [t('Status'), stateOf],
           [t('Invoice'), line => line.invoice],
           [t('Price'), line => this.money(line.amount), 'num fig'],
@@ -295,29 +360,41 @@ class CashiersDesk {
       'section.cashier.stack',
       { 'aria-label': t('Cashier') },
       h(
-        'form.line',
-        { onSubmit: (/** @type {SubmitEvent} */ event) => this.find(event) },
+        'div.spread',
+        null,
         h(
-          'label',
-          null,
-          t('Paddle number'),
-          h('input.fig', {
-            id: 'paddle',
-            inputmode: 'numeric',
-            pattern: '[0-9]{1,5}',
-            required: true,
-            autocomplete: 'off',
-            onInput: () => this.forget(),
-          }),
+          'form.line',
+          {
+            onSubmit: (/** @type {SubmitEvent} */ event) => {
+              event.preventDefault();
+              void this.find();
+            },
+          },
+          h(
+            'label',
+            null,
+            t('Paddle number'),
+            h('input.fig', {
+              id: 'paddle',
+              inputmode: 'numeric',
+              pattern: '[0-9]{1,5}',
+              required: true,
+              autocomplete: 'off',
+              onInput: () => this.forget(),
+            }),
+          ),
+          h('button', null, t('Find')),
+          h(
+            'output.holder',
+            null,
+            buyer && (buyer.person ? h('a', { href: `#/people/${buyer.person}` }, buyer.name) : buyer.name),
+          ),
         ),
-        h('button', null, t('Find')),
-        h(
-          'output.holder',
-          null,
-          buyer && (buyer.person ? h('a', { href: `#/people/${buyer.person}` }, buyer.name) : buyer.name),
-        ),
+        this.search.drawField(),
       ),
-      buyer ? this.drawBuyer(buyer) : h('p.quiet', null, t('Type a paddle number and press Enter.')),
+      buyer
+        ? this.drawBuyer(buyer)
+        : (this.search.drawMatches() ?? h('p.quiet', null, t('Type a paddle number and press Enter.'))),
     );
   }
 }

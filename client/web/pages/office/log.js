@@ -47,6 +47,8 @@ const actionNames = () => ({
   issue_invoices: t('Issued invoices'),
   issue_settlements: t('Issued settlements'),
   issue_credit_note: t('Issued a credit note'),
+  offset_balances: t('Offset balances'),
+  reverse_payment: t('Reversed a payment'),
   record_payment: t('Recorded a payment or payout'),
   record_refund: t('Recorded a refund'),
   refund_card: t('Refunded a card payment'),

@@ -5,6 +5,7 @@ import { confirmed, gavel, notice, whole } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { cancelSettlement, credit, lotsIn, paymentMethods, reverse, reversible } from './adjustments.js';
 import { addExtra, consignorsSection, readAgreements, setTaxStatus, taxStatuses, titleOf } from './agreements.js';
+import { bookOffset, offsetParts, opposites, otherBalances, readBalance, showBalance } from './balances.js';
 import { Sale, balanceCheck, nameOf, personFinder, readPeople } from './data.js';
 import { amount, calendarDay, choice, count, edit, reason, required, text, tick } from './forms.js';
 import { sellerlessLots } from './lot_owners.js';
@@ -40,9 +41,38 @@ async function isPaidByCard({ number, payments }) {
   return Boolean(found?.payments.some(one => one.state === 'paid'));
 }
 
+/**
+ * Offers to deduct the consignor's debts first. The payout's own dialog then shows what is left to transfer.
+ * @param {Issued} one @param {string} title
+ */
+async function recordPayout(one, title) {
+  const open = await readBalance({ document: one.number });
+  const debts = opposites(one, open);
+  if (!debts.length) return recordPayment(one, title, false);
+  const deducted = offsetParts(one, debts).reduce((sum, part) => sum + part.amount, 0);
+  const rest = { ...one.balance, minor: one.balance.minor - deducted };
+  const deduct = tick(
+    t('Deduct {0} now, and pay out {1}', money({ ...rest, minor: deducted }, true), money(rest, true)),
+    true,
+  );
+  /** It stays unset if the outcome of the deduction is unknown. @type {Issued | undefined} */
+  let payable;
+  const save = async () => {
+    if (deduct.read()) await bookOffset(one, debts);
+    payable = deduct.read() ? { ...one, balance: rest } : one;
+  };
+  const saved = await edit(`${title}: ${one.number}`, { deduct }, save, {
+    action: t('Confirm'),
+    about: otherBalances(one, open),
+  });
+  if (payable?.balance.minor) await recordPayment(payable, title, false);
+  return saved;
+}
+
 /** @param {Issued} one @param {string} title @param {boolean} refund */
 async function recordPayment(one, title, refund) {
   const byCard = refund && (await isPaidByCard(one));
+  const about = otherBalances(one, await readBalance({ document: one.number }));
   const methods = paymentMethods();
   if (byCard) methods.unshift(['service', t('Back to the buyer’s card')]);
   /** @type {Record<string, ReturnType<typeof tick>>} */
@@ -67,7 +97,7 @@ async function recordPayment(one, title, refund) {
         ? gavel.command('/api/ledger/refunds', { payment: one.number, amount })
         : gavel.command('/api/ledger/payments', { document: one.number, amount, method, reference, refund, ...rest });
     },
-    { check: balanceCheck(one) },
+    { about, check: balanceCheck(one) },
   );
 }
 
@@ -150,13 +180,18 @@ function actionsFor(one) {
     null,
     !isCorrection(one) &&
       one.balance.minor > 0 &&
-      rowAction(payment, one.number, () => recordPayment(one, payment, false)),
+      rowAction(payment, one.number, () =>
+        isSettlement(one) ? recordPayout(one, payment) : recordPayment(one, payment, false),
+      ),
     !isCorrection(one) &&
       (one.balance.minor < 0 || (!one.sale && !isSettlement(one))) &&
       rowAction(refund, one.number, () => recordPayment(one, refund, true)),
     one.kind === 'invoice' &&
       rowAction(t('Credit'), one.number, () => credit(one, async () => billWithPreview(await Sale.load(one.sale)))),
     one.kind === 'settlement' && rowAction(t('Cancel settlement'), one.number, () => cancelSettlement(one)),
+    one.balance.minor !== 0 &&
+      one.balance.minor > 0 === isSettlement(one) &&
+      rowAction(t('Offset'), one.number, () => showBalance(one)),
     reversible(one).length > 0 && rowAction(t('Reverse'), one.number, () => reverse(one)),
     !isCorrection(one) && one.balance.minor !== 0 && rowAction(t('Write off'), one.number, () => writeOff(one)),
     rowAction(t('Send'), one.number, () => sendAgain(one)),

@@ -2,6 +2,7 @@
 import { addressParts } from '../all/address.js';
 import { gavel, isStaff, notice } from '../all/site.js';
 import { day, t } from '../all/words.js';
+import { balanceFigures, readBalance } from './balances.js';
 import { currentPerson, listAccounts, nameOf, personFinder, readPeople, saleNameOf, searchPeople } from './data.js';
 import { edit, editRecord, lines, rare, required, text } from './forms.js';
 import { documentTable } from './money.js';
@@ -186,6 +187,7 @@ export async function personScreen(id) {
     ? await Promise.all([personLots(person), gavel.get(`/api/people/${person.id}/documents`)])
     : [{ lots: () => null, registrations: [] }, { documents: [] }];
   const asConsignor = isStaff() ? await consignorSections(person) : () => null;
+  const open = isStaff() ? await readBalance({ person: person.id }) : [];
   const taxWarning = await invalidTaxValues(person);
   const actions = isStaff() && (await personActions(person, registrations));
   const toggleApproval = async () => {
@@ -222,6 +224,6 @@ export async function personScreen(id) {
     ),
     asConsignor(),
     lots(),
-    isStaff() && section(t('Documents'), null, documentTable(t('Documents'), documents)),
+    isStaff() && section(t('Documents'), null, balanceFigures(open), documentTable(t('Documents'), documents)),
   ];
 }

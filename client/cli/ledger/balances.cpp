@@ -1,0 +1,198 @@
+#include "client/cli/ledger/balances.hpp"
+
+#include <cstdlib>
+#include <iostream>
+#include <map>
+
+#include "client/cli/ledger/commands.hpp"
+#include "client/cli/ledger/repeats.hpp"
+#include "client/cli/sale/rows.hpp"
+#include "client/cli/terminal/question.hpp"
+#include "client/office/books/ledger_rows.hpp"
+#include "client/remote/pages.hpp"
+#include "client/remote/people_queries.hpp"
+#include "common/ledger/balances.hpp"
+#include "common/ledger/reversals.hpp"
+#include "common/ledger/write_offs.hpp"
+#include "common/requests/transfers.hpp"
+
+namespace gavel::cli {
+namespace {
+
+using OpenDocuments = std::vector<ledger::OpenDocument>;
+
+ClusterResult<OpenDocuments> read_customer_balance(Cluster& cluster, const ledger::AskBalance& ask) {
+  if (const auto ready = cluster.require_level(ledger::AskBalance::kSince); !ready) return fail(ready.error());
+  return read_pages(cluster, ask, &ledger::AskBalance::after, &ledger::CustomerBalance::documents);
+}
+
+std::string who_owes(sale::Amount owed, Currency currency) {
+  return (owed < 0 ? "is owed " : "owes ") + format({std::abs(owed), currency});
+}
+
+std::string describe_offsets(const std::vector<ledger::TransferPart>& parts, Currency currency) {
+  std::vector<std::string> words;
+  for (const auto& part : parts) words.push_back(format({part.amount, currency}) + " on " + harmless(part.document));
+  return joined(words);
+}
+
+/// Only a settlement's latest results show whether it is on hold.
+ledger::TransferBooked book_offsets(Context& context, const ledger::OffsetBalances& command,
+                                    const OpenDocuments& open) {
+  for (const ledger::OpenDocument& one : open)
+    if (is_for_consignor(one.kind) && one.owed < 0) pass_latest_results(context, one.sale);
+  return need(context.cluster().call(command, {Remedy::see_document, command.document}));
+}
+
+void print_booked_documents(Context& context, const ledger::TransferBooked& booked, const std::string& summary) {
+  if (context.output().for_people()) context.output().text(summary);
+  Section section = sale_section("documents", "document type name total paid open state");
+  for (const std::string& number : booked.documents)
+    section.rows.push_back(office::document_row(need(find_statement(context.cluster(), number))));
+  context.output().list(section);
+}
+
+void show_customer_balance(Context& context, const TypedWords& typed) {
+  const std::array given{typed.has("DOCUMENT"), typed.has("--person"), typed.has("--login")};
+  if (std::ranges::count(given, true) != 1) fail_with(Exit::usage, "specify one of DOCUMENT, --person and --login");
+  const ledger::AskBalance ask{typed["DOCUMENT"], typed.number("--person"), typed["--login"]};
+  if (typed.has("--person")) need(find_person(context.cluster(), {ask.person}));
+  if (typed.has("DOCUMENT")) need(find_statement(context.cluster(), ask.document));
+  Section section = sale_section("documents", "document type sale owes");
+  std::map<Currency, sale::Amount> totals;
+  for (const ledger::OpenDocument& one : need(read_customer_balance(context.cluster(), ask))) {
+    totals[one.currency] += one.owed;
+    section.rows.push_back(SaleRow(one.currency)
+                               .text("document", one.number)
+                               .text("type", words_for(one.kind))
+                               .text("sale", one.sale)
+                               .money("owes", one.owed)
+                               .row);
+  }
+  Row all = Row::object();
+  all["documents"] = section.rows;
+  all["balances"] = Row::array();
+  std::vector<std::string> words;
+  for (const auto& [currency, owed] : totals) {
+    all["balances"].push_back(SaleRow(currency).money("owes", owed).row);
+    words.push_back(who_owes(owed, currency));
+  }
+  if (context.output().for_people() && !totals.empty()) context.output().list(section);
+  context.output().record(all,
+                          totals.empty() ? "this customer has no open documents" : "this customer " + joined(words));
+}
+
+void offset_customer_balances(Context& context, const TypedWords& typed) {
+  const auto open_document = [&context](const std::string& number) {
+    return ledger::as_open_document(need(find_statement(context.cluster(), number)));
+  };
+  ledger::OpenDocument own = open_document(typed["DOCUMENT"]);
+  const OpenDocuments open = need(read_customer_balance(context.cluster(), {own.number}));
+  OpenDocuments chosen;
+  if (typed.has("AGAINST"))
+    for (const std::string& number : typed_list(typed, "AGAINST")) chosen.push_back(open_document(number));
+  const auto parts = ledger::possible_offsets(own, chosen.empty() ? open : chosen);
+  if (parts.empty())
+    fail_with(Exit::rejected,
+              "there is nothing to offset " + own.number +
+                  " against: that needs a debt and a credit in one currency. See gavel ledger balance " + own.number);
+  const std::string what = "offset " + own.number + " against " + describe_offsets(parts, own.currency);
+  confirm(context, what + "?");
+  print_booked_documents(context, book_offsets(context, {own.number, parts}, open), what);
+}
+
+/// Staff, and the cashier's desk of version 1.2.0, may have recorded one cheque separately on each invoice.
+void mention_payments_with_reference(Context& context, const ledger::Document& document, const std::string& reference) {
+  if (reference.empty() || document.paddle == 0) return;
+  const auto invoices = read_statements(context.cluster(), {.sale = document.sale, .paddle = document.paddle});
+  if (!invoices) return;
+  for (const ledger::Statement& one : *invoices)
+    for (const ledger::Payment& row : one.payments)
+      if (row.reference == reference && !ledger::is_reversal(row) && !ledger::is_reversed(one, row))
+        std::cerr << "gavel: " << one.document.number
+                  << " has a separate payment with this reference, which is not reversed\n";
+}
+
+void reverse_transfer(Context& context, const TypedWords& typed) {
+  const ledger::Document document = need(find_statement(context.cluster(), typed["DOCUMENT"])).document;
+  const ledger::ReverseTransfer command{document.number, typed["--reference"], typed.number("--payment"),
+                                        typed_date(typed, document), typed[kIdempotencyKey]};
+  if (typed.has("--payment") && command.payment == 0) fail_with(Exit::usage, "--payment: IDs start at 1");
+  check_for_repeat(context, typed, wire::encode_as<ledger::TransferCommand>(command), true);
+  const auto booked = need(context.cluster().call(command, {Remedy::see_document, document.number}));
+  print_booked_documents(context, booked, "reversed " + format({std::abs(booked.amount), document.currency}));
+  mention_payments_with_reference(context, document, command.reference);
+}
+
+}  // namespace
+
+void mention_other_balances(Context& context, const ledger::Document& document) {
+  constexpr std::size_t kMostMentioned = 5;
+  const OpenDocuments open = read_customer_balance(context.cluster(), {document.number}).value_or(OpenDocuments());
+  std::vector<std::string> words;
+  bool can_offset = false;
+  for (const ledger::OpenDocument& one : open) {
+    if (one.number == document.number)
+      can_offset = !ledger::possible_offsets(one, open).empty();
+    else if (words.size() <= kMostMentioned)
+      words.push_back(words.size() == kMostMentioned
+                          ? "and more"
+                          : who_owes(one.owed, one.currency) + " on " + harmless(one.number));
+  }
+  if (words.empty()) return;
+  std::cerr << "gavel: the same customer " << joined(words)
+            << (can_offset ? ". To offset the balances, run gavel ledger offset " : ". See gavel ledger balance ")
+            << document.number << '\n';
+}
+
+bool offer_deduction(Context& context, const TypedWords& typed, const ledger::Statement& settlement) {
+  const bool is_whole_payout = !typed.has("AMOUNT") && !typed.has("--refund") && !typed.has("--force");
+  const bool is_asked = typed.has("--deduct");
+  if (is_asked && !is_whole_payout)
+    fail_with(Exit::usage, "--deduct pays out all that is left, so omit AMOUNT, --refund and --force");
+  const ledger::OpenDocument own = ledger::as_open_document(settlement);
+  if (!is_whole_payout || own.owed >= 0 || (!is_asked && !needs_confirmation(context))) return false;
+  const auto read = read_customer_balance(context.cluster(), {own.number});
+  const OpenDocuments open = need(is_asked ? read : empty_before_upgrade(read));
+  const auto parts = ledger::possible_offsets(own, open);
+  if (parts.empty()) return false;
+  // A mistyped date or reference must fail before the deduction is booked.
+  const auto payout =
+      ledger::booking_time(settlement.document, typed_date(typed, settlement.document), need(context.cluster().now()))
+          .and_then([&](WallTime time) {
+            return ledger::payment_for(settlement, {.reference = typed["--reference"]}, time);
+          });
+  if (!payout) fail_with(Exit::rejected, payout.error().message);
+  const std::string debts = describe_offsets(parts, own.currency);
+  const std::string rest = format({-own.owed - ledger::sum_of(parts), own.currency});
+  if (!is_asked && !agrees(context, "this consignor owes " + debts + "; deduct it, and pay out " + rest + "?"))
+    return false;
+  book_offsets(context, {own.number, parts}, open);
+  std::cerr << "gavel: deducted " << debts << ", so the payout is " << rest << '\n';
+  return true;
+}
+
+void add_ledger_balances(args::Command& ledger, Context& context) {
+  SaleCommand(ledger, context, show_customer_balance, "balance", "Show what one customer owes or is owed in all sales",
+              "ledger balance --person 17\nledger balance winter-0007")
+      .takes("DOCUMENT", "Show the recipient of this invoice or settlement")
+      .takes("--person ID", "Show this person")
+      .takes("--login NAME", "Show the customer with this account");
+  SaleCommand(ledger, context, offset_customer_balances, "offset",
+              "Set a customer's debts and credits against each other, also across sales",
+              "ledger offset spring-S0001\nledger offset spring-0002 winter-0007")
+      .needs("DOCUMENT", "The number of an invoice or settlement that has a balance")
+      .takes_many("AGAINST", "Use only these documents of the same customer (default: all, oldest first)");
+  takes_idempotency_key(
+      SaleCommand(ledger, context, reverse_transfer, "reverse",
+                  "Reverse a whole payment, refund or payout that bounced or was recorded by mistake",
+                  "ledger reverse winter-0007 --reference 2026-1187\n"
+                  "ledger reverse winter-0007 --payment 42 --date 2026-12-20")
+          .needs("DOCUMENT", "The number of an invoice or settlement that it paid")
+          .takes("--reference TEXT", "Choose the payment with this reference (default: the only payment)")
+          .takes("--payment ID",
+                 "Choose the payment with this ID. If several payments match, the command lists their IDs")
+          .takes("--date DATE", "Book the reversal on this day, such as 2026-12-20 (default: today)"));
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,86 @@
+// One customer's balance across sales, and offsets between their documents.
+import { el } from '../all/dom.js';
+import { confirmed, gavel, verdictOf, whole } from '../all/site.js';
+import { money, t } from '../all/words.js';
+import { edit, tick } from './forms.js';
+import { figures } from './view.js';
+
+/** @import { Api } from '../all/words.js' */
+/** @typedef {Api['DocumentSummary']} Issued @typedef {Api['OpenDocument']} Open */
+
+/** Whether the cluster has not been upgraded far enough for the request. @param {unknown} error */
+export const needsUpgrade = error =>
+  verdictOf(error) === 'needs_upgrade' || /** @type {{code?: string}} */ (error).code === 'request_unknown';
+
+/** @param {{document: string} | {person: number}} customer @returns {Promise<Open[]>} */
+export const readBalance = customer =>
+  whole('/api/ledger/balance', 'documents', 'after', customer).then(
+    all => all.documents,
+    error => (needsUpgrade(error) || verdictOf(error) === 'not_open' ? [] : Promise.reject(error)),
+  );
+
+const sizeOf = (/** @type {Pick<Open, 'owed' | 'currency'>} */ { owed, currency }) =>
+  money({ minor: Math.abs(owed), currency }, true);
+const directionOf = (/** @type {number} */ owed) => (owed < 0 ? t('The house owes') : t('The customer owes'));
+const describe = (/** @type {Open} */ one) => `${one.number}: ${directionOf(one.owed)} ${sizeOf(one)}`;
+
+/** One total for each currency. @param {Open[]} open @returns {[string, string][]} */
+const totalsOf = open =>
+  [...new Set(open.map(one => one.currency))].map(currency => {
+    const owed = open.reduce((sum, one) => sum + (one.currency === currency ? one.owed : 0), 0);
+    return [directionOf(owed), sizeOf({ owed, currency })];
+  });
+
+/** @param {Open[]} open */
+export const balanceFigures = open => open.length > 0 && figures(totalsOf(open));
+
+/** The documents that are open in the other direction. @param {Issued} one @param {Open[]} open */
+export function opposites({ number }, open) {
+  const own = open.find(other => other.number === number);
+  return open.filter(other => own?.currency === other.currency && own.owed * other.owed < 0);
+}
+
+/** Spreads the document's balance over `others`, oldest first. @param {Issued} one @param {Open[]} others */
+export function offsetParts(one, others) {
+  let left = Math.abs(one.balance.minor);
+  return others.flatMap(other => {
+    const amount = Math.min(left, Math.abs(other.owed));
+    left -= amount;
+    return amount ? [{ document: other.number, amount }] : [];
+  });
+}
+
+/** @param {Issued} one @param {Open[]} others */
+export const bookOffset = (one, others) =>
+  gavel.command('/api/ledger/offsets', { document: one.number, against: offsetParts(one, others) });
+
+/** Lists the customer's other open documents in a dialog. @param {Issued} one @param {Open[]} open */
+export function otherBalances({ number }, open) {
+  const others = open.filter(other => other.number !== number);
+  if (!others.length) return undefined;
+  return el('div', el('b', t('Other open documents')), ...others.map(other => el('p', describe(other))));
+}
+
+/** Shows the whole balance of the document's recipient, and offers to offset the document. @param {Issued} one */
+export async function showBalance(one) {
+  const open = await readBalance({ document: one.number });
+  const title = `${t('Offset')}: ${one.number}`;
+  const choices = opposites(one, open).map(other => ({ other, box: tick(describe(other), true) }));
+  const summary = [
+    ...open.filter(other => !choices.some(choice => choice.other === other)).map(other => el('p', describe(other))),
+    ...choices.map(choice => choice.box.element),
+    ...totalsOf(open).map(total => el('p', el('b', `${t('Total')}: ${total.join(' ')}`))),
+  ];
+  if (!choices.length)
+    return confirmed(
+      title,
+      [...summary, el('p', t('This customer has no balance in the other direction.'))],
+      t('Done'),
+    );
+  const book = () => {
+    const chosen = choices.filter(choice => choice.box.read()).map(choice => choice.other);
+    if (!chosen.length) throw new Error(t('Select at least one document.'));
+    return bookOffset(one, chosen);
+  };
+  return edit(title, {}, book, { action: t('Offset'), about: el('div.stack', ...summary) });
+}
