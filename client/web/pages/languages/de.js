@@ -893,6 +893,7 @@ export default {
   'Or find by name': 'Oder nach Namen suchen',
   'No bidder in this sale has that name.': 'In dieser Auktion hat kein Bieter diesen Namen.',
   'Type more of the name to see the others.': 'Geben Sie mehr vom Namen ein, um weitere zu sehen.',
+  'Offsets work once every node is upgraded.': 'Verrechnen ist möglich, sobald alle Knoten aktualisiert sind.',
   'Offset balances': 'Salden verrechnet',
   'Reversed a payment': 'Zahlung zurückgebucht',
   'Deduct {0} now, and pay out {1}': '{0} jetzt abziehen und {1} auszahlen',

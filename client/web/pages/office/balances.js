@@ -16,7 +16,9 @@ export const needsUpgrade = error =>
 export const readBalance = customer =>
   whole('/api/ledger/balance', 'documents', 'after', customer).then(
     all => all.documents,
-    error => (needsUpgrade(error) || verdictOf(error) === 'not_open' ? [] : Promise.reject(error)),
+    // A node of version 1.2.0 calls a query that it does not know malformed.
+    error =>
+      needsUpgrade(error) || verdictOf(error) === 'not_open' || error.code === 'malformed' ? [] : Promise.reject(error),
   );
 
 const sizeOf = (/** @type {Pick<Open, 'owed' | 'currency'>} */ { owed, currency }) =>
@@ -52,7 +54,11 @@ export function offsetParts(one, others) {
 
 /** @param {Issued} one @param {Open[]} others */
 export const bookOffset = (one, others) =>
-  gavel.command('/api/ledger/offsets', { document: one.number, against: offsetParts(one, others) });
+  gavel
+    .command('/api/ledger/offsets', { document: one.number, against: offsetParts(one, others) })
+    .catch(error =>
+      Promise.reject(needsUpgrade(error) ? new Error(t('Offsets work once every node is upgraded.')) : error),
+    );
 
 /** Lists the customer's other open documents in a dialog. @param {Issued} one @param {Open[]} open */
 export function otherBalances({ number }, open) {
