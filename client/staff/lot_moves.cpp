@@ -150,7 +150,7 @@ cli::ClusterResult<handover::LotMove> LotMover::recall(const std::string& lot) {
   return cli::fail(cli::ErrorKind::rejected, "cannot recall lot " + now.lot + ": " + cli::harmless(now.reason));
 }
 
-cli::ClusterResult<bool> publish_without_moved_lots(cli::Cluster& cluster, cli::RemoteSale& draft) {
+cli::ClusterResult<PublishedDraft> publish_without_moved_lots(cli::Cluster& cluster, cli::RemoteSale& draft) {
   const auto view = draft.view();
   if (!view) return cli::fail(view.error());
   const auto moves = LotMover(cluster, draft).list();
@@ -159,16 +159,18 @@ cli::ClusterResult<bool> publish_without_moved_lots(cli::Cluster& cluster, cli::
   for (const handover::LotMove& one : *moves)
     if (is_away(one.state) && !one.to.sale.empty()) edit.remove.push_back(one.lot);
   if (!edit.remove.empty()) {
-    // A sale that is published, or in which bidding has begun, refuses this permanently and keeps the lots.
-    const auto removed = draft.call(edit);
-    if (!removed &&
-        (removed.error().code == "edit_conflict"_code || removed.error().kind == cli::ErrorKind::unavailable ||
-         removed.error().kind == cli::ErrorKind::unknown || removed.error().kind == cli::ErrorKind::interrupted))
-      return cli::fail(removed.error());
+    if (const auto removed = draft.call(edit); !removed) {
+      // These refusals are permanent, so they must not prevent publishing.
+      const std::string& code = removed.error().code;
+      const bool must_stay = code == "sale_published"_code || code == "sale_has_bids"_code ||
+                             code == "lot_has_bids"_code || code == "unknown_lot"_code || draft.listed().archived;
+      if (!must_stay) return cli::fail(removed.error());
+      edit.remove.clear();
+    }
   }
   const auto published = cluster.call(directory::PublishSale{draft.id()}, {cli::Remedy::see_sales});
   if (!published) return cli::fail(published.error());
-  return published->changed;
+  return PublishedDraft{published->changed, edit.remove.size()};
 }
 
 }  // namespace gavel::staff

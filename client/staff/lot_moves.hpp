@@ -44,8 +44,12 @@ class LotMover {
   bool needs_upgrade_ = false;
 };
 
-/// Publishes a draft, without the lots that have moved to another sale. Returns false if it was already published.
-cli::ClusterResult<bool> publish_without_moved_lots(cli::Cluster& cluster, cli::RemoteSale& draft);
+struct PublishedDraft {
+  bool changed = false;  ///< False if the sale was already published.
+  std::size_t deleted = 0;
+};
+/// Deletes the lots that have moved to another sale, unless bidding has begun, and publishes the draft.
+cli::ClusterResult<PublishedDraft> publish_without_moved_lots(cli::Cluster& cluster, cli::RemoteSale& draft);
 
 /// Waits briefly before the next query of a poll.
 void pause_polling(cli::Cluster& cluster);

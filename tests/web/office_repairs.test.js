@@ -90,7 +90,8 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(page, 'Credit: winter-0002');
     await submit(page, { Reason: 'Not paid' });
     assert.deepEqual(await admin.post(`${winter}/bill`, {}), { issued: false });
-    await fillIn(page, 'Record payment: winter-0001', { Amount: '2000', 'Accept an overpayment': true });
+    await Promise.all([fillIn(page, 'Record payment: winter-0001', { Amount: '2000', 'Accept an overpayment': true }),
+      shows(page, 'dialog', '10 times as much').then(() => press(page, 'Confirm'))]);
     assert.equal(await balanceOf('winter-0001'), -180000);
     await fillIn(page, 'Reverse: winter-0001');
     await fillIn(page, 'Write off: winter-0001', { Reason: 'A slip' });

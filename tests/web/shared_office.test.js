@@ -75,7 +75,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   for (const [screen, button, label, change, show] of [
     ['sales/draft/lots', 'Edit: Lot 1', 'Category', 'lot correct draft/1 --maker kept --category', 'lot show draft/1'],
     ['sales/winter/overview', 'Edit viewing and collection', 'Viewing', 'sale set winter --collection kept --viewing', 'sale show winter'],
-    ['people/1', 'Edit', 'City', 'person set 1 --street kept --city', 'person show 1'],
+    ['people/1', 'Edit', 'City', 'person set 1 --company kept --city', 'person show 1'],
     ['settings', 'Edit invoice details', 'Legal name', 'ledger house --address kept --name', 'ledger house'],
     ['settings', 'Edit branding', 'Name', 'cluster profile --tagline kept --name', 'cluster profile'],
   ]) await claim(`"${button}" shows a conflict before it replaces it, and keeps an unrelated change`, async () => {
@@ -106,6 +106,10 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     assert.doesNotMatch(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, history.state])), /coffer/);
     await page.context().clearCookies();
     await answer('Save');
+    await shows(page, 'dialog', 'log in again as office');
+    await answer('Cancel');
+    await shows(page, 'dialog h2', 'Discard your changes?');
+    await answer('Cancel');
     await shows(page, 'dialog', 'log in again as office');
     await submit(page, { Password: password });
     await submit(page);
@@ -166,7 +170,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     for (const path of ['account', 'sales/winter', 'sales/winter/lots/1']) {
       await phone.goto(`${url}/${path}`, { waitUntil: 'networkidle' });
       await shows(phone, '.st:visible', 'Leading, reserve not met');
-      await look(phone, `shared-${path.split('/').at(-1)}`);
+      if (path === 'sales/winter') await look(phone, 'shared-catalogue');
       await phone.context().setOffline(true);
       await shows(phone, '.st:visible', 'Status unknown');
       assert.doesNotMatch(await phone.locator('body').innerText(), /Leading/);

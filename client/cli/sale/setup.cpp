@@ -206,9 +206,12 @@ void set_sale(Context& context, const TypedWords& typed) {
 
 void publish_sale(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
-  const bool changed = need(staff::publish_without_moved_lots(context.cluster(), opened.sale));
-  context.output().record(sale_row(opened.sale.view().value_or(opened.view)).row,
-                          changed ? "published sale " + opened.id() : "sale " + opened.id() + " is already published");
+  const auto [changed, deleted] = need(staff::publish_without_moved_lots(context.cluster(), opened.sale));
+  const std::string note =
+      deleted == 0 ? "" : ". Lots that had moved to another sale and were deleted here: " + std::to_string(deleted);
+  context.output().record(
+      sale_row(opened.sale.view().value_or(opened.view)).row,
+      changed ? "published sale " + opened.id() + note : "sale " + opened.id() + " is already published");
 }
 
 Row archived_sale_row(const std::string& id, const ArchiveCards& cards) {

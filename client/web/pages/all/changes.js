@@ -59,7 +59,8 @@ export function wordsIn(element) {
  * Returns a function that combines a form's values with the current ones. Fields that the user has not edited get their
  * current values. If someone else has changed an edited field, the function fails until the user has read that change.
  * @template {Record<string, unknown>} Values
- * @param {Values} seen @param {boolean} [together] treats all fields as edited, because they make sense only together
+ * @param {Values} seen
+ * @param {boolean | RegExp[]} [together] all fields, or those whose names match one pattern, count as one value
  * @returns {(typed: Values, current: Values, describe: (name: string) => string) => Values}
  */
 export function fieldMerger(seen, together = false) {
@@ -67,7 +68,9 @@ export function fieldMerger(seen, together = false) {
   /** A user who returns to the first value of such a field wants that value. @type {Set<string>} */
   const contested = new Set();
   return (typed, current, describe) => {
-    const edited = Object.keys(typed).filter(name => together || contested.has(name) || !same(typed[name], seen[name]));
+    const changed = Object.keys(typed).filter(name => contested.has(name) || !same(typed[name], seen[name]));
+    const groups = together === true ? [/./] : (together || []).filter(group => changed.some(name => group.test(name)));
+    const edited = Object.keys(typed).filter(name => changed.includes(name) || groups.some(group => group.test(name)));
     const conflicts = edited.filter(
       name => name in current && !same(current[name], seen[name]) && !same(current[name], typed[name]),
     );

@@ -133,13 +133,13 @@ export function logInAgain(name) {
   const secondFactor = set(el('div'), { hidden: '' });
   return ask(
     t('Your login has ended.'),
-    [el('p.renewal', t('To keep what you typed, log in again as {0}.', name)), passwordField(), secondFactor],
+    [el('p', t('To keep what you typed, log in again as {0}.', name)), passwordField(), secondFactor],
     t('Log in'),
     async ({ password, code = '' }) => {
       try {
         const remember = Boolean(account.me?.remembered_use);
         const me = await gavel.signIn({ name, password, code: code.trim(), remember, device: device() });
-        await become(me, false, !account.me);
+        await become(me, false, false);
       } catch (error) {
         showCodeIfNeeded(secondFactor, error);
         throw error;

@@ -89,7 +89,7 @@ export const nameOf = terms => [
 export function standingOf({ fate, view, highest }, isCurrent) {
   if (['outbid', 'waits'].includes(fate) && highest === 0) return el('span.st.out', t('Bid voided'));
   if (fate === 'leads' && !isCurrent) return el('span.st.watch', t('Status unknown'));
-  if (fate === 'leads' && view.reserve === 'not_met') return el('span.st.move.long', t('Leading, reserve not met'));
+  if (fate === 'leads' && view.reserve === 'not_met') return el('span.st.move.wraps', t('Leading, reserve not met'));
   const [shape, word] = {
     waits: ['watch', t('Bid placed')],
     leads: ['lead', t('Leading')],

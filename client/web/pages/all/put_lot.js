@@ -1,4 +1,5 @@
 // Adds or corrects one lot while other staff may be editing the same catalogue.
+import { same } from './changes.js';
 import { gavel } from './site.js';
 import { t } from './words.js';
 
@@ -18,6 +19,8 @@ export async function putLot(api, number, change, reason, added) {
     const found = await gavel
       .get(`${api}/catalogue`, { lot: number, alone: true })
       .catch(error => (!change && error.status === 404 ? null : Promise.reject(error)));
+    // An earlier attempt may have added the lot without a response.
+    if (added && found && same({ ...found.lots[0].terms, ...added }, found.lots[0].terms)) return found.lots[0].terms;
     if (!change && found) throw new Error(t('Lot {0} already exists. Choose another number.', number));
     const lot = change ? change(found.lots[0].terms, found.ids[0]) : added;
     try {

@@ -3,7 +3,7 @@ import { stateCheck } from './changes.js';
 import { checkbox, el, field } from './dom.js';
 import { PaddleNames } from './paddles.js';
 import { ask, gavel, isStaff } from './site.js';
-import { checkAmount } from './slips.js';
+import { checkPrice } from './slips.js';
 import { bareAmount, money, priceIn, t } from './words.js';
 
 /** @import { Api } from './words.js' */
@@ -46,7 +46,7 @@ export function correctResult(api, view) {
     ],
     t('Confirm'),
     async typed => {
-      if (!typed.unsold) await checkAmount(t('Hammer price'), priceIn(typed.price, price.currency), price.minor);
+      if (!typed.unsold) await checkPrice(t('Hammer price'), priceIn(typed.price, price.currency), price.minor);
       checkState((await gavel.get(`${api}/catalogue`, { lot, alone: true })).lots[0].view);
       await gavel.command(`${api}/results`, {
         results: [

@@ -58,7 +58,8 @@ export async function checkLogin() {
     .catch(error => (['no_session', 'not_open'].includes(verdictOf(error)) ? null : undefined));
   if (before !== changes) return;
   clearTimeout(nextCheck);
-  if (me === null && !account.isLeaving && ((await account.renew()) || before !== changes)) return;
+  const isLost = me !== undefined && me?.account !== account.me?.account && !account.isLeaving;
+  if (isLost && ((await account.renew()) || before !== changes)) return;
   if (me === undefined) nextCheck = setTimeout(checkLogin, 5000);
   if (me && !me.remembered_use) gavel.command('/api/account/stay').catch(explain);
   if (isKnown && (me === undefined || summaryOf(me) === summaryOf(account.me))) return;
@@ -86,7 +87,7 @@ export async function recognise() {
 /** As wordsFor, and a login that has ended is forgotten. @param {unknown} error */
 export function explain(error) {
   // Without a login, a draft sale does not exist.
-  if (['no_session', 'unknown_sale'].includes(verdictOf(error)) && (account.me || account.hasEnded)) void checkLogin();
+  if (['no_session', 'unknown_sale'].includes(verdictOf(error)) && account.me) void checkLogin();
   return wordsFor(error);
 }
 

@@ -6,7 +6,7 @@ import { money, number, t } from './words.js';
 /** @import { Api } from './words.js' */
 
 /** One digit too many or too few changes an amount by this factor. */
-export const SLIP_FACTOR = 10;
+const SLIP_FACTOR = 10;
 
 /** Asks about a value that is probably a slip. If the user declines, the form stays open. @param {string} doubt */
 export async function doubleCheck(doubt) {
@@ -25,6 +25,16 @@ export async function checkAmount(label, typed, usual, factor = SLIP_FACTOR) {
         money({ ...typed, minor: usual }),
       ),
     );
+}
+
+/**
+ * Also asks about a price far below its former value.
+ * @param {string} label @param {Api['Money']} typed @param {number} former @param {number} [usual] for a new price
+ */
+export async function checkPrice(label, typed, former, usual = 0) {
+  await checkAmount(label, typed, former || usual);
+  if (typed.minor > 0 && typed.minor * SLIP_FACTOR <= former)
+    await doubleCheck(t('{0}: {1} is far below {2}.', label, money(typed), money({ ...typed, minor: former })));
 }
 
 /**

@@ -1,5 +1,6 @@
 // Protects typed work from Escape, from leaving the page and from the end of a login. Computers are shared, so nothing is
-// stored in the browser. Dialogs are watched automatically. Elsewhere, data-unsaved="true" marks unsaved work.
+// stored in the browser. Dialogs are watched automatically. Elsewhere, data-unsaved="true" marks unsaved work,
+// and "saving" marks work that only a reload would lose.
 import { el, fill } from './dom.js';
 import { logInAgain } from './login.js';
 import { account, confirmed, notice } from './site.js';
@@ -47,11 +48,19 @@ function askBeforeClosing(event) {
   void mayDiscard().then(yes => yes && dialog.close());
 }
 
-/** Only the account that opened a form can continue it. */
+/** Only the account that opened a form can continue it. Anyone else can only discard it. */
 async function renewForWork() {
   const forms = openForms();
-  const name = forms[0]?.dataset.account ?? (hasUnsavedWork() && account.me?.account);
-  if (!name || !(await logInAgain(name))) return false;
+  const name = (forms.length > 0 || hasUnsavedWork()) && account.me?.account;
+  if (!name) return false;
+  document.body.classList.add('locked');
+  let isRenewed = await logInAgain(name);
+  while (!isRenewed && hasUnsavedWork() && !(await mayDiscard())) isRenewed = await logInAgain(name);
+  document.body.classList.remove('locked');
+  if (!isRenewed) {
+    for (const dialog of forms) dialog.close();
+    return false;
+  }
   const words = t('You are logged in again. You can now save your changes.');
   const alert = forms.at(-1)?.querySelector('[role=alert]');
   if (alert) fill(alert, el('span.quiet', words));
@@ -66,6 +75,9 @@ export function protectTypedWork() {
   // A page cannot stop a repeated `cancel` event, so the key is caught first. A phone's Back button sends only `cancel`.
   addEventListener('keydown', event => event.key === 'Escape' && !event.isComposing && askBeforeClosing(event));
   addEventListener('cancel', askBeforeClosing, { capture: true });
-  addEventListener('beforeunload', event => void (hasUnsavedWork() && event.preventDefault()));
+  addEventListener(
+    'beforeunload',
+    event => void ((hasUnsavedWork() || document.querySelector('[data-unsaved=saving]')) && event.preventDefault()),
+  );
   account.renew = () => (renewal ??= renewForWork().finally(() => (renewal = undefined)));
 }

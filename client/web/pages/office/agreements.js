@@ -64,7 +64,12 @@ export async function addExtra(sale, seller) {
         await doubleCheck(
           t('The discount of {0} is more than the hammer total of {1}.', sale.money(extra.amount), sale.money(hammer)),
         );
-      else await checkAmount(extra.description, { minor: extra.amount, currency: sale.currency }, hammer);
+      else
+        await checkAmount(
+          extra.description,
+          { minor: extra.amount, currency: sale.currency },
+          hammer || sale.view.hammer,
+        );
       await gavel.command('/api/ledger/extras', { extra: { ...extra, sale: sale.id, party } });
     },
     {

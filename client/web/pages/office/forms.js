@@ -10,7 +10,8 @@ export { doubleCheck };
 
 /**
  * `check` asks about a value that is probably a slip.
- * @template T @typedef {{element: HTMLElement, read: () => T, check?: () => Promise<void>, isRare?: boolean}} Field
+ * @template T
+ * @typedef {{element: HTMLElement, read: () => T, check?: () => Promise<void>, currency?: string, isRare?: boolean}} Field
  */
 /** @template {Record<string, Field<unknown>>} Fields @typedef {{[Key in keyof Fields]: ReturnType<Fields[Key]['read']>}} Values */
 /** @typedef {{action?: string, about?: import('../all/dom.js').Child}} Wording */
@@ -66,7 +67,7 @@ export function amount(label, minor, currency, usual = minor) {
   const field = converted(text(`${label}, ${currency}`, amountText(minor, currency), { inputmode: 'decimal' }), typed =>
     minorIn(label, typed, currency),
   );
-  return { ...field, check: () => checkAmount(label, { minor: field.read(), currency }, usual) };
+  return { ...field, currency, check: () => checkAmount(label, { minor: field.read(), currency }, usual) };
 }
 
 /** @param {string} label @param {number} thousandths */
@@ -115,6 +116,8 @@ export function tick(label, value = false) {
  * @returns {Field<T>}
  */
 export function choice(label, options, value) {
+  // Saving must not replace a stored value that the form does not offer.
+  if (value && !options.some(([key]) => key === value)) options = [...options, [/** @type {T} */ (value), value]];
   const control = /** @type {HTMLSelectElement} */ (
     el(
       'select',
@@ -249,7 +252,7 @@ export function edit(title, fields, save, { action = t('Save'), about, repeatabl
  * @param {string} title @param {Stored} seen @param {() => Promise<NoInfer<Stored>>} read gets the current record
  * @param {(record: Stored) => Fields | Promise<Fields>} fieldsOf
  * @param {(values: Values<Fields>, current: Stored) => unknown} save
- * @param {Wording & {together?: boolean}} [options] `together` never mixes two users' values
+ * @param {Wording & {together?: boolean | RegExp[]}} [options] see fieldMerger
  */
 export async function editRecord(title, seen, read, fieldsOf, save, { together, ...wording } = {}) {
   const fields = await fieldsOf(seen);
@@ -259,6 +262,7 @@ export async function editRecord(title, seen, read, fieldsOf, save, { together, 
     wasSubmitted = true;
     const current = await read();
     const stored = await fieldsOf(current);
+    for (const name in fields) requireUnchanged(fields[name].currency, stored[name]?.currency);
     await save(
       merge(typed, valuesOf(stored), name => wordsIn(stored[name].element)),
       current,

@@ -35,7 +35,10 @@ async function commit(sale, lot, { label, show, read }, input) {
   };
   const current = await sale.current(lot);
   if (!needsReason(current)) await save(current);
-  else await edit(t('Lot {0}', number), { why: reason() }, async ({ why }) => save(await sale.current(lot), why));
+  else if (
+    !(await edit(t('Lot {0}', number), { why: reason() }, async ({ why }) => save(await sale.current(lot), why)))
+  )
+    throw new Error(t('Not saved'));
   input.dataset.shown = show(lot.terms);
   if (input.value === typed) input.value = input.dataset.shown;
   if (lot.terms.number !== number) await screen.reload();
@@ -52,11 +55,15 @@ function cell(element, sale, lot, column) {
   const mark = (/** @type {HTMLInputElement} */ input) =>
     (input.dataset.unsaved = String(input.value !== input.dataset.shown));
   const submit = (/** @type {HTMLInputElement} */ input) => {
-    input.dataset.unsaved = 'false';
+    input.dataset.unsaved = 'saving';
     saving = saving
       .then(() => commit(sale, lot, column, input))
       .then(
-        () => input.removeAttribute('aria-invalid'),
+        () => {
+          input.removeAttribute('aria-invalid');
+          // The user may have typed again during the save.
+          if (mark(input) === 'true' && input !== document.activeElement) submit(input);
+        },
         error => {
           input.setAttribute('aria-invalid', 'true');
           mark(input);

@@ -1,7 +1,7 @@
 // The form that adds or edits a lot.
 import { putLot } from '../all/put_lot.js';
 import { notice } from '../all/site.js';
-import { SLIP_FACTOR, checkAmount, doubleCheck } from '../all/slips.js';
+import { checkPrice } from '../all/slips.js';
 import { t } from '../all/words.js';
 import { nameOf, personFinder, readPeople, searchPeople } from './data.js';
 import {
@@ -15,6 +15,7 @@ import {
   ownRates,
   rare,
   reason,
+  requireUnchanged,
   required,
   text,
   tiers,
@@ -43,15 +44,13 @@ async function checkPrices(sale, before, after) {
     [t('Buy-now price'), before.buy_now, after.buy_now, worth],
     [t('Fair market value'), before.fair_value, after.fair_value, high],
   ];
-  for (const [label, former = 0, minor = 0, other = 0] of prices) {
-    await checkAmount(label, { minor, currency: sale.currency }, former || other);
-    if (minor > 0 && minor * SLIP_FACTOR <= former)
-      await doubleCheck(t('{0}: {1} is far below {2}.', label, sale.money(minor), sale.money(former)));
-  }
+  for (const [label, former = 0, minor = 0, other = 0] of prices)
+    await checkPrice(label, { minor, currency: sale.currency }, former, other);
 }
 
 /** Returns the saved terms. @param {Sale} sale @param {Lot} lot as it was just read @param {Change} change */
 export async function saveLot(sale, lot, change, why = '') {
+  requireUnchanged(sale.currency, lot.terms.start_price.currency);
   await checkPrices(sale, lot.terms, { ...lot.terms, ...change });
   /** @param {Api['LotTerms']} current @param {string} [id] */
   const changed = (current, id) => {

@@ -80,7 +80,9 @@ export function editPerson(title, person, then, further) {
     await then?.(id);
   };
   return person
-    ? editRecord(title, person, () => currentPerson(person), personFields, save)
+    ? editRecord(title, person, () => currentPerson(person), personFields, save, {
+        together: [RegExp(`^(${addressParts.join('|')})$`), /^delivery_/],
+      })
     : edit(title, personFields(undefined, further), save);
 }
 

@@ -123,7 +123,7 @@ async function send(what, fields) {
     tell(whyNot(error));
     if (verdictOf(error) === 'unknown') {
       unanswered = { lot: at, isBid: what === 'bids', highest, since: performance.now() };
-      void readMine(undefined, explain);
+      void readMine(undefined, () => {});
     }
     if (verdictOf(error) === 'no_session') void logIn().then(done => done && say(''));
   } finally {

@@ -147,7 +147,7 @@ function drawHeading(all) {
       isCurrent() &&
       (belowReserve
         ? el(
-            'span.st.move.long',
+            'span.st.move.wraps',
             t('Leading on {0}, reserve not met on {1}', number(count('leads')), number(belowReserve)),
           )
         : el('span.st.lead', t('Leading on {0}', number(count('leads'))))),

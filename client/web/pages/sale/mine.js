@@ -24,18 +24,28 @@ export const mine = {
 let readings = 0;
 /** The latest read of all lots, and the latest that succeeded. */
 let [wholeAsked, wholeRead] = [0, -1];
+let wholeDone = Promise.resolve();
 /** The latest read that has returned each lot. The key '' stands for the totals. @type {Map<string, number>} */
 const readAt = new Map();
 
 /** @param {string[]} [lots] reads only these, once all lots are known @returns {Promise<void>} */
-export async function readMine(lots, onerror = complain) {
-  const [reading, began] = [++readings, performance.now()];
+export function readMine(lots, onerror = complain) {
+  const reading = ++readings;
   if (!lots || lots.length > 50 || wholeRead !== wholeAsked) [lots, wholeAsked] = [undefined, reading];
+  const done = readAndApply(reading, lots, onerror);
+  if (!lots) wholeDone = done;
+  return done;
+}
+
+/** @param {number} reading @param {string[] | undefined} lots @param {(error: unknown) => void} onerror */
+async function readAndApply(reading, lots, onerror) {
+  const began = performance.now();
   /** @type {Api['Mine'] | undefined} */
   const read = account.me
     ? await whole(`${api}/mine`, 'lots', 'from', lots && { lots: String(lots) }).catch(lots ? () => {} : onerror)
     : { paddle: 0, limit: 0, committed: 0, lots: [] };
-  if (reading < wholeAsked) return;
+  // The caller relies on current data, so it waits for the read that has replaced this one.
+  if (reading < wholeAsked) return wholeDone;
   // A node of version 1.1.0 cannot read single lots.
   if (!read) return lots && readMine();
   const isNew = (/** @type {string} */ key) => reading >= (readAt.get(key) ?? 0) && readAt.set(key, reading);

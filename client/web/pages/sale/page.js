@@ -3,7 +3,7 @@ import { lotUrl, saleUrl } from '../all/config.js';
 import { $, el, fill, link, set } from '../all/dom.js';
 import { setTitle, showPaddle, startPage } from '../all/frame.js';
 import { board, follow, id, isCurrent } from '../all/sale.js';
-import { account, complain, explain } from '../all/site.js';
+import { account, complain } from '../all/site.js';
 import { adoptLocalWatchlist, readWatchlist, watchlist } from '../all/watchlist.js';
 import { t } from '../all/words.js';
 import { drawCatalogue, readChoices } from './catalogue.js';
@@ -102,7 +102,7 @@ document.addEventListener(
   () => !document.hidden && account.me && Promise.all([readMine(), refreshWatchlist()]),
 );
 // No event announces a new paddle or limit, or a bid that staff enter for the visitor.
-setInterval(() => !document.hidden && account.me && isCurrent() && readMine(undefined, explain), 30000);
+setInterval(() => !document.hidden && account.me && isCurrent() && readMine(undefined, () => {}), 30000);
 
 startPage(async () => {
   await Promise.all([readMine(), refreshWatchlist()]);

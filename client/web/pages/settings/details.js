@@ -105,8 +105,9 @@ export function detailsForm(person, onsaved, isSaved = false) {
     const values = valuesIn(source);
     return { ...values, email: values.email === savedEmail ? null : values.email };
   };
+  const addresses = [/^billing_/, /^deliver/];
   let seen = read();
-  let merge = fieldMerger(seen);
+  let merge = fieldMerger(seen, addresses);
   form.oninput = () => {
     fill(outcome);
     set(form, { 'data-unsaved': !same(read(), seen) });
@@ -137,7 +138,7 @@ export function detailsForm(person, onsaved, isSaved = false) {
         return;
       }
       seen = { ...typed, email: null };
-      merge = fieldMerger(seen);
+      merge = fieldMerger(seen, addresses);
       await onsaved();
       fill(outcome, el('span.st.lead', t('Saved')));
     } catch (error) {

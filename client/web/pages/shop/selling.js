@@ -2,7 +2,7 @@
 import { fieldMerger } from '../all/changes.js';
 import { $, button, checkbox, el, field, fill, labelled, set } from '../all/dom.js';
 import { account, ask, explain, gavel, notice } from '../all/site.js';
-import { checkAmount } from '../all/slips.js';
+import { checkPrice } from '../all/slips.js';
 import { protectTypedWork } from '../all/unsaved.js';
 import { date, money, priceIn, t } from '../all/words.js';
 import { deliveriesOf, deliveryLines } from './delivery.js';
@@ -129,7 +129,7 @@ async function change(item, listing) {
     t('Save'),
     async ({ price, more, listed: isListed, ...texts }) => {
       const wanted = price ? priceIn(price, item.price.currency) : item.price;
-      await checkAmount(t('Price'), wanted, item.price.minor);
+      await checkPrice(t('Price'), wanted, item.price.minor);
       if (listing) {
         const now = (await listed('/api/shop/managed', 'items', 'from')).find(one => one.id === item.id) ?? item;
         const stored = editableIn(now, (await listingsOf([item])).get(item.id));
