@@ -61,11 +61,10 @@ class RecordParser {
 }  // namespace
 
 Sheet read_csv(const std::string& text, char separator, bool only_top) {
-  const std::string whole = text + '\n';
   SheetBuilder builder;
   builder.begin_sheet({});
   std::size_t number = 0;
-  for (std::string_view rest = whole;
+  for (std::string_view rest = text;
        !rest.empty() && !builder.is_full() && !(only_top && builder.rows() == kMostTitleLines);) {
     // People write 12" vase without quotes around it, so the parser is lenient; the strict one tells where that
     // mattered.
@@ -74,9 +73,10 @@ Sheet read_csv(const std::string& text, char separator, bool only_top) {
     SheetRow& line = lenient.row;
     line.number = number + 1;
     for (; !lenient.ended && !rest.empty(); ++number) {
-      const auto next = rest.substr(0, rest.find('\n') + 1);
+      const auto next = rest.substr(0, std::min(rest.find('\n'), rest.size()) + 1);
       rest.remove_prefix(next.size());
       lenient.feed(next);
+      if (!next.ends_with('\n')) lenient.feed("\n");
       line.has_stray_quote = line.has_stray_quote || !strict.feed(next);
     }
     if (!lenient.ended || (line.has_stray_quote && number > line.number))

@@ -17,18 +17,23 @@
 namespace gavel::sheet {
 namespace {
 
-Result<std::string> converted(Bytes bytes, const std::string& encoding) {
+Result<std::string> converted(BytesView bytes, const std::string& encoding) {
   iconv_t converter = ::iconv_open("UTF-8", encoding.c_str());
   if (reinterpret_cast<std::intptr_t>(converter) == -1)
     return fail("unknown encoding " + encoding + "; run iconv --list to see the valid names");
-  std::string text(4 * bytes.size(), '\0');
-  char* from = bytes.data();
-  char* to = text.data();
+  std::string text;
+  text.reserve(bytes.size());
+  std::array<char, 65'536> piece{};
+  char* from = const_cast<char*>(bytes.data());  // iconv does not write to its input.
   std::size_t left = bytes.size();
-  std::size_t room = text.size();
-  ::iconv(converter, &from, &left, &to, &room);
+  for (bool has_more = left > 0; has_more;) {
+    char* to = piece.data();
+    std::size_t room = piece.size();
+    ::iconv(converter, &from, &left, &to, &room);
+    has_more = left > 0 && errno == E2BIG;
+    text.append(piece.data(), to);
+  }
   ::iconv_close(converter);
-  text.resize(text.size() - room);
   if (left == 0) return text;
   return fail("line " + std::to_string(std::ranges::count(text, '\n') + 1) + " is not " + encoding +
               "; save the file as UTF-8");
@@ -49,6 +54,19 @@ std::string evident_encoding(BytesView bytes) {
       return "UTF-8";
   }
   return {};
+}
+
+/// Like replace_all, but without a second copy of a large file. `with` must not be longer than `what`.
+void shorten_in_place(std::string& text, std::string_view what, std::string_view with) {
+  std::size_t length = std::min(text.find(what), text.size());
+  for (std::size_t at = length; at < text.size();) {
+    const std::size_t from = at + what.size();
+    at = std::min(text.find(what, from), text.size());
+    length += with.copy(text.data() + length, with.size());
+    std::memmove(text.data() + length, text.data() + from, at - from);
+    length += at - from;
+  }
+  text.resize(length);
 }
 
 bool is_printable_ascii(std::string_view text) {
@@ -75,16 +93,14 @@ Result<Bytes> read_file(const std::string& file, std::size_t most) {
 
 Result<Text> decode_text(BytesView bytes, std::string encoding) {
   if (encoding.empty()) encoding = evident_encoding(bytes);
-  auto text = converted(Bytes(bytes), encoding.empty() ? "UTF-8" : encoding);
+  auto text = converted(bytes, encoding.empty() ? "UTF-8" : encoding);
   const bool guessed = !text && encoding.empty();
-  if (guessed) text = converted(Bytes(bytes), "Windows-1252");
+  if (guessed) text = converted(bytes, "Windows-1252");
   if (!text) return fail(text.error().message);
   if (text->find('\0') != std::string::npos) return fail("the file is not a text file");
   if (text->ends_with('\x1a')) text->pop_back();  // the end of a file, under DOS
-  replace_all(*text, "\ufeff", "");
-  replace_all(*text, "\r\r\n", "\n");
-  replace_all(*text, "\r\n", "\n");
-  replace_all(*text, "\r", "\n");
+  shorten_in_place(*text, "\ufeff", "");
+  for (const char* line_end : {"\r\r\n", "\r\n", "\r"}) shorten_in_place(*text, line_end, "\n");
   return Text{*std::move(text), guessed};
 }
 

@@ -331,7 +331,12 @@ Result<Money> parse_money(std::string_view typed, Currency otherwise) {
     currency = *written;
     named = true;
   }
-  return parse_number(trimmed(text.substr(begin, end - begin)), currency, even);
+  const std::string_view number = trimmed(text.substr(begin, end - begin));
+  // In "$1,200", the currency shows that the comma separates thousands.
+  const bool groups_by_comma =
+      named && number.find('.') == std::string_view::npos &&
+      std::string_view("AUD CAD CNY GBP HKD INR MXN NZD SGD USD").find(currency.code()) != std::string_view::npos;
+  return parse_number(number, currency, even || groups_by_comma);
 }
 
 std::string format_amount(Money money) {
