@@ -25,7 +25,8 @@ std::string words_for_result(const SaleBook& book, Paddle paddle, Amount price) 
 /// Checks the results of one command in their order.
 class ResultChecks {
  public:
-  ResultChecks(const SaleBook& book, const EnterResults& command) : book_(book), command_(command) {}
+  ResultChecks(const SaleBook& book, const EnterResults& command, Level level)
+      : book_(book), command_(command), level_(level) {}
 
   Result<void> check(const EnteredResult& result) {
     const auto index = book_.find(result.lot);
@@ -82,7 +83,9 @@ class ResultChecks {
   Result<void> check_price(const Lot& lot, const EnteredResult& result) {
     const std::string remedy = "; check the result, or have an admin override this check";
     const LotTerms& terms = lot.terms();
-    const Amount least = std::max(terms.reserve, terms.kind == Kind::dutch ? terms.floor : terms.start_price.minor);
+    // An auctioneer may open below the start price. The reserve is what the seller has agreed to.
+    const Amount start = terms.reserve > 0 && has(level_, Feature::checked_imports) ? 0 : terms.start_price.minor;
+    const Amount least = std::max(terms.reserve, terms.kind == Kind::dutch ? terms.floor : start);
     if (result.price < least && result.price != lot.record().price)
       return fail("reserve_not_met"_code,
                   money(result.price) + " is below the reserve or start price of " + money(least) + remedy);
@@ -104,6 +107,7 @@ class ResultChecks {
 
   const SaleBook& book_;
   const EnterResults& command_;
+  Level level_;
   std::set<LotIndex> seen_;
   std::map<Paddle, Amount> added_;  ///< What the earlier results add to each buyer's total.
 };
@@ -116,7 +120,7 @@ Reply SaleService::on(const Context& context, const EnterResults& enter, Events&
     return refused("malformed"_code, "send between 1 and " + std::to_string(kMaxResults) + " results at a time");
   if (!knows_its_moves(*book_))
     return refused("move_pending"_code, "the restored sale is still checking which lots have moved; try again");
-  ResultChecks checks(*book_, enter);
+  ResultChecks checks(*book_, enter, context.level);
   for (const EnteredResult& result : enter.results)
     if (const auto checked = checks.check(result); !checked)
       return refused(checked.error().refusal, "cannot record the result of lot " +

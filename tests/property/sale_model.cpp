@@ -285,7 +285,9 @@ class World {
     const EnterResults enter{{{lot.terms.number, buyer, price}}, "on paper", random_.chance(0.7), random_.chance(0.4)};
     const bool sold = lot.state == State::sold;
     if (sold && lot.buyer == buyer && lot.price == price) return house(true, enter);
-    const Amount start = lot.terms.kind == Kind::dutch ? lot.terms.floor : lot.terms.start_price.minor;
+    const Amount start = lot.terms.kind == Kind::dutch ? lot.terms.floor
+                         : lot.terms.reserve > 0       ? 0
+                                                       : lot.terms.start_price.minor;
     bool is_plausible = price >= std::max(start, lot.terms.reserve) || (sold && price == lot.price);
     for (const PaperBid& other : without(lot.that_count(), buyer))
       if (other.amount > price || (other.amount == price && buyer != lot.buyer)) is_plausible = false;

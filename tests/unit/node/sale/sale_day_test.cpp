@@ -91,6 +91,16 @@ TEST_CASE("sale day: a corrected lot stays closed, and its proof says that staff
   CHECK_FALSE(audited_story(room, "1").outcome->entered);
 }
 
+TEST_CASE("sale day: from level 5 on, a result that meets the reserve may be below the start price") {
+  Saleroom room;
+  room.level = GENERATE(Level{4}, Level{5});
+  LotTerms lot = lot_from("1", 100);
+  lot.reserve = 7'000;
+  room.done(PutLot{lot, {}});
+  CHECK(room.ask(sold_to("1", 1, 69)).code == "reserve_not_met");
+  CHECK(room.ask(sold_to("1", 1, 70)).code == (room.level == 4 ? "reserve_not_met" : ""));
+}
+
 TEST_CASE("sale day: results are entered together or not at all, and reveal no maximum bid") {
   Saleroom room;
   open_with_floor_bid(room);
