@@ -76,6 +76,7 @@ constexpr auto kLotFields = std::to_array<LotField>({
      "Set who pays the artist's resale royalty: none (default), buyer or seller"},
     {"lot_suffix", lot_suffix},
     {"no_buy_now", no_buy_now},
+    {"donor", line, &LotTerms::seller},
 });
 
 }  // namespace

@@ -53,6 +53,7 @@ struct SheetRow {
   PackedCells cells = {};
   std::string fault = {};        ///< Why the row cannot be read.
   bool has_stray_quote = false;  ///< A misplaced quote may have joined two cells.
+  bool is_struck = false;        ///< Some of its text is struck through.
 };
 
 struct Sheet {

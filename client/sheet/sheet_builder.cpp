@@ -31,15 +31,13 @@ void SheetBuilder::put(SheetRow& row, std::size_t column, const Cell& cell) {
 void SheetBuilder::add(const SheetRow& row, bool is_hidden, bool is_struck) {
   if (is_full() || (!row.cells.has_values() && row.fault.empty() && too_wide_ == 0)) return;
   Sheet& sheet = sheets_.back();
-  const auto remark = [&](const char* what) {
-    charge(2 * sheet.remarks
-                   .emplace_back("line " + std::to_string(row.number) + what +
-                                 " is still imported; delete it to leave it out")
-                   .capacity());
-  };
   charge(memory_of_row(sheet.lines.emplace_back(row)));
-  if (is_hidden) remark(" is hidden but");
-  if (is_struck) remark(" has struck-through text that");
+  sheet.lines.back().is_struck = is_struck;
+  if (is_hidden) {
+    sheet.remarks.push_back("line " + std::to_string(row.number) +
+                            " is hidden but is still imported; delete it to leave it out");
+    charge(2 * sheet.remarks.back().capacity());
+  }
   if (too_wide_ != 0)
     give_up("line " + std::to_string(too_wide_) + " exceeds the limit of " + std::to_string(kMostColumns) +
             " columns; delete the columns that you do not need");

@@ -4,7 +4,6 @@
 #include "common/wire/ledger/person_ref.hpp"
 
 namespace gavel::staff {
-namespace {
 
 cli::ClusterResult<std::vector<Buyer>> with_records(cli::Cluster& cluster,
                                                     const std::vector<sale::BidderEntry>& entries) {
@@ -23,8 +22,6 @@ cli::ClusterResult<std::vector<Buyer>> with_records(cli::Cluster& cluster,
   for (std::size_t i = 0; i < buyers.size(); ++i) buyers[i].person = std::move(found->at(i));
   return buyers;
 }
-
-}  // namespace
 
 const std::string& Buyer::name() const {
   const people::Details& details = person.details;

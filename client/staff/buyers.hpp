@@ -17,6 +17,9 @@ struct Buyer {
   const std::string& name() const;
 };
 
+/// Leaves out the paddles that are free.
+cli::ClusterResult<std::vector<Buyer>> with_records(cli::Cluster& cluster,
+                                                    const std::vector<sale::BidderEntry>& entries);
 /// All registered bidders, by paddle.
 cli::ClusterResult<std::vector<Buyer>> list_buyers(cli::Cluster& cluster, cli::RemoteSale& sale);
 cli::ClusterResult<Buyer> find_buyer(cli::Cluster& cluster, cli::RemoteSale& sale, sale::Paddle paddle);

@@ -98,7 +98,10 @@ class SaleExporter {
     if (auto read = fetch(type.needs); !read) return read;
     if (type.name == "bids") return make_bids();
     if (!request_.printed) office::name_photos(records_);
+    if (type.name == "bidders" && source_.cluster() != nullptr)
+      if (auto found = identify_bidders(*source_.cluster(), records_.bidders); !found) return found;
     office::Book book = type.make(records_);
+    if (type.name == "bidders") book.columns += " person";
     if (cli::Cluster* cluster = source_.cluster()) name_people(*cluster, book);
     if (book.rows.empty() && !records_.seller.empty())
       return fail(ErrorKind::not_found, "no lot has the seller " + cli::harmless(records_.seller));

@@ -1,5 +1,7 @@
 #include "client/staff/imports.hpp"
 
+#include "client/staff/imported_payees.hpp"
+
 namespace gavel::staff {
 namespace {
 
@@ -53,7 +55,8 @@ ClusterResult<void> import_people(cli::Cluster& cluster, office::PeoplePlan plan
                                   const Progress& progress) {
   if (!plan.can_be_imported()) return not_ready_to_import();
   plan.drop_bad_lines();
-  if (auto saved = save_people(cluster, plan.lines, progress); !saved || !registrar) return saved;
+  if (auto saved = save_people(cluster, plan.lines, progress); !saved) return saved;
+  if (auto saved = save_payee_details(cluster, plan.lines, progress); !saved || !registrar) return saved;
   return registrar->add_all(std::move(plan.lines), progress);
 }
 

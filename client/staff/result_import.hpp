@@ -20,14 +20,17 @@ struct PlannedResult {
   bool unchanged = false;
   std::string problem = {};
   GAVEL_FIELDS(row, lot, title, price, paddle, buyer, unchanged, problem);
+
+  bool is_new() const { return problem.empty() && !unchanged; }
 };
 using PlannedResults = std::vector<PlannedResult>;
 
-/// `options` has no results. Only the first of the sale's refusals are reported.
+/// `options` has no results.
 cli::ClusterResult<PlannedResults> plan_results(cli::Cluster& cluster, cli::RemoteSale& sale,
                                                 const office::ResultSheet& file, const sale::EnterResults& options);
-/// Records nothing if a row has a problem.
+/// Records nothing if a row has a problem, unless `skip_bad` is set.
 cli::ClusterResult<void> import_results(cli::RemoteSale& sale, const PlannedResults& plan,
-                                        const sale::EnterResults& options, const Progress& progress = {});
+                                        const sale::EnterResults& options, bool skip_bad,
+                                        const Progress& progress = {});
 
 }  // namespace gavel::staff

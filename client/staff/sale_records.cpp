@@ -1,9 +1,11 @@
 #include "client/staff/sale_records.hpp"
 
+#include <algorithm>
 #include <map>
 #include <utility>
 
 #include "client/remote/people_queries.hpp"
+#include "client/staff/buyers.hpp"
 
 namespace gavel::staff {
 
@@ -75,6 +77,15 @@ void name_people(cli::Cluster& cluster, office::Book& book) {
     if (details.name.empty() && details.company.empty()) continue;
     for (cli::Row* cell : cells[refs[i].id]) *cell = details.name.empty() ? details.company : details.name;
   }
+}
+
+cli::ClusterResult<void> identify_bidders(cli::Cluster& cluster, std::vector<sale::BidderEntry>& bidders) {
+  const auto buyers = with_records(cluster, bidders);
+  if (!buyers && (buyers.error().kind == cli::ErrorKind::not_allowed || cli::needs_upgrade(buyers.error()))) return {};
+  if (!buyers) return cli::fail(buyers.error());
+  for (const Buyer& buyer : *buyers)
+    std::ranges::lower_bound(bidders, buyer.entry.paddle, {}, &sale::BidderEntry::paddle)->person = buyer.person.id;
+  return {};
 }
 
 void name_bidders(cli::Cluster& cluster, std::vector<sale::BidderEntry>& bidders) {

@@ -22,4 +22,7 @@ void name_people(cli::Cluster& cluster, office::Book& book);
 /// The same for the bidders from which a book is going to be made.
 void name_bidders(cli::Cluster& cluster, std::vector<sale::BidderEntry>& bidders);
 
+/// Sets each bidder's `person` to the ID of their current record, if the caller may read it.
+cli::ClusterResult<void> identify_bidders(cli::Cluster& cluster, std::vector<sale::BidderEntry>& bidders);
+
 }  // namespace gavel::staff

@@ -81,6 +81,8 @@ GAVEL_REQUEST(mail::ReportMailTrouble, mail::MailDone, Group::people, needs(Role
               kNotLogged, secret_except("job attempt certain"), kNoRoute);
 GAVEL_REQUEST(mail::RenewMailLease, mail::MailDone, Group::people, needs(Role::owners, "sending e-mail"), kNoSubject,
               kNotLogged, secret_except("job attempt lease"), kNoRoute);
+GAVEL_REQUEST(people::FillBankAccount, people::Saved, Group::people, needs(Role::managers, "changing a bank account"),
+              kNoSubject, log_as("change_bank_account", person_name(request.person)), kAllSecret, kNoRoute);
 GAVEL_REQUEST(people::SetBankAccount, people::Saved, Group::people, needs(Role::managers, "changing a bank account"),
               kNoSubject, log_as("change_bank_account", person_name(request.person)), kAllSecret,
               post("/api/people/bank-account", "Change a consignor's bank account, and notify them (admins only)"));

@@ -1,6 +1,6 @@
 #include "node/people/bank_accounts.hpp"
 
-#include "common/text/text.hpp"
+#include "common/text/bank_details.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/people/bank_accounts.hpp"
 #include "common/wire/people/notices.hpp"
@@ -21,35 +21,6 @@ struct BankAccountRow {
 
 namespace {
 
-/// A number that begins with two letters and two digits is an IBAN, and must pass the check of ISO 13616.
-bool is_mistyped_iban(std::string number) {
-  std::erase(number, ' ');
-  for (char& c : number) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-  const auto letter = [](char c) { return c >= 'A' && c <= 'Z'; };
-  const auto digit = [](char c) { return c >= '0' && c <= '9'; };
-  if (number.size() < 4 || !letter(number[0]) || !letter(number[1]) || !digit(number[2]) || !digit(number[3]))
-    return false;
-  int remainder = 0;
-  for (const char c : number.substr(4) + number.substr(0, 4)) {
-    if (!letter(c) && !digit(c)) return true;
-    remainder = (digit(c) ? remainder * 10 + (c - '0') : remainder * 100 + (c - 'A' + 10)) % 97;
-  }
-  return remainder != 1;
-}
-
-std::optional<Refused> check_bank_account(const BankAccount& account) {
-  if (account == BankAccount{}) return {};
-  if (!is_user_text(account.holder, 1, 140))
-    return Refused{Refusal::bad_field, "enter the account holder as one line of at most 140 bytes", "holder"};
-  if (!is_user_text(account.number, 1, 64))
-    return Refused{Refusal::bad_field, "enter the account number as one line of at most 64 bytes", "number"};
-  if (is_mistyped_iban(account.number))
-    return Refused{Refusal::bad_field, "the IBAN does not match its check digits. Look for a typing error", "number"};
-  if (!is_user_text(account.bank, 0, 64))
-    return Refused{Refusal::bad_field, "enter the bank code as one line of at most 64 bytes", "bank"};
-  return {};
-}
-
 class BankAccounts final : public Part {
  public:
   BankAccounts(SQLite::Database& database, shop::RowSum& sum, const Records& records, mail::Queue& queue)
@@ -59,7 +30,7 @@ class BankAccounts final : public Part {
     if (!wire::claims_to_be<BankCommand>(command)) return {};
     const auto decoded = wire::decode_any<BankCommand>(command, context.level);
     if (!decoded) return {};
-    return wire::encode_any(on(context, std::get<SetBankAccount>(*decoded)));
+    return wire::encode_any(std::visit([&](const auto& one) { return this->on(context, one); }, *decoded));
   }
 
   std::optional<Bytes> query(BytesView question) const override {
@@ -102,6 +73,16 @@ class BankAccounts final : public Part {
 
   void remove(PersonId person) {
     if (const auto row = rows_.find(person)) rows_.remove(*row);
+  }
+
+  Reply on(const Context& context, const FillBankAccount& fill) {
+    const BankAccount stored = account_of(records_.find(fill.person).value_or(Person{}).id).bank_account;
+    if (stored != BankAccount{} && stored != fill.bank_account)
+      return with_code("edit_conflict"_code,
+                       Refused{Refusal::conflict, "person " + std::to_string(fill.person) +
+                                                      " already has a bank account, which an import never replaces. "
+                                                      "Import the file again to complete the other rows"});
+    return on(context, SetBankAccount{fill.person, fill.bank_account});
   }
 
   Reply on(const Context& context, const SetBankAccount& set) {

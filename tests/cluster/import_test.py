@@ -76,6 +76,72 @@ class Samples(sales_test.SaleTest):
         self.assertEqual(Decimal(invoice["total"].split()[0]), sum(hammers.values()) * Decimal("1.25"))
 
 
+class ResultsAndPeople(sales_test.SaleTest):
+    NODES = 1
+
+    def sheet(self, *lines: str) -> str:
+        (self.directory / "sheet.csv").write_text("\n".join(lines))
+        return "sheet.csv"
+
+    def test_results(self) -> None:
+        """every refused result is listed, and the valid ones can be imported without them"""
+        self.typed("sale add winter Winter --currency USD")
+        self.typed("sale import winter " + self.sheet("Lot,Title,Start,Qty", *(f"{lot},Oak chest,50,2" for lot in range(1, 41))))
+        self.typed("person import --sale winter " + self.sheet("Paddle,Name,Email", "1,Ann Lee,a@example.org", "2,Bo Reed,b@example.org"))
+        self.typed("sale register winter --person 1 --limit 250")
+        command = "sale import-results winter --reason Sheets " + self.sheet(
+            "Lot,Title,Hammer (each),Paddle,Buyer,Email", "1,Chest,50,1,Mrs Lee,", "2,,60,1,Bo Reed,b@example.org", "3,Tractor,50,2,,",
+            "4,,50,1,Ann Moss,", "5,,50,2,,", "5,,55,2,,", *(f"{lot},,1,2,," for lot in range(6, 36)), "36,,90,1,,", "37,,70,1,,")
+        self.assertIn("correct 35 lines", self.typed(command, REJECTED))
+        self.typed(command + " --skip-bad-rows")
+        self.assertEqual([(row["lot"], row["hammer"], row["buyer"]) for row in self.exported("results") if row["paddle"]],
+                         [("1", "100.00", "Ann Lee"), ("2", "120.00", "Bo Reed"), ("37", "140.00", "Ann Lee")])
+        self.assertEqual([row["status"] for row in self.data("sale import-results winter results.csv --reason Again")], ["unchanged"] * 3)
+
+        terminal = self.terminal(f"sale import-results winter {self.directory / self.sheet('40,80,2')} --reason Sheets --no-header")
+        for question, answer in ("lot column", "1"), ("price column", "2"), ("paddle column", "3"), ("record 1 result?", "y"):
+            terminal.wait_for(question)
+            terminal.type(answer + "\n")
+        self.assertEqual(terminal.wait_for_end(), 0)
+
+    def test_exports(self) -> None:
+        """the auctioneer's sheet comes back as results, and the catalogue and the bidders go into the next sale unchanged"""
+        self.assertIn("0.19 is less than 1%", self.typed("sale add winter Winter --currency USD --tax 0.19"))
+        self.assertRegex(self.typed("sale start winter --duration soon", USAGE), "^gavel: --duration")
+        self.typed("lot add winter/1 --title 'Sign <b> &amp; post' --start '$1,200'")
+        self.typed("person add --name 'Ann Lee' --email a@example.org --sale winter --paddle 7")
+        [row] = self.exported("auctioneer")
+        self.assertEqual((row["start"], row["hammer"], row["paddle"]), ("1200.00", "", ""))
+        row.update(hammer="1300", paddle="7")
+        self.sheet(",".join(row), ",".join(row.values()))
+        self.assertIn("recorded 1", self.typed("sale import-results winter sheet.csv --reason Room"))
+        for line in ("sale export winter catalogue lots.csv", "sale export winter bidders bidders.xlsx",
+                     "sale add spring Spring --currency USD", "sale import spring lots.csv", "person import bidders.xlsx --sale spring"):
+            self.typed(line)
+        self.assertEqual(self.data("sale export spring catalogue")[0]["title"], "Sign <b> &amp; post")
+        self.assertEqual([(one["paddle"], one["person"]) for one in self.data("sale export spring bidders")], [(7, 1)])
+
+    def test_bank_accounts(self) -> None:
+        """an import fills empty bank accounts by customer number, and replaces none"""
+        first, second = "DE89370400440532013000", "NL91ABNA0417164300"
+        header = "Customer No,Name,Email,IBAN,Commission"
+        self.assertIn("check digits", self.typed("person import " + self.sheet(header, f"C1,Ann,,{first[:-1]}1,"), REJECTED))
+        self.typed("person import " + self.sheet(header, f"C1,Ann,,{first},12%", "C2,Bo,,,", "C3,Cy,c@example.org,,"))
+        command = "person import " + self.sheet(header, f"C1,,,{second},12", f"C2,,,{second},", f",Cy,c@example.org,{second},5")
+        self.assertRegex(self.typed(command), "line 2: the bank account is left out.*\n.*line 4: the bank account is left out")
+        self.assertEqual([self.data(f"person bank {person}")["number"] for person in (1, 2, 3)], [first, second, None])
+        self.assertEqual([self.data(f"person terms {person}")["commission"] for person in (1, 3)], ["12%", None])
+        self.assertIn("3 unchanged", self.typed(command))
+
+        self.sheet(header, f"C3,,,{second},")
+        terminal = self.terminal(f"person import {self.directory}/sheet.csv")
+        terminal.wait_for("import? [y/N]")
+        self.typed(f"person bank 3 --holder Cy --number {first}")
+        terminal.type("y\n")
+        self.assertEqual(terminal.wait_for_end(), REJECTED)
+        self.assertEqual(self.data("person bank 3")["number"], first)
+
+
 class Commands(sales_test.SaleTest):
     def test_preview(self) -> None:
         """an import shows its mapping, stops at an unmapped money column, and gives each failure its exit code"""

@@ -44,4 +44,35 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await fillIn(page, 'Edit', { 'Tax exemption': '' });
     assert.deepEqual((await admin.get('/api/people/invalid-tax')).values, []);
   });
+
+  await claim('only an admin imports bank accounts', async () => {
+    const file = sheet('Customer No,Name,IBAN,Commission', 'C1,Bo Reed,NL91ABNA0417164300,12');
+    await house.gavel('account add cleo --role clerk');
+    const clerk = await house.client(url, 'cleo');
+    const { remarks } = await clerk.post('/api/people/import', { file: file.buffer.toString('base64'), commit: true });
+    assert.equal(remarks.filter(remark => remark.includes('needs an admin')).length, 2);
+    await page.goto(`${url}/office#/people/import`);
+    await page.getByLabel('Drop a spreadsheet').setInputFiles(file);
+    await shows(page, 'td tr', /Bank account ?NL91ABNA0417164300, Bo Reed/);
+    await look(page, 'office-import-bank');
+    await press(page, 'Import');
+    await shows(page, '#notice', 'Rows imported: 1');
+    assert.equal((await house.gavel('person bank 2')).number, 'NL91ABNA0417164300');
+  });
+
+  await claim('two price columns of results need a decision, and passed or bad rows are not sold', async () => {
+    for (const line of ['sale add gala Gala', 'sale register gala --person 2', ...[1, 2, 3].map(lot => `lot add gala/${lot} --title Rug --start 10`)])
+      await house.gavel(line);
+    await page.goto(`${url}/office#/sales/gala/entry`);
+    await page.getByLabel('Import results').setInputFiles(
+      sheet('Lot,Item,Price,Winning Amount,Paddle,Status', '1,Rug,25,400,1,Sold', '2,Rug,25,50,1,Passed', '3,Tractor,25,90,1,Sold'));
+    await shows(page, '.wrong', 'both match');
+    await fillIn(page, 'Choose columns', { 'Winning Amount': 'price' });
+    await fillIn(page, 'Import options', { 'Skip rows': true });
+    await shows(page, 'main', /line 3 has 'Passed'.*Skipped.*Tractor/);
+    await look(page, 'office-results-checked');
+    await press(page, 'Record the results');
+    await shows(page, '#notice', 'Results recorded: 1');
+    assert.deepEqual((await house.gavel('sale export gala results')).flatMap(row => row.hammer_minor ?? []), [40000]);
+  });
 });

@@ -24,6 +24,7 @@ const sentByTasks = {
   '/api/sales/{sale}/lots/{lot}/shop': ['products::ListLot'],
   '/api/sales/{sale}/lots/{lot}/photos': ['files::PutPiece', 'files::FinishPut'],
   '/api/sales/{sale}/cashier/{paddle}': ['ledger::AskBuyerAccount', 'ledger::AskBuyerSales'],
+  '/api/people/import': ['people::FillBankAccount'],
   '/api/people/{person}/export': ['ledger::AskReassignedPaddles'],
   '/api/settings/readiness': ['directory::AskDeployment'],
   '/api/ledger/cards/search': ['cards::AskLatestCardPayments'],

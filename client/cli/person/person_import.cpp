@@ -8,10 +8,10 @@
 #include "client/cli/sale/import_preview.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
-#include "client/office/import/questions.hpp"
 #include "client/office/people/person_columns.hpp"
 #include "client/office/people/person_json.hpp"
 #include "client/remote/people_queries.hpp"
+#include "client/staff/imported_payees.hpp"
 #include "client/staff/imports.hpp"
 
 namespace gavel::cli {
@@ -32,19 +32,7 @@ office::PeoplePlan plan_people(Context& context, const TypedWords& typed, office
   };
   office::PeoplePlan plan = compare();
   if (plan.questions.empty() || typed.has("--yes") || !somebody_is_there(context)) return plan;
-  context.output().list(mapping_of(plan));
-  std::vector<std::string> options;
-  for (; !plan.questions.empty(); plan = compare()) {
-    const office::OpenQuestion& question = plan.questions.front();
-    std::string option =
-        settle_question(context, question, office::prompt_for_column(question, plan), [&](const std::string& answer) {
-          return office::apply_column_answer(question, answer, plan, file, office::person_vocabulary());
-        });
-    if (option.empty()) break;
-    options.push_back(std::move(option));
-  }
-  if (!options.empty())
-    std::cerr << "To skip these questions next time, add: " << harmless(joined(options, " ")) << "\n\n";
+  settle_columns(context, plan, file, office::person_vocabulary(), [&] { plan = compare(); });
   return plan;
 }
 
@@ -79,6 +67,7 @@ void import_people(Context& context, const TypedWords& typed) {
   std::optional<staff::Registrar> registrar;
   if (typed.has("--sale")) registrar = registrar_for(context, opened.emplace(open_sale(context, typed["--sale"])));
   office::PeoplePlan plan = plan_people(context, typed, std::move(file), registrar ? &registrar->bidders() : nullptr);
+  need(staff::plan_payee_details(context.cluster(), plan));
   preview_people(context, plan, registrar.has_value());
   if (!plan.can_be_imported())
     fail_with(Exit::rejected, why_not_imported(typed["FILE"], plan, plan.count(Finding::bad), plan.lines.size()));
@@ -101,25 +90,16 @@ void import_people(Context& context, const TypedWords& typed) {
 }  // namespace
 
 void add_person_import(args::Command& person, Context& context) {
-  std::vector<std::string> fields;
-  for (const auto& field : office::person_vocabulary().fields) fields.emplace_back(field.key);
-  SaleCommand(person, context, import_people, "import",
-              "Import bidders or consignors from a spreadsheet if every row is valid (staff)",
-              "person import consignors.xlsx\nperson import bidders.csv --sale winter --dry-run\n"
-              "person import guests.csv --map \"Card=paddle\" --ignore Table --sale gala")
-      .needs("FILE", "An xlsx, ods, CSV or TSV file")
-      .takes("--sale SALE", "Also register the people for this sale, with the paddles in the file")
-      .flag("--dry-run", "Show the preview and change nothing")
-      .flag("--yes", "Skip the questions and the confirmation")
-      .takes("--map HEADER=FIELD", "Read a column as one of these fields (repeatable): " + joined(fields))
-      .takes("--ignore HEADER", "Leave out a column, by header, position or a pattern with * (repeatable)")
-      .flag("--no-header", "Read the first row as data. Name the columns by position, such as --map 1=name")
-      .flag("--skip-bad-rows", "Import the valid rows, and list the others")
-      .flag("--replace", "Allow a row to turn a stored person into a different one")
-      .takes("--sheet NAME", "Read this sheet of the workbook")
-      .takes("--encoding NAME", "Read the file in this encoding, such as MACINTOSH (default: Unicode or Windows-1252)");
-  for (const char* repeatable : {"--map", "--ignore"})
-    person.find_subcommand("import")->find_option(repeatable)->join('\n');
+  takes_spreadsheet_options(
+      SaleCommand(person, context, import_people, "import",
+                  "Import bidders or consignors from a spreadsheet if every row is valid (staff)",
+                  "person import consignors.xlsx\nperson import bidders.csv --sale winter --dry-run\n"
+                  "person import guests.csv --map \"Card=paddle\" --ignore Table --sale gala")
+          .needs("FILE", "An xlsx, ods, CSV or TSV file")
+          .takes("--sale SALE", "Also register the people for this sale, with the paddles in the file")
+          .flag("--yes", "Skip the questions and the confirmation")
+          .flag("--replace", "Allow a row to turn a stored person into a different one"),
+      office::person_vocabulary());
 }
 
 }  // namespace gavel::cli

@@ -149,7 +149,6 @@ office::CatalogueFile catalogue_file_of(const TypedWords& typed) {
   office::CatalogueFile file = spreadsheet_of(typed, office::lot_vocabulary());
   file.find_picture = pictures_in(picture_folder(typed));
   file.join_rows = typed.has("--join-rows");
-  if (typed.has("--decimal")) file.decimal_mark = typed["--decimal"] == "comma" ? ',' : '.';
   if (typed.has("--number-from")) file.number_from = static_cast<std::uint32_t>(typed.number("--number-from"));
   return file;
 }
@@ -253,12 +252,6 @@ std::string option_for(const office::LotField& field) {
   std::string name = "--" + std::string(field.key);
   std::ranges::replace(name, '_', '-');
   return name;
-}
-
-std::string importable_fields() {
-  std::vector<std::string> keys;
-  for (const auto& field : office::lot_fields()) keys.emplace_back(field.key);
-  return joined(keys);
 }
 
 void takes_fields(SaleCommand& command) {
@@ -370,33 +363,25 @@ void save_picture(Context& context, const TypedWords& typed) {
 }  // namespace
 
 void add_sale_catalogue(const SaleGroups& under, Context& context) {
-  SaleCommand(under.sale, context, import_catalogue, "import",
-              "Import lots from a spreadsheet if every row is valid (admin)",
-              "sale import winter lots.xlsx\nsale import winter lots.csv --dry-run\n"
-              "sale import winter lots.csv --map \"Name=seller\" --ignore \"Sales Tax\"\n"
-              "sale import winter items.csv --number-from 1 --default-start 10")
-      .of_sale()
-      .needs("FILE", "An xlsx, ods, CSV or TSV file")
-      .flag("--dry-run", "Show the preview and change nothing")
-      .flag("--yes", "Skip the questions and the confirmation")
-      .takes("--map HEADER=FIELD", "Read a column as one of these fields (repeatable): " + importable_fields())
-      .takes("--ignore HEADER", "Leave out a column, by header, position or a pattern with * (repeatable)")
-      .flag("--no-header", "Read the first row as data. Name the columns by position, such as --map 1=lot")
-      .flag("--skip-bad-rows", "Import the valid rows, and list the others")
-      .flag("--replace", "Allow a row to turn a stored lot into a different one")
-      .flag("--join-rows", "Join rows with the same lot number into one mixed lot")
-      .takes("--number-from N", "Number the lots in the order of the file, starting at N")
-      .takes("--default-start AMOUNT", "Set the start price of new lots that have no start price or estimate")
-      .takes("--sheet NAME", "Read this sheet of the workbook")
-      .takes("--decimal MARK", "Set the decimal mark if the amounts do not show it")
-      .one_of({"comma", "point"})
-      .takes("--encoding NAME", "Read the file in this encoding, such as MACINTOSH (default: Unicode or Windows-1252)")
-      .takes("--pictures DIRECTORY",
-             "Look for picture files here, and add those that are named after a lot, such as 12A-2.jpg (default: look "
-             "in the directory of FILE)")
-      .takes("--reason TEXT", "Give a public reason for changing lots that are open or have bids");
-  for (const char* repeatable : {"--map", "--ignore"})
-    under.sale.find_subcommand("import")->find_option(repeatable)->join('\n');
+  takes_spreadsheet_options(
+      SaleCommand(under.sale, context, import_catalogue, "import",
+                  "Import lots from a spreadsheet if every row is valid (admin)",
+                  "sale import winter lots.xlsx\nsale import winter lots.csv --dry-run\n"
+                  "sale import winter lots.csv --map \"Name=seller\" --ignore \"Sales Tax\"\n"
+                  "sale import winter items.csv --number-from 1 --default-start 10")
+          .of_sale()
+          .needs("FILE", "An xlsx, ods, CSV or TSV file")
+          .flag("--yes", "Skip the questions and the confirmation")
+          .flag("--replace", "Allow a row to turn a stored lot into a different one")
+          .flag("--join-rows", "Join rows with the same lot number into one mixed lot")
+          .takes("--number-from N", "Number the lots in the order of the file, starting at N")
+          .takes("--default-start AMOUNT", "Set the start price of new lots that have no start price or estimate")
+          .takes(
+              "--pictures DIRECTORY",
+              "Look for picture files here, and add those that are named after a lot, such as 12A-2.jpg (default: look "
+              "in the directory of FILE)")
+          .takes("--reason TEXT", "Give a public reason for changing lots that are open or have bids"),
+      office::lot_vocabulary());
   takes_fields(SaleCommand(
                    under.lot, context, [](Context& in, const TypedWords& typed) { put_lot(in, typed, true); }, "add",
                    "Add one lot to a sale (admin)",

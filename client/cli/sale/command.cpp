@@ -23,6 +23,18 @@ std::string with_examples(const char* about, const char* examples) {
   return text;
 }
 
+/// Spreadsheets and other programs write 19 % as 0.19.
+void warn_of_fractions(const TypedWords& typed) {
+  for (const char* option : {"--tax", "--premium", "--commission", "--hammer", "--payout", "--royalty"}) {
+    if (!typed.words.contains(option)) continue;
+    const std::string rate = typed[option].substr(0, typed[option].find(' '));
+    if ((rate.starts_with("0.") || rate.starts_with("0,")) && rate.find_first_of("123456789") != std::string::npos &&
+        typed[option].find('%') == std::string::npos)
+      std::cerr << "gavel: warning: " << option << " is a percentage, so " << harmless(rate)
+                << " is less than 1%. Write 19 for 19%, or add % if the rate is right\n";
+  }
+}
+
 }  // namespace
 
 sale::Amount TypedWords::amount(const std::string& name, Currency currency) const {
@@ -34,7 +46,8 @@ sale::Amount TypedWords::amount(const std::string& name, Currency currency) cons
 }
 
 Duration TypedWords::duration(const std::string& name) const {
-  return has(name) && words.at(name) != "none" ? duration_option(name, words.at(name)) : Duration{};
+  return has(name) && words.at(name) != "none" ? duration_option(name == "--for" ? "--duration" : name, words.at(name))
+                                               : Duration{};
 }
 
 std::uint64_t TypedWords::number(const std::string& name, std::uint64_t most) const {
@@ -51,8 +64,12 @@ std::uint64_t TypedWords::number(const std::string& name, std::uint64_t most) co
 SaleCommand::SaleCommand(args::Command& under, Context& context, Run run, const char* name, const char* about,
                          const char* examples)
     : app_(under.add_subcommand(name, with_examples(about, examples))) {
-  app_->callback(
-      [&context, run, typed = typed_] { context.action = [&context, run, typed] { run(context, *typed); }; });
+  app_->callback([&context, run, typed = typed_] {
+    context.action = [&context, run, typed] {
+      warn_of_fractions(*typed);
+      run(context, *typed);
+    };
+  });
 }
 
 args::Command& SaleCommand::group(args::Command& under, const char* name, const char* about, const char* examples) {
@@ -79,6 +96,11 @@ SaleCommand& SaleCommand::takes_many(const char* name, const char* about) {
 
 SaleCommand& SaleCommand::one_of(const std::vector<std::string>& words) {
   last_->check(args::IsMember(std::vector<std::string>(words)));
+  return *this;
+}
+
+SaleCommand& SaleCommand::can_repeat() {
+  last_->join('\n');
   return *this;
 }
 

@@ -47,6 +47,8 @@ class SaleCommand {
   SaleCommand& takes_many(const char* name, const char* about);
   /// Of the one that was declared last.
   SaleCommand& one_of(const std::vector<std::string>& words);
+  /// Lets the user repeat the last option. Its values have line breaks between them.
+  SaleCommand& can_repeat();
   SaleCommand& flag(const char* name, const char* about);
   SaleCommand& of_sale() { return needs("SALE", "The sale ID, such as winter"); }
   SaleCommand& of_lot() { return needs("LOT", "The sale and lot number, such as winter/12A"); }

@@ -5,6 +5,7 @@
 
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
+#include "client/office/import/questions.hpp"
 #include "client/print/list_writer.hpp"
 
 namespace gavel::cli {
@@ -44,15 +45,37 @@ SaleRow field_change_row(const office::FieldChange& change) {
 
 }  // namespace
 
-office::CatalogueFile spreadsheet_of(const TypedWords& typed, const office::Vocabulary& vocabulary) {
+void takes_spreadsheet_options(SaleCommand& command, const office::Vocabulary& vocabulary) {
+  std::vector<std::string> fields;
+  for (const office::LotField& field : vocabulary.fields) fields.emplace_back(field.key);
+  command.flag("--dry-run", "Show the preview and change nothing")
+      .takes("--map HEADER=FIELD", "Read a column as one of these fields (repeatable): " + joined(fields))
+      .can_repeat()
+      .takes("--ignore HEADER", "Leave out a column, by header, position or a pattern with * (repeatable)")
+      .can_repeat()
+      .flag("--no-header", "Read the first row as data. Name the columns by position, with --map 1=FIELD and so on")
+      .flag("--skip-bad-rows", "Import the valid rows, and list the others")
+      .takes("--sheet NAME", "Read this sheet of the workbook")
+      .takes("--decimal MARK", "Set the decimal mark if the amounts do not show it")
+      .one_of({"comma", "point"})
+      .takes("--encoding NAME", "Read the file in this encoding, such as MACINTOSH (default: Unicode or Windows-1252)");
+}
+
+office::CatalogueFile spreadsheet_options(const TypedWords& typed, const office::Vocabulary& vocabulary) {
   office::CatalogueFile file{{}, {}, typed["--sheet"], typed["--encoding"]};
   file.no_header = typed.has("--no-header");
   file.skip_bad = typed.has("--skip-bad-rows");
   file.replace = typed.has("--replace");
+  if (typed.has("--decimal")) file.decimal_mark = typed["--decimal"] == "comma" ? ',' : '.';
   // Mappings come last, so that they can make exceptions to an ignored pattern.
   for (std::string& header : sheet::split_at(typed["--ignore"], "\n")) file.choices.push_back({std::move(header)});
   for (const std::string& mapping : sheet::split_at(typed["--map"], "\n"))
     file.choices.push_back(typed_right("--map", office::parse_column_choice(mapping, vocabulary)));
+  return file;
+}
+
+office::CatalogueFile spreadsheet_of(const TypedWords& typed, const office::Vocabulary& vocabulary) {
+  office::CatalogueFile file = spreadsheet_options(typed, vocabulary);
   auto bytes = sheet::read_file(typed["FILE"], kMostOfCatalogue);
   if (!bytes)
     fail_with(bytes.error().code == ErrorCode::too_large ? Exit::rejected : Exit::not_found, bytes.error().message);
@@ -174,6 +197,23 @@ std::string settle_question(Context& context, const office::OpenQuestion& questi
     std::cerr << harmless(option.error().message) << '\n';
   }
   fail_with(Exit::rejected, "no valid answer; nothing was imported");
+}
+
+void settle_columns(Context& context, const office::ColumnPlan& plan, office::CatalogueFile& file,
+                    const office::Vocabulary& vocabulary, const std::function<void()>& plan_again) {
+  context.output().list(mapping_of(plan));
+  std::vector<std::string> options;
+  for (; !plan.questions.empty(); plan_again()) {
+    const office::OpenQuestion& question = plan.questions.front();
+    std::string option =
+        settle_question(context, question, office::prompt_for_column(question, plan), [&](const std::string& answer) {
+          return office::apply_column_answer(question, answer, plan, file, vocabulary);
+        });
+    if (option.empty()) break;
+    options.push_back(std::move(option));
+  }
+  if (!options.empty())
+    std::cerr << "To skip these questions next time, add: " << harmless(joined(options, " ")) << "\n\n";
 }
 
 }  // namespace gavel::cli

@@ -1,4 +1,4 @@
-// What the imports of lots and of people share: reading the file, the mapping of its columns, and the questions.
+// What the imports of lots, people and results share: reading the file, the mapping of its columns, and the questions.
 #pragma once
 
 #include <functional>
@@ -10,7 +10,11 @@
 
 namespace gavel::cli {
 
-/// Reads FILE and the options that both imports have.
+/// Declares the options that every import has.
+void takes_spreadsheet_options(SaleCommand& command, const office::Vocabulary& vocabulary);
+/// Reads those options and --replace.
+office::CatalogueFile spreadsheet_options(const TypedWords& typed, const office::Vocabulary& vocabulary);
+/// Also reads FILE.
 office::CatalogueFile spreadsheet_of(const TypedWords& typed, const office::Vocabulary& vocabulary);
 
 Section mapping_of(const office::ColumnPlan& plan);
@@ -39,5 +43,9 @@ std::string import_summary(const std::vector<const office::PlannedLine*>& lines)
 /// the question open.
 std::string settle_question(Context& context, const office::OpenQuestion& question, const std::string& prompt,
                             const std::function<Result<std::string>(const std::string& answer)>& apply);
+
+/// Asks the open questions about columns. After each answer, `plan_again` must update `plan` from `file`.
+void settle_columns(Context& context, const office::ColumnPlan& plan, office::CatalogueFile& file,
+                    const office::Vocabulary& vocabulary, const std::function<void()>& plan_again);
 
 }  // namespace gavel::cli

@@ -1,7 +1,9 @@
 // Results that staff enter: lot sell, lot change-result and sale import-results.
 #include "client/cli/ledger/commands.hpp"
+#include "client/cli/sale/import_preview.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
+#include "client/print/list_writer.hpp"
 #include "client/staff/buyers.hpp"
 #include "client/staff/result_import.hpp"
 
@@ -38,29 +40,38 @@ void enter_lot_result(Context& context, const TypedWords& typed) {
   context.output().record(lot_row(opened.id(), lot).row, text);
 }
 
-office::ResultSheet read_typed_results(const TypedWords& typed, Currency currency) {
-  office::CatalogueFile file{.bytes = typed_right("", sheet::read_file(typed["FILE"], kMostResultFileBytes)),
-                             .sheet = typed["--sheet"]};
-  if (typed.has("--decimal")) file.decimal_mark = typed["--decimal"] == "comma" ? ',' : '.';
-  for (const std::string& choice : sheet::split_at(typed["--map"], "\n"))
-    file.choices.push_back(typed_right("--map", office::parse_column_choice(choice, office::result_vocabulary())));
-  for (const std::string& header : sheet::split_at(typed["--ignore"], "\n")) file.choices.push_back({header});
-  office::ResultSheet results = typed_right("", office::read_results(file, currency));
-  if (!results.problem.empty()) fail_with(Exit::usage, harmless(results.problem));
-  return results;
+office::ResultSheet read_typed_results(Context& context, const TypedWords& typed, Currency currency) {
+  office::CatalogueFile file = spreadsheet_options(typed, office::result_vocabulary());
+  file.bytes = typed_right("", sheet::read_file(typed["FILE"], kMostResultFileBytes));
+  office::ResultSheet results;
+  const auto read = [&] { results = typed_right("", office::read_results(file, currency)); };
+  read();
+  if (results.plan.needs_answers() && needs_confirmation(context))
+    settle_columns(context, results.plan, file, office::result_vocabulary(), read);
+  if (context.output().for_people()) {
+    // Scripts read the table of results from stdout.
+    const Section mapping = mapping_of(results.plan);
+    ListWriter writer(std::cerr, mapping, Format::table, false);
+    writer.add(mapping.rows);
+    writer.finish();
+    std::cerr << '\n';
+  }
+  if (!results.plan.needs_answers()) return results;
+  print_remarks(results.plan);
+  fail_with(Exit::usage, "nothing was imported: " + harmless(results.problem));
 }
 
 void import_sale_results(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   const sale::EnterResults options{{}, typed["--reason"], typed.has("--replace"), typed.has("--force")};
-  const auto plan =
-      need(staff::plan_results(context.cluster(), opened.sale, read_typed_results(typed, opened.currency()), options));
+  const office::ResultSheet file = read_typed_results(context, typed, opened.currency());
+  const auto plan = need(staff::plan_results(context.cluster(), opened.sale, file, options));
   Section section =
       sale_section("results", "line lot title price paddle buyer status problem", "the file has no results");
   std::size_t changes = 0;
   std::size_t problems = 0;
   for (const staff::PlannedResult& one : plan) {
-    changes += one.unchanged ? 0 : 1;
+    changes += one.is_new() ? 1 : 0;
     problems += one.problem.empty() ? 0 : 1;
     section.rows.push_back(SaleRow(opened.currency())
                                .count("line", one.row)
@@ -76,13 +87,17 @@ void import_sale_results(Context& context, const TypedWords& typed) {
                                .row);
   }
   context.output().list(section);
-  if (problems > 0)
-    fail_with(Exit::rejected, "nothing was imported; correct " + plural(problems, "line") + " and try again");
+  print_remarks(file.plan);
+  const bool skips = typed.has("--skip-bad-rows") && problems < plan.size();
+  if (problems > 0 && !skips)
+    fail_with(Exit::rejected, "nothing was imported; correct " + plural(problems, "line") + " and try again" +
+                                  (problems < plan.size() ? ". To import the other lines, add: --skip-bad-rows" : ""));
+  if (problems > 0) std::cerr << "gavel: skipping " << plural(problems, "line") << " with errors\n";
   if (typed.has("--dry-run") || changes == 0) return;
   confirm(context, "record " + plural(changes, "result") + "?");
   {
     ProgressLine progress("recording the results");
-    need(staff::import_results(opened.sale, plan, options,
+    need(staff::import_results(opened.sale, plan, options, skips,
                                [&progress](std::size_t done, std::size_t all) { progress.show(done, all); }));
   }
   if (context.output().for_people()) context.output().text("recorded " + plural(changes, "result"));
@@ -109,23 +124,17 @@ void add_sale_results(const SaleGroups& under, Context& context) {
       .flag("--unsold", "Record that the lot was not sold")
       .with_reason()
       .flag("--force", kForce);
-  SaleCommand(under.sale, context, import_sale_results, "import-results",
-              "Import results from bid sheets or a marketplace (clerk or admin)",
-              "sale import-results winter sheets.csv --reason \"Bid sheets\" --dry-run\n"
-              "sale import-results winter report.xlsx --map Realised=price --reason Marketplace")
-      .of_sale()
-      .needs("FILE", "A CSV, xlsx or ods file with the columns lot, price, and paddle or email")
-      .with_reason()
-      .takes("--map HEADER=FIELD", "Read a column as lot, price, paddle, email or name (repeatable)")
-      .takes("--ignore HEADER", "Leave out a column (repeatable)")
-      .takes("--sheet NAME", "Read this sheet of a workbook")
-      .takes("--decimal MARK", "Set the decimal mark of the prices")
-      .one_of({"comma", "point"})
-      .flag("--replace", "Correct lots that are already sold")
-      .flag("--force", kForce)
-      .flag("--dry-run", "Check the file, and record nothing");
-  for (const char* repeatable : {"--map", "--ignore"})
-    under.sale.find_subcommand("import-results")->find_option(repeatable)->join('\n');
+  takes_spreadsheet_options(
+      SaleCommand(under.sale, context, import_sale_results, "import-results",
+                  "Import results from bid sheets or a marketplace (clerk or admin)",
+                  "sale import-results winter sheets.csv --reason \"Bid sheets\" --dry-run\n"
+                  "sale import-results winter report.xlsx --map Amount=price --reason Marketplace")
+          .of_sale()
+          .needs("FILE", "A CSV, xlsx or ods file with the columns lot, price, and paddle or email")
+          .with_reason()
+          .flag("--replace", "Correct lots that are already sold")
+          .flag("--force", kForce),
+      office::result_vocabulary());
 }
 
 }  // namespace gavel::cli

@@ -233,13 +233,17 @@ std::string highest_bids(const sale::Bids& all, Currency currency) {
 }
 
 Book auctioneer_book(const SaleRecords& records) {
-  Book book{"auctioneer", "lot title estimate_low estimate_high start reserve currency absentee_bids"};
+  Book book{"auctioneer", "lot title estimate_low estimate_high start reserve currency absentee_bids hammer paddle"};
   std::map<std::string, std::string> bids;
   for (const auto& [lot, all] : records.bids) bids[lot] = highest_bids(all, records.currency());
   for (const auto& lot : records.lots)
     if (lot.view.state != sale::State::withdrawn)
-      book.rows.push_back(
-          SaleRow(records.currency()).fields(lot.terms, kExported).text("absentee_bids", bids[lot.terms.number]).row);
+      book.rows.push_back(SaleRow(records.currency())
+                              .fields(lot.terms, kExported)
+                              .text("absentee_bids", bids[lot.terms.number])
+                              .text("hammer", {})
+                              .text("paddle", {})
+                              .row);
   return book;
 }
 

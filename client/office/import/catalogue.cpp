@@ -83,7 +83,9 @@ class CatalogueReader {
       out_.next_free_number = std::max(out_.next_free_number, leading + 1);
     }
     out_.skips_bad = file.skip_bad;
-    reading_.converts_html = true;
+    // Gavel's own export has plain text, in which "<b>" is what the user typed.
+    reading_.converts_html = std::ranges::count(out_.columns, "tax_on", &ImportColumn::header) == 0 ||
+                             std::ranges::count(out_.columns, "estimate_low", &ImportColumn::header) == 0;
     for (ImportColumn& column : out_.columns)
       if (file.number_from && column.field && column.field->key.starts_with("lot")) column.field = nullptr;
     lot_ = out_.column_for("lot");
@@ -123,6 +125,9 @@ class CatalogueReader {
       out_.remarks.push_back("skipped " + std::to_string(unfilled) + (unfilled == 1 ? " line" : " lines") +
                              " without lot data");
     if (present_.size() + out_.count(Finding::added) > sale::kMaxLots) return too_many_lots();
+    if (donated_ > 0)
+      out_.remarks.push_back(out_.column_for("donor")->label() + " makes " + std::to_string(donated_) +
+                             (donated_ == 1 ? " new lot" : " new lots") + " donated, so the house keeps the proceeds");
     add_questions();
     out_.pictures = std::move(reading_.pictures);
     for (const auto& [key, entry] : present_) out_.pictures.erase(entry->terms.picture_hash);
@@ -141,6 +146,7 @@ class CatalogueReader {
                     " is in another currency; convert the amounts, or " + out_.how_to_choose(column));
     }
     out_.note_unused_columns();
+    out_.note_struck_rows();
     return {};
   }
 
@@ -154,17 +160,22 @@ class CatalogueReader {
     return texts;
   }
 
+  bool has_value(const SheetRow& line, std::string_view field) const {
+    const std::string text = text_at(line, out_.column_for(field));
+    return !text.empty() && text != "-";
+  }
+
   bool has_numbers() const { return lot_ || file_.number_from; }
   bool has_titles() const { return title_ || out_.column_for("description"); }
 
   void add_questions() {
     if (!has_titles() && (lacks_title_ || !has_numbers()))
-      out_.questions.push_back(
-          {QuestionKind::no_title, "no column has the titles", "name it with --map \"HEADER=title\""});
-    if (!has_numbers())
-      out_.questions.push_back({QuestionKind::no_lot_numbers, "no column has the lot numbers",
-                                "name it with --map \"HEADER=lot\", or number the lots in order with --number-from " +
-                                    std::to_string(out_.next_free_number)});
+      out_.ask_for_column(QuestionKind::no_title, "no column has the titles", "title", kWords);
+    if (!has_numbers()) {
+      out_.ask_for_column(QuestionKind::no_lot_numbers, "no column has the lot numbers", "lot", kNumbers | kCodes);
+      out_.questions.back().remedy +=
+          ", or number the lots in order with --number-from " + std::to_string(out_.next_free_number);
+    }
     if (reading_.needs_decimal_mark)
       out_.questions.push_back({QuestionKind::decimal_mark,
                                 "the file does not show whether its decimal mark is a point or a comma",
@@ -299,12 +310,7 @@ class CatalogueReader {
         reading_.warnings.push_back("the lot number is displayed as " + gavel::quoted(shown) + " but imported as " +
                                     text);
     }
-    LotLabel label = read_lot_label(text);
-    const std::string suffix = text_at(line, out_.column_for("lot_suffix"));
-    if (suffix.empty() || suffix == "-" || suffix == "0") return label;
-    // Lot 1 with the suffix 2 must not become lot 12.
-    const LotLabel whole = read_lot_label(label.number + (suffix.find_first_of(kDigits) == 0 ? "." : "") + suffix);
-    return {whole.number, label.marks + whole.marks};
+    return with_lot_suffix(read_lot_label(text), text_at(line, out_.column_for("lot_suffix")));
   }
 
   std::string check_number(const SheetRow& line, const std::string& number) {
@@ -397,6 +403,7 @@ class CatalogueReader {
     for (const ImportColumn& column : out_.columns) {
       if (!column.field || column.field->key.starts_with("lot") || text_at(line, &column).empty()) continue;
       if (no_buy_now && column.field->key == "buy_now") continue;
+      if (column.field->key == "donor" && has_value(line, "seller")) continue;
       const sale::LotTerms so_far = out.lot;
       const bool is_picture = column.field->type == FieldType::picture;
       const bool lists_photos = is_picture && file_.find_photo;
@@ -409,13 +416,36 @@ class CatalogueReader {
     return changed;
   }
 
+  /// Beside a column of consignors, only the rows that name a donor are donated.
+  bool is_donated(const SheetRow& line) const {
+    return out_.supplies("donor") && !has_value(line, "ownership") && !has_value(line, "seller") &&
+           (has_value(line, "donor") || !out_.supplies("seller"));
+  }
+
+  /// Finds the options that a refused row will need too, so that one refusal names them all.
+  CatalogueLine refused_new_lot(const SheetRow& line, CatalogueLine refused) {
+    if (!has_numbers()) {
+      CatalogueLine scratch = refused;
+      read_cells(line, scratch);
+    }
+    lacks_title_ = lacks_title_ || !has_titles();
+    if (!file_.default_start && !has_value(line, "start") && !has_value(line, "estimate") &&
+        !has_value(line, "estimate_low"))
+      ++without_start_;
+    return refused;
+  }
+
   Result<void> complete(const SheetRow& line, sale::LotTerms& lot) {
     const bool has_start = !text_at(line, out_.column_for("start")).empty();
     const bool needs_default = !has_start && lot.estimate_low == 0;
     if (needs_default && file_.default_start) lot.start_price.minor = *file_.default_start;
     auto completed = complete_new(lot, has_start || (needs_default && file_.default_start));
     lacks_title_ = lacks_title_ || lot.title.empty();
-    if (needs_default && !file_.default_start && !lot.title.empty()) ++without_start_;
+    if (needs_default && !file_.default_start && (!lot.title.empty() || !has_titles())) ++without_start_;
+    if (is_donated(line)) {
+      lot.billing.ownership = sale::Ownership::donated;
+      ++donated_;
+    }
     return completed;
   }
 
@@ -446,7 +476,7 @@ class CatalogueReader {
     out.words = out_.fault_of(line);
     out_.note_missing_cells(line);
     if (out.words.empty()) out.words = check_number(line, out.lot.number);
-    if (!out.words.empty()) return out;
+    if (!out.words.empty()) return has_numbers() ? out : refused_new_lot(line, out);
     const auto known = present_.find(sale::lot_key(out.lot.number));
     const sale::LotEntry* before = known == present_.end() ? nullptr : known->second;
     if (before) out.lot = before->terms;
@@ -456,7 +486,12 @@ class CatalogueReader {
         add_to_list(out.words, read.error().message, "; ");
       if (before && out.lot.description != before->terms.description) add_to_list(changed, "description");
     }
-    if (!out.words.empty()) return out;
+    if (!out.words.empty()) return before ? out : refused_new_lot(line, out);
+    if (before && out.lot.billing.ownership == sale::Ownership::consigned && has_value(line, "donor") &&
+        is_donated(line))
+      reading_.warnings.emplace_back(
+          "the lot stays consigned, so its donor would be paid out; to change that, add a column 'ownership' with the "
+          "value 'donated'");
     if (!label.marks.empty() && out.lot.marks != label.marks && text_at(line, out_.column_for("marks")).empty()) {
       out.lot.marks = label.marks;
       add_to_list(changed, "marks");
@@ -495,6 +530,7 @@ class CatalogueReader {
   Totals all_;
   Totals section_;  ///< Of the lots since the last heading or subtotal.
   std::size_t without_start_ = 0;
+  std::size_t donated_ = 0;
   bool lacks_title_ = false;
   bool have_decimals_ = false;
 };

@@ -119,10 +119,11 @@ Result<ColumnPlan> columns_in(const CatalogueFile& file, const Vocabulary& vocab
     untitled.cells.set(std::max<std::size_t>(UsualWidth(*table).cells, 1) - 1, {});
     table->lines.insert(table->lines.begin(), std::move(untitled));
   } else if (header.evidence == HeaderRow::Evidence::none) {
-    const std::string mappings =
-        vocabulary.main_field == "lot" ? "--map 1=lot --map 2=title --map 3=start" : "--map 1=name --map 2=email";
+    std::string mappings;
+    for (const std::string& field : split_at(vocabulary.usual_fields, " ")) mappings += " --map N=" + field;
     return fail("no header row was found; add a first row that names the columns, or " +
-                advice_for(file.audience, "name them by position, such as --no-header " + mappings,
+                advice_for(file.audience,
+                           "use --no-header" + mappings + ", where each N is the position of that column",
                            "say in the import options that the file has none"));
   }
   return plan_columns(*std::move(table), header, file.choices, file.find_photo != nullptr, vocabulary, file.audience);

@@ -18,7 +18,8 @@ constexpr std::string_view kSynonyms =
     "res "
     "rsv resv rsrv reserv reserved|increment increments inc incr|step steps|quantity qty quant|picture image img photo "
     "pic photograph|"
-    "seller consignor consigner vendor donor|maker artist manufacturer brand author creator designer kuenstler "
+    "seller consignor consigner vendor donor donors einlieferer spender|maker artist manufacturer brand author creator "
+    "designer kuenstler "
     "hersteller|category kategorie|catalogue catalog cat|condition cond zustand zustandsbericht|extension ext|exclude "
     "excluded disable|ref reference|value val wert|marks mark symbol symbols|each ea apiece|premium premiums bp|tax "
     "taxes taxable vat gst hst mwst ust tva iva btw|fee fees|price prices prix";
@@ -58,8 +59,9 @@ constexpr auto kNamingRules = std::to_array<NamingRule>({
     {"fair_value", Match::words, "fmv|fair value|market value|retail value|retail price|verkehrswert",
      "fair market value estimate estimated"},
     {"fair_value", Match::vague_words, "value", "estimate estimated appraised approx"},
-    {"seller", Match::words, "seller|donated by|consigned by", "lot item name"},
+    {"seller", Match::words, "seller|donated by|consigned by|gespendet von", "lot item name"},
     {"seller", Match::vague_words, "source|owner|seller|provided by", "lot item name number id code ref"},
+    {"seller", Match::vague_words, "seller|kd number|kunden number|kunden id", "name company business organization"},
     {"quantity", Match::words, "quantity|number pieces|number items|piece count", "lot item total"},
     {"picture", Match::words, "picture", "lot item product main primary first cover file name url link path 1 01"},
     {"maker", Match::words, "maker|make", "lot item name display"},

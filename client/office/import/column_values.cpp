@@ -36,6 +36,23 @@ bool is_date_pattern(const std::string& pattern) {
   return parts[0] == "9999" ? is_among(parts[2], "9 99") : is_among(parts[0], "9 99") && is_among(parts[2], "99 9999");
 }
 
+/// "5 March 2026" or "Mon, Jan 5, 2026 10:00 AM".
+bool is_written_date(const std::string& text) {
+  bool has_month = false;
+  for (const std::string& written : split_at(text, "0123456789 ,.-/:+")) {
+    const std::string word = bare_word(written);
+    if (is_among(word,
+                 "jan feb mar apr may jun jul aug sep sept oct nov dec january february march april june july august "
+                 "september october november december januar februar maerz mai juni juli oktober dezember"))
+      has_month = true;
+    else if (!word.ends_with("day") &&
+             !is_among(word,
+                       "mon tue wed thu fri sat sun st nd rd th at am pm utc gmt bst cet est edt cst cdt pst pdt"))
+      return false;
+  }
+  return has_month;
+}
+
 bool is_phone_like(const std::string& text, const std::string& pattern) {
   const std::string number = pattern.substr(0, std::min(pattern.find(" x"), pattern.find(" ext")));
   const auto digits = std::ranges::count(number, '9');
@@ -113,7 +130,7 @@ ValueKinds kinds_of(const sheet::Cell& cell) {
                        "yes true ja wahr oui vrai active inactive enabled disabled invited subscribed unsubscribed")
                ? kAnswers
                : kWords;
-  if (is_date_pattern(pattern)) return kDates;
+  if (is_date_pattern(pattern) || ((digits > 4 || pattern.ends_with("-99")) && is_written_date(text))) return kDates;
   if (text.ends_with('%') && consists_of(pattern, "9.,% ")) return kPercentages;
   ValueKinds kinds = numeric_kind(text) | (is_phone_like(text, pattern) ? kPhones : 0);
   if (kinds == 0 && text.find(' ') == std::string::npos) kinds = kCodes;

@@ -36,6 +36,7 @@ class ColumnValues {
   bool is_complete() const { return kinds_.size() >= kSampleSize; }
   /// Whether at least this percentage of the values is of one of the kinds. False if there are no values.
   bool are(ValueKinds kinds, std::size_t percent = 80) const;
+  bool empty() const { return kinds_.empty(); }
   /// The kinds of the first value that is of one of these.
   ValueKinds first_among(ValueKinds kinds) const;
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 
+#include "client/print/output.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::office {
@@ -161,10 +162,21 @@ void settle_rivals(ColumnPlan& plan, const LotField& field) {
       plan.questions.push_back(
           {OpenQuestion::Kind::rival_column,
            best->label() + " and " + column.label() + " both match the field " + std::string(field.key),
-           "leave one out, for example with " + option_for_column(plan.columns, column.index), column.index});
+           "leave out the wrong one with " + option_for_column(plan.columns, best->index) + " or " +
+               option_for_column(plan.columns, column.index),
+           column.index});
     }
     column.unmap();
   }
+}
+
+/// An empty column of lot numbers, titles or names must not hide the column that has them under an unknown header.
+void release_empty_columns(ColumnPlan& plan) {
+  if (std::ranges::none_of(plan.columns, &ImportColumn::is_open)) return;
+  for (ImportColumn& column : plan.columns)
+    if (column.field != nullptr && column.samples.empty() && column.match != Match::mapped &&
+        is_among(std::string(column.field->key), "lot title name"))
+      column.unmap();
 }
 
 void reject_contradicted(ImportColumn& column, const Vocabulary& vocabulary) {
@@ -206,7 +218,7 @@ Result<ColumnChoice> parse_column_choice(const std::string& text, const Vocabula
   const auto equals = text.rfind('=');
   if (equals == std::string::npos || equals == 0)
     return fail("invalid mapping " + gavel::quoted(text) + ": expected HEADER=FIELD, such as " +
-                (vocabulary.main_field == "lot" ? "\"Lo Est=estimate_low\"" : "\"Mobile=phone\""));
+                "\"Column A=" + std::string(vocabulary.main_field) + '"');
   const std::string name = tidied(text.substr(equals + 1), ' ');
   ColumnChoice choice{text.substr(0, equals)};
   if (is_among(bare_word(name), "none ignore")) return choice;
@@ -270,15 +282,36 @@ void ColumnPlan::note_unused_columns() {
   if (!unused.empty()) remarks.push_back("columns that are not imported: " + unused);
 }
 
+void ColumnPlan::note_struck_rows() {
+  for (const SheetRow& row : body())
+    if (row.is_struck)
+      remarks.push_back("line " + std::to_string(row.number) +
+                        " has struck-through text that is still imported; delete it to leave it out");
+}
+
 void ColumnPlan::ask_about(const ImportColumn& column, OpenQuestion::Kind kind, const std::string& problem,
-                           std::string_view field) {
+                           std::string_view fields) {
   // One question about a column is enough.
   if (std::ranges::count(questions, column.index, &OpenQuestion::column) > 0) return;
-  questions.push_back({kind, column.label() + " " + problem,
-                       (kind == OpenQuestion::Kind::guessed_column ? "if that is wrong, use " : "use ") +
-                           option_for_column(columns, column.index, field) + " or " +
-                           option_for_column(columns, column.index),
-                       column.index});
+  std::string remedy = kind == OpenQuestion::Kind::guessed_column ? "if that is wrong, use " : "use ";
+  for (const std::string& field : split_at(fields, " "))
+    remedy += option_for_column(columns, column.index, field) + " or ";
+  remedy += option_for_column(columns, column.index);
+  if (fields == "FIELD") remedy += " (--help lists the fields)";
+  questions.push_back({kind, column.label() + " " + problem, remedy, column.index});
+}
+
+void ColumnPlan::ask_for_column(OpenQuestion::Kind kind, const std::string& problem, const std::string& field,
+                                ValueKinds kinds) {
+  constexpr std::size_t kMostOffered = 4;
+  std::string remedy = "name it with --map \"HEADER=" + field + '"';
+  std::vector<std::string> offered;
+  for (const ImportColumn& column : columns)
+    if (column.is_open() && !column.is_money_term && column.values.are(kinds, 50))
+      offered.push_back(option_for_column(columns, column.index, field));
+  if (!offered.empty() && offered.size() <= kMostOffered)
+    remedy += " (the values would fit " + cli::joined(offered, " or ") + ")";
+  questions.push_back({kind, problem, remedy, 0, field});
 }
 
 std::string ColumnPlan::how_to_choose(const ImportColumn& column, std::string_view field) const {
@@ -295,6 +328,12 @@ const ImportColumn* ColumnPlan::column_for(std::string_view field) const {
   const auto found =
       std::ranges::find_if(columns, [field](const ImportColumn& one) { return one.field && one.field->key == field; });
   return found == columns.end() ? nullptr : &*found;
+}
+
+bool ColumnPlan::supplies(std::string_view field) const {
+  return std::ranges::any_of(columns, [field](const ImportColumn& column) {
+    return column.field != nullptr && column.field->key == field && !column.samples.empty();
+  });
 }
 
 std::vector<std::size_t> ColumnPlan::columns_named(const std::string& header) const {
@@ -316,6 +355,7 @@ Result<ColumnPlan> plan_columns(Sheet table, const HeaderRow& header, const std:
   if (many_pictures) std::ranges::for_each(plan.columns, recognize_further_picture);
   if (auto applied = apply_choices(plan, choices); !applied) return tl::unexpected(applied.error());
   for (ImportColumn& column : plan.columns) reject_contradicted(column, vocabulary);
+  release_empty_columns(plan);
   vocabulary.refine(plan);
   for (const LotField& field : vocabulary.fields)
     if (!(many_pictures && field.type == FieldType::picture) &&

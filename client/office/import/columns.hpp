@@ -1,4 +1,4 @@
-// Finds a table's header row and decides which column supplies which field of a lot or a person. A header
+// Finds a table's header row and decides which column supplies which field of a lot, a person or a result. A header
 // proposes a field, and the values below it can reject it or show that an unknown column matters.
 #pragma once
 
@@ -31,6 +31,7 @@ struct Vocabulary {
   void (*refine)(ColumnPlan& plan);
   /// Adds a question if this column, which has values, must not be dropped or guessed without notice.
   void (*question)(ColumnPlan& plan, const ImportColumn& column);
+  std::string_view usual_fields;  ///< Those to name in advice, separated by spaces.
 };
 const Vocabulary& lot_vocabulary();
 
@@ -82,13 +83,15 @@ struct OpenQuestion {
     no_lot_numbers,
     no_start_price,
     decimal_mark,
-    no_name
+    no_name,
+    no_column  ///< For another field that every row needs.
   };
 
   Kind kind = Kind::guessed_column;
   std::string problem;
   std::string remedy;      ///< The options that settle it.
   std::size_t column = 0;  ///< For the kinds up to rival_column.
+  std::string field = {};  ///< The field that no column has.
 };
 
 struct ColumnPlan {
@@ -107,13 +110,19 @@ struct ColumnPlan {
   void note_missing_cells(const SheetRow& row);
   /// Adds a remark that lists the columns which have values and no field.
   void note_unused_columns();
-  /// `problem` follows the column's label. `field` is the one to suggest.
+  /// Adds a remark for each row that is struck through.
+  void note_struck_rows();
+  /// `problem` follows the column's label. `fields` are the choices to offer, separated by spaces.
   void ask_about(const ImportColumn& column, OpenQuestion::Kind kind, const std::string& problem,
-                 std::string_view field = "FIELD");
+                 std::string_view fields = "FIELD");
+  /// Asks which column has the field, and offers the unused ones whose values are of these kinds.
+  void ask_for_column(OpenQuestion::Kind kind, const std::string& problem, const std::string& field, ValueKinds kinds);
   /// Says how to leave the column out. With a field, says how to map it.
   std::string how_to_choose(const ImportColumn& column, std::string_view field = {}) const;
   bool needs_answers() const;
   const ImportColumn* column_for(std::string_view field) const;
+  /// Whether a column with values has the field.
+  bool supplies(std::string_view field) const;
   /// The indexes of the columns that a ColumnChoice with this header applies to.
   std::vector<std::size_t> columns_named(const std::string& header) const;
 };

@@ -1,5 +1,7 @@
 #include "client/office/import/lot_changes.hpp"
 
+#include <strings.h>
+
 #include <algorithm>
 
 #include "client/office/books/sale_row.hpp"
@@ -53,6 +55,22 @@ bool is_another_lot(const sale::LotTerms& before, const sale::LotTerms& after, b
   // No further word confirms that "Chain" corrects "Chair", or that "Carpet" completes "Car".
   const bool are_single_words = (before.title + title).find(' ') == std::string::npos;
   return has_other_price && (has_other_identity || are_single_words);
+}
+
+bool names_another_lot(std::string title, const sale::LotTerms& lot, std::span<const sale::LotEntry> catalogue) {
+  replace_all(title, "…", "");
+  title.erase(title.find_last_not_of(". ") + 1);
+  if (lot.title.starts_with(title) || is_provisional_name(title) || is_provisional_name(lot.title)) return false;
+  const NameLikeness likeness = compare_names(lot.title, title);
+  if (likeness == NameLikeness::same || without_accents(lot.title).starts_with(without_accents(title))) return false;
+  if (std::ranges::any_of(catalogue, [&](const sale::LotEntry& other) {
+        return (likeness < NameLikeness::corrected || other.terms.title.size() == title.size()) &&
+               ::strncasecmp(other.terms.title.c_str(), title.c_str(), title.size()) == 0;
+      }))
+    return true;
+  return likeness == NameLikeness::different &&
+         compare_names(lot.maker + ' ' + lot.title, title) == NameLikeness::different &&
+         !without_accents(tidied(lot.description, ' ')).starts_with(without_accents(title));
 }
 
 }  // namespace gavel::office

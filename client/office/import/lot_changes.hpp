@@ -15,4 +15,7 @@ std::vector<FieldChange> changes_to_lot(const sale::LotTerms& before, const sale
 bool is_another_lot(const sale::LotTerms& before, const sale::LotTerms& after, bool has_titles,
                     std::span<const sale::LotEntry> catalogue);
 
+/// Whether the title in a row of results is that of another object. A shortened title is not.
+bool names_another_lot(std::string title, const sale::LotTerms& lot, std::span<const sale::LotEntry> catalogue);
+
 }  // namespace gavel::office

@@ -96,8 +96,21 @@ bool has_flags_for_prices(const ImportColumn& column) {
          is_among(column.samples[0] + '/' + column.samples[1], "0/1 1/0");
 }
 
+/// A donor is a seller who gets no proceeds.
+void separate_donors(ColumnPlan& plan, ImportColumn& column) {
+  if (column.field != find_field("seller") || has_word(column.header, "consignor consigner seller vendor") ||
+      !has_word(column.header, "donor donors donorname donated donatedby spender gespendet"))
+    return;
+  if (column.match != Match::mapped)
+    column.field = find_field("donor");
+  else
+    plan.remarks.push_back(column.label() + " is read as the seller, who is paid out; for donated lots, " +
+                           plan.how_to_choose(column, "donor"));
+}
+
 void refine_lot_columns(ColumnPlan& plan) {
   for (ImportColumn& column : plan.columns) {
+    separate_donors(plan, column);
     if (describes_hallmarks(column)) column.unmap();
     if (!has_flags_for_prices(column)) continue;
     column.contradiction = kAnswers;
@@ -123,6 +136,32 @@ bool has_fee_rates(const ImportColumn& column) {
                                                      "provvigione prowizja courtage opgeld diritti moms rate");
 }
 
+/// Words, dates and ticks set no amount, unless they say which lots bear VAT or a royalty.
+bool may_set_terms(const ImportColumn& column) {
+  if (column.values.empty()) return false;
+  return !column.values.are(kWords | kDates | kAnswers | kUrls | kEmails, 100) ||
+         has_word(column.header, "vat gst mwst ust tva iva btw margin resale arr royalty droit folgerecht");
+}
+
+/// The fields that the values could be, and that no other column supplies.
+std::string fitting_money_fields(const ImportColumn& column, const ColumnPlan& plan) {
+  const std::string& header = column.header;
+  const char* fitting = "start estimate buy_now fair_value reserve";
+  if (has_word(header, "resale arr royalty droit folgerecht tax taxes taxrate vat gst mwst ust tva surcharge deposit"))
+    fitting = "";
+  else if (column.values.are(kPercentages) || has_word(header, "rate premium commission fee"))
+    fitting = column.values.are(kAmounts) || !column.unit.empty() ? "" : "premium commission";
+  else if (has_word(header, "increment raise"))
+    fitting = "steps";
+  else if (names_lower_limit(header) || has_word(header, "reserve"))
+    fitting = "reserve";
+  std::string fields;
+  for (const std::string& field : split_at(fitting, " "))
+    if (!plan.supplies(field) && (field != "estimate" || !plan.supplies("estimate_low")))
+      fields.append(field).append(" ");
+  return column.named != nullptr ? std::string(column.named->key) : fields;
+}
+
 void question_lot_column(ColumnPlan& plan, const ImportColumn& column) {
   using enum OpenQuestion::Kind;
   const std::string example = ", for example " + gavel::quoted(column.samples.front());
@@ -131,18 +170,21 @@ void question_lot_column(ColumnPlan& plan, const ImportColumn& column) {
     if (is_doubtful_guess(column, plan))
       plan.ask_about(column, guessed_column, "is read as the public " + std::string(column.field->key) + example);
   } else if ((column.is_money_term || has_fee_rates(column)) && column.contradiction == 0) {
-    plan.ask_about(column, money_column, "looks like a money term but is not mapped to a field");
+    if (may_set_terms(column))
+      plan.ask_about(column, money_column, "looks like a money term but is not mapped to a field",
+                     fitting_money_fields(column, plan));
   } else if (looks_like_prices(column, plan)) {
     plan.ask_about(column, money_column, "is not mapped to a field but looks like prices" + example,
-                   plan.column_for("reserve") != nullptr ? "FIELD" : "reserve");
+                   fitting_money_fields(column, plan));
   }
 }
 
 }  // namespace
 
 const Vocabulary& lot_vocabulary() {
-  static const Vocabulary kVocabulary{lot_fields(),       recognize_column,   "lot", "", wrong_for_lot_field,
-                                      refine_lot_columns, question_lot_column};
+  static const Vocabulary kVocabulary{
+      lot_fields(),        recognize_column, "lot", "", wrong_for_lot_field, refine_lot_columns,
+      question_lot_column, "lot title start"};
   return kVocabulary;
 }
 

@@ -38,6 +38,13 @@ LotLabel read_lot_label(const std::string& text) {
   return {words[0], before + after};
 }
 
+LotLabel with_lot_suffix(const LotLabel& label, const std::string& suffix) {
+  if (suffix.empty() || suffix == "-" || suffix == "0") return label;
+  // Lot 1 with the suffix 2 must not become lot 12.
+  const LotLabel whole = read_lot_label(label.number + (suffix.find_first_of("0123456789") == 0 ? "." : "") + suffix);
+  return {whole.number, label.marks + whole.marks};
+}
+
 bool looks_like_date(const std::string& number) {
   std::string letters = bare_word(number);
   const auto digits = std::erase_if(letters, [](char c) { return c <= '9'; });

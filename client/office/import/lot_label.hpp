@@ -13,6 +13,9 @@ struct LotLabel {
 /// If the text holds no valid lot number, `number` is the unchanged text.
 LotLabel read_lot_label(const std::string& text);
 
+/// Joins a lot number that a file has in two columns.
+LotLabel with_lot_suffix(const LotLabel& label, const std::string& suffix);
+
 /// "7-Jan" and "07.01.2026" are what spreadsheets make of 7.1.
 bool looks_like_date(const std::string& number);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "client/print/output.hpp"
 #include "client/sheet/markup.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/unicode/unicode.hpp"
@@ -10,8 +11,9 @@
 namespace gavel::office {
 namespace {
 
+constexpr std::size_t kLongestCompared = 1'000;
+
 std::vector<std::string> significant_words(const std::string& name) {
-  constexpr std::size_t kLongestCompared = 1'000;
   auto words = sheet::split_at(without_accents(sheet::html_to_text(name.substr(0, kLongestCompared)).value_or("")),
                                " \n.,;:-/()[]'\"&+!?");
   std::erase_if(words, [](const std::string& word) { return sheet::is_among(word, "the of and with und mit"); });
@@ -65,6 +67,31 @@ NameLikeness compare_names(const std::string& first, const std::string& second) 
     });
   if (fewer.empty() && wanted > 0) return NameLikeness::corrected;
   return 2 * fewer.size() < wanted ? NameLikeness::overlapping : NameLikeness::different;
+}
+
+bool may_be_same_person(const std::string& first, const std::string& second) {
+  const auto words_of = [](const std::string& name) {
+    std::string plain = without_accents(name.substr(0, kLongestCompared));
+    for (const char* apostrophe : {"'", "’"}) sheet::replace_all(plain, apostrophe, "");
+    auto words = sheet::split_at(plain, " .,;:-/()&+");
+    std::erase_if(words, [](const std::string& word) {
+      return sheet::is_among(word, "mr mrs ms miss mx dr prof sir herr frau mme family familie the and und");
+    });
+    return words;
+  };
+  const auto one = words_of(first);
+  const auto other = words_of(second);
+  if (cli::joined(one, "") == cli::joined(other, "")) return true;
+  // An abbreviation must not stand for the last name: Ann M. Lee is not Ann Moss.
+  const auto has_last_name_of = [](const std::vector<std::string>& words, const std::vector<std::string>& named) {
+    const auto last =
+        std::find_if(named.rbegin(), named.rend(), [](const std::string& word) { return word.size() > 1; });
+    return last != named.rend() && std::ranges::any_of(words, [&](const std::string& word) {
+             return word.size() <= last->size() + 1 && last->size() <= word.size() + 1 && is_same_word(word, *last);
+           });
+  };
+  return compare_names(cli::joined(one, " "), cli::joined(other, " ")) >= NameLikeness::corrected &&
+         (has_last_name_of(one, other) || has_last_name_of(other, one));
 }
 
 bool is_provisional_name(const std::string& text) {

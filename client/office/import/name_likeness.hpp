@@ -15,6 +15,10 @@ enum class NameLikeness : std::uint8_t {
 };
 NameLikeness compare_names(const std::string& first, const std::string& second);
 
+/// Allows a part of the name, an initial, a form of address and a typing error. Use it only to check a person who was
+/// identified in another way.
+bool may_be_same_person(const std::string& first, const std::string& second);
+
 /// Whether the text identifies nothing, such as "TBC", "Lot 12" or "101".
 bool is_provisional_name(const std::string& text);
 

@@ -190,6 +190,16 @@ constexpr std::string_view kMeasureWords =
     "id sku stock inv inventory inventar inventaire inventario serial barcode receipt code shelf location box table "
     "order sequence paddle zip postcode phone";
 
+bool names_past_amount(const std::string& header) {
+  return has_word(header,
+                  "hammer sold realized realised winning final current purchase paid cost insurance insured zuschlag "
+                  "zuschlagspreis versicherungswert") &&
+         !has_word(header,
+                   "min minimum lowest least limit floor net agreed below under not mindest offer ask asking target");
+}
+
+}  // namespace
+
 bool names_measure(const std::string& header) {
   const auto words = plain_words(header);
   if (header.find('#') != std::string::npos || is_among(bare_word(header), "h w lager consignment") ||
@@ -210,16 +220,6 @@ bool names_lower_limit(const std::string& header) {
            is_among(word, "limite reserva riserva rezerwa bodemprijs plancher bevakning mindstepris minstepris");
   });
 }
-
-bool names_past_amount(const std::string& header) {
-  return has_word(header,
-                  "hammer sold realized realised winning final current purchase paid cost insurance insured zuschlag "
-                  "zuschlagspreis versicherungswert") &&
-         !has_word(header,
-                   "min minimum lowest least limit floor net agreed below under not mindest offer ask asking target");
-}
-
-}  // namespace
 
 bool looks_like_prices(const ImportColumn& column, const ColumnPlan& plan) {
   // Many lots can have a word for "no reserve" instead.

@@ -30,14 +30,14 @@ Result<std::string> choose_column(const char* field, const std::string& answer, 
 }  // namespace
 
 std::string prompt_for_column(const OpenQuestion& question, const ColumnPlan& plan) {
-  if (question.kind == OpenQuestion::Kind::no_name) return "Type the header or position of the name column:";
+  if (!question.field.empty()) return "Type the header or position of the " + question.field + " column:";
   return "Type the field for " + plan.columns.at(question.column).label() + ", or 'ignore':";
 }
 
 Result<std::string> apply_column_answer(const OpenQuestion& question, const std::string& answer, const ColumnPlan& plan,
                                         CatalogueFile& file, const Vocabulary& vocabulary) {
   if (answer.empty()) return "";
-  if (question.kind == OpenQuestion::Kind::no_name) return choose_column("name", answer, plan, file, vocabulary);
+  if (!question.field.empty()) return choose_column(question.field.c_str(), answer, plan, file, vocabulary);
   return choose_field(question.column, answer, plan, file, vocabulary);
 }
 
@@ -50,9 +50,9 @@ std::string prompt_for(const OpenQuestion& question, const Comparison& plan) {
     case OpenQuestion::Kind::contradicted_column:
     case OpenQuestion::Kind::rival_column:
     case OpenQuestion::Kind::no_name:
-      return prompt_for_column(question, plan);
+    case OpenQuestion::Kind::no_column:
     case OpenQuestion::Kind::no_title:
-      return "Type the header or position of the title column:";
+      return prompt_for_column(question, plan);
     case OpenQuestion::Kind::no_lot_numbers:
       return "Type its header or position, or 'from " + std::to_string(plan.next_free_number) +
              "' to number the lots in order:";
@@ -74,9 +74,9 @@ Result<std::string> apply_answer(const OpenQuestion& question, const std::string
     case OpenQuestion::Kind::contradicted_column:
     case OpenQuestion::Kind::rival_column:
     case OpenQuestion::Kind::no_name:
-      return apply_column_answer(question, answer, plan, file, lot_vocabulary());
+    case OpenQuestion::Kind::no_column:
     case OpenQuestion::Kind::no_title:
-      return choose_column("title", answer, plan, file);
+      return apply_column_answer(question, answer, plan, file, lot_vocabulary());
     case OpenQuestion::Kind::no_lot_numbers: {
       if (!answer.starts_with("from ") || !plan.columns_named(answer).empty())
         return choose_column("lot", answer, plan, file);

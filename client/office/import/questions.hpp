@@ -13,7 +13,7 @@ std::string prompt_for(const OpenQuestion& question, const Comparison& plan);
 Result<std::string> apply_answer(const OpenQuestion& question, const std::string& answer, const Comparison& plan,
                                  Currency currency, CatalogueFile& file);
 
-/// The same two for the questions that any spreadsheet can raise: those about a column, and no_name.
+/// The same two for the questions that any spreadsheet can raise: those about a column, or a missing one.
 std::string prompt_for_column(const OpenQuestion& question, const ColumnPlan& plan);
 Result<std::string> apply_column_answer(const OpenQuestion& question, const std::string& answer, const ColumnPlan& plan,
                                         CatalogueFile& file, const Vocabulary& vocabulary);

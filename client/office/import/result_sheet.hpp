@@ -1,10 +1,12 @@
 // Reads a spreadsheet of results, such as typed bid sheets or a marketplace's report.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
 #include "client/office/import/catalogue_file.hpp"
+#include "client/office/import/result_columns.hpp"
 #include "common/wire/sale/records.hpp"
 
 namespace gavel::office {
@@ -15,18 +17,19 @@ struct ResultRow {
   sale::Amount price = 0;
   sale::Paddle paddle = 0;
   std::string email = {};  ///< If set, it identifies the buyer, because a marketplace has paddle numbers of its own.
-  std::string name = {};   ///< Only for checking the paddle.
+  std::vector<std::string> names = {};  ///< Only for checking the buyer.
+  std::string title = {};               ///< Only for checking the lot.
+  bool per_piece = false;               ///< The price has yet to be multiplied by the quantity of the sale's lot.
   std::string problem = {};
 };
 
 struct ResultSheet {
   ColumnPlan plan = {};
-  std::vector<ResultRow> rows = {};  ///< Without the rows that have neither a price nor a buyer.
-  std::string problem = {};          ///< What is wrong with the columns. There are no rows then.
+  std::vector<ResultRow> rows = {};    ///< Without headings, totals and lots that were not sold.
+  std::string problem = {};            ///< The open questions about the columns. There are no rows then.
+  std::set<std::size_t> unclear = {};  ///< The columns that stop the import or a row until the user decides.
 };
 
-/// The fields are lot, price, paddle, email and name.
-const Vocabulary& result_vocabulary();
 Result<ResultSheet> read_results(const CatalogueFile& file, Currency currency);
 
 }  // namespace gavel::office

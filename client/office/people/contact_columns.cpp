@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "common/text/bank_details.hpp"
+
 namespace gavel::office {
 namespace {
 
@@ -82,11 +84,47 @@ bool looks_like_addresses(const ImportColumn& column) {
   return names.size() > 1 && names.size() == column.samples.size() && !names.contains("");
 }
 
+/// A country's prefix, and then 8 to 12 characters that are mostly digits.
+bool has_shape_of_vat_number(const std::string& text) {
+  std::string word = bare_word(text);
+  if (word.starts_with("che")) word = word.substr(0, 12);
+  return word.size() >= 10 && word.size() <= 14 && has_digits_of_phone(word) &&
+         word.find_first_of(kContactDigits) <= 4 &&
+         is_among(word.substr(0, 2),
+                  "at be bg ch cy cz de dk ee el es fi fr gb hr hu ie it lt lu lv mt nl no pl pt ro se si sk xi");
+}
+
 }  // namespace
 
 bool looks_like_contacts(const ImportColumn& column, ValueKinds kind) {
   if (kind == kPhones) return looks_like_phones(column);
   return kind == kAddresses ? looks_like_addresses(column) : has_contacts_of_kind(column, kind);
+}
+
+bool looks_like_vat_numbers(const ImportColumn& column, const ColumnPlan& plan) {
+  constexpr std::size_t kMostJudged = 200;
+  const std::string header = bare_word(column.header);
+  const bool is_named = has_word(column.header, "vat tva iva btw mva moms alv nip nif cif dic cvr abn gst gstin") ||
+                        header.starts_with("ust") || header.starts_with("mwst") || header.starts_with("moms") ||
+                        header.starts_with("umsatzsteuer") ||
+                        (!plan.supplies("vat_number") && is_among(header, "taxid taxno taxnumber"));
+  std::size_t judged = 0;
+  std::size_t found = 0;
+  for (const SheetRow& row : plan.body()) {
+    const std::string text(row.cells.text(column.index));
+    if (text.find_first_of("123456789") == std::string::npos) continue;
+    if (has_shape_of_vat_number(text) || (is_named && has_digits_of_phone(text))) ++found;
+    if (++judged == kMostJudged) break;
+  }
+  return found > 0 && 4 * found >= judged;
+}
+
+bool looks_like_ibans(const ImportColumn& column) {
+  return std::ranges::any_of(column.samples, [](const std::string& text) {
+    const std::string word = bare_word(text);
+    return word.size() >= 15 && word.size() <= 31 && word.find_first_of(kContactDigits) == 2 && word[3] <= '9' &&
+           !people::is_mistyped_iban(word);
+  });
 }
 
 }  // namespace gavel::office

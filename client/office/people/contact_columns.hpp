@@ -1,4 +1,4 @@
-// Finds e-mail addresses, phone numbers and postal addresses in a column that has no field.
+// Finds contact details, VAT numbers and IBANs in a column that has no field.
 #pragma once
 
 #include "client/office/import/columns.hpp"
@@ -7,5 +7,7 @@ namespace gavel::office {
 
 /// `kind` is kEmails, kPhones or kAddresses. The column must have values.
 bool looks_like_contacts(const ImportColumn& column, ValueKinds kind);
+bool looks_like_vat_numbers(const ImportColumn& column, const ColumnPlan& plan);
+bool looks_like_ibans(const ImportColumn& column);
 
 }  // namespace gavel::office

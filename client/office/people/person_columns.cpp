@@ -34,9 +34,10 @@ constexpr std::array kPersonColumns{
     person_column("billing_street",
                   "street street1 address address1 addressline1 streetaddress billingaddress billingaddress1 strasse "
                   "anschrift adresse line1 streetname strassenr strassehausnummer strasseundhausnummer straat"),
-    person_column("billing_street_2",
-                  "street2 address2 addressline2 billingaddress2 adresszusatz line2 line3 street3 address3 "
-                  "addressline3 strasse2 strasse3 extendedaddress pobox"),
+    person_column(
+        "billing_street_2",
+        "street2 address2 addressline2 billingaddress2 adresszusatz line2 line3 street3 address3 "
+        "addressline3 strasse2 strasse3 extendedaddress pobox apt aptno apartment aptsuite aptunit suite flat"),
     person_column("billing_postcode",
                   "postcode postalcode zip zipcode zippostalcode billingzip plz postleitzahl codepostal codigopostal "
                   "postnr postnummer postinumero kodpocztowy zippostcode"),
@@ -54,31 +55,48 @@ constexpr std::array kPersonColumns{
     person_column("delivery_city", "deliverytown shippingcity lieferort"),
     person_column("delivery_region", "deliverystate shippingregion shippingstate"),
     person_column("delivery_country", "shippingcountry lieferland"),
-    person_column("vat_number", "vat vatno vatid vatregno ustid ustidnr umsatzsteuerid vatregistrationnumber"),
     person_column(
-        "tax_exemption",
-        "taxexempt taxexemptid resale resalenumber resalecertificate steuerbefreiung resalenum resaleno taxresaleno"),
+        "vat_number",
+        "vat vatno vatid vatregno ustid ustidnr umsatzsteuerid vatregistrationnumber vatnr vatreg vatregnumber "
+        "euvatnumber ustidnummer umsatzsteueridentifikationsnummer uidnr uidnummer mwstnr ntva notva numerotva "
+        "numerodetva tvaintracommunautaire ntvaintracommunautaire btwnummer btwnr btwid partitaiva piva"),
+    person_column("tax_exemption",
+                  "exempt exemption taxexempt taxexemptid resale resalenumber resalecertificate steuerbefreiung "
+                  "resalenum resaleno taxresaleno"),
     person_column("language", "lang locale sprache"),
     person_column("reference",
                   "ref id customerno customernumber customerid clientno clientnumber clientid consignorno "
                   "consignornumber consignorid consignorcode sellerno sellerid sellercode vendorno vendorcode "
-                  "kundennummer kundennr einlieferernummer einlieferernr"),
+                  "kundennummer kundennr einlieferernummer einlieferernr einliefererid kdnr kdnummer kundenid custno "
+                  "custid vendornumber vendorid sellernumber"),
     person_column("notes", "note comment comments remarks notiz notizen bemerkung bemerkungen"),
     person_column("paddle",
                   "paddleno paddlenumber bidderno biddernumber bidcard bidcardno bidnumber bieternummer bieternr"),
     person_column("middle_name", "middle mi middleinitial additionalname weiterevornamen tussenvoegsel"),
     person_column("name_suffix", "suffix"),
-    person_column("display_name",
-                  "customer client supplier customerfullname customerdisplayname displaynameas fileas kunde"),
+    person_column(
+        "display_name",
+        "customer client supplier customerfullname customerdisplayname displaynameas fileas kunde winner winnername"),
     person_column("billing_house_number",
                   "housenumber houseno streetnumber streetno buildingnumber hausnummer hausnr hnr huisnummer huisnr"),
-    person_column("delivery_house_number", "")};
+    person_column("delivery_house_number", ""),
+    person_column("billing_city_line",
+                  "plzort plzundort plzstadt citystatezip citystzip citystatezipcode citystateandzip cityzip zipcity "
+                  "postcodecity citypostcode townpostcode cpville"),
+    person_column("delivery_city_line", ""),
+    person_column("person", ""),
+    person_column("bank_account", "iban ibanno ibannr ibannumber bankiban bankaccountno bankaccountnumber"),
+    person_column("bank_code", "bic swift swiftcode biccode bicswift swiftbic"),
+    person_column("account_holder", "accountholdername bankaccountname bankaccountholder kontoinhaber"),
+    person_column("commission",
+                  "commissionrate sellercommission sellerscommission vendorcommission vendorscommission "
+                  "consignorcommission provision provisionssatz")};
 
 constexpr std::string_view kRepeatablePersonFields =
     "email phone company notes tax_exemption display_name billing_street billing_street_2 billing_house_number "
     "billing_postcode billing_city billing_region billing_country "
     "delivery_street delivery_street_2 delivery_house_number delivery_postcode delivery_city delivery_region "
-    "delivery_country";
+    "delivery_country billing_city_line delivery_city_line";
 
 /// Exports put these words before or after the name of a field. The last list tells a person's addresses apart.
 constexpr std::string_view kDeliveryQualifiers = "shipping shipto ship delivery liefer";
@@ -101,6 +119,7 @@ bool is_address_field(const LotField& field) {
 
 /// Recognizes what remains of a header without its qualifiers, such as "city", "phone2" or the "3" of "Bill to 3".
 const LotField* unqualified_field(std::string word, const std::string& qualifier) {
+  if (word == "suburb") return person_field("city");
   if (word == "formatted") return person_field("street");
   if (is_among(qualifier, "billto shipto invoiceto") && (word.empty() || is_among(word, "1 2 3 4 5")))
     return person_field(word <= "1" ? "street" : "street2");
@@ -154,6 +173,8 @@ ColumnName recognize_person_column(const std::string& header) {
   std::string word = bare_word(spelled);
   if (const LotField* field = person_field(word))
     return {.field = field, .match = Match::name, .is_money_term = field->key == "vat_number"};
+  if (is_among(word, "sortcode routingnumber routingno bsb blz bankleitzahl"))
+    return {person_field("bankcode"), Match::words};
   replace_all(word, "addressaddress", "address");  // Shopify's "Default Address Address1"
   return qualified_column(word, {}, 3);
 }
@@ -161,7 +182,9 @@ ColumnName recognize_person_column(const std::string& header) {
 ValueKinds wrong_for_person_field(const ImportColumn& column) {
   const std::string key(column.field->key);
   constexpr ValueKinds kNeverDetails = kAnswers | kAmounts | kPercentages | kUrls;
-  if (key == "notes") return 0;
+  if (is_among(key, "notes person")) return 0;
+  if (key == "commission") return kAnswers | kAmounts | kDates | kEmails;
+  if (key.starts_with("bank_")) return kAnswers | kEmails;
   if (key == "tax_exemption") return kAmounts | kPercentages;
   if (key == "email") return kNeverDetails | kNumbers | kPhones | kAddresses | kDates;
   if (is_among(key, "reference paddle")) return kAnswers;
@@ -178,12 +201,6 @@ ValueKinds wrong_for_person_field(const ImportColumn& column) {
   const bool only_names_role =
       is_among(key, "name display_name") && bare_word(column.header).find("name") == std::string::npos;
   return kNeverDetails | kEmails | kNumbers | kPhones | kDates | (only_names_role ? kCodes : 0);
-}
-
-bool has_filled_column(const ColumnPlan& plan, std::string_view field) {
-  return std::ranges::any_of(plan.columns, [field](const ImportColumn& column) {
-    return column.field != nullptr && column.field->key == field && !column.samples.empty();
-  });
 }
 
 /// "Mailing Address" beside a plain "City" and "ZIP" is one address, because no part occurs twice.
@@ -209,6 +226,25 @@ void question_unclear_exemptions(ColumnPlan& plan, ImportColumn& column) {
                  "tax_exemption");
 }
 
+/// Some headers mean a field only beside certain other columns, or above certain values.
+void settle_by_context(const ColumnPlan& plan, ImportColumn& column) {
+  if (column.match == Match::mapped) return;
+  const std::string word = bare_word(column.header);
+  if (word == "person" && !column.values.are(kNumbers)) column.named = column.field = nullptr;
+  if (column.field != nullptr && has_word(column.header, "suburb") &&
+      std::ranges::any_of(plan.columns, [&](const ImportColumn& other) {
+        return &other != &column && other.field == column.field && other.group == column.group &&
+               !other.samples.empty();
+      }))
+    column.field = person_field(column.field->key == "billing_city" ? "street2" : "deliveryaddress2");
+  // Without a bank code, an account number is usually the customer's number in a bookkeeping program.
+  if (column.is_open() && plan.supplies("bank_code") &&
+      is_among(word, "account accountno accountnumber konto kontonr kontonummer"))
+    column.field = person_field("iban");
+  if (column.is_open() && word == "accountname" && (plan.supplies("bank_code") || plan.supplies("bank_account")))
+    column.field = person_field("accountholder");
+}
+
 void refine_person_columns(ColumnPlan& plan) {
   const bool is_from_mailchimp = is_mailchimp_export(plan);
   const auto guess = [&plan](ImportColumn& column, const char* field) {
@@ -219,6 +255,7 @@ void refine_person_columns(ColumnPlan& plan) {
   };
   for (ImportColumn& column : plan.columns) {
     const std::string word = bare_word(column.header);
+    settle_by_context(plan, column);
     question_unclear_exemptions(plan, column);
     // Mailchimp estimates this from an IP address.
     if (is_from_mailchimp && column.header == "REGION" && column.match != Match::mapped) column.unmap();
@@ -233,21 +270,25 @@ void refine_person_columns(ColumnPlan& plan) {
 
 void question_person_column(ColumnPlan& plan, const ImportColumn& column) {
   if (column.field != nullptr) return;
-  for (const auto& [kind, field] : {std::pair(kEmails, "email"), {kPhones, "phone"}, {kAddresses, "billing_street"}}) {
-    if (has_filled_column(plan, field) || !looks_like_contacts(column, kind)) continue;
+  const auto ask = [&](std::string_view contents, const char* field) {
     plan.ask_about(column, OpenQuestion::Kind::contact_column,
-                   "is not mapped to a field but looks like " + std::string(name_of_kinds(kind)) + ", for example " +
+                   "is not mapped to a field but looks like " + std::string(contents) + ", for example " +
                        gavel::quoted(column.samples.front()),
                    field);
+  };
+  if (!plan.supplies("bank_account") && looks_like_ibans(column)) ask("bank accounts", "bank_account");
+  if (looks_like_vat_numbers(column, plan)) ask("VAT numbers", "vat_number");
+  for (const auto& [kind, field] : {std::pair(kEmails, "email"), {kPhones, "phone"}, {kAddresses, "billing_street"}}) {
+    if (!plan.supplies(field) && looks_like_contacts(column, kind)) ask(name_of_kinds(kind), field);
   }
 }
 
 }  // namespace
 
 const Vocabulary& person_vocabulary() {
-  static const Vocabulary kVocabulary{kPersonColumns,          recognize_person_column, "name",
-                                      kRepeatablePersonFields, wrong_for_person_field,  refine_person_columns,
-                                      question_person_column};
+  static const Vocabulary kVocabulary{
+      kPersonColumns,        recognize_person_column, "name",      kRepeatablePersonFields, wrong_for_person_field,
+      refine_person_columns, question_person_column,  "name email"};
   return kVocabulary;
 }
 

@@ -7,12 +7,16 @@
 #include <span>
 
 #include "client/office/import/name_likeness.hpp"
+#include "client/office/import/result_columns.hpp"
 #include "client/office/people/person_columns.hpp"
+#include "client/office/people/person_json.hpp"
 #include "client/office/people/person_row.hpp"
 #include "client/office/people/person_search.hpp"
+#include "client/office/people/repeated_people.hpp"
 #include "client/office/people/tax_warnings.hpp"
 #include "client/print/output.hpp"
 #include "common/text/person_details.hpp"
+#include "common/text/tax_ids.hpp"
 #include "common/text/text.hpp"
 #include "common/unicode/unicode.hpp"
 
@@ -74,6 +78,11 @@ bool is_another_person(const people::Details& stored, const people::Details& giv
          before.substr(before.rfind(' ')) == after.substr(after.rfind(' '));
 }
 
+std::string filled_value(const PersonRow& row, std::string_view field) {
+  const auto given = row.values.find(field);
+  return given == row.values.end() || people::means_none(given->second) ? "" : given->second;
+}
+
 Result<sale::Paddle> paddle_in(const Values& values) {
   const auto given = values.find("paddle");
   if (given == values.end() || given->second == "-") return 0;
@@ -101,13 +110,21 @@ class PeoplePlanner {
         is_address_book_(is_address_book(columns)) {
     for (const people::Person& person : present) {
       index_.add(person.details);
+      by_id_[std::to_string(person.id)] = &person;
+      for (const people::PersonId id : person.merged_ids) by_id_[std::to_string(id)] = &person;
       // A stored reference can have the apostrophe of the export that it came from.
       if (const std::string& reference = person.staff.reference; !reference.empty())
         by_reference_.emplace(reference.substr(reference.size() > 1 && reference.front() == '\'' ? 1 : 0), &person);
     }
   }
 
-  Result<void> plan(const PersonRow& row, PersonLine& line) {
+  Result<void> plan(PersonRow row, PersonLine& line) {
+    const auto identified = person_with_id(row);
+    if (!identified) return tl::unexpected(identified.error());
+    if (*identified != nullptr) row.values.erase("name");
+    line.bank_account = {filled_value(row, "account_holder"), filled_value(row, "bank_account"),
+                         filled_value(row, "bank_code")};
+    if (row.values.contains("commission")) line.commission = row.values["commission"];
     apply_row(row, line.put);
     const auto paddle = bidders_ != nullptr ? paddle_in(row.values) : Result<sale::Paddle>(0);
     if (!paddle) return tl::unexpected(paddle.error());
@@ -121,7 +138,8 @@ class PeoplePlanner {
     const bool is_nameless = given.name.empty() && given.company.empty();
     if (is_nameless && is_address_book_) line.put.details.name = given.email.empty() ? given.phone : given.email;
     const auto similar = index_.similar_to(line.put.details);
-    const people::Person* person = match(line, similar);
+    const people::Person* person = *identified != nullptr ? *identified : match(line, similar);
+    line.found_by_number = *identified != nullptr || by_reference_.contains(line.put.staff.reference);
     if (person == nullptr && !present_.empty()) person = match_other_form(row, line, similar, is_nameless);
     if (person != nullptr) {
       if (!matched_.insert(person->id).second) return fail("an earlier line is person " + std::to_string(person->id));
@@ -157,6 +175,37 @@ class PeoplePlanner {
   }
 
  private:
+  /// The name only checks the ID, which may be that of another house. An export names an account's holder by their
+  /// login.
+  Result<const people::Person*> person_with_id(const PersonRow& row) const {
+    const std::string id = filled_value(row, "person");
+    if (id.empty()) return nullptr;
+    const std::string remedy = "; correct the row, or if the IDs are not this house's, " +
+                               columns_.how_to_choose(*columns_.column_for("person"));
+    const auto found = by_id_.find(id);
+    if (found == by_id_.end()) return fail("no person has the ID " + gavel::quoted(id) + remedy);
+    const people::Person& person = *found->second;
+    const std::string name = filled_value(row, row.values.contains("name") ? "name" : "company");
+    if (name.empty()) return fail("a row with a person ID also needs the name or the company" + remedy);
+    if (name != person.account && people::id_in(name) == 0 && !may_be_same_person(name, person.details.name) &&
+        !may_be_same_person(name, person.details.company))
+      return fail("person " + id + " is " + gavel::quoted(display_name(person)) + ", not " + gavel::quoted(name) +
+                  remedy);
+    if (const auto other = by_reference_.find(filled_value(row, "reference"));
+        other != by_reference_.end() && other->second != &person)
+      return fail("the reference belongs to person " + std::to_string(other->second->id) + remedy);
+    return &person;
+  }
+
+  /// A name alone identifies no one. Such a row only repeats an earlier import, and gives the person nothing new.
+  bool has_same_details(const PersonLine& line, const people::Person& person) const {
+    const people::Details& details = line.put.details;
+    if (person.details != details) return false;
+    if (details != people::Details{.name = details.name} && details != people::Details{.company = details.company})
+      return true;
+    return line.put.staff.reference.empty() && (bidders_ == nullptr || registration(&person) != nullptr);
+  }
+
   /// A paddle or a customer number has slipped into the column. An address book can name an entry by a phone number.
   bool has_number_as_name(const people::Details& given) const {
     if (is_address_book_ || given.name.empty() || given.name.find_first_not_of("0123456789") != std::string::npos)
@@ -193,7 +242,7 @@ class PeoplePlanner {
       if (!person.account.empty() && !is_safe_for_account(line, person)) continue;
       if (one.same_contact) return &person;
       const sale::BidderEntry* entry = registration(&person);
-      if (entry != nullptr && line.paddle != 0 ? entry->paddle == line.paddle : person.details == line.put.details)
+      if (entry != nullptr && line.paddle != 0 ? entry->paddle == line.paddle : has_same_details(line, person))
         return &person;
     }
     return nullptr;
@@ -245,10 +294,17 @@ class PeoplePlanner {
   DuplicateIndex index_;  ///< The stored people, followed by the new ones.
   std::vector<std::size_t> new_lines_;
   std::multimap<std::string, const people::Person*> by_reference_;
+  std::map<std::string, const people::Person*> by_id_;
   std::set<people::PersonId> matched_;
   std::map<std::string, std::size_t> references_;  ///< The line that has each one.
   std::map<sale::Paddle, std::size_t> paddles_;
 };
+
+bool names_no_person(const PersonRow& row) {
+  return row.further.empty() && std::ranges::all_of(row.values, [](const auto& entry) {
+           return entry.second == "-" || means_not_sold(entry.second);
+         });
+}
 
 bool repeats_header(const PersonLine& line, const ColumnPlan& plan) {
   return std::ranges::all_of(plan.columns,
@@ -267,6 +323,16 @@ bool is_rule_or_total(const PersonLine& line, bool is_last) {
   if (word.empty()) return true;
   std::erase_if(word, [](char c) { return c >= '0' && c <= '9'; });
   return is_last && !word.empty() && is_among(word, "total totals grandtotal summe gesamt");
+}
+
+/// In a report of buyers, the commission is what they paid.
+void leave_out_commission(ColumnPlan& plan) {
+  for (ImportColumn& column : plan.columns)
+    if (column.named != nullptr && column.named->key == "commission" && column.match != Match::mapped) {
+      column.unmap();
+      std::erase_if(plan.questions,
+                    [&column](const OpenQuestion& question) { return question.column == column.index; });
+    }
 }
 
 /// Reports the words that were not taken as a VAT number or a tax exemption.
@@ -327,14 +393,16 @@ Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<p
   auto columns = columns_in(file, person_vocabulary());
   if (!columns) return tl::unexpected(columns.error());
   PeoplePlan plan{*std::move(columns), {}, file.skip_bad};
+  if (bidders != nullptr) leave_out_commission(plan);
   plan.note_unused_columns();
+  plan.note_struck_rows();
   // The back office lists these values on its page of people.
   if (file.audience == Audience::command_line)
     for (std::string& warning : tax_warnings(present)) plan.remarks.push_back(std::move(warning));
   if (!is_mailchimp_export(plan) &&
       std::ranges::none_of(std::array{"name", "last_name", "display_name", "company", "reference"},
                            [&plan](const char* key) { return plan.column_for(key) != nullptr; }))
-    plan.questions.push_back({OpenQuestion::Kind::no_name, "no column has the names", "use --map \"HEADER=name\""});
+    plan.ask_for_column(OpenQuestion::Kind::no_name, "no column has the names", "name", kWords);
   if (bidders == nullptr && plan.column_for("paddle") != nullptr)
     plan.remarks.emplace_back(
         "the paddles are not used; to register the people for a sale, " +
@@ -342,19 +410,29 @@ Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<p
 
   PeoplePlanner planner(present, bidders, plan, file.replace);
   const PersonRowReader reader(plan);
+  const RepeatedPeople repeated = find_repeated_people(plan);
   std::size_t with_further = 0;
+  // A report of results also has rows for unsold lots.
+  const bool lists_lots = std::ranges::any_of(
+      plan.columns, [](const ImportColumn& column) { return has_word(column.header, "lot item los"); });
   plan.lines.reserve(plan.body().size());
   for (const SheetRow& row : plan.body()) {
     PersonLine line;
     line.number = row.number;
     line.row = &row;
     if (repeats_header(line, plan)) continue;
-    const auto values = reader.read(row);
+    if (const auto first = repeated.first_lines.find(row.number); first != repeated.first_lines.end()) {
+      plan.remarks.push_back("line " + std::to_string(row.number) + " is the same person as line " +
+                             std::to_string(first->second));
+      continue;
+    }
+    const auto joined = repeated.joined.find(row.number);
+    const auto values = joined == repeated.joined.end() ? reader.read(row) : Result<PersonRow>(joined->second);
     if (values && is_rule_or_total(line, &row == &plan.body().back())) {
       plan.remarks.push_back("line " + std::to_string(row.number) + " is a total or a separator, and is skipped");
       continue;
     }
-    if (values && values->values.empty() && values->further.empty() && is_address_book(plan)) {
+    if (values && names_no_person(*values) && (is_address_book(plan) || lists_lots)) {
       plan.remarks.push_back("line " + std::to_string(row.number) + " has no name or contact, and is skipped");
       continue;
     }

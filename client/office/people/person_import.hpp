@@ -8,13 +8,18 @@
 #include <vector>
 
 #include "client/office/import/catalogue.hpp"
+#include "common/wire/people/bank_accounts.hpp"
 #include "common/wire/people/messages.hpp"
 
 namespace gavel::office {
 
 struct PersonLine : PlannedLine {
-  people::Put put = {};     ///< Its ID is 0 for a new person.
-  sale::Paddle paddle = 0;  ///< The paddle that the row chooses, or 0.
+  people::Put put = {};          ///< Its ID is 0 for a new person.
+  sale::Paddle paddle = 0;       ///< The paddle that the row chooses, or 0.
+  bool found_by_number = false;  ///< By the customer number or the ID, and not by the name and a contact.
+  /// As the row has them. They are not part of the record, so staff::plan_payee_details checks them.
+  people::BankAccount bank_account = {};
+  std::string commission = {};
 };
 
 struct PeoplePlan : ColumnPlan {
@@ -27,8 +32,8 @@ struct PeoplePlan : ColumnPlan {
   void drop_bad_lines();
 };
 
-/// A row is a stored person if it has their reference, or their name and one of their contacts, or their name and
-/// nothing that tells them apart. An empty cell keeps the stored value, and "-" clears it.
+/// A row is a stored person if it has their ID or reference, or their name and one of their contacts, or exactly
+/// their details. An empty cell keeps the stored value, and "-" clears it.
 /// `bidders` are those of the sale in which the people are to be registered, if there is one.
 Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<people::Person>& present,
                                   const std::vector<sale::BidderEntry>* bidders);

@@ -43,7 +43,7 @@ Result<std::string> text_for_field(const Cell& cell, const std::string& key) {
     if (key == "phone") replace_all(*plain, "\u2011", "-");
   }
   std::string text = tidied(*plain, is_among(key, "notes phone email") || key.ends_with("_street") ? '\n' : ' ');
-  if (is_among(key, "paddle reference phone vat_number") || key.ends_with("_postcode") ||
+  if (is_among(key, "paddle person reference phone vat_number bank_account bank_code") || key.ends_with("_postcode") ||
       key.ends_with("_house_number"))
     if (const auto restored = restore_digits(text); !restored) return tl::unexpected(restored.error());
   return unicode::is_ascii(text) ? text : unicode::normalized(text, unicode::Form::nfc);
@@ -184,11 +184,20 @@ class PersonAssembler {
     if (text.empty()) return;
     const std::string prefix = key.substr(0, key.find('_') + 1);
     const std::string part = key.substr(prefix.size());
+    if (part == "city_line") {
+      const people::Address split = split_city_line(text);
+      add_address_part(column, prefix + "postcode", split.postcode, position);
+      add_address_part(column, prefix + "region", split.region, position);
+      return add_address_part(column, prefix + "city", split.city, position);
+    }
     const std::string group = column.group + '/' + std::to_string(position);
     auto cells = std::ranges::find_if(
         addresses_, [&](const AddressCells& one) { return one.prefix == prefix && one.group == group; });
     if (cells == addresses_.end()) cells = addresses_.insert(cells, {prefix, group});
     people::Address& address = cells->address;
+    if (part == "street_2" && has_word(column.header, "apt apartment suite flat") &&
+        text.find_first_of("0123456789") == 0)
+      return append_part(cells->more_lines, "\n", split_at(column.header, " /#").front() + ' ' + text);
     if (part == "street_2")
       return append_part(
           cells->more_lines, "\n",

@@ -10,7 +10,7 @@
 namespace gavel::office {
 
 struct PersonRow {
-  /// By the keys of people::kDetailFields, and "reference", "notes" and "paddle". The value "-" clears a field.
+  /// By field. The parts of a name or a street are joined. The value "-" clears a field.
   std::map<std::string, std::string, std::less<>> values;
   /// Further phone numbers, e-mail addresses and addresses, as lines for the staff notes.
   std::vector<std::string> further;

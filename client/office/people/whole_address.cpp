@@ -62,6 +62,23 @@ bool read_city_line(const std::string& line, bool follows_house_number, people::
 
 }  // namespace
 
+people::Address split_city_line(const std::string& line) {
+  people::Address address;
+  if (read_city_line(line, false, address)) return address;
+  const AddressParts all = sheet::split_at(line, " ,");
+  const std::span words(all);
+  for (const std::size_t size : {std::size_t{2}, std::size_t{1}}) {
+    if (words.size() <= size) continue;
+    const std::size_t rest = words.size() - size;
+    if (const std::string first = join_parts(words.first(size), " ");
+        is_postcode(first) || sheet::is_among(address_pattern(first), "A-9999 A-99999 AA-9999"))
+      return {"", first, join_parts(words.last(rest), " ")};
+    if (const std::string last = join_parts(words.last(size), " "); is_postcode(last))
+      return {"", last, join_parts(words.first(rest), " ")};
+  }
+  return {.city = line};
+}
+
 people::Address split_address(const std::string& text) {
   std::string lines = text;
   if (text.find('\n') == std::string::npos) sheet::replace_all(lines, "  ", "\n");

@@ -11,4 +11,7 @@ namespace gavel::office {
 /// postcode, region and city are taken from the end. Everything else stays in the street, so nothing is lost.
 people::Address split_address(const std::string& text);
 
+/// Splits "01067 Dresden", "Troy, NY 12180" or "Leeds LS1 4AB". Any other text is the city.
+people::Address split_city_line(const std::string& line);
+
 }  // namespace gavel::office

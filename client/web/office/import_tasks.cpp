@@ -7,6 +7,7 @@
 #include "client/office/people/tax_warnings.hpp"
 #include "client/remote/people_queries.hpp"
 #include "client/staff/imported_lots.hpp"
+#include "client/staff/imported_payees.hpp"
 #include "client/staff/imports.hpp"
 #include "client/web/office/tasks.hpp"
 
@@ -160,6 +161,7 @@ ImportPlan import_persons(TaskCall& call, const SheetImport& request) {
   office::PeoplePlan people =
       must(office::compare_people(spreadsheet_in(call, request, office::person_vocabulary()),
                                   must(cli::all_people(call.cluster)), registrar ? &registrar->bidders() : nullptr));
+  must(staff::plan_payee_details(call.cluster, people));
   ImportPlan plan = plan_of(people, office::person_vocabulary());
   std::size_t cells = 0;
   for (const office::PersonLine& line : people.lines)

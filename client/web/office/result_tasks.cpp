@@ -59,7 +59,11 @@ struct ResultImport {
   bool replace = false;
   bool force = false;
   bool commit = false;
-  GAVEL_FIELDS(file, map, skipped, sheet, decimal_mark, reason, replace, force, commit);
+  std::string encoding = {};
+  bool no_header = false;
+  bool skip_bad_rows = false;
+  GAVEL_FIELDS(file, map, skipped, sheet, decimal_mark, reason, replace, force, commit, encoding, no_header,
+               skip_bad_rows);
   static constexpr FieldNote kNotes[]{{"file", "A CSV, xlsx or ods file in base64"},
                                       {"map", "Entries such as Realised=price, or 3=none to leave out column 3"},
                                       {"skipped", "The numbers of rows to leave out"}};
@@ -74,7 +78,9 @@ struct ResultImportPlan {
   std::vector<ResultColumn> columns = {};
   std::string problem = {};
   staff::PlannedResults rows = {};
-  GAVEL_FIELDS(columns, problem, rows);
+  std::vector<std::string> remarks = {};
+  std::vector<std::uint64_t> unclear = {};  ///< The columns that need a decision, counted from 0.
+  GAVEL_FIELDS(columns, problem, rows, remarks, unclear);
 };
 
 ResultImportPlan import_result_file(TaskCall& call, const ResultImport& request) {
@@ -83,19 +89,23 @@ ResultImportPlan import_result_file(TaskCall& call, const ResultImport& request)
   cli::RemoteSale sale = call.open_sale();
   office::CatalogueFile file{.bytes = std::move(call.file),
                              .sheet = request.sheet,
+                             .encoding = request.encoding,
                              .decimal_mark = request.decimal_mark.empty() ? '\0' : request.decimal_mark.front(),
                              .skipped = request.skipped,
+                             .no_header = request.no_header,
                              .audience = office::Audience::back_office};
   for (const std::string& choice : request.map)
     file.choices.push_back(must(office::parse_column_choice(choice, office::result_vocabulary())));
   const office::ResultSheet results = must(office::read_results(file, must(sale.view()).terms.limit.currency));
   const sale::EnterResults options{{}, request.reason, request.replace, request.force};
-  ResultImportPlan plan{{}, results.problem, must(staff::plan_results(call.cluster, sale, results, options))};
+  ResultImportPlan plan{
+      {}, results.problem, must(staff::plan_results(call.cluster, sale, results, options)), results.plan.remarks};
+  plan.unclear.assign(results.unclear.begin(), results.unclear.end());
   for (const office::ImportColumn& column : results.plan.columns)
     plan.columns.push_back({column.header, std::string(column.field ? column.field->key : "none"), column.samples});
   if (!request.commit) return plan;
   if (!plan.problem.empty()) throw TaskFailure(cli::ErrorKind::misused, plan.problem);
-  must(staff::import_results(sale, plan.rows, options));
+  must(staff::import_results(sale, plan.rows, options, request.skip_bad_rows));
   return plan;
 }
 

@@ -27,6 +27,14 @@ struct SetBankAccount {
   BankAccount bank_account = {};
   GAVEL_FIELDS(person, bank_account);
 };
+/// As SetBankAccount, but refuses to replace an account.
+struct FillBankAccount {
+  static constexpr std::uint64_t kKind = 6610;
+  static constexpr Level kSince = level_of(Feature::checked_imports);
+  PersonId person = 0;
+  BankAccount bank_account = {};
+  GAVEL_FIELDS(person, bank_account);
+};
 struct AskBankAccount {
   static constexpr std::uint64_t kKind = 6831;
   static constexpr Level kSince = level_of(Feature::sale_preparation);
@@ -41,7 +49,7 @@ struct BankAccountNow {
   GAVEL_FIELDS(bank_account, changed);
 };
 
-using BankCommand = std::variant<SetBankAccount>;
+using BankCommand = std::variant<SetBankAccount, FillBankAccount>;
 using BankQuestion = std::variant<AskBankAccount>;
 using BankAnswer = std::variant<BankAccountNow>;
 

@@ -1088,6 +1088,11 @@ export default {
   'Simulate payment': 'Zahlung simulieren',
   'Six-digit code from the app': 'Sechsstelliger Code aus der App',
   'Skip': 'Überspringen',
+  'Donor': 'Spender',
+  'Person ID': 'Personen-ID',
+  'First name': 'Vorname',
+  '{0}: {1} is less than 1%. Write 19 for 19%, or add % if the rate is right.':
+    '{0}: {1} ist weniger als 1 %. Schreiben Sie 19 für 19 %, oder ergänzen Sie %, wenn der Satz stimmt.',
   'Skip rows that have errors': 'Fehlerhafte Zeilen überspringen',
   'Skip to content': 'Zum Inhalt springen',
   'Skipped': 'Übersprungen',

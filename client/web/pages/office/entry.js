@@ -153,6 +153,23 @@ class TypedResults {
   }
 }
 
+/** @returns {Record<string, string>} */
+const resultFields = () => ({
+  none: t('Do not import'),
+  lot: t('Lot number'),
+  lot_suffix: t('Letter after the lot number'),
+  title: t('Title'),
+  price: t('Hammer price'),
+  currency: t('Currency'),
+  quantity: t('Quantity'),
+  paddle: t('Paddle number'),
+  email: t('E-mail address'),
+  name: t('Name'),
+  first_name: t('First name'),
+  status: t('Status'),
+  not_sold: t('Not sold'),
+});
+
 class ImportedResults {
   /** @type {Api['ResultImportPlan'] | undefined} */
   plan;
@@ -163,6 +180,9 @@ class ImportedResults {
     skipped: /** @type {number[]} */ ([]),
     sheet: '',
     decimal_mark: '',
+    encoding: '',
+    no_header: false,
+    skip_bad_rows: false,
     reason: t('Imported results'),
     replace: false,
     force: false,
@@ -181,6 +201,8 @@ class ImportedResults {
     const plan = await runTask(`${this.sale.api}/results/import`, request).catch(error => ({
       columns: [],
       rows: [],
+      remarks: [],
+      unclear: [],
       problem: explain(error),
     }));
     if (request === this.request) this.plan = plan;
@@ -188,23 +210,27 @@ class ImportedResults {
     return false;
   }
 
-  /** @param {Api['ResultColumn'][]} columns */
-  async chooseColumns(columns) {
-    /** @type {[string, string][]} */
-    const fields = [
-      ['none', t('Do not import')],
-      ['lot', t('Lot number')],
-      ['price', t('Hammer price')],
-      ['paddle', t('Paddle number')],
-      ['email', t('E-mail address')],
-      ['name', t('Name')],
-    ];
+  /** @param {Api['ResultImportPlan']} plan */
+  async chooseColumns({ columns, unclear }) {
+    const fields = Object.entries(resultFields());
+    // A choice turns off the checks of its column, so only changes and answers are sent.
+    const choicesIn = (/** @type {Record<string, string>} */ chosen) =>
+      columns.flatMap(({ field }, i) =>
+        chosen[i + 1] !== (unclear.includes(i) ? '' : field) ? `${i + 1}=${chosen[i + 1]}` : [],
+      );
     await edit(
       t('Choose columns'),
       Object.fromEntries(
-        columns.map((one, i) => [i + 1, choice(`${one.header} (${one.samples.join(', ')})`, fields, one.field)]),
+        columns.map((one, i) => [
+          i + 1,
+          choice(
+            `${one.header} (${one.samples.join(', ')})`,
+            unclear.includes(i) ? [['', t('Decide')], ...fields] : fields,
+            unclear.includes(i) ? '' : one.field,
+          ),
+        ]),
       ),
-      chosen => this.check({ map: Object.entries(chosen).map(pair => pair.join('=')) }),
+      chosen => this.check({ map: [...this.request.map, ...choicesIn(chosen)] }),
     );
     return false;
   }
@@ -225,6 +251,9 @@ class ImportedResults {
           ],
           request.decimal_mark,
         ),
+        encoding: text(t('Character encoding'), request.encoding),
+        no_header: tick(t('The file has no header row'), request.no_header),
+        skip_bad_rows: tick(t('Skip rows that have errors'), request.skip_bad_rows),
         replace: tick(t('Correct lots that are already sold'), request.replace),
         ...(isStaff() && { force: tick(overrideLabel(), request.force) }),
       },
@@ -246,7 +275,10 @@ class ImportedResults {
           t('Status'),
           one =>
             one.problem
-              ? [status('out', t('Error')), h('span.cap', null, one.problem)]
+              ? [
+                  status('out', this.request.skip_bad_rows ? t('Skipped') : t('Error')),
+                  h('span.cap', null, one.problem),
+                ]
               : one.unchanged
                 ? status('done', t('Unchanged'))
                 : status('lead', t('Ready')),
@@ -259,18 +291,29 @@ class ImportedResults {
   draw() {
     const { plan, request, sale } = this;
     if (!plan) return h('p', { role: 'status' }, t('Checking the file…'));
-    const changes = plan.rows.filter(one => !one.unchanged);
-    const isBlocked = changes.some(one => one.problem);
+    const changes = plan.rows.filter(one => !one.unchanged && !one.problem);
+    const bad = plan.rows.filter(one => one.problem).map(one => one.row);
+    const skipped = [...request.skipped, ...bad];
+    const isBlocked = bad.length > 0 && !request.skip_bad_rows;
+    const mapping = plan.columns.flatMap(({ header, field }, i) =>
+      field === 'none' ? [] : `${header || i + 1} → ${resultFields()[field]}`,
+    );
     const commit = async () => {
-      await runTask(`${sale.api}/results/import`, { ...request, commit: true });
+      // Exactly the rows that were shown are skipped, even if the sale has changed since.
+      await runTask(`${sale.api}/results/import`, { ...request, skipped, skip_bad_rows: false, commit: true });
       notice('lead', t('Done'), t('Results recorded: {0}', changes.length));
     };
     return section(
       t('Import results'),
       [
-        plan.columns.length > 0 && action(t('Choose columns'), () => this.chooseColumns(plan.columns)),
+        plan.columns.length > 0 && action(t('Choose columns'), () => this.chooseColumns(plan)),
         action(t('Import options'), () => this.editOptions()),
       ],
+      h(
+        'div',
+        null,
+        [mapping.join(' · '), ...plan.remarks].map(line => h('p.cap', null, line)),
+      ),
       plan.problem ? h('p.wrong', { role: 'alert' }, plan.problem) : this.rows(plan.rows),
       h(
         'div.commit.spread',
@@ -284,7 +327,7 @@ class ImportedResults {
                 'Results: {0}, for {1}. Skipped rows: {2}.',
                 changes.length,
                 sale.money(sum(changes, one => one.price)),
-                request.skipped.length,
+                skipped.length,
               ),
         ),
         h(

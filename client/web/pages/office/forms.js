@@ -52,8 +52,12 @@ export function minorIn(label, typed, currency) {
 function rateIn(label, typed, decimals = 3) {
   if (!new RegExp(`^\\d{0,3}([.,]\\d{1,${decimals}})?\\s*%?$`).test(typed))
     throw new Error(t('{0}: enter a percentage such as 19.', label));
+  if (/^0?[.,]0*[1-9]\d*$/.test(typed))
+    throw new Error(t('{0}: {1} is less than 1%. Write 19 for 19%, or add % if the rate is right.', label, typed));
   return Math.round(10 ** decimals * (parseFloat(typed.replace(',', '.')) || 0));
 }
+
+const rateText = (/** @type {number} */ percent) => `${percent}${percent > 0 && percent < 1 ? '%' : ''}`;
 
 export const amountText = (/** @type {number} */ minor, /** @type {string} */ currency) =>
   minor ? bareAmount({ minor, currency }) : '';
@@ -72,11 +76,11 @@ export function amount(label, minor, currency, usual = minor) {
 
 /** @param {string} label @param {number} thousandths */
 export const percentage = (label, thousandths) =>
-  converted(text(`${label}, %`, String(thousandths / 1000), { inputmode: 'decimal' }), typed => rateIn(label, typed));
+  converted(text(`${label}, %`, rateText(thousandths / 1000), { inputmode: 'decimal' }), typed => rateIn(label, typed));
 
 /** A percentage with a fourth decimal, which records keep in a field of its own. @param {string} label */
 export const taxRate = (label, thousandths = 0, tenths = 0) =>
-  converted(text(`${label}, %`, String((10 * thousandths + tenths) / 10000), { inputmode: 'decimal' }), typed => {
+  converted(text(`${label}, %`, rateText((10 * thousandths + tenths) / 10000), { inputmode: 'decimal' }), typed => {
     const millionths = rateIn(label, typed, 4);
     return { rate: Math.floor(millionths / 10), tenths: millionths % 10 };
   });

@@ -21,6 +21,7 @@ const fieldNames = () => ({
   buy_now: t('Buy-now price'),
   currency: t('Currency'),
   seller: t('Consignor'),
+  donor: t('Donor'),
   quantity: t('Quantity'),
   picture: t('Pictures'),
   steps: t('Bid increments'),
@@ -47,6 +48,10 @@ const fieldNames = () => ({
   phone: t('Phone'),
   paddle: t('Paddle'),
   reference: t('Customer number'),
+  person: t('Person ID'),
+  bank_account: t('Bank account'),
+  bank_code: t('BIC or bank code'),
+  account_holder: t('Account holder'),
   notes: t('Staff notes'),
 });
 

@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "client/office/import/catalogue.hpp"
+#include "client/office/import/result_sheet.hpp"
 #include "client/sheet/markup.hpp"
 #include "client/sheet/number_format.hpp"
 
@@ -48,6 +49,7 @@ CatalogueFile with_column(const std::string& column) {
 Bytes ods_with(const std::string& tables) {
   const std::string xml =
       "<o:document-content><o:automatic-styles><s:style s:name='off'><s:table-properties t:display='false'/></s:style>"
+      "<s:style s:name='void'><s:text-properties s:text-line-through-style='solid'/></s:style>"
       "</o:automatic-styles><o:body><o:spreadsheet>" +
       tables + "</o:spreadsheet></o:body></o:document-content>";
   const auto path = std::filesystem::temp_directory_path() / ("gavel-ods-" + std::to_string(::getpid()));
@@ -81,6 +83,41 @@ TEST_CASE("prices under an unknown header stop the import until they are mapped 
   CHECK_THAT(plan.questions.at(0).remedy, Contains("--map \"" + header + "=reserve\" or --ignore \"" + header + '"'));
   file.choices.push_back({header});
   CHECK(compared(file).can_be_imported());
+}
+
+TEST_CASE("one refusal names every option that the file needs, and the choices for an unknown price") {
+  std::string advice;
+  for (const auto& question : compared({"No.,Ticket,What,Value,OB\n,41,Jug,750,400\n,42,Rug,\"2,000\",800"}).questions)
+    advice += question.remedy;
+  for (const char* option : {"Ticket=lot", "What=title", "OB=start", "OB=reserve", "--default-start", "--decimal"})
+    CHECK_THAT(advice, Contains(option));
+}
+
+TEST_CASE("words, dates and ticks under a money term stop an import only if they concern VAT or a royalty") {
+  for (const char* column : {"Price type|fixed|auction", "Reserve met|True|False", "Has premium|False",
+                             "Bidding opens|5 March 2026|2026-03-06"})
+    CHECK(compared(with_column(column)).can_be_imported());
+  for (const char* column : {"Plus VAT|yes|no", "Lowest price|ask|400"})
+    CHECK(compared(with_column(column)).needs_answers());
+}
+
+TEST_CASE("a column of donors makes new lots donated, unless the row says otherwise") {
+  const std::string csv =
+      "Lot,Title,Start,Donated by,Consignor,Ownership\n1,Jug,5,Ann,,\n2,Rug,5,Bo,,consigned\n3,Map,5,,Cy,";
+  const auto lots = compared({csv}).lots_to_send();
+  CHECK(lots.at(0).seller + lots.at(1).seller + lots.at(2).seller == "AnnBoCy");
+  for (const sale::LotTerms& lot : lots)
+    CHECK((lot.billing.ownership == sale::Ownership::donated) == (lot.number == "1"));
+  const Comparison again = compared({csv}, "Lot,Title,Start,Einlieferer-Nr.\n1,Jug,5,Ann");
+  CHECK(again.lines.at(0).finding == Finding::same);
+  CHECK_THAT(again.remarks.at(0), Contains("stays consigned"));
+}
+
+TEST_CASE("a struck-through result is not recorded") {
+  const std::string rows = ods_row(ods_cell("Lot") + ods_cell("Hammer") + ods_cell("Paddle")) +
+                           ods_row(ods_cell("1") + ods_cell("60", "t:style-name='void'") + ods_cell("7"));
+  const auto results = office::read_results({ods_with("<t:table t:name='Results'>" + rows + "</t:table>")}, {});
+  CHECK_THAT(results.value().rows.at(0).problem, Contains("struck-through"));
 }
 
 TEST_CASE("years, weights, stock numbers and past results stop nothing") {

@@ -217,6 +217,38 @@ TEST_CASE("the oddities of address books do not stop an import") {
   CHECK_THAT(people_in("Name,Country\nAnn,Georgia (US)"), Catch::Contains("'Georgia (US)' is not a known country"));
 }
 
+TEST_CASE("customer numbers, city lines, flats and suburbs are recognized") {
+  CHECK(people_in("Kd.-Nr.;Name;PLZ Ort\n7;Gesa;01067 Dresden") == "Gesa|01067|Dresden|7");
+  CHECK(people_in("KundenID,Name,Street,Apt,\"City, State Zip\",Exempt\n7,Al,1 Low St,4B,\"Troy, NY 12180\",yes") ==
+        "Al|1 Low St\nApt 4B|12180|Troy|NY|yes|7");
+  CHECK(people_in("Name,Street,Suburb\nAl,1 Low St,Carlton") == "Al|1 Low St|Carlton|");
+  CHECK(people_in("Name,Street,Suburb,City\nAl,1 Low St,Ponsonby,Auckland") == "Al|1 Low St\nPonsonby|Auckland|");
+}
+
+TEST_CASE("VAT numbers and IBANs are imported, or stop the import") {
+  CHECK(people_in("Nom;N° TVA\nSonge;FR00123456789") == "Songe|FR00123456789|");
+  CHECK_THAT(people_in("Name,Extra\nAl,ATU 1234 5678\nBo,"), Catch::Contains("Extra=vat_number"));
+  CHECK_THAT(people_in("Name,NIP\nAl,5260250274"), Catch::Contains("NIP=vat_number"));
+  CHECK_THAT(people_in("Name,Rekening\nAl,NL91 ABNA 0417 1643 00"), Catch::Contains("Rekening=bank_account"));
+}
+
+TEST_CASE("a buyer with several rows is one person with the details of all") {
+  CHECK(people_in("Lot,Name,Email,Phone\n1,Bo Reed,b@example.org,\n2,,,\n3,BO REED,B@example.org,555-0101\n4,Jo "
+                  "Reed,b@example.org,\n5,Bo Reed,c@example.org,555-0101") ==
+        "Bo Reed|b@example.org|555-0101| // Jo Reed|b@example.org| // Bo Reed|c@example.org|555-0101|");
+}
+
+TEST_CASE("a person ID finds a bidder after a merge, but a name alone or a foreign ID does not") {
+  const People stored{{.id = 1, .account = "annie", .details = {.name = "Ann Lee"}, .merged_ids = {5}},
+                      {.id = 2, .details = {.name = "Bo Reed"}}};
+  const std::vector<sale::BidderEntry> bidders;
+  const auto plan = plan_for("paddle,bidder,person\n1,annie,5\n2,Bo Reed,\n3,Cy Dunn,2\n4,Di Ek,9", stored, &bidders);
+  CHECK(plan.lines.at(0).put.id == 1);
+  CHECK(plan.lines.at(0).changes.empty());
+  CHECK(plan.lines.at(1).finding == Finding::added);
+  CHECK(plan.count(Finding::bad) == 2);
+}
+
 TEST_CASE("a number among the names becomes a person only on request") {
   CatalogueFile file{"Name,Email\n101,a@example.org\nAnn,b@example.org"};
   CHECK_THAT(people_in(file.bytes), Catch::Contains("only a number"));
