@@ -173,6 +173,7 @@ const resultFields = () => ({
 class ImportedResults {
   /** @type {Api['ResultImportPlan'] | undefined} */
   plan;
+  isDone = false;
   list = new ListState();
   request = {
     file: '',
@@ -301,6 +302,8 @@ class ImportedResults {
     const commit = async () => {
       // Exactly the rows that were shown are skipped, even if the sale has changed since.
       await runTask(`${sale.api}/results/import`, { ...request, skipped, skip_bad_rows: false, commit: true });
+      this.isDone = true;
+      screen.draw();
       notice('lead', t('Done'), t('Results recorded: {0}', changes.length));
     };
     return section(
@@ -317,7 +320,7 @@ class ImportedResults {
       plan.problem ? h('p.wrong', { role: 'alert' }, plan.problem) : this.rows(plan.rows),
       h(
         'div.commit.spread',
-        null,
+        { 'data-unsaved': !this.isDone && request.map.length + request.skipped.length > 0 },
         h(
           'p',
           null,

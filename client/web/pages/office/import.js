@@ -99,6 +99,7 @@ class Import {
   photos = [];
   list = new ListState();
   isBusy = false;
+  isDone = false;
   #plans = 0;
 
   /**
@@ -208,6 +209,8 @@ class Import {
       addEventListener('hashchange', () => notice('lead', t('Done'), t('Rows imported: {0}', rows.length)), {
         once: true,
       });
+      this.isDone = true;
+      screen.draw();
       location.hash = this.back;
     } catch (error) {
       report(error);
@@ -355,7 +358,7 @@ class Import {
       plan &&
         h(
           'div.commit.spread',
-          null,
+          { 'data-unsaved': !this.isDone && request.fixes.length + request.columns.length > 0 },
           h(
             'p',
             { role: 'status' },
