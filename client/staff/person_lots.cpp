@@ -3,10 +3,9 @@
 #include <algorithm>
 #include <set>
 
-#include "client/sheet/text_file.hpp"
 #include "client/staff/parties.hpp"
 #include "common/requests/directory.hpp"
-#include "common/unicode/unicode.hpp"
+#include "common/unicode/search.hpp"
 
 namespace gavel::staff {
 namespace {
@@ -66,11 +65,8 @@ cli::ClusterResult<PersonLots> person_lots(cli::Cluster& cluster, const people::
   for (const directory::Sale& listed : *sales)
     if (const auto added = add_lots_in(cluster, {cluster, listed}, person, found); !added)
       return cli::fail(added.error());
-  const auto words = sheet::split_at(unicode::folded(query.q), " ,");
-  std::erase_if(found.lots, [&words](const PersonLot& lot) {
-    const std::string text = unicode::folded(lot.view.number + ' ' + lot.title + ' ' + lot.sale_title);
-    return std::ranges::any_of(words,
-                               [&text](const std::string& word) { return text.find(word) == std::string::npos; });
+  std::erase_if(found.lots, [&query](const PersonLot& lot) {
+    return !unicode::contains_words(lot.view.number + ' ' + lot.title + ' ' + lot.sale_title, query.q);
   });
   return found;
 }

@@ -3,6 +3,7 @@
 #include <utility>
 #include <variant>
 
+#include "common/unicode/search.hpp"
 #include "common/unicode/unicode.hpp"
 #include "common/wire/msgpack.hpp"
 #include "common/wire/shop/products.hpp"
@@ -44,10 +45,11 @@ bool is_question(const wire::Call& call) {
   return call.kind == wire::CallKind::query || call.kind == wire::CallKind::local;
 }
 
-std::vector<std::vector<std::string>> cases_for(std::string text, const std::vector<std::string>& words) {
+std::vector<std::vector<std::string>> cases_for(std::string text, const std::vector<std::string>& words, Level level) {
   constexpr std::size_t kLongest = 1024;  // The service refuses longer searches.
   for (const auto& word : words) text += word;
-  return unicode::other_cases(std::string_view(text).substr(0, kLongest));
+  const std::string_view search = std::string_view(text).substr(0, kLongest);
+  return has(level, Feature::folded_search) ? unicode::other_spellings(search) : unicode::other_cases(search);
 }
 
 }  // namespace
@@ -122,20 +124,23 @@ Desk::Seen Desk::look_at_products(Now now, wire::Call& call, Place place, host::
   if (is_question(call)) {
     if (auto question = wire::decode_any<products::Question>(call.body)) {
       const auto* metadata = replicas_.find(kDirectoryGroup);
-      const bool upgraded = metadata && metadata->replica->level() >= 3;
+      const Level level = metadata ? metadata->replica->level() : kFirstLevel;
+      const bool upgraded = level >= 3;
       if (auto* find = std::get_if<products::FindItems>(&*question)) {
         if (!upgraded)
           return {
               refused<products::Refused>(call, Refusal::malformed, "text search needs feature level 3 on all nodes")};
         find->text = unicode::normalized(find->text, unicode::Form::nfc);
-        find->cases = cases_for(find->category, {find->text});
+        find->cases = cases_for(find->category, {find->text}, level);
+        // No item has an ID below 1, so the service still checks the search, and then finds nothing.
+        if (has(level, Feature::folded_search) && unicode::is_only_punctuation(find->text)) find->before = 1;
         call.body = wire::encode_any(*question);
         return {};
       }
       auto* search = std::get_if<products::Search>(&*question);
       if (!search) return pass_on(*question);
       search->cases.clear();
-      if (upgraded) search->cases = cases_for(search->category, search->keywords);
+      if (upgraded) search->cases = cases_for(search->category, search->keywords, level);
       call.body = wire::encode_any(*question);
       return {};
     }

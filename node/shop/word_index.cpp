@@ -107,27 +107,56 @@ void take(const Tallies& tallies, std::uint32_t matches, std::uint64_t beyond, s
     }
 }
 
+/// The folded spellings of each folded piece of a search.
+using Spellings = std::map<std::string, std::set<std::string>>;
+
+Spellings spellings_in(const WordIndex::Cases& cases) {
+  Spellings all;
+  for (const auto& same : cases) {
+    if (same.empty()) continue;
+    std::set<std::string>& pieces = all[folded(same.front())];
+    for (const auto& piece : same) pieces.insert(folded(piece));
+  }
+  return all;
+}
+
+/// Adds to `longer` each start with each piece, if some entry of the index begins with both.
+template <class FirstFrom>
+void extend_spellings(const std::set<std::string>& starts, const std::set<std::string>& pieces,
+                      const FirstFrom& first_from, std::set<std::string>& longer) {
+  constexpr std::size_t kMost = 64;
+  for (const auto& start : starts) {
+    std::string entry;
+    for (const auto& piece : pieces) {
+      std::string next = start + piece;
+      // The pieces ascend, so one look-up rules out all pieces before the entry that it finds.
+      if (entry < next) entry = first_from(next);
+      if (longer.size() == kMost || (entry.empty() && !next.empty()) || !entry.starts_with(start)) break;
+      if (entry.starts_with(next)) longer.insert(std::move(next));
+    }
+  }
+}
+
 /// The spellings of a text that the index may contain. They grow letter by letter, and only while some entry begins
 /// with them, so their number is bounded by the index. `first_from` returns the first entry that is not before a text.
 template <class FirstFrom>
-std::set<std::string> spellings(std::string_view text, const WordIndex::Cases& cases, const FirstFrom& first_from) {
-  constexpr std::size_t kMost = 64;
-  if (cases.empty()) return {std::string(text)};
-  std::set<std::string> found{std::string()};
-  while (!text.empty()) {
-    const auto same = std::ranges::find_if(cases, [text](const auto& one) {
-      return !one.empty() && !one.front().empty() && text.starts_with(folded(one.front()));
-    });
-    const auto letters = same == cases.end() ? std::vector{std::string(1, text.front())} : *same;
-    text.remove_prefix(letters.front().size());
-    std::set<std::string> longer;
-    for (const auto& start : found)
-      for (const auto& letter : letters)
-        if (auto next = start + folded(letter); longer.size() < kMost && first_from(next).starts_with(next))
-          longer.insert(std::move(next));
-    found = std::move(longer);
+std::set<std::string> spellings(std::string_view text, const Spellings& known, const FirstFrom& first_from) {
+  if (known.empty() || text.empty()) return {std::string(text)};
+  std::vector<std::set<std::string>> of_prefix(text.size() + 1);
+  of_prefix.front().emplace();
+  for (std::size_t at = 0; at <= text.size(); ++at) {
+    bool is_listed = false;
+    // The empty piece comes first. Its spellings are the accents that can follow a letter.
+    for (const auto& [piece, others] : known) {
+      if (!text.substr(at).starts_with(piece)) continue;
+      is_listed = is_listed || !piece.empty();
+      extend_spellings(std::set(of_prefix[at]), others, first_from, of_prefix[at + piece.size()]);
+    }
+    if (!is_listed && at < text.size())
+      extend_spellings(of_prefix[at], {std::string(1, text[at])}, first_from, of_prefix[at + 1]);
   }
-  return found;
+  of_prefix.back().erase("");
+  return std::move(of_prefix.back());
 }
 
 }  // namespace
@@ -168,12 +197,13 @@ void WordIndex::remove(const std::string& category, const std::vector<std::strin
 std::vector<Rank> WordIndex::search(const std::string& category, std::vector<std::string> words,
                                     const std::optional<Rank>& after, std::size_t limit, const Cases& cases) const {
   if (words.empty()) words.emplace_back();
+  const Spellings known = spellings_in(cases);
   Tallies tallies;
   const auto first_category = [this](const std::string& from) { return category_from_.value_or(std::string(), from); };
-  for (const auto& spelled : spellings(category, cases, first_category)) {
+  for (const auto& spelled : spellings(category, known, first_category)) {
     const auto first_word = [&](const std::string& from) { return word_from_.value_or(std::string(), spelled, from); };
     std::set<std::set<std::string>> distinct;
-    for (const auto& word : words) distinct.insert(spellings(word, cases, first_word));
+    for (const auto& word : words) distinct.insert(spellings(word, known, first_word));
     for (const auto& same : distinct) {
       // An item counts once for a word, even if it has the word in several spellings.
       std::map<std::uint64_t, Members> blocks;
@@ -206,6 +236,7 @@ std::vector<std::uint64_t> WordIndex::find(const std::string& category, const st
   // An item must be in one row of each term. A row is named by its category and its word.
   using Term = std::vector<std::pair<std::string, std::string>>;
   const std::string none;
+  const Spellings known = spellings_in(cases);
   const auto first_category = [this](const std::string& from) { return category_from_.value_or(std::string(), from); };
   const auto first_word = [&](const std::string& from) { return word_from_.value_or(std::string(), none, from); };
   std::vector<Term> terms;
@@ -213,11 +244,11 @@ std::vector<std::uint64_t> WordIndex::find(const std::string& category, const st
     Term& term = terms.emplace_back();
     const bool is_plural = word.size() > 3 && word.ends_with('s');
     for (const auto& form : {word, is_plural ? word.substr(0, word.size() - 1) : word + 's'})
-      for (const auto& spelled : spellings(form, cases, first_word))
+      for (const auto& spelled : spellings(form, known, first_word))
         if (first_word(spelled) == spelled) term.emplace_back(none, spelled);
   }
   Term& in_stock = terms.emplace_back();
-  for (const auto& spelled : spellings(category, cases, first_category)) in_stock.emplace_back(spelled, none);
+  for (const auto& spelled : spellings(category, known, first_category)) in_stock.emplace_back(spelled, none);
 
   std::vector<std::uint64_t> found;
   for (std::uint64_t block = last / kBlock + 1; block-- > 0 && found.size() < limit;) {

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { rmSync, writeFileSync } from 'node:fs';
 import { Gavel } from '../../client/js/src/gavel.js';
+import { containsWords } from '../../client/web/pages/all/search_words.js';
 import { browserFor, follow, logIn, look, press, shows, submit } from './browser.js';
 import { eur, inHouse, root, until } from './house.js';
 
@@ -139,6 +140,26 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await look(page, 'office-bidder-search');
     await page.evaluate(() => { location.hash = '#/sales/may/bidders'; });
     await shows(page, 'tr', 'Customer 250');
+  });
+
+  await claim('lots, people, the shop and the pages ignore accents and punctuation in the same way', async () => {
+    const names = ['Müller', 'O’Neill', 'Straße', 'Moët', 'Łódź', 'Œuvre', 'Σοφός', 'Cafe\u0301', 'Galle', 'Weiss'];
+    const typed = ['muller', "o'neill", 'STRASSE', 'moet', 'lodz', 'oeuvre', 'σοφος', 'café', 'Gallé', 'weiß'];
+    const text = names.join(' ');
+    await house.gavel('person add --name', text);
+    await house.gavel('lot add next/2 --start 100 --title', text);
+    await house.gavel('shop add Vase --category Gläser --price 25 --units 1 --description', text);
+    await finds({ q: typed.join(' ') }, ['next/2 100']);
+    /** @param {string} q */
+    const counts = async q => [
+      (await admin.get('/api/lots', { q })).lots.length,
+      (await admin.get('/api/sales/next/search', { q })).lots.length,
+      (await admin.get('/api/people/search', { q })).people.length,
+      (await admin.get('/api/shop/find', { text: q, category: 'glaser' })).items.length,
+      Number(containsWords(text, q)),
+    ];
+    for (const q of [typed.slice(0, 5).join(' '), typed.slice(5).join(' ')]) assert.deepEqual(await counts(q), [1, 1, 1, 1, 1], q);
+    for (const q of ['miller', '?!', '’']) assert.deepEqual(await counts(q), [0, 0, 0, 0, 0], q);
   });
 
   await claim('after a restore, the search and the books forget what the backup lacks', async () => {

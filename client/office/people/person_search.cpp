@@ -44,12 +44,6 @@ std::vector<std::string> keys_of(const people::Details& details) {
 
 }  // namespace
 
-bool contains_words(const std::string& text, const std::string& search) {
-  const std::string all = unicode::folded(text);
-  return std::ranges::all_of(sheet::split_at(unicode::folded(search), " ,"),
-                             [&all](const std::string& word) { return all.find(word) != std::string::npos; });
-}
-
 bool matches_search(const people::Person& person, const std::string& text) {
   std::string all = person.account + ' ' + person.staff.reference + ' ' + person.staff.notes;
   for (const people::DetailField& field : people::kDetailFields) all.append(" ").append(field.of(person.details));

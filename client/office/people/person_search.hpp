@@ -7,14 +7,15 @@
 #include <string>
 #include <vector>
 
+#include "common/unicode/search.hpp"
 #include "common/wire/people/person.hpp"
 #include "common/wire/sale/records.hpp"
 
 namespace gavel::office {
 
-/// Whether every word of the search occurs in the text, in any case.
-bool contains_words(const std::string& text, const std::string& search);
-/// Whether every word of the text occurs in the record, in any case.
+using unicode::contains_words;
+
+/// Whether every word of the text occurs in the record.
 bool matches_search(const people::Person& person, const std::string& text);
 
 /// Refers to no record if the paddle belongs to a name that staff typed.

@@ -223,6 +223,7 @@ void remove_indexed_sale(SQLite::Database& database, const std::string& sale) {
 }
 
 LotMatches find_indexed_lots(SQLite::Database& database, const LotQuery& query) {
+  if (unicode::is_only_punctuation(query.text)) return {};
   using enum LotQuery::Order;
   const std::string table = query.order == newest || query.order == oldest ? "by_date" : "by_price";
   const bool descends = query.order == newest || query.order == highest;

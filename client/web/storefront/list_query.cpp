@@ -33,6 +33,8 @@ std::optional<ListQuery> ListQuery::of(const Call& call, bool archived_by_defaul
       query.unarchived = value != "only";
     } else if (name == "q") {
       if (value.size() > kMaxSearchBytes) return refuse("at most " + std::to_string(kMaxSearchBytes) + " bytes");
+      // No folded text contains punctuation, so this matches nothing.
+      if (unicode::is_only_punctuation(value)) query.words.push_back(value);
       const std::string folded = search_words(value);
       for (const std::string_view word : split(folded, ' ')) query.words.push_back(std::string(" ").append(word));
     }

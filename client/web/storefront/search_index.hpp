@@ -5,10 +5,12 @@
 #include <string_view>
 #include <vector>
 
+#include "common/unicode/search.hpp"
+
 namespace gavel::web {
 
-/// Splits text into words without case and accents. Each word is preceded by a space, and the result ends with one.
-std::string search_words(std::string_view text);
+using unicode::search_words;
+
 /// The words of which this one could be the English or German singular or plural.
 std::vector<std::string> singulars_and_plurals(std::string_view word);
 

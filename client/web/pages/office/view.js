@@ -1,4 +1,5 @@
 // The parts that every screen of the back office is built from.
+import { containsWords } from '../all/search_words.js';
 import { explain, gavel, notice, verdictOf } from '../all/site.js';
 import { t } from '../all/words.js';
 import { h as create } from './preact.js';
@@ -147,13 +148,7 @@ export function table(
 }
 
 /** Whether every word of the search occurs in the texts. @param {string} search @param {unknown[]} texts */
-export function hasWords(search, ...texts) {
-  const all = texts.join(' ').toLowerCase();
-  return search
-    .toLowerCase()
-    .split(/\s+/)
-    .every(word => all.includes(word));
-}
+export const hasWords = (search, ...texts) => containsWords(texts.join(' '), search);
 
 /** @param {string} label @param {string} value @param {(text: string) => void} onChange */
 export const searchField = (label, value, onChange) =>

@@ -1,0 +1,26 @@
+// Compares text as the server's searches do (common/unicode/search.hpp): without case, accents and punctuation.
+
+/** @type {Record<string, string>} */
+const SPELLINGS = { ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ð: 'd', þ: 'th', ı: 'i', ς: 'σ' };
+
+/** @param {string} text */
+const searchPhrase = text =>
+  text
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/[\p{Mn}\p{Cf}]/gu, '')
+    .replace(/\P{ASCII}/gu, letter => SPELLINGS[letter] ?? letter)
+    .replace(/[\u02b9-\u02bf]/g, ' ')
+    .replace(/\p{Ideographic}/gu, ' $& ')
+    .replace(/[^\p{L}\p{N}\p{Mc}]+/gu, ' ')
+    .trim();
+
+/**
+ * Whether every term of the search occurs in the text. Punctuation alone matches nothing.
+ * @param {string} text @param {string} search
+ */
+export function containsWords(text, search) {
+  if (!search.trim()) return true;
+  const [words, terms] = [searchPhrase(text), search.split(/[ ,]/).map(searchPhrase)];
+  return terms.some(Boolean) && terms.every(term => words.includes(term));
+}
