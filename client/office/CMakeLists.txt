@@ -16,7 +16,7 @@ target_include_directories(gavel_office PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
 
 # Import plans, and a sale's books for export.
 gavel_library(gavel_books import books)
-target_link_libraries(gavel_books PUBLIC gavel_office gavel_sheet gavel_print PRIVATE gavel_text gavel_unicode sodium)
+target_link_libraries(gavel_books PUBLIC gavel_office gavel_sheet gavel_print PRIVATE gavel_text gavel_unicode icui18n icuuc sodium)
 
 # Reads bank statements, and matches their lines with invoices.
 gavel_library(gavel_bank_statements bank)

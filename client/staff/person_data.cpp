@@ -9,6 +9,7 @@
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/remote_sale.hpp"
 #include "client/staff/parties.hpp"
+#include "common/requests/payouts.hpp"
 #include "common/requests/people.hpp"
 
 namespace gavel::staff {
@@ -112,13 +113,32 @@ ClusterResult<void> add_bank_account(cli::Cluster& cluster, people::PersonId per
   return {};
 }
 
+/// Payout runs keep the accounts that they paid. As above, only admins can read them.
+ClusterResult<void> add_payouts(cli::Cluster& cluster, people::PersonId person, Row& data) {
+  const auto found = cli::empty_before_upgrade(cluster.call(payouts::AskPayoutRuns{.person = person}));
+  if (!found && found.error().kind != cli::ErrorKind::not_allowed) return cli::fail(found.error());
+  if (!found) return {};
+  for (const payouts::PayoutRun& run : found->runs)
+    for (const payouts::Payout& payout : run.transfers)
+      data["payouts"].push_back(SaleRow(run.total.currency)
+                                    .text("date", run.day)
+                                    .text("state", payout.returned ? "returned" : words_for(run.state))
+                                    .money("amount", payout.amount())
+                                    .text("holder", payout.bank_account.holder)
+                                    .text("account", payout.bank_account.number)
+                                    .text("bank", payout.bank_account.bank)
+                                    .row);
+  return {};
+}
+
 }  // namespace
 
 ClusterResult<Row> person_data(cli::Cluster& cluster, const people::Person& person, bool own) {
   Row data = Row::object();
   data["person"] = office::person_json(person);
   if (!own && person.id != 0)
-    if (auto added = add_bank_account(cluster, person.id, data); !added) return cli::fail(added.error());
+    for (const auto add : {add_bank_account, add_payouts})
+      if (auto added = add(cluster, person.id, data); !added) return cli::fail(added.error());
   data["sales"] = Row::array();
   const auto sales = cluster.sales();
   if (!sales) return cli::fail(sales.error());

@@ -62,6 +62,7 @@ namespace gavel::sale {
   X(forgets_bank_lines, "a line of a bank statement is booked again")                    \
   X(books_outdated_preview, "a bank line is booked although its invoice was paid since") \
   X(ignores_merges, "the ledger ignores a merge")                                        \
+  X(ignores_reservations, "a settlement in a payout run can be paid again")              \
   X(trusts_namesakes, "an account gets a typed namesake's documents")
 
 enum class Mistake {

@@ -4,6 +4,7 @@
 #include "common/wire/ledger/bank.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
+#include "common/wire/ledger/payouts.hpp"
 #include "common/wire/ledger/transfers.hpp"
 #include "common/wire/sale/messages.hpp"
 
@@ -64,6 +65,10 @@ void name_cashier(Bytes& message, const std::string& account) {
       return name_cashier_in<ledger::RecordPayment, ledger::Command>(message, account);
     case ledger::BookBankLines::kKind:
       return name_cashier_in<ledger::BookBankLines, ledger::BankCommand>(message, account);
+    case payouts::ConfirmPayoutRun::kKind:
+      return name_cashier_in<payouts::ConfirmPayoutRun, payouts::Command>(message, account);
+    case payouts::ReturnPayout::kKind:
+      return name_cashier_in<payouts::ReturnPayout, payouts::Command>(message, account);
     case ledger::RecordTransfer::kKind:
       return name_cashier_in<ledger::RecordTransfer, ledger::TransferCommand>(message, account);
     case ledger::ReverseTransfer::kKind:

@@ -44,7 +44,8 @@ LedgerService::LedgerService(SQLite::Database& database)
       credits_(database, sum_, store_, proceeds_),
       transfers_(database, sum_, store_,
                  [this](const Context& context, const Document& settlement) { return hold_on(context, settlement); }),
-      bank_lines_(database, sum_, store_, transfers_) {
+      bank_lines_(database, sum_, store_, transfers_),
+      payouts_(database, sum_, store_, transfers_, office_, proceeds_) {
   store_.listen_to_refunds([this](const Context& context, const std::string& document, Amount amount) {
     credits_.on_refund(context, document, amount);
   });
@@ -73,6 +74,7 @@ Bytes LedgerService::deadline_command() const {
 Bytes LedgerService::dispatch(const Context& context, BytesView command, Events& events) {
   const std::uint64_t kind = wire::claimed_kind(command).value_or(0);
   if (cards::is_card_kind(kind)) return store_.cards().apply(context, command, events);
+  if (auto reply = payouts_.apply(context, command)) return *std::move(reply);
   if (auto reply = links_.apply(context, command)) return *std::move(reply);
   if (filing::is_filing_kind(kind)) return store_.files().apply(context, command);
   if (has(context.level, Feature::lot_handover) && wire::claims_to_be<consigned::Command>(command))
@@ -149,7 +151,10 @@ Reply LedgerService::execute(const Context& context, BytesView bytes) {
   if (const auto* confirm = command.get_if<ConfirmRecipient>())
     return confirm_recipient(store_, *confirm, context.session != SessionId{});
   if (context.session) return with_code("nodes_only"_code, Refused{"only a node can send this command to the ledger"});
-  if (const auto* links = command.get_if<FollowLinks>()) return follow_link_changes(store_, links->changes);
+  if (const auto* links = command.get_if<FollowLinks>()) {
+    payouts_.erase_deleted(links->changes);
+    return follow_link_changes(store_, links->changes);
+  }
   if (const auto* offer = command.get_if<OfferResults>()) {
     if (moves_.has_ended(offer->stamp.sale, offer->stamp.epoch)) return Stale{};
     if (offer->restored_cluster) store_.numbering().on_restored_cluster(context);
@@ -161,6 +166,7 @@ Reply LedgerService::execute(const Context& context, BytesView bytes) {
   if (const auto* record = command.get_if<RecordPurchases>()) return shop_.on(context, *record, office_.settings());
   if (const auto* check = command.get_if<CheckUnpaid>()) {
     std::string what = first_obligation(store_, *check);
+    if (what.empty()) what = payouts_.first_obligation(*check);
     return Unpaid{what.empty() ? proceeds_.first_obligation(*check) : std::move(what)};
   }
   const auto& exported = std::get<ExportDocuments>(*command);
@@ -210,6 +216,8 @@ Reply LedgerService::write_off(const Context& context, const WriteOff& command) 
   if (!statement)
     return with_code("unknown_document"_code,
                      Refused{"there is no invoice or settlement " + gavel::quoted(command.document), true});
+  if (const auto unreserved = store_.reservations().check_unreserved(statement->document); !unreserved)
+    return refusal_from<Refused>(unreserved.error());
   const auto entry = write_off_for(*statement, command, context.time);
   if (!entry) return refusal_from<Refused>(entry.error());
   store_.add_payment(*entry);
@@ -220,6 +228,7 @@ Bytes LedgerService::query(BytesView question) const {
   const std::uint64_t kind = wire::claimed_kind(question).value_or(0);
   if (cards::is_card_kind(kind)) return store_.cards().query(question);
   if (auto answer = bank_lines_.query(question)) return *std::move(answer);
+  if (auto answer = payouts_.query(question)) return *std::move(answer);
   if (auto answer = links_.query(question)) return *std::move(answer);
   if (filing::is_filing_kind(kind)) return store_.files().query(question);
   if (kind == consigned::AskUninvoiced::kKind)

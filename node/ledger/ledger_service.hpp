@@ -10,6 +10,7 @@
 #include "node/ledger/move_table.hpp"
 #include "node/ledger/office.hpp"
 #include "node/ledger/payment_links.hpp"
+#include "node/ledger/payout_runs.hpp"
 #include "node/ledger/sale_requests.hpp"
 #include "node/ledger/shop_credits.hpp"
 #include "node/ledger/shop_invoices.hpp"
@@ -37,7 +38,7 @@ class LedgerService {
   Digest count_digest() const {
     return shop::digest_from(store_.count() + office_.count() + shop_.count() + proceeds_.count() + credits_.count() +
                              moves_.count() + booked_.count() + links_.count() + transfers_.count() +
-                             bank_lines_.count());
+                             bank_lines_.count() + payouts_.count());
   }
 
   bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const {
@@ -72,6 +73,7 @@ class LedgerService {
   ShopCredits credits_;
   Transfers transfers_;
   BankLines bank_lines_;
+  PayoutBook payouts_;
 };
 
 /// The ledger's outbox jobs: card payments and e-mail.

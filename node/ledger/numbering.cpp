@@ -45,7 +45,7 @@ void Numbering::on_restored_cluster(const Context& context) {
 }
 
 std::string Numbering::next(const Document& document, const std::string& sale_series) {
-  std::string series = series_.find(1).value_or(SeriesRow{}).name;
+  std::string series = this->series();
   if (series.empty()) series = sale_series;
   const std::string prefix = (document.sale.empty() ? "SHOP" : document.sale) + "-" +
                              (series.empty() ? "" : series + "-") + (is_for_consignor(document.kind) ? "S" : "");

@@ -24,6 +24,8 @@ class Numbering {
   void on_restored_cluster(const Context& context);
   /// `sale_series` applies until the ledger has a series of its own.
   std::string next(const Document& document, const std::string& sale_series);
+  /// Empty until the first restore.
+  std::string series() const { return series_.find(1).value_or(SeriesRow{}).name; }
   /// Makes sure that a number which a sale issued is not issued again.
   void reserve(const std::string& number);
 

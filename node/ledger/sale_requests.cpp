@@ -167,6 +167,8 @@ Reply SaleRequests::settle(const Context& context, const RunSaleRequest& run, co
   std::vector<Statement> statements = store_.documents().of_sale(run.stamp.sale);
   if (has(context.level, Feature::ledger_corrections))
     statements = without_held_settlements(statements, store_.cards(), context.level);
+  std::erase_if(statements,
+                [this](const Statement& one) { return !store_.reservations().check_unreserved(one.document); });
   for (const Payment& payment : nettings_due(statements, options.only, context.time)) store_.add_payment(payment);
   return reply;
 }

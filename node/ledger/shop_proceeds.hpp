@@ -40,6 +40,7 @@ class ProceedsBook {
 
   /// Why this settlement should not be paid out now. Empty if it can be.
   std::string hold_on_payout(const Document& settlement) const;
+  void offset_settlements(const Context& context);
   /// The first proceeds that still need a settlement with this person. Empty if there are none.
   std::string first_obligation(const CheckUnpaid& check) const;
 
@@ -80,7 +81,6 @@ class ProceedsBook {
   void rebook_own_lots(const Context& context, DocumentId id);
   void set_state(std::uint64_t id, consigned::ProceedsState state, DocumentId settlement = 0);
   Result<Document> cancel_rows(const Context& context, const std::vector<Row>& rows, const std::string& reason);
-  void offset_settlements(const Context& context);
 
   Store& store_;
   const MoveTable& moves_;

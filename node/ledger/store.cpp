@@ -50,13 +50,14 @@ Store::Store(SQLite::Database& database, shop::RowSum& sum)
     : numbering_(database, sum),
       documents_(database, sum),
       balance_guard_(database, sum),
+      reservations_(database, sum, documents_),
       results_(database, sum),
       cards_(database, sum, *this),
       files_(database, sum, [this](const std::string& number) { return find(number); }) {}
 
 std::uint64_t Store::count() const {
   return numbering_.count() + documents_.count() + balance_guard_.count() + results_.count() + cards_.count() +
-         files_.count();
+         files_.count() + reservations_.count();
 }
 
 std::optional<Books> Store::books_of(const std::string& sale, Level level, Paddle only) const {
@@ -122,6 +123,8 @@ void Store::adopt(const Context& context, Statement statement, bool without_acco
 
 Result<Payment> Store::check_payment(const Context& context, const Statement& statement, PaymentEntry entry,
                                      WallTime time) const {
+  if (const auto unreserved = reservations_.check_unreserved(statement.document); !unreserved && !entry.refund)
+    return tl::unexpected(unreserved.error());
   entry.may_settle_when_full = has(context.level, Feature::ledger_corrections);
   auto payment = payment_for(statement, entry, time);
   const Document& invoice = statement.document;

@@ -14,6 +14,7 @@
 #include "node/ledger/document_table.hpp"
 #include "node/ledger/files.hpp"
 #include "node/ledger/numbering.hpp"
+#include "node/ledger/reservations.hpp"
 #include "node/ledger/results.hpp"
 
 namespace gavel::ledger {
@@ -63,6 +64,8 @@ class Store final : private cards::Invoices {
   const Results& results() const { return results_; }
   Results& results() { return results_; }
   const BalanceGuard& balance_guard() const { return balance_guard_; }
+  const Reservations& reservations() const { return reservations_; }
+  Reservations& reservations() { return reservations_; }
   Numbering& numbering() { return numbering_; }
   const cards::Cards& cards() const { return cards_; }
   cards::Cards& cards() { return cards_; }
@@ -85,6 +88,7 @@ class Store final : private cards::Invoices {
   Numbering numbering_;
   DocumentTable documents_;
   BalanceGuard balance_guard_;
+  Reservations reservations_;
   Results results_;
   cards::Cards cards_;
   DocumentFiles files_;

@@ -260,6 +260,7 @@ void Transfers::unwind(const Context& context, DocumentId document, Amount chang
 /// Whether `amount` can be taken off the document's balance. It has the sign of OpenDocument::owed.
 Result<void> Transfers::check_offset(const Context& context, const Statement& statement, Amount amount) const {
   const Document& document = statement.document;
+  if (auto unreserved = store_.reservations().check_unreserved(document); !unreserved) return unreserved;
   if (clamped_to(amount, as_open_document(statement).owed) != amount)
     return fail("balance_changed"_code, "cannot offset " + format({std::abs(amount), document.currency}) + ": " +
                                             document.number + " has no such balance. Check it, and try again");

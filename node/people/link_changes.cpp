@@ -65,7 +65,9 @@ class LinkChangeLog final : public Part {
     if (after.state == State::deleted)
       for (const EndedLinkRow& row : ended_from_.all(0))
         if (row.person == after.id || std::ranges::count(before.merged_ids, row.person) > 0) ended_.remove(row);
-    if (before.account == after.account && before.merged_ids == after.merged_ids) return;
+    // The ledger erases a deleted person's bank account from its payout runs.
+    const bool reports_deletion = has(context.level, Feature::payout_runs) && after.state == State::deleted;
+    if (before.account == after.account && before.merged_ids == after.merged_ids && !reports_deletion) return;
     const std::uint64_t version = std::max(latest_.value_or(std::uint64_t{0}) + 1, version_at(context.time) + 1);
     if (const auto row = rows_.find(after.id)) {
       if (!before.account.empty() && after.account.empty() && after.state != State::deleted)

@@ -31,6 +31,9 @@ const sentByTasks = {
   '/api/ledger/summary': ['ledger::AskChangedSales'],
   '/api/ledger/bank/import': ['ledger::BookBankLines', 'ledger::AskBankLines', 'ledger::AskTransfers'],
   '/api/ledger/default-terms': ['ledger::AskDefaultTerms'],
+  '/api/ledger/due-payouts': ['payouts::AskDueSettlements'],
+  '/api/ledger/payout-runs': ['payouts::CreatePayoutRun'],
+  '/api/ledger/house-account': ['payouts::SetHouseAccount'],
   '/api/ledger/shop/settle': ['consigned::SettleShop'],
   '/api/ledger/shop/proceeds': ['consigned::AskShopProceeds'],
 };
@@ -105,7 +108,7 @@ const records = [
     names: { email: 'email_required', address: 'address_required', approval: 'bidders_approved' } },
   { command: 'sale defaults', screen: 'settings', forms: ['Edit default terms'], names: termNames,
     without: { currency: 'The form uses the currency of the house.', reset: 'Staff clear the fields.' } },
-  { command: 'ledger house', screen: 'settings', forms: ['Edit invoice details'], names: { name: 'company', paper: 'letter_paper' } },
+  { command: 'ledger house', screen: 'settings', forms: ['Edit invoice details', 'Edit your bank account'], names: { name: 'company', paper: 'letter_paper' } },
   { command: 'cluster profile', screen: 'settings', forms: ['Edit branding'], without: { logo: 'The screen takes the file.' } },
   { command: 'cluster settings', screen: 'settings', forms: ['Edit rules', 'Default limit', 'Edit archiving'],
     names: { accounts: 'accounts_required', bidders: 'bidders_approved', 'archive-after': 'after', limit: 'minor' }, without: { replicas: 'An operator sets this.' } },

@@ -141,6 +141,7 @@ void add_ledger_commands(args::Command& app, Context& context) {
   add_ledger_balances(ledger, context);
   add_ledger_cards(ledger, context);
   add_ledger_bank(ledger, context);
+  add_ledger_payout_runs(ledger, context);
   add_document_commands(ledger, context);
   add_ledger_reports(ledger, context);
   add_ledger_accounts(ledger, context);

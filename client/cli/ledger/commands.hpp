@@ -14,6 +14,7 @@ void add_ledger_settings(args::Command& ledger, Context& context);
 void add_ledger_entries(args::Command& ledger, Context& context);
 void add_ledger_documents(args::Command& ledger, Context& context);
 void add_ledger_settlements(args::Command& ledger, Context& context);
+void add_ledger_payout_runs(args::Command& ledger, Context& context);
 void add_ledger_accounts(args::Command& ledger, Context& context);
 void add_ledger_bank(args::Command& ledger, Context& context);
 void add_ledger_reports(args::Command& ledger, Context& context);
@@ -40,6 +41,8 @@ SaleCommand& takes_payment(SaleCommand& command, const char* about_refund);
 /// Records what was typed for those, and returns the document afterwards, if it can be read.
 std::optional<ledger::Statement> record_typed_payment(Context& context, const TypedWords& typed,
                                                       const ledger::Document& document, bool allow_excess);
+/// Warns if a restore may have lost the record of payouts.
+void warn_of_lost_payouts(Context& context);
 /// Warns if documents lack what the law requires, or use a tax table that is only an example.
 void warn_about_drafts(Context& context, const std::vector<ledger::Statement>& issued);
 

@@ -6,7 +6,9 @@
 #include "client/office/books/ledger_rows.hpp"
 #include "client/office/books/tax_tables.hpp"
 #include "client/office/import/cell_values.hpp"
+#include "client/staff/payout_runs.hpp"
 #include "common/ledger/checks.hpp"
+#include "common/text/sepa.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::cli {
@@ -44,7 +46,20 @@ void take_rate(const TypedWords& typed, const char* option, sale::Rate& field, s
   tenths = rate.tenths();
 }
 
+payouts::HouseAccount edit_house_account(Context& context, const TypedWords& typed) {
+  const payouts::HouseAccount before =
+      need(empty_before_upgrade(context.cluster().call(payouts::AskHouseAccount{}))).house;
+  payouts::HouseAccount after = typed["--iban"] == "none" ? payouts::HouseAccount() : before;
+  take_text(typed, "--iban", after.iban);
+  // Another account may be at another bank.
+  if (compact_bank_code(after.iban) != before.iban) after.bic.clear();
+  take_text(typed, "--bic", after.bic);
+  take_text(typed, "--account-holder", after.account_holder);
+  return after == before ? before : need(staff::set_house_account(context.cluster(), {after, before})).house;
+}
+
 void set_house(Context& context, const TypedWords& typed) {
+  const payouts::HouseAccount account = edit_house_account(context, typed);
   const ledger::Settings settings = edit_settings(context, [&typed](ledger::Settings& next) {
     ledger::Issuer& issuer = next.issuer;
     take_text(typed, "--name", issuer.party.company);
@@ -61,15 +76,17 @@ void set_house(Context& context, const TypedWords& typed) {
     if (typed.has("--charity")) issuer.charity = typed["--charity"] == "yes";
     if (typed.has("--due-days")) issuer.due_days = static_cast<std::uint32_t>(typed.number("--due-days"));
   });
-  const Row all = office::issuer_row(settings.issuer);
+  Row all = office::issuer_row(settings.issuer);
+  all.update(
+      SaleRow().text("account_holder", account.account_holder).text("iban", account.iban).text("bic", account.bic).row);
   Row shown = all;
   for (Row& value : shown) {
     if (!value.is_string()) continue;
     sheet::replace_all(value.get_ref<std::string&>(), "\n", " | ");
   }
-  context.output().record(
-      all,
-      as_lines(shown, "name address email phone vat_id bank note footer language tax_name paper due_days charity"));
+  context.output().record(all, as_lines(shown,
+                                        "name address email phone vat_id bank note footer language tax_name paper "
+                                        "due_days charity account_holder iban bic"));
 }
 
 void print_table(Context& context, const ledger::TaxTable& table) {
@@ -222,6 +239,9 @@ void add_ledger_settings(args::Command& ledger, Context& context) {
       .takes("--phone NUMBER", "The phone number")
       .takes("--vat-id ID", "The VAT or tax ID")
       .takes("--bank LINES", "How to pay by bank transfer")
+      .takes("--iban IBAN", "The account from which payout runs pay. It is the default for --bank")
+      .takes("--account-holder NAME", "The holder of that account, exactly as the bank has it")
+      .takes("--bic BIC", "The BIC of that account (optional)")
       .takes("--note LINES", "A note on every invoice, such as the terms of collection")
       .takes("--footer LINES", "The footer, such as the director and the commercial register")
       .takes("--language CODE", "The language for recipients who have none (default: en)")

@@ -91,6 +91,7 @@ void settle_sale(Context& context, const TypedWords& typed) {
 }
 
 void record_payout(Context& context, const TypedWords& typed) {
+  warn_of_lost_payouts(context);
   const ledger::Statement before = need(find_statement(context.cluster(), typed["SETTLEMENT"]));
   const ledger::Document& document = before.document;
   if (!is_for_consignor(document.kind))

@@ -13,6 +13,7 @@
 #include "common/wire/ledger/consigned.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
+#include "common/wire/ledger/payouts.hpp"
 #include "common/wire/ledger/transfers.hpp"
 #include "common/wire/order_messages.hpp"
 #include "common/wire/passed_messages.hpp"
@@ -142,6 +143,9 @@ constexpr void for_each_family(Visit&& visit) {
   visit("ledger-filing-reply", Form::service, std::type_identity<filing::Reply>{});
   visit("ledger-filing-question", Form::service, std::type_identity<filing::Question>{});
   visit("ledger-filing-answer", Form::service, std::type_identity<filing::Answer>{});
+  visit("ledger-payouts-command", Form::service, std::type_identity<payouts::Command>{});
+  visit("ledger-payouts-question", Form::service, std::type_identity<payouts::Question>{});
+  visit("ledger-payouts-reply", Form::service, std::type_identity<payouts::Reply>{});
   visit("sale-handover-command", Form::service, std::type_identity<handover::Command>{});
   visit("sale-handover-reply", Form::service, std::type_identity<handover::Reply>{});
   visit("sale-handover-question", Form::service, std::type_identity<handover::Question>{});

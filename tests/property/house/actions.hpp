@@ -20,6 +20,7 @@ Actions lot_actions();
 Actions shop_actions();
 Actions billing_actions();
 Actions terms_actions();
+Actions payout_actions();
 Actions payment_actions();
 Actions operator_actions();
 Actions correction_actions();
@@ -32,6 +33,7 @@ void back_up(World& world, Sale& in);
 void bill_and_settle(World& world, Sale& in);
 /// Runs a command that applies today's terms, and remembers the documents that it issued.
 bool run_reissue(World& world, Sale& in, const std::string& verb, wire::MessageRef<sale::Command> command);
+void confirm_payout_runs(World& world);
 bool settle_shop(World& world);
 /// Records a bank transfer. A negative amount goes in the opposite direction of the document.
 bool transfer(World& world, const Paper& paper, Amount amount);

@@ -17,6 +17,7 @@ void clear_documents(World& world, ledger::DocumentKind kind) {
 }  // namespace
 
 void clear_balances(World& world) {
+  confirm_payout_runs(world);
   for (const payment::Entry& card : world.cluster.card_payments())
     if (std::ranges::count(card.details.disputes, payment::DisputeState::open, &payment::DisputeStatus::state) > 0)
       world.cluster.call_provider(payment::Simulate{

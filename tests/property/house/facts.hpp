@@ -103,6 +103,14 @@ struct ShopOrder {
   Object* object = nullptr;
 };
 
+/// What the bank file of a payout run says.
+struct PayoutFile {
+  std::uint64_t run = 0;
+  bool is_open = true;
+  std::vector<std::pair<Human*, Amount>> transfers = {};
+  std::map<std::string, std::ptrdiff_t> earlier_payouts = {};  ///< How many each settlement had before the run.
+};
+
 /// The facts that a restore of the sale takes back.
 struct SaleFacts {
   std::map<sale::Paddle, Identity*> paddles = {};
@@ -115,6 +123,7 @@ struct SaleFacts {
 struct Facts {
   std::deque<Human> humans;
   std::deque<Identity> identities;
+  std::deque<PayoutFile> payout_files;
   std::map<std::string, Object> objects;  ///< By title.
   std::map<Amount, PlacedBid> bids;
   std::map<std::string, Fee> fees;  ///< By description.

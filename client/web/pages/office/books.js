@@ -181,7 +181,7 @@ export async function booksScreen() {
     totals.map(totalsOf),
     section(
       t('Open balances'),
-      openList.search(t('Search')),
+      [openList.search(t('Search')), h('a.button', { href: '#/books/payouts' }, t('Payout runs'))],
       documents.length
         ? openList.paged(
             documents.filter(one => openList.matches(one.number, one.recipient)),

@@ -12,6 +12,7 @@ import { peopleImport } from './import.js';
 import { logScreen } from './log.js';
 import { mailScreen } from './mail.js';
 import { shopScreen } from './money.js';
+import { payoutRunScreen, payoutsScreen } from './payouts.js';
 import { peopleScreen, personScreen } from './people.js';
 import { render } from './preact.js';
 import { reportScreen } from './reports.js';
@@ -45,6 +46,7 @@ async function load([area, id, tab]) {
   if (!isStaff() && !account.me?.profile.clerk) return (await needsFirstAdmin()) ? welcomeScreen() : loginScreen();
   if (isStaff() && (!area || area === 'setup')) return (await setupScreen(Boolean(area))) || salesScreen();
   if (area === 'log') return logScreen(id);
+  if (area === 'books' && id === 'payouts') return tab ? payoutRunScreen(Number(tab)) : payoutsScreen();
   if (area === 'shop') return shopScreen();
   if (area === 'settings') return id === 'mail' ? mailScreen() : settingsScreen();
   if (area === 'books' && id === 'bank') return bankScreen();

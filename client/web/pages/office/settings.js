@@ -18,6 +18,7 @@ import {
   tick,
 } from './forms.js';
 import { pickFiles } from './photos.js';
+import { houseAccountSection, readHouseAccount } from './house_account.js';
 import { problemsSection, readFindings, readinessSection } from './readiness.js';
 import { editRights } from './rights.js';
 import { issuerSection, readLedgerSettings, taxSection } from './tax.js';
@@ -203,6 +204,7 @@ export async function settingsScreen() {
   ]);
   const { gaps, problems = [] } = await readFindings();
   const archiving = await gavel.get('/api/settings/archiving').catch(() => null);
+  const houseAccount = await readHouseAccount();
   config.house.name = profile.name;
   const defaultTerms = await defaultTermsSection(ledger.tax, rules.limit.currency);
   const yesOrNo = (/** @type {boolean} */ value) => (value ? t('Yes') : t('No'));
@@ -254,6 +256,7 @@ export async function settingsScreen() {
           ]),
         ),
       issuerSection(ledger),
+      houseAccountSection(houseAccount),
       section(
         t('Staff'),
         [action(t('Change any account'), () => chooseAccount(accounts)), action(t('Add a staff member'), addStaff)],

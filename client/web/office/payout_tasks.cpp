@@ -1,0 +1,66 @@
+// Payout runs and the house's bank account.
+#include "client/staff/payout_runs.hpp"
+#include "client/web/office/tasks.hpp"
+
+namespace gavel::web {
+namespace {
+
+struct DuePayouts {
+  std::vector<staff::DuePayout> due = {};
+  GAVEL_FIELDS(due);
+};
+
+DuePayouts list_due_payouts(TaskCall& call, const NoFields& /*none*/) {
+  return {must(staff::due_payouts(call.cluster))};
+}
+
+payouts::PayoutRun add_payout_run(TaskCall& call, const staff::NewPayoutRun& request) {
+  return must(staff::create_payout_run(call.cluster, must(staff::due_payouts(call.cluster)), request));
+}
+
+payouts::PayoutRun payout_run_in_path(TaskCall& call) {
+  return must(staff::find_payout_run(call.cluster, number_in<std::uint64_t>(call.named.at("run")).value_or(0)));
+}
+
+struct OutdatedPayouts {
+  std::vector<std::uint32_t> transfers = {};
+  GAVEL_FIELDS(transfers);
+};
+
+OutdatedPayouts list_outdated_payouts(TaskCall& call, const NoFields& /*none*/) {
+  return {must(staff::transfers_to_old_accounts(call.cluster, payout_run_in_path(call)))};
+}
+
+struct PayoutFileRequest {
+  std::string format = {};
+  GAVEL_FIELDS(format);
+};
+
+Response download_payout_file(TaskCall& call, const PayoutFileRequest& request) {
+  const auto run = payout_run_in_path(call);
+  Bytes file = must(staff::payout_file(run, request.format));
+  return {200,
+          {request.format == "xml" ? "application/xml" : "text/csv; charset=utf-8", share(std::move(file))},
+          {{"Content-Disposition", "attachment; filename=\"" + run.reference + '.' + request.format + '"'}}};
+}
+
+payouts::HouseAccountNow save_house_account(TaskCall& call, const payouts::SetHouseAccount& set) {
+  return must(staff::set_house_account(call.cluster, set));
+}
+
+}  // namespace
+
+void add_payout_tasks(Routes& routes) {
+  routes.push_back(task<list_due_payouts>("GET", "/api/ledger/due-payouts", Access::admin,
+                                          "List the settlements to pay out, with their bank accounts and warnings"));
+  routes.push_back(task<add_payout_run>("POST", "/api/ledger/payout-runs", Access::admin,
+                                        "Create a payout run from due settlements, unless they have changed"));
+  routes.push_back(task<download_payout_file>("GET", "/api/ledger/payout-runs/{run}/file", Access::admin,
+                                              "Get a payout run's bank file as xml (pain.001.001.09) or csv"));
+  routes.push_back(task<list_outdated_payouts>("GET", "/api/ledger/payout-runs/{run}/outdated", Access::admin,
+                                               "List the transfers of an open run whose bank account has changed"));
+  routes.push_back(task<save_house_account>("POST", "/api/ledger/house-account", Access::admin,
+                                            "Set the house's bank account, unless it differs from the one seen"));
+}
+
+}  // namespace gavel::web

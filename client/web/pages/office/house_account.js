@@ -1,0 +1,40 @@
+// The bank account from which payout runs pay.
+import { gavel } from '../all/site.js';
+import { t } from '../all/words.js';
+import { editRecord, text } from './forms.js';
+import { action, facts, runTask, section } from './view.js';
+
+/** @import { Api } from '../all/words.js' */
+
+const read = async () => (await gavel.get('/api/ledger/house-account')).house;
+
+/** A cluster that is not upgraded yet has none. @returns {Promise<Api['HouseAccount'] | null>} */
+export const readHouseAccount = () => read().catch(() => null);
+
+/** @param {Api['HouseAccount']} house */
+export const editHouseAccount = house =>
+  editRecord(
+    t('Your bank account'),
+    house,
+    read,
+    ({ account_holder, iban, bic }) => ({
+      account_holder: text(t('Account holder'), account_holder),
+      iban: text('IBAN', iban),
+      bic: text(t('BIC (optional)'), bic),
+    }),
+    (values, seen) => runTask('/api/ledger/house-account', { house: values, seen }),
+    { together: true, about: t('Enter the account holder exactly as your bank has it.') },
+  );
+
+/** @param {Api['HouseAccount'] | null} house */
+export const houseAccountSection = house =>
+  house &&
+  section(
+    t('Your bank account'),
+    action(t('Edit your bank account'), () => editHouseAccount(house)),
+    facts([
+      [t('Account holder'), house.account_holder],
+      ['IBAN', house.iban],
+      ['BIC', house.bic],
+    ]),
+  );

@@ -1,0 +1,317 @@
+// Payout runs: who is due, the file for the bank, and what the bank did with it.
+import { url } from '../all/config.js';
+import { gavel, verdictOf } from '../all/site.js';
+import { day, money, t, wordsFor } from '../all/words.js';
+import { calendarDay, choice, edit, text } from './forms.js';
+import { editHouseAccount, readHouseAccount } from './house_account.js';
+import { ListState, action, facts, h, heading, rowAction, runTask, screen, section, status, table } from './view.js';
+
+/** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+/** @typedef {Api['DuePayout']} Due */
+
+const runList = new ListState();
+
+/** @returns {Promise<boolean>} */
+const wasRestored = async () => (await gavel.command('/api/ledger/restore-check', {})).restored;
+
+const markChecked = () =>
+  edit(t('Mark as checked'), {}, () => gavel.command('/api/ledger/restore-check', { checked: true }), {
+    action: t('Confirm'),
+    about: t('Confirm that you have recorded every payout on your bank statement.'),
+  });
+
+const restoreWarning = () =>
+  h(
+    'div.spread',
+    { role: 'alert' },
+    h(
+      'p.wrong',
+      null,
+      t('The books were restored, so payouts may already have left. Compare them with your bank statement first.'),
+    ),
+    action(t('Mark as checked'), markChecked),
+  );
+
+/** @param {Api['PayoutRun']} run */
+const stateOf = ({ state }) =>
+  ({
+    open: status('move', t('Awaiting confirmation')),
+    confirmed: status('lead', t('Paid out')),
+    cancelled: status('done', t('Cancelled')),
+  })[state];
+
+/** @param {Api['BankAccount']} account */
+const accountCell = ({ holder, number }) => [holder, h('span.cap', null, number)];
+
+/** @param {Due} due */
+const warningsOf = ({ settlement, bank_account, new_account, bounced, account_changed, needs_csv }) =>
+  [
+    settlement.hold && h('span.wrong', null, wordsFor({ message: settlement.hold })),
+    !bank_account.number && status('out', t('No bank account')),
+    settlement.unpaid && status('watch', t('Unpaid lots')),
+    new_account && status('watch', t('Bank account changed on {0}', day(account_changed))),
+    bounced && status('out', t('Returned by the bank')),
+    needs_csv && status('watch', t('Not a SEPA account')),
+  ].map(warning => warning && h('div', null, warning));
+
+/** What the user has ticked or unticked. It survives a reload of the list. @type {Map<string, boolean>} */
+const ticks = new Map();
+addEventListener('hashchange', () => ticks.clear());
+
+/** A tick applies only to the values that the user saw. @param {Due} due */
+const settlementKey = ({ settlement: { id, balance, unpaid }, bank_account }) =>
+  JSON.stringify([id, balance, unpaid, bank_account]);
+/** @param {Due} due */
+const debtKey = ({ settlement: { person, balance } }) => `${person} ${balance.currency}`;
+/** @param {Due} due */
+const isChosen = due => due.payable && (ticks.get(settlementKey(due)) ?? due.proposed);
+/** @param {Due} due */
+const deductionOf = due => (ticks.get(debtKey(due)) ? due.settlement.debt : 0);
+
+/** @param {Due[]} rows all in one currency */
+function summaryOf(rows) {
+  /** @type {Map<number, number>} */
+  const byPerson = new Map();
+  for (const one of rows.filter(isChosen)) {
+    const { person, balance } = one.settlement;
+    byPerson.set(person, (byPerson.get(person) ?? -deductionOf(one)) + balance.minor);
+  }
+  const amounts = [...byPerson.values()].filter(minor => minor > 0);
+  const minor = amounts.reduce((sum, one) => sum + one, 0);
+  return t('Transfers: {0}, total: {1}', amounts.length, money({ ...rows[0].settlement.balance, minor }, true));
+}
+
+/** @param {string[]} keys @param {boolean} ticked */
+function setTicks(keys, ticked) {
+  for (const key of keys) ticks.set(key, ticked);
+  screen.draw();
+  return false;
+}
+
+/** @param {string} key @param {string} shown @param {{checked: boolean} & Record<string, unknown>} props */
+const box = (key, shown, props) =>
+  h(
+    'label.pick',
+    null,
+    h('input', { type: 'checkbox', ...props, onChange: () => setTicks([key], !props.checked) }),
+    shown,
+  );
+
+/** @param {Due} due */
+const settlementCell = due =>
+  box(settlementKey(due), due.settlement.number, { checked: isChosen(due), disabled: !due.payable });
+
+/** @param {Due} due */
+const debtCell = due =>
+  due.settlement.debt > 0 &&
+  box(debtKey(due), money({ ...due.settlement.balance, minor: due.settlement.debt }, true), {
+    checked: deductionOf(due) > 0,
+    disabled: !due.payable,
+    'aria-label': `${t('Deduct debt')}: ${due.settlement.name}`,
+  });
+
+/** @param {Due[]} rows @param {string} currency */
+async function createRun(rows, currency) {
+  const chosen = rows
+    .filter(isChosen)
+    .map(one => ({
+      ...one.bank_account,
+      settlement: one.settlement.number,
+      balance: one.settlement.balance.minor,
+      unpaid: one.settlement.unpaid,
+      debt: deductionOf(one),
+    }));
+  if (!chosen.length) throw new Error(t('Select at least one settlement.'));
+  /** @type {[string, string][]} */
+  const sepa = currency === 'EUR' ? [['xml', t('SEPA file')]] : [];
+  let outdated = false;
+  const created = await edit(
+    t('Create a payout run'),
+    {
+      day: text(t('Day of payment'), new Date().toLocaleDateString('sv'), { type: 'date', required: '' }),
+      format: choice(t('Format'), [...sepa, ['csv', t('CSV file')]]),
+    },
+    async ({ format, ...values }) => {
+      try {
+        const { run } = await runTask('/api/ledger/payout-runs', { ...values, chosen, csv: format === 'csv' });
+        location.hash = `#/books/payouts/${run}`;
+      } catch (error) {
+        outdated = verdictOf(error) === 'refused';
+        throw error;
+      }
+    },
+    {
+      action: t('Create'),
+      about: `${summaryOf(rows)}. ${chosen.some(one => one.debt) ? t('Deductions stay booked if you cancel the run.') : ''}`,
+    },
+  );
+  return created || outdated;
+}
+
+/** @param {Due[]} rows @param {string} currency */
+function dueSection(rows, currency) {
+  const title = t('Due in {0}', currency);
+  return section(
+    title,
+    [
+      action(t('Select all'), () => setTicks(rows.map(settlementKey), true)),
+      action(t('Select none'), () => setTicks(rows.map(settlementKey), false)),
+      action(t('Create a payout run'), () => createRun(rows, currency), 'button.main'),
+    ],
+    h('p', { role: 'status' }, summaryOf(rows)),
+    table(
+      title,
+      rows,
+      [
+        [t('Settlement'), settlementCell],
+        [
+          t('Consignor'),
+          ({ settlement: { person, name } }) => (person ? h('a', { href: `#/people/${person}` }, name) : name),
+        ],
+        [t('Bank account'), one => accountCell(one.bank_account)],
+        [t('To check'), warningsOf],
+        [t('Deduct debt'), debtCell, 'fig'],
+        [t('Amount'), one => money(one.settlement.balance, true), 'num fig'],
+      ],
+      { props: one => ({ key: one.settlement.id }) },
+    ),
+  );
+}
+
+/** @returns {Promise<Api['PayoutRun'][]>} */
+async function readRuns(before = 0) {
+  const { runs, next } = await gavel.get('/api/ledger/payout-runs', { before });
+  return next ? [...runs, ...(await readRuns(next))] : runs;
+}
+
+/** @returns {Promise<Draw>} */
+export async function payoutsScreen() {
+  const restored = await wasRestored();
+  /** @type {[Api['DuePayouts'], Api['PayoutRun'][], Api['HouseAccount'] | null]} */
+  const [{ due }, runs, house] = await Promise.all([
+    gavel.get('/api/ledger/due-payouts'),
+    readRuns(),
+    readHouseAccount(),
+  ]);
+  due.sort((a, b) => a.settlement.name.localeCompare(b.settlement.name));
+  const currencies = [...new Set(due.map(one => one.settlement.balance.currency))];
+  return () => [
+    heading(
+      t('Payout runs'),
+      h('a', { href: '#/books' }, t('Books')),
+      house && action(house.iban ? t('Edit your bank account') : t('Add your IBAN'), () => editHouseAccount(house)),
+    ),
+    restored && restoreWarning(),
+    due.length
+      ? currencies.map(currency =>
+          dueSection(
+            due.filter(one => one.settlement.balance.currency === currency),
+            currency,
+          ),
+        )
+      : h('p.quiet', null, t('Every settlement is paid out or in a run.')),
+    section(
+      t('Runs'),
+      null,
+      runList.paged(runs, some =>
+        table(t('Runs'), some, [
+          [t('Number'), ({ run }) => h('a', { href: `#/books/payouts/${run}` }, t('Payout run {0}', run))],
+          [t('Date'), run => day(run.created)],
+          [t('Status'), stateOf],
+          [t('Transfers'), run => run.count, 'num fig'],
+          [t('Total'), run => money(run.total, true), 'num fig'],
+        ]),
+      ),
+    ),
+  ];
+}
+
+/** @param {Api['PayoutRun']} run */
+function runActions({ run, sepa, total }) {
+  const confirm = () =>
+    edit(
+      t('Confirm the run'),
+      { date: calendarDay(t('Day of payment (empty: today)')) },
+      values => gavel.command(`/api/ledger/payout-runs/${run}/confirm`, values),
+      { action: t('Confirm'), about: t('Confirm only after your bank has paid {0}.', money(total, true)) },
+    );
+  const cancel = () =>
+    edit(t('Cancel the run'), {}, () => gavel.command(`/api/ledger/payout-runs/${run}/cancel`, {}), {
+      action: t('Cancel the run'),
+      about: t('The settlements become due again. This does not stop a file that your bank already has.'),
+    });
+  return [
+    sepa && fileLink(run, 'xml', t('SEPA file')),
+    action(t('Cancel the run'), cancel),
+    action(t('Confirm the run'), confirm, 'button.main'),
+  ];
+}
+
+/** @param {number} run @param {string} format @param {string} label */
+const fileLink = (run, format, label) =>
+  h('a.button', { href: url(`/api/ledger/payout-runs/${run}/file?format=${format}`), download: '' }, label);
+
+/** @param {number} run @param {number} transfer @param {string} about */
+const markReturned = (run, transfer, about) =>
+  edit(
+    t('Mark as returned'),
+    { date: calendarDay(t('Day of the return (empty: today)')) },
+    values => gavel.command(`/api/ledger/payout-runs/${run}/return`, { transfer, ...values }),
+    { about },
+  );
+
+/** @param {number} id @returns {Promise<Draw>} */
+export async function payoutRunScreen(id) {
+  /** @type {[Api['PayoutRun'], Api['OutdatedPayouts'], boolean]} */
+  const [run, outdated, restored] = await Promise.all([
+    gavel.get(`/api/ledger/payout-runs/${id}`),
+    gavel.get(`/api/ledger/payout-runs/${id}/outdated`),
+    wasRestored(),
+  ]);
+  const shown = (/** @type {number} */ minor) => money({ minor, currency: run.total.currency }, true);
+  const amountOf = (/** @type {Api['Payout']} */ one) => shown(one.parts.reduce((sum, part) => sum + part.amount, 0));
+  const numberOf = (/** @type {Api['Payout']} */ one) => run.transfers.indexOf(one) + 1;
+  /** @param {Api['Payout']} one */
+  const returnCell = one =>
+    one.returned
+      ? status('out', t('Returned by the bank'))
+      : run.state === 'confirmed' &&
+        rowAction(t('Mark as returned'), one.bank_account.holder, () =>
+          markReturned(id, numberOf(one), `${one.bank_account.holder}, ${amountOf(one)}`),
+        );
+  return () => [
+    heading(
+      t('Payout run {0}', id),
+      h('a', { href: '#/books/payouts' }, t('Payout runs')),
+      run.state !== 'cancelled' && fileLink(id, 'csv', t('CSV file')),
+      run.state === 'open' && runActions(run),
+    ),
+    run.state === 'open' &&
+      (restored
+        ? restoreWarning()
+        : h('p', null, t('Upload the file to your bank. Once it is paid, confirm the run.'))),
+    run.state === 'confirmed' && h('p', null, t('This run is paid. Do not send its file to your bank again.')),
+    outdated.transfers.map(number =>
+      h(
+        'p.wrong',
+        null,
+        t('The bank account of transfer {0} has changed. If you have not sent the file, cancel the run.', number),
+      ),
+    ),
+    facts([
+      [t('Status'), stateOf(run)],
+      [t('Total'), h('span.fig', null, money(run.total, true))],
+      [t('Day of payment'), day(new Date(`${run.day}T12:00`).getTime())],
+      [t('Your bank account'), run.house.iban],
+      [t('Reference'), run.reference],
+    ]),
+    table(t('Transfers'), run.transfers, [
+      [t('Number'), numberOf, 'fig'],
+      [t('Bank account'), one => accountCell(one.bank_account)],
+      [t('Settlements'), one => one.parts.map(part => part.settlement).join(', ')],
+      [t('Deducted'), one => one.deducted > 0 && shown(one.deducted), 'num fig'],
+      [t('Amount'), amountOf, 'num fig'],
+      ['', returnCell],
+    ]),
+  ];
+}

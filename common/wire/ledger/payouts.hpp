@@ -1,0 +1,206 @@
+// Payout runs: settlements that are reserved, sent to the bank in one file, and booked together. Kinds 7160 to 7179.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "common/wire/ledger/messages.hpp"
+#include "common/wire/people/bank_accounts.hpp"
+
+namespace gavel::payouts {
+
+using ledger::Amount;
+
+inline constexpr Level kPayoutLevel = level_of(Feature::payout_runs);
+inline constexpr std::size_t kMaxTransfers = 400;
+
+/// The account from which the house pays.
+struct HouseAccount {
+  std::string account_holder = {};
+  std::string iban = {};  ///< In upper case and without spaces, like `bic`.
+  std::string bic = {};
+  GAVEL_FIELDS(account_holder, iban, bic);
+  bool operator==(const HouseAccount&) const = default;
+};
+
+struct PayoutPart {
+  std::string settlement = {};  ///< Its number.
+  Amount amount = 0;
+  GAVEL_FIELDS(settlement, amount);
+};
+
+/// One line of the bank file.
+struct Payout {
+  people::PersonId person = 0;
+  people::BankAccount bank_account = {};  ///< Empty once the person is deleted.
+  std::vector<PayoutPart> parts = {};
+  Amount deducted = 0;  ///< Of the person's debts.
+  bool returned = false;
+  Amount amount() const {
+    Amount sum = 0;
+    for (const PayoutPart& part : parts) sum += part.amount;
+    return sum;
+  }
+  GAVEL_FIELDS(person, bank_account, parts, deducted, returned);
+};
+
+enum class RunState : std::uint8_t { open = 0, confirmed = 1, cancelled = 2 };
+constexpr bool is_known(RunState state) { return state <= RunState::cancelled; }
+constexpr std::string_view words_for(RunState state) {
+  constexpr std::array<std::string_view, 3> kWords{"open", "confirmed", "cancelled"};
+  return kWords[static_cast<std::size_t>(state)];
+}
+
+struct PayoutRun {
+  static constexpr std::uint64_t kKind = 7170;
+  static constexpr Level kSince = kPayoutLevel;
+  std::uint64_t run = 0;
+  std::string reference = {};  ///< Identifies the file to the bank. Unlike `run`, it is not reused after a restore.
+  RunState state = RunState::open;
+  WallTime created = {};
+  std::string day = {};  ///< On which the bank is to pay, such as "2027-01-31".
+  Money total = {};
+  bool sepa = false;
+  HouseAccount house = {};
+  std::uint32_t count = 0;
+  std::vector<Payout> transfers = {};  ///< Numbered from 1.
+  /// Both the file and the booked payments have this reference.
+  std::string reference_of(std::size_t transfer) const { return reference + "-" + std::to_string(transfer); }
+  GAVEL_FIELDS(run, reference, state, created, day, total, sepa, house, count, transfers);
+};
+
+// Commands.
+
+/// Fails unless the account is still `seen`.
+struct SetHouseAccount {
+  static constexpr std::uint64_t kKind = 7160;
+  static constexpr Level kSince = kPayoutLevel;
+  HouseAccount house = {};
+  HouseAccount seen = {};
+  GAVEL_FIELDS(house, seen);
+};
+/// Each part must be its settlement's whole balance. The stored parts are what remains after the deduction.
+struct CreatePayoutRun {
+  static constexpr std::uint64_t kKind = 7161;
+  static constexpr Level kSince = kPayoutLevel;
+  Currency currency = {};
+  std::string day = {};
+  bool sepa = false;
+  std::vector<Payout> transfers = {};
+  GAVEL_FIELDS(currency, day, sepa, transfers);
+};
+struct ConfirmPayoutRun {
+  static constexpr std::uint64_t kKind = 7162;
+  static constexpr Level kSince = kPayoutLevel;
+  std::uint64_t run = 0;
+  WallTime date = {};            ///< When the money moved. 0: now.
+  std::string recorded_by = {};  ///< The gateway fills it in.
+  GAVEL_FIELDS(run, date, recorded_by);
+};
+struct CancelPayoutRun {
+  static constexpr std::uint64_t kKind = 7163;
+  static constexpr Level kSince = kPayoutLevel;
+  std::uint64_t run = 0;
+  GAVEL_FIELDS(run);
+};
+struct ReturnPayout {
+  static constexpr std::uint64_t kKind = 7164;
+  static constexpr Level kSince = kPayoutLevel;
+  std::uint64_t run = 0;
+  std::uint32_t transfer = 0;
+  WallTime date = {};
+  std::string recorded_by = {};
+  GAVEL_FIELDS(run, transfer, date, recorded_by);
+};
+/// This is a command because the ledger notices a restore only when it applies one.
+struct CheckRestore {
+  static constexpr std::uint64_t kKind = 7165;
+  static constexpr Level kSince = kPayoutLevel;
+  bool checked = false;  ///< Staff have recorded every payout on their bank statement, which ends the warning.
+  GAVEL_FIELDS(checked);
+};
+using Command =
+    std::variant<SetHouseAccount, CreatePayoutRun, ConfirmPayoutRun, CancelPayoutRun, ReturnPayout, CheckRestore>;
+
+// Queries.
+
+struct AskHouseAccount {
+  static constexpr std::uint64_t kKind = 7166;
+  static constexpr Level kSince = kPayoutLevel;
+  GAVEL_FIELDS();
+};
+struct AskDueSettlements {
+  static constexpr std::uint64_t kKind = 7167;
+  static constexpr Level kSince = kPayoutLevel;
+  ledger::DocumentId after = 0;
+  bool with_checks = false;  ///< Also fills in `hold`, `unpaid` and `debt`.
+  GAVEL_FIELDS(after, with_checks);
+};
+/// Newest first, without their transfers. With `person`, only the runs that pay that person, with those transfers.
+struct AskPayoutRuns {
+  static constexpr std::uint64_t kKind = 7168;
+  static constexpr Level kSince = kPayoutLevel;
+  std::uint64_t before = 0;
+  people::PersonId person = 0;
+  GAVEL_FIELDS(before, person);
+};
+struct AskPayoutRun {
+  static constexpr std::uint64_t kKind = 7169;
+  static constexpr Level kSince = kPayoutLevel;
+  std::uint64_t run = 0;
+  GAVEL_FIELDS(run);
+};
+using Question = std::variant<AskHouseAccount, AskDueSettlements, AskPayoutRuns, AskPayoutRun>;
+
+// Responses.
+
+struct HouseAccountNow {
+  static constexpr std::uint64_t kKind = 7171;
+  static constexpr Level kSince = kPayoutLevel;
+  HouseAccount house = {};
+  GAVEL_FIELDS(house);
+};
+struct RestoreStatus {
+  static constexpr std::uint64_t kKind = 7172;
+  static constexpr Level kSince = kPayoutLevel;
+  bool restored = false;  ///< The ledger was restored or recovered since staff last checked their payouts.
+  GAVEL_FIELDS(restored);
+};
+/// A settlement that has money to pay out and is not reserved.
+struct DueSettlement {
+  ledger::DocumentId id = 0;
+  std::string number = {};
+  std::string sale = {};
+  people::PersonId person = 0;  ///< 0 if the seller has no record.
+  std::string name = {};
+  Money balance = {};
+  std::string hold = {};   ///< Why it must not be paid out.
+  bool unpaid = false;     ///< A buyer has not paid for one of its lots in full.
+  Amount debt = 0;         ///< What the person owes in this currency, in all sales.
+  WallTime returned = {};  ///< When a payout of it was last reversed, or 0.
+  GAVEL_FIELDS(id, number, sale, person, name, balance, hold, unpaid, debt, returned);
+};
+struct DueSettlements {
+  static constexpr std::uint64_t kKind = 7173;
+  static constexpr Level kSince = kPayoutLevel;
+  std::vector<DueSettlement> settlements = {};
+  ledger::DocumentId next = 0;  ///< The `after` of the next page, or 0. A page can be empty although more follow.
+  GAVEL_FIELDS(settlements, next);
+};
+struct PayoutRuns {
+  static constexpr std::uint64_t kKind = 7174;
+  static constexpr Level kSince = kPayoutLevel;
+  std::vector<PayoutRun> runs = {};
+  std::uint64_t next = 0;  ///< The `before` of the next page, or 0.
+  GAVEL_FIELDS(runs, next);
+};
+/// For commands and queries. A refusal is ledger::Refused.
+using Reply = std::variant<PayoutRun, HouseAccountNow, RestoreStatus, DueSettlements, PayoutRuns>;
+
+}  // namespace gavel::payouts
+
+GAVEL_CODECS(extern, gavel::payouts::Command);
+GAVEL_CODECS(extern, gavel::payouts::Question);
+GAVEL_CODECS(extern, gavel::payouts::Reply);

@@ -1,0 +1,70 @@
+// An admin pays consignors with a payout run.
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { browserFor, fillIn, follow, logIn, look, press, shows, submit } from './browser.js';
+import { inHouse } from './house.js';
+
+await inHouse({ nodes: 1 }, async (house, claim) => {
+  for (const name of ['Sue', 'Tom', 'Ann']) await house.gavel(`person add --name ${name} --email ${name}@example.org`);
+  await house.gavel('person bank 1 --holder Sue --number DE02120300000000202051');
+  await house.gavel('sale add may May --commission 10');
+  for (const lot of [1, 2]) await house.gavel(`lot add may/${lot} --title Vase --start 100 --seller person:${lot}`);
+  writeFileSync(`${house.directory}/results.csv`, 'lot,price,email\n1,500,Ann@example.org\n2,200,Sue@example.org');
+  await house.gavel('sale import-results may results.csv --reason Sheets --yes');
+  await house.gavel('sale bill may');
+  await house.gavel('ledger settle may');
+  const { url } = await house.web();
+  const page = await (await browserFor(house))(`${url}/office#/books`);
+  await press(page, 'Log in');
+  await logIn(page, 'office');
+
+  /** @returns {Promise<void>} */
+  async function chooseSue() {
+    await press(page, 'Select all');
+    await page.getByLabel('Deduct debt: Sue').check();
+    await shows(page, 'p', 'Transfers: 1, total: €250.00');
+  }
+
+  await claim('unpaid lots and new bank accounts start unticked, and a debt can be deducted', async () => {
+    await follow(page, 'Payout runs');
+    await fillIn(page, 'Add your IBAN', { 'Account holder': 'Moor GmbH', IBAN: 'DE89 3704 0044 0532 0130 00' });
+    await shows(page, 'button', 'Edit your bank account');
+    await shows(page, 'tr', /Sue.*Unpaid lots.*Bank account changed/);
+    await shows(page, 'tr', /Tom.*No bank account/);
+    await shows(page, 'p', 'Transfers: 0');
+    await chooseSue();
+    await look(page, 'office-payouts');
+  });
+
+  await claim('a run never pays a bank account that its creator did not see', async () => {
+    await house.gavel('person bank 1 --holder Σοφία --number GR1601101250000000012300695');
+    await press(page, 'Create a payout run');
+    await press(page, 'Create');
+    await shows(page, 'dialog', 'the bank account has changed');
+    await press(page, 'Cancel');
+    await shows(page, 'tr', 'GR16');
+    assert.deepEqual([await page.getByLabel('may-S0001').isChecked(), await page.getByLabel('Deduct debt: Sue').isChecked()], [false, true]);
+  });
+
+  await claim('an admin downloads the file, confirms the run, and reverses a returned transfer', async () => {
+    await chooseSue();
+    await fillIn(page, 'Create a payout run');
+    const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: 'SEPA file' }).click()]);
+    assert.match(String(readFileSync(await download.path())), />250\.00<\/InstdAmt>.*<Nm>Sophia<.*<IBAN>GR16/);
+    await look(page, 'office-payout-run');
+    await fillIn(page, 'Confirm the run');
+    await press(page, 'Mark as returned: Σοφία');
+    await submit(page);
+    await shows(page, 'tr', 'Returned by the bank');
+    await follow(page, 'Payout runs');
+    await shows(page, 'tr', /may-S0001.*Returned by the bank.*€250\.00/);
+  });
+
+  await claim('a cancelled run has no file', async () => {
+    await press(page, 'Select all');
+    await fillIn(page, 'Create a payout run');
+    await fillIn(page, 'Cancel the run');
+    await shows(page, 'dd', 'Cancelled');
+    assert.equal(await page.locator('a[download]').count(), 0);
+  });
+});
