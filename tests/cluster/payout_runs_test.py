@@ -34,6 +34,8 @@ class PayoutTest(SaleTest):
         self.typed(f"sale add {sale} {sale} --commission 10 {options}")
         catalogue = [f"{i},Vase {i},10,person:{seller}" for i, (seller, _, _) in enumerate(lots, 1)]
         self.typed(f"sale import {sale} " + self.write("lots.csv", "lot,title,start,seller", catalogue))
+        buyers = [f"Jörg Weiß {buyer},p{buyer}@example.org" for _, buyer, _ in lots]
+        self.typed(f"person import --sale {sale} --yes " + self.write("buyers.csv", "name,email", buyers))
         results = [f"{i},{price},p{buyer}@example.org" for i, (_, buyer, price) in enumerate(lots, 1)]
         self.typed(f"sale import-results {sale} --reason Sheets --yes " + self.write("results.csv", "lot,price,email", results))
         self.data(f"sale bill {sale}")

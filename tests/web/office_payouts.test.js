@@ -9,7 +9,8 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await house.gavel('person bank 1 --holder Sue --number DE02120300000000202051');
   await house.gavel('sale add may May --commission 10');
   for (const lot of [1, 2]) await house.gavel(`lot add may/${lot} --title Vase --start 100 --seller person:${lot}`);
-  writeFileSync(`${house.directory}/results.csv`, 'lot,price,email\n1,500,Ann@example.org\n2,200,Sue@example.org');
+  for (const person of [3, 1]) await house.gavel(`sale register may --person ${person}`);
+  writeFileSync(`${house.directory}/results.csv`, 'lot,price,paddle\n1,500,1\n2,200,2');
   await house.gavel('sale import-results may results.csv --reason Sheets --yes');
   await house.gavel('sale bill may');
   await house.gavel('ledger settle may');

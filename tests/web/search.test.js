@@ -148,7 +148,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     const text = names.join(' ');
     await house.gavel('person add --name', text);
     await house.gavel('lot add next/2 --start 100 --title', text);
-    await house.gavel('shop add Vase --category Gläser --price 25 --units 1 --description', text);
+    await admin.command('/api/shop/items', { name: 'Vase', category: 'Gläser', price: eur(25), units: 1, description: text });
     await finds({ q: typed.join(' ') }, ['next/2 100']);
     /** @param {string} q */
     const counts = async q => [

@@ -717,7 +717,6 @@ export default {
   'Create': 'Anlegen',
   'Create a payout run': 'Zahllauf anlegen',
   'Created a payout run': 'Zahllauf angelegt',
-  'Date': 'Datum',
   'Day of payment': 'Tag der Zahlung',
   'Day of payment (empty: today)': 'Tag der Zahlung (leer: heute)',
   'Day of the return (empty: today)': 'Tag der Rückbuchung (leer: heute)',
@@ -749,13 +748,10 @@ export default {
     'Die Abrechnungen werden wieder fällig. Eine Datei, die Ihre Bank schon hat, wird dadurch nicht gestoppt.',
   'This run is paid. Do not send its file to your bank again.':
     'Dieser Zahllauf ist ausgeführt. Reichen Sie die Datei nicht noch einmal ein.',
-  'To check': 'Zu prüfen',
-  'Transfers': 'Überweisungen',
   'Transfers: {0}, total: {1}': 'Überweisungen: {0}, Summe: {1}',
   'Unpaid lots': 'Unbezahlte Lose',
   'Upload the file to your bank. Once it is paid, confirm the run.':
     'Laden Sie die Datei bei Ihrer Bank hoch. Bestätigen Sie den Zahllauf nach der Ausführung.',
-  'Your bank account': 'Ihr Bankkonto',
   'Paid out': 'Ausgezahlt',
   'Paid: {0}.': 'Bezahlt: {0}.',
   'Pass': 'Rückgang',

@@ -8,6 +8,7 @@ import { addExtra, consignorsSection, readAgreements, setTaxStatus, taxStatuses,
 import { bookOffset, offsetParts, opposites, otherBalances, readBalance, showBalance } from './balances.js';
 import { Sale, balanceCheck, nameOf, personFinder, readPeople } from './data.js';
 import { amount, calendarDay, choice, count, edit, reason, required, text, tick } from './forms.js';
+import { restoreNote } from './payouts.js';
 import { sellerlessLots } from './lot_owners.js';
 import { billWithPreview, issueWithPreview, settleWithPreview } from './previews.js';
 import { results } from './results.js';
@@ -73,6 +74,7 @@ async function recordPayout(one, title) {
 async function recordPayment(one, title, refund) {
   const byCard = refund && (await isPaidByCard(one));
   const about = otherBalances(one, await readBalance({ document: one.number }));
+  const restored = !refund && isSettlement(one) && (await restoreNote());
   const methods = paymentMethods();
   if (byCard) methods.unshift(['service', t('Back to the buyer’s card')]);
   /** @type {Record<string, ReturnType<typeof tick>>} */
@@ -97,7 +99,7 @@ async function recordPayment(one, title, refund) {
         ? gavel.command('/api/ledger/refunds', { payment: one.number, amount })
         : gavel.command('/api/ledger/payments', { document: one.number, amount, method, reference, refund, ...rest });
     },
-    { about, check: balanceCheck(one) },
+    { about: restored ? el('div', restored, about) : about, check: balanceCheck(one) },
   );
 }
 

@@ -1,5 +1,6 @@
 // Payout runs: who is due, the file for the bank, and what the bank did with it.
 import { url } from '../all/config.js';
+import { el } from '../all/dom.js';
 import { gavel, verdictOf } from '../all/site.js';
 import { day, money, t, wordsFor } from '../all/words.js';
 import { calendarDay, choice, edit, text } from './forms.js';
@@ -14,6 +15,12 @@ const runList = new ListState();
 /** @returns {Promise<boolean>} */
 const wasRestored = async () => (await gavel.command('/api/ledger/restore-check', {})).restored;
 
+const restoreText = () =>
+  t('The books were restored, so payouts may already have left. Compare them with your bank statement first.');
+
+/** For a single payout. A cluster that is not upgraded yet cannot tell. */
+export const restoreNote = async () => (await wasRestored().catch(() => false)) && el('p.wrong', restoreText());
+
 const markChecked = () =>
   edit(t('Mark as checked'), {}, () => gavel.command('/api/ledger/restore-check', { checked: true }), {
     action: t('Confirm'),
@@ -21,16 +28,7 @@ const markChecked = () =>
   });
 
 const restoreWarning = () =>
-  h(
-    'div.spread',
-    { role: 'alert' },
-    h(
-      'p.wrong',
-      null,
-      t('The books were restored, so payouts may already have left. Compare them with your bank statement first.'),
-    ),
-    action(t('Mark as checked'), markChecked),
-  );
+  h('div.spread', { role: 'alert' }, h('p.wrong', null, restoreText()), action(t('Mark as checked'), markChecked));
 
 /** @param {Api['PayoutRun']} run */
 const stateOf = ({ state }) =>
