@@ -29,6 +29,9 @@ const std::map<std::string, Language::Entries>& all_languages() {
     std::map<std::string, Language::Entries> languages;
     const auto add = [&](const char* code, const char* file) { languages[code] = parse_entries(file); };
 #include "language_files.inc"
+    for (auto& [code, entries] : languages)
+      if (const std::size_t dash = code.find('-'); dash != std::string::npos)
+        entries.merge(Language::Entries(languages.at(code.substr(0, dash))));
     return languages;
   }();
   return kLanguages;
@@ -42,7 +45,9 @@ Language::Language(std::string_view code, std::string_view fallback) {
     for (char& c : code_) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
     if (all_languages().contains(code_)) break;
   }
-  entries_ = &all_languages().at(code_);
+  const auto regional = all_languages().find(std::string(fallback));
+  const bool has_region = regional != all_languages().end() && fallback.starts_with(code_ + '-');
+  entries_ = has_region ? &regional->second : &all_languages().at(code_);
 }
 
 std::vector<std::string> Language::codes() {

@@ -19,7 +19,9 @@ class Language {
   using Entries = std::map<std::string, std::string, std::less<>>;
 
   /// Accepts "de", "de-CH" or "de_CH". Uses `fallback` for an unknown language, and English if that is unknown too.
-  explicit Language(std::string_view code = "en", std::string_view fallback = "en");
+  /// The fallback is the house's language. Only its region counts, because a tax is named where the house is.
+  Language(std::string_view code, std::string_view fallback);
+  explicit Language(std::string_view code = "en") : Language(code, code) {}
   static std::vector<std::string> codes();
 
   const std::string& code() const { return code_; }

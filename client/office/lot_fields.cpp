@@ -74,6 +74,8 @@ constexpr auto kLotFields = std::to_array<LotField>({
      "ownership eigentum"},
     {"resale_right", resale_right, kByType, kExported | kShown,
      "Set who pays the artist's resale royalty: none (default), buyer or seller"},
+    {"live", live, kByType, kExported | kShown, "Let a clerk sell this lot, even if the others are timed: yes or no",
+     "live livelot liveauction livesilent silentlive liveorsilent silentorlive livetimed timedlive"},
     {"lot_suffix", lot_suffix},
     {"no_buy_now", no_buy_now},
     {"donor", line, &LotTerms::seller},

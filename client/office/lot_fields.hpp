@@ -31,7 +31,8 @@ enum class FieldType : std::uint8_t {
   commission,
   tax_treatment,
   ownership,
-  resale_right
+  resale_right,
+  live
 };
 
 /// Where a field appears. Every field can be imported.

@@ -1,5 +1,7 @@
 #include "client/staff/buyers.hpp"
 
+#include <set>
+
 #include "client/remote/people_queries.hpp"
 #include "common/wire/ledger/person_ref.hpp"
 
@@ -32,6 +34,20 @@ cli::ClusterResult<std::vector<Buyer>> list_buyers(cli::Cluster& cluster, cli::R
   std::vector<sale::BidderEntry> entries;
   if (const auto read = sale.more_bidders(entries); !read) return cli::fail(read.error());
   return with_records(cluster, entries);
+}
+
+cli::ClusterResult<std::vector<Buyer>> find_buyers(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                                   const std::vector<sale::Paddle>& paddles) {
+  std::vector<sale::BidderEntry> entries;
+  if (const auto read = sale.more_bidders(entries); !read) return cli::fail(read.error());
+  std::set<sale::Paddle> missing(paddles.begin(), paddles.end());
+  std::erase_if(entries,
+                [&](const sale::BidderEntry& one) { return one.name.empty() || missing.erase(one.paddle) == 0; });
+  if (missing.empty()) return with_records(cluster, entries);
+  std::string numbers;
+  for (const sale::Paddle paddle : missing) numbers.append(numbers.empty() ? "" : ", ").append(std::to_string(paddle));
+  return cli::fail("unknown_paddle"_code, cli::ErrorKind::not_found,
+                   "these paddles are not registered: " + numbers + ". Check the numbers and try again");
 }
 
 cli::ClusterResult<Buyer> find_buyer(cli::Cluster& cluster, cli::RemoteSale& sale, sale::Paddle paddle) {

@@ -22,6 +22,9 @@ cli::ClusterResult<std::vector<Buyer>> with_records(cli::Cluster& cluster,
                                                     const std::vector<sale::BidderEntry>& entries);
 /// All registered bidders, by paddle.
 cli::ClusterResult<std::vector<Buyer>> list_buyers(cli::Cluster& cluster, cli::RemoteSale& sale);
+/// By paddle, and each one once. The error names the paddles that are not registered.
+cli::ClusterResult<std::vector<Buyer>> find_buyers(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                                   const std::vector<sale::Paddle>& paddles);
 cli::ClusterResult<Buyer> find_buyer(cli::Cluster& cluster, cli::RemoteSale& sale, sale::Paddle paddle);
 
 }  // namespace gavel::staff

@@ -131,13 +131,23 @@ ClusterResult<void> add_payouts(cli::Cluster& cluster, people::PersonId person, 
   return {};
 }
 
+/// The same applies to an invitation, which only a person without a login can have.
+ClusterResult<void> add_open_invitation(cli::Cluster& cluster, people::PersonId person, Row& data) {
+  const auto found = cli::empty_before_upgrade(cluster.call(people::AskInvitees{{}, {person}}));
+  if (!found && found.error().kind != cli::ErrorKind::not_allowed) return cli::fail(found.error());
+  if (!found) return {};
+  for (const people::Invitee& one : found->people)
+    if (!one.sale.empty()) data["invitation"] = SaleRow().text("sale", one.sale).time("until", one.until).row;
+  return {};
+}
+
 }  // namespace
 
 ClusterResult<Row> person_data(cli::Cluster& cluster, const people::Person& person, bool own) {
   Row data = Row::object();
   data["person"] = office::person_json(person);
   if (!own && person.id != 0)
-    for (const auto add : {add_bank_account, add_payouts})
+    for (const auto add : {add_bank_account, add_payouts, add_open_invitation})
       if (auto added = add(cluster, person.id, data); !added) return cli::fail(added.error());
   data["sales"] = Row::array();
   const auto sales = cluster.sales();

@@ -34,6 +34,11 @@ GAVEL_REQUEST(ledger::AddExtra, ledger::OfficeDone, Group::ledger, needs(Role::c
 GAVEL_REQUEST(ledger::RemoveExtra, ledger::OfficeDone, Group::ledger, needs(Role::cashier, "keeping the books"),
               kNoSubject, log_as("remove_line", {}, request.sale), secret_except("sale id"),
               post("/api/ledger/extras/remove", "Remove an extra line (admins and cashiers)"));
+GAVEL_REQUEST(ledger::AddPledge, ledger::OfficeDone, Group::ledger, needs(Role::clerk, "a paddle raise"), kNoSubject,
+              log_as("add_pledge", {}, request.sale), kAllSecret, kNoRoute);
+GAVEL_REQUEST(ledger::RemovePledge, ledger::OfficeDone, Group::ledger, needs(Role::clerk, "a paddle raise"), kNoSubject,
+              log_as("remove_pledge", {}, request.sale), secret_except("sale id"),
+              post("/api/ledger/pledges/remove", "Remove a pledge that is not invoiced (staff only)"));
 GAVEL_REQUEST(ledger::PutAgreement, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, log_as("change_agreement", {}, request.agreement.sale), kAllSecret,
               post("/api/ledger/agreements", "Set a buyer's tax status or a consignor's commission (admins only)"));
@@ -114,6 +119,9 @@ GAVEL_REQUEST(ledger::AskTaxTable, ledger::TaxTableNow, Group::ledger, kPublic, 
 GAVEL_REQUEST(ledger::AskSaleEntries, ledger::SaleEntries, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, kNotLogged, secret_except("sale from"),
               get("/api/ledger/entries", "List a sale's extra lines and handovers (admins only)"));
+GAVEL_REQUEST(ledger::AskPledges, ledger::Pledges, Group::ledger, needs(Role::clerk, "a paddle raise"), kNoSubject,
+              kNotLogged, secret_except("sale from"),
+              get("/api/ledger/pledges", "List the pledges of a sale's paddle raise (staff only)"));
 GAVEL_REQUEST(ledger::AskAccountNumbers, ledger::AccountNumbers, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, kNotLogged, kAllSecret,
               get("/api/ledger/accounts", "List the journal's account numbers (admins only)"));

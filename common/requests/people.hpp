@@ -4,6 +4,7 @@
 
 #include "common/requests/declare.hpp"
 #include "common/wire/people/bank_accounts.hpp"
+#include "common/wire/people/invitations.hpp"
 #include "common/wire/people/link_changes.hpp"
 #include "common/wire/people/links.hpp"
 #include "common/wire/people/mail.hpp"
@@ -27,6 +28,13 @@ GAVEL_REQUEST(people::IssueLink, people::LinkOutcome, Group::people, needs(Role:
 GAVEL_REQUEST(people::CancelAddressChange, people::LinkOutcome, Group::people, needs(Role::guest, "using an account"),
               kSubject<&people::CancelAddressChange::account>, kNotLogged, kAllSecret,
               post("/api/person/new-email/cancel", "Cancel the change of your e-mail address"));
+GAVEL_REQUEST(people::InviteGuests, people::Invitees, Group::people, needs(Role::managers, "inviting guests"),
+              kNoSubject, log_as("invite_guests", {}, request.sale), kAllSecret, kNoRoute);
+GAVEL_REQUEST(people::IssueInvitation, people::LinkOutcome, Group::people, needs(Role::owners, "issuing a link"),
+              kNoSubject, kNotLogged, kAllSecret, kNoRoute);
+GAVEL_REQUEST(people::AcceptInvitation, people::LinkOutcome, Group::people, needs(Role::guest, "using an account"),
+              kSubject<&people::AcceptInvitation::account>, kNotLogged, kAllSecret,
+              post("/api/person/invitation", "Accept an invitation with a new account"));
 GAVEL_REQUEST(people::PutPeople, people::Saved, Group::people, needs(Role::staff, "managing people"), kNoSubject,
               log_as("save_people", person_name(request.people.size() == 1 ? request.people.front().id : 0)),
               kAllSecret, post("/api/people", "Add people, or replace their details (staff only)"));
@@ -92,6 +100,11 @@ GAVEL_REQUEST(people::SetBankAccount, people::Saved, Group::people, needs(Role::
 GAVEL_REQUEST(people::AskAddressChange, people::AddressChange, Group::people, needs(Role::guest, "using an account"),
               kSubject<&people::AskAddressChange::account>, kNotLogged, kAllSecret,
               get("/api/person/new-email", "Get the new e-mail address that waits for its verification"));
+GAVEL_REQUEST(people::AskInvitees, people::Invitees, Group::people, needs(Role::managers, "inviting guests"),
+              kNoSubject, kNotLogged, kAllSecret, kNoRoute);
+GAVEL_REQUEST(people::AskInvitation, people::InvitedGuest, Group::people, needs(Role::everybody, "logging in"),
+              kNoSubject, kNotLogged, kAllSecret,
+              public_get("/api/person/invitation", "Read an invitation with the token from its link"));
 GAVEL_REQUEST(people::AskPeople, people::People, Group::people, needs(Role::staff, "managing people"), kNoSubject,
               kNotLogged, kAllSecret, get("/api/people", "List bidders and consignors (staff only)"));
 GAVEL_REQUEST(people::AskListedPeople, people::People, Group::people, needs(Role::staff, "managing people"), kNoSubject,

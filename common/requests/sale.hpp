@@ -102,6 +102,8 @@ GAVEL_REQUEST(handover::RecallLot, sale::Done, Group::sale, needs(Role::house, "
 GAVEL_REQUEST(sale::EditLots, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               request.remove.empty() ? log_as("renumber_lots") : log_as("delete_lots", only_one(request.remove)),
               kAllSecret, post("/api/sales/{sale}/catalogue/edit", "Delete or renumber lots of a draft (admins only)"));
+GAVEL_REQUEST(sale::SetCurrency, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
+              log_as("change_currency"), kAllSecret, kNoRoute);
 GAVEL_REQUEST(sale::Reschedule, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               log_as("reschedule"), secret_except("start end every length"),
               post("/api/sales/{sale}/reschedule", "Change the times of all lots that have not ended (admins only)"));

@@ -29,7 +29,7 @@ class Public {
       return std::tie(of.number, of.title, of.kind, of.start_price, of.buy_now, of.steps, of.floor, of.fall, of.every,
                       of.taxed, of.quantity, of.description, of.estimate_low, of.estimate_high, of.picture,
                       of.picture_hash, of.maker, of.category, of.condition, of.fair_value, of.marks, of.billing.premium,
-                      of.billing.tax_treatment, of.billing.resale_right);
+                      of.billing.tax_treatment, of.billing.resale_right, of.live);
     } else if constexpr (std::is_same_v<Record, Offer>) {
       return std::tie(of.ordinal, of.slot, of.time, of.paddle, of.session, of.request, of.via);
     } else {

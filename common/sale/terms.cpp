@@ -205,6 +205,8 @@ Result<void> check_lot(const LotTerms& lot, const Terms& sale) {
         worded(released::kEnglishOnly,
                "{0}only an English auction can have bid increments or a buy-now price; remove them or change the kind",
                {which}));
+  if (lot.kind != Kind::english && lot.is_live())
+    return fail("wrong_lot_kind"_code, which + "only an English auction can be sold live; change its kind");
   if (lot.buy_now != 0 && lot.buy_now < std::max({start, lot.reserve, Amount{1}}))
     return fail("buy_now_too_low"_code,
                 worded(released::kBuyNowTooLow, "{0}the buy-now price must be at least the start price and the reserve",

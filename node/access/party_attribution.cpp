@@ -169,7 +169,7 @@ class PartyFinder {
 bool names_party(std::uint64_t kind) {
   return kind == sale::Register::kKind || kind == sale::Enrol::kKind || kind == sale::PutLot::kKind ||
          kind == sale::Import::kKind || kind == sale::ConfirmParty::kKind || kind == ledger::ConfirmRecipient::kKind ||
-         kind == ledger::AddExtra::kKind || kind == ledger::PutAgreement::kKind;
+         kind == ledger::AddExtra::kKind || kind == ledger::AddPledge::kKind || kind == ledger::PutAgreement::kKind;
 }
 
 Identification identify_parties(Bytes& body, const customers::SessionNow* log_in, const PartyLookup& lookup,
@@ -178,6 +178,7 @@ Identification identify_parties(Bytes& body, const customers::SessionNow* log_in
   if (wire::claims_to_be<ledger::OfficeCommand>(body)) {
     const wire::Decoded<ledger::OfficeCommand> entry(body);
     if (auto* add = entry.get_if<ledger::AddExtra>()) finder.complete_entry(add->extra, in_sale);
+    if (auto* pledge = entry.get_if<ledger::AddPledge>()) finder.complete_entry(*pledge, in_sale);
     if (auto* put = entry.get_if<ledger::PutAgreement>()) finder.complete_entry(put->agreement, in_sale);
     if (entry && !finder.result().pending) body = wire::encode_as<ledger::OfficeCommand>(*entry);
     return finder.result();

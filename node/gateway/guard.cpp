@@ -295,6 +295,9 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   if (kind == sale::EditLots::kKind && !is_draft(call.group))
     return sale_refusal(call, "sale_published"_code,
                         "cannot delete or renumber lots: the sale is published. Withdraw a lot instead");
+  if (kind == sale::SetCurrency::kKind && !is_draft(call.group))
+    return sale_refusal(call, "sale_published"_code,
+                        "cannot change the currency: the sale is published. Create a new sale instead");
   if (kind == directory::AddSale::kKind && setup_.draw_secret)
     access::give_secret(call.body, setup_.draw_secret(), setup_.sign);
   // Rooms of the first release know nobody who is of the house.

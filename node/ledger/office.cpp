@@ -28,7 +28,8 @@ struct OfficeRow {
   static constexpr std::string_view kTable = "office_entries";
   static constexpr std::size_t kKeys = 3;
   static constexpr std::size_t kFixed = 3;
-  std::string kind = {};  ///< "settings", "tax table", "extra", "last extra", "agreement", "standing" or "delivery".
+  /// "settings", "tax table", "extra", "last extra", "pledge", "agreement", "standing" or "delivery".
+  std::string kind = {};
   std::string sale = {};
   std::string name = {};  ///< Unique among the rows of that kind and sale.
   shop::Blob record = {};
@@ -237,8 +238,50 @@ OfficeReply Office::on(const Context& /*context*/, const RemoveExtra& remove) {
     return with_code(
         "admin_required"_code,
         OfficeRefused{"a cashier can only remove a donation or shipping that is not invoiced. Ask an admin"});
+  tables_->remove("pledge", remove.sale, std::to_string(remove.id));
   if (tables_->remove("extra", remove.sale, std::to_string(remove.id))) return OfficeDone{};
   return with_code("unknown_line"_code, OfficeRefused{"the sale has no extra line " + std::to_string(remove.id), true});
+}
+
+OfficeReply Office::on(const Context& context, const AddPledge& add) {
+  if (add.paddle == 0) return with_code("paddle_required"_code, OfficeRefused{"a pledge needs the guest's paddle"});
+  const ResolveKey resolve = store_.parties().resolver();
+  const PartyKey guest = resolve(add.party.key);
+  for (const Extra& earlier : tables_->all<Extra>("pledge", add.sale)) {
+    if (earlier.amount != add.amount) continue;
+    const bool is_same_paddle = earlier.paddle == add.paddle && earlier.party.account == add.party.account;
+    if (is_same_paddle || (guest.is_set() && resolve(earlier.party.key) == guest)) return OfficeDone{};
+  }
+  Extra extra{0, add.sale, add.paddle, without_details(add.party), LineKind::donation, {}, add.amount};
+  OfficeReply reply = on(context, AddExtra{extra});
+  if (const auto* done = std::get_if<OfficeDone>(&reply)) {
+    extra.id = done->extra;
+    tables_->put({"pledge", add.sale, std::to_string(extra.id), {wire::encode(extra)}});
+  }
+  return reply;
+}
+
+OfficeReply Office::on(const Context& context, const RemovePledge& remove) {
+  const auto pledge = tables_->find<Extra>("pledge", remove.sale, std::to_string(remove.id));
+  if (!pledge)
+    return with_code("unknown_line"_code, OfficeRefused{"the sale has no pledge " + std::to_string(remove.id), true});
+  if (!may_cashier_remove(store_, *pledge))
+    return with_code(
+        "admin_required"_code,
+        OfficeRefused{"this pledge is invoiced. An admin can remove it from the sale's charges, and then bill again"});
+  return on(context, RemoveExtra{remove.sale, remove.id});
+}
+
+OfficeAnswer Office::on(const AskPledges& ask) const {
+  const sale::Roster roster = store_.results().roster_of(ask.sale);
+  const ResolveKey resolve = store_.parties().resolver();
+  Pledges page;
+  for (Extra& extra : tables_->all<Extra>("pledge", ask.sale, kEntriesPerPage, ask.from)) {
+    identify(extra.party, extra.paddle, roster, resolve);
+    page.pledges.push_back({extra.id, extra.paddle, extra.amount});
+  }
+  if (page.pledges.size() == kEntriesPerPage) page.next = ask.from + kEntriesPerPage;
+  return page;
 }
 
 OfficeReply Office::on(const Context& context, const PutAgreement& put) {

@@ -37,6 +37,8 @@ class Office {
   OfficeReply on(const Context& context, const PutSettings& put);
   OfficeReply on(const Context& context, const AddExtra& add);
   OfficeReply on(const Context& context, const RemoveExtra& remove);
+  OfficeReply on(const Context& context, const AddPledge& add);
+  OfficeReply on(const Context& context, const RemovePledge& remove);
   OfficeReply on(const Context& context, const PutAgreement& put);
   OfficeReply on(const Context& context, const CorrectDocument& correct);
   OfficeReply on(const Context& context, const MarkLots& mark);
@@ -48,6 +50,7 @@ class Office {
   OfficeAnswer on(const AskAccountNumbers& ask) const;
   OfficeAnswer on(const AskBuyerAccount& ask) const;
   OfficeAnswer on(const AskSettings& ask) const;
+  OfficeAnswer on(const AskPledges& ask) const;
   OfficeAnswer on(const AskTaxTable& ask) const;
   OfficeAnswer on(const AskSaleEntries& ask) const;
 

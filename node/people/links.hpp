@@ -24,6 +24,9 @@ class Links final : public Part {
 
   Links(SQLite::Database& database, shop::RowSum& sum, Records& records, mail::Queue& mail);
 
+  /// For an invited guest, who has shown that they read the mailbox. Returns false if another account has the address.
+  bool add_verified(const std::string& account, const std::string& email);
+
   std::optional<Bytes> apply(const Context& context, BytesView command) override;
   std::optional<Bytes> query(BytesView question) const override;
   void on_change(const Context& context, const Person& before, const Person& after) override;

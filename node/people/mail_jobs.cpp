@@ -23,6 +23,7 @@ struct StoredLots {
 std::uint8_t priority_of(const JobRow& row) {
   if (row.state == State::failed) return kPriorities;
   if (row.priority == kHeld) return kHeld;
+  if (is_invitation(row)) return kPriorities - 1;  // They come in hundreds.
   if (row.kind == Kind::verify || row.kind == Kind::reset || row.kind == Kind::outbid) return 0;
   return row.document.empty() ? 1 : 2;
 }
@@ -124,7 +125,7 @@ bool JobTable::must_hold(const Request& request, WallTime happened) const {
   const bool is_document = request.kind >= Kind::invoice;
   // New outbid and closing notices are up to date, and bidders need them to bid again in time.
   if (const auto sale = restored_sales_.find(request.sale); sale && sale->held)
-    return is_document || request.kind == Kind::won || happened < sale->restored;
+    return is_document || request.kind == Kind::won || is_about_reserve(request) || happened < sale->restored;
   if (!is_document) return false;
   const WallTime since = hold_.find(0).value_or(HoldRow{}).since;
   return since != WallTime{} && (happened < since || request.kind == Kind::reminder);

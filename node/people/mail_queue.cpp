@@ -65,7 +65,7 @@ bool Queue::add(WallTime now, const Request& request) {
 
   const LotId lot{request.sale, request.lot, request.kind == Kind::closing ? "" : request.account};
   const auto open = request.document.empty() ? jobs_.unattempted(person->id, request.kind) : std::nullopt;
-  if (open && (open->priority == kHeld) == held) {
+  if (open && !is_about_reserve(*open) && (open->priority == kHeld) == held) {
     auto lots = lots_in(*open);
     if (lot.lot.empty() || std::ranges::count(lots, lot) != 0) return true;
     if (lots.size() < kMaxLotsInMessage) {
@@ -136,6 +136,11 @@ bool Queue::add_for_address(WallTime now, people::PersonId person, const std::st
   if (jobs_.totals().waiting >= kMaxWaiting) return false;
   jobs_.add(held ? on_hold(std::move(row)) : std::move(row));
   return true;
+}
+
+void Queue::drop_invitation(people::PersonId person) {
+  for (const JobRow& row : jobs_.of_person(person))
+    if (is_invitation(row)) jobs_.remove(row);
 }
 
 std::optional<Bytes> Queue::apply(const Context& context, BytesView command) {

@@ -41,6 +41,7 @@ class Queue final : public people::Part {
   /// Adds a verification link, or the security notice of that name, for an address that need not be the person's own.
   bool add_for_address(WallTime now, people::PersonId person, const std::string& address, std::string_view notice = {},
                        bool held = false);
+  void drop_invitation(people::PersonId person);
   MailPreferences preferences_of(people::PersonId person) const { return choices_.preferences_of(person); }
 
   std::optional<Bytes> apply(const Context& context, BytesView command) override;

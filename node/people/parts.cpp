@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "node/people/bank_accounts.hpp"
+#include "node/people/invitations.hpp"
 #include "node/people/link_changes.hpp"
 #include "node/people/links.hpp"
 #include "node/people/mail_queue.hpp"
@@ -12,10 +13,12 @@ namespace gavel::people {
 std::vector<std::unique_ptr<Part>> make_parts(SQLite::Database& database, shop::RowSum& sum, Records& records) {
   auto queue = std::make_unique<mail::Queue>(database, sum, records);
   auto links = std::make_unique<Links>(database, sum, records, *queue);
+  auto invitations = guest_invitations(database, sum, records, *queue, *links);
   auto banks = bank_accounts(database, sum, records, *queue);
   std::vector<std::unique_ptr<Part>> parts;
   parts.push_back(std::move(queue));
   parts.push_back(std::move(links));
+  parts.push_back(std::move(invitations));
   parts.push_back(link_change_log(database, sum, records));
   parts.push_back(std::move(banks));
   return parts;

@@ -41,6 +41,9 @@ Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::s
   if (auto fits = (imported ? check_imported : check_correction)(lot.terms(), lot.state(), lot.size() > 0, after);
       !fits)
     return fits;
+  if (after.is_live() && !lot.terms().is_live() && lot.record().end != WallTime{} && lot.size() > 0)
+    return fail("lot_has_bids"_code, "cannot sell lot " + after.number +
+                                         " live: its bidders rely on its closing time. Withdraw it and add a new lot");
   const Bands& usual = book.terms().premium;
   if (lot.size() > 0 && is_dearer(after.billing.premium.value_or(usual), lot.terms().billing.premium.value_or(usual)))
     return fail("lot_has_bids"_code, "cannot raise the buyer's premium of lot " + after.number +
@@ -76,6 +79,7 @@ std::string words_for_correction(const LotTerms& a, const LotTerms& b) {
   name("category", a.category != b.category);
   name("condition report", a.condition != b.condition);
   name("fair market value", a.fair_value != b.fair_value);
+  name("live or timed", a.live != b.live);
   name("marks", a.marks != b.marks);
   name("start price", a.start_price != b.start_price);
   name("reserve", a.reserve != b.reserve);
@@ -208,6 +212,8 @@ Reply SaleService::put_lots(const Context& context, std::vector<LotTerms> lots, 
       lot.number = book_->lot(*known).terms().number;  // as it was written first
     else
       ++added;
+    if (const auto known = book_->find(lot.number); known && !lot.live) lot.live = book_->lot(*known).terms().live;
+    if (!lot.is_live()) lot.live.reset();
     if (auto fits = check_put(*book_, lot, reason, imported); !fits) return done_if(fits);
     if (const auto known = book_->find(lot.number); known && has(context.level, Feature::lot_handover))
       if (auto reaches = check_consignment_change(*book_, book_->lot(*known).terms(), lot); !reaches)
@@ -220,17 +226,21 @@ Reply SaleService::put_lots(const Context& context, std::vector<LotTerms> lots, 
   if (book_->size() + added > kMaxLots) return refused("too_many_lots"_code, too_many_lots());
   enter_sellers(*book_, lots, accounts);
   bool changed = added > 0;
+  std::set<LotIndex> late;
   for (const LotTerms& lot : lots) {
     const auto known = book_->find(lot.number);
+    if (!lot.is_live() && (!known || book_->lot(*known).terms().is_live()))
+      late.insert(known.value_or(static_cast<LotIndex>(book_->size())));
     if (!known) identify_new_lot(*book_, book_->add(lot), context.time);
     if (!known || book_->lot(*known).terms() == lot) continue;
     Note note{context.slot, context.time, words_for_correction(book_->lot(*known).terms(), lot), reason};
     book_->change(*known, [&](Lot& one) { one.correct(lot); });
     update_consignment(*book_, lot);
     if (is_on_offer(book_->lot(*known))) tell(context, *known, events, std::move(note));
+    if (lot.is_live()) leave_to_clerk(*known);
     changed = true;
   }
-  if (has(context.level, Feature::sale_preparation)) schedule_late_lots(static_cast<LotIndex>(book_->size() - added));
+  if (has(context.level, Feature::sale_preparation)) schedule_late_lots(late);
   ++book_->record().edition;
   drop_unused_pictures(*book_);
   if (changed)

@@ -233,6 +233,7 @@ Outcome Lot::outcome() const {
   const auto& r = record_;
   Outcome outcome{r.terms, r.state, r.start, r.voided, r.buyer, r.price, r.offered_on, r.entered};
   outcome.terms.seller.clear();
+  outcome.terms.live.reset();  // Older programs must be able to check the proof.
   outcome.terms.billing.commission.reset();
   outcome.terms.billing.ownership = Ownership::consigned;
   if (r.state == State::withdrawn) outcome.voided.clear();  // all of them

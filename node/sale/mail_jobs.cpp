@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <utility>
@@ -299,6 +300,64 @@ class ScheduleMail final : public outbox::Source {
   const SaleService& sale_;
 };
 
+/// Notifies the highest bidder of each lot that has ended under its reserve. The sale does not record this. A new
+/// leader repeats the recent lots, and the mail queue ignores the keys that it already has.
+class ReserveMail final : public outbox::Source {
+ public:
+  explicit ReserveMail(const SaleService& sale) : Source({.interval = 1s}), sale_(sale) {}
+
+  bool list(const outbox::View& view, outbox::Jobs& due) override {
+    if (!has(view.level, Feature::charity_sales) || !sends_mail(sale_.book(), view)) return true;
+    if (!job_) collect(sale_.book(), view.time);
+    if (job_) due.push_back(*job_);
+    return true;
+  }
+
+ private:
+  /// The mail queue remembers a key for longer.
+  static constexpr Duration kRecent = std::chrono::hours(24);
+
+  /// A lot that never opened, or whose sale was cancelled, is also passed.
+  static bool has_missed_reserve(const Lot& lot) {
+    return lot.state() == State::passed && lot.shows_prices() && !lot.record().billed && !lot.record().offered_on &&
+           lot.standing().leader != 0 && !lot.standing().met;
+  }
+
+  void collect(const SaleBook& book, WallTime now) {
+    const bool is_in_session = now < end_of_live_session(book);
+    mail::QueueMail queue = empty_mail_batch(book);
+    for (LotIndex index = 0; index < book.size() && queue.requests.size() < mail::kMaxBatch; ++index) {
+      const Lot& lot = book.lot(index);
+      const LotRecord& record = lot.record();
+      if (record.closed + kRecent < now || !has_missed_reserve(lot) || (record.live && is_in_session) ||
+          !listed_.emplace(index, record.round).second)
+        continue;
+      const Paddle paddle = lot.standing().leader;
+      const PartyKey party = holder_of(book, paddle).key;
+      if (party.kind == PartyKind::name) continue;
+      queue.requests.push_back(
+          {.key = mail_key_prefix(book) + "reserve/" + std::to_string(index) + "/" + std::to_string(record.round),
+           .kind = mail::Kind::withdrawn,
+           .person = party.person,
+           .account = party.name.empty() ? book.bidder(paddle).name : party.name,
+           .sale = book.terms().sale,
+           .lot = record.terms.number,
+           .document = std::string(mail::kUnderReserve),
+           .time = record.closed});
+    }
+    if (queue.requests.empty()) return;
+    const auto then = [this](const outbox::View& /*view*/, BytesView reply, outbox::Jobs& /*next*/) {
+      if (has_queued_mail(reply)) job_.reset();
+    };
+    job_ = outbox::Job{"under reserve " + std::to_string(listed_.size()),
+                       outbox::Command{ServiceKind::people, wire::encode_as<mail::Command>(queue), then}};
+  }
+
+  const SaleService& sale_;
+  std::set<std::pair<LotIndex, std::uint32_t>> listed_;  ///< Lots and their rounds.
+  std::optional<outbox::Job> job_;
+};
+
 /// Reports a restore to the mail queue even if the sale has nothing to send. Each new leader repeats it.
 class RestoreMail final : public outbox::Source {
  public:
@@ -407,6 +466,7 @@ outbox::Sources with_mail_sources(const SaleService& sale, outbox::Sources sourc
   sources.push_back(std::make_unique<NoticeMail>(sale));
   sources.push_back(std::make_unique<ClosingMail>(sale));
   sources.push_back(std::make_unique<ScheduleMail>(sale));
+  sources.push_back(std::make_unique<ReserveMail>(sale));
   sources.push_back(std::make_unique<RestoreMail>(sale));
   return sources;
 }

@@ -152,7 +152,8 @@ class MoveJobs final : public outbox::Source {
   }
 
   outbox::Command send_lot(const Delivery& delivery) const {
-    const LotTerms& terms = book().lot(delivery.lot).terms();
+    LotTerms terms = book().lot(delivery.lot).terms();
+    terms.live.reset();  // The next sale may have no auctioneer.
     Move move = delivery.move;
     handover::Consignment consignment = std::exchange(move.consignment, {}).value_or(consignment_of(book(), terms));
     consignment.move = move.key;

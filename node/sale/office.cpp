@@ -129,6 +129,7 @@ Reply SaleService::on(const Context& context, const Schedule& schedule, Events& 
   for (const auto& [number, index] : book_->by_number()) {
     if (book_->lot(index).state() != State::planned) continue;
     ++planned;
+    if (book_->lot(index).terms().is_live()) continue;
     book_->change(index, [&](Lot& lot) { lot.schedule(by_hand ? WallTime{} : start, end); });
     if (!by_hand) end = end + schedule.every;
   }
@@ -136,6 +137,7 @@ Reply SaleService::on(const Context& context, const Schedule& schedule, Events& 
     return refused(
         "no_lots_left"_code,
         worded(released::kNothingToStart, "cannot start the sale: it has no planned lots; add or import lots first"));
+  if (by_hand && has(context.level, Feature::charity_sales)) mark_live_beside_timed();
   push_note(context, "scheduled", std::to_string(planned) + (planned == 1 ? " lot" : " lots"), events);
   book_->record().start = start;
   advance(context, context.time, events);

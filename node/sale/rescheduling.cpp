@@ -18,7 +18,18 @@ bool can_reschedule(const SaleBook& book, const Lot& lot) {
          lot.record().notes.size() < kMaxNotes && why_gone(book, lot.terms().number).empty();
 }
 
-Result<Timetable> timetable_for(const SaleBook& book, const Reschedule& change, WallTime now) {
+/// Before Feature::charity_sales, a second schedule added live lots to a timed sale, and nothing marked them.
+bool has_unmarked_live_lots(const SaleBook& book) {
+  bool is_timed = false;
+  for (LotIndex index = 0; index < book.size(); ++index) {
+    const LotRecord& lot = book.lot(index).record();
+    if (lot.terms.is_live()) return false;
+    is_timed = is_timed || (lot.end != WallTime{} && !has_ended(lot.state));
+  }
+  return is_timed && std::ranges::count(book.record().notes, "scheduled", &Note::what) > 1;
+}
+
+Result<Timetable> timetable_for(const SaleBook& book, const Reschedule& change, WallTime now, Level level) {
   Timetable table{change.start == WallTime{} ? now : change.start};
   if (table.start < now || table.start > now + kMaxSpan)
     return fail("schedule_invalid"_code, "the start time must be in the future, and within a year");
@@ -30,10 +41,15 @@ Result<Timetable> timetable_for(const SaleBook& book, const Reschedule& change, 
     return fail("schedule_invalid"_code,
                 "invalid schedule: the first lot must close within a year after the start, and lots must close at most "
                 "24 hours apart");
+  const bool keeps_untimed = has(level, Feature::charity_sales) && has_unmarked_live_lots(book);
   for (const auto& [number, index] : book.by_number()) {
     if (!can_reschedule(book, book.lot(index))) continue;
-    table.ends.emplace_back(index, end);
-    if (timed) end = end + change.every;
+    const LotRecord& lot = book.lot(index).record();
+    const bool stays_live = lot.terms.is_live() || (keeps_untimed && lot.end == WallTime{});
+    // Staff can reopen a live lot with a closing time, which it then keeps.
+    const bool is_live = stays_live && (lot.end == WallTime{} || has_ended(lot.state));
+    table.ends.emplace_back(index, is_live ? WallTime{} : end);
+    if (timed && !is_live) end = end + change.every;
   }
   if (table.ends.empty())
     return fail("no_lots_left"_code,
@@ -66,7 +82,7 @@ Reply SaleService::on(const Context& context, const Reschedule& change, Events& 
   if (!has_bids && !knows_its_moves(*book_))
     return refused("sale_recovering"_code,
                    "the sale was restored, and is asking the ledger which lots have moved; try again");
-  const auto table = timetable_for(*book_, change, context.time);
+  const auto table = timetable_for(*book_, change, context.time, context.level);
   if (!table) return refused(table.error());
   if (has_bids)
     if (const auto later = check_no_earlier(*book_, *table); !later) return refused(later.error());
@@ -105,12 +121,33 @@ Reply SaleService::on(const Context& /*context*/, const ScheduleAnnounced& annou
   return Done{};
 }
 
-void SaleService::schedule_late_lots(LotIndex first_new) {
-  if (first_new == book_->size() || book_->record().start == WallTime{}) return;
+void SaleService::leave_to_clerk(LotIndex index) {
+  const Lot& found = book_->lot(index);
+  if (has_ended(found.state()) || found.record().end == WallTime{} || found.size() > 0) return;
+  book_->change(index, [now = book_->now()](Lot& lot) {
+    lot.open(now, {});
+    lot.back_to_planned();
+  });
+}
+
+void SaleService::mark_live_beside_timed() {
+  const auto is_timed = [this](const auto& entry) { return book_->lot(entry.second).record().end != WallTime{}; };
+  if (std::ranges::none_of(book_->by_number(), is_timed)) return;
+  for (LotIndex index = 0; index < book_->size(); ++index) {
+    LotTerms terms = book_->lot(index).terms();
+    if (book_->lot(index).state() != State::planned || terms.kind != Kind::english) continue;
+    terms.live = true;
+    book_->change(index, [&terms](Lot& lot) { lot.correct(std::move(terms)); });
+  }
+  ++book_->record().edition;
+}
+
+void SaleService::schedule_late_lots(const std::set<LotIndex>& late) {
+  if (late.empty() || book_->record().start == WallTime{}) return;
   const WallTime earliest = book_->now() + kLateLotDelay;
   const auto is_model = [&](const auto& entry) {
     const LotRecord& lot = book_->lot(entry.second).record();
-    return entry.second < first_new && !has_ended(lot.state) &&
+    return !late.contains(entry.second) && !lot.terms.is_live() && !has_ended(lot.state) &&
            (lot.end == WallTime{} || lot.end > earliest + kLateLotDelay);
   };
   const auto first = std::ranges::find_if(book_->by_number(), is_model);
@@ -119,7 +156,8 @@ void SaleService::schedule_late_lots(LotIndex first_new) {
   const LotRecord* model = &book_->lot(first->second).record();
   for (const auto& entry : book_->by_number()) {
     if (is_model(entry)) model = &book_->lot(entry.second).record();
-    if (entry.second < first_new || model->end == WallTime{}) continue;
+    if (!late.contains(entry.second) || book_->lot(entry.second).state() != State::planned || model->end == WallTime{})
+      continue;
     book_->change(entry.second, [&](Lot& lot) { lot.schedule(std::max(model->start, earliest), model->end); });
   }
 }

@@ -8,6 +8,7 @@
 #include <array>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "common/base/group_view.hpp"
@@ -79,11 +80,16 @@ class SaleService {
   Reply put_lots(const Context& context, std::vector<LotTerms> lots, const std::string& reason, bool imported,
                  Events& events, const SellerAccounts& accounts = {});
 
-  // Changes before the sale (draft_lots.cpp, rescheduling.cpp).
+  // Changes before the sale (draft_lots.cpp, draft_currency.cpp, rescheduling.cpp).
   Reply on(const Context& context, const EditLots& edit, Events& events);
   Reply on(const Context& context, const Reschedule& change, Events& events);
   Reply on(const Context& context, const ScheduleAnnounced& announced, Events& events);
-  void schedule_late_lots(LotIndex first_new);
+  Reply on(const Context& context, const SetCurrency& set, Events& events);
+  void schedule_late_lots(const std::set<LotIndex>& late);
+  /// Takes away the times of a lot that has become a live lot.
+  void leave_to_clerk(LotIndex index);
+  /// Marks the planned lots as live if the sale has timed lots that have opened.
+  void mark_live_beside_timed();
 
   // How it looks (presentation.cpp).
   Reply on(const Context& context, const SetPhotos& set, Events& events);

@@ -4,11 +4,13 @@
 #include <map>
 #include <utility>
 
+#include "client/office/language.hpp"
 #include "client/print/zones.hpp"
 #include "client/remote/remote_sale.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
 #include "common/sale/proof.hpp"
+#include "common/wire/people/invitations.hpp"
 #include "common/wire/people/links.hpp"
 #include "common/wire/people/notices.hpp"
 #include "tools/mail/documents.hpp"
@@ -26,10 +28,8 @@ std::string url_segment(const std::string& text) {
   return out;
 }
 
-/// "2026-12-20 18:00 CET", or "20.12.2026 18:00 CET" in German.
-std::string time_text(WallTime time, const std::string& zone, const std::string& language) {
-  const std::string full = cli::moment_at(time, zone);
-  return day_text(time, zone, language) + full.substr(10, 6) + full.substr(19);
+bool has_us_formats(const std::string& language, Currency currency) {
+  return language.starts_with("en") && currency.code() == "USD";
 }
 
 Fields lot_id_fields(const Gathering& from, const std::string& sale_id, const std::string& number) {
@@ -83,7 +83,7 @@ ClusterResult<void> add_sale(const Gathering& from, const RequestedContent::Sale
   const std::string& sale_id = requested.id;
   if (!requested.lots) {
     // The result of an archived sale is final, and its titles and prices can no longer be read.
-    if (from.job.kind == Kind::won || from.job.kind == Kind::withdrawn)
+    if (from.job.kind == Kind::won || (from.job.kind == Kind::withdrawn && !is_about_reserve(from.job)))
       for (const std::string& number : requested.ask.lots)
         content.values.lots.push_back(lot_id_fields(from, sale_id, number));
     return {};
@@ -94,7 +94,10 @@ ClusterResult<void> add_sale(const Gathering& from, const RequestedContent::Sale
   for (const auto& [number, story] : requested.stories)
     shared.picture_urls[number] = picture_url_of(from, sale_id, story);
   for (const sale::MyLot& lot : mine->lots) {
-    if (!is_about_voided_bid(from.job) && !is_still_true(from.job.kind, lot)) continue;
+    const bool is_true = is_about_reserve(from.job)
+                             ? lot.view.state == sale::State::passed && lot.fate == sale::Fate::lost
+                             : is_about_voided_bid(from.job) || is_still_true(from.job.kind, lot);
+    if (!is_true) continue;
     Fields fields = lot_id_fields(from, sale_id, lot.view.number);
     const bool is_over = sale::has_ended(lot.view.state) && lot.fate != sale::Fate::offered;
     fields["sale_title"] = shared.title;
@@ -104,7 +107,9 @@ ClusterResult<void> add_sale(const Gathering& from, const RequestedContent::Sale
     fields["price"] = lot.view.price.minor == 0 ? "" : money_text(lot.view.price, from.language);
     fields["minimum_bid"] =
         lot.view.enough == 0 ? "" : money_text({lot.view.enough, lot.view.price.currency}, from.language);
-    fields["end"] = is_over || lot.view.end == WallTime{} ? "" : time_text(lot.view.end, shared.zone, from.language);
+    fields["end"] = is_over || lot.view.end == WallTime{}
+                        ? ""
+                        : time_text(lot.view.end, shared.zone, from.language, lot.view.price.currency);
     content.values.lots.push_back(std::move(fields));
   }
   return {};
@@ -131,7 +136,7 @@ ClusterResult<void> add_schedule(const Gathering& from, Content& content) {
   const std::string zone =
       view->terms.zone.empty() ? from.cluster.house_rules_near().value_or({}).zone : view->terms.zone;
   const auto if_ahead = [&](WallTime time) {
-    return time > from.job.queued ? time_text(time, zone, from.language) : "";
+    return time > from.job.queued ? time_text(time, zone, from.language, view->terms.limit.currency) : "";
   };
   Fields& fields = content.values.fields;
   fields["sale_title"] = view->terms.title;
@@ -167,6 +172,30 @@ ClusterResult<void> add_account_link(const Gathering& from, Content& content) {
   content.values.fields["link_url"] = from.site + (verifies ? "/account/verify" : "/account/reset") + "?token=" + token;
   content.values.fields["link_hours"] = std::to_string(lifetime / std::chrono::hours(1));
   content.values.fields["link_minutes"] = std::to_string(lifetime / std::chrono::minutes(1));
+  return {};
+}
+
+ClusterResult<void> add_invitation(const Gathering& from, Content& content) {
+  const std::string id = from.job.document.substr(kInvitationTo.size());
+  if (auto read = share_sale(from.cluster, id, from.shared); !read) return read;
+  const auto known = from.shared.sales.find(id);
+  content.obsolete = known == from.shared.sales.end();
+  if (content.obsolete) return {};
+  const std::string token = new_token();
+  const Pending paddle(from.cluster, known->second.group, sale::AskMailLots{people::name_for(from.recipient.person)});
+  const auto issued =
+      Pending(from.cluster, from.queue, people::IssueInvitation{from.recipient.person, {from.recipient.email}, {token}})
+          .wait();
+  content.obsolete = !issued && issued.error().kind == cli::ErrorKind::rejected;
+  if (content.obsolete) return {};
+  if (!issued) return cli::fail(issued.error());
+  const auto mine = paddle.wait();
+  if (!mine) return cli::fail(mine.error());
+  Fields& fields = content.values.fields;
+  fields["sale_title"] = known->second.title;
+  fields["paddle"] = mine->paddle == 0 ? "" : std::to_string(mine->paddle);
+  fields["link_url"] = from.site + "/account/invitation?token=" + token;
+  fields["link_days"] = std::to_string(people::kInvitationLifetime / std::chrono::hours(24));
   return {};
 }
 
@@ -209,15 +238,27 @@ bool is_still_true(Kind kind, const sale::MyLot& lot) {
   }
 }
 
-std::string day_text(WallTime time, const std::string& zone, const std::string& language) {
+std::string day_text(WallTime time, const std::string& zone, const std::string& language, Currency currency) {
+  if (has_us_formats(language, currency)) return office::Language("en-US").date(time, zone);
   const std::string full = cli::moment_at(time, zone);
   return language.starts_with("de") ? full.substr(8, 2) + "." + full.substr(5, 2) + "." + full.substr(0, 4)
                                     : full.substr(0, 10);
 }
 
+std::string time_text(WallTime time, const std::string& zone, const std::string& language, Currency currency) {
+  const std::string full = cli::moment_at(time, zone);
+  std::string clock_time = full.substr(10, 6);
+  if (has_us_formats(language, currency)) {
+    const int hour = std::stoi(clock_time);
+    clock_time = ", " + std::to_string((hour + 11) % 12 + 1) + clock_time.substr(3) + (hour < 12 ? " AM" : " PM");
+  }
+  return day_text(time, zone, language, currency) + clock_time + full.substr(19);
+}
+
 std::string new_token() { return in_hex(bus::random_bytes(32)); }
 
 std::string money_text(Money money, const std::string& language) {
+  if (has_us_formats(language, money.currency)) return office::Language("en-US").money(money);
   const bool german = language.starts_with("de");
   std::string text = format_amount(money);
   std::size_t point = std::min(text.find('.'), text.size());
@@ -255,6 +296,7 @@ ClusterResult<void> gather(const Gathering& from, Content& content) {
     content.values.fields["account_url"] = from.site + "/account/settings";
     return {};
   }
+  if (is_invitation(from.job)) return add_invitation(from, content);
   if (kind == Kind::verify || kind == Kind::reset) return add_account_link(from, content);
   if (!is_optional(kind)) return add_document(from, content);
   if (kind != Kind::approved)

@@ -72,13 +72,15 @@ Fields house_fields(const directory::HouseProfile& house, const std::string& sit
 /// Whether a message of that kind is still true of the lot.
 bool is_still_true(Kind kind, const sale::MyLot& lot);
 
-/// "2026-12-20", or "20.12.2026" in German.
-std::string day_text(WallTime time, const std::string& zone, const std::string& language);
+/// "2026-12-20", "20.12.2026" in German, or "Dec 20, 2026" in English about a sale in US dollars.
+std::string day_text(WallTime time, const std::string& zone, const std::string& language, Currency currency);
+/// The day, followed by "18:00 CET" or "6:00 PM EST".
+std::string time_text(WallTime time, const std::string& zone, const std::string& language, Currency currency);
 
 /// A random secret for a link.
 std::string new_token();
 
-/// "1,234.50 EUR", or "1.234,50 EUR" in German.
+/// "1,234.50 EUR", "$1,234.50", or "1.234,50 EUR" in German.
 std::string money_text(Money money, const std::string& language);
 
 /// Adds the job's lots, links and documents. It commits the hash of each new token before it returns.

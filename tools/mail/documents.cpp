@@ -47,7 +47,8 @@ cli::ClusterResult<void> add_invoice_details(const Gathering& from, const ledger
   fields["collection"] = collection.value_or("");
   if (balance <= 0) return {};
   fields["amount_due"] = money_text({balance, document.currency}, from.language);
-  if (document.due != WallTime{}) fields["due_date"] = day_text(document.due, document.zone, from.language);
+  if (document.due != WallTime{})
+    fields["due_date"] = day_text(document.due, document.zone, from.language, document.currency);
   if (document.sale.empty()) return {};
   return add_payment_link(from, fields);
 }

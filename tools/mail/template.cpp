@@ -82,9 +82,10 @@ std::string link_markup(const std::string& address, const std::string& label, bo
          rival + "}}";
 }
 
+/// It follows the lot's text, so that the button is on a phone's first screen.
 constexpr std::string_view kLotPicture =
     R"({{#picture_url}}<img src="{{picture_url}}" alt="" width="{{#several}}120{{/several}}{{^several}}320{{/several}}" )"
-    R"(style="display:block;max-width:100%;margin-top:24px">{{/picture_url}})";
+    R"(style="display:block;max-width:100%;margin-top:8px">{{/picture_url}})";
 
 }  // namespace
 
@@ -121,7 +122,7 @@ std::string html_template_from(std::string_view text_source, bool is_body) {
     const auto first = next_tag(line, 0);
     const auto colon = line.rfind(": {{");
     if (first && first->mark != 0 && first->begin == 0 && first->end == line.size())
-      out.append(line).append("\n").append(line == "{{#lots}}" ? kLotPicture : "");
+      out.append(line == "{{/lots}}" ? kLotPicture : "").append(line).append("\n");
     else if (colon != kNone && line.ends_with("_url}}") && line.rfind("{{") == colon + 2)
       out.append(link_markup(std::string(line.substr(colon + 2)), html_escaped(line.substr(0, colon)), is_body))
           .append("\n");

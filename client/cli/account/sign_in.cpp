@@ -61,6 +61,13 @@ void redeem_verification_link(Context& context, const std::string& token) {
       "verified the e-mail address of " + harmless(context.settings.account) + "; you can now log in with it");
 }
 
+void accept_guest_invitation(Context& context, const std::string& link) {
+  const std::string account = Shopping(context).by().account;
+  need(context.cluster().call(people::AcceptInvitation{account, {token_in(link)}}));
+  context.output().record({{"account", account}},
+                          harmless(account) + " now has the invited guest's details and paddle");
+}
+
 void cancel_address_change(Context& context) {
   const std::string account = Shopping(context).by().account;
   const std::string email = need(empty_before_upgrade(context.cluster().call(people::AskAddressChange{}))).email;
@@ -224,6 +231,14 @@ void add_link_commands(args::Command& account, Context& context) {
       ->excludes(link_option);
   verify->callback(context.deferred(
       [&context, link, cancel] { *cancel ? cancel_address_change(context) : verify_address(context, *link); }));
+
+  auto* accept = account.add_subcommand("accept",
+                                        "Accept an invitation with the new account that you are logged in to\n\n"
+                                        "Examples:\n"
+                                        "  gavel account accept 'https://example.org/account/invitation?token=9f2c'");
+  auto* invitation = accept->keep<std::string>();
+  accept->add_option("LINK", *invitation, "The link from the e-mail")->required()->check(given);
+  accept->callback(context.deferred([&context, invitation] { accept_guest_invitation(context, *invitation); }));
 
   auto* recover = account.add_subcommand("recover",
                                          "Reset a forgotten password by e-mail\n\n"

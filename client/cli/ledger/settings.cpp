@@ -244,7 +244,7 @@ void add_ledger_settings(args::Command& ledger, Context& context) {
       .takes("--bic BIC", "The BIC of that account (optional)")
       .takes("--note LINES", "A note on every invoice, such as the terms of collection")
       .takes("--footer LINES", "The footer, such as the director and the commercial register")
-      .takes("--language CODE", "The language for recipients who have none (default: en)")
+      .takes("--language CODE", "The language for recipients who have none, such as de or en-US (default: en)")
       .takes("--tax-name TEXT", "The name of the tax, such as \"Sales tax\" (default: VAT)")
       .takes("--paper SIZE", "The paper size (default: a4)")
       .one_of({"a4", "letter"})

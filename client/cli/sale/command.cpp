@@ -189,7 +189,7 @@ void add_sale_commands(args::Command& app, Context& context) {
                          app};
   for (const auto add : {add_sale_setup, add_sale_catalogue, add_sale_watching, add_sale_bidding, add_sale_corrections,
                          add_sale_invoices, add_sale_export, add_sale_view, add_sale_clerk, add_sale_results,
-                         add_sale_cashier, add_sale_audit, add_sale_receipts})
+                         add_sale_guests, add_sale_cashier, add_sale_audit, add_sale_receipts})
     add(under, context);
 }
 

@@ -118,6 +118,7 @@ void add_sale_setup(const SaleGroups& under, Context& context);
 void add_sale_catalogue(const SaleGroups& under, Context& context);
 void add_sale_corrections(const SaleGroups& under, Context& context);
 void add_sale_bidding(const SaleGroups& under, Context& context);
+void add_sale_guests(const SaleGroups& under, Context& context);
 void add_sale_watching(const SaleGroups& under, Context& context);
 void add_sale_invoices(const SaleGroups& under, Context& context);
 void add_sale_export(const SaleGroups& under, Context& context);

@@ -1,4 +1,4 @@
-// sale add, set, publish, list, start, archive.
+// sale add, set, delete, publish, list, start, archive.
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/export.hpp"
 #include "client/cli/sale/rows.hpp"
@@ -10,6 +10,7 @@
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/placement.hpp"
 #include "client/sheet/text_file.hpp"
+#include "client/staff/drafts.hpp"
 #include "client/staff/lot_moves.hpp"
 #include "client/staff/new_sale.hpp"
 #include "common/bus/clock.hpp"
@@ -191,6 +192,11 @@ void set_sale(Context& context, const TypedWords& typed) {
   if (std::ranges::none_of(typed.words, changes))
     fail_with(Exit::usage, "nothing to change. Pass at least one option; see gavel sale set --help");
   auto opened = open_sale(context, typed["SALE"]);
+  if (typed.has("--currency")) {
+    const Currency currency = typed_right("--currency", Currency::parse(typed["--currency"]));
+    need(staff::set_draft_currency(context.cluster(), opened.sale, currency));
+    opened.view = need(opened.sale.view());
+  }
   if (typed.has("--title")) opened.view.terms.title = typed["--title"];
   const sale::Terms terms = with_typed_terms(opened.view.terms, typed);
   const auto presentation = typed_presentation(context, typed);
@@ -202,6 +208,12 @@ void set_sale(Context& context, const TypedWords& typed) {
   context.output().record(all, as_lines(all,
                                         "title zone steps soft_close cap limit factor patience premium commission tax "
                                         "tax_treatment disclosure summary viewing collection video cover"));
+}
+
+void delete_draft_sale(Context& context, const TypedWords& typed) {
+  auto opened = open_sale(context, typed["SALE"]);
+  need(staff::delete_draft(context.cluster(), opened.sale));
+  context.output().record(SaleRow().text("sale", opened.id()).row, "deleted the draft " + opened.id());
 }
 
 void publish_sale(Context& context, const TypedWords& typed) {
@@ -332,11 +344,16 @@ void start_sale(Context& context, const TypedWords& typed) {
         std::cerr << "gavel: lot " << lot.terms.number << " is " << words_for(lot.terms.kind)
                   << ", so a clerk cannot sell it. Open it later with gavel sale start --duration\n";
   const WallTime first = typed.has("--for") ? start + schedule.length : schedule.end;
-  const WallTime last = first + schedule.every * (std::max(lots, 1U) - 1);
+  const auto for_clerk =
+      static_cast<std::uint32_t>(std::ranges::count_if(need(opened.sale.lots()), [](const sale::LotEntry& lot) {
+        return lot.terms.is_live() && lot.view.state == sale::State::planned;
+      }));
+  const WallTime last = first + schedule.every * (std::max(lots, for_clerk + 1) - for_clerk - 1);
   std::string text = opened.id() + " starts at " + moment(start) + " with " + plural(lots, "lot");
   text += live            ? "\nsell them with: gavel sale clerk " + opened.id()
           : first == last ? "\nthey end at " + moment(first)
                           : "\nthe first ends at " + moment(first) + ", the last at " + moment(last);
+  if (!live && for_clerk > 0) text += ", except for " + plural(for_clerk, "live lot");
   context.output().record(SaleRow()
                               .text("sale", opened.id())
                               .count("lots", lots)
@@ -376,7 +393,11 @@ void add_sale_setup(const SaleGroups& under, Context& context) {
                           "sale set winter --limit 5000\nsale set winter --tax 7 --reason \"the rate for art\"")
                   .of_sale()
                   .takes("--title TEXT", "The title that bidders see")
+                  .takes("--currency CODE", "Change a draft's currency. Amounts keep their figures")
                   .takes("--reason TEXT", "Public reason for the change, required once the sale has bids"));
+  SaleCommand(under.sale, context, delete_draft_sale, "delete", "Delete a draft sale and its lots (admin)",
+              "sale delete winter")
+      .of_sale();
   SaleCommand(under.sale, context, publish_sale, "publish", "Make a draft sale public, permanently (staff only)",
               "sale publish winter")
       .of_sale();

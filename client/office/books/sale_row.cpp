@@ -54,6 +54,8 @@ SaleRow& add_field(SaleRow& row, const LotField& field, const sale::LotTerms& lo
     case FieldType::resale_right:
       return row.text(key,
                       lot.billing.resale_right == sale::ResaleRight::none ? "" : words_for(lot.billing.resale_right));
+    case FieldType::live:
+      return row.text(key, lot.is_live() ? "yes" : "");
     case FieldType::currency:  // Each amount adds it.
     case FieldType::estimate:  // These three exist only in imports.
     case FieldType::lot_suffix:

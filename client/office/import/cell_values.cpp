@@ -135,7 +135,17 @@ Result<void> read_quantity(const Cell& cell, LotTerms& lot) {
   return fail(gavel::quoted(text) + " is not a whole number; write it like 12");
 }
 
+Result<void> read_live(const Cell& cell, LotTerms& lot) {
+  std::optional<bool> is_live = live_or_timed(cell.text);
+  if (const auto answer = parse_yes_no(cell.text); answer && !is_live) is_live = *answer;
+  if (!is_live)
+    return fail(gavel::quoted(cell.text) + " does not say how the lot is sold; use live, silent, yes or no");
+  if (*is_live || lot.live) lot.live = is_live;
+  return {};
+}
+
 Result<void> read_kind(const Cell& cell, LotTerms& lot) {
+  if (live_or_timed(cell.text)) return read_live(cell, lot);
   constexpr std::array<std::string_view, 4> kGerman{"englisch", "hollaendisch", "verdeckt", "zweitpreis"};
   const std::string word = cell.text.empty() ? "english" : bare_word(cell.text);
   for (std::uint8_t i = 0; is_known(sale::Kind{i}); ++i)
@@ -314,9 +324,19 @@ Result<void> read_field(const LotField& field, Cell cell, LotTerms& lot, Reading
       break;
     case FieldType::ownership:
       return read_ownership(cell, lot);
+    case FieldType::live:
+      return read_live(cell, lot);
     case FieldType::resale_right:
       return read_resale_right(cell, lot);
   }
+  return {};
+}
+
+std::optional<bool> live_or_timed(const std::string& text) {
+  const std::string word = bare_word(text);
+  if (is_among(word, "live liveauction liveitem saal saalauktion")) return true;
+  if (is_among(word, "silent silentauction silentitem supersilent timed timedauction online still stilleauktion"))
+    return false;
   return {};
 }
 

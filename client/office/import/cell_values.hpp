@@ -48,4 +48,7 @@ Result<sale::Rate> parse_rate(std::string text);
 /// Also accepts a fourth decimal.
 Result<sale::TaxRate> parse_tax_rate(std::string text);
 
+/// True for a word such as "Live", false for one such as "Silent", and nothing for any other.
+std::optional<bool> live_or_timed(const std::string& text);
+
 }  // namespace gavel::office

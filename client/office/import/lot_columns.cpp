@@ -1,6 +1,7 @@
 // What the column matcher knows about the values of a lot's fields.
 #include <algorithm>
 
+#include "client/office/import/cell_values.hpp"
 #include "client/office/import/price_columns.hpp"
 #include "common/text/text.hpp"
 
@@ -57,6 +58,19 @@ void find_title_column(ColumnPlan& plan) {
   }
   if (goods.empty() && plan.column_for("description") == nullptr) goods = unknown;
   if (goods.size() == 1) guess_field(plan, *goods.front(), "title");
+}
+
+/// Charities head this column "Type", "Section" or "Auction", so its values identify it. "Status" is about a web site.
+void find_live_column(ColumnPlan& plan) {
+  const auto is_format = [](const std::string& text) { return live_or_timed(text).has_value(); };
+  for (ImportColumn& column : plan.columns) {
+    const bool is_free = column.is_open() || (column.field == find_field("category") && has_vague_header(column));
+    if (plan.column_for("live") != nullptr || !is_free || has_word(column.header, "status state") ||
+        std::ranges::count_if(column.samples, is_format) < 2)
+      continue;
+    column.field = find_field("live");
+    column.match = Match::words;
+  }
 }
 
 /// Beside "lot_id" or "lot_number_text", a plain "ID" is the database's own.
@@ -117,6 +131,7 @@ void refine_lot_columns(ColumnPlan& plan) {
     column.unmap();
   }
   prefer_lot_over_id(plan);
+  find_live_column(plan);
   find_title_column(plan);
 }
 

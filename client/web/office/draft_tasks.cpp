@@ -1,5 +1,6 @@
-// Creates, copies and publishes a draft sale.
+// Creates, copies, changes and publishes a draft sale.
 
+#include "client/staff/drafts.hpp"
 #include "client/staff/lot_moves.hpp"
 #include "client/staff/lot_order.hpp"
 #include "client/staff/new_sale.hpp"
@@ -59,6 +60,18 @@ NewLotNumbers reorder_draft(TaskCall& call, const LotOrder& order) {
   return {must(staff::reorder_lots(draft, order.lots, order.before, order.edition))};
 }
 
+SaleChanged change_currency_of_draft(TaskCall& call, const InCurrency& wanted) {
+  cli::RemoteSale draft = call.open_sale();
+  must(staff::set_draft_currency(call.cluster, draft, must(Currency::parse(wanted.currency))));
+  return {draft.id()};
+}
+
+SaleChanged delete_whole_draft(TaskCall& call, const NoFields& /*none*/) {
+  cli::RemoteSale draft = call.open_sale();
+  must(staff::delete_draft(call.cluster, draft));
+  return {draft.id()};
+}
+
 SaleChanged publish_draft(TaskCall& call, const NoFields& /*none*/) {
   cli::RemoteSale draft = call.open_sale();
   must(staff::publish_without_moved_lots(call.cluster, draft));
@@ -73,6 +86,10 @@ void add_draft_tasks(Routes& routes) {
                                             "Get the terms that a new sale starts with"));
   routes.push_back(task<reorder_draft>("POST", "/api/sales/{sale}/catalogue/order", Access::admin,
                                        "Rearrange the lots of a draft, and number them from 1"));
+  routes.push_back(task<change_currency_of_draft>("POST", "/api/sales/{sale}/currency", Access::admin,
+                                                  "Change a draft's currency; amounts keep their figures"));
+  routes.push_back(
+      task<delete_whole_draft>("POST", "/api/sales/{sale}/delete", Access::admin, "Delete a draft and its lots"));
   routes.push_back(task<publish_draft>("POST", "/api/sales/{sale}/publish", Access::admin, "Make a draft public"));
 }
 

@@ -155,9 +155,10 @@ Route with_task_limits(Route route) {
 }
 
 void add_office_routes(Routes& routes) {
-  for (const auto add : {add_draft_tasks, add_sale_tasks, add_party_tasks, add_people_tasks, add_ledger_tasks,
-                         add_preview_tasks, add_result_tasks, add_cashier_tasks, add_cluster_tasks, add_import_tasks,
-                         add_export_tasks, add_books_tasks, add_bank_tasks, add_list_tasks, add_payout_tasks})
+  for (const auto add :
+       {add_draft_tasks, add_sale_tasks, add_guest_tasks, add_party_tasks, add_people_tasks, add_ledger_tasks,
+        add_preview_tasks, add_result_tasks, add_cashier_tasks, add_cluster_tasks, add_import_tasks, add_export_tasks,
+        add_books_tasks, add_bank_tasks, add_list_tasks, add_payout_tasks})
     add(routes);
 }
 

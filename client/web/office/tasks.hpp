@@ -92,6 +92,7 @@ Route task(std::string_view method, std::string_view path, Access access, std::s
 
 void add_draft_tasks(Routes& routes);
 void add_sale_tasks(Routes& routes);
+void add_guest_tasks(Routes& routes);
 void add_party_tasks(Routes& routes);
 void add_payout_tasks(Routes& routes);
 void add_people_tasks(Routes& routes);

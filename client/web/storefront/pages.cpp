@@ -87,7 +87,8 @@ void Pages::add_routes(Routes& routes) {
   for (const char* path : {"/", "/search", "/shop", "/account", "/account/settings", "/office", "/house"})
     add(path, serve_plain, false);
   for (const char* path : {"/legal", "/privacy"}) add(path, serve_legal, false);
-  for (const char* path : {"/account/verify", "/account/reset", "/unsubscribe", "/pay"}) add(path, serve_link, true);
+  for (const char* path : {"/account/verify", "/account/reset", "/account/invitation", "/unsubscribe", "/pay"})
+    add(path, serve_link, true);
   for (const char* path : {"/sales/{sale}", "/sales/{sale}/lots/{lot}", "/sales/{sale}/results", "/sales/{sale}/desk",
                            "/sales/{sale}/hall"})
     add(path, serve_of_sale, true);

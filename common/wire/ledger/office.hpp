@@ -9,6 +9,7 @@
 
 #include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
+#include "common/wire/ledger/pledges.hpp"
 #include "common/wire/ledger/records.hpp"
 #include "common/wire/ledger/standing_terms.hpp"
 
@@ -103,7 +104,7 @@ struct SetAccountNumbers {
   GAVEL_FIELDS(numbers);
 };
 using OfficeCommand = std::variant<PutSettings, AddExtra, RemoveExtra, PutAgreement, CorrectDocument, MarkLots,
-                                   SetAccountNumbers, SetDefaultTerms, SetStandingTerms>;
+                                   SetAccountNumbers, SetDefaultTerms, SetStandingTerms, AddPledge, RemovePledge>;
 
 // Replies.
 
@@ -162,7 +163,7 @@ struct AskBuyerAccount {
   GAVEL_FIELDS(sale, paddle, tax_exemption);
 };
 using OfficeQuestion = std::variant<AskSettings, AskTaxTable, AskSaleEntries, AskAccountNumbers, AskBuyerAccount,
-                                    AskDefaultTerms, AskStandingTerms>;
+                                    AskDefaultTerms, AskStandingTerms, AskPledges>;
 
 // Responses.
 
@@ -204,7 +205,7 @@ struct BuyerAccount {
   GAVEL_FIELDS(documents, drafts, deliveries);
 };
 using OfficeAnswer = std::variant<OfficeRefused, SettingsNow, TaxTableNow, SaleEntries, AccountNumbers, BuyerAccount,
-                                  DefaultTerms, StandingTermsList>;
+                                  DefaultTerms, StandingTermsList, Pledges>;
 
 }  // namespace gavel::ledger
 

@@ -40,6 +40,20 @@ bool is_about_voided_bid(const Message& message) {
   return message.kind == decltype(message.kind)::withdrawn && message.document == kVoidedBid;
 }
 
+/// So is the message to the highest bidder of a lot that did not meet its reserve.
+inline constexpr std::string_view kUnderReserve = "under_reserve";
+template <class Message>
+bool is_about_reserve(const Message& message) {
+  return message.kind == decltype(message.kind)::withdrawn && message.document == kUnderReserve;
+}
+
+/// An invitation is a job of the kind `reset`, whose `document` is this text and then the ID of the sale.
+inline constexpr std::string_view kInvitationTo = "invitation/";
+template <class Message>
+bool is_invitation(const Message& message) {
+  return message.kind == decltype(message.kind)::reset && message.document.starts_with(kInvitationTo);
+}
+
 /// A payment receipt is a job of the kind `invoice`, whose `document` is this text and then the invoice's number.
 inline constexpr std::string_view kReceiptFor = "receipt for ";
 template <class Message>
@@ -52,6 +66,8 @@ template <class Message>
 std::string_view template_of(const Message& message) {
   if (is_payment_receipt(message)) return "receipt";
   if (is_about_voided_bid(message)) return kVoidedBid;
+  if (is_about_reserve(message)) return kUnderReserve;
+  if (is_invitation(message)) return "invitation";
   return is_notice(message) ? std::string_view(message.document).substr(0, message.document.find('/'))
                             : words_for(message.kind);
 }

@@ -349,7 +349,7 @@ using Command = std::variant<PutLot, Register, Schedule, Bid, Intervene, VoidBid
                              PutPicture, Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos,
                              SetPresentation, MailQueued, IssueSettlements, PassResults, RequestFinished, InvoicesMoved,
                              KeepDocuments, CancelSale, ConfirmParty, FollowPeople, RecordParties, KnockDown,
-                             EnterResults, BlockBidder, EditLots, Reschedule, ScheduleAnnounced>;
+                             EnterResults, BlockBidder, EditLots, Reschedule, ScheduleAnnounced, SetCurrency>;
 
 // Replies to commands.
 

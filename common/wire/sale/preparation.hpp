@@ -28,6 +28,13 @@ struct EditLots {
   std::optional<std::uint64_t> edition = {};  ///< Of the catalogue that the numbers refer to.
   GAVEL_FIELDS(remove, renumber, edition);
 };
+/// Every amount keeps its figure. The gateway accepts it only for a draft.
+struct SetCurrency {
+  static constexpr std::uint64_t kKind = 6220;
+  static constexpr Level kSince = level_of(Feature::charity_sales);
+  std::string currency = {};
+  GAVEL_FIELDS(currency);
+};
 /// As Schedule, but for all lots that have not ended. Once the sale has bids, no lot can close earlier than before.
 /// Until then, lots whose time has run out get the new times too.
 struct Reschedule {

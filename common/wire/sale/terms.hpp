@@ -198,10 +198,16 @@ struct LotTerms {
   Amount fair_value = 0;       ///< The fair market value, which charities state on receipts.
   std::string marks = {};      ///< Symbols that the catalogue prints beside the number, such as "*".
   LotBilling billing = {};
+  /// A clerk sells the lot, even if the sale's other lots are timed. A sale stores true or nothing. In a command,
+  /// nothing keeps the stored value, so that an older client's edit does not clear it.
+  std::optional<bool> live = {};
+  bool is_live() const { return live.value_or(false); }
   GAVEL_FIELDS(number, title, seller, kind, start_price, reserve, buy_now, steps, floor, fall, every, taxed, quantity,
                description, estimate_low, estimate_high, picture, picture_hash, maker, category, condition, fair_value,
-               marks, billing);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 18 : 24; }
+               marks, billing, live);
+  static constexpr std::size_t fields_at(Level level) {
+    return level < 3 ? 18 : has(level, Feature::charity_sales) ? 25 : 24;
+  }
   bool operator==(const LotTerms&) const = default;
 };
 

@@ -19,6 +19,7 @@
 #include "common/wire/passed_messages.hpp"
 #include "common/wire/payment.hpp"
 #include "common/wire/people/bank_accounts.hpp"
+#include "common/wire/people/invitations.hpp"
 #include "common/wire/people/link_changes.hpp"
 #include "common/wire/people/links.hpp"
 #include "common/wire/people/mail.hpp"
@@ -97,6 +98,9 @@ constexpr void for_each_family(Visit&& visit) {
   visit("people-link-reply", Form::service, std::type_identity<people::LinkReply>{});
   visit("people-link-question", Form::service, std::type_identity<people::LinkQuestion>{});
   visit("people-link-answer", Form::service, std::type_identity<people::LinkAnswer>{});
+  visit("people-invitation-command", Form::service, std::type_identity<people::InvitationCommand>{});
+  visit("people-invitation-question", Form::service, std::type_identity<people::InvitationQuestion>{});
+  visit("people-invitation-answer", Form::service, std::type_identity<people::InvitationAnswer>{});
   visit("rows-question", Form::service, std::type_identity<rows::Question>{});
   visit("rows-answer", Form::service, std::type_identity<rows::Answer>{});
   visit("sale-command", Form::service, std::type_identity<sale::Command>{});

@@ -1,0 +1,116 @@
+// sale invite, raise and pledges.
+#include <algorithm>
+
+#include "client/cli/ledger/commands.hpp"
+#include "client/cli/sale/rows.hpp"
+#include "client/cli/terminal/question.hpp"
+#include "client/remote/pages.hpp"
+#include "client/sheet/text_file.hpp"
+#include "client/staff/buyers.hpp"
+#include "client/staff/invitations.hpp"
+#include "client/staff/paddle_raise.hpp"
+#include "common/requests/ledger.hpp"
+
+namespace gavel::cli {
+namespace {
+
+std::vector<sale::Paddle> typed_guest_paddles(const TypedWords& typed) {
+  std::vector<sale::Paddle> paddles;
+  TypedWords one;
+  for (const std::string& word : sheet::split_at(typed["PADDLE"], "\n, ")) {
+    one.words["PADDLE"] = word;
+    paddles.push_back(typed_paddle(one, "PADDLE"));
+  }
+  return paddles;
+}
+
+void invite_sale_guests(Context& context, const TypedWords& typed) {
+  const staff::GuestSelection selection{typed_guest_paddles(typed), typed.has("--again"), typed.has("--dry-run")};
+  OpenedSale opened = open_sale(context, typed["SALE"]);
+  if (!selection.dry_run && selection.paddles.empty())
+    confirm(context, "send an invitation to every guest of " + opened.id() + " who can get one?");
+  std::vector<staff::ListedGuest> guests;
+  {
+    ProgressLine progress("checking the guests");
+    guests = need(staff::invite_guests(context.cluster(), opened.sale, selection,
+                                       [&progress](std::size_t done, std::size_t all) { progress.show(done, all); }));
+  }
+  Section section = sale_section("guests", "paddle name email status", "the sale has no bidders; import them first");
+  for (const staff::ListedGuest& guest : guests)
+    section.rows.push_back(SaleRow()
+                               .number("paddle", guest.paddle)
+                               .number("person", guest.person)
+                               .text("name", guest.name)
+                               .text("email", guest.email)
+                               .text("status", words_for(guest.status))
+                               .row);
+  context.output().list(section);
+  if (std::ranges::count(guests, people::InviteeStatus::queue_full, &staff::ListedGuest::status) > 0)
+    fail_with(Exit::rejected, "the mail queue is full. Check that gavel-mail is running, then run this again");
+}
+
+void raise_guest_paddles(Context& context, const TypedWords& typed) {
+  const std::vector<sale::Paddle> paddles = typed_guest_paddles(typed);
+  if (paddles.empty()) fail_with(Exit::usage, "specify at least one paddle after the amount");
+  OpenedSale opened = open_sale(context, typed["SALE"]);
+  const sale::Amount amount = typed.amount("AMOUNT", opened.currency());
+  confirm(context, "record a pledge of " + opened.money(amount) + " for " + plural(paddles.size(), "paddle") + "?");
+  Section section = sale_section("pledges", "paddle name amount status", "no pledges");
+  for (const auto& one : need(staff::record_paddle_raise(context.cluster(), opened.sale, {amount, paddles})))
+    section.rows.push_back(SaleRow(opened.currency())
+                               .number("paddle", one.paddle)
+                               .text("name", one.name)
+                               .money("amount", amount)
+                               .text("status", one.repeated ? "already recorded" : "recorded")
+                               .row);
+  context.output().list(section);
+}
+
+void list_guest_pledges(Context& context, const TypedWords& typed) {
+  OpenedSale opened = open_sale(context, typed["SALE"]);
+  if (typed.has("--remove")) need(context.cluster().call(ledger::RemovePledge{opened.id(), typed.number("--remove")}));
+  std::map<sale::Paddle, std::string> names;
+  for (const staff::Buyer& buyer : need(staff::list_buyers(context.cluster(), opened.sale)))
+    names[buyer.entry.paddle] = buyer.name();
+  Section section = sale_section("pledges", "id paddle name amount", "the sale has no pledges");
+  sale::Amount total = 0;
+  for (const ledger::Pledge& pledge : need(read_pages(context.cluster(), ledger::AskPledges{opened.id()},
+                                                      &ledger::AskPledges::from, &ledger::Pledges::pledges))) {
+    total += pledge.amount;
+    section.rows.push_back(SaleRow(opened.currency())
+                               .number("id", pledge.id)
+                               .number("paddle", pledge.paddle)
+                               .text("name", names[pledge.paddle])
+                               .money("amount", pledge.amount)
+                               .row);
+  }
+  context.output().list(section);
+  if (total != 0 && context.output().for_people()) context.output().text("total: " + opened.money(total));
+}
+
+}  // namespace
+
+void add_sale_guests(const SaleGroups& under, Context& context) {
+  SaleCommand(under.sale, context, invite_sale_guests, "invite",
+              "Send registered bidders a link that sets up their login (admin)\n\n"
+              "It skips and lists shared addresses, consignors and people who have a login.",
+              "sale invite winter --dry-run\nsale invite winter 218 --again")
+      .of_sale()
+      .takes_many("PADDLE", "The guests to invite (default: all)")
+      .flag("--again", "Also invite guests whose earlier invitation still works")
+      .flag("--dry-run", "List the guests, and send nothing");
+  SaleCommand(under.sale, context, raise_guest_paddles, "raise",
+              "Record a paddle raise: one donation for each paddle (clerk or admin)\n\n"
+              "A guest pledges each amount once, so you can repeat the command.",
+              "sale raise winter 250 218 219 230")
+      .of_sale()
+      .needs("AMOUNT", "The amount that each guest pledges")
+      .takes_many("PADDLE", "The paddles that were raised");
+  SaleCommand(under.sale, context, list_guest_pledges, "pledges",
+              "List or remove the pledges of a paddle raise (clerk or admin)",
+              "sale pledges winter\nsale pledges winter --remove 3")
+      .of_sale()
+      .takes("--remove ID", "Remove a pledge that is not invoiced");
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,112 @@
+#include "client/staff/invitations.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "client/remote/ledger_queries.hpp"
+#include "client/staff/buyers.hpp"
+#include "client/staff/drafts.hpp"
+#include "common/requests/people.hpp"
+
+namespace gavel::staff {
+namespace {
+
+using people::InviteeStatus;
+
+/// A donor gets no settlement, and so does not count.
+cli::ClusterResult<std::set<people::PersonId>> consignors_of_current_sales(cli::Cluster& cluster) {
+  const auto sales = cluster.current_sales();
+  if (!sales) return cli::fail(sales.error());
+  std::set<people::PersonId> consignors;
+  for (const directory::Sale& listed : *sales) {
+    const auto lots = cli::RemoteSale(cluster, listed).catalogue();
+    if (!lots) return cli::fail(lots.error());
+    for (const sale::LotEntry& lot : *lots)
+      if (lot.terms.billing.ownership == sale::Ownership::consigned) consignors.insert(people::id_in(lot.terms.seller));
+  }
+  return consignors;
+}
+
+/// A consignor's login shows settlements and receives notices about payouts, so a mistyped address would cost too much.
+cli::ClusterResult<bool> is_known_consignor(cli::Cluster& cluster, const people::Person& person,
+                                            const std::set<people::PersonId>& current) {
+  std::vector<people::PersonId> ids = person.merged_ids;
+  ids.push_back(person.id);
+  for (const people::PersonId id : ids) {
+    if (current.contains(id)) return true;
+    const auto statements = cli::read_statements(cluster, {.person = id});
+    if (!statements) return cli::fail(statements.error());
+    for (const ledger::Statement& one : *statements)
+      if (is_for_consignor(one.document.kind)) return true;
+  }
+  const auto bank = cluster.call(people::AskBankAccount{person.id});
+  if (!bank) return cli::fail(bank.error());
+  return !bank->bank_account.number.empty();
+}
+
+/// Sends the request for these guests in pages, and records each one's status.
+template <class Request>
+cli::ClusterResult<void> update_guests(cli::Cluster& cluster, Request request,
+                                       const std::vector<ListedGuest*>& guests) {
+  for (std::size_t first = 0; first < guests.size(); first += people::kPage) {
+    const std::size_t end = std::min(guests.size(), first + people::kPage);
+    request.people.clear();
+    for (std::size_t i = first; i < end; ++i) request.people.push_back(guests[i]->person);
+    const auto reply = cluster.call(request);
+    if (!reply) return cli::fail(reply.error());
+    for (std::size_t i = first; i < end; ++i) guests[i]->status = reply->people.at(i - first).status;
+  }
+  return {};
+}
+
+cli::ClusterResult<void> check_open_to_guests(cli::Cluster& cluster, const cli::RemoteSale& remote) {
+  if (remote.listed().archived)
+    return cli::fail("sale_archived"_code, cli::ErrorKind::rejected, "cannot invite guests: the sale is archived");
+  const auto hidden = is_draft_sale(cluster, remote.id());
+  if (!hidden) return cli::fail(hidden.error());
+  if (!*hidden) return {};
+  return cli::fail("sale_not_published"_code, cli::ErrorKind::rejected,
+                   "cannot invite guests to a draft, because they cannot see it. Publish the sale first");
+}
+
+}  // namespace
+
+cli::ClusterResult<std::vector<ListedGuest>> invite_guests(cli::Cluster& cluster, cli::RemoteSale& remote,
+                                                           const GuestSelection& selection, const Progress& progress) {
+  auto step = cluster.require_level(people::InviteGuests::kSince);
+  if (step && !selection.dry_run) step = check_open_to_guests(cluster, remote);
+  if (!step) return cli::fail(step.error());
+  const auto buyers =
+      selection.paddles.empty() ? list_buyers(cluster, remote) : find_buyers(cluster, remote, selection.paddles);
+  if (!buyers) return cli::fail(buyers.error());
+  const auto consignors = consignors_of_current_sales(cluster);
+  if (!consignors) return cli::fail(consignors.error());
+
+  std::vector<ListedGuest> guests;
+  guests.reserve(buyers->size());
+  std::vector<ListedGuest*> candidates;
+  for (const Buyer& buyer : *buyers) {
+    const people::Person& person = buyer.person;
+    ListedGuest& guest =
+        guests.emplace_back(ListedGuest{buyer.entry.paddle, person.id, buyer.name(), person.details.email});
+    if (!person.account.empty() || buyer.entry.party.kind == PartyKind::account) {
+      guest.status = InviteeStatus::has_login;
+    } else if (buyer.entry.blocked) {
+      guest.status = InviteeStatus::blocked;
+    } else if (!guest.email.empty()) {
+      const auto consigns = is_known_consignor(cluster, person, *consignors);
+      if (!consigns) return cli::fail(consigns.error());
+      if (*consigns)
+        guest.status = InviteeStatus::consignor;
+      else
+        candidates.push_back(&guest);
+    }
+    if (progress) progress(guests.size(), buyers->size());
+  }
+  step = selection.dry_run ? update_guests(cluster, people::AskInvitees{remote.id()}, candidates)
+                           : update_guests(cluster, people::InviteGuests{remote.id(), {}, selection.again}, candidates);
+  if (!step) return cli::fail(step.error());
+  return guests;
+}
+
+}  // namespace gavel::staff
