@@ -43,7 +43,7 @@ export function newPasswordField(label, name) {
 }
 
 /** Names this browser in the list of logins, such as "Firefox, Android". */
-function device() {
+export function device() {
   const first = (/** @type {Record<string, string>} */ names) =>
     Object.entries(names).find(([mark]) => navigator.userAgent.includes(mark))?.[1];
   return [

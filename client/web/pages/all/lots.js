@@ -60,6 +60,7 @@ export function timeOrState(lot) {
   if (isPaused(lot)) return t('Paused');
   if (view.state === 'open')
     return view.end ? countdown(view.end - now) : [t('Live'), t('Going once'), t('Going twice')][view.calls];
+  if (view.state === 'planned' && lot.terms.live) return t('Live auction');
   return { planned: t('Not yet open'), paused: '', sold: t('Sold'), passed: t('Not sold'), withdrawn: t('Withdrawn') }[
     view.state
   ];

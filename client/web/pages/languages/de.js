@@ -1128,8 +1128,6 @@ export default {
   'Shipped': 'Versandt',
   'Shipping': 'Versand',
   'Shop': 'Shop',
-  'Short name for links and invoice numbers, such as winter-2027':
-    'Kurzname für Links und Rechnungsnummern, etwa winter-2027',
   'Show': 'Anzeigen',
   'Show first': 'Nach vorn',
   'Show more': 'Mehr anzeigen',
@@ -1362,6 +1360,68 @@ export default {
   'Watch': 'Merken',
   'Watch lot {0}': 'Los {0} merken',
   'Watchlist': 'Merkliste',
+  'No e-mail address': 'Keine E-Mail-Adresse',
+  'Another person has the same address': 'Eine andere Person hat dieselbe Adresse',
+  'The record is being deleted': 'Der Datensatz wird gelöscht',
+  'Has a login': 'Hat ein Konto',
+  'Invited': 'Eingeladen',
+  'Not invited': 'Nicht eingeladen',
+  'Guests: {0}': 'Gäste: {0}',
+  'Anyone who has a guest’s link can bid in their name, so check the addresses first.':
+    'Wer den Link eines Gastes hat, kann in dessen Namen bieten. Prüfen Sie deshalb zuerst die Adressen.',
+  'Send invitations': 'Einladungen senden',
+  'Invitations on their way: {0} of {1}': 'Einladungen unterwegs: {0} von {1}',
+  'Invite': 'Einladen',
+  'Send again': 'Erneut senden',
+  'Invite guests': 'Gäste einladen',
+  'Remind invited guests': 'Eingeladene Gäste erinnern',
+  'Publish the sale before you invite guests.': 'Veröffentlichen Sie die Auktion, bevor Sie Gäste einladen.',
+  'Each guest gets a link that sets up their login and keeps their paddle. It works once, for 14 days.':
+    'Jeder Gast erhält einen Link, der sein Konto einrichtet. Die Bieternummer bleibt. Der Link gilt 14 Tage und funktioniert nur einmal.',
+  'Paddles, separated by spaces': 'Bieternummern, durch Leerzeichen getrennt',
+  'Record pledges': 'Zusagen erfassen',
+  'Amount for each paddle': 'Betrag je Bieternummer',
+  'Not registered: {0}. Correct or remove these paddles.':
+    'Nicht registriert: {0}. Korrigieren oder entfernen Sie diese Bieternummern.',
+  '{0} is far above every other amount in this sale.': '{0} liegt weit über allen anderen Beträgen dieser Auktion.',
+  'New pledges of {0}: {1}': 'Neue Zusagen über {0}: {1}',
+  'Already recorded: {0}': 'Bereits erfasst: {0}',
+  'Pledged': 'Zugesagt',
+  'Pledges': 'Zusagen',
+  'Paddle raise': 'Spendenrunde',
+  'Each pledge becomes a donation on the guest’s invoice.': 'Jede Zusage steht als Spende auf der Rechnung des Gastes.',
+  'Choose a country': 'Land wählen',
+  'Another country': 'Anderes Land',
+  'Your login is ready, but your paddle is not. Try again in a moment.':
+    'Ihr Konto ist eingerichtet, Ihre Bieternummer noch nicht. Versuchen Sie es gleich noch einmal.',
+  'If you have already chosen a password, log in with your e-mail address. Otherwise, ask {0} for a new invitation.':
+    'Wenn Sie schon ein Passwort gewählt haben, melden Sie sich mit Ihrer E-Mail-Adresse an. Bitten Sie sonst {0} um eine neue Einladung.',
+  'Welcome, {0}. Choose a password, and you are ready to bid.':
+    'Willkommen, {0}. Wählen Sie ein Passwort, dann können Sie bieten.',
+  'Accept the terms and start bidding': 'Bedingungen annehmen und mitbieten',
+  'Live auction': 'Live-Auktion',
+  'Live or silent': 'Live oder still',
+  'Changed the currency': 'Währung geändert',
+  'Invited guests': 'Gäste eingeladen',
+  'Recorded a pledge': 'Zusage erfasst',
+  'Removed a pledge': 'Zusage entfernt',
+  'Short name for links and invoice numbers (empty: from the title)':
+    'Kurzname für Links und Rechnungsnummern (leer: aus dem Titel)',
+  'Tax ID': 'Steuernummer',
+  'Live lots get no closing time, and wait for the clerk.':
+    'Live-Lose erhalten keine Endzeit und warten auf ihren Aufruf.',
+  'Not published': 'Nicht veröffentlicht',
+  'Lots without a fair market value: {0}': 'Lose ohne Marktwert: {0}',
+  'Fair market values for the receipts': 'Marktwerte für die Spendenbelege',
+  'Live lots: {0}': 'Live-Lose: {0}',
+  'Change the currency': 'Währung ändern',
+  'Delete the draft': 'Entwurf löschen',
+  'Prices keep their figures. They are not converted.':
+    'Die Preise behalten ihre Zahlen. Sie werden nicht umgerechnet.',
+  'This deletes {0} with all its lots. You cannot undo this.':
+    'Damit löschen Sie {0} mit allen Losen. Das lässt sich nicht rückgängig machen.',
+  'Live lot: a clerk sells it, even if the other lots are timed':
+    'Live-Los: wird aufgerufen, auch wenn die anderen Lose nach Zeit enden',
   'We are a charity': 'Wir sind gemeinnützig',
   'We bid for you, one increment at a time, up to your maximum. Other bidders cannot see it.':
     'Wir bieten für Sie Schritt für Schritt bis zu Ihrem Maximalgebot. Andere Bieter sehen es nicht.',

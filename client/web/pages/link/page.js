@@ -1,13 +1,13 @@
-// The page behind a link in an e-mail: it verifies an address, resets a password or unsubscribes. Mail scanners open
-// links, so
-// nothing happens until the visitor presses the button.
-import { config, houseName, lotUrl, url } from '../all/config.js';
-import { $, button, el, fill, link, set } from '../all/dom.js';
+// The page behind a link in an e-mail: it verifies an address, resets a password, accepts an invitation or
+// unsubscribes. Mail scanners open links, so nothing happens until the visitor presses the button.
+import { config, houseName, lotUrl, saleUrl, url } from '../all/config.js';
+import { $, button, el, field, fill, link, set } from '../all/dom.js';
 import { setTitle, startPage } from '../all/frame.js';
 import { askForReset, logIn, logInByLink, newPasswordField } from '../all/login.js';
 import { keptBid } from '../all/resume.js';
 import { account, become, explain, gavel, hasLogin, verdictOf } from '../all/site.js';
-import { t } from '../all/words.js';
+import { rate, t } from '../all/words.js';
+import { acceptInvitation, readInvitation } from './invitation.js';
 
 /** @import { Child } from '../all/dom.js' */
 
@@ -26,6 +26,11 @@ function show(heading, about, ...controls) {
   if (!isFirst) $('heading').focus();
 }
 
+const isDeadLink = (/** @type {unknown} */ error) =>
+  ['link_invalid', 'not_found', 'not_open', 'malformed'].includes(verdictOf(error));
+const showDeadLink = (/** @type {Child} */ remedy) =>
+  show(t('This link no longer works'), t('It has expired or was already used.'), el('p', remedy));
+
 /**
  * Shows a form whose button uses the link.
  * @param {string} heading @param {string} about @param {Child[]} fields @param {string} action
@@ -42,8 +47,7 @@ function offer(heading, about, fields, action, submit, remedy) {
     try {
       await submit(new FormData(form));
     } catch (error) {
-      if (['link_invalid', 'not_found', 'not_open', 'malformed'].includes(verdictOf(error)))
-        show(t('This link no longer works'), t('It has expired or was already used.'), el('p', remedy));
+      if (isDeadLink(error)) showDeadLink(remedy);
       else fill(wrong, explain(error));
     }
     isBusy = false;
@@ -105,6 +109,52 @@ async function unsubscribe(all) {
   );
 }
 
+async function offerInvitation() {
+  const enter = async () => ((await hasLogin()) || (await logIn())) && location.assign(url('/'));
+  const remedy = el(
+    'span',
+    t(
+      'If you have already chosen a password, log in with your e-mail address. Otherwise, ask {0} for a new invitation.',
+      houseName,
+    ),
+    ' ',
+    button('button.link', t('Log in'), enter),
+  );
+  try {
+    const guest = await readInvitation(token);
+    /** @type {import('../all/words.js').Api['SaleView']} */
+    const sale = (await gavel.get(`/api/sales/${guest.sale}`)).sale;
+    const { title, premium, conditions } = sale.terms;
+    const progress = set(el('p.small'), { role: 'status' });
+    offer(
+      title,
+      t('Welcome, {0}. Choose a password, and you are ready to bid.', guest.name),
+      [
+        field(t('E-mail address'), { value: guest.email, readonly: '', autocomplete: 'username' }),
+        newPasswordField(t('Password'), 'password'),
+        el(
+          'p.small',
+          t('Every bid is binding. Other bidders see only your paddle number. The auction house sees your name.'),
+        ),
+        premium.length > 0 &&
+          el('p.small', t('Buyer’s premium: {0}.', premium.map(band => rate(band.rate)).join(', '))),
+        conditions && el('details', el('summary', t('Conditions of sale')), el('p.serif.lines', conditions)),
+        progress,
+      ],
+      t('Accept the terms and start bidding'),
+      async values => {
+        fill(progress, t('Creating your account. This can take up to a minute, so keep this page open.'));
+        await acceptInvitation(token, String(values.get('password')), sale).finally(() => fill(progress));
+        location.replace(saleUrl(guest.sale));
+      },
+      remedy,
+    );
+  } catch (error) {
+    if (isDeadLink(error)) showDeadLink(remedy);
+    else show(t('Error'), explain(error), el('p', button('button', t('Try again'), offerInvitation)));
+  }
+}
+
 startPage(() => {});
 if (config.page === 'verify')
   offer(
@@ -117,6 +167,7 @@ if (config.page === 'verify')
       account.me ? location.assign(url('/account/settings#details')) : askForReset(),
     ),
   );
+else if (config.page === 'invitation') await offerInvitation();
 else if (config.page === 'reset')
   offer(
     t('Choose a new password'),

@@ -119,6 +119,9 @@ export async function biddersTab(sale) {
       [
         list.search(t('Search people')),
         h('a.button', { href: `#/people/import/${sale.id}` }, t('Import a spreadsheet')),
+        isStaff() &&
+          !sale.view.archived &&
+          h('a.button', { href: `#/sales/${sale.id}/invitations` }, t('Invite guests')),
         !sale.view.archived && action(t('Register a returning bidder'), () => registerKnown(sale)),
         !sale.view.archived && action(t('Register a walk-in'), () => registerWalkIn(sale), 'button.main'),
       ],

@@ -44,6 +44,7 @@ export async function dayTab(sale) {
           list.search(t('Search lots')),
           h('a.button', { href: `#/sales/${sale.id}/absentee` }, t('Absentee bids')),
           h('a.button', { href: `#/sales/${sale.id}/entry` }, t('Enter results')),
+          h('a.button', { href: `#/sales/${sale.id}/pledges` }, t('Paddle raise')),
           h('a.button', { href: `${saleUrl(sale.id)}/desk`, target: '_blank' }, t('Clerk’s desk')),
           paused
             ? action(t('Resume the sale'), () => correctSale(sale, 'resume', t('Resume the sale')), 'button.main')

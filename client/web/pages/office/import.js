@@ -40,6 +40,7 @@ const fieldNames = () => ({
   marks: t('Symbols beside the lot number'),
   ownership: t('Consigned, own or donated'),
   resale_right: t('Resale royalty'),
+  live: t('Live or silent'),
   lot_suffix: t('Letter after the lot number'),
   no_buy_now: t('No buy-now price'),
   name: t('Name'),

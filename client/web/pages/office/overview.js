@@ -22,7 +22,7 @@ import { lotsAway } from './moves.js';
 import { pickFiles } from './photos.js';
 import { readLedgerSettings } from './tax.js';
 import { termFacts, termFields } from './terms.js';
-import { action, facts, h, section, status } from './view.js';
+import { action, facts, h, runTask, section, status } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
@@ -96,7 +96,9 @@ const timesOf = ({ start, first_end, last_end }) =>
 
 /** @param {Sale} sale @param {boolean} again whether to change the times of open lots too */
 function schedule(sale, again) {
-  const ends = again ? sale.lots.filter(({ view }) => !hasEnded(view)).map(({ view }) => view.end) : [];
+  const remaining = again ? sale.lots.filter(({ view }) => !hasEnded(view)) : [];
+  const ends = remaining.map(({ view }) => view.end).filter(Boolean);
+  const hasLiveLots = sale.lots.some(lot => lot.terms.live);
   const ifAhead = (time = 0) => (time > Date.now() ? 1000 * Math.ceil(time / 1000) : 0);
   const hasBids = again && sale.lots.some(lot => lot.has_bids);
   const checkTimes = stateCheck(sale.view, timesOf);
@@ -109,7 +111,7 @@ function schedule(sale, again) {
           ['timed', t('Timed: lots close by the clock')],
           ['live', t('Live: a clerk sells the lots')],
         ],
-        ends[0] === 0 ? 'live' : 'timed',
+        remaining.length > 0 && ends.length === 0 ? 'live' : 'timed',
       ),
       start: moment(t('Open bidding (empty: now)'), ifAhead(sale.view.start)),
       end: moment(t('Close the first lot (timed sales)'), ifAhead(ends[0])),
@@ -132,6 +134,7 @@ function schedule(sale, again) {
           : again
             ? t('This applies to all lots.')
             : t('This applies to all lots that have not opened.'),
+        ...(hasLiveLots ? [t('Live lots get no closing time, and wait for the clerk.')] : []),
         t('Times are in {0}.', Intl.DateTimeFormat().resolvedOptions().timeZone),
       ].join(' '),
     },
@@ -156,6 +159,24 @@ const publish = async (sale, moved) =>
     t('Publish'),
   )) && gavel.post(`${sale.api}/publish`, {});
 
+/** @param {Sale} sale */
+const changeCurrency = sale =>
+  edit(
+    t('Change the currency'),
+    { currency: text(t('Currency'), sale.currency, { required: '', pattern: '[A-Za-z]{3}' }) },
+    ({ currency }) => runTask(`${sale.api}/currency`, { currency: currency.toUpperCase() }),
+    { about: t('Prices keep their figures. They are not converted.') },
+  );
+
+/** @param {Sale} sale */
+async function deleteDraft(sale) {
+  const warning = el('p', t('This deletes {0} with all its lots. You cannot undo this.', sale.view.terms.title));
+  if (!(await confirmed(t('Delete the draft'), [warning], t('Delete')))) return false;
+  await runTask(`${sale.api}/delete`);
+  location.hash = '#/sales';
+  return false;
+}
+
 /** @param {Sale} sale @param {Api['DocumentSummary'][]} documents */
 function stages(sale, documents) {
   const has = (/** @type {string} */ kind) => documents.some(one => one.kind === kind);
@@ -163,10 +184,14 @@ function stages(sale, documents) {
   const all = [
     [t('Draft'), true],
     [t('Catalogue'), sale.lots.length > 0],
-    [t('Published'), !sale.isDraft],
+    [sale.isDraft ? t('Not published') : t('Published'), !sale.isDraft],
     [t('Bidding'), sale.lots.length > 0 && sale.lots.every(lot => hasEnded(lot.view))],
     [t('Invoiced'), has('invoice')],
-    [t('Settled'), has('settlement') && documents.every(one => one.balance.minor === 0)],
+    [
+      t('Settled'),
+      has(sale.lots.some(lot => lot.terms.billing.ownership === 'consigned') ? 'settlement' : 'invoice') &&
+        documents.every(one => one.balance.minor === 0),
+    ],
   ];
   const current = all.findIndex(([, isDone]) => !isDone);
   return h(
@@ -193,10 +218,11 @@ function checklist({ id, lots, view, isDraft }, issuer) {
   const bare = lotsWith(lot => !lot.photos.length && !lot.terms.picture);
   const high = lotsWith(({ terms }) => terms.estimate_low > 0 && terms.reserve > terms.estimate_low);
   const ownerless = lotsWith(({ terms }) => !terms.seller && terms.billing.ownership === 'consigned');
+  const unvalued = lotsWith(lot => !lot.terms.fair_value);
   const priceless = lotsWith(lot => !hasEnded(lot.view) && !lot.terms.start_price.minor);
   const withdrawn = isDraft && lotsWith(lot => lot.view.state === 'withdrawn');
   const isTimed = lots.some(lot => !hasEnded(lot.view) && lot.view.end > 0);
-  const untimed = isTimed && lotsWith(lot => lot.view.state === 'planned' && !lot.view.end);
+  const untimed = isTimed && lotsWith(lot => lot.view.state === 'planned' && !lot.view.end && !lot.terms.live);
   const late =
     lots.some(lot => lot.view.state === 'open') && lotsWith(lot => lot.view.state === 'planned' && lot.view.end);
   const [premium, commission] = [view.terms.premium, view.terms.commission].map(bands => bands.some(band => band.rate));
@@ -233,9 +259,27 @@ function checklist({ id, lots, view, isDraft }, issuer) {
         ])
       : []),
     [view.terms.conditions, t('Conditions of sale'), ''],
-    [premium, premium ? t('Buyer’s premium') : t('No buyer’s premium. You cannot raise it after the first bid'), ''],
-    [commission, commission ? t('Seller’s commission') : t('No seller’s commission'), ''],
-    [taxed, taxed ? t('Tax') : t('No tax rate or tax treatment'), ''],
+    .../** @type {[unknown, string, string][]} */ (
+      issuer.charity
+        ? [
+            [
+              lots.length && !unvalued,
+              unvalued
+                ? t('Lots without a fair market value: {0}', unvalued)
+                : t('Fair market values for the receipts'),
+              `#/sales/${id}/lots`,
+            ],
+          ]
+        : [
+            [
+              premium,
+              premium ? t('Buyer’s premium') : t('No buyer’s premium. You cannot raise it after the first bid'),
+              '',
+            ],
+            [commission, commission ? t('Seller’s commission') : t('No seller’s commission'), ''],
+            [taxed, taxed ? t('Tax') : t('No tax rate or tax treatment'), ''],
+          ]
+    ),
     [
       view.start && !untimed && !late,
       untimed
@@ -278,7 +322,8 @@ export async function overviewTab(sale) {
     sale.isDraft,
   );
   const { terms, presentation, start, first_end, last_end } = sale.view;
-  const waiting = sale.lots.filter(lot => lot.view.state === 'planned');
+  const waiting = sale.lots.filter(lot => lot.view.state === 'planned' && !lot.terms.live);
+  const live = sale.lots.filter(lot => lot.terms.live).map(lot => lot.terms.number);
   const timed = sale.lots.filter(({ view }) => !hasEnded(view) && view.end > 0);
   const isRunning = timed.some(lot => lot.view.state !== 'planned');
   const hasLateLots = isRunning && waiting.length > 0 && !waiting.some(lot => lot.has_bids);
@@ -301,6 +346,15 @@ export async function overviewTab(sale) {
           [t('First lot closes'), first_end > 0 && date(first_end)],
           [t('Last lot closes'), last_end > 0 && date(last_end)],
         ]),
+        live.length > 0 && h('p', null, t('Live lots: {0}', live.join(', '))),
+        sale.isDraft &&
+          !sale.view.archived &&
+          h(
+            'p.line',
+            null,
+            action(t('Change the currency'), () => changeCurrency(sale), 'button.link'),
+            action(t('Delete the draft'), () => deleteDraft(sale), 'button.link'),
+          ),
       ),
       section(
         t('Terms of the sale'),

@@ -1,6 +1,6 @@
 // The list of sales, and the frame around the screens of one sale.
 import { saleUrl } from '../all/config.js';
-import { account, gavel, isStaff } from '../all/site.js';
+import { account, gavel, isStaff, whole } from '../all/site.js';
 import { date, money, t } from '../all/words.js';
 import { absenteeTab } from './absentee.js';
 import { biddersTab } from './bidders.js';
@@ -11,15 +11,39 @@ import { entryTab } from './entry.js';
 import { choice, edit, required, text, tick } from './forms.js';
 import { countHeldMail, heldMailSection, heldSaleSection } from './holds.js';
 import { lotImport } from './import.js';
+import { invitationsTab } from './invitations.js';
 import { lotsTab } from './lots.js';
 import { invoicesTab, settlementsTab } from './money.js';
 import { overviewTab } from './overview.js';
 import { labelsTab } from './labels.js';
+import { pledgesTab } from './pledges.js';
 import { printTab } from './print.js';
 import { RemoteList } from './remote.js';
 import { action, h, heading, runTask, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+
+/** Turns "Frühlings Gala!" into "fruhlings-gala". @param {string} words */
+const shortNameFrom = words =>
+  (
+    words
+      .normalize('NFKD')
+      .toLowerCase()
+      .replaceAll('ß', 'ss')
+      .replace(/[\p{M}'’]/gu, '')
+      .match(/[a-z0-9]+/g) ?? []
+  ).join('-');
+
+/** Adds a number if the name is taken. A short name has at most 32 characters. @param {string} title */
+async function freeShortName(title) {
+  const stem = shortNameFrom(shortNameFrom(title).slice(0, 28)) || 'sale';
+  /** @type {Api['SaleList']} */
+  const { sales } = await whole('/api/sales', 'sales', 'from', { q: stem, archived: 'include' });
+  const taken = new Set(['directory', 'shop', ...sales.map(one => one.sale)]);
+  let name = stem;
+  for (let number = 2; taken.has(name); ++number) name = `${stem}-${number}`;
+  return name;
+}
 
 /** A new sale's currency defaults to that of the house's default limit. */
 async function addSale() {
@@ -28,10 +52,7 @@ async function addSale() {
     t('New sale'),
     {
       title: required(t('Title')),
-      sale: text(t('Short name for links and invoice numbers, such as winter-2027'), '', {
-        required: '',
-        autocapitalize: 'none',
-      }),
+      sale: text(t('Short name for links and invoice numbers (empty: from the title)'), '', { autocapitalize: 'none' }),
       currency: text(t('Currency'), rules.limit.currency, { required: '', maxlength: 3 }),
       copy_of: choice(t('Copy the terms and the currency of'), [
         ['', t('No other sale')],
@@ -42,7 +63,7 @@ async function addSale() {
     async values => {
       const { sale } = await runTask('/api/sales', {
         ...values,
-        sale: values.sale.toLowerCase(),
+        sale: shortNameFrom(values.sale) || (await freeShortName(values.title)),
         currency: values.currency.toUpperCase(),
       });
       location.hash = `#/sales/${sale}`;
@@ -63,7 +84,8 @@ function stateOf(sale) {
 const list = new RemoteList(async (q, from) => {
   /** @type {Api['SaleList']} */
   const { sales, next } = await gavel.get('/api/sales', { q, archived: 'include', from: Number(from), limit: 25 });
-  return { rows: sales, next: next ?? 0 };
+  // A deleted draft remains as an empty archive.
+  return { rows: sales.filter(one => !one.archived || !one.draft || one.lots > 0), next: next ?? 0 };
 });
 
 /** @returns {Promise<Draw>} */
@@ -120,10 +142,12 @@ export async function saleScreen(id, tab) {
     ['entry', '', entryTab],
     ['absentee', '', absenteeTab],
     ['import', '', lotImport],
+    ['invitations', '', invitationsTab],
+    ['pledges', '', pledgesTab],
     ['labels', '', labelsTab],
   ];
-  const ofClerks = ['bidders', 'day', 'entry', 'absentee', account.me?.profile.cashier && 'cashier'];
-  const hidden = sale.view.archived ? ['day', 'entry', 'absentee', 'import'] : [];
+  const ofClerks = ['bidders', 'day', 'entry', 'absentee', 'pledges', account.me?.profile.cashier && 'cashier'];
+  const hidden = sale.view.archived ? ['day', 'entry', 'absentee', 'import', 'invitations', 'pledges'] : [];
   const allowed = screens.filter(([name]) => (isStaff() || ofClerks.includes(name)) && !hidden.includes(name));
   const [current, , load] = allowed.find(([name]) => name === tab) ?? allowed[0];
   const draw = await load(sale);

@@ -4,6 +4,7 @@ import { field } from '../all/dom.js';
 import { logIn, newPasswordField } from '../all/login.js';
 import { ask, become, gavel } from '../all/site.js';
 import { t } from '../all/words.js';
+import { countryChoice, documentLanguageChoice, proposalFor } from './countries.js';
 import { Sale, listSales } from './data.js';
 import { choice, edit, required, text, tick } from './forms.js';
 import { base64Of } from './import.js';
@@ -91,23 +92,45 @@ async function addSampleSale(currency) {
   await uploadByName(sale, await Promise.all(rows.flatMap(row => row.photos).map(sampleFile)), rows);
 }
 
-function setUpHouse() {
+/** @param {Record<string, {element: HTMLElement}>} fields @param {Record<string, string | boolean>} values */
+function propose(fields, values) {
+  for (const [name, value] of Object.entries(values)) {
+    const control = /** @type {HTMLInputElement} */ (fields[name].element.querySelector('input, select'));
+    if (typeof value === 'boolean') control.checked = value;
+    else control.value = value;
+  }
+}
+
+async function setUpHouse() {
+  const { issuer: known } = await readLedgerSettings();
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const fields = {
+    name: required(t('Name')),
+    country: countryChoice(),
+    charity: tick(t('We are a charity'), known.charity),
+    zone: choice(
+      t('Time zone'),
+      [...new Set([zone, ...Intl.supportedValuesOf('timeZone')])].map(one => [one, one]),
+      zone,
+    ),
+    currency: text(t('Currency'), 'EUR', { required: '', pattern: '[A-Za-z]{3}' }),
+    language: documentLanguageChoice(known.party.language),
+    letter_paper: tick(t('Use US Letter paper'), known.letter_paper),
+    tax: choice(t('Example tax table'), [['', t('None for now')], ...exampleCountries()]),
+    address_required: tick(t('Bidders need a name and a postal address'), true),
+    sample: tick(t('Add a sample sale, as a draft'), true),
+  };
+  fields.country.element.addEventListener('change', () => {
+    const { currency, language, letter_paper, tax } = proposalFor(fields.country.read());
+    propose(fields, { currency, language, letter_paper, tax });
+  });
+  fields.charity.element.addEventListener('change', () =>
+    propose(fields, { address_required: !fields.charity.read() }),
+  );
   return edit(
     t('Set up your auction house'),
-    {
-      name: required(t('Name')),
-      zone: choice(
-        t('Time zone'),
-        [...new Set([zone, ...Intl.supportedValuesOf('timeZone')])].map(one => [one, one]),
-        zone,
-      ),
-      currency: text(t('Currency'), 'EUR', { required: '', pattern: '[A-Za-z]{3}' }),
-      tax: choice(t('Example tax table'), [['', t('None for now')], ...exampleCountries()]),
-      address_required: tick(t('Bidders need a name and a postal address'), true),
-      sample: tick(t('Add a sample sale, as a draft'), true),
-    },
-    async ({ name, zone, tax, sample, address_required, ...values }) => {
+    fields,
+    async ({ name, country, zone, tax, sample, address_required, ...values }) => {
       const currency = values.currency.toUpperCase();
       const { rules } = await gavel.get('/api/settings');
       await gavel.command('/api/settings', {
@@ -117,7 +140,13 @@ function setUpHouse() {
       });
       await gavel.command('/api/accounts/rules', { address_required });
       const settings = await readLedgerSettings();
-      await saveLedgerSettings(settings, 'issuer', { party: { ...settings.issuer.party, company: name } });
+      const { issuer } = settings;
+      await saveLedgerSettings(settings, 'issuer', {
+        party: { ...issuer.party, company: name, language: values.language },
+        charity: values.charity,
+        letter_paper: values.letter_paper,
+        tax_name: issuer.tax_name || proposalFor(country).tax_name,
+      });
       if (tax) await loadExample(await readLedgerSettings(), tax);
       if (sample) await addSampleSale(currency);
       // The name comes last, because the set-up is offered until the house has one.

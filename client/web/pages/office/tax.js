@@ -2,6 +2,7 @@
 import { el } from '../all/dom.js';
 import { confirmed, gavel } from '../all/site.js';
 import { rate, t } from '../all/words.js';
+import { documentLanguageChoice } from './countries.js';
 import { existing } from './data.js';
 import {
   choice,
@@ -20,6 +21,9 @@ import {
 import { action, facts, h, orEmpty, rowAction, section, status, table } from './view.js';
 
 /** @import { Api } from '../all/words.js' */
+
+const taxIdLabel = (/** @type {{language: string}} */ house) =>
+  house.language.startsWith('en-') ? t('Tax ID') : t('VAT number');
 
 /** Opening a session creates the ledger if it does not exist yet. @returns {Promise<Api['Settings']>} */
 export async function readLedgerSettings() {
@@ -67,15 +71,8 @@ function editIssuer(settings) {
       email: text(t('E-mail address'), party.email),
       phone: text(t('Phone'), party.phone),
       tax_name: text(t('Name of the tax, such as Sales tax'), issuer.tax_name),
-      vat_id: text(t('VAT number'), party.vat_id),
-      language: choice(
-        t('Language of documents'),
-        [
-          ['', 'English'],
-          ['de', 'Deutsch'],
-        ],
-        party.language,
-      ),
+      vat_id: text(taxIdLabel(party), party.vat_id),
+      language: documentLanguageChoice(party.language),
       bank: lines(t('Bank details'), issuer.bank),
       note: lines(t('Note on every invoice'), issuer.note),
       footer: lines(t('Footer'), issuer.footer),
@@ -176,7 +173,7 @@ export const issuerSection = settings =>
     facts([
       [t('Legal name'), settings.issuer.party.company],
       [t('Address'), settings.issuer.party.address],
-      [t('VAT number'), settings.issuer.party.vat_id],
+      [taxIdLabel(settings.issuer.party), settings.issuer.party.vat_id],
       [t('Bank details'), settings.issuer.bank],
     ]),
   );

@@ -66,6 +66,7 @@ TEST_CASE("the table of lot fields exports every member of a lot, and import rea
   full.steps = {{0, 500}, {10'000, 1'000}};
   full.taxed = sale::Taxed::both;
   full.quantity = 2;
+  full.live = true;
   full.billing = {sale::Bands{{0, 25'000}, {100'000, 500}}, sale::Bands{{0, 0}}, "margin-art", sale::Ownership::own,
                   sale::ResaleRight::seller};
   full.picture = "https://example.com/jug.jpg";
@@ -86,6 +87,13 @@ TEST_CASE("the table of lot fields exports every member of a lot, and import rea
   CHECK(plan.can_be_imported());
   CHECK(plan.lots_to_send() == std::vector{dutch, full, records.lots[2].terms});
   CHECK(compare_catalogue({exported(records, "catalogue")}, records.view.terms, records.lots)->lots_to_send().empty());
+}
+
+TEST_CASE("documents have the dates and tax words of the house's region, not the recipient's") {
+  CHECK(Language("en", "en-US").say("vat_id", {"1"}) == "Tax ID 1");
+  CHECK(Language("", "en-US").date(WallTime{} + std::chrono::hours(36), "UTC") == "Jan 2, 1970");
+  CHECK(Language("en-US", "").say("vat_id", {"1"}) == "VAT ID 1");
+  CHECK(Language("de", "en-US").say("invoice") == "Rechnung");
 }
 
 TEST_CASE("an exported catalogue starts with its released columns") {

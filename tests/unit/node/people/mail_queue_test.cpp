@@ -5,8 +5,10 @@
 #include <set>
 
 #include "common/sale/proof.hpp"
+#include "common/text/link_keys.hpp"
 #include "common/wire/archive.hpp"
 #include "common/wire/family.hpp"
+#include "common/wire/people/invitations.hpp"
 #include "common/wire/recovery.hpp"
 #include "common/wire/restored_slots.hpp"
 #include "node/outbox/outbox.hpp"
@@ -70,6 +72,28 @@ struct PostOffice {
   MailStatus status() const { return ask<MailStatus>(AskMailStatus{}); }
 };
 
+/// Gus is person 3, and has an invitation whose link has the token "first". Person 4 is his duplicate.
+struct InvitingOffice : PostOffice {
+  InvitingOffice() {
+    change(people::PutPeople{{{.details = {.name = "Gus", .email = "gus@example.org"}}, {.details = {.name = "G."}}}});
+    invite({3});
+    REQUIRE(issue("first") == people::LinkVerdict::ok);
+  }
+
+  void invite(std::vector<people::PersonId> guests, bool again = false) {
+    apply(wire::encode_as<people::InvitationCommand>(people::InviteGuests{"winter", std::move(guests), again}));
+  }
+  people::LinkVerdict verdict_on(wire::MessageRef<people::InvitationCommand> command) {
+    return std::get<0>(wire::decode_any<people::LinkReply>(apply(wire::encode_as(command))).value()).verdict;
+  }
+  people::LinkVerdict issue(const Bytes& token) {
+    return verdict_on(people::IssueInvitation{3, {people::address_hash("gus@example.org")}, {token}});
+  }
+  people::LinkVerdict accept(const std::string& account, const Bytes& token = "first") {
+    return verdict_on(people::AcceptInvitation{account, {token}});
+  }
+};
+
 /// A sale whose leader's outbox delivers to a PostOffice.
 struct MailingSale : sale::Saleroom {
   MailingSale() {
@@ -111,6 +135,59 @@ struct MailingSale : sale::Saleroom {
 };
 
 }  // namespace
+
+TEST_CASE("an invitation gives one new account a verified address, whichever of its links is used") {
+  InvitingOffice office;
+  office.issue("second");
+  CHECK(office.accept("ann") == people::LinkVerdict::no_address);
+  CHECK(office.accept("gus", "guessed") == people::LinkVerdict::link_invalid);
+  CHECK(office.accept("gus") == people::LinkVerdict::ok);
+  for (const char* token : {"first", "second"}) CHECK(office.accept("eve", token) == people::LinkVerdict::link_invalid);
+  CHECK(office.status().waiting == 0);
+  office.apply(wire::encode_as<people::LinkCommand>(people::RequestReset{{people::address_hash("gus@example.org")}}));
+  CHECK(office.take_after(0s).value().kind == Kind::reset);
+}
+
+TEST_CASE("a changed address, a merge, a deletion and time each cancel an invitation") {
+  InvitingOffice office;
+  CHECK(office.service.digest() == office.service.count_digest());
+  SECTION("the address changes, and changes back") {
+    for (const char* email : {"new@example.org", "gus@example.org"})
+      office.change(people::PutPeople{{{.id = 3, .details = {.name = "Gus", .email = email}}}});
+  }
+  SECTION("the guest is the duplicate") { office.change(people::MergePeople{3, 4}); }
+  SECTION("the guest remains") { office.change(people::MergePeople{4, 3}); }
+  SECTION("deletion") { office.change(people::DeletePerson{{3}}); }
+  SECTION("time") {
+    office.now = office.now + people::kInvitationLifetime;
+    CHECK(office.accept("gus") == people::LinkVerdict::link_invalid);
+    office.change(people::Sweep{});
+  }
+  CHECK(office.accept("gus") == people::LinkVerdict::link_invalid);
+  CHECK(office.issue("late") == people::LinkVerdict::no_address);
+  CHECK(office.status().waiting == 0);
+  CHECK_FALSE(office.service.next_deadline());
+}
+
+TEST_CASE("hundreds of invitations all go out once, after password links and outbid notices") {
+  InvitingOffice office;
+  for (people::PersonId guest = 5; guest < 304; ++guest) {
+    office.change(people::PutPeople{{{.details = {.name = "Guest", .email = std::to_string(guest) + "@example.org"}}}});
+    office.invite({guest, guest}, true);
+  }
+  office.queue(Kind::reset, "");
+  office.queue(Kind::outbid, "1");
+  office.now = office.now + kBurst;
+  std::vector<people::PersonId> order;
+  while (const auto job = office.take_after(0s)) {
+    order.push_back(job->person);
+    office.report(*job, Outcome::sent);
+  }
+  REQUIRE(order.size() == 302);
+  CHECK((order[0] == 1 && order[1] == 1));
+  office.invite({3});
+  CHECK(office.status().waiting == 0);
+}
 
 TEST_CASE("after a restore, mail about sales waits for staff, and account links go out") {
   PostOffice office;

@@ -1,0 +1,93 @@
+// Invites a sale's bidders by e-mail to set up their logins, and lists those who cannot be invited.
+import { el } from '../all/dom.js';
+import { confirmed, notice } from '../all/site.js';
+import { t } from '../all/words.js';
+import { ListState, action, h, rowAction, runTask, section, status, table } from './view.js';
+
+/** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+/** @typedef {Api['ListedGuest']} Guest */
+
+const list = new ListState();
+
+/** @param {Guest} guest @returns {string | undefined} */
+const whySkipped = guest =>
+  /** @type {Record<string, string>} */ ({
+    no_address: t('No e-mail address'),
+    shared_address: t('Another person has the same address'),
+    consignor: t('Consignor'),
+    blocked: t('Blocked'),
+    deleted: t('The record is being deleted'),
+  })[guest.status];
+
+/** @param {Guest} guest */
+function stateOf(guest) {
+  if (guest.status === 'has_login') return status('lead', t('Has a login'));
+  if (guest.status === 'pending') return status('move', t('Invited'));
+  if (guest.status === 'ready') return status('watch', t('Not invited'));
+  return [status('out', t('Skipped')), h('span.cap', null, whySkipped(guest))];
+}
+
+/** @param {Sale} sale @param {Guest[]} chosen */
+async function invite(sale, chosen, again = false) {
+  const whom = chosen.length === 1 ? chosen[0].email : t('Guests: {0}', chosen.length);
+  const warning = t('Anyone who has a guest’s link can bid in their name, so check the addresses first.');
+  if (!(await confirmed(t('Send invitations'), [el('p', whom), el('p', warning)], t('Send')))) return false;
+  /** @type {Api['ListedGuests']} */
+  const { guests } = await runTask(`${sale.api}/invitations`, { paddles: chosen.map(one => one.paddle), again });
+  const queued = guests.filter(one => one.status === 'invited').length;
+  notice(queued === chosen.length ? 'lead' : 'watch', t('Invitations on their way: {0} of {1}', queued, chosen.length));
+  return true;
+}
+
+/** @param {Sale} sale @returns {Promise<Draw>} */
+export async function invitationsTab(sale) {
+  /** @type {Api['ListedGuests']} */
+  const { guests } = await runTask(`${sale.api}/invitations`, { dry_run: true });
+  const [ready, pending] = ['ready', 'pending'].map(wanted =>
+    guests.filter(one => one.status === wanted && !sale.isDraft),
+  );
+  /** @param {Guest} guest */
+  const inviteOne = guest =>
+    (ready.includes(guest) || pending.includes(guest)) &&
+    rowAction(guest.status === 'ready' ? t('Invite') : t('Send again'), t('Paddle {0}', guest.paddle), () =>
+      invite(sale, [guest], guest.status === 'pending'),
+    );
+  return () => {
+    const [tabs, shown] = list.filtered(guests, [
+      [t('All'), () => true],
+      [t('Not invited'), one => one.status === 'ready'],
+      [t('Invited'), one => one.status === 'pending'],
+      [t('Has a login'), one => one.status === 'has_login'],
+      [t('Skipped'), whySkipped],
+    ]);
+    return section(
+      t('Invite guests'),
+      [
+        list.search(t('Search people')),
+        pending.length > 0 && action(t('Remind invited guests'), () => invite(sale, pending, true)),
+        ready.length > 0 && action(t('Send invitations'), () => invite(sale, ready), 'button.main'),
+      ],
+      h(
+        'p',
+        null,
+        sale.isDraft
+          ? t('Publish the sale before you invite guests.')
+          : t('Each guest gets a link that sets up their login and keeps their paddle. It works once, for 14 days.'),
+        ' ',
+        h('a', { href: '#/settings/mail' }, t('Unsent e-mail')),
+      ),
+      tabs,
+      list.paged(
+        shown.filter(one => list.matches(one.paddle, one.name, one.email)),
+        some =>
+          table(t('Bidders'), some, [
+            [t('Paddle'), one => h('span.paddle', null, one.paddle)],
+            [t('Bidder'), one => (one.person ? h('a', { href: `#/people/${one.person}` }, one.name) : one.name)],
+            [t('E-mail address'), one => one.email],
+            [t('Status'), stateOf],
+            ['', inviteOne],
+          ]),
+      ),
+    );
+  };
+}

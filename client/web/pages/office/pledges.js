@@ -1,0 +1,98 @@
+// A paddle raise: the auctioneer names an amount, and a clerk records the paddles of the guests who give it.
+import { el, fill } from '../all/dom.js';
+import { PaddleNames } from '../all/paddles.js';
+import { confirmed, gavel, notice, whole } from '../all/site.js';
+import { t } from '../all/words.js';
+import { sum } from './data.js';
+import { amount, doubleCheck, edit, text } from './forms.js';
+import { ListState, action, figures, h, orEmpty, rowAction, runTask, section, table } from './view.js';
+
+/** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+
+const list = new ListState();
+
+/** @param {Sale} sale @param {PaddleNames} paddles @param {Api['Pledge'][]} earlier */
+function recordPledges(sale, paddles, earlier) {
+  const field = text(t('Paddles, separated by spaces'), '', { rows: 2, required: '' });
+  const read = () => [...new Set(field.read().match(/[^\s,;]+/g))];
+  const nameOf = (/** @type {string} */ word) => /^\d+$/.test(word) && paddles.names.get(Number(word));
+  const holders = el('output.small');
+  const draw = () =>
+    fill(holders, ...read().map(word => el('div', el('b.fig', word), ' ', nameOf(word) || t('Not registered'))));
+  field.element.addEventListener('input', draw);
+  void paddles.refresh().then(draw);
+  const highest = Math.max(
+    ...earlier.map(one => one.amount),
+    ...sale.lots.map(({ terms, view }) => Math.max(view.price.minor, terms.fair_value)),
+  );
+  return edit(
+    t('Record pledges'),
+    {
+      minor: amount(t('Amount for each paddle'), 0, sale.currency),
+      words: { element: el('div.stack', field.element, holders), read },
+    },
+    async ({ minor, words }) => {
+      if (!words.every(nameOf)) await paddles.refresh();
+      const unknown = words.filter(word => !nameOf(word));
+      if (unknown.length)
+        throw new Error(t('Not registered: {0}. Correct or remove these paddles.', unknown.join(', ')));
+      if (highest > 0 && minor >= 10 * highest)
+        await doubleCheck(t('{0} is far above every other amount in this sale.', sale.money(minor)));
+      /** @type {Api['RaisedPaddles']} */
+      const done = await runTask(`${sale.api}/pledges`, { amount: minor, paddles: words.map(Number) });
+      const repeated = done.paddles.filter(one => one.repeated).map(one => one.paddle);
+      notice(
+        'lead',
+        t('New pledges of {0}: {1}', sale.money(minor), done.paddles.length - repeated.length),
+        repeated.length ? t('Already recorded: {0}', repeated.join(', ')) : '',
+      );
+    },
+  );
+}
+
+/** @param {Sale} sale @returns {Promise<Draw>} */
+export async function pledgesTab(sale) {
+  const paddles = new PaddleNames(sale.api);
+  /** @type {[Pick<Api['Pledges'], 'pledges'>, void]} */
+  const [{ pledges }] = await Promise.all([
+    orEmpty(whole('/api/ledger/pledges', 'pledges', 'from', { sale: sale.id }), { pledges: [] }),
+    paddles.refresh(),
+  ]);
+  pledges.reverse();
+  /** @param {Api['Pledge']} pledge */
+  const removal = pledge => {
+    const name = `${t('Paddle {0}', pledge.paddle)}, ${sale.money(pledge.amount)}`;
+    const remove = async () =>
+      (await confirmed(name, [el('p', paddles.names.get(pledge.paddle))], t('Remove'))) &&
+      gavel.command('/api/ledger/pledges/remove', { sale: sale.id, id: pledge.id });
+    return rowAction(t('Remove'), name, remove);
+  };
+  return () => [
+    figures([
+      [t('Pledged'), sale.money(sum(pledges, one => one.amount))],
+      [t('Pledges'), pledges.length],
+    ]),
+    section(
+      t('Paddle raise'),
+      [
+        list.search(t('Search')),
+        action(t('Record pledges'), () => recordPledges(sale, paddles, pledges), 'button.main'),
+      ],
+      list.paged(
+        pledges.filter(one => list.matches(one.paddle, paddles.names.get(one.paddle))),
+        some =>
+          table(
+            t('Pledges'),
+            some,
+            [
+              [t('Paddle'), one => h('span.paddle', null, one.paddle)],
+              [t('Bidder'), one => paddles.names.get(one.paddle)],
+              [t('Amount'), one => sale.money(one.amount), 'num fig'],
+              ['', removal, 'num'],
+            ],
+            { empty: t('Each pledge becomes a donation on the guest’s invoice.') },
+          ),
+      ),
+    ),
+  ];
+}

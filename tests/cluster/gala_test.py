@@ -1,0 +1,78 @@
+"""A charity sale at the terminal: invitations, pledges and their e-mail."""
+
+import re
+import shlex
+import textwrap
+from typing import Any
+
+import mail_test
+from harness import ROOT
+from processes import wait_until
+
+GUIDE = (ROOT / "tools/docs/how-to/run-a-charity-sale.md").read_text()
+USAGE, REJECTED, NOT_FOUND = 2, 3, 4
+
+
+class Gala(mail_test.MailTest):
+    NODES = 1
+
+    def office(self, line: str, code: int = 0) -> Any:
+        words = [self.directory / word if word.endswith(".csv") else word for word in shlex.split(line)]
+        return self.typed("office", *words, code=code)
+
+    def follow_guide(self) -> None:
+        for name, text in zip(("lots.csv", "guests.csv"), re.findall(r"(?s)```csv\n(.*?) *```", GUIDE)):
+            (self.directory / name).write_text(textwrap.dedent(text))
+        for line in re.findall(r"(?m)^gavel (.*)", GUIDE):
+            self.office(line)
+
+    def test_invitations(self) -> None:
+        """an invited guest keeps their paddle and gets US mail, and consignors and shared addresses are skipped"""
+        self.start_adapter()
+        self.follow_guide()
+        invitation = self.inbox.wait_for(mail_test.ANN, "invitation")
+        self.assertIn("paddle number is 101", invitation["text"])
+        for words in (["account", "create", "ann"], ["login", "ann"], ["account", "accept", invitation["links"][0]]):
+            self.typed("ann", *words)
+        (self.directory / "more.csv").write_text("Name,Email\nSue Seller,sue@example.org\nDi Donor,di@example.org\n")
+        self.office("person import more.csv --sale gala")
+        people = {one["name"]: one["person"] for one in self.office("sale invite gala --dry-run")}
+        self.office(f"person set {people['Cy Cole']} --email BO@example.org")
+        self.office("sale add stock Stock --draft")
+        self.office(f"lot add stock/1 --title Vase --start 5 --seller person:{people['Sue Seller']}")
+        self.office(f"lot add stock/2 --title Cake --start 5 --seller person:{people['Di Donor']} --ownership donated")
+        self.assertEqual({one["name"]: one["status"] for one in self.office("sale invite gala --yes")},
+                         {"Ann Ash": "has login", "Bo Berg": "shared address", "Cy Cole": "shared address",
+                          "Sue Seller": "consignor", "Di Donor": "invited"})
+        self.assertIn("Publish the sale first", self.office("sale invite stock --yes", REJECTED))
+
+        self.office("lot correct gala/1 --reserve 5000 --reason forgotten")
+        wait_until("the paddle has the login", lambda: "'ann'" in str(self.office("sale bidders gala")), mail_test.PATIENCE)
+        self.typed("ann", "bid", "gala/1", 50)
+        self.office(f"bid gala/1 1200 --bidder person:{people['Di Donor']} --yes")
+        outbid = self.inbox.wait_for(mail_test.ANN, "outbid")
+        self.assertRegex(outbid["text"], r"Price: \$1,200.00\n.*\nCloses: \w{3} \d+, \d{4}, \d+:\d\d [AP]M ")
+        self.office("lot end gala/1 --reason over --yes")
+        self.assertIn("did not meet the reserve", self.inbox.wait_for("di@example.org", "Lot 1 was not sold")["text"])
+        self.assertEqual(self.inbox.messages(mail_test.ANN, "not sold"), [])
+
+    def test_pledges(self) -> None:
+        """a wrong paddle records no pledge, a repeat doubles none, and only a draft can be deleted or change its currency"""
+        self.follow_guide()
+        self.assertIn("not registered: 7", self.office("sale raise gala 100 102 7 --yes", NOT_FOUND))
+        self.office("sale raise gala 0 102 --yes", USAGE)
+        self.office("sale raise gala 250 101,102 102 --yes")
+        self.office("sale raise gala 100 101 --yes")
+        self.assertEqual([(one["paddle"], one["amount_minor"]) for one in self.office("sale pledges gala --remove 2")],
+                         [(101, 25000), (102, 25000), (101, 10000)])
+        self.assertEqual(self.office("sale cashier gala 101 --bill --yes")["balance_minor"], 35000)
+        self.assertIn("is invoiced", self.office("sale pledges gala --remove 1", REJECTED))
+
+        for line in ("sale delete gala --yes", "sale set gala --currency EUR"):
+            self.assertIn("it is published", self.office(line, REJECTED))
+        self.office("sale add trial Trial --draft")
+        self.office("sale import trial lots.csv")
+        self.office("sale set trial --currency USD")
+        self.assertEqual(self.office("lot show trial/1")["currency"], "USD")
+        self.office("sale delete trial --yes")
+        wait_until("the draft is gone", lambda: len(self.office("sale list")) == 1, mail_test.PATIENCE)

@@ -1,0 +1,112 @@
+// A US school runs a gala by the guide, and each guest has one paddle and one invoice.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { browserFor, fillIn, follow, logIn, look, phone, placeBid, press, read, shows, submit } from './browser.js';
+import { inHouse, password, root } from './house.js';
+import { linkIn, mailboxFor } from './mailbox.js';
+
+const guide = String(readFileSync(`${root}tools/docs/how-to/run-a-charity-sale.md`));
+const [lots, guests] = [...guide.matchAll(/```csv\n(.*?)```/gs)].map(found => found[1].replace(/^ +/gm, ''));
+const inDays = (/** @type {number} */ days) => new Date(Date.now() + days * 86400000).toISOString().slice(0, 16);
+const api = '/api/sales/spring-gala';
+
+await inHouse({ nodes: 1 }, async (house, claim) => {
+  const { url } = await house.web();
+  const nextMail = await mailboxFor(house, url);
+  const open = await browserFor(house);
+  const admin = await house.client(url, 'office');
+  const page = await open(`${url}/office`, { locale: 'en-US' });
+  await press(page, 'Log in');
+  await logIn(page, 'office');
+  /** @param {string} tab @param {string} csv */
+  async function importInto(tab, csv) {
+    await follow(page, tab);
+    await follow(page, 'Import a spreadsheet');
+    await page.getByLabel('Drop a spreadsheet').setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) });
+    await press(page, 'Import');
+  }
+
+  await claim('the country proposes the settings, and a draft can change its currency and be deleted', async () => {
+    await fillIn(page, 'Set up your auction house', { Name: 'Oak School', Country: 'US', 'We are a charity': true, 'Add a sample': false });
+    const { issuer } = (await admin.get('/api/ledger/settings')).settings;
+    assert.deepEqual([issuer.party.language, issuer.letter_paper, issuer.charity], ['en-US', true, true]);
+    await fillIn(page, 'New sale', { Title: 'Trial', 'Short name': 'A Trial' });
+    await fillIn(page, 'Change the currency', { Currency: 'cad' });
+    assert.equal((await admin.get('/api/sales/a-trial/terms')).terms.limit.currency, 'CAD');
+    await fillIn(page, 'Delete the draft');
+    await shows(page, 'p', 'There are no sales yet');
+  });
+
+  await claim('a live lot gets no closing time, also when the sale is rescheduled', async () => {
+    await fillIn(page, 'New sale', { Title: 'Spring Gala' });
+    await importInto('Lots', lots);
+    await shows(page, 'h2', 'Lots: 3');
+    await follow(page, 'Overview');
+    await fillIn(page, 'Schedule', { 'Close the first lot': inDays(2) });
+    await shows(page, '.stages [aria-current]', 'Not published');
+    assert.doesNotMatch(await page.locator('ul.entries').textContent(), /premium|commission|tax|without times/i);
+    await look(page, 'gala-overview');
+    await fillIn(page, 'Publish');
+    await fillIn(page, 'Reschedule', { 'Close the first lot': inDays(3) });
+    const catalogue = await admin.get(`${api}/catalogue`);
+    assert.deepEqual(catalogue.lots.map(lot => Boolean(lot.view.end)), [true, false, true]);
+  });
+
+  await claim('an invited guest chooses a password and bids with the imported paddle', async () => {
+    await importInto('Bidders', guests);
+    await shows(page, 'h2', 'Registered for this sale: 3');
+    await follow(page, 'Invite guests');
+    await fillIn(page, 'Send invitations');
+    await shows(page, 'tbody', /Ann Ash.*Invited.*Cy Cole.*No e-mail address/);
+    await look(page, 'gala-invitations');
+    const link = linkIn(await nextMail('ann@example.org', /invitation to Spring Gala/), '/account/invitation');
+    const [ann, late] = [await open(link, { ...phone, locale: 'en-US' }), await open(link)];
+    for (const one of [ann, late]) await one.fill('[name=password]', password);
+    await look(ann, 'gala-link');
+    await press(ann, 'Accept the terms and start bidding');
+    await shows(ann, '.card', 'Live auction');
+    await ann.getByRole('link', { name: /Wine basket/ }).first().click();
+    await shows(ann, 'body', 'Paddle 101');
+    await placeBid(ann, '60');
+    await shows(ann, '#standing', 'Leading');
+    await press(late, 'Accept the terms and start bidding');
+    await shows(late, 'h1', 'This link no longer works');
+    assert.deepEqual((await admin.get('/api/people')).people.filter(one => one.account).map(one => one.details.name), ['Ann Ash']);
+    assert.deepEqual((await admin.get(`${api}/bidders`)).bidders.filter(one => one.accepted).map(one => one.paddle), [101]);
+    await Promise.all([ann.close(), late.close()]);
+  });
+
+  await claim('a clerk sells the live lot and records the paddle raise', async () => {
+    await house.gavel('account add cleo --role clerk');
+    const clerk = await open(`${url}/sales/spring-gala/desk`, { locale: 'en-US' });
+    await logIn(clerk, 'cleo');
+    for (const label of ['Open lot 2', 'Floor bid $400']) await read(clerk, '#main', label).then(() => clerk.keyboard.press(' '));
+    await read(clerk, '#have', '$400');
+    await clerk.keyboard.press('h');
+    await clerk.waitForSelector('dialog[open]');
+    await clerk.keyboard.type('101\n');
+    await shows(clerk, 'body:not(:has(dialog)) #who', 'Paddle 101');
+    await clerk.goto(`${url}/office#/sales/spring-gala/day`);
+    await follow(clerk, 'Paddle raise');
+    await fillIn(clerk, 'Record pledges', { Amount: '250', Paddles: '101, 102' });
+    await press(clerk, 'Record pledges');
+    await clerk.getByLabel('Paddles').fill('101 130');
+    await shows(clerk, 'dialog output', '101 Ann Ash130 Not registered');
+    await look(clerk, 'gala-pledges');
+    await submit(clerk, { Amount: '250', Paddles: '101 103' });
+    await shows(clerk, '#notice', 'Already recorded: 101');
+    await fillIn(clerk, /^Remove: Paddle 102/);
+    await shows(clerk, '.figures', 'Pledged$500');
+  });
+
+  await claim('one invoice has a guest’s silent lot, live lot and pledge', async () => {
+    await follow(page, 'Sale day');
+    await fillIn(page, 'End all lots', { Reason: 'Time is up' });
+    await follow(page, 'Invoices');
+    await press(page, 'Issue invoices');
+    await shows(page, '.preview', 'Cy Cole');
+    await submit(page);
+    const { documents } = await admin.get(`${api}/documents`);
+    assert.deepEqual(documents.map(one => [one.paddle, one.balance.minor]), [[101, 70000], [103, 25000]]);
+  });
+});
