@@ -40,11 +40,12 @@ cli::ClusterResult<void> set_draft_currency(cli::Cluster& cluster, cli::RemoteSa
   return {};
 }
 
-cli::ClusterResult<void> delete_draft(cli::Cluster& cluster, cli::RemoteSale& draft) {
+cli::ClusterResult<void> delete_draft(cli::Cluster& cluster, cli::RemoteSale& draft,
+                                      std::optional<std::uint64_t> edition) {
   if (auto unused = check_unused_draft(cluster, draft.id(), "cannot delete the sale"); !unused) return unused;
   const auto lots = draft.catalogue();
   if (!lots) return cli::fail(lots.error());
-  sale::EditLots edit;
+  sale::EditLots edit{.edition = edition};
   for (const sale::LotEntry& lot : *lots) edit.remove.push_back(lot.terms.number);
   auto done = draft.call(edit);
   if (done) done = draft.call(sale::Archive{});

@@ -12,7 +12,9 @@ cli::ClusterResult<bool> is_draft_sale(cli::Cluster& cluster, const std::string&
 /// Every amount keeps its figure.
 cli::ClusterResult<void> set_draft_currency(cli::Cluster& cluster, cli::RemoteSale& draft, Currency currency);
 
-/// Deletes the lots, and archives the empty draft, which frees its replicas. Its ID stays taken.
-cli::ClusterResult<void> delete_draft(cli::Cluster& cluster, cli::RemoteSale& draft);
+/// Deletes the lots, and archives the empty draft, which frees its replicas. Its ID stays taken. It fails if the
+/// catalogue no longer has that edition.
+cli::ClusterResult<void> delete_draft(cli::Cluster& cluster, cli::RemoteSale& draft,
+                                      std::optional<std::uint64_t> edition);
 
 }  // namespace gavel::staff

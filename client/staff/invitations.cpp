@@ -19,6 +19,7 @@ cli::ClusterResult<std::set<people::PersonId>> consignors_of_current_sales(cli::
   if (!sales) return cli::fail(sales.error());
   std::set<people::PersonId> consignors;
   for (const directory::Sale& listed : *sales) {
+    if (listed.archived) continue;
     const auto lots = cli::RemoteSale(cluster, listed).catalogue();
     if (!lots) return cli::fail(lots.error());
     for (const sale::LotEntry& lot : *lots)
@@ -39,9 +40,7 @@ cli::ClusterResult<bool> is_known_consignor(cli::Cluster& cluster, const people:
     for (const ledger::Statement& one : *statements)
       if (is_for_consignor(one.document.kind)) return true;
   }
-  const auto bank = cluster.call(people::AskBankAccount{person.id});
-  if (!bank) return cli::fail(bank.error());
-  return !bank->bank_account.number.empty();
+  return false;
 }
 
 /// Sends the request for these guests in pages, and records each one's status.

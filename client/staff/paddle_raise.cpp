@@ -31,4 +31,15 @@ cli::ClusterResult<std::vector<RaisedPaddle>> record_paddle_raise(cli::Cluster& 
   return raised;
 }
 
+cli::ClusterResult<void> let_ledger_check_pledges(cli::Cluster& cluster, cli::RemoteSale& remote) {
+  if (remote.listed().archived) return {};
+  const auto first = cli::empty_before_upgrade(cluster.call(ledger::AskPledges{remote.id()}));
+  // The request to archive names the missing role better.
+  if (first ? first->pledges.empty() : first.error().kind == cli::ErrorKind::not_allowed) return {};
+  if (!first) return cli::fail(first.error());
+  const auto passed = remote.call(sale::PassResults{});
+  if (!passed) return cli::fail(passed.error());
+  return {};
+}
+
 }  // namespace gavel::staff

@@ -1,4 +1,4 @@
-// A paddle raise: many guests pledge the same amount. Clerks may call this.
+// A paddle raise: many guests pledge the same amount.
 #pragma once
 
 #include <string>
@@ -24,5 +24,8 @@ struct RaisedPaddle {
 /// Records nothing if a paddle is unknown or blocked. Repeating an interrupted call completes it.
 cli::ClusterResult<std::vector<RaisedPaddle>> record_paddle_raise(cli::Cluster& cluster, cli::RemoteSale& remote,
                                                                   const PaddleRaise& pledged);
+
+/// Call it before archiving. A sale that has never billed would not ask the ledger, and so miss unbilled pledges.
+cli::ClusterResult<void> let_ledger_check_pledges(cli::Cluster& cluster, cli::RemoteSale& remote);
 
 }  // namespace gavel::staff

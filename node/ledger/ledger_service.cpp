@@ -20,6 +20,7 @@ namespace gavel::ledger {
 namespace {
 
 constexpr wire::KindRange kOfficeKinds{7350, 7450};
+constexpr wire::KindRange kPledgeKinds{7480, 7490};
 
 template <class Family, class Message>
 Bytes encode_or_refuse(const Result<Message>& result) {
@@ -83,6 +84,7 @@ Bytes LedgerService::dispatch(const Context& context, BytesView command, Events&
     return execute_transfer(context, command);
   if (auto reply = bank_lines_.apply(context, command)) return *std::move(reply);
   if (auto credited = credits_.apply(context, command)) return *std::move(credited);
+  if (kPledgeKinds.contains(kind) && has(context.level, Feature::charity_sales)) return office_.apply(context, command);
   if (!kOfficeKinds.contains(kind)) return wire::encode_any(execute(context, command));
   Bytes reply = office_.apply(context, command);
   shop_.on_settings(context, office_.settings());
@@ -236,7 +238,7 @@ Bytes LedgerService::query(BytesView question) const {
       return wire::encode_as<consigned::Answer>(shop_.on(std::get<consigned::AskUninvoiced>(*ask)));
   if (wire::claims_to_be<consigned::Question>(question)) return proceeds_.query(question);
   if (wire::claims_to_be<TransferQuestion>(question)) return query_transfers(question);
-  if (kOfficeKinds.contains(kind)) return office_.query(question);
+  if (kOfficeKinds.contains(kind) || kPledgeKinds.contains(kind)) return office_.query(question);
   const wire::Decoded<Question> asked(question);
   if (!asked)
     return wire::encode_as<Answer>(

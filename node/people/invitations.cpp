@@ -45,7 +45,8 @@ class GuestInvitations final : public Part {
         first_invitations_(database, "ORDER BY until, person LIMIT ?"),
         first_links_(database, "ORDER BY until, hash LIMIT ?"),
         links_of_(database, "WHERE person = ? ORDER BY until, hash"),
-        with_address_(database, "SELECT count(*) FROM people WHERE email_key = ?") {}
+        with_address_(database, "SELECT count(*) FROM people WHERE email_key = ?"),
+        bank_accounts_(database, "SELECT count(*) FROM bank_accounts WHERE person = ?") {}
 
   std::optional<Bytes> apply(const Context& context, BytesView command) override {
     if (!wire::claims_to_be<InvitationCommand>(command)) return {};
@@ -74,7 +75,7 @@ class GuestInvitations final : public Part {
   }
 
   void on_change(const Context& /*context*/, const Person& before, const Person& after) override {
-    if (after.state != State::active || !after.account.empty() ||
+    if (after.state != State::active || !after.account.empty() || (before.approved && !after.approved) ||
         email_key(before.details.email) != email_key(after.details.email))
       cancel(after.id);
   }
@@ -107,12 +108,15 @@ class GuestInvitations final : public Part {
 
   Person person_with(PersonId id) const { return records_.find(id).value_or(Person{.state = State::deleted}); }
 
+  bool has_bank_account(PersonId person) const { return bank_accounts_.value_or(std::uint64_t{0}, person) > 0; }
+
   Invitee invitee(const Person& person, const std::string& sale) const {
     const InvitationRow open = invitations_.find(person.id).value_or(InvitationRow{});
     const auto status = [&] {
       if (person.state != State::active) return InviteeStatus::deleted;
       if (!person.account.empty()) return InviteeStatus::has_login;
       if (person.details.email.empty()) return InviteeStatus::no_address;
+      if (has_bank_account(person.id)) return InviteeStatus::consignor;
       if (with_address_.value_or(std::uint64_t{0}, email_key(person.details.email)) > 1)
         return InviteeStatus::shared_address;
       return open.person != 0 && open.sale == sale ? InviteeStatus::pending : InviteeStatus::ready;
@@ -125,6 +129,8 @@ class GuestInvitations final : public Part {
     const auto invitation = link ? invitations_.find(link->person) : std::nullopt;
     if (!invitation) return {};
     const Details details = person_with(invitation->person).details;
+    // Since the invitation, the guest may have become a consignor, or signed up without it.
+    if (has_bank_account(invitation->person) || addresses_.is_verified(details.email)) return {};
     return {invitation->sale, details.name.empty() ? details.company : details.name, details.email};
   }
 
@@ -163,15 +169,13 @@ class GuestInvitations final : public Part {
 
   LinkOutcome on(const Context& context, const AcceptInvitation& accept) {
     const auto link = links_.find(accept.token);
-    if (!link || link->until <= context.time)
+    if (!link || link->until <= context.time || guest_with(accept.token).sale.empty())
       return {LinkVerdict::link_invalid, "this invitation has expired or was already used. Ask for a new one"};
     if (accept.account.empty() || records_.of_account(accept.account) || records_.is_being_removed(accept.account))
       return {LinkVerdict::no_address,
               "this account already has personal details. Use a new account, or ask staff to merge the two records"};
     Person person = person_with(link->person);
-    if (!addresses_.add_verified(accept.account, person.details.email))
-      return {LinkVerdict::address_taken,
-              "another account already uses this address. Log in with it, and ask staff to merge the two records"};
+    addresses_.add_verified(accept.account, person.details.email);
     // A person without an account gets no e-mail about the approval.
     person.approved = true;
     records_.save(context, person);
@@ -198,6 +202,7 @@ class GuestInvitations final : public Part {
   shop::Selection<InvitationLinkRow> first_links_;
   shop::Selection<InvitationLinkRow> links_of_;
   shop::Statement with_address_;
+  shop::Statement bank_accounts_;
 };
 
 }  // namespace

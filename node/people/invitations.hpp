@@ -7,6 +7,7 @@
 
 namespace gavel::people {
 
+/// It reads the table of bank accounts, which must exist already.
 std::unique_ptr<Part> guest_invitations(SQLite::Database& database, shop::RowSum& sum, Records& records,
                                         mail::Queue& queue, Links& links);
 

@@ -73,13 +73,12 @@ LinkOutcome Links::on(const Context& context, const RequestVerification& request
   return {};
 }
 
-bool Links::add_verified(const std::string& account, const std::string& email) {
-  const SignInAddress address{address_hash(email)};
-  if (verified_owner(address)) return false;
+void Links::add_verified(const std::string& account, const std::string& email) {
   forget(account);
-  addresses_.insert({account, address, true});
-  return true;
+  addresses_.insert({account, {address_hash(email)}, true});
 }
+
+bool Links::is_verified(const std::string& email) const { return verified_owner({address_hash(email)}).has_value(); }
 
 void Links::send_verification(WallTime now, PersonId person, const std::string& email) {
   if (allows(now, "verify " + mailbox_hash(email))) mail_.add_for_address(now, person, email);

@@ -24,8 +24,9 @@ class Links final : public Part {
 
   Links(SQLite::Database& database, shop::RowSum& sum, Records& records, mail::Queue& mail);
 
-  /// For an invited guest, who has shown that they read the mailbox. Returns false if another account has the address.
-  bool add_verified(const std::string& account, const std::string& email);
+  /// For an invited guest, who has shown that they read the mailbox.
+  void add_verified(const std::string& account, const std::string& email);
+  bool is_verified(const std::string& email) const;
 
   std::optional<Bytes> apply(const Context& context, BytesView command) override;
   std::optional<Bytes> query(BytesView question) const override;

@@ -13,8 +13,8 @@ namespace gavel::people {
 std::vector<std::unique_ptr<Part>> make_parts(SQLite::Database& database, shop::RowSum& sum, Records& records) {
   auto queue = std::make_unique<mail::Queue>(database, sum, records);
   auto links = std::make_unique<Links>(database, sum, records, *queue);
-  auto invitations = guest_invitations(database, sum, records, *queue, *links);
   auto banks = bank_accounts(database, sum, records, *queue);
+  auto invitations = guest_invitations(database, sum, records, *queue, *links);
   std::vector<std::unique_ptr<Part>> parts;
   parts.push_back(std::move(queue));
   parts.push_back(std::move(links));

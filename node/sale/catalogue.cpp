@@ -234,10 +234,10 @@ Reply SaleService::put_lots(const Context& context, std::vector<LotTerms> lots, 
     if (!known) identify_new_lot(*book_, book_->add(lot), context.time);
     if (!known || book_->lot(*known).terms() == lot) continue;
     Note note{context.slot, context.time, words_for_correction(book_->lot(*known).terms(), lot), reason};
+    if (lot.is_live() && !book_->lot(*known).terms().is_live()) leave_to_clerk(*known);
     book_->change(*known, [&](Lot& one) { one.correct(lot); });
     update_consignment(*book_, lot);
     if (is_on_offer(book_->lot(*known))) tell(context, *known, events, std::move(note));
-    if (lot.is_live()) leave_to_clerk(*known);
     changed = true;
   }
   if (has(context.level, Feature::sale_preparation)) schedule_late_lots(late);

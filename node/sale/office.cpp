@@ -128,8 +128,9 @@ Reply SaleService::on(const Context& context, const Schedule& schedule, Events& 
   std::size_t planned = 0;
   for (const auto& [number, index] : book_->by_number()) {
     if (book_->lot(index).state() != State::planned) continue;
-    ++planned;
-    if (book_->lot(index).terms().is_live()) continue;
+    const bool is_live = book_->lot(index).terms().is_live();
+    if (!is_live || by_hand || book_->record().start == WallTime{}) ++planned;
+    if (is_live) continue;
     book_->change(index, [&](Lot& lot) { lot.schedule(by_hand ? WallTime{} : start, end); });
     if (!by_hand) end = end + schedule.every;
   }

@@ -23,7 +23,6 @@ bool has_unmarked_live_lots(const SaleBook& book) {
   bool is_timed = false;
   for (LotIndex index = 0; index < book.size(); ++index) {
     const LotRecord& lot = book.lot(index).record();
-    if (lot.terms.is_live()) return false;
     is_timed = is_timed || (lot.end != WallTime{} && !has_ended(lot.state));
   }
   return is_timed && std::ranges::count(book.record().notes, "scheduled", &Note::what) > 1;

@@ -65,6 +65,8 @@ class Gala(mail_test.MailTest):
         self.office("sale raise gala 100 101 --yes")
         self.assertEqual([(one["paddle"], one["amount_minor"]) for one in self.office("sale pledges gala --remove 2")],
                          [(101, 25000), (102, 25000), (101, 10000)])
+        self.office("sale end gala --reason over --yes")
+        self.assertIn("not billed", self.office("sale archive gala --yes", REJECTED))
         self.assertEqual(self.office("sale cashier gala 101 --bill --yes")["balance_minor"], 35000)
         self.assertIn("is invoiced", self.office("sale pledges gala --remove 1", REJECTED))
 

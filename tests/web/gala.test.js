@@ -41,6 +41,10 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await fillIn(page, 'New sale', { Title: 'Spring Gala' });
     await importInto('Lots', lots);
     await shows(page, 'h2', 'Lots: 3');
+    for (const live of [true, false]) {
+      await fillIn(page, 'Edit: Lot 3', { 'Live lot': live });
+      assert.equal(Boolean((await admin.get(`${api}/catalogue`)).lots[2].terms.live), live);
+    }
     await follow(page, 'Overview');
     await fillIn(page, 'Schedule', { 'Close the first lot': inDays(2) });
     await shows(page, '.stages [aria-current]', 'Not published');

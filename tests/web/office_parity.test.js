@@ -101,7 +101,7 @@ const termNames = { 'soft-close': 'window', disclosure: 'full_disclosure' };
 const records = [
   { command: 'lot correct', screen: 'sales/winter/lots', forms: ['Edit: Lot 1'], names: { reason: 'why', estimate: 'estimate_low', 'tax-on': 'taxed' },
     without: { picture: 'The table takes the files.' } },
-  { command: 'sale set', screen: 'sales/winter/overview', forms: ['Edit terms', 'Edit viewing and collection', 'Edit summary'],
+  { command: 'sale set', screen: 'sales/draft/overview', forms: ['Change the currency', 'Edit terms', 'Edit viewing and collection', 'Edit summary'],
     names: { ...termNames, summary: 'description' }, without: { cover: 'The screen takes the file.', replicas: 'An operator sets this.' } },
   { command: 'sale start', screen: 'sales/winter/overview', forms: ['Schedule'], names: { at: 'start', until: 'end', duration: 'end', live: 'kind' } },
   { command: 'person set', screen: 'people/1', forms: ['Edit'] },
@@ -121,6 +121,7 @@ const records = [
 await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await house.sale('winter', 1);
   await house.gavel('person add --name Sue');
+  await house.gavel('sale add draft Draft --draft');
   const { url } = await house.web();
   const page = await (await browserFor(house))(`${url}/office`);
   await press(page, 'Log in');

@@ -258,6 +258,7 @@ void takes_fields(SaleCommand& command) {
   for (const auto& field : office::lot_fields()) {
     if (!field.help.empty()) command.takes(option_for(field), field.help);
     if (field.type == office::FieldType::kind) command.one_of({sale::kKindNames.begin(), sale::kKindNames.end()});
+    if (field.type == office::FieldType::live) command.one_of({"yes", "no"});
     if (field.type == office::FieldType::tax_basis) command.one_of({"premium", "both"});
   }
 }

@@ -13,6 +13,7 @@
 #include "client/staff/drafts.hpp"
 #include "client/staff/lot_moves.hpp"
 #include "client/staff/new_sale.hpp"
+#include "client/staff/paddle_raise.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/lines.hpp"
 #include "common/requests/directory.hpp"
@@ -212,7 +213,7 @@ void set_sale(Context& context, const TypedWords& typed) {
 
 void delete_draft_sale(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
-  need(staff::delete_draft(context.cluster(), opened.sale));
+  need(staff::delete_draft(context.cluster(), opened.sale, opened.view.edition));
   context.output().record(SaleRow().text("sale", opened.id()).row, "deleted the draft " + opened.id());
 }
 
@@ -368,6 +369,7 @@ void start_sale(Context& context, const TypedWords& typed) {
 void archive_sale(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   store_issued_files(context, opened.id());  // The archive names the files that exist now.
+  if (!typed.has("--unsettled")) need(staff::let_ledger_check_pledges(context.cluster(), opened.sale));
   auto done = opened.sale.call(sale::Archive{typed.has("--unsettled")});
   if (!done && done.error().code == "sale_archived"_code)
     done.error().message = "sale " + opened.id() + " is already archived";

@@ -135,17 +135,18 @@ Result<void> read_quantity(const Cell& cell, LotTerms& lot) {
   return fail(gavel::quoted(text) + " is not a whole number; write it like 12");
 }
 
-Result<void> read_live(const Cell& cell, LotTerms& lot) {
+Result<void> read_live(const Cell& cell, LotTerms& lot, Reading& reading) {
   std::optional<bool> is_live = live_or_timed(cell.text);
   if (const auto answer = parse_yes_no(cell.text); answer && !is_live) is_live = *answer;
   if (!is_live)
-    return fail(gavel::quoted(cell.text) + " does not say how the lot is sold; use live, silent, yes or no");
-  if (*is_live || lot.live) lot.live = is_live;
+    reading.warnings.push_back(gavel::quoted(cell.text) + " is neither live nor silent, so it is ignored");
+  else if (*is_live || lot.live)
+    lot.live = is_live;
   return {};
 }
 
-Result<void> read_kind(const Cell& cell, LotTerms& lot) {
-  if (live_or_timed(cell.text)) return read_live(cell, lot);
+Result<void> read_kind(const Cell& cell, LotTerms& lot, Reading& reading) {
+  if (live_or_timed(cell.text)) return read_live(cell, lot, reading);
   constexpr std::array<std::string_view, 4> kGerman{"englisch", "hollaendisch", "verdeckt", "zweitpreis"};
   const std::string word = cell.text.empty() ? "english" : bare_word(cell.text);
   for (std::uint8_t i = 0; is_known(sale::Kind{i}); ++i)
@@ -301,7 +302,7 @@ Result<void> read_field(const LotField& field, Cell cell, LotTerms& lot, Reading
     case FieldType::picture:
       return read_picture(cell.text, lot, reading);
     case FieldType::kind:
-      return read_kind(cell, lot);
+      return read_kind(cell, lot, reading);
     case FieldType::tax_basis:
       return read_taxed(cell, lot);
     case FieldType::interval:
@@ -325,7 +326,7 @@ Result<void> read_field(const LotField& field, Cell cell, LotTerms& lot, Reading
     case FieldType::ownership:
       return read_ownership(cell, lot);
     case FieldType::live:
-      return read_live(cell, lot);
+      return read_live(cell, lot, reading);
     case FieldType::resale_right:
       return read_resale_right(cell, lot);
   }

@@ -2,6 +2,7 @@
 #include "client/documents/issued_files.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/people_queries.hpp"
+#include "client/staff/paddle_raise.hpp"
 #include "client/staff/person_data.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/ledger/journal.hpp"
@@ -54,6 +55,7 @@ sale::Done archive_with_files(TaskCall& call, const sale::Archive& archive) {
   cli::RemoteSale sale = call.open_sale();
   // The archive names the files that exist now. A file that cannot be stored is rendered when it is read.
   documents::store_missing_files(call.settings, documents::Access::staff, {.sale = sale.id(), .visitor = call.visitor});
+  if (!archive.unsettled) must(staff::let_ledger_check_pledges(call.cluster, sale));
   return must(sale.call(archive));
 }
 

@@ -66,9 +66,14 @@ SaleChanged change_currency_of_draft(TaskCall& call, const InCurrency& wanted) {
   return {draft.id()};
 }
 
-SaleChanged delete_whole_draft(TaskCall& call, const NoFields& /*none*/) {
+struct DraftDeletion {
+  std::optional<std::uint64_t> edition = {};
+  GAVEL_FIELDS(edition);
+};
+
+SaleChanged delete_whole_draft(TaskCall& call, const DraftDeletion& seen) {
   cli::RemoteSale draft = call.open_sale();
-  must(staff::delete_draft(call.cluster, draft));
+  must(staff::delete_draft(call.cluster, draft, seen.edition));
   return {draft.id()};
 }
 

@@ -71,8 +71,8 @@ enum class InviteeStatus : std::uint8_t {
   shared_address = 5,
   deleted = 6,
   queue_full = 7,
-  consignor = 8,  ///< Only clients set these two, because the people group does not know the sales.
-  blocked = 9
+  consignor = 8,  ///< The people group knows only bank accounts, so clients also check the sales.
+  blocked = 9     ///< Only clients set this.
 };
 constexpr bool is_known(InviteeStatus status) { return status <= InviteeStatus::blocked; }
 constexpr std::string_view words_for(InviteeStatus status) {

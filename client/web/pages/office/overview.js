@@ -171,8 +171,8 @@ const changeCurrency = sale =>
 /** @param {Sale} sale */
 async function deleteDraft(sale) {
   const warning = el('p', t('This deletes {0} with all its lots. You cannot undo this.', sale.view.terms.title));
-  if (!(await confirmed(t('Delete the draft'), [warning], t('Delete')))) return false;
-  await runTask(`${sale.api}/delete`);
+  if (!(await confirmed(t('Delete the draft'), [warning, el('p', t('Lots: {0}', sale.lots.length))], t('Delete')))) return false;
+  await runTask(`${sale.api}/delete`, { edition: sale.view.edition });
   location.hash = '#/sales';
   return false;
 }
@@ -323,7 +323,7 @@ export async function overviewTab(sale) {
   );
   const { terms, presentation, start, first_end, last_end } = sale.view;
   const waiting = sale.lots.filter(lot => lot.view.state === 'planned' && !lot.terms.live);
-  const live = sale.lots.filter(lot => lot.terms.live).map(lot => lot.terms.number);
+  const live = sale.lots.filter(lot => lot.terms.live).map(lot => t('Lot {0}', lot.terms.number));
   const timed = sale.lots.filter(({ view }) => !hasEnded(view) && view.end > 0);
   const isRunning = timed.some(lot => lot.view.state !== 'planned');
   const hasLateLots = isRunning && waiting.length > 0 && !waiting.some(lot => lot.has_bids);

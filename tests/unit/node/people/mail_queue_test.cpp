@@ -8,6 +8,7 @@
 #include "common/text/link_keys.hpp"
 #include "common/wire/archive.hpp"
 #include "common/wire/family.hpp"
+#include "common/wire/people/bank_accounts.hpp"
 #include "common/wire/people/invitations.hpp"
 #include "common/wire/recovery.hpp"
 #include "common/wire/restored_slots.hpp"
@@ -157,6 +158,9 @@ TEST_CASE("a changed address, a merge, a deletion and time each cancel an invita
   }
   SECTION("the guest is the duplicate") { office.change(people::MergePeople{3, 4}); }
   SECTION("the guest remains") { office.change(people::MergePeople{4, 3}); }
+  SECTION("staff withdraw an approval") {
+    for (const bool approved : {true, false}) office.change(people::ApprovePerson{{3}, approved});
+  }
   SECTION("deletion") { office.change(people::DeletePerson{{3}}); }
   SECTION("time") {
     office.now = office.now + people::kInvitationLifetime;
@@ -167,6 +171,12 @@ TEST_CASE("a changed address, a merge, a deletion and time each cancel an invita
   CHECK(office.issue("late") == people::LinkVerdict::no_address);
   CHECK(office.status().waiting == 0);
   CHECK_FALSE(office.service.next_deadline());
+}
+
+TEST_CASE("an invitation stops working when its guest gets a bank account") {
+  InvitingOffice office;
+  office.apply(wire::encode_as<people::BankCommand>(people::SetBankAccount{3, {"Gus", "DE89370400440532013000"}}));
+  CHECK(office.accept("gus") == people::LinkVerdict::link_invalid);
 }
 
 TEST_CASE("hundreds of invitations all go out once, after password links and outbid notices") {

@@ -130,6 +130,8 @@ TEST_CASE("a message has the logo, each lot's picture and one button") {
   values.lots.front()["picture_url"] = "/lamp";
   CHECK_THAT(rendered(templates, "won", "en", values).html, Contains("src=\"/logo\"") && Contains("src=\"/lamp\""));
   CHECK_THAT(button_in("won", values), Contains("bid.example.org/7"));
+  const std::string outbid = rendered(templates, "outbid", "en", values).html;
+  CHECK(outbid.find("class=\"button\"") < outbid.find("/lamp"));
   values.lots.push_back({{"number", "8"}});
   values.fields["several"] = "yes";
   for (const char* name : {"won", "outbid", "closing", "withdrawn", "offered"})
