@@ -18,6 +18,7 @@ import {
   requireUnchanged,
   required,
   text,
+  tick,
   tiers,
 } from './forms.js';
 import { remoteChoice } from './remote.js';
@@ -150,6 +151,7 @@ async function lotFields(sale, people, tax, lot) {
     reserve: price(t('Reserve'), terms?.reserve),
     buy_now: price(t('Buy-now price'), terms?.buy_now),
     fair_value: price(t('Fair market value'), terms?.fair_value),
+    live: tick(t('Live lot: a clerk sells it, even if the other lots are timed'), Boolean(terms?.live)),
     seller: await consignorChoice(sale, people, terms?.seller),
     maker: text(t('Maker'), terms?.maker),
     category: text(t('Category'), terms?.category),
@@ -164,8 +166,14 @@ async function lotFields(sale, people, tax, lot) {
 }
 
 /** @param {Values<Awaited<ReturnType<typeof lotFields>>>} values @param {string} currency @returns {Change} */
-const termsIn = ({ start, premium, commission, tax_treatment, ownership, resale_right, ...rest }, currency) => ({
+const termsIn = (
+  { start, premium, commission, tax_treatment, ownership, resale_right, ...rest },
+  currency,
+  wasLive = false,
+) => ({
   ...rest,
+  // Null keeps the stored value, and is all that a cluster accepts before its upgrade.
+  live: rest.live || wasLive ? rest.live : null,
   start_price: { minor: start, currency },
   billing: { premium, commission, tax_treatment, ownership, resale_right },
 });
@@ -193,6 +201,7 @@ export async function editLot(sale, people, lot) {
     lot,
     () => sale.current(lot),
     one => lotFields(sale, people, tax, one),
-    ({ why, ...values }, current) => saveLot(sale, current, termsIn(values, sale.currency), String(why)),
+    ({ why, ...values }, current) =>
+      saveLot(sale, current, termsIn(values, sale.currency, Boolean(current.terms.live)), String(why)),
   );
 }

@@ -171,7 +171,8 @@ const changeCurrency = sale =>
 /** @param {Sale} sale */
 async function deleteDraft(sale) {
   const warning = el('p', t('This deletes {0} with all its lots. You cannot undo this.', sale.view.terms.title));
-  if (!(await confirmed(t('Delete the draft'), [warning, el('p', t('Lots: {0}', sale.lots.length))], t('Delete')))) return false;
+  if (!(await confirmed(t('Delete the draft'), [warning, el('p', t('Lots: {0}', sale.lots.length))], t('Delete'))))
+    return false;
   await runTask(`${sale.api}/delete`, { edition: sale.view.edition });
   location.hash = '#/sales';
   return false;
