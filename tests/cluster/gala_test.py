@@ -73,7 +73,7 @@ class Gala(mail_test.MailTest):
         for line in ("sale delete gala --yes", "sale set gala --currency EUR"):
             self.assertIn("it is published", self.office(line, REJECTED))
         self.office("sale add trial Trial --draft")
-        self.office("sale import trial lots.csv")
+        self.office("lot add trial/1 --title Vase --start 5")
         self.office("sale set trial --currency USD")
         self.assertEqual(self.office("lot show trial/1")["currency"], "USD")
         self.office("sale delete trial --yes")
