@@ -277,6 +277,10 @@ export interface components {
             to_pay_out: number;
             written_off: number;
         };
+        CustomerBalance: {
+            documents: components["schemas"]["OpenDocument"][];
+            next: number;
+        };
         Decline: {
             key: string;
             reason: string;
@@ -595,6 +599,11 @@ export interface components {
             edition: number;
             ready: boolean;
         };
+        InvitedGuest: {
+            sale: string;
+            name: string;
+            email: string;
+        };
         Invoice: {
             number: number;
             corrects: number;
@@ -704,6 +713,7 @@ export interface components {
             /** @enum {string} */
             ownership: "consigned" | "own" | "donated";
             extra: number;
+            terms: components["schemas"]["LineTerms"] | null;
         };
         LedgerPayment: {
             id: number;
@@ -741,6 +751,11 @@ export interface components {
             text: string;
             node: components["schemas"]["Id"];
         };
+        LineTerms: {
+            tax_revision: number;
+            commission: components["schemas"]["Band"][] | null;
+            standing: components["schemas"]["Band"][] | null;
+        };
         LinkOutcome: {
             /** @enum {string} */
             verdict: "ok" | "link_invalid" | "no_address" | "already_verified" | "address_taken" | "wait";
@@ -753,6 +768,17 @@ export interface components {
             paying: boolean;
             failed: boolean;
             checkout: string;
+        };
+        ListedGuest: {
+            paddle: number;
+            person: number;
+            name: string;
+            email: string;
+            /** @enum {string} */
+            status: "ready" | "invited" | "pending" | "has_login" | "no_address" | "shared_address" | "deleted" | "queue_full" | "consignor" | "blocked";
+        };
+        ListedGuests: {
+            guests: components["schemas"]["ListedGuest"][];
         };
         ListedJob: {
             job: components["schemas"]["Job"];
@@ -915,6 +941,7 @@ export interface components {
             fair_value: number;
             marks: string;
             billing: components["schemas"]["LotBilling"];
+            live: boolean | null;
         };
         LotView: {
             number: string;
@@ -1068,6 +1095,14 @@ export interface components {
         OneClickForm: {
             /** @enum {string} */
             "List-Unsubscribe"?: "One-Click";
+        };
+        OpenDocument: {
+            number: string;
+            /** @enum {string} */
+            kind: "invoice" | "credit_note" | "settlement" | "settlement_correction";
+            sale: string;
+            currency: string;
+            owed: number;
         };
         Outcome: {
             terms: components["schemas"]["LotTerms"];
@@ -1259,6 +1294,15 @@ export interface components {
             changes: components["schemas"]["FieldChange"][];
             replaces: boolean;
         };
+        Pledge: {
+            id: number;
+            paddle: number;
+            amount: number;
+        };
+        Pledges: {
+            pledges: components["schemas"]["Pledge"][];
+            next: number;
+        };
         Presentation: {
             description: string;
             video: string;
@@ -1312,6 +1356,14 @@ export interface components {
             revision: number;
             details: components["schemas"]["Details"];
             staff: components["schemas"]["StaffNotes"];
+        };
+        RaisedPaddle: {
+            paddle: number;
+            name: string;
+            repeated: boolean;
+        };
+        RaisedPaddles: {
+            paddles: components["schemas"]["RaisedPaddle"][];
         };
         Rank: {
             matches: number;
@@ -1722,6 +1774,15 @@ export interface components {
             tax_rate: number;
             /** @enum {string} */
             taxed: "premium" | "both";
+        };
+        TransferBooked: {
+            transfer: number;
+            amount: number;
+            documents: string[];
+        };
+        TransferPart: {
+            document: string;
+            amount: number;
         };
         Translation: {
             language: string;
