@@ -125,10 +125,14 @@ class CashiersDesk {
   addLine({ bidder }, kind, title) {
     const label = kind === 'donation' ? t('Amount') : t('Amount before tax');
     const party = { person: bidder.person, account: bidder.name, key: bidder.party };
-    return edit(title, { amount: amount(label, 0, this.sale.currency), description: text(t('Description')) }, line =>
-      gavel.command('/api/ledger/extras', {
-        extra: { ...line, kind, sale: this.sale.id, paddle: bidder.paddle, party },
-      }),
+    const highestPrice = Math.max(0, ...this.sale.lots.map(lot => lot.view.price.minor));
+    return edit(
+      title,
+      { amount: amount(label, 0, this.sale.currency, highestPrice), description: text(t('Description')) },
+      line =>
+        gavel.command('/api/ledger/extras', {
+          extra: { ...line, kind, sale: this.sale.id, paddle: bidder.paddle, party },
+        }),
     );
   }
 
