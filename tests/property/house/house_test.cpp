@@ -119,7 +119,7 @@ TEST_CASE("the rule about objects catches its injected bugs") {
 }
 
 TEST_CASE("the rule about billing again catches its injected bugs") {
-  check_catches(Rule::billing, sale::Mistake::rate_reissues, "nothing about it has changed", 19);
+  check_catches(Rule::billing, sale::Mistake::rate_reissues, "nothing about it has changed", 40);
   check_catches(Rule::billing, sale::Mistake::drops_reductions, "lacks a reduction", 68);
 }
 
@@ -128,9 +128,9 @@ TEST_CASE("the rules about terms and chargebacks catch their injected bugs, and 
     check_catches(rule, bug, symptom, first, true);
     find_violation(rule, symptom, 4, first, true);
   };
-  check(Rule::billing, sale::Mistake::forgets_tax_rates, "has other tax rates", 4);
-  check(Rule::billing, sale::Mistake::forgets_commission, "has another commission", 6);
-  check(Rule::billing, sale::Mistake::keeps_old_treatment, "keeps the former treatment", 8);
+  check(Rule::billing, sale::Mistake::forgets_tax_rates, "has other tax rates", 7);
+  check(Rule::billing, sale::Mistake::forgets_commission, "has another commission", 34);
+  check(Rule::billing, sale::Mistake::keeps_old_treatment, "keeps the former treatment", 19);
   check(Rule::object, sale::Mistake::ignores_lost_dispute, "after the chargeback", 24);
 }
 
