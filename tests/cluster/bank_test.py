@@ -43,7 +43,8 @@ class Bank(ManualTest):
         self.typed([f"gavel --timeout 30 {line}" for line in (
             "ledger tax use de", "person add --name 'Sue Brandt' --vat-number DE000000003",
             "sale add winter Winter --premium 10 --commission 10", "sale import winter lots.csv", "sale start winter --duration 1h",
-            *(line for lot in range(1, 6) for line in (f"sale register winter --bidder buyer{lot} --accept", f"bid winter/{lot} 1000 --bidder buyer{lot}")),
+            *(line for lot in range(1, 6)
+              for line in (f"sale register winter --bidder buyer{lot} --accept", f"bid winter/{lot} 1000 --bidder buyer{lot}")),
             "sale end winter --reason over", "ledger buyer winter 1 --tax-status export", "ledger buyer winter 2 --tax-status eu-business",
             "sale bill winter", "sale paid winter-0003 500 --by bank")])
         self.assertEqual(self.balances(), [1100, 1100, 619, 1119, 1309])
@@ -58,7 +59,8 @@ class Bank(ManualTest):
         def download() -> None:
             (self.directory / "december.csv").write_text("Date,Amount (EUR),Reference\n" + "".join(f"{day},{row}\n" for row in rows))
         download()
-        preview, booking = re.findall(r"\$ gavel ledger bank import (.*)", (ROOT / "tools/docs/how-to/import-bank-statements.md").read_text())
+        page = (ROOT / "tools/docs/how-to/import-bank-statements.md").read_text()
+        preview, booking = re.findall(r"\$ gavel ledger bank import (.*)", page)
         self.assertEqual(self.statuses(preview), "match suggestion recorded unmatched debit")
         for wrong in ("--accept 4", "--skip 6", "--accept x", "--assign 5=winter-0001", "--assign 4=winter-0099", "--map 2=price"):
             self.data(f"ledger bank import december.csv {wrong}", 2)
@@ -103,12 +105,13 @@ class Bank(ManualTest):
             self.assertEqual(sum(row["owed_to_consignor_minor"] for row in items), -self.hledger(f"consignors {end}"))
             self.assertEqual(sum(row["held_minor"] for row in held), -self.hledger(f"consignors unsettled {end}"))
         self.assertEqual((takings[1]["takings"], takings[1]["paid_out"]), (300, 200))
-        self.assertEqual([(row["consignor"], row["unsettled"], row["settled"]) for row in held], [("Tom", 2000, 0), ("Sue Brandt", 0, 3013)])
+        self.assertEqual([(row["consignor"], row["unsettled"], row["settled"]) for row in held],
+                         [("Tom", 2000, 0), ("Sue Brandt", 0, 3013)])
 
         tax = self.data("ledger report tax")
         self.assertEqual({row["supply_code"] for row in tax}, {"export", "intra-eu", "margin", "taxed", "untaxed"})
         for row in tax:
-            code = f"'tag:code=^{row['supply_code']}/{row['tax_code'] or ''}$'"
+            code = f"'note: {row['supply_code']} *{row['tax_code'] or ''}$'"
             self.assertEqual((row["base_minor"], row["tax_minor"]), (-self.hledger(f"not:tax {code}"), -self.hledger(f"tax {code}")), row)
         self.assertEqual(sum(row["tax_minor"] for row in tax), -self.hledger("tax"))
         self.assertEqual(self.data(f"ledger report tax --until {days_ago(2)}"), [])

@@ -54,9 +54,9 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await page.goto(`${url}/office#/books/reports`);
     await page.getByLabel('First day').fill(day);
     await press(page, 'Show');
-    await shows(page, 'tr', /bank.*office.*345\.00/);
+    await shows(page, 'tr', /bank.*office.*245\.00/);
     await look(page, 'office-takings');
-    assert.deepEqual((await house.gavel('sale export winter payments')).map(row => row.cashier), ['office', 'office', 'office']);
+    assert.deepEqual((await house.gavel('sale export winter payments')).map(row => row.cashier), [null, 'office', 'office']);
     await follow(page, 'Money held for consignors');
     await page.getByLabel('Last day').fill('2099-01-01');
     await press(page, 'Show');

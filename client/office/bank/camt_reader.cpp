@@ -160,7 +160,7 @@ class CamtHandler final : public sheet::XmlHandler {
     const auto amount = balance.money("/Amt");
     const std::string type = balance.get({"/Tp/CdOrPrtry/Cd", "/Tp/Cd"});
     if (!amount || !sheet::is_among(type, "OPBD PRCD CLBD") || (type == "PRCD" && statement_.opening)) return;
-    statement_.currency = amount->currency;
+    if (!statement_.opening) statement_.currency = amount->currency;
     (type == "CLBD" ? statement_.closing : statement_.opening) = balance.sign() < 0 ? -amount->minor : amount->minor;
   }
 

@@ -17,7 +17,7 @@ using Rows = std::span<const sheet::SheetRow>;
 constexpr std::size_t kSampleRows = 200;
 
 /// Headers without spaces, accents, numbers or a currency. If a file has several for one field, the first one wins.
-constexpr std::array<std::pair<Field, std::string_view>, 11> kHeaders{
+constexpr std::array<std::pair<Field, std::string_view>, 12> kHeaders{
     {{Field::date,
       "bookingdate bookeddate bookdate buchungstag buchungsdatum buchung postingdate postdate posteddate dateposted "
       "completeddate datecompleted datecompletedutc entrydate boekdatum boekingsdatum datecomptable "
@@ -36,6 +36,7 @@ constexpr std::array<std::pair<Field, std::string_view>, 11> kHeaders{
      {Field::credit,
       "credit credits creditamount amountcredit paidin moneyin in deposit deposits depositamount depositamt "
       "haben gutschrift eingang einnahmen bij kredit haber abono credito accrediti entrate avere insattning inn"},
+     {Field::fee, "fee"},
      {Field::sign,
       "afbij sollhaben sh sollhabenkennzeichen debitcredit creditdebit creditdebet creditdebitindicator drcr crdr dc "
       "cd direction sens"},
@@ -140,6 +141,10 @@ void map_by_headers(CsvLayout& layout) {
     }
     column.field = meaning.field;
   }
+  // Only a plain "Amount" is before the fee. A net amount, a debit or a credit is what has moved.
+  if (layout.has(Field::fee) &&
+      (!layout.has(Field::amount) || letters_in(layout.columns[layout.column_of(Field::amount)].header) != "amount"))
+    layout.columns[layout.column_of(Field::fee)].field = Field::none;
 }
 
 /// Maps the columns that their headers have left open.
@@ -149,8 +154,11 @@ class ValueMapper {
 
   void run() {
     map_first(Field::date, is_date);
-    map_first(Field::status,
-              [](std::string_view text) { return text == "Umsatz gebucht" || text == "Umsatz vorgemerkt"; });
+    map_first(Field::status, [](std::string_view text) {
+      return sheet::is_among(
+          letters_in(text),
+          "umsatzgebucht umsatzvorgemerkt gebucht vorgemerkt booked posted cleared completed pending");
+    });
     if (!layout_.has(Field::amount) && !layout_.has(Field::credit)) map_amounts();
     // A header such as "Amount (EUR)" outranks a column with the original currency of each transfer.
     if (std::ranges::none_of(layout_.columns,

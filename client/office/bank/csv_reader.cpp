@@ -6,6 +6,7 @@
 #include "client/office/bank/csv_layout.hpp"
 #include "client/office/bank/readers.hpp"
 #include "client/office/bank/values.hpp"
+#include "client/print/output.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/text/text.hpp"
 
@@ -20,7 +21,7 @@ constexpr std::string_view kOpeningLabels =
 constexpr std::string_view kClosingLabels =
     "closingbalance endingbalance endingbalanceasof balancecarriedforward endsaldo schlusssaldo neurkontostand "
     "neursaldo "
-    "kontostand kontostandvom kontostandam eindsaldo soldefinal nouveausolde saldofinal saldofinale";
+    "kontostand kontostandvom kontostandam eindsaldo soldeau soldefinal nouveausolde saldofinal saldofinale";
 
 bool means_not_booked(std::string_view status) {
   return std::ranges::any_of(words_in(status), [](const std::string& word) {
@@ -80,8 +81,9 @@ class CsvStatementReader {
         return fail("row " + std::to_string(row.number) + ": " + done.error().message);
       if (lines_ > kMaxFileLines) return too_many_lines();
     }
-    if (undated_ > 0)
-      file_.remarks.push_back("rows with an amount but no date are skipped, such as row " + std::to_string(undated_));
+    if (!incomplete_.empty())
+      file_.remarks.push_back("skipped " + cli::plural(incomplete_.size(), "row") +
+                              " without a date or an amount, starting with row " + std::to_string(incomplete_.front()));
     for (auto& [name, account] : accounts_) {
       AccountStatement& statement = account.statement;
       const Day span = statement.lines.back().day - statement.lines.front().day;
@@ -210,15 +212,15 @@ class CsvStatementReader {
         std::ranges::any_of(kAmountFields, [&](Field field) { return has_digit(layout_.cell(row, field)); });
     const bool is_at_edge = &row - &body_.front() < 2 || &body_.back() - &row < 2;
     if ((!day || !has_amount || is_at_edge) && read_balance(row)) return {};
-    if (!has_amount && (!day || is_note(row))) return {};
+    if (!has_amount && !day) return {};
     if (means_not_booked(layout_.cell(row, Field::status)) || (!day && means_not_booked(date))) {
       ++file_.pending;
       return {};
     }
-    if (day) return add_line(row, *day);
-    if (!date.empty() && is_digit(date[0]))
+    if (day && !is_note(row)) return add_line(row, *day);
+    if (!day && !date.empty() && is_digit(date[0]))
       return fail(gavel::quoted(date) + " is not a date. Check the columns and the date order");
-    if (undated_ == 0) undated_ = row.number;
+    incomplete_.push_back(row.number);
     return {};
   }
 
@@ -238,7 +240,8 @@ class CsvStatementReader {
     if (!currency) return fail("the file names no currency. Enter it in the import options, or use --currency");
     const auto amount = amount_of(row, *currency);
     if (!amount) return fail(amount.error().message);
-    Line line{day, {*amount, *currency}};
+    const std::int64_t fee = parse_amount(layout_.cell(row, Field::fee), *currency, decimal_mark_).value_or(0);
+    Line line{day, {*amount - std::abs(fee), *currency}};
     append_text(line.name, layout_.cell(row, Field::name));
     for (const std::size_t column : row.cells.filled())
       if (column >= layout_.columns.size() || layout_.columns[column].field == Field::text)
@@ -266,7 +269,7 @@ class CsvStatementReader {
   std::optional<std::int64_t> closing_;
   std::map<std::pair<std::string, Currency>, CsvAccount> accounts_;
   std::size_t lines_ = 0;
-  std::size_t undated_ = 0;  ///< The first row that has an amount but no date.
+  std::vector<std::size_t> incomplete_;  ///< The rows that have only a date or only an amount.
 };
 
 Result<void> check_read_options(const ReadOptions& options) {

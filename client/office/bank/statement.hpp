@@ -57,10 +57,12 @@ enum class Field : std::uint8_t {
   text,
   account,
   balance,
-  status
+  status,
+  fee
 };
-inline constexpr std::array<std::string_view, 12> kFieldNames{
-    "none", "date", "amount", "debit", "credit", "sign", "currency", "name", "text", "account", "balance", "status"};
+inline constexpr std::array<std::string_view, 13> kFieldNames{"none",    "date",     "amount", "debit", "credit",
+                                                              "sign",    "currency", "name",   "text",  "account",
+                                                              "balance", "status",   "fee"};
 
 struct CsvColumn {
   std::string header = {};

@@ -99,7 +99,8 @@ std::optional<Day> parse_day(std::string_view text, std::string_view order) {
     if (first.size() == 4 || order == "ymd") return day_from(first, second, third);
     return order == "mdy" && is_digit(second[0]) ? day_from(third, first, second) : day_from(third, second, first);
   };
-  if (parts.size() == 3) return by_order(parts[0], parts[1], parts[2]);
+  // One bank marks the dates of unread lines.
+  if (parts.size() == 3 || (parts.size() == 4 && parts[3] == "neu")) return by_order(parts[0], parts[1], parts[2]);
   if (parts.size() != 1 || !is_digit(parts[0][0])) return {};
   const std::string& digits = parts[0];
   if (digits.size() != 8 && (digits.size() != 6 || order != "ymd")) return {};

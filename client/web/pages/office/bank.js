@@ -18,6 +18,7 @@ const fieldNames = () => ({
   amount: t('Amount'),
   credit: t('Money in'),
   debit: t('Money out'),
+  fee: t('Fee'),
   sign: t('Credit or debit mark'),
   currency: t('Currency'),
   name: t('Name'),

@@ -107,6 +107,7 @@ TEST_CASE("bank: CSV files need no mapping") {
         "Date,Memo,Amount\n\"Dec 1, 2026\",a,\"$1,200.00\"\n\"Dec 2, 2026\",b,($5.50)\nTotal,,1194.50\n",
         "Nap\tKözlemény\tÖsszeg\n2026.12.01.\talma\t1'200.00\n2026.12.02.\tdió\t5.50-\n",
         "Amount,Completed Date,State\n1200,2026-12-01 09:30:00,COMPLETED\n7,,PENDING\n-5.5,2026-12-02T10:00Z,COMPLETED",
+        "Date,Amount,Fee,X\n1.12.2026,1200,0,Posted\n2.12.2026,-5,0.50,Posted\n2.12.2026,7,0,Pending\n",
         "01-Dec-26,rent,,1200.00\n02-Dec-26,fee,5.50,\n"}) {
     CAPTURE(csv);
     CHECK(outline(csv) == "12-01 1200.00, 12-02 -5.50, ?");
@@ -130,6 +131,8 @@ TEST_CASE("bank: a file that cannot be read completely is refused") {
   for (const std::string row : {"2026-02-30,1,a", "2026-12-01,1e3,a", "2026-12-01,1.005,a", "2026-12-01,12,50,a",
                                 "2026-12-01", "2026-12-01,99999999999999999999,a"})
     CHECK_THAT(outline("Date,Amount,Text\n2026-12-01,1.00,a\n" + row), Catch::StartsWith("row 3: "));
+  CHECK(read_statement_file("Date,Amount\n2026-12-01,\n,5\n").remarks ==
+        Texts{"skipped 2 rows without a date or an amount, starting with row 2"});
   std::string large;
   for (std::size_t i = 0; i < kMaxFileLines + 100; ++i) large += "1\n";
   CHECK_THAT(outline(large), Catch::Contains("the limit is 50000"));
