@@ -32,5 +32,5 @@ gavel_add_test(property_sign_in LABEL property LIBRARIES gavel_small_world gavel
 gavel_add_test(property_ledger LABEL property SOURCES ledger_balance.cpp LIBRARIES gavel_ledger)
 # Sales, the ledger, people, accounts and the shop together, beside a model of the real people and objects.
 file(GLOB house_sources CONFIGURE_DEPENDS house/*.cpp)
-gavel_add_test(property_house LABEL property SOURCES ${house_sources} LIBRARIES gavel_host gavel_payment)
+gavel_add_test(property_house LABEL property SOURCES ${house_sources} LIBRARIES gavel_bank_statements gavel_host gavel_payment)
 set_target_properties(property_house PROPERTIES UNITY_BUILD_BATCH_SIZE 0)

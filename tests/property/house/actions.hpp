@@ -18,6 +18,7 @@ using Actions = std::vector<Action>;
 Actions people_actions();
 Actions lot_actions();
 Actions shop_actions();
+Actions bank_actions();
 Actions billing_actions();
 Actions terms_actions();
 Actions payout_actions();

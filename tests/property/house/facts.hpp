@@ -127,6 +127,7 @@ struct Facts {
   std::map<std::string, Object> objects;  ///< By title.
   std::map<Amount, PlacedBid> bids;
   std::map<std::string, Fee> fees;  ///< By description.
+  std::string bank_rows;  ///< The transfers that staff have imported, as CSV. Each later statement repeats them.
   std::vector<AgreedTerm> terms;
   std::map<std::string, ShopOrder> orders;  ///< By payment key.
 };

@@ -111,6 +111,11 @@ TEST_CASE("the rule about people catches its injected bugs") {
   check_catches(Rule::person, sale::Mistake::ignores_merges, "cannot see", 17);
 }
 
+TEST_CASE("the rule about people catches a bank line that is booked twice") {
+  check_catches(Rule::person, sale::Mistake::forgets_bank_lines, "but their documents show", 1, true);
+  check_catches(Rule::person, sale::Mistake::books_outdated_preview, "but their documents show", 1, true);
+}
+
 TEST_CASE("the rule about objects catches its injected bugs") {
   check_catches(Rule::object, sale::Mistake::moved_lot_stays, "is both");
   check_catches(Rule::object, sale::Mistake::recall_needs_no_reply, "is both");

@@ -51,7 +51,8 @@ class Director {
          {people_actions, lot_actions, shop_actions, billing_actions, payment_actions, operator_actions})
       for (Action& action : list()) actions_.push_back(std::move(action));
     if (world.options.draws_bookkeeping)
-      for (Action& action : terms_actions()) actions_.push_back(std::move(action));
+      for (const auto list : {terms_actions, bank_actions})
+        for (Action& action : list()) actions_.push_back(std::move(action));
     if (world.options.draws_corrections)
       for (Action& action : correction_actions()) actions_.push_back(std::move(action));
     const std::set<std::string> theme = theme_of(world.options.seed);
