@@ -109,6 +109,7 @@ TEST_CASE("the rule about people catches its injected bugs") {
   check_catches(Rule::person, shop::Mistake::ignores_other_refunds, "more than they paid");
   check_catches(Rule::person, sale::Mistake::trusts_namesakes, " sees ");
   check_catches(Rule::person, sale::Mistake::ignores_merges, "cannot see", 17);
+  check_catches(Rule::person, sale::Mistake::ignores_reservations, "is in a bank file", 1, true);
 }
 
 TEST_CASE("the rule about people catches a bank line that is booked twice") {
