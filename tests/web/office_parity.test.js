@@ -18,7 +18,7 @@ const sentByTasks = {
   '/api/sales/{sale}/settle': ['sale::IssueSettlements'],
   '/api/sales/{sale}/documents': ['ledger::AskDocuments'],
   '/api/sales/{sale}/archive': ['sale::Archive', 'filing::AskUnfiled', 'filing::AttachFile'],
-  '/api/sales/{sale}/exports/{file}': ['people::AskListedPeople', 'ledger::AskTransfers'],
+  '/api/sales/{sale}/exports/{file}': ['people::AskListedPeople'],
   '/api/sales/{sale}/parties/confirm': ['sale::ConfirmParty', 'ledger::ConfirmRecipient'],
   '/api/sales/{sale}/parties/review': ['ledger::AskRecipients'],
   '/api/sales/{sale}/moves': ['handover::AskMoves'],

@@ -23,6 +23,7 @@ Actions billing_actions();
 Actions terms_actions();
 Actions payout_actions();
 Actions payment_actions();
+Actions balance_actions();
 Actions operator_actions();
 Actions correction_actions();
 

@@ -25,7 +25,8 @@ struct Human {
   std::set<sale::Rate> standing_rates = {};  ///< Each standing commission that they have had.
   /// By sale, or "" for the shop: what they paid for invoices by bank, less what they got back.
   std::map<std::string, Amount> paid = {};
-  Amount paid_out = 0;  ///< What they received for settlements, less what they returned.
+  Amount paid_out = 0;       ///< What they received for settlements, less what they returned.
+  bool pools_sales = false;  ///< Staff have moved their money between sales, so one sale can refund what another got.
 };
 
 /// One way in which the house knows a human: an account, a customer record, or a name that was typed in one sale.

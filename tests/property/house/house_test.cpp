@@ -117,6 +117,12 @@ TEST_CASE("the rule about people catches a bank line that is booked twice") {
   check_catches(Rule::person, sale::Mistake::books_outdated_preview, "but their documents show", 1, true);
 }
 
+TEST_CASE("the checks of the cashier, reversals and offsets catch their injected bugs") {
+  check_catches(Rule::person, sale::Mistake::cashier_misses_sales, "the cashier misses", 1, true);
+  check_catches(Rule::person, sale::Mistake::names_span_sales, "pays the debt of", 1, true);
+  check_catches(Rule::balance, sale::Mistake::reversal_keeps_offsets, "asks for more than its total", 1, true);
+}
+
 TEST_CASE("the rule about objects catches its injected bugs") {
   check_catches(Rule::object, sale::Mistake::moved_lot_stays, "is both");
   check_catches(Rule::object, sale::Mistake::recall_needs_no_reply, "is both");

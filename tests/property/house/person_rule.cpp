@@ -98,6 +98,8 @@ void check_money(World& world, const Papers& papers, const std::vector<payment::
   if (booked != real)
     world.violated(Rule::person, "the house has " + euros(real) + " from " + human.name +
                                      ", but their documents show " + euros(booked));
+  if (human.pools_sales)
+    for (const auto& [place, amount] : std::exchange(paid, {})) paid[""] += amount;
   for (const auto& [place, amount] : paid)
     if (amount < 0) world.violated(Rule::person, human.name + " got back " + euros(-amount) + " more than they paid");
 }

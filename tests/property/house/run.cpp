@@ -57,6 +57,8 @@ class Director {
       for (Action& action : correction_actions()) actions_.push_back(std::move(action));
     if (world.options.draws_bookkeeping && has(world.options.level, Feature::payout_runs))
       for (Action& action : payout_actions()) actions_.push_back(std::move(action));
+    if (world.options.draws_bookkeeping && has(world.options.level, Feature::customer_balances))
+      for (Action& action : balance_actions()) actions_.push_back(std::move(action));
     const std::set<std::string> theme = theme_of(world.options.seed);
     for (const Action& action : actions_) {
       world.saw(action.name, false);
