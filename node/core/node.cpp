@@ -325,6 +325,8 @@ std::string Node::leaderless(Now now) const {
 
 wire::ClientList Node::clients(Now now) const { return parts_->gateway.list(now); }
 
+gateway::Guard& Node::guard() { return parts_->gateway.guard(); }
+
 std::string Node::overfull() const {
   for (const auto& [group, hosted] : parts_->replicas.all())
     if (const char* queue = hosted.replica->overfull(); queue && *queue) return "group " + print(group) + ": " + queue;

@@ -26,6 +26,9 @@ namespace gavel {
 class AuctionService;
 class DirectoryService;
 }  // namespace gavel
+namespace gavel::gateway {
+class Guard;
+}
 
 namespace gavel::host {
 
@@ -98,6 +101,8 @@ class Node {
 
   // ---- for status, tests and checkers
   const NodeSetup& setup() const;
+  /// Lets a test check a request without carrying it out.
+  gateway::Guard& guard();
   /// The groups that live here, observed ones included, ascending.
   std::vector<GroupId> groups() const;
   /// Null if the group does not live here. Not to be kept across events.

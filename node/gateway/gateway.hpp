@@ -72,6 +72,7 @@ class Gateway {
   /// Lets operators correct this clock.
   void attach(host::ClusterClock& clock) { operations_.attach(clock); }
 
+  Guard& guard() { return guard_; }
   /// Whom it serves.
   wire::ClientList list(Now now) const;
   /// The directory wants this node drained.
