@@ -1,9 +1,6 @@
 #include "node/access/permissions.hpp"
 
 #include "common/wire/client_messages.hpp"
-#include "common/wire/people/messages.hpp"
-#include "common/wire/sale/messages.hpp"
-#include "node/access/cashier.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel::access {
@@ -65,26 +62,6 @@ Result<void> lacking(Role least, const Sender& sender, const directory::HouseRul
 }
 
 }  // namespace
-
-std::string limit_clerk(Bytes& message) {
-  if (auto why = limit_cashier(message); !why.empty()) return why;
-  if (wire::claimed_kind(message) == sale::EnterResults::kKind) {
-    auto command = wire::decode_any<sale::Command>(message);
-    if (!command) return "malformed message";
-    std::get<sale::EnterResults>(*command).by_clerk = true;
-    message = wire::encode_any(*command);
-  }
-  if (wire::claimed_kind(message) == people::PutPeople::kKind) {
-    auto command = wire::decode_any<people::Command>(message);
-    if (!command) return "malformed message";
-    std::get<people::PutPeople>(*command).keeps_emails = true;
-    message = wire::encode_any(*command);
-  }
-  if (wire::claimed_kind(message) != sale::Intervene::kKind) return {};
-  const auto command = wire::decode_any<sale::Command>(message);
-  if (!command || std::get<sale::Intervene>(*command).action <= sale::Action::resume) return {};
-  return "a clerk can only pause and resume lots. Ask an admin to end, withdraw, reopen or offer a lot";
-}
 
 Error denial_of(const Permission& permission, const Sender& sender, const directory::HouseRules& rules) {
   const auto allowed = lacking(permission.role, sender, rules);

@@ -37,10 +37,6 @@ struct Sender {
   bool needs_account = false;  ///< even where names are free
 };
 
-/// Restricts a clerk's command. A clerk may pause and resume, but nothing else that sale::Intervene can do, and may add
-/// an e-mail address but not change one. Returns why the command is refused, or an empty string.
-std::string limit_clerk(Bytes& message);
-
 /// Why that sender may not, and who may; empty if they may.
 std::string objection_to(const Permission& permission, const Sender& sender, const directory::HouseRules& rules);
 /// The same, with the code of the refusal.

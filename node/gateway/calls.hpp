@@ -12,6 +12,7 @@
 #include "common/base/time.hpp"
 #include "common/order/events.hpp"
 #include "common/wire/client_messages.hpp"
+#include "node/gateway/request_ids.hpp"
 
 namespace gavel::gateway {
 
@@ -91,7 +92,7 @@ class Calls {
   Link& chain_of(const Command& command);
 
   // A submission's id ends in its place, so that finding it costs nothing; the rest tells it from those before it.
-  std::uint64_t last_ = 0;
+  RequestIds<Requester::calls> ids_;
   std::vector<UnderWay> places_;
   std::vector<std::size_t> free_;
   std::uint64_t seed_;

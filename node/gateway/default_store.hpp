@@ -7,12 +7,10 @@
 #include <utility>
 
 #include "node/gateway/gathered.hpp"
+#include "node/gateway/request_ids.hpp"
 #include "node/host/placement.hpp"
 
 namespace gavel::gateway {
-
-/// No call, login check or proposal of the host has this ID, so the reply is dropped.
-inline constexpr order::SubmitId kUnansweredProposal{std::uint64_t{1} << 61U};
 
 class DefaultStore {
  public:

@@ -3,21 +3,10 @@
 #include <sodium.h>
 
 #include <algorithm>
-#include <limits>
 #include <utility>
 
 #include "common/wire/file_messages.hpp"
-#include "common/wire/ledger/files.hpp"
-#include "common/wire/ledger/transfers.hpp"
-#include "common/wire/sale/messages.hpp"
-#include "node/access/cashier.hpp"
-#include "node/access/link_access.hpp"
-#include "node/access/people_access.hpp"
-#include "node/access/recent_login.hpp"
-#include "node/access/sale_attribution.hpp"
 #include "node/gateway/calls.hpp"
-#include "node/gateway/last_admin.hpp"
-#include "node/gateway/older_clients.hpp"
 #include "node/host/node_setup.hpp"
 
 namespace gavel::gateway {
@@ -47,37 +36,6 @@ std::size_t weight_of(std::size_t bytes) { return 1 + bytes / 1024; }
 std::size_t weight_of(const wire::Call& call) {
   const bool is_piece = call.kind == wire::CallKind::local && wire::claimed_kind(call.body) == files::PutPiece::kKind;
   return is_piece ? 1 : weight_of(call.body.size());
-}
-
-/// The gateway needs the state of a sale to complete these commands.
-bool depends_on_sale(std::uint64_t kind, BytesView body) {
-  return kind == sale::PutLot::kKind || kind == sale::Import::kKind || kind == sale::SetTerms::kKind ||
-         kind == sale::IssueInvoices::kKind || wire::claims_to_be<chat::Command>(body);
-}
-
-/// Returns 0 if the bidder is not registered. A request for no notices is the cheapest one that returns the paddle.
-sale::Paddle paddle_in(const host::ServiceMachine& machine, const std::string& bidder, bool logged_in) {
-  const sale::Question question = sale::AskNotices{bidder, std::numeric_limits<std::uint64_t>::max(), logged_in};
-  const auto answer = wire::decode_any<sale::Answer>(machine.query(wire::encode_any(question)));
-  const auto* notices = answer ? std::get_if<sale::Notices>(&*answer) : nullptr;
-  return notices ? notices->paddle : 0;
-}
-
-/// Refuses a command as its sale would, for a reason that only the gateway knows.
-wire::Answer sale_refusal(const wire::Call& call, RefusalCode code, std::string why) {
-  wire::Answer answer = declined(call, wire::AnswerStatus::ok, {});
-  answer.body = wire::encode_any(sale::Reply(with_code(code, sale::Done{sale::Verdict::refused, std::move(why), {}})));
-  return answer;
-}
-
-/// Tells the sale who asks, so that it can leave out what this client may not see or cannot decode.
-void wrap_sale_question(Client& client, std::uint64_t kind, Bytes& body, bool house, bool clerk, bool has_sale_day) {
-  // Only `gavel audit` asks for a lot's bids directly after its story.
-  if (kind != sale::AskBids::kKind) client.last_kind = kind;  // A retry of AskBids still follows the story.
-  const bool follows_story = client.last_kind == sale::AskStory::kKind;
-  const bool is_older = client.level < 3 || (has_sale_day && !has(client.level, Feature::sale_day));
-  const bool released_audit = is_older && !client.for_visitors && follows_story && kind == sale::AskBids::kKind;
-  body = wire::encode_any(sale::Question(sale::Query{std::move(body), client.level, house, released_audit, clerk}));
 }
 
 }  // namespace
@@ -228,130 +186,6 @@ std::optional<wire::Answer> Guard::check(TimePoint at, Client& client, std::uint
   actor_ = actor_of(row, sender_of(client), client.log_in);
   const Error denial = access::denial_of(row.permission, sender_of(client), {});
   return forbid(client, call, denial.refusal, denial.message);
-}
-
-std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& call, host::NodeEffects& effects) {
-  actor_.reset();
-  if (auto refusal = charge(now.at, client, call)) return refusal;
-  if (auto refusal = check_draft(now, client, call, effects)) return refusal;
-
-  if (call.kind == wire::CallKind::open && client.visitor && client.log_in) {  // a token costs nothing to make up
-    const auto [session, doubt] = log_ins_.find(now, *client.log_in, effects);
-    if (!doubt.empty()) return wait(call, doubt);
-    if (!session)
-      return forbid(client, call, "no_session"_code, "a command needs " + std::string(wire::kLacksLogIn), true);
-  }
-  // These say nothing to a service. An empty question shows whether a group orders.
-  if (call.kind == wire::CallKind::open || call.kind == wire::CallKind::mark || call.body.empty()) return {};
-  const std::uint64_t kind = wire::claimed_kind(call.body).value_or(0);
-  if (kind == directory::AskArchives::kKind) return check_archives_query(now, client, call, effects);
-  if (kind == directory::AskSales::kKind) return check_sales_query(now, client, call, effects);
-  if (const auto* metadata = call.group == kDirectoryGroup ? placement_.directory() : nullptr)
-    if (auto known = standing_for(metadata->state(), replicas_.find(call.group)->replica->commit(), client.level, call))
-      return known;
-  const requests::Row& row = requests::row_of(kind);
-  const auto& permission = row.permission;
-  const bool asks_sale = wire::claims_to_be<sale::Question>(call.body);
-  const bool is_shared_read = client.for_visitors && !client.visitor;
-  const bool by_rules = permission.depends_on_rules() || access::Attribution::depends_on_log_in(call.body) ||
-                        (asks_sale && !is_shared_read);
-  if (by_rules && !knows_rules(now.at)) return wait(call, "this node has not received the cluster settings yet");
-  // The desk asks the table about that account, but by the house rules alone.
-  if (row.subject.type == requests::Subject::Type::caller && permission.role != access::Role::house &&
-      (!client.visitor || permission.role == access::Role::guest))
-    return {};
-
-  static const DirectoryState kNoDirectory;
-  const auto* directory = placement_.directory();
-  const DirectoryState& state = directory ? directory->state() : kNoDirectory;
-  const bool for_managers = permission.role == access::Role::managers || permission.role == access::Role::staff;
-  auto sender = sender_of(client);
-  sender.needs_account = sender.needs_account || access::is_own_person_message(kind);
-  if (!sender.owns && !setup_.key_required && !client.visitor &&
-      (for_managers || permission.role == access::Role::owners))
-    sender.owns = setup_.client_is_local && setup_.client_is_local();
-  if (client.log_in &&
-      ((by_rules && (state.rules.accounts_required || sender.needs_account)) || (for_managers && !sender.owns))) {
-    const auto [session, doubt] = log_ins_.find(now, *client.log_in, effects);
-    if (!doubt.empty()) return wait(call, doubt);
-    sender.log_in = session;
-  }
-  const bool lacks_log_in = permission.depends_on_rules() && sender.needs_account && !sender.log_in;
-  const Error denial = access::denial_of(permission, sender, state.rules);
-  if (auto refusal = forbid(client, call, denial.refusal, denial.message, lacks_log_in)) return refusal;
-  if (sender.log_in && sender.log_in->profile.clerk)
-    if (auto refusal = forbid(client, call, "admin_required"_code, access::limit_clerk(call.body))) return refusal;
-  actor_ = actor_of(row, sender, client.log_in);
-  if (deletes_person(kind))
-    if (auto refusal = refuse_deleting_last_admin(replicas_, state, call, sender.log_in ? sender.log_in->account : ""))
-      return refusal;
-  access::hash_link_secrets(call.body);
-  client.uploads = kind == files::PutPiece::kKind;
-  if ((kind == sale::Pay::kKind || kind == filing::PayByLink::kKind || kind == ledger::PayOwnInvoice::kKind) &&
-      !setup_.takes_payments)
-    return forbid(client, call, "no_payment_service"_code,
-                  "this cluster has no payment service. Pay by bank transfer or in cash");
-  if (!by_rules && !asks_sale) return {};
-  if (kind == sale::EditLots::kKind && !is_draft(call.group))
-    return sale_refusal(call, "sale_published"_code,
-                        "cannot delete or renumber lots: the sale is published. Withdraw a lot instead");
-  if (kind == sale::SetCurrency::kKind && !is_draft(call.group))
-    return sale_refusal(call, "sale_published"_code,
-                        "cannot change the currency: the sale is published. Create a new sale instead");
-  if (kind == directory::AddSale::kKind && setup_.draw_secret)
-    access::give_secret(call.body, setup_.draw_secret(), setup_.sign);
-  // Rooms of the first release know nobody who is of the house.
-  const bool moderates = client.is_operator && !client.visitor && directory &&
-                         replicas_.find(kDirectoryGroup)->replica->level() > kFirstLevel;
-  access::Author author{sender.log_in, client.key, moderates};
-  if (depends_on_sale(kind, call.body) && sale_of(state, call.group) &&
-      placement_.reach(now, call.group, effects) == host::Placement::Reach::here) {
-    const auto& hosted = *replicas_.find(call.group);
-    if (!hosted.serves())
-      return wait(call, "this node has not received the sale's state yet. Check the sale's quorum with gavel health");
-    if (hosted.replica->level() >= 3) access::complete_for_level_3(call.body, client.level, state.rules);
-    author.name_in_room = [&machine = hosted.machine(), log_in = sender.log_in](const chat::Speaker& who) {
-      // An alias does not count if the sale has a bidder of that name, because the room would show that paddle.
-      auto account = log_in ? std::optional(*log_in) : std::nullopt;
-      if (account && !account->profile.alias.empty() && paddle_in(machine, account->profile.alias, false) != 0)
-        account->profile.alias.clear();
-      return access::name_in_sale(who, account ? &*account : nullptr, paddle_in(machine, who.name, log_in != nullptr),
-                                  machine.terms());
-    };
-  }
-  if (auto refusal = forbid(client, call, "sender_not_allowed"_code,
-                            attribution_.attribute(kind, call.body, call.group, author, state)))
-    return refusal;
-  const auto target_has = [&](Feature feature) {
-    const auto* hosted = replicas_.find(call.group);
-    if (hosted == nullptr) hosted = replicas_.find(kDirectoryGroup);
-    return hosted != nullptr && has(hosted->replica->level(), feature);
-  };
-  if (sender.log_in && sender.log_in->profile.clerk && (kind == sale::Bid::kKind || kind == sale::Desk::kKind) &&
-      target_has(Feature::party_ids))
-    access::mark_as_clerks(call.body);
-  if (row.group == requests::Group::ledger)
-    access::name_cashier(call.body,
-                         sender.log_in && target_has(Feature::customer_balances) ? sender.log_in->account : "");
-  if (kind == sale::Import::kKind && client.visitor && !has(client.level, Feature::lot_handover) &&
-      target_has(Feature::lot_handover))
-    access::mark_if_copy(call.body);
-  if (access::names_party(kind)) {
-    auto identified = parties_.identify(now, call, sender.log_in, effects);
-    if (identified.pending) return wait(call, "this node is still looking up the accounts and people that you named");
-    if (identified.is_forbidden) return forbid(client, call, "admin_required"_code, std::move(identified.objection));
-    if (!identified.objection.empty())
-      return declined(call, wire::AnswerStatus::malformed, std::move(identified.objection));
-  }
-  if (sender.log_in && access::changes_own_account(kind) && !access::is_recent(*sender.log_in, now.wall))
-    return forbid(client, call, "recent_login_required"_code, access::limit_old_login(call.body));
-  if (asks_sale)
-    wrap_sale_question(client, kind, call.body,
-                       access::objection_to({access::Role::house, {}}, sender, state.rules).empty(),
-                       sender.log_in && sender.log_in->profile.clerk, target_has(Feature::sale_day));
-  if (asks_sale && sender.log_in && row.subject.type == requests::Subject::Type::name)
-    return add_account_if_archived(now, sender.log_in->account, call, effects);
-  return {};
 }
 
 }  // namespace gavel::gateway

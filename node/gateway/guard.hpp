@@ -7,7 +7,8 @@
 #include <map>
 #include <optional>
 
-#include "node/access/attribution.hpp"
+#include "node/access/name_matcher.hpp"
+#include "node/access/permissions.hpp"
 #include "node/gateway/clients.hpp"
 #include "node/gateway/log_ins.hpp"
 #include "node/gateway/party_lookups.hpp"
@@ -64,6 +65,8 @@ class Guard {
   void run(Now now, const Clients& clients, host::NodeEffects& effects);
 
  private:
+  class Admission;  ///< The steps that one call passes (guard_admission.cpp).
+
   static constexpr Duration kRound = 20s;
 
   access::Sender sender_of(const Client& client) const;
@@ -102,7 +105,7 @@ class Guard {
   LogIns& log_ins_;
   PartyLookups& parties_;
   host::Counters& counters_;
-  access::Attribution attribution_;
+  access::NameMatcher names_;
   std::map<Bytes, Allowances> keys_;  ///< Those of the last round, including visitors and addresses.
   std::optional<Actor> actor_;
   bool knows_rules_ = false;

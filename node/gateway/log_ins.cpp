@@ -77,9 +77,9 @@ LogIns::Found LogIns::find_here(Now now, const host::Hosted& hosted, const shop:
                                    : known.session->until + (kStay - customers::kIdle) > now.wall;
   if (!heard_of_lately && now.at >= known.kept_alive + kStay) {
     known.kept_alive = now.at;
-    gathered_.add(
-        hosted.group,
-        {next_id(), {wire::RequestKind::proposal, {}, {}, wire::encode_any(customers::Command(customers::Stay{by}))}});
+    gathered_.add(hosted.group,
+                  {ids_.next(),
+                   {wire::RequestKind::proposal, {}, {}, wire::encode_any(customers::Command(customers::Stay{by}))}});
   }
   return {&*known.session};
 }
@@ -87,7 +87,7 @@ LogIns::Found LogIns::find_here(Now now, const host::Hosted& hosted, const shop:
 /// The node that is asked keeps the session alive.
 LogIns::Found LogIns::find_elsewhere(Now now, GroupId group, const shop::Caller& by, Known& known) {
   if (known.asked == kNever && now.at >= known.said + kBelieved / 2 && passing_.has_room()) {
-    const auto id = next_id();
+    const auto id = ids_.next();
     known.asked = now.at;
     questions_[id] = {by.session, now.at};
     passing_.take(now.at, id, {0, group, wire::CallKind::query, {}, {}, question_about(by)}, {});
@@ -117,8 +117,5 @@ bool LogIns::on_answer(const wire::Answer& answer) {
 void LogIns::forget_idle(TimePoint at) {
   std::erase_if(known_, [&](const auto& each) { return at > each.second.used + kStay; });
 }
-
-/// Calls have lower numbers, and the host's proposals a higher bit.
-order::SubmitId LogIns::next_id() { return {std::uint64_t{1} << 62U | ++last_id_}; }
 
 }  // namespace gavel::gateway

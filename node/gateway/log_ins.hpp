@@ -10,6 +10,7 @@
 #include "common/wire/shop/customers.hpp"
 #include "node/gateway/gathered.hpp"
 #include "node/gateway/passing.hpp"
+#include "node/gateway/request_ids.hpp"
 
 namespace gavel::gateway {
 
@@ -64,7 +65,6 @@ class LogIns {
   };
   Found find_here(Now now, const host::Hosted& hosted, const shop::Caller& by, Known& known);
   Found find_elsewhere(Now now, GroupId group, const shop::Caller& by, Known& known);
-  order::SubmitId next_id();
 
   host::Replicas& replicas_;
   host::Placement& placement_;
@@ -76,7 +76,7 @@ class LogIns {
     TimePoint at;
   };
   std::map<order::SubmitId, Question> questions_;
-  std::uint64_t last_id_ = 0;
+  RequestIds<Requester::logins> ids_;
 };
 
 }  // namespace gavel::gateway

@@ -73,7 +73,7 @@ std::optional<Bytes> PartyLookups::read(Now now, GroupId group, const Bytes& que
     return response.empty() ? std::nullopt : std::optional(std::move(response));
   }
   if (waiting_.size() > kMostCommands) return {};
-  const order::SubmitId id{kIdBit | ++last_id_};
+  const order::SubmitId id = ids_.next();
   if (hosted != nullptr && hosted->replica->accepts_requests())
     gathered_.add(group, {id, {wire::RequestKind::query, {}, {}, question}});
   else if (reach == host::Placement::Reach::elsewhere && passing_.has_room())
@@ -85,7 +85,7 @@ std::optional<Bytes> PartyLookups::read(Now now, GroupId group, const Bytes& que
 }
 
 bool PartyLookups::on_answer(order::SubmitId id, const wire::Answer& answer) {
-  if (id.value / kIdBit != 1) return false;
+  if (!ids_.contains(id)) return false;
   for (auto& [command, waiting] : waiting_) {
     const auto query = std::ranges::find(waiting.queries, id, [](const auto& entry) { return entry.second.id; });
     if (query == waiting.queries.end()) continue;

@@ -9,6 +9,7 @@
 #include "node/access/party_attribution.hpp"
 #include "node/gateway/gathered.hpp"
 #include "node/gateway/passing.hpp"
+#include "node/gateway/request_ids.hpp"
 
 namespace gavel::gateway {
 
@@ -28,8 +29,6 @@ class PartyLookups {
  private:
   static constexpr std::size_t kMostCommands = 1'024;
   static constexpr Duration kKept = 5s;
-  /// Calls have lower IDs, and LogIns and the host use higher bits.
-  static constexpr std::uint64_t kIdBit = std::uint64_t{1} << 59U;
 
   struct Query {
     order::SubmitId id = {};
@@ -53,7 +52,7 @@ class PartyLookups {
   Gathered& gathered_;
   /// By session and request number, so that no command uses a response that is older than itself.
   std::map<std::tuple<GroupId, SessionId, RequestNumber>, Waiting> waiting_;
-  std::uint64_t last_id_ = 0;
+  RequestIds<Requester::party_lookups> ids_;
 };
 
 }  // namespace gavel::gateway

@@ -104,7 +104,7 @@ std::optional<wire::Answer> SaleLists::find_own(Now now, const Client& client, W
 void SaleLists::wait_for_barrier(TimePoint at, GroupId group, std::uint64_t request) {
   order::SubmitId& id = unsent_[group];
   if (!barriers_.contains(id)) {
-    id = {kIdBit | ++last_id_};
+    id = barrier_ids_.next();
     barriers_[id] = {group, at};
     gathered_.add(group, {id, {wire::RequestKind::query, {}, {}, {}}});
   }

@@ -12,6 +12,7 @@
 #include "node/gateway/calls.hpp"
 #include "node/gateway/gathered.hpp"
 #include "node/gateway/guard.hpp"
+#include "node/gateway/request_ids.hpp"
 
 namespace gavel::gateway {
 
@@ -32,7 +33,7 @@ class SaleLists {
     Waiter waiter;
     wire::Answer response;
   };
-  static bool is_barrier(order::SubmitId id) { return id.value / kIdBit == 1; }
+  static bool is_barrier(order::SubmitId id) { return RequestIds<Requester::sale_lists>::contains(id); }
   std::vector<Finished> on_barrier(order::SubmitId id, bool passed);
   /// Gives up on slow barriers. Their sales stay in the responses.
   std::vector<Finished> run(TimePoint at);
@@ -40,8 +41,6 @@ class SaleLists {
  private:
   static constexpr std::size_t kMaxWaiting = 1'024;
   static constexpr Duration kTimeout = 1s;
-  /// Calls have lower IDs, and the gateway's other queries use higher bits.
-  static constexpr std::uint64_t kIdBit = std::uint64_t{1} << 58U;
 
   struct Waiting {
     Waiter waiter = {};
@@ -81,6 +80,7 @@ class SaleLists {
   std::map<order::SubmitId, Barrier> barriers_;
   std::map<GroupId, order::SubmitId> unsent_;
   std::uint64_t last_id_ = 0;
+  RequestIds<Requester::sale_lists> barrier_ids_;
 };
 
 }  // namespace gavel::gateway

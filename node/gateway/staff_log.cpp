@@ -12,9 +12,6 @@
 namespace gavel::gateway {
 namespace {
 
-/// Above the IDs of calls, and apart from those of LogIns.
-constexpr std::uint64_t kEntryIds = std::uint64_t{3} << 61U;
-
 bool is_success(const wire::Answer& response, std::uint64_t reply_kind) {
   if (response.status != wire::AnswerStatus::ok || wire::claimed_kind(response.body) != reply_kind) return false;
   if (reply_kind != sale::BidReply::kKind) return wire::refusal_code_in(response.body).empty();
@@ -125,7 +122,7 @@ void StaffLog::settle(order::SubmitId id, const wire::Answer& response) {
 }
 
 void StaffLog::add(Bytes command) {
-  if (unconfirmed_.size() < kMostUnconfirmed) unconfirmed_[{kEntryIds | ++last_id_}] = {std::move(command)};
+  if (unconfirmed_.size() < kMostUnconfirmed) unconfirmed_[ids_.next()] = {std::move(command)};
 }
 
 bool StaffLog::is_passed_entry(const wire::Call& call) {
@@ -151,7 +148,7 @@ void StaffLog::run(Now now, host::NodeEffects& effects) {
       continue;
     }
     // Each attempt has its own ID, because the previous attempt may still be in flight.
-    const order::SubmitId id{kEntryIds | ++last_id_};
+    const order::SubmitId id = ids_.next();
     const Bytes& command = entry->second.command;
     if (passes)
       passing_.take(now.at, id, {0, *group, wire::CallKind::query, {}, {}, command}, {});

@@ -13,6 +13,7 @@
 #include "node/gateway/gathered.hpp"
 #include "node/gateway/log_ins.hpp"
 #include "node/gateway/passing.hpp"
+#include "node/gateway/request_ids.hpp"
 
 namespace gavel::gateway {
 
@@ -82,7 +83,7 @@ class StaffLog {
   std::uint64_t last_request_ = 0;
   std::map<order::SubmitId, Entry> expected_;  ///< `Calls` bounds their number.
   std::map<order::SubmitId, Unconfirmed> unconfirmed_;
-  std::uint64_t last_id_ = 0;
+  RequestIds<Requester::staff_log> ids_;
 };
 
 }  // namespace gavel::gateway

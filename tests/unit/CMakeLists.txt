@@ -39,7 +39,7 @@ gavel_add_test(unit_catalogue LABEL unit
 gavel_find_tests(sale_tests sale)
 gavel_add_test(unit_sale LABEL unit
                SOURCES ${sale_tests}
-               LIBRARIES gavel_ledger gavel_shop gavel_sale_service gavel_directory gavel_books gavel_print xlsxwriter)
+               LIBRARIES gavel_host gavel_books gavel_print xlsxwriter)
 gavel_add_test(unit_files LABEL unit LIBRARIES gavel_file_store gavel_store gavel_small_world
                SOURCES node/files/files_store_test.cpp ../property/archive_model.cpp ../property/files_gateway_test.cpp)
 gavel_add_test(unit_domains LABEL unit LIBRARIES gavel_small_world gavel_remote

@@ -1,8 +1,7 @@
 #include "tests/property/house/client.hpp"
 
 #include "node/access/party_attribution.hpp"
-#include "node/access/people_access.hpp"
-#include "node/access/sale_attribution.hpp"
+#include "node/access/sale_rules.hpp"
 
 namespace gavel::house {
 namespace {

@@ -1,8 +1,7 @@
 // Transfers, their reversals, offsets, and the cashier's view of a buyer. The model of the whole house has several
 // sales.
 #include "common/wire/services/refusals.hpp"
-#include "node/access/cashier.hpp"
-#include "node/access/sale_attribution.hpp"
+#include "node/access/ledger_rules.hpp"
 #include "tests/unit/node/ledger/parties_driver.hpp"
 
 namespace gavel::sale::transfers_test {
@@ -190,10 +189,8 @@ TEST_CASE("only its buyer can pay an invoice of an archived sale by card") {
   room.bill_and_settle();
   room.done(Archive{true});
   const auto pay_as = [&room](const std::string& account) {
-    customers::SessionNow login;
-    login.account = account;
     Bytes body = wire::encode_as<ledger::TransferCommand>(ledger::PayOwnInvoice{"dora", "winter-0003"});
-    access::attribute_in_sale(body, &login, {});
+    access::name_payer(body, account);
     return wire::refusal_code_in(room.to_ledger(body));
   };
   CHECK(pay_as("otto") == "unknown_document");

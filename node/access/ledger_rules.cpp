@@ -1,19 +1,20 @@
-#include "node/access/cashier.hpp"
+#include "node/access/ledger_rules.hpp"
 
+#include <variant>
+
+#include "common/sale/proof.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/bank.hpp"
+#include "common/wire/ledger/files.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
 #include "common/wire/ledger/payouts.hpp"
 #include "common/wire/ledger/transfers.hpp"
-#include "common/wire/sale/messages.hpp"
+#include "node/access/people_rules.hpp"
+#include "node/access/rules.hpp"
 
 namespace gavel::access {
 namespace {
-
-const char* cashiers_limit(const sale::IssueInvoices& issue) {
-  return issue.bidder.empty() || issue.reissue ? "invoice one buyer at a time, and cannot reissue invoices" : nullptr;
-}
 
 const char* cashiers_limit(const ledger::RecordPayment& payment) {
   const bool is_plain = !payment.refund && !payment.allow_excess && !payment.force && payment.date == WallTime{};
@@ -48,6 +49,24 @@ std::string limit_cashiers(Bytes& body) {
   return {};
 }
 
+/// A cashier may take money, but may not reduce a debt or pay anything out.
+std::string limit_cashier(const Request& request) {
+  switch (request.kind) {
+    case ledger::RecordPayment::kKind:
+      return limit_cashiers<ledger::RecordPayment, ledger::Command>(request.body);
+    case ledger::RecordTransfer::kKind:
+      return limit_cashiers<ledger::RecordTransfer, ledger::TransferCommand>(request.body);
+    case ledger::AddExtra::kKind:
+      return limit_cashiers<ledger::AddExtra, ledger::OfficeCommand>(request.body);
+    case ledger::RemoveExtra::kKind:
+      return limit_cashiers<ledger::RemoveExtra, ledger::OfficeCommand>(request.body);
+    case ledger::MarkLots::kKind:
+      return limit_cashiers<ledger::MarkLots, ledger::OfficeCommand>(request.body);
+    default:
+      return {};
+  }
+}
+
 template <class Message, class Family>
 void name_cashier_in(Bytes& body, const std::string& account) {
   const wire::Decoded<Family> command(body);
@@ -57,7 +76,33 @@ void name_cashier_in(Bytes& body, const std::string& account) {
   body = wire::encode_as<Family>(*message);
 }
 
+template <class Family, class Message>
+void hash_payment_token(Bytes& body) {
+  auto message = wire::decode_any<Family>(body);
+  if (!message) return;
+  std::string& token = std::get<Message>(*message).token;
+  token = sale::hash_of(token);
+  body = wire::encode_any(*message);
+}
+
+Ruling check_ledger_request(const Request& request) {
+  hash_link_secrets(request.body);
+  if (request.kind != filing::PayByLink::kKind && request.kind != ledger::PayOwnInvoice::kKind) return {};
+  return require_payment_service(request);
+}
+
+Ruling attribute_ledger_request(const Request& request) {
+  const auto* log_in = request.log_in;
+  if (is_own_person_message(request.kind))
+    return forbid_if("sender_not_allowed"_code, attribute_to_account(request.kind, request.body, log_in));
+  if (log_in && request.kind == ledger::PayOwnInvoice::kKind) name_payer(request.body, log_in->account);
+  name_cashier(request.body, log_in && request.node.target_has(Feature::customer_balances) ? log_in->account : "");
+  return {};
+}
+
 }  // namespace
+
+const ServiceRules kLedgerRules{limit_cashier, check_ledger_request, attribute_ledger_request};
 
 void name_cashier(Bytes& message, const std::string& account) {
   switch (wire::claimed_kind(message).value_or(0)) {
@@ -78,23 +123,16 @@ void name_cashier(Bytes& message, const std::string& account) {
   }
 }
 
-std::string limit_cashier(Bytes& message) {
-  switch (wire::claimed_kind(message).value_or(0)) {
-    case sale::IssueInvoices::kKind:
-      return limit_cashiers<sale::IssueInvoices, sale::Command>(message);
-    case ledger::RecordPayment::kKind:
-      return limit_cashiers<ledger::RecordPayment, ledger::Command>(message);
-    case ledger::RecordTransfer::kKind:
-      return limit_cashiers<ledger::RecordTransfer, ledger::TransferCommand>(message);
-    case ledger::AddExtra::kKind:
-      return limit_cashiers<ledger::AddExtra, ledger::OfficeCommand>(message);
-    case ledger::RemoveExtra::kKind:
-      return limit_cashiers<ledger::RemoveExtra, ledger::OfficeCommand>(message);
-    case ledger::MarkLots::kKind:
-      return limit_cashiers<ledger::MarkLots, ledger::OfficeCommand>(message);
-    default:
-      return {};
-  }
+void name_payer(Bytes& body, const std::string& account) {
+  const wire::Decoded<ledger::TransferCommand> command(body);
+  if (const auto* pay = command.get_if<ledger::PayOwnInvoice>())
+    body = wire::encode_as<ledger::TransferCommand>(ledger::PayOwnInvoice{account, pay->document, true});
+}
+
+void hash_link_secrets(Bytes& body) {
+  const auto kind = wire::claimed_kind(body);
+  if (kind == filing::PayByLink::kKind) hash_payment_token<filing::Command, filing::PayByLink>(body);
+  if (kind == filing::AskLinkedInvoice::kKind) hash_payment_token<filing::Question, filing::AskLinkedInvoice>(body);
 }
 
 }  // namespace gavel::access

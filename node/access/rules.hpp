@@ -1,0 +1,111 @@
+// The rules for single requests, beyond the role in their rows. Each service has its rules in SERVICE_rules.cpp.
+// Services trust the names that they receive, so the rules check or replace every name that stands for the sender.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "common/base/features.hpp"
+#include "node/access/name_matcher.hpp"
+#include "node/access/permissions.hpp"
+#include "node/directory/directory_state.hpp"
+
+namespace gavel::access {
+
+/// This node's replica of a sale.
+struct LocalSale {
+  bool has_state = false;
+  Level level = kFirstLevel;
+  std::function<Bytes(BytesView)> query = {};
+  std::function<Bytes()> terms = {};
+};
+
+/// What a rule can ask the node. These are functions, so that a request pays only for the facts that it needs. The
+/// target is the group that the request is sent to.
+class NodeFacts {
+ public:
+  virtual ~NodeFacts() = default;
+
+  virtual bool target_has(Feature feature) const = 0;
+  virtual bool target_is_draft() const = 0;
+  /// Starts to observe the target if necessary. Returns nothing unless it is a sale with a replica here.
+  virtual std::optional<LocalSale> target_sale() const = 0;
+  /// Returns an empty response if this node has no working replica of the accounts.
+  virtual Bytes query_accounts(BytesView question) const = 0;
+  /// Whether the sender's key makes them a moderator of every room.
+  virtual bool sender_moderates() const = 0;
+  virtual bool takes_payments() const = 0;
+  /// Returns nothing if this node cannot generate secrets.
+  virtual std::optional<Bytes> new_secret() const = 0;
+  /// Signs with the cluster key. The result is empty without one.
+  virtual Bytes sign(BytesView words) const = 0;
+};
+
+/// A request whose sender has the role that its row requires.
+struct Request {
+  std::uint64_t kind;
+  const requests::Row& row;
+  Bytes& body;  ///< Rules may rewrite it. Most leave a malformed body for the service to refuse.
+  GroupId group;
+  const customers::SessionNow* log_in;  ///< Null without a login, and if the cluster ignores the login.
+  BytesView client_key;                 ///< Empty if the client has none.
+  Level client_level;
+  bool from_visitor;
+  WallTime now;
+  const DirectoryState& metadata;
+  const NodeFacts& node;
+  NameMatcher& names;
+
+  bool has_name() const { return row.subject.name != nullptr; }
+};
+
+/// Why a request goes no further.
+struct Denial {
+  enum class Type : std::uint8_t {
+    forbidden,
+    busy,
+    reply  ///< The gateway refuses as the service would. `text` is the encoded reply.
+  };
+  Type type = Type::forbidden;
+  RefusalCode code = {};
+  std::string text = {};
+};
+/// Empty if the request passes.
+using Ruling = std::optional<Denial>;
+
+/// The request passes if `why` is empty.
+inline Ruling forbid_if(RefusalCode code, std::string why) {
+  if (why.empty()) return {};
+  return Denial{Denial::Type::forbidden, code, std::move(why)};
+}
+Ruling require_payment_service(const Request& request);
+Ruling wait_for_sale();
+
+/// The gateway calls these in order. Each may be null.
+struct ServiceRules {
+  /// Only for a clerk or a cashier. Returns why the request needs an admin, or an empty string.
+  std::string (*limit_clerk)(const Request&) = nullptr;
+  /// For every request, including public ones and those of operators.
+  Ruling (*check)(const Request&) = nullptr;
+  /// For a request whose outcome depends on the sender's account. Writes what the gateway vouches for into it.
+  Ruling (*attribute)(const Request&) = nullptr;
+};
+extern const ServiceRules kAuctionRules;
+extern const ServiceRules kDirectoryRules;
+extern const ServiceRules kLedgerRules;
+extern const ServiceRules kPeopleRules;
+extern const ServiceRules kRoomRules;
+extern const ServiceRules kSaleRules;
+
+/// The rules of the service that owns this message number.
+const ServiceRules& rules_for(std::uint64_t kind);
+
+/// Whether everybody may send this query, but its response depends on the login.
+bool depends_on_log_in(BytesView body);
+
+inline bool is_admin(const customers::SessionNow& log_in) { return log_in.profile.role == shop::AccountRole::house; }
+
+}  // namespace gavel::access

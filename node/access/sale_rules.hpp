@@ -1,0 +1,16 @@
+// The gateway's rules for sales (kSaleRules), and those of them that other code uses.
+#pragma once
+
+#include <string>
+
+#include "node/access/permissions.hpp"
+
+namespace gavel::access {
+
+/// Bidders act only in their own name, and staff in any name. Returns why the request is refused, or an empty string.
+std::string attribute_in_sale(Bytes& body, const customers::SessionNow* log_in, const directory::HouseRules& rules);
+
+/// Puts the account's person into a sale::Enrol. Returns what the account lacks for registering, if anything.
+std::string check_enrolment(Bytes& body, const customers::SessionNow* log_in);
+
+}  // namespace gavel::access

@@ -1,0 +1,40 @@
+// Allocates the IDs under which the gateway submits requests to groups. The high bits name the part of the gateway
+// that waits for the response. The IDs are not stored, and another node only echoes them.
+#pragma once
+
+#include <cstdint>
+
+#include "common/order/replica.hpp"
+#include "node/host/proposals.hpp"
+
+namespace gavel::gateway {
+
+enum class Requester : std::uint8_t {
+  calls,  ///< The requests of clients.
+  sale_lists,
+  party_lookups,
+  logins,
+  staff_log,
+  nobody  ///< The response is dropped.
+};
+
+template <Requester kRequester>
+class RequestIds {
+ public:
+  /// Returns a new ID. If `places` is a power of two, `id.value % places` is `place`, an index into a table.
+  constexpr order::SubmitId next(std::uint64_t places = 1, std::uint64_t place = 0) {
+    return {kFirst + ++count_ * places + place};
+  }
+  static constexpr bool contains(order::SubmitId id) { return id.value - kFirst < kRange; }
+
+ private:
+  static constexpr std::uint64_t kRange = std::uint64_t{1} << 60U;
+  static constexpr std::uint64_t kFirst = kRange * static_cast<std::uint64_t>(kRequester);
+  static_assert(kFirst + kRange <= host::kProposalBit, "the host's own proposals use the IDs from kProposalBit on");
+
+  std::uint64_t count_ = 0;
+};
+
+inline constexpr order::SubmitId kUnansweredProposal = RequestIds<Requester::nobody>().next();
+
+}  // namespace gavel::gateway
