@@ -38,7 +38,7 @@ GAVEL_REQUEST(customers::TakeAlias, customers::SessionNow, Group::customers, nee
               kSubject<&customers::TakeAlias::by>, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(customers::SetRights, customers::AccountNow, Group::customers, needs(Role::managers, "managing accounts"),
               kNoSubject, log_as("change_rights", request.name), secret_except("role"),
-              post("/api/accounts/rights", "Change an account's role or limit (admins only)"));
+              post("/api/accounts/rights", "Change an account's role or limit"));
 GAVEL_REQUEST(customers::WatchLot, customers::Done, Group::customers, needs(Role::guest, "using an account"),
               kSubject<&customers::WatchLot::by>, kNotLogged, kAllSecret,
               post("/api/account/watchlist/add", "Add a lot to your watchlist"));
@@ -51,21 +51,21 @@ GAVEL_REQUEST(customers::RevokeLogin, customers::LoggedOut, Group::customers, ne
 GAVEL_REQUEST(customers::SetSignInPolicy, customers::SignInPolicy, Group::customers,
               needs(Role::managers, "changing the sign-in policy"), kNoSubject, log_as("change_settings"),
               secret_except("strong_passwords minimum_length staff_totp"),
-              post("/api/accounts/policy", "Change the rules for passwords and second factors (admins only)"));
+              post("/api/accounts/policy", "Change the rules for passwords and second factors"));
 GAVEL_REQUEST(customers::ResetTotp, customers::LoggedOut, Group::customers,
               needs(Role::owners, "removing a second factor"), kNoSubject, log_as("reset_second_factor", request.name),
               kAllSecret, kNoRoute);
 GAVEL_REQUEST(customers::SetRegistrationRules, customers::RegistrationRules, Group::customers,
               needs(Role::managers, "changing the cluster settings"), kNoSubject, log_as("change_settings"),
               secret_except("email_required address_required"),
-              post("/api/accounts/rules", "Set what registration needs (admins only)"));
+              post("/api/accounts/rules", "Set what registration needs"));
 GAVEL_REQUEST(desk::Enrol, customers::Done, Group::customers, needs(Role::everybody, "logging in"), kNoSubject,
               kNotLogged, kAllSecret, public_post("/api/account/create", "Create an account"));
 GAVEL_REQUEST(desk::Enter, customers::SessionNow, Group::customers, needs(Role::everybody, "logging in"), kNoSubject,
               kNotLogged, kAllSecret, public_post("/api/account/login", "Log in; set `next` to change the password"));
 GAVEL_REQUEST(desk::AddAccount, customers::Done, Group::customers, needs(Role::managers, "managing accounts"),
               kNoSubject, log_as("add_account", request.name), secret_except("role"),
-              post("/api/accounts", "Add an account with a role (admins only)"));
+              post("/api/accounts", "Add an account with a role"));
 GAVEL_REQUEST(desk::ResetPassword, customers::LoggedOut, Group::customers, needs(Role::owners, "resetting a password"),
               kNoSubject, log_as("reset_password", request.name), kAllSecret, kNoRoute);
 GAVEL_REQUEST(desk::SignUp, customers::SessionNow, Group::customers, needs(Role::everybody, "logging in"), kNoSubject,
@@ -105,7 +105,7 @@ GAVEL_REQUEST(customers::AskHistory, customers::History, Group::customers, needs
 GAVEL_REQUEST(customers::AskRating, customers::Rating, Group::customers, kPublic, kNoSubject, kNotLogged, kAllSecret,
               public_get("/api/account/ratings/{seller}", "Get a seller's rating"));
 GAVEL_REQUEST(customers::AskAccounts, customers::Accounts, Group::customers, needs(Role::staff, "listing accounts"),
-              kNoSubject, kNotLogged, kAllSecret, get("/api/accounts", "List the accounts (staff only)"));
+              kNoSubject, kNotLogged, kAllSecret, get("/api/accounts", "List the accounts"));
 GAVEL_REQUEST(customers::AskWatchlist, customers::Watchlist, Group::customers, needs(Role::guest, "using an account"),
               kSubject<&customers::AskWatchlist::by>, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(customers::AskLogins, customers::Logins, Group::customers, needs(Role::guest, "using an account"),
@@ -118,7 +118,7 @@ GAVEL_REQUEST(customers::AskRegistrationRules, customers::RegistrationRules, Gro
               kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(customers::AskChanges, customers::Changes, Group::customers,
               needs(Role::managers, "reading the staff log"), kNoSubject, kNotLogged, secret_except("before"),
-              get("/api/accounts/log", "List what staff have changed, latest first (admins only)"));
+              get("/api/accounts/log", "List what staff have changed, latest first"));
 GAVEL_REQUEST(customers::AskSetup, customers::Setup, Group::customers, kPublic, kNoSubject, kNotLogged, kAllSecret,
               public_get("/api/account/setup", "Find out whether sign-up accepts a `setup_token`"));
 

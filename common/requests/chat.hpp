@@ -18,7 +18,7 @@ GAVEL_REQUEST(chat::Say, chat::RoomReply, Group::room, needs(Role::bidder, "chat
               kNotLogged, secret_except("room who text"), post("/api/sales/{sale}/room/say", "Send a chat message"));
 GAVEL_REQUEST(chat::Stay, chat::RoomReply, Group::room, needs(Role::guest, "joining a room"),
               kSubject<&chat::Stay::who>, kNotLogged, secret_except("room who"), kNoRoute);
-// A room checks its own moderators. The gateway leaves public rooms to admins (node/access/attribution.cpp).
+// A room checks its own moderators. The gateway leaves public rooms to admins (node/access/room_rules.cpp).
 GAVEL_REQUEST(chat::OpenRoom, chat::RoomReply, Group::room, needs(Role::bidder, "managing a room"),
               kSubject<&chat::OpenRoom::who>, kNotLogged, secret_except("room who"), kNoRoute);
 GAVEL_REQUEST(chat::Invite, chat::RoomReply, Group::room, needs(Role::bidder, "managing a room"),
@@ -27,7 +27,7 @@ GAVEL_REQUEST(chat::Mute, chat::RoomReply, Group::room, needs(Role::bidder, "man
               kSubject<&chat::Mute::who>,
               log_as(request.length > Duration{} ? "mute_user" : "unmute_user", request.name),
               secret_except("room who name length"),
-              post("/api/sales/{sale}/room/mute", "Mute a chat user (staff only)"));
+              post("/api/sales/{sale}/room/mute", "As a moderator, mute a chat user"));
 GAVEL_REQUEST(chat::Appoint, chat::RoomReply, Group::room, needs(Role::bidder, "managing a room"),
               kSubject<&chat::Appoint::who>, kNotLogged, secret_except("room who name moderator"), kNoRoute);
 GAVEL_REQUEST(chat::SetRules, chat::RoomReply, Group::room, needs(Role::bidder, "managing a room"),

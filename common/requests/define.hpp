@@ -37,7 +37,7 @@ constexpr SubjectOf<Message> subject_at(Type Message::* /*field*/) {
   } else {
     static_assert(kService == "sale" || kService == "auction" || kService == "people" || kService == "ledger" ||
                       std::same_as<Message, directory::AddItem> || std::same_as<Message, directory::StartAuction>,
-                  "teach node/access/attribution.cpp to check account names in this message");
+                  "teach the service's rules in node/access to check account names in this message");
     static_assert(
         (kService != "people" && kService != "ledger") || wire::field_name(Message::kFieldNames, 0) == "account",
         "the gateway fills in the first field of a message to the people group or the ledger");

@@ -29,7 +29,7 @@ GAVEL_REQUEST(directory::OpenStanding, directory::StandingOpened, Group::directo
 GAVEL_REQUEST(directory::SetHouseRules, directory::HouseRulesNow, Group::directory,
               needs(Role::managers, "changing the cluster settings"), kNoSubject, log_as("change_settings"),
               secret_except("accounts_required bidders_approved zone"),
-              post("/api/settings", "Change the cluster settings (admins only)"));
+              post("/api/settings", "Change the cluster settings"));
 GAVEL_REQUEST(directory::AddSale, directory::Sales, Group::directory, needs(Role::house, "running a sale"), kNoSubject,
               log_as("create_sale", {}, wire::decode<sale::Terms>(request.terms).value_or(sale::Terms{}).sale),
               secret_except("terms replicas"), kNoRoute);
@@ -44,14 +44,13 @@ GAVEL_REQUEST(directory::RecordArchive, directory::Done, Group::directory, needs
               kNoSubject, log_as("store_archive", {}, request.archive.sale), kAllSecret, kNoRoute);
 GAVEL_REQUEST(directory::SetArchiving, directory::Done, Group::directory,
               needs(Role::managers, "changing the cluster settings"), kNoSubject, log_as("change_settings"),
-              secret_except("after"),
-              post("/api/settings/archiving", "Set when settled sales are archived (admins only)"));
+              secret_except("after"), post("/api/settings/archiving", "Set when settled sales are archived"));
 GAVEL_REQUEST(directory::SetFileStore, directory::FileStoreNow, Group::directory,
               needs(Role::owners, "moving or removing files"), kNoSubject, log_as("change_file_store"),
               secret_except("revision"), kNoRoute);
 GAVEL_REQUEST(directory::SetHouseProfile, directory::Done, Group::directory,
               needs(Role::managers, "changing the house's profile"), kNoSubject, log_as("change_profile"),
-              secret_except("name"), post("/api/settings/profile", "Change the house's profile (admins only)"));
+              secret_except("name"), post("/api/settings/profile", "Change the house's profile"));
 GAVEL_REQUEST(directory::PublishSale, directory::Done, Group::directory, needs(Role::house, "running a sale"),
               kNoSubject, log_as("publish_sale", {}, request.sale), secret_except("sale"), kNoRoute);
 GAVEL_REQUEST(directory::ReportMachine, directory::Done, Group::directory,

@@ -37,22 +37,22 @@ GAVEL_REQUEST(people::AcceptInvitation, people::LinkOutcome, Group::people, need
               post("/api/person/invitation", "Accept an invitation with a new account"));
 GAVEL_REQUEST(people::PutPeople, people::Saved, Group::people, needs(Role::staff, "managing people"), kNoSubject,
               log_as("save_people", person_name(request.people.size() == 1 ? request.people.front().id : 0)),
-              kAllSecret, post("/api/people", "Add people, or replace their details (staff only)"));
+              kAllSecret, post("/api/people", "Add people, or replace their details"));
 GAVEL_REQUEST(people::LinkAccount, people::Saved, Group::people,
               needs(Role::managers, "linking, merging or deleting people"), kNoSubject,
               log_as("link_account", person_name(request.id)), kAllSecret,
-              post("/api/people/link", "Link a person to an account, or unlink them (admins only)"));
+              post("/api/people/link", "Link a person to an account, or unlink them"));
 GAVEL_REQUEST(people::MergePeople, people::Saved, Group::people,
               needs(Role::managers, "linking, merging or deleting people"), kNoSubject,
               log_as("merge_people", person_name(request.into)), kAllSecret,
-              post("/api/people/merge", "Merge a duplicate into another record (admins only)"));
+              post("/api/people/merge", "Merge a duplicate into another record"));
 GAVEL_REQUEST(people::ApprovePerson, people::Saved, Group::people, needs(Role::staff, "managing people"), kNoSubject,
               log_as(request.approved ? "approve_person" : "withdraw_approval", person_name(request.person)),
-              kAllSecret, post("/api/people/approve", "Approve a bidder, or withdraw the approval (staff only)"));
+              kAllSecret, post("/api/people/approve", "Approve a bidder, or withdraw the approval"));
 GAVEL_REQUEST(people::DeletePerson, people::Saved, Group::people,
               needs(Role::managers, "linking, merging or deleting people"), kNoSubject,
               log_as(request.cancel ? "cancel_deletion" : "delete_person", person_name(request.person)), kAllSecret,
-              post("/api/people/delete", "Request or cancel a person's deletion (admins only)"));
+              post("/api/people/delete", "Request or cancel a person's deletion"));
 GAVEL_REQUEST(people::PutOwnDetails, people::Saved, Group::people, needs(Role::guest, "using an account"),
               kSubject<&people::PutOwnDetails::account>, kNotLogged, kAllSecret,
               post("/api/person",
@@ -69,16 +69,13 @@ GAVEL_REQUEST(mail::ReportMail, mail::MailDone, Group::people, needs(Role::owner
               kNotLogged, secret_except("job attempt outcome"), kNoRoute);
 GAVEL_REQUEST(mail::RetryMail, mail::MailDone, Group::people, needs(Role::managers, "managing the mail queue"),
               kNoSubject, log_as("retry_mail", request.job == 0 ? "" : std::to_string(request.job)),
-              secret_except("job"),
-              post("/api/people/mail/retry", "Send a failed or delayed message now (admins only)"));
+              secret_except("job"), post("/api/people/mail/retry", "Send a failed or delayed message now"));
 GAVEL_REQUEST(mail::DiscardMail, mail::MailDone, Group::people, needs(Role::managers, "managing the mail queue"),
               kNoSubject, log_as("discard_mail", request.job == 0 ? "" : std::to_string(request.job)),
-              secret_except("job"),
-              post("/api/people/mail/discard", "Remove a message without sending it (admins only)"));
+              secret_except("job"), post("/api/people/mail/discard", "Remove a message without sending it"));
 GAVEL_REQUEST(mail::ReleaseMail, mail::MailDone, Group::people, needs(Role::managers, "managing the mail queue"),
               kNoSubject, log_as(request.discard ? "discard_mail" : "release_mail"), secret_except("discard"),
-              post("/api/people/mail/release",
-                   "Send or discard the e-mail that is held after a restore (admins only)"));
+              post("/api/people/mail/release", "Send or discard the e-mail that is held after a restore"));
 GAVEL_REQUEST(mail::SetMailPreferences, mail::MailPreferences, Group::people, needs(Role::guest, "using an account"),
               kSubject<&mail::SetMailPreferences::account>, kNotLogged, kAllSecret,
               post("/api/person/notifications", "Turn kinds of e-mail on or off"));
@@ -93,7 +90,7 @@ GAVEL_REQUEST(people::FillBankAccount, people::Saved, Group::people, needs(Role:
               kNoSubject, log_as("change_bank_account", person_name(request.person)), kAllSecret, kNoRoute);
 GAVEL_REQUEST(people::SetBankAccount, people::Saved, Group::people, needs(Role::managers, "changing a bank account"),
               kNoSubject, log_as("change_bank_account", person_name(request.person)), kAllSecret,
-              post("/api/people/bank-account", "Change a consignor's bank account, and notify them (admins only)"));
+              post("/api/people/bank-account", "Change a consignor's bank account, and notify them"));
 
 // Queries.
 
@@ -106,29 +103,27 @@ GAVEL_REQUEST(people::AskInvitation, people::InvitedGuest, Group::people, needs(
               kNoSubject, kNotLogged, kAllSecret,
               public_get("/api/person/invitation", "Read an invitation with the token from its link"));
 GAVEL_REQUEST(people::AskPeople, people::People, Group::people, needs(Role::staff, "managing people"), kNoSubject,
-              kNotLogged, kAllSecret, get("/api/people", "List bidders and consignors (staff only)"));
+              kNotLogged, kAllSecret, get("/api/people", "List bidders and consignors"));
 GAVEL_REQUEST(people::AskListedPeople, people::People, Group::people, needs(Role::staff, "managing people"), kNoSubject,
               kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(people::AskOwnPerson, people::People, Group::people, needs(Role::guest, "using an account"),
               kSubject<&people::AskOwnPerson::account>, kNotLogged, kAllSecret,
               get("/api/person", "Get your details; the ID is 0 if you have none"));
 GAVEL_REQUEST(mail::AskMailStatus, mail::MailStatus, Group::people, needs(Role::managers, "managing the mail queue"),
-              kNoSubject, kNotLogged, kAllSecret,
-              get("/api/people/mail", "Get the state of the mail queue (admins only)"));
+              kNoSubject, kNotLogged, kAllSecret, get("/api/people/mail", "Get the state of the mail queue"));
 GAVEL_REQUEST(mail::AskMailJobs, mail::MailJobs, Group::people, needs(Role::managers, "managing the mail queue"),
               kNoSubject, kNotLogged, secret_except("after only_failed"),
-              get("/api/people/mail/jobs", "List the messages that have not been sent (admins only)"));
+              get("/api/people/mail/jobs", "List the messages that have not been sent"));
 GAVEL_REQUEST(mail::AskMailPreferences, mail::MailPreferences, Group::people, needs(Role::guest, "using an account"),
               kSubject<&mail::AskMailPreferences::account>, kNotLogged, kAllSecret,
               get("/api/person/notifications", "Get the kinds of e-mail you receive"));
 GAVEL_REQUEST(mail::AskMailRecipient, mail::MailRecipient, Group::people, needs(Role::owners, "sending e-mail"),
               kNoSubject, kNotLogged, secret_except("job"), kNoRoute);
 GAVEL_REQUEST(mail::AskMailPause, mail::MailPause, Group::people, needs(Role::managers, "managing the mail queue"),
-              kNoSubject, kNotLogged, kAllSecret,
-              get("/api/people/mail/pause", "Get why e-mail is paused (admins only)"));
+              kNoSubject, kNotLogged, kAllSecret, get("/api/people/mail/pause", "Get why e-mail is paused"));
 GAVEL_REQUEST(people::AskBankAccount, people::BankAccountNow, Group::people,
               needs(Role::managers, "reading a bank account"), kNoSubject, kNotLogged, kAllSecret,
-              get("/api/people/bank-account", "Get a consignor's bank account (admins only)"));
+              get("/api/people/bank-account", "Get a consignor's bank account"));
 
 // Requests that only nodes send.
 

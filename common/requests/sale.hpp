@@ -15,17 +15,17 @@ namespace gavel::requests {
 
 GAVEL_REQUEST(sale::PutLot, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               log_as(request.reason.empty() ? "edit_lot" : "correct_lot", request.lot.number), secret_except("lot"),
-              post("/api/sales/{sale}/catalogue", "Add or correct a lot, if `edition` is still current (admins only)"));
+              post("/api/sales/{sale}/catalogue", "Add or correct a lot, if `edition` is still current"));
 // Staff may type a bidder's real name. The log has only the ID, because the name must not outlive a deletion.
 GAVEL_REQUEST(sale::Register, sale::Done, Group::sale, needs(Role::clerk, "running a sale"),
               kSubject<&sale::Register::bidder>, log_as("register_bidder", person_name(request.person)), kAllSecret,
-              post("/api/sales/{sale}/bidders", "Register a bidder by name, or change a limit (staff only)"));
+              post("/api/sales/{sale}/bidders", "Register a bidder by name, or change a limit"));
 GAVEL_REQUEST(sale::BlockBidder, sale::Done, Group::sale, needs(Role::house, "blocking a bidder"), kNoSubject,
               log_as(request.blocked ? "block_paddle" : "unblock_paddle", std::to_string(request.paddle)), kAllSecret,
-              post("/api/sales/{sale}/block", "Refuse a paddle's further bids, or allow them again (admins only)"));
+              post("/api/sales/{sale}/block", "Refuse a paddle's further bids, or allow them again"));
 GAVEL_REQUEST(sale::Schedule, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               log_as("schedule"), secret_except("start end every length"),
-              post("/api/sales/{sale}/schedule", "Set when the planned lots open and end (admins only)"));
+              post("/api/sales/{sale}/schedule", "Set when the planned lots open and end"));
 // The sale's own record has the bids from the floor.
 GAVEL_REQUEST(sale::Bid, sale::BidReply, Group::sale, needs(Role::bidder, "bidding"), kSubject<&sale::Bid::bidder>,
               request.via == sale::Via::floor ? kNotLogged : log_as("enter_bid", request.lot),
@@ -36,10 +36,10 @@ GAVEL_REQUEST(sale::Intervene, sale::Done, Group::sale, needs(Role::clerk, "runn
                          static_cast<std::size_t>(request.action)),
                      request.lot),
               secret_except("lot action until"),
-              post("/api/sales/{sale}/intervene", "Pause, resume, end, withdraw, reopen or offer (staff only)"));
+              post("/api/sales/{sale}/intervene", "Pause, resume, end, withdraw, reopen or offer"));
 GAVEL_REQUEST(sale::VoidBid, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               log_as("void_bid", request.lot), secret_except("lot ordinal"),
-              post("/api/sales/{sale}/lots/{lot}/void", "Void a bid (staff only)"));
+              post("/api/sales/{sale}/lots/{lot}/void", "Void a bid"));
 GAVEL_REQUEST(sale::Respond, sale::Done, Group::sale, needs(Role::bidder, "bidding"), kSubject<&sale::Respond::bidder>,
               log_as("answer_offer", request.lot), secret_except("lot takes"),
               post("/api/sales/{sale}/lots/{lot}/respond", "Accept or decline a second-chance offer"));
@@ -48,20 +48,20 @@ GAVEL_REQUEST(sale::Desk, sale::Done, Group::sale, needs(Role::clerk, "running a
               : request.call == sale::Call::pass ? log_as("pass_lot", request.lot)
               : request.call == sale::Call::undo ? log_as("undo_call", request.lot)
                                                  : kNotLogged,
-              secret_except("call lot"), post("/api/sales/{sale}/desk", "Perform a clerk's action (staff only)"));
+              secret_except("call lot"), post("/api/sales/{sale}/desk", "Perform a clerk's action"));
 GAVEL_REQUEST(sale::KnockDown, sale::Done, Group::sale, needs(Role::clerk, "running a sale"), kNoSubject, kNotLogged,
               secret_except("lot"),
               post("/api/sales/{sale}/lots/{lot}/knock-down",
-                   "Stop the bidding on the live lot until its buyer is entered (staff only)"));
+                   "Stop the bidding on the live lot until its buyer is entered"));
 GAVEL_REQUEST(sale::EnterResults, sale::Done, Group::sale, needs(Role::clerk, "running a sale"), kNoSubject,
               request.check_only ? kNotLogged
                                  : log_as(request.replace ? "correct_result" : "enter_results",
                                           request.results.size() == 1 ? request.results.front().lot : ""),
               secret_except("replace force check_only"),
-              post("/api/sales/{sale}/results", "Enter or correct the buyers and prices of lots (staff only)"));
+              post("/api/sales/{sale}/results", "Enter or correct the buyers and prices of lots"));
 GAVEL_REQUEST(sale::SetTerms, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               log_as("change_terms"), secret_except("terms revision"),
-              post("/api/sales/{sale}/terms", "Replace the terms of the given `revision` (admins only)"));
+              post("/api/sales/{sale}/terms", "Replace the terms of the given `revision`"));
 GAVEL_REQUEST(sale::Import, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               request.last ? log_as("import_lots") : kNotLogged, secret_except("lots last"), kNoRoute);
 GAVEL_REQUEST(sale::PutPicture, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject, kNotLogged,
@@ -81,17 +81,17 @@ GAVEL_REQUEST(sale::Archive, sale::Done, Group::sale, needs(Role::house, "runnin
               log_as("archive_sale"), secret_except("unsettled"), kNoRoute);
 GAVEL_REQUEST(sale::SetPhotos, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               log_as("change_photos", request.lot), secret_except("lot append"),
-              post("/api/sales/{sale}/lots/{lot}/photo-order", "Reorder or remove photographs (admins only)"));
+              post("/api/sales/{sale}/lots/{lot}/photo-order", "Reorder or remove photographs"));
 GAVEL_REQUEST(sale::SetPresentation, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               log_as("change_terms"), kAllSecret,
-              post("/api/sales/{sale}/presentation", "Set the summary, video, viewing and collection (admins only)"));
+              post("/api/sales/{sale}/presentation", "Set the summary, video, viewing and collection"));
 GAVEL_REQUEST(sale::IssueSettlements, sale::Done, Group::sale, needs(Role::house, "keeping the books"), kNoSubject,
               log_as("issue_settlements"), secret_except("paid_only net limit reissue"), kNoRoute);
 GAVEL_REQUEST(sale::PassResults, sale::Done, Group::sale, needs(Role::cashier, "keeping the books"), kNoSubject,
               kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(sale::CancelSale, sale::Done, Group::sale, needs(Role::house, "keeping the books"), kNoSubject,
               log_as("cancel_sale", request.lot), secret_except("lot"),
-              post("/api/sales/{sale}/lots/{lot}/cancel", "Cancel the sale of a lot and credit it (admins only)"));
+              post("/api/sales/{sale}/lots/{lot}/cancel", "Cancel the sale of a lot and credit it"));
 GAVEL_REQUEST(sale::ConfirmParty, sale::Done, Group::sale, needs(Role::house, "identifying bidders and sellers"),
               kNoSubject, log_as("confirm_party", person_name(request.person)), kAllSecret, kNoRoute);
 GAVEL_REQUEST(handover::MoveLots, sale::Done, Group::sale, needs(Role::house, "moving lots"), kNoSubject,
@@ -101,12 +101,12 @@ GAVEL_REQUEST(handover::RecallLot, sale::Done, Group::sale, needs(Role::house, "
               log_as("recall_lot", request.lot), secret_except("lot"), kNoRoute);
 GAVEL_REQUEST(sale::EditLots, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               request.remove.empty() ? log_as("renumber_lots") : log_as("delete_lots", only_one(request.remove)),
-              kAllSecret, post("/api/sales/{sale}/catalogue/edit", "Delete or renumber lots of a draft (admins only)"));
+              kAllSecret, post("/api/sales/{sale}/catalogue/edit", "Delete or renumber lots of a draft"));
 GAVEL_REQUEST(sale::SetCurrency, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               log_as("change_currency"), kAllSecret, kNoRoute);
 GAVEL_REQUEST(sale::Reschedule, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               log_as("reschedule"), secret_except("start end every length"),
-              post("/api/sales/{sale}/reschedule", "Change the times of all lots that have not ended (admins only)"));
+              post("/api/sales/{sale}/reschedule", "Change the times of all lots that have not ended"));
 
 // Queries.
 
@@ -133,14 +133,13 @@ GAVEL_REQUEST(sale::AskReceipt, sale::Receipt, Group::sale, needs(Role::guest, "
               kSubject<&sale::AskReceipt::bidder>, kNotLogged, secret_except("lot"),
               get("/api/sales/{sale}/lots/{lot}/receipt", "Get the signed receipt for one of your bids"));
 GAVEL_REQUEST(sale::AskBidders, sale::Bidders, Group::sale, needs(Role::clerk, "running a sale"), kNoSubject,
-              kNotLogged, secret_except("from"),
-              get("/api/sales/{sale}/bidders", "List bidders and their paddles (staff only)"));
+              kNotLogged, secret_except("from"), get("/api/sales/{sale}/bidders", "List bidders and their paddles"));
 GAVEL_REQUEST(sale::AskCatalogue, sale::Catalogue, Group::sale, needs(Role::clerk, "running a sale"), kNoSubject,
               kNotLogged, secret_except("lot alone"),
-              get("/api/sales/{sale}/catalogue", "List the lots after `lot` with all their terms (staff only)"));
+              get("/api/sales/{sale}/catalogue", "List the lots after `lot` with all their terms"));
 GAVEL_REQUEST(sale::AskBook, sale::Bids, Group::sale, needs(Role::clerk, "running a sale"), kNoSubject, kNotLogged,
               secret_except("lot from"),
-              get("/api/sales/{sale}/lots/{lot}/book", "List all bids, including maximum bids (staff only)"));
+              get("/api/sales/{sale}/lots/{lot}/book", "List all bids, including maximum bids"));
 GAVEL_REQUEST(sale::AskChain, sale::Chain, Group::sale, kPublic, kNoSubject, kNotLogged, secret_except("lot ordinal"),
               public_get("/api/sales/{sale}/lots/{lot}/chain",
                          "Get the hash chain's value after a bid, to compare with a receipt"));
@@ -154,7 +153,7 @@ GAVEL_REQUEST(sale::AskArchivedDocuments, sale::ArchivedDocuments, Group::sale, 
               kNoSubject, kNotLogged, secret_except("after"), kNoRoute);
 GAVEL_REQUEST(sale::AskParties, sale::Parties, Group::sale, needs(Role::house, "identifying bidders and sellers"),
               kNoSubject, kNotLogged, secret_except("from"),
-              get("/api/sales/{sale}/parties", "List who the paddles and sellers are (admins only)"));
+              get("/api/sales/{sale}/parties", "List who the paddles and sellers are"));
 GAVEL_REQUEST(handover::AskMatchingLots, handover::MatchingLots, Group::sale, needs(Role::house, "moving lots"),
               kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(handover::AskMoves, handover::LotMoves, Group::sale, needs(Role::house, "moving lots"), kNoSubject,

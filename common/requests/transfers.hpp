@@ -8,14 +8,13 @@ namespace gavel::requests {
 
 GAVEL_REQUEST(ledger::RecordTransfer, ledger::TransferBooked, Group::ledger, needs(Role::cashier, "keeping the books"),
               kNoSubject, log_as("record_payment", request.parts.empty() ? "" : request.parts.front().document),
-              secret_except("method"),
-              post("/api/ledger/transfers", "Record one payment for several invoices (admins and cashiers)"));
+              secret_except("method"), post("/api/ledger/transfers", "Record one payment for several invoices"));
 GAVEL_REQUEST(ledger::ReverseTransfer, ledger::TransferBooked, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, log_as("reverse_payment", request.document), secret_except("document"),
-              post("/api/ledger/reversals", "Reverse a whole payment, refund or payout (admins only)"));
+              post("/api/ledger/reversals", "Reverse a whole payment, refund or payout"));
 GAVEL_REQUEST(ledger::OffsetBalances, ledger::TransferBooked, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, log_as("offset_balances", request.document), secret_except("document"),
-              post("/api/ledger/offsets", "Offset a customer's open documents against each other (admins only)"));
+              post("/api/ledger/offsets", "Offset a customer's open documents against each other"));
 GAVEL_REQUEST(ledger::PayOwnInvoice, ledger::Done, Group::ledger, needs(Role::guest, "using an account"),
               kSubject<&ledger::PayOwnInvoice::account>, kNotLogged, secret_except("document"),
               post("/api/ledger/pay", "Pay your invoice through the payment service, also in an archived sale"));
@@ -24,7 +23,7 @@ GAVEL_REQUEST(ledger::SendDeferredMail, ledger::Done, Group::ledger, kInternal, 
 
 GAVEL_REQUEST(ledger::AskBalance, ledger::CustomerBalance, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, kNotLogged, secret_except("document after"),
-              get("/api/ledger/balance", "List a customer's open documents in all sales (admins only)"));
+              get("/api/ledger/balance", "List a customer's open documents in all sales"));
 GAVEL_REQUEST(ledger::AskTransfers, ledger::TransferredPayments, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, kNotLogged, secret_except("after"), kNoRoute);
 GAVEL_REQUEST(ledger::AskBuyerSales, ledger::BuyerSales, Group::ledger, needs(Role::cashier, "the cashier's desk"),

@@ -31,9 +31,14 @@ std::string operation_id(std::string method, std::string_view path) {
   return last.starts_with('{') ? method + "By" + capitalized(last.substr(1, last.size() - 2)) : method;
 }
 
-std::string_view role_suffix(Access access) {
-  if (access == Access::admin) return " (admins only)";
-  return access == Access::clerk ? " (staff only)" : "";
+/// Says who may call a route, from the role that the router or the gateway enforces.
+std::string_view role_suffix(const Route& route) {
+  using requests::Role;
+  const Role role = route.row ? route.row->permission.role : Role::everybody;
+  if (route.access == Access::admin || role == Role::house || role == Role::managers) return " (admins only)";
+  if (route.access == Access::clerk || role == Role::clerk || role == Role::staff) return " (staff only)";
+  if (role == Role::cashier) return " (admins and cashiers)";
+  return role == Role::seller ? " (admins and sellers)" : "";
 }
 
 Shape accepted_fields(const Route& route) {
@@ -104,7 +109,7 @@ class OpenApi {
     const std::string method = route.method == "POST" ? "post" : "get";
     Json about;
     about["tags"].push_back(tag_);
-    about["summary"] = std::string(route.summary).append(role_suffix(route.access));
+    about["summary"] = std::string(route.summary).append(role_suffix(route));
     if (!route.description.empty()) about["description"] = route.description;
     about["operationId"] =
         route.operation_id.empty() ? operation_id(method, route.path) : std::string(route.operation_id);
@@ -135,6 +140,8 @@ class OpenApi {
         schema = schema_of(*payload.shape);
       } else if (!payload.schema.empty()) {
         schema = reference(std::string("schemas/").append(payload.schema));
+      } else if (type == kJson) {
+        schema["type"] = "object";
       } else {
         schema["type"] = "string";
         if (!type.starts_with("text/")) schema["format"] = "binary";
@@ -147,7 +154,8 @@ class OpenApi {
     Json responses;
     responses["200"]["description"] = "Success";
     responses["200"]["content"] = content_of(route.logs_in() ? json_body("LoggedIn") : route.reply);
-    // Some generators cannot read a range such as 4XX, or parse a picture as JSON if the errors are JSON.
+    // Some generators cannot read a range such as 4XX. They also parse a picture as JSON if the errors are declared as
+    // application/json, so FileRefused declares its body as application/*.
     for (const char* status : {"400", "default"})
       responses[status] = reference(route.reply.media_types == kJson ? "responses/Refused" : "responses/FileRefused");
     return responses;

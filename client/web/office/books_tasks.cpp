@@ -75,8 +75,8 @@ void add_books_tasks(Routes& routes) {
                                      "Add up all documents, or those of one `sale`; an empty `sale` is the shop"));
   routes.push_back(task<archive_with_files>("POST", "/api/sales/{sale}/archive", Access::admin,
                                             "Close a sale's books and make it read-only"));
-  routes.push_back(
-      task<download_person>("GET", "/api/people/{person}/export", Access::admin, "Download all data about a person"));
+  routes.push_back(file_task<download_person>("/api/people/{person}/export", kJson, Access::admin,
+                                              "Download all data about a person"));
 }
 
 }  // namespace gavel::web

@@ -110,12 +110,12 @@ void add_cashier_tasks(Routes& routes) {
                                     "As a cashier, get a buyer's lots, invoices and balance"));
   routes.push_back(task<invoice_buyer>("POST", "/api/sales/{sale}/cashier/{paddle}/bill", Access::clerk,
                                        "As a cashier, invoice one buyer"));
-  routes.push_back(task<print_for_buyer<staff::print_invoices>>("GET", "/api/sales/{sale}/cashier/{paddle}/invoices",
-                                                                Access::clerk,
-                                                                "As a cashier, get a buyer's invoices as a PDF"));
-  routes.push_back(task<print_for_buyer<staff::print_receipt>>("GET", "/api/sales/{sale}/cashier/{paddle}/receipt",
-                                                               Access::clerk,
-                                                               "As a cashier, get a buyer's payment receipt as a PDF"));
+  routes.push_back(file_task<print_for_buyer<staff::print_invoices>>("/api/sales/{sale}/cashier/{paddle}/invoices",
+                                                                     "application/pdf", Access::clerk,
+                                                                     "As a cashier, get a buyer's invoices as a PDF"));
+  routes.push_back(file_task<print_for_buyer<staff::print_receipt>>(
+      "/api/sales/{sale}/cashier/{paddle}/receipt", "application/pdf", Access::clerk,
+      "As a cashier, get a buyer's payment receipt as a PDF"));
 }
 
 }  // namespace gavel::web

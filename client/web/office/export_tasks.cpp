@@ -15,6 +15,8 @@ namespace gavel::web {
 namespace {
 
 constexpr std::string_view kXlsx = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+constexpr std::string_view kExportTypes =
+    "text/csv, application/pdf, application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
 Bytes as_pdf(const staff::Export& made) {
   thread_local documents::Renderer renderer;
@@ -158,16 +160,16 @@ LotLabels lot_labels(TaskCall& call, const NoFields& /*none*/) {
 }  // namespace
 
 void add_export_tasks(Routes& routes) {
-  routes.push_back(task<journal_file>(
-      "GET", "/api/ledger/journal", Access::admin,
+  routes.push_back(file_task<journal_file>(
+      "/api/ledger/journal", kExportTypes, Access::admin,
       "Export the journal of all sales and the shop as csv, xlsx or pdf, between days such as 2027-01-31"));
   routes.push_back(
       task<report_table>("GET", "/api/ledger/reports/{report}", Access::admin,
                          "Report takings or tax for a period, or open-items or consignors at the day `until`"));
-  routes.push_back(task<report_file>("GET", "/api/ledger/reports/{report}/file", Access::admin,
-                                     "Export such a report as csv, xlsx or pdf"));
-  routes.push_back(task<export_file>(
-      "GET", "/api/sales/{sale}/exports/{file}", Access::admin,
+  routes.push_back(file_task<report_file>("/api/ledger/reports/{report}/file", kExportTypes, Access::admin,
+                                          "Export such a report as csv, xlsx or pdf"));
+  routes.push_back(file_task<export_file>(
+      "/api/sales/{sale}/exports/{file}", kExportTypes, Access::admin,
       "Export auctioneer, bidders, bids, catalogue, consignments, invoices, journal, liveauctioneers, payments, "
       "pickup, "
       "receipts, reminders, results, returns, settlements or the-saleroom, with the ending .csv, .xlsx or .pdf"));

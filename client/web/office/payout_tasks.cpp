@@ -55,8 +55,9 @@ void add_payout_tasks(Routes& routes) {
                                           "List the settlements to pay out, with their bank accounts and warnings"));
   routes.push_back(task<add_payout_run>("POST", "/api/ledger/payout-runs", Access::admin,
                                         "Create a payout run from due settlements, unless they have changed"));
-  routes.push_back(task<download_payout_file>("GET", "/api/ledger/payout-runs/{run}/file", Access::admin,
-                                              "Get a payout run's bank file as xml (pain.001.001.09) or csv"));
+  routes.push_back(file_task<download_payout_file>("/api/ledger/payout-runs/{run}/file", "application/xml, text/csv",
+                                                   Access::admin,
+                                                   "Get a payout run's bank file as xml (pain.001.001.09) or csv"));
   routes.push_back(task<list_outdated_payouts>("GET", "/api/ledger/payout-runs/{run}/outdated", Access::admin,
                                                "List the transfers of an open run whose bank account has changed"));
   routes.push_back(task<save_house_account>("POST", "/api/ledger/house-account", Access::admin,

@@ -80,14 +80,21 @@ Response respond_with(TaskCall& call) {
 }
 
 /// Returns the route of a function `Reply run(TaskCall&, const Body&)`. Body is the JSON body of a POST or the query of
-/// a GET. Reply is sent as JSON, unless it is a Response with a file. `access` is clerk or admin.
+/// a GET. Reply is sent as JSON. `access` is clerk or admin.
 template <auto kRun>
 Route task(std::string_view method, std::string_view path, Access access, std::string_view summary) {
   using Types = TaskTypes<decltype(kRun)>;
   const Handler handle = [](const Call& call) { start_task(call, respond_with<kRun>); };
-  Route route{method, path, access, summary, handle, json_body<typename Types::Body>(), kAnyFile};
-  if constexpr (!std::same_as<typename Types::Reply, Response>) route.reply = json_body<typename Types::Reply>();
-  return with_task_limits(route);
+  return with_task_limits(
+      {method, path, access, summary, handle, json_body<typename Types::Body>(), json_body<typename Types::Reply>()});
+}
+
+/// The same for a GET whose function returns a Response with a file. Separate its media types with commas.
+template <auto kRun>
+Route file_task(std::string_view path, std::string_view media_types, Access access, std::string_view summary) {
+  using Types = TaskTypes<decltype(kRun)>;
+  const Handler handle = [](const Call& call) { start_task(call, respond_with<kRun>); };
+  return with_task_limits({"GET", path, access, summary, handle, json_body<typename Types::Body>(), {media_types}});
 }
 
 void add_draft_tasks(Routes& routes);

@@ -49,9 +49,34 @@ TEST_CASE("a route in the table of requests is served and documented") {
     REQUIRE(route);
     CHECK(route->row == &row);
     const Json& operation = paths.at(std::string(row.route.path)).at(posts ? "post" : "get");
-    CHECK(operation.at("summary").get<std::string>() == row.route.summary);
+    CHECK(operation.at("summary").get<std::string>().starts_with(row.route.summary));
+    CHECK_FALSE(row.route.summary.ends_with(" only)"));  // The role adds this.
     if (row.group == requests::Group::sale) CHECK(route->is_in_path("sale"));
   }
+}
+
+TEST_CASE("a route's summary says which staff may call it") {
+  const Json paths = Json::parse(openapi_document("")).at("paths");
+  const auto summary_at = [&](const char* path) { return paths.at(path).at("post").at("summary").get<std::string>(); };
+  CHECK(summary_at("/api/ledger/write-offs") == "Write off a balance (admins only)");
+  CHECK(summary_at("/api/ledger/extras/remove") == "Remove an extra line (admins and cashiers)");
+  CHECK(summary_at("/api/sales/{sale}/desk") == "Perform a clerk's action (staff only)");
+  CHECK(summary_at("/api/sales/{sale}/lots/{lot}/void") == "Void a bid (admins only)");
+  CHECK_FALSE(summary_at("/api/sales/{sale}/lots/{lot}/bids").ends_with(" only)"));
+}
+
+TEST_CASE("a route documents the type of its download and the body of its errors") {
+  const Json document = Json::parse(openapi_document(""));
+  const auto returns = [&](const char* path, const char* type) {
+    return document.at("paths").at(path).at("get").at("responses").at("200").at("content").contains(type);
+  };
+  CHECK(returns("/api/ledger/journal", "text/csv"));
+  CHECK(returns("/api/sales/{sale}/exports/{file}", "application/pdf"));
+  CHECK(returns("/api/sales/{sale}/cashier/{paddle}/receipt", "application/pdf"));
+  CHECK(returns("/api/people/{person}/export", "application/json"));
+  for (const Route& route : all_routes()) CHECK(route.reply.media_types != kAnyFile.media_types);
+  for (const Json& error : document.at("components").at("responses"))
+    CHECK(error.at("content").front().at("schema").at("$ref").get<std::string>() == "#/components/schemas/Refusal");
 }
 
 TEST_CASE("a route of a command has the prefix of its group, so that its session is valid") {
