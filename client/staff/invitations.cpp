@@ -7,6 +7,7 @@
 #include "client/staff/buyers.hpp"
 #include "client/staff/drafts.hpp"
 #include "common/requests/people.hpp"
+#include "common/sale/parties.hpp"
 
 namespace gavel::staff {
 namespace {
@@ -22,8 +23,14 @@ cli::ClusterResult<std::set<people::PersonId>> consignors_of_current_sales(cli::
     if (listed.archived) continue;
     const auto lots = cli::RemoteSale(cluster, listed).catalogue();
     if (!lots) return cli::fail(lots.error());
-    for (const sale::LotEntry& lot : *lots)
-      if (lot.terms.billing.ownership == sale::Ownership::consigned) consignors.insert(people::id_in(lot.terms.seller));
+    auto parties = cli::RemoteSale(cluster, listed).parties();
+    if (!parties) return cli::fail(parties.error());
+    const sale::Roster roster(*std::move(parties));
+    for (const sale::LotEntry& lot : *lots) {
+      if (lot.terms.billing.ownership != sale::Ownership::consigned) continue;
+      consignors.insert(people::id_in(lot.terms.seller));
+      if (const SaleParty* seller = roster.seller(lot.terms.seller)) consignors.insert(seller->key.person);
+    }
   }
   return consignors;
 }
@@ -106,6 +113,19 @@ cli::ClusterResult<std::vector<ListedGuest>> invite_guests(cli::Cluster& cluster
                            : update_guests(cluster, people::InviteGuests{remote.id(), {}, selection.again}, candidates);
   if (!step) return cli::fail(step.error());
   return guests;
+}
+
+cli::ClusterResult<void> cancel_invitation(cli::Cluster& cluster, cli::RemoteSale& remote, sale::Paddle paddle) {
+  const auto level = cluster.level();
+  if (!level) return cli::fail(level.error());
+  if (!has(*level, Feature::guest_invitations)) return {};
+  const auto buyer = find_buyer(cluster, remote, paddle);
+  if (!buyer) return cli::fail(buyer.error());
+  if (buyer->person.id == 0) return {};
+  const auto found = cluster.call(people::AskInvitees{remote.id(), {buyer->person.id}});
+  if (!found) return cli::fail(found.error());
+  if (found->people.at(0).sale != remote.id()) return {};
+  return cluster.call(people::ApprovePerson{{buyer->person.id}, false}).map([](const people::Saved& /*saved*/) {});
 }
 
 }  // namespace gavel::staff

@@ -31,4 +31,7 @@ cli::ClusterResult<std::vector<ListedGuest>> invite_guests(cli::Cluster& cluster
                                                            const GuestSelection& selection,
                                                            const Progress& progress = {});
 
+/// If the paddle's holder has an open invitation to this sale, cancels it by withdrawing their approval.
+cli::ClusterResult<void> cancel_invitation(cli::Cluster& cluster, cli::RemoteSale& remote, sale::Paddle paddle);
+
 }  // namespace gavel::staff

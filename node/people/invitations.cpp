@@ -49,6 +49,7 @@ class GuestInvitations final : public Part {
         bank_accounts_(database, "SELECT count(*) FROM bank_accounts WHERE person = ?") {}
 
   std::optional<Bytes> apply(const Context& context, BytesView command) override {
+    cancel_if_approval_withdrawn(context, command);
     if (!wire::claims_to_be<InvitationCommand>(command)) return {};
     const auto decoded = wire::decode_any<InvitationCommand>(command, context.level);
     if (!decoded) return {};
@@ -183,6 +184,15 @@ class GuestInvitations final : public Part {
     person.email_verified = true;
     records_.save(context, std::move(person));
     return {};
+  }
+
+  /// An invited guest is usually not approved yet, so this command changes no record and on_change() does not see it.
+  void cancel_if_approval_withdrawn(const Context& context, BytesView command) {
+    if (wire::claimed_kind(command) != ApprovePerson::kKind) return;
+    const auto decoded = wire::decode_any<Command>(command, context.level);
+    const auto* approve = decoded ? std::get_if<ApprovePerson>(&*decoded) : nullptr;
+    if (approve == nullptr || approve->approved) return;
+    if (const auto person = records_.find(approve->person)) cancel(person->id);
   }
 
   void cancel(PersonId person) {

@@ -46,6 +46,17 @@ class Gala(mail_test.MailTest):
                           "Sue Seller": "consignor", "Di Donor": "invited"})
         self.assertIn("Publish the sale first", self.office("sale invite stock --yes", REJECTED))
 
+        [paddle] = [one["paddle"] for one in self.office("sale invite gala --dry-run") if one["name"] == "Di Donor"]
+        link = self.inbox.wait_for("di@example.org", "invitation")["links"][0]
+        self.office(f"sale block gala {paddle}")
+        for words in (["account", "create", "dido"], ["login", "dido"]):
+            self.typed("dido", *words)
+        self.assertIn("has expired", self.typed("dido", "account", "accept", link, code=REJECTED))
+        self.office(f"sale unblock gala {paddle}")
+        self.office("lot add stock/3 --title Jug --start 5 --seller Donor")
+        self.office(f"person confirm stock --seller Donor --person {people['Di Donor']}")
+        self.assertIn((paddle, "consignor"), [(one["paddle"], one["status"]) for one in self.office("sale invite gala --dry-run")])
+
         self.office("lot correct gala/1 --reserve 5000 --reason forgotten")
         wait_until("the paddle has the login", lambda: "'ann'" in str(self.office("sale bidders gala")), mail_test.PATIENCE)
         self.typed("ann", "bid", "gala/1", 50)

@@ -80,6 +80,14 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await Promise.all([ann.close(), late.close()]);
   });
 
+  await claim('blocking a guest cancels their invitation', async () => {
+    await follow(page, 'Bidders');
+    await fillIn(page, 'Block: Paddle 102');
+    await fillIn(page, 'Unblock: Paddle 102');
+    await follow(page, 'Invite guests');
+    await shows(page, 'tbody', /Bo Berg.*Not invited/);
+  });
+
   await claim('a clerk sells the live lot and records the paddle raise', async () => {
     await house.gavel('account add cleo --role clerk');
     const clerk = await open(`${url}/sales/spring-gala/desk`, { locale: 'en-US' });

@@ -3,6 +3,7 @@
 #include "client/cli/ledger/commands.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/remote/remote_sale.hpp"
+#include "client/staff/invitations.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -22,6 +23,7 @@ void set_paddle_blocked(Context& context, const TypedWords& typed) {
   if (!typed.has("PADDLE")) return list_blocked_paddles(context, opened);
   const sale::Paddle paddle = typed_paddle(typed, "PADDLE");
   need(opened.sale.call(sale::BlockBidder{paddle, kBlocked}));
+  if (kBlocked) need(staff::cancel_invitation(context.cluster(), opened.sale, paddle));
   context.output().record(
       SaleRow().text("sale", opened.id()).number("paddle", paddle).flag("blocked", kBlocked).row,
       "paddle " + std::to_string(paddle) +

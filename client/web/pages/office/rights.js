@@ -4,6 +4,7 @@ import { confirmed, gavel } from '../all/site.js';
 import { t } from '../all/words.js';
 import { Sale, currentAccount } from './data.js';
 import { amount, choice, editRecord, onlyChanged } from './forms.js';
+import { runTask } from './view.js';
 
 /** @import { Api } from '../all/words.js' */
 /** @typedef {{sale: string, bidder: Api['BidderEntry']}} Registration */
@@ -13,6 +14,13 @@ const leadingLots = ({ sale, bidder }) =>
   sale.lots
     .filter(({ view }) => view.leader === bidder.paddle && ['open', 'paused'].includes(view.state))
     .map(({ view }) => `${sale.id}/${view.number}`);
+
+/** A cluster that is not upgraded yet refuses this, and must still block. @param {Sale} sale @param {number} paddle */
+async function invitedPerson(sale, paddle) {
+  /** @type {Api['ListedGuests'] | undefined} */
+  const found = await runTask(`${sale.api}/invitations`, { paddles: [paddle], dry_run: true }).catch(() => undefined);
+  return found?.guests.find(one => one.status === 'pending')?.person;
+}
 
 /**
  * @param {Registration[]} registrations @param {boolean} blocked
@@ -35,8 +43,13 @@ export async function setBlocked(registrations, blocked, rights) {
   ];
   if (!(await confirmed(title, content, title))) return false;
   if (rights) await gavel.command('/api/accounts/rights', rights);
-  for (const { sale, bidder } of paddles)
-    await gavel.command(`${sale.api}/block`, { paddle: (await sale.currentBidder(bidder)).paddle, blocked });
+  for (const { sale, bidder } of paddles) {
+    const { paddle, person } = await sale.currentBidder(bidder);
+    const invited = blocked && person > 0 && (await invitedPerson(sale, paddle));
+    await gavel.command(`${sale.api}/block`, { paddle, blocked });
+    // This cancels the invitation, whose link would approve the guest.
+    if (invited) await gavel.command('/api/people/approve', { person: { id: invited }, approved: false });
+  }
   return true;
 }
 
