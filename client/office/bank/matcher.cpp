@@ -77,7 +77,10 @@ class Matcher {
     if (proposal.was_reversed) proposal.reason = Reason::reversed;
     // Some exports have the reference in the column of the name.
     const std::string text = line.text + ' ' + line.name;
-    credits_.push_back({proposal, books_.numbers.find(text), word_set(text)});
+    InvoiceNumbers::Found named = books_.numbers.find(text);
+    // A returned payout or a consignor's repayment pays no invoice.
+    if (named.invoices.empty() && !books_.settlement_numbers.find(text).invoices.empty()) return;
+    credits_.push_back({proposal, std::move(named), word_set(text)});
   }
 
   void index_by_amount() {

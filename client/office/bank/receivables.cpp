@@ -48,6 +48,11 @@ Receivables::Receivables(const LedgerView& books) {
   std::map<std::pair<std::string, std::string>, std::size_t> buyer_of;
   for (const ledger::Statement& statement : books.documents) {
     const ledger::Document& document = statement.document;
+    if (document.kind == ledger::DocumentKind::settlement) {
+      // The "S" of "winter-S0001" belongs to the name of the series.
+      std::string number = document.number;
+      settlement_numbers.add(number.insert(number.find_last_not_of("0123456789") + 1, "-"), 0);
+    }
     if (document.kind != ledger::DocumentKind::invoice) continue;
     const PartyKey key = ledger::recipient_of(document);
     const std::size_t buyer =

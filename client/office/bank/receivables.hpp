@@ -54,6 +54,7 @@ struct Receivables {
   std::vector<Buyer> buyers;
   std::map<ledger::TransferId, ReceivedTransfer> transfers;
   InvoiceNumbers numbers;
+  InvoiceNumbers settlement_numbers;
 
  private:
   void add_payments(const ledger::Statement& statement, const std::map<std::uint64_t, ledger::TransferId>& transfer_of);

@@ -95,6 +95,13 @@ TEST_CASE("bank: the key of a line stays the same, because ledgers have stored i
   CHECK(read_statement_file(sample("sparkasse.csv")).lines.at(1).key == "15320660856367020707-2");
 }
 
+TEST_CASE("bank: a credit that names only a settlement is not suggested for an invoice") {
+  BankDesk desk;
+  desk.invoice("winter-S0001", "Anna Probe", 650).document.kind = ledger::DocumentKind::settlement;
+  CHECK(desk.proposal("650,Anna Probe,WINTER S0001") == "unmatched");
+  CHECK(desk.proposal("650,Anna Probe,winter-S0001 winter-0002") == "match winter-0002");
+}
+
 TEST_CASE("bank: CSV files need no mapping") {
   CHECK(outline(sample("sparkasse.csv"), {}) == "12-03 100.00, 12-03 100.00, 12-02 1355.00, 12-01 -12.90, ?");
   CHECK(outline(sample("deutsche-bank.csv"), {}) == "12-09 -821.50, 12-03 1355.00, 12-01 900.00, =0");
