@@ -9,6 +9,7 @@
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/pages.hpp"
 #include "common/bus/clock.hpp"
+#include "common/ledger/totals.hpp"
 #include "common/requests/directory.hpp"
 #include "common/requests/people.hpp"
 #include "common/text/sepa.hpp"
@@ -154,13 +155,18 @@ ClusterResult<payouts::PayoutRun> find_payout_run(cli::Cluster& cluster, std::ui
   return run;
 }
 
-ClusterResult<std::vector<std::uint32_t>> transfers_to_old_accounts(cli::Cluster& cluster,
-                                                                    const payouts::PayoutRun& run) {
+ClusterResult<std::vector<std::uint32_t>> outdated_transfers(cli::Cluster& cluster, const payouts::PayoutRun& run) {
   std::vector<std::uint32_t> numbers;
   for (std::uint32_t i = 0; i < run.transfers.size() && run.state == payouts::RunState::open; ++i) {
     const auto stored = cluster.call(people::AskBankAccount{run.transfers[i].person});
     if (!stored && stored.error().kind != ErrorKind::not_found) return cli::fail(stored.error());
-    if (!stored || stored->bank_account != run.transfers[i].bank_account) numbers.push_back(i + 1);
+    bool is_outdated = !stored || stored->bank_account != run.transfers[i].bank_account;
+    for (const payouts::PayoutPart& part : run.transfers[i].parts) {
+      const auto settlement = cli::find_statement(cluster, part.settlement);
+      if (!settlement) return cli::fail(settlement.error());
+      is_outdated = is_outdated || ledger::balance_of(*settlement) < part.amount;
+    }
+    if (is_outdated) numbers.push_back(i + 1);
   }
   return numbers;
 }

@@ -46,9 +46,8 @@ cli::ClusterResult<payouts::PayoutRun> create_payout_run(cli::Cluster& cluster, 
                                                          const NewPayoutRun& request);
 
 cli::ClusterResult<payouts::PayoutRun> find_payout_run(cli::Cluster& cluster, std::uint64_t id);
-/// The transfers of an open run, counted from 1, whose person has another bank account by now.
-cli::ClusterResult<std::vector<std::uint32_t>> transfers_to_old_accounts(cli::Cluster& cluster,
-                                                                         const payouts::PayoutRun& run);
+/// The transfers of an open run, counted from 1, with an old bank account or a cancelled or lowered settlement.
+cli::ClusterResult<std::vector<std::uint32_t>> outdated_transfers(cli::Cluster& cluster, const payouts::PayoutRun& run);
 /// `format` is "xml" or "csv".
 cli::ClusterResult<Bytes> payout_file(const payouts::PayoutRun& run, const std::string& format);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/ledger/balances.hpp"
 #include "common/ledger/totals.hpp"
 #include "node/ledger/numbering.hpp"
 
@@ -24,7 +25,7 @@ std::vector<cards::InvoiceFunds> linked_invoices(const DocumentTable& documents,
     for (const Payment& payment : invoice->payments) {
       std::string other = invoice_named_in(payment.reference);
       if (payment.method != Method::offset || std::ranges::count(numbers, other) != 0) continue;
-      // Only staff move money between sales, so a card's refunds and disputes stay in the sale that it paid.
+      // Only staff move money between sales, so an excess or a refund stays in the sale that the card paid.
       if (const auto row = documents.row(other); !row || row->sale == invoice->document.sale)
         numbers.push_back(std::move(other));
     }
@@ -56,6 +57,21 @@ std::vector<Payment> offsets_after_card_change(const DocumentTable& documents, c
   for (auto& from : linked)
     transfer(from, linked.front(), std::min({from.paid, -linked.front().paid, linked.front().balance}));
   return offsets;
+}
+
+std::optional<std::array<Payment, 2>> offset_back_from_other_sale(const DocumentTable& documents,
+                                                                  const std::string& number, WallTime now) {
+  const std::vector<cards::InvoiceFunds> linked = linked_invoices(documents, number);
+  const Amount missing = linked.empty() ? 0 : std::min(-linked.front().paid, linked.front().balance);
+  if (missing <= 0) return {};
+  for (const cards::InvoiceFunds& funds : linked) {
+    const Statement invoice = documents.find(funds.document).value_or(Statement());
+    for (const TransferPart& moved : offsets_by_counterpart(invoice))
+      if (const auto other = documents.find(moved.document);
+          moved.amount < 0 && other && other->document.sale != invoice.document.sale)
+        return offset_rows(invoice.document, other->document, std::min(missing, -moved.amount), now);
+  }
+  return {};
 }
 
 std::string invoice_of_lost_payment(const DocumentTable& documents, const Results& results,

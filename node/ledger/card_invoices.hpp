@@ -2,6 +2,8 @@
 // while refunds and chargebacks are booked on the invoice that the buyer paid.
 #pragma once
 
+#include <array>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,6 +18,11 @@ std::vector<cards::InvoiceFunds> linked_invoices(const DocumentTable& documents,
 
 /// The offsets that carry a refund, a chargeback or its reversal to the linked invoices that have the money now.
 std::vector<Payment> offsets_after_card_change(const DocumentTable& documents, const std::string& number, WallTime now);
+
+/// If more was paid back than the linked invoices have, returns the two rows that take back one offset to another sale.
+/// The second row is on that sale's document.
+std::optional<std::array<Payment, 2>> offset_back_from_other_sale(const DocumentTable& documents,
+                                                                  const std::string& number, WallTime now);
 
 /// See cards::Invoices::invoice_for.
 std::string invoice_of_lost_payment(const DocumentTable& documents, const Results& results,

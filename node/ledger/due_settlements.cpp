@@ -25,6 +25,19 @@ bool settles_unpaid_lot(const Books& books, const Document& settlement) {
   });
 }
 
+/// When the person's latest payout by bank transfer came back, or 0 if it did not.
+WallTime last_payout_returned(const DocumentTable& documents, people::PersonId person) {
+  Payment last;
+  for (const DocumentRow& row : documents_of_customer(documents, PartyKey::of_person(person))) {
+    const Statement one = documents.statement(row);
+    if (one.document.kind != DocumentKind::settlement) continue;
+    for (const Payment& payment : one.payments)
+      if (payment.method == Method::bank && is_reversal(payment) == (payment.amount < 0) && payment.id > last.id)
+        last = payment;
+  }
+  return is_reversal(last) ? last.time : WallTime();
+}
+
 }  // namespace
 
 std::vector<Statement> deductible_debts(const Store& store, people::PersonId person, Currency currency) {
@@ -68,9 +81,11 @@ payouts::DueSettlements DueSettlementList::page(const payouts::AskDueSettlements
 
 void DueSettlementList::add_checks(payouts::DueSettlement& due, const Document& settlement,
                                    std::optional<Books>& books) const {
-  if (due.person != 0)
+  if (due.person != 0) {
+    due.returned = std::max(due.returned, last_payout_returned(store_.documents(), due.person));
     for (const Statement& debt : deductible_debts(store_, due.person, settlement.currency))
       due.debt += as_open_document(debt).owed;
+  }
   if (settlement.sale.empty()) {
     due.hold = proceeds_.hold_on_payout(settlement);
     return;

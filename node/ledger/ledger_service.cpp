@@ -168,6 +168,7 @@ Reply LedgerService::execute(const Context& context, BytesView bytes) {
   if (const auto* record = command.get_if<RecordPurchases>()) return shop_.on(context, *record, office_.settings());
   if (const auto* check = command.get_if<CheckUnpaid>()) {
     std::string what = first_obligation(store_, *check);
+    if (what.empty()) what = office_.first_obligation(*check);
     if (what.empty()) what = payouts_.first_obligation(*check);
     return Unpaid{what.empty() ? proceeds_.first_obligation(*check) : std::move(what)};
   }

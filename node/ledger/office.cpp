@@ -13,6 +13,7 @@
 #include "common/ledger/fixed_terms.hpp"
 #include "common/ledger/pickup.hpp"
 #include "common/ledger/sellerless_lots.hpp"
+#include "common/ledger/standing_lines.hpp"
 #include "common/ledger/standing_terms.hpp"
 #include "common/ledger/write_offs.hpp"
 #include "common/sale/charges.hpp"
@@ -40,6 +41,7 @@ struct Office::Tables {
   Tables(SQLite::Database& database, shop::RowSum& sum)
       : rows(database, sum),
         page(database, "WHERE kind = ? AND sale = ? ORDER BY length(name), name LIMIT ? OFFSET ?"),
+        pledges(database, "WHERE kind = 'pledge' ORDER BY sale, name"),
         tax_table(database,
                   "WHERE kind = 'tax table' AND CAST(name AS INTEGER) >= ? ORDER BY length(name), name LIMIT 1"),
         size(database, "SELECT count(*) FROM office_entries WHERE kind = ? AND sale = ?") {}
@@ -80,6 +82,7 @@ struct Office::Tables {
 
   shop::Table<OfficeRow> rows;
   shop::Selection<OfficeRow> page;
+  shop::Selection<OfficeRow> pledges;
   shop::Selection<OfficeRow> tax_table;  ///< A replaced table is named after the last revision that had it.
   shop::Statement size;
 };
@@ -191,8 +194,29 @@ void Office::rebook_lots(const Context& context, const std::string& sale) {
     for (const Payment& row : rebookings_due(*books, context.time)) store_.documents().put(row);
 }
 
-void Office::forget_delivery(const std::string& sale, const std::string& lot) {
+void Office::mark_returned(const std::string& sale, const std::string& lot) {
+  auto delivery = tables_->find<Delivery>("delivery", sale, lot);
+  if (!delivery) return;
   tables_->remove("delivery", sale, lot);
+  // No lot can have this number, so no client mistakes the record for a later handover.
+  delivery->lot += " (returned)";
+  tables_->put({"delivery", sale, lot + " " + std::to_string(delivery->time.micros), {wire::encode(*delivery)}});
+}
+
+std::string Office::first_obligation(const CheckUnpaid& check) const {
+  for (const OfficeRow& row : tables_->pledges.all()) {
+    const auto pledge = Tables::decoded<Extra>(row);
+    const PartyKey guest = store_.parties().resolve(pledge.party.key);
+    const bool is_theirs =
+        std::ranges::count(check.people, guest.person != 0 ? guest.person : pledge.party.person) > 0 ||
+        (!check.account.empty() && guest == PartyKey::of_account(check.account));
+    if (!is_theirs || store_.results().sale(row.sale).value_or(SaleState()).closed) continue;
+    const std::vector<Statement> statements = store_.documents().of_sale(row.sale);
+    if (std::ranges::none_of(standing_lines(statements, DocumentKind::invoice),
+                             [&pledge](const auto& billed) { return billed.second.line->extra == pledge.id; }))
+      return "the invoice for a pledge in sale " + row.sale;
+  }
+  return {};
 }
 
 std::vector<Delivery> Office::deliveries(const std::string& sale) const {

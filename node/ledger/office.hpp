@@ -27,8 +27,10 @@ class Office {
   void complete(Books& books) const;
   /// Books the hammer prices of invoiced lots to the accounts that their ownership calls for.
   void rebook_lots(const Context& context, const std::string& sale);
-  /// The lot is back in the house, so its next buyer has not collected it.
-  void forget_delivery(const std::string& sale, const std::string& lot);
+  /// The lot is back in the house, so its next buyer has not collected it. The record stays as evidence.
+  void mark_returned(const std::string& sale, const std::string& lot);
+  /// Names a pledge of the person that is not invoiced, or returns an empty text.
+  std::string first_obligation(const CheckUnpaid& check) const;
   /// The sum of the hashes of all rows.
   std::uint64_t count() const;
 

@@ -99,9 +99,10 @@ filing::LinkedInvoice PaymentLinks::view_of(const Statement& invoice) const {
   if (const auto payment = store_.cards().under_way(document.number)) {
     view.paying = true;
     view.checkout = payment->url;
-  } else if (!invoice.payments.empty()) {
-    const PaymentState last = invoice.payments.back().state;
-    view.failed = last == PaymentState::declined || last == PaymentState::cancelled;
+  } else {
+    for (const Payment& one : invoice.payments)
+      if (!one.is_rebooking())
+        view.failed = one.state == PaymentState::declined || one.state == PaymentState::cancelled;
   }
   return view;
 }

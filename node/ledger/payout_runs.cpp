@@ -1,5 +1,6 @@
 #include "node/ledger/payout_runs.hpp"
 
+#include <map>
 #include <set>
 
 #include "common/ledger/write_offs.hpp"
@@ -7,6 +8,7 @@
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
 #include "node/ledger/due_settlements.hpp"
+#include "node/ledger/holds.hpp"
 #include "node/ledger/payout_plan.hpp"
 #include "node/ledger/stored.hpp"
 
@@ -61,6 +63,7 @@ class PayoutBook::Runs {
                   "--account-holder NAME");
     const auto plan = plan_payout_run(store_, create, context.time);
     if (!plan) return tl::unexpected(plan.error());
+    if (const auto payable = check_not_held(context, create); !payable) return tl::unexpected(payable.error());
 
     for (const Payment& deduction : plan->deductions) store_.add_payment(deduction);
     const std::uint64_t id = last().run + 1;
@@ -205,6 +208,25 @@ class PayoutBook::Runs {
   bool is_restored() const { return checks_.find(1).value_or(CheckRow{}).series != store_.numbering().series(); }
   DocumentRow settlement_of(const payouts::PayoutPart& part) const {
     return store_.documents().row(part.settlement).value_or(DocumentRow{});
+  }
+
+  /// A dispute can arrive after the client has read what is due. This reads each sale once.
+  Result<void> check_not_held(const Context& context, const payouts::CreatePayoutRun& create) const {
+    std::map<std::string, std::set<DocumentId>> payable;
+    for (const payouts::Payout& payout : create.transfers)
+      for (const payouts::PayoutPart& part : payout.parts) {
+        const DocumentRow row = settlement_of(part);
+        const auto [ids, is_new] = payable.try_emplace(row.sale);
+        if (is_new && !row.sale.empty())
+          for (const Statement& one :
+               without_held_settlements(store_.documents().of_sale(row.sale), store_.cards(), context.level))
+            ids->second.insert(one.document.id);
+        if (row.sale.empty() ? !proceeds_.hold_on_payout(store_.documents().statement(row).document).empty()
+                             : !ids->second.contains(row.id))
+          return fail("payout_held"_code,
+                      "cannot create the run, because " + row.number + " is on hold. Review what is due again");
+      }
+    return {};
   }
 
   payouts::Payout payout_in(const PayoutRow& row) const {

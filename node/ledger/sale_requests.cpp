@@ -90,7 +90,7 @@ Reply SaleRequests::execute(const Context& context, const RunSaleRequest& run, S
         context, run, bill->limit,
         [&](const Books& books) { return invoices_due(books, run.paddle, context.time, bill->reissue); }, state);
   if (const auto* cancel = command.get_if<sale::CancelSale>()) {
-    if (has(context.level, Feature::fixed_terms)) office_.forget_delivery(run.stamp.sale, cancel->lot);
+    if (has(context.level, Feature::fixed_terms)) office_.mark_returned(run.stamp.sale, cancel->lot);
     return issue(
         context, run, 0,
         [&](const Books& books) { return corrections_for_lot(books, cancel->lot, cancel->reason, context.time); },

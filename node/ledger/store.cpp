@@ -11,6 +11,23 @@
 namespace gavel::ledger {
 namespace {
 
+/// Carries a refund or a chargeback to the invoices that have the money now. Each round reduces an offset between
+/// sales.
+void follow_card_money(Store& store, const Context& context, const std::string& invoice) {
+  const DocumentTable& documents = store.documents();
+  for (std::vector<std::string> numbers{invoice}; !numbers.empty();) {
+    for (const Payment& moved : offsets_after_card_change(documents, numbers.back(), context.time))
+      store.add_payment(moved);
+    if (!has(context.level, Feature::customer_balances)) return;
+    if (const auto rows = offset_back_from_other_sale(documents, numbers.back(), context.time)) {
+      for (const Payment& row : *rows) store.add_payment(row);
+      numbers.push_back(documents.row(rows->back().document).value_or(DocumentRow{}).number);
+    } else {
+      numbers.pop_back();
+    }
+  }
+}
+
 cards::CardState card_state_of(PaymentState state) {
   switch (state) {
     case PaymentState::made:
@@ -227,8 +244,7 @@ void Store::on_card_changed(const Context& context, const cards::CardPayment& pa
   // Money that comes back, such as a reversed chargeback, must not turn a write-off into a refund.
   reverse_write_off(context, payment.document);
   if (has(context.level, Feature::card_safeguards) && !cards::is_under_way(payment.state))
-    for (const Payment& moved : offsets_after_card_change(documents_, payment.document, context.time))
-      add_payment(moved);
+    follow_card_money(*this, context, payment.document);
   const auto statement = find(payment.document);
   if (!statement) return;
   auto attempt = unpaid_attempt(statement->payments, payment.key);

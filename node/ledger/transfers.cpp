@@ -51,10 +51,28 @@ Amount clamped_to(Amount amount, Amount limit) {
   return std::clamp(amount, std::min<Amount>(limit, 0), std::max<Amount>(limit, 0));
 }
 
+/// What the consignor has paid back on the settlements to which offsets have moved this one's payouts.
+Amount repaid_on_later_settlements(const Store& store, const Statement& settlement) {
+  Amount repaid = 0;
+  std::set<std::string> seen{settlement.document.number};
+  for (std::vector<TransferPart> offsets = offsets_by_counterpart(settlement); !offsets.empty();) {
+    const TransferPart moved = offsets.back();
+    offsets.pop_back();
+    const auto later =
+        moved.amount < 0 && seen.insert(moved.document).second ? store.find(moved.document) : std::nullopt;
+    if (!later || later->document.kind != DocumentKind::settlement) continue;
+    Amount kept = 0;
+    for (const Payment& one : later->payments) kept += is_recorded_by_staff(one.method) ? one.amount : 0;
+    repaid += std::max<Amount>(-kept, 0);
+    std::ranges::copy(offsets_by_counterpart(*later), std::back_inserter(offsets));
+  }
+  return repaid;
+}
+
 /// Whether staff have undone this payment with a refund. An invoice's cheque can still bounce after a real refund, so
 /// there the refund must mirror the payment.
-bool is_undone_by_refund(const Statement& statement, const Payment& payment) {
-  Amount kept = 0;
+bool is_undone_by_refund(const Store& store, const Statement& statement, const Payment& payment) {
+  Amount kept = is_for_consignor(statement.document.kind) ? -repaid_on_later_settlements(store, statement) : 0;
   bool is_mirrored = false;
   for (const Payment& one : statement.payments) {
     if (!is_recorded_by_staff(one.method)) continue;
@@ -210,9 +228,10 @@ Result<TransferBooked> Transfers::reverse(const Context& context, TransferId tra
   for (const Payment& row : rows_of(transfer)) {
     const Statement statement = statement_of(row.document);
     if (!is_recorded_by_staff(row.method) || is_refunded_as_reversal(statement, row)) continue;
-    if (is_undone_by_refund(statement, row))
-      return fail("already_reversed"_code, "cannot reverse the payment: a refund on " + statement.document.number +
-                                               " has already returned it. Reverse that refund first");
+    if (is_undone_by_refund(store_, statement, row))
+      return fail("already_reversed"_code,
+                  "cannot reverse the payment: a refund on " + statement.document.number +
+                      " or its replacement has already returned it. Reverse that refund first");
     if (statement.payments.size() >= kMaxRowsWithReversals)
       return fail("too_many_payments"_code,
                   "cannot reverse the payment: " + statement.document.number + " has reached its limit of payments");

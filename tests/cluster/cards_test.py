@@ -194,6 +194,30 @@ class WithSimulator(CardTest):
         subprocess.run([PROGRAM, "--cluster", self.cluster.name, "simulate", str(self.payment.address()), incident, key],
                        env=plain_environment(), check=True, timeout=20)
 
+    def test_offset_between_sales(self) -> None:
+        """a chargeback reopens the invoice of another sale that its money paid, also after both were reissued"""
+        self.open_shop("b1")
+        [paid] = self.bill(1)
+        for button, code in ((b"do=decline", REJECTED), (b"do=pay", 0)):
+            paying = self.pay(paid)
+            WITHOUT_PROXY.open(paying.checkout(), button, timeout=20).close()
+            self.assertEqual(paying.result()[0], code)
+            if code:
+                self.typed("ledger owner winter --ownership own")
+                self.assertTrue(self.data("sale invoices winter")[0]["decline_reason"])
+        for line in ("ledger credit winter-0001 --reason Address", "sale bill winter", "lot cancel winter/1 --reason Returned",
+                     "sale add may May", "lot add may/1 --title Jug --start 150", "sale start may --for 1h",
+                     "sale register may --accept --as b1", "bid may/1 150 --as b1", "sale end may --reason Over", "sale bill may",
+                     "sale paid may-0001 50 --by cash", "ledger offset winter-0003",
+                     "ledger credit may-0001 --reason Address", "sale bill may"):
+            self.typed(line)
+        self.assertEqual(self.data("ledger list --open"), [])
+        [key] = [row["key"] for row in self.data("ledger card list") if row["state"] == "paid"]
+        for incident in ("dispute", "lose-dispute"):
+            self.simulate(incident, key)
+        self.until("the dispute is lost", lambda: self.flags() == {paid: "dispute lost"})
+        self.assertEqual([(row["document"], row["open"]) for row in self.data("ledger list --open")], [("may-0003", "100.00 EUR")])
+
     def test_outcomes(self) -> None:
         """late payments are refunded, and failed refunds and disputes are booked and flagged until staff resolve them"""
         self.open_shop("ada")

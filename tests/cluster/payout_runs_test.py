@@ -127,6 +127,29 @@ class PayoutRuns(PayoutTest):
         self.typed("ledger payouts export 2", REJECTED)
         self.typed(f"ledger payout {reissued} 790 --by cash")
 
+    def test_later_changes(self) -> None:
+        """the desk pays its own sale first, and a returned payout or a returned lot leaves a warning and the handover note"""
+        self.typed(HOUSE)
+        self.add_people(1, 1)
+        for sale in ("may", "june"):
+            self.hold_sale(sale, [(1, 2, 100)])
+        [buyer] = self.data("sale cashier june --find Weiß")
+        self.typed(f"sale cashier june {buyer['paddle']} --all-sales --pay cash --amount 100")
+        self.assertEqual(set(self.balances()), {"may-0001", "may-S0001", "june-S0001"})
+        for line in ("create --only may-S0001", "confirm 1", "return 1 1"):
+            self.typed("ledger payouts " + line)
+        later = self.data("ledger payouts due --new-accounts")[-1]
+        self.assertIn("payout returned", later["warnings"])
+        self.assertFalse(later["selected"])
+        self.typed("ledger payout may-S0001 --by bank")
+        self.typed("ledger payouts create --new-accounts")
+
+        self.typed("ledger collected june 1 --note Signed")
+        self.assertNotIn("has since changed", self.typed("ledger payouts show 2"))
+        self.typed("lot cancel june/1 --reason Returned")
+        self.assertIn("has since changed", self.typed("ledger payouts export 2"))
+        self.assertEqual([(row["lot"], row["note"]) for row in self.data("ledger pickup june --all")], [("1 (returned)", "Signed")])
+
     def test_restore(self) -> None:
         """a run in pounds has a CSV file, a restore needs a check of the bank statement, and a deletion erases the account"""
         self.add_people(1, 1)

@@ -87,7 +87,8 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(office, 'Record payout: night-S0001');
     await shows(office, 'dialog', 'Deduct €60.00 now, and pay out €30.00');
     await look(office, 'office-deduct');
-    await submit(office);
+    assert.equal(await office.getByLabel(/^Deduct/).isChecked(), false);
+    await submit(office, { Deduct: true });
     await submit(office);
     assert.deepEqual(await joyOwes(), {});
     await run('ledger reverse night-S0001', 'ledger reverse day-0001', 'ledger payout night-S0001 --by bank --deduct');

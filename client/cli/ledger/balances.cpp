@@ -113,11 +113,34 @@ void mention_payments_with_reference(Context& context, const ledger::Document& d
                   << " has a separate payment with this reference, which is not reversed\n";
 }
 
+/// A reissued document has its money through offsets, so its payment is on an earlier one.
+std::string describe_payment_to_reverse(Context& context, const ledger::ReverseTransfer& command) {
+  std::vector<std::string> matches;
+  std::vector<std::string> numbers{command.document};
+  for (std::size_t i = 0; i < numbers.size() && matches.empty(); ++i) {
+    const ledger::Statement one = need(find_statement(context.cluster(), numbers[i]));
+    for (const ledger::Payment& row : one.payments) {
+      if (row.method == ledger::Method::offset && row.reference.starts_with("from "))
+        if (auto source = row.reference.substr(row.reference.rfind(' ') + 1); std::ranges::count(numbers, source) == 0)
+          numbers.push_back(std::move(source));
+      if (ledger::is_recorded_by_staff(row.method) && !ledger::is_reversal(row) && !ledger::is_reversed(one, row) &&
+          !ledger::is_refunded_as_reversal(one, row) && (command.payment == 0 || command.payment == row.id) &&
+          (command.reference.empty() || command.reference == row.reference))
+        matches.push_back(format({row.amount, one.document.currency}) + " (" + std::string(words_for(row.method)) +
+                          ") on " + one.document.number);
+    }
+  }
+  return harmless(matches.size() == 1 ? matches.front() : "a payment of " + command.document);
+}
+
 void reverse_transfer(Context& context, const TypedWords& typed) {
   const ledger::Document document = need(find_statement(context.cluster(), typed["DOCUMENT"])).document;
   const ledger::ReverseTransfer command{document.number, typed["--reference"], typed.number("--payment"),
                                         typed_date(typed, document), typed[kIdempotencyKey]};
   if (typed.has("--payment") && command.payment == 0) fail_with(Exit::usage, "--payment: IDs start at 1");
+  if (needs_confirmation(context))
+    confirm(context, "reverse " + describe_payment_to_reverse(context, command) +
+                         ", and any part of that payment on other documents?");
   check_for_repeat(context, typed, wire::encode_as<ledger::TransferCommand>(command), true);
   const auto booked = need(context.cluster().call(command, {Remedy::see_document, document.number}));
   print_booked_documents(context, booked, "reversed " + format({std::abs(booked.amount), document.currency}));

@@ -151,9 +151,9 @@ void list_payout_runs(Context& context, const TypedWords& /*typed*/) {
 payouts::PayoutRun typed_payout_run(Context& context, const TypedWords& typed) {
   payouts::PayoutRun run = need(staff::find_payout_run(context.cluster(), typed.number("RUN")));
   if (run.state == payouts::RunState::open) warn_of_lost_payouts(context);
-  for (const std::uint32_t transfer : need(staff::transfers_to_old_accounts(context.cluster(), run)))
-    std::cerr << "gavel: transfer " << transfer
-              << " goes to a bank account that has since changed. If you have not sent the file, cancel the run\n";
+  for (const std::uint32_t transfer : need(staff::outdated_transfers(context.cluster(), run)))
+    std::cerr << "gavel: the bank account or a settlement of transfer " << transfer
+              << " has since changed. If you have not sent the file, cancel the run\n";
   return run;
 }
 

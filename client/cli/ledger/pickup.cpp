@@ -14,8 +14,12 @@ void print_pickups(Context& context, const std::string& sale, const char* if_emp
   const auto statements = need(read_statements(context.cluster(), {.sale = sale}));
   if (statements.empty()) open_sale(context, sale);
   Section section = sale_section("lots", "paddle name lot title invoice open state note", if_empty);
-  for (const ledger::PickupRow& row :
-       ledger::pickup_list(statements, need(read_entries(context.cluster(), sale)).deliveries))
+  const auto deliveries = need(read_entries(context.cluster(), sale)).deliveries;
+  std::vector<ledger::PickupRow> rows = ledger::pickup_list(statements, deliveries);
+  for (const ledger::Delivery& one : deliveries)
+    if (!statements.empty() && one.lot.ends_with(" (returned)"))
+      rows.push_back({one.paddle, {}, one.lot, {}, 0, {}, 0, one});
+  for (const ledger::PickupRow& row : rows)
     if (is_listed(row)) section.rows.push_back(office::pickup_row(row, statements.front().document.currency));
   context.output().list(section);
 }

@@ -51,7 +51,7 @@ constexpr auto kConfirmations = std::to_array<Confirmation>({
     {"ledger credit"},
     {"ledger write-off"},
     {"ledger offset"},
-    {"ledger reverse", "reverse this payment of {} on all documents that it paid?"},
+    {"ledger reverse"},
     {"ledger extra add"},
     {"ledger card refund"},
     {"sale start"},

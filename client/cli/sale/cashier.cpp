@@ -82,7 +82,7 @@ class CashiersDesk {
     finish_step("issued the invoice");
   }
 
-  /// An amount goes to the oldest open invoice. Without one, every open invoice is paid in full.
+  /// An amount goes to the oldest open invoice, this sale first. Without one, every open invoice is paid in full.
   void take_payment(sale::Amount amount) {
     if (account_.needs_billing())
       fail_with(Exit::rejected, "this buyer has lots or corrections that are not invoiced; add --bill");
@@ -94,7 +94,10 @@ class CashiersDesk {
                                                     ledger::kMethodNames.begin());
     ledger::RecordTransfer transfer{
         .method = method, .reference = typed_["--reference"], .idempotency_key = amount != 0 ? key_for("payment") : ""};
-    for (const ledger::Statement& one : account_.documents())
+    std::vector<ledger::Statement> invoices = account_.documents();
+    std::stable_partition(invoices.begin(), invoices.end(),
+                          [this](const ledger::Statement& one) { return one.document.sale == opened_.id(); });
+    for (const ledger::Statement& one : invoices)
       if (ledger::balance_of(one) > 0 && (amount == 0 || transfer.parts.empty()))
         transfer.parts.push_back({one.document.number, amount != 0 ? amount : ledger::balance_of(one)});
     need(staff::record_desk_payment(context_.cluster(), account_, transfer));
@@ -224,7 +227,7 @@ void add_sale_cashier(const SaleGroups& under, Context& context) {
       .flag("--bill", "Invoice this buyer")
       .takes("--pay METHOD", "Record a payment of the whole balance")
       .one_of({"bank", "cash", "terminal", "cheque"})
-      .takes("--amount AMOUNT", "Pay only this much of the oldest open invoice")
+      .takes("--amount AMOUNT", "Pay only this much of the oldest open invoice, this sale first")
       .takes("--reference TEXT", "Record the reference of the bank, terminal or cheque")
       .takes("--invoice FILE", "Write the invoices to this PDF file")
       .takes("--receipt FILE", "Write the payment receipt to this PDF file")

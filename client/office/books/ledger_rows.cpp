@@ -57,12 +57,10 @@ cli::Row invoice_row(const ledger::Statement& statement) {
   SaleRow row = head_of(statement, "invoice", "buyer");
   row.count("lots", sums.lots).money("hammer", sums.hammer).money("premium", sums.premium);
   row.money("extras", sums.extras).money("tax", sums.tax);
-  return add_balance(row, statement)
-      .text("decline_reason", statement.payments.empty() || statement.payments.back().is_write_off() ||
-                                      ledger::is_reversal(statement.payments.back())
-                                  ? ""
-                                  : statement.payments.back().reason)
-      .row;
+  std::string decline_reason;
+  for (const ledger::Payment& one : statement.payments)
+    if (!one.is_rebooking()) decline_reason = one.is_write_off() || ledger::is_reversal(one) ? "" : one.reason;
+  return add_balance(row, statement).text("decline_reason", decline_reason).row;
 }
 
 cli::Row settlement_row(const ledger::Statement& statement) {

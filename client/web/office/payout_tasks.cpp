@@ -28,7 +28,7 @@ struct OutdatedPayouts {
 };
 
 OutdatedPayouts list_outdated_payouts(TaskCall& call, const NoFields& /*none*/) {
-  return {must(staff::transfers_to_old_accounts(call.cluster, payout_run_in_path(call)))};
+  return {must(staff::outdated_transfers(call.cluster, payout_run_in_path(call)))};
 }
 
 struct PayoutFileRequest {
@@ -59,7 +59,7 @@ void add_payout_tasks(Routes& routes) {
                                                    Access::admin,
                                                    "Get a payout run's bank file as xml (pain.001.001.09) or csv"));
   routes.push_back(task<list_outdated_payouts>("GET", "/api/ledger/payout-runs/{run}/outdated", Access::admin,
-                                               "List the transfers of an open run whose bank account has changed"));
+                                               "List the transfers of an open run that are out of date"));
   routes.push_back(task<save_house_account>("POST", "/api/ledger/house-account", Access::admin,
                                             "Set the house's bank account, unless it differs from the one seen"));
 }

@@ -740,8 +740,8 @@ export default {
   'SEPA file': 'SEPA-Datei',
   'Select at least one settlement.': 'Wählen Sie mindestens eine Abrechnung aus.',
   'Select none': 'Keine auswählen',
-  'The bank account of transfer {0} has changed. If you have not sent the file, cancel the run.':
-    'Die Bankverbindung der Überweisung {0} hat sich geändert. Stornieren Sie den Zahllauf, falls Sie die Datei noch nicht eingereicht haben.',
+  'The bank account or a settlement of transfer {0} has changed. If you have not sent the file, cancel the run.':
+    'Die Bankverbindung oder eine Abrechnung der Überweisung {0} hat sich geändert. Stornieren Sie den Zahllauf, falls Sie die Datei noch nicht eingereicht haben.',
   'The books were restored, so payouts may already have left. Compare them with your bank statement first.':
     'Die Buchhaltung wurde wiederhergestellt. Auszahlungen können also schon erfolgt sein. Gleichen Sie sie zuerst mit Ihrem Kontoauszug ab.',
   'The settlements become due again. This does not stop a file that your bank already has.':

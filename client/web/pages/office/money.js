@@ -54,7 +54,6 @@ async function recordPayout(one, title) {
   const rest = { ...one.balance, minor: one.balance.minor - deducted };
   const deduct = tick(
     t('Deduct {0} now, and pay out {1}', money({ ...rest, minor: deducted }, true), money(rest, true)),
-    true,
   );
   /** It stays unset if the outcome of the deduction is unknown. @type {Issued | undefined} */
   let payable;
@@ -62,9 +61,11 @@ async function recordPayout(one, title) {
     if (deduct.read()) await bookOffset(one, debts);
     payable = deduct.read() ? { ...one, balance: rest } : one;
   };
+  const restored = await restoreNote();
+  const about = otherBalances(one, open);
   const saved = await edit(`${title}: ${one.number}`, { deduct }, save, {
     action: t('Confirm'),
-    about: otherBalances(one, open),
+    about: restored ? el('div', restored, about) : about,
   });
   if (payable?.balance.minor) await recordPayment(payable, title, false);
   return saved;

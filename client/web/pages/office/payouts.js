@@ -293,7 +293,10 @@ export async function payoutRunScreen(id) {
       h(
         'p.wrong',
         null,
-        t('The bank account of transfer {0} has changed. If you have not sent the file, cancel the run.', number),
+        t(
+          'The bank account or a settlement of transfer {0} has changed. If you have not sent the file, cancel the run.',
+          number,
+        ),
       ),
     ),
     facts([

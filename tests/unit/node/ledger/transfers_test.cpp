@@ -1,5 +1,6 @@
 // Transfers, their reversals, offsets, and the cashier's view of a buyer. The model of the whole house has several
 // sales.
+#include "common/wire/ledger/payouts.hpp"
 #include "common/wire/services/refusals.hpp"
 #include "node/access/ledger_rules.hpp"
 #include "tests/unit/node/ledger/parties_driver.hpp"
@@ -104,6 +105,54 @@ TEST_CASE("a payment that staff have undone with a refund is not reversed again"
   room.record({"winter-0002"});
   room.record({"winter-0002", 10'000, true});
   CHECK(room.submit(ReverseTransfer{"winter-0002", "", 3}) == "already_reversed");
+}
+
+TEST_CASE("a payout that was paid back on its reissued settlement is not reversed again") {
+  TransferRoom room;
+  room.trade("3", "Sue", "person:1");
+  room.bill_and_settle();
+  room.record({"winter-S0001"});
+  room.in_office(ledger::CorrectDocument{"winter-S0001", {}, 0, "wrong address"});
+  room.bill_and_settle();
+  room.record({room.statements().back().document.number, 10'000, true});
+  CHECK(room.submit(ReverseTransfer{"winter-S0001"}) == "already_reversed");
+  CHECK(room.balances() == Balances{100, 100, 100, 0, 100});
+}
+
+TEST_CASE("the ledger creates no payout run for a settlement whose lot is disputed") {
+  TransferRoom room;
+  room.sign_up("dora");
+  room.enrol("dora");
+  room.trade("3", "person:1", "dora");
+  room.done(IssueInvoices{});
+  room.done(IssueSettlements{});
+  room.done(Pay{3, "dora"});
+  const cards::CardPayment card = room.ledger->store().cards().under_way("winter-0003").value();
+  room.end_card_payment(card.key, cards::CardState::paid);
+  const auto state = GENERATE(payment::DisputeState::open, payment::DisputeState::lost, payment::DisputeState::won);
+  const payment::Status status{card.key, card.payer, "", card.amount, {}, {{"dp_1", card.amount.minor, state}}};
+  room.to_ledger(wire::encode_as<cards::Command>(cards::RecordCardUpdates{"journal", 0, 1, {status}}));
+  payouts::Payout payout{1, {"Mei", "12345678"}};
+  payout.parts.push_back({"winter-S0001", 10'000});
+  const Bytes reply = room.to_ledger(
+      wire::encode_as<payouts::Command>(payouts::CreatePayoutRun{.day = "2027-01-31", .transfers = {payout}}));
+  CHECK(wire::refusal_code_in(reply) == (state == payment::DisputeState::won ? "" : "payout_held"));
+}
+
+TEST_CASE("a pledge delays the guest's deletion until it is invoiced and paid") {
+  PartyRoom room;
+  room.add_person("Mei");
+  const Paddle paddle = room.must(Register{.bidder = "person:1", .person = 1});
+  room.in_office(ledger::AddPledge{"winter", paddle, {1, "person:1"}, 5'000});
+  const auto obligation_of = [&room](std::uint64_t person) {
+    const Bytes reply = room.to_ledger(wire::encode_as<ledger::Command>(ledger::CheckUnpaid{{person}}));
+    return std::get<ledger::Unpaid>(wire::decode_any<ledger::Reply>(reply).value()).what;
+  };
+  CHECK(obligation_of(1) == "the invoice for a pledge in sale winter");
+  CHECK(obligation_of(2) == "");
+  room.done(IssueInvoices{});
+  room.to_ledger(wire::encode_as<ledger::Command>(ledger::RecordPayment{"winter-0001"}));
+  CHECK(obligation_of(1) == "");
 }
 
 TEST_CASE("a reversal has the date that staff choose, between the payment and today") {
