@@ -34,7 +34,6 @@ enum class Feature : Level {
   charity_sales = 5,       ///< Timed and live lots in one sale, paddle raises, and more mail for bidders.
   guest_invitations = 5,   ///< A link in an e-mail sets up the login of an imported guest.
   folded_search = 5,       ///< Searches ignore accents and case in the same way.
-  copied_states = 5,       ///< A replica says whose snapshot it has copied, so a copy cannot outvote intact replicas.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }
