@@ -12,7 +12,16 @@ Identity* party_of(World& world, const Paper& paper, const ledger::Line& line) {
   if (line.kind == ledger::LineKind::fee) return world.fees.at(line.description).payer;
   if (line.kind == ledger::LineKind::goods) return world.orders.at(paper.payments.at(0).reference).buyer;
   if (line.kind != ledger::LineKind::lot && line.kind != ledger::LineKind::unsold) return nullptr;
-  return paper.is_invoice() ? world.bids.at(line.amount).bidder : world.objects.at(line.description).owner_on(paper.id);
+  if (paper.is_invoice()) return world.bids.at(line.amount).bidder;
+  const Object& object = world.objects.at(line.description);
+  // A sale that the object only passed through lists it as unsold under the seller that staff entered there.
+  if (line.kind == ledger::LineKind::unsold && paper.sale != object.first_sale)
+    for (const ListedLot& listed : world.lots())
+      if (listed.in->id() == paper.sale && listed.number() == line.lot)
+        if (const auto entered = object.uncorrected_sellers.find({listed.text(), listed.lot->terms().seller});
+            entered != object.uncorrected_sellers.end())
+          return entered->second;
+  return object.owner_on(paper.id);
 }
 
 }  // namespace
