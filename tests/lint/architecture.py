@@ -130,6 +130,7 @@ MAY_INCLUDE = {
     "tests/sim": NODE + [CORE, SIM, TOOLS],
     "tests/trace": NODE + [CORE, SIM, "tests/sim"],
     "tests/property": NODE + [DATABASE, FILE_STORE, CORE, SIM, TOOLS, "tests"],
+    "tests/property/house": NODE + [DATABASE, FILE_STORE, CORE, SIM, TOOLS, OFFICE, "tests", "tests/property"],
     "tests": EVERYTHING + [SERVE, STAFF, THREADS, FILE_STORE, FILE_CLIENT, "tests/sim"],
 }
 for reader in (ACCESS, GATEWAY, REMOTE, FILE_CLIENT, DOCUMENTS, STAFF, CLI, WEB, MAIL, TOOLS):
