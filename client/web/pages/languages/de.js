@@ -725,6 +725,8 @@ export default {
   'Deductions stay booked if you cancel the run.': 'Abzüge bleiben gebucht, wenn Sie den Zahllauf stornieren.',
   'Due in {0}': 'Fällig in {0}',
   'Edit your bank account': 'Ihr Bankkonto bearbeiten',
+  'For SEPA payouts to consignors. Invoices show the bank details under Invoice details.':
+    'Für SEPA-Auszahlungen an Einlieferer. Rechnungen zeigen die Bankverbindung aus den Rechnungsangaben.',
   'Enter the account holder exactly as your bank has it.':
     'Geben Sie den Kontoinhaber genau so an, wie Ihre Bank ihn führt.',
   'Every settlement is paid out or in a run.': 'Alle Abrechnungen sind ausgezahlt oder in einem Zahllauf.',
@@ -1394,6 +1396,8 @@ export default {
   'Another country': 'Anderes Land',
   'Your login is ready, but your paddle is not. Try again in a moment.':
     'Ihr Konto ist eingerichtet, Ihre Bieternummer noch nicht. Versuchen Sie es gleich noch einmal.',
+  'You are already logged in': 'Sie sind bereits angemeldet',
+  'This invitation has expired or was already used.': 'Diese Einladung ist abgelaufen oder wurde schon verwendet.',
   'If you have already chosen a password, log in with your e-mail address. Otherwise, ask {0} for a new invitation.':
     'Wenn Sie schon ein Passwort gewählt haben, melden Sie sich mit Ihrer E-Mail-Adresse an. Bitten Sie sonst {0} um eine neue Einladung.',
   'Welcome, {0}. Choose a password, and you are ready to bid.':

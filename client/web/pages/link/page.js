@@ -150,8 +150,15 @@ async function offerInvitation() {
       remedy,
     );
   } catch (error) {
-    if (isDeadLink(error)) showDeadLink(remedy);
-    else show(t('Error'), explain(error), el('p', button('button', t('Try again'), offerInvitation)));
+    if (!isDeadLink(error))
+      show(t('Error'), explain(error), el('p', button('button', t('Try again'), offerInvitation)));
+    else if (await hasLogin().catch(() => false))
+      show(
+        t('You are already logged in'),
+        t('This invitation has expired or was already used.'),
+        el('p', link('a.button.main', t('All sales'), url('/'))),
+      );
+    else showDeadLink(remedy);
   }
 }
 

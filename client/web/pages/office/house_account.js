@@ -2,7 +2,7 @@
 import { gavel } from '../all/site.js';
 import { t } from '../all/words.js';
 import { editRecord, text } from './forms.js';
-import { action, facts, runTask, section } from './view.js';
+import { action, facts, h, runTask, section } from './view.js';
 
 /** @import { Api } from '../all/words.js' */
 
@@ -37,4 +37,5 @@ export const houseAccountSection = house =>
       ['IBAN', house.iban],
       ['BIC', house.bic],
     ]),
+    h('p.cap', null, t('For SEPA payouts to consignors. Invoices show the bank details under Invoice details.')),
   );

@@ -92,7 +92,7 @@ export async function doubts(sale, { sellers, findings }) {
     await readPeople([...findings.flatMap(one => [one.name, one.other]), ...sellers.map(one => one.candidates[0])]),
   );
   const shown = (/** @type {string} */ name) => {
-    const person = name.startsWith('person:') && findPerson(name);
+    const person = /^(person:|bidder-)\d+$/.test(name) && findPerson(name);
     return person ? nameOf(person) : name;
   };
   const rows = [
