@@ -68,6 +68,9 @@ export interface components {
         ArchivingNow: {
             after: components["schemas"]["Duration"];
         };
+        AssignedLots: {
+            lots: string[];
+        };
         Band: {
             from: number;
             rate: number;
@@ -80,6 +83,46 @@ export interface components {
         BankAccountNow: {
             bank_account: components["schemas"]["BankAccount"];
             changed: components["schemas"]["Time"];
+        };
+        BankAssignment: {
+            line: number;
+            invoices: string[];
+        };
+        BankBalanceCheck: {
+            account: string;
+            /** @description Opening balance plus lines less closing balance, if both are known */
+            difference: components["schemas"]["Money"] | null;
+        };
+        BankColumn: {
+            header: string;
+            sample: string;
+            field: string;
+        };
+        BankPreview: {
+            /** @description Why the file cannot be read */
+            problem: string;
+            remarks: string[];
+            columns: components["schemas"]["BankColumn"][];
+            statements: components["schemas"]["BankBalanceCheck"][];
+            lines: components["schemas"]["BankPreviewLine"][];
+            fingerprint: string;
+        };
+        BankPreviewLine: {
+            line: number;
+            date: string;
+            amount: components["schemas"]["Money"];
+            name: string;
+            text: string;
+            status: string;
+            reason: string;
+            refusal: string;
+            invoices: components["schemas"]["BankShare"][];
+        };
+        BankShare: {
+            invoice: string;
+            buyer: string;
+            amount: number;
+            open: number;
         };
         BidHistory: {
             bids: number;
@@ -187,6 +230,7 @@ export interface components {
             total: number;
             paid: number;
             balance: number;
+            sale: string;
         };
         CashierLine: {
             /** @enum {string} */
@@ -200,6 +244,16 @@ export interface components {
             /** @enum {string} */
             handover: "waiting" | "collected" | "shipped";
             extra: number;
+            sale: string;
+            paddle: number;
+        };
+        CashierSale: {
+            sale: string;
+            title: string;
+            uninvoiced: components["schemas"]["Money"];
+            balance: components["schemas"]["Money"];
+            can_include: boolean;
+            problem: string;
         };
         CashierView: {
             bidder: components["schemas"]["BidderEntry"];
@@ -213,6 +267,9 @@ export interface components {
             balance: number;
             /** @description The open lots on which the buyer has the highest bid */
             leading: string[];
+            other_sales: components["schemas"]["CashierSale"][];
+            /** @description Whether the cluster accepts POST /api/ledger/transfers */
+            has_transfers: boolean;
         };
         Catalogue: {
             lots: components["schemas"]["LotEntry"][];
@@ -255,6 +312,15 @@ export interface components {
         Checkouts: {
             checkouts: components["schemas"]["Checkout"][];
         };
+        ChosenPayout: {
+            settlement: string;
+            balance: number;
+            holder: string;
+            number: string;
+            bank: string;
+            unpaid: boolean;
+            debt: number;
+        };
         ColumnMapping: {
             column: number;
             field: string;
@@ -276,6 +342,8 @@ export interface components {
             buyers_owe: number;
             to_pay_out: number;
             written_off: number;
+            to_refund: number;
+            to_reclaim: number;
         };
         CustomerBalance: {
             documents: components["schemas"]["OpenDocument"][];
@@ -390,6 +458,32 @@ export interface components {
             paddle: number;
             lots: string[];
             total: components["schemas"]["Money"];
+            lacks_vat_id: boolean;
+        };
+        DuePayout: {
+            settlement: components["schemas"]["DueSettlement"];
+            bank_account: components["schemas"]["BankAccount"];
+            account_changed: components["schemas"]["Time"];
+            new_account: boolean;
+            bounced: boolean;
+            needs_csv: boolean;
+            payable: boolean;
+            proposed: boolean;
+        };
+        DuePayouts: {
+            due: components["schemas"]["DuePayout"][];
+        };
+        DueSettlement: {
+            id: number;
+            number: string;
+            sale: string;
+            person: number;
+            name: string;
+            balance: components["schemas"]["Money"];
+            hold: string;
+            unpaid: boolean;
+            debt: number;
+            returned: components["schemas"]["Time"];
         };
         /** @description Milliseconds */
         Duration: number;
@@ -535,6 +629,14 @@ export interface components {
             outbid: boolean;
             /** @description A maximum bid placed this bid in response to the bid with the same ordinal */
             automatic: boolean;
+        };
+        HouseAccount: {
+            account_holder: string;
+            iban: string;
+            bic: string;
+        };
+        HouseAccountNow: {
+            house: components["schemas"]["HouseAccount"];
         };
         HouseBoard: {
             place: components["schemas"]["Id"];
@@ -1115,6 +1217,9 @@ export interface components {
             offered_on: boolean;
             entered: boolean;
         };
+        OutdatedPayouts: {
+            transfers: number[];
+        };
         OwnDocument: {
             total: number;
             paid: number;
@@ -1178,6 +1283,34 @@ export interface components {
             state: "made" | "pending" | "declined" | "cancelling" | "cancelled";
             reference: string;
             reason: string;
+        };
+        Payout: {
+            person: number;
+            bank_account: components["schemas"]["BankAccount"];
+            parts: components["schemas"]["PayoutPart"][];
+            deducted: number;
+            returned: boolean;
+        };
+        PayoutPart: {
+            settlement: string;
+            amount: number;
+        };
+        PayoutRun: {
+            run: number;
+            reference: string;
+            /** @enum {string} */
+            state: "open" | "confirmed" | "cancelled";
+            created: components["schemas"]["Time"];
+            day: string;
+            total: components["schemas"]["Money"];
+            sepa: boolean;
+            house: components["schemas"]["HouseAccount"];
+            count: number;
+            transfers: components["schemas"]["Payout"][];
+        };
+        PayoutRuns: {
+            runs: components["schemas"]["PayoutRun"][];
+            next: number;
         };
         People: {
             people: components["schemas"]["Person"][];
@@ -1417,10 +1550,24 @@ export interface components {
             /** @description Approval by staff */
             approval: boolean;
         };
+        ReportRow: {
+            texts: string[];
+            amounts: components["schemas"]["Money"][];
+        };
+        ReportTable: {
+            /** @description The names of a row's texts, and then of its amounts */
+            columns: string[];
+            rows: components["schemas"]["ReportRow"][];
+            /** @description One row for each currency */
+            totals: components["schemas"]["ReportRow"][];
+        };
         Restore: {
             series: string;
             time: components["schemas"]["Time"];
             invoices: number;
+        };
+        RestoreStatus: {
+            restored: boolean;
         };
         ResultColumn: {
             header: string;
@@ -1431,6 +1578,8 @@ export interface components {
             columns: components["schemas"]["ResultColumn"][];
             problem: string;
             rows: components["schemas"]["PlannedResult"][];
+            remarks: string[];
+            unclear: number[];
         };
         RoomReply: {
             /** @enum {string} */
@@ -1827,12 +1976,14 @@ export interface components {
         };
     };
     responses: {
-        /** @description The request failed. The body is a Refusal in JSON. */
+        /** @description The request failed. The body is a Refusal, sent as application/json. */
         FileRefused: {
             headers: {
                 [name: string]: unknown;
             };
-            content?: never;
+            content: {
+                "application/*": components["schemas"]["Refusal"];
+            };
         };
         /** @description The request failed. After status 504 its outcome is unknown. A rejected bid also has the fields of BidReply. */
         Refused: {
