@@ -102,7 +102,7 @@ class SaleExporter {
       if (auto found = identify_bidders(*source_.cluster(), records_.bidders); !found) return found;
     office::Book book = type.make(records_);
     if (type.name == "bidders") book.columns += " person";
-    if (cli::Cluster* cluster = source_.cluster()) name_people(*cluster, book);
+    if (cli::Cluster* cluster = source_.cluster()) name_people(*cluster, book, request_.printed);
     if (book.rows.empty() && !records_.seller.empty())
       return fail(ErrorKind::not_found, "no lot has the seller " + cli::harmless(records_.seller));
     if (request_.printed)

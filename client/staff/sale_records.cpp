@@ -60,22 +60,25 @@ cli::ClusterResult<void> fetch_pictures(cli::RemoteSale& sale, cli::FileClient* 
   return {};
 }
 
-void name_people(cli::Cluster& cluster, office::Book& book) {
+void name_people(cli::Cluster& cluster, office::Book& book, bool for_print) {
   if (book.name == "catalogue" || book.name == "settlements" || !book.headers.empty()) return;
-  std::map<people::PersonId, std::vector<cli::Row*>> cells;
+  std::map<std::string, std::vector<cli::Row*>> cells;
   for (cli::Row& row : book.rows)
     for (const char* key : {"bidder", "buyer", "seller"})
-      if (const people::PersonId id = row.contains(key) ? people::id_in(cli::cell(row[key])) : 0)
-        cells[id].push_back(&row[key]);
+      if (const std::string name = row.contains(key) ? cli::cell(row[key]) : "";
+          people::id_in(name) != 0 || (for_print && name.starts_with("bidder-")))
+        cells[name].push_back(&row[key]);
   std::vector<people::PersonRef> refs;
   refs.reserve(cells.size());
-  for (const auto& [id, of_person] : cells) refs.push_back({id});
+  for (const auto& [name, of_person] : cells)
+    refs.push_back({people::id_in(name), people::id_in(name) != 0 ? "" : name});
   if (refs.empty()) return;
   const auto found = cli::find_people(cluster, refs);
-  for (std::size_t i = 0; found && i < refs.size(); ++i) {
+  auto named = cells.begin();
+  for (std::size_t i = 0; found && i < refs.size(); ++i, ++named) {
     const people::Details& details = found->at(i).details;
     if (details.name.empty() && details.company.empty()) continue;
-    for (cli::Row* cell : cells[refs[i].id]) *cell = details.name.empty() ? details.company : details.name;
+    for (cli::Row* cell : named->second) *cell = details.name.empty() ? details.company : details.name;
   }
 }
 
@@ -91,7 +94,7 @@ cli::ClusterResult<void> identify_bidders(cli::Cluster& cluster, std::vector<sal
 void name_bidders(cli::Cluster& cluster, std::vector<sale::BidderEntry>& bidders) {
   office::Book names{"bidders", "bidder"};
   for (const sale::BidderEntry& bidder : bidders) names.rows.emplace_back()["bidder"] = bidder.name;
-  name_people(cluster, names);
+  name_people(cluster, names, false);
   for (std::size_t i = 0; i < bidders.size(); ++i) bidders[i].name = names.rows[i]["bidder"].get<std::string>();
 }
 

@@ -18,7 +18,8 @@ cli::ClusterResult<void> fetch_pictures(cli::RemoteSale& sale, cli::FileClient* 
 
 /// A sale knows a person without an account as "person:17". This puts their real names into a book's rows, except into
 /// a catalogue, which must import again unchanged. The IDs stay if the caller may not read people's records.
-void name_people(cli::Cluster& cluster, office::Book& book);
+/// A book `for_print` also gets the real names behind the account names that a sign-up generates.
+void name_people(cli::Cluster& cluster, office::Book& book, bool for_print);
 /// The same for the bidders from which a book is going to be made.
 void name_bidders(cli::Cluster& cluster, std::vector<sale::BidderEntry>& bidders);
 

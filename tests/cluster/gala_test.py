@@ -2,6 +2,7 @@
 
 import re
 import shlex
+import subprocess
 import textwrap
 from typing import Any
 
@@ -66,6 +67,23 @@ class Gala(mail_test.MailTest):
         self.office("lot end gala/1 --reason over --yes")
         self.assertIn("did not meet the reserve", self.inbox.wait_for("di@example.org", "Lot 1 was not sold")["text"])
         self.assertEqual(self.inbox.messages(mail_test.ANN, "not sold"), [])
+
+    def test_checkout(self) -> None:
+        """the printed list names a guest with a generated login, and a guest who has paid gets a receipt with the invoice"""
+        self.start_adapter()
+        self.follow_guide()
+        login, link = "bidder-123456789", self.inbox.wait_for(mail_test.ANN, "invitation")["links"][0]
+        for words in (["account", "create", login], ["login", login], ["account", "accept", link]):
+            self.typed("ann", *words)
+        wait_until("the paddle has the login", lambda: login in str(self.office("sale bidders gala")), mail_test.PATIENCE)
+        printed = self.directory / "bidders.pdf"
+        self.office(f"sale export gala bidders --to {printed}")
+        self.assertIn("Ann Ash", subprocess.check_output(["pdftotext", printed, "-"], text=True))
+
+        self.office("sale cashier gala 101 --bill --yes")
+        self.office("sale paid gala-0001 --by cash")
+        self.office("ledger send gala-0001")
+        self.assertIn("receipt-gala-0001.pdf", str(self.inbox.wait_for(mail_test.ANN, "gala-0001")["attachments"]))
 
     def test_pledges(self) -> None:
         """a wrong paddle records no pledge, a repeat doubles none, and only a draft can be deleted or change its currency"""

@@ -66,6 +66,11 @@ cli::ClusterResult<void> add_payment_receipt(const Gathering& from, Content& con
   return {};
 }
 
+bool is_paid_sale_invoice(const ledger::Statement& statement) {
+  return statement.document.kind == ledger::DocumentKind::invoice && !statement.document.sale.empty() &&
+         ledger::balance_of(statement) <= 0 && ledger::paid_of(statement) > 0;
+}
+
 }  // namespace
 
 cli::ClusterResult<void> add_document(const Gathering& from, Content& content) {
@@ -81,6 +86,12 @@ cli::ClusterResult<void> add_document(const Gathering& from, Content& content) {
     auto reminder = from.files.reminder_for(view->statement, from.job.queued);
     if (!reminder) return cli::fail(reminder.error());
     content.attachments.push_back({"reminder-" + name, *std::move(reminder)});
+  }
+  // The issued file never changes, so it still shows an amount due. The receipt shows that the buyer has paid it.
+  if (is_paid_sale_invoice(view->statement)) {
+    auto receipt = from.files.receipt_for(view->statement, from.job.queued);
+    if (!receipt) return cli::fail(receipt.error());
+    content.attachments.push_back({"receipt-" + name, *std::move(receipt)});
   }
   auto issued = from.files.pdf_of(*view);
   if (!issued) return cli::fail(issued.error());
