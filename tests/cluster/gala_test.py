@@ -77,7 +77,7 @@ class Gala(mail_test.MailTest):
             self.typed("ann", *words)
         wait_until("the paddle has the login", lambda: login in str(self.office("sale bidders gala")), mail_test.PATIENCE)
         printed = self.directory / "bidders.pdf"
-        self.office(f"sale export gala bidders --to {printed}")
+        self.office(f"sale export gala bidders {printed}")
         self.assertIn("Ann Ash", subprocess.check_output(["pdftotext", printed, "-"], text=True))
 
         self.office("sale cashier gala 101 --bill --yes")

@@ -1,15 +1,8 @@
 """Three nodes make progress while the quorum is slow, also beside voters of version 1.2.0."""
 
-import pathlib
-import sys
-
 import harness
 import faults
-from local_cluster import LocalCluster, Node
-
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "released"))
-
-import released  # noqa: E402
+import upgrade_test
 
 
 class SlowQuorum(harness.ClusterTest):
@@ -43,23 +36,16 @@ class SlowQuorum(harness.ClusterTest):
         self.assert_nothing_lost(auction, load)
 
 
-class WithReleasedNode(LocalCluster):
-    """Node 2 runs version 1.2.0."""
-
-    def program_of(self, node: Node) -> pathlib.Path:
-        return self.directory / "released" / "gavel-node" if node.number == 2 else super().program_of(node)
-
-
-class MixedVoters(harness.ClusterTest):
+class MixedVoters(upgrade_test.MixedClusterTest):
     LANE = "patient"
-    NODES = 3
 
-    def make_cluster(self) -> LocalCluster:
-        released.programs(self.directory / "released", released.FORMAT_4)
-        return WithReleasedNode(self.directory, tied=True, options=self.OPTIONS)
+    def make_cluster(self) -> upgrade_test.MixedCluster:
+        return upgrade_test.MixedCluster(self.directory, self.OPTIONS, upgrade_test.released.FORMAT_4)
 
     def test_each_leader_fails(self) -> None:
         """voters of this version and of 1.2.0 elect each other, and lose no bid"""
+        for node in self.cluster.nodes[::2]:
+            self.upgrade(node)
         auction = self.auction()
         load = self.load(auction)
         for node in self.cluster.nodes:

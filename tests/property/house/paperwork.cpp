@@ -16,11 +16,8 @@ Identity* party_of(World& world, const Paper& paper, const ledger::Line& line) {
   const Object& object = world.objects.at(line.description);
   // A sale that the object only passed through lists it as unsold under the seller that staff entered there.
   if (line.kind == ledger::LineKind::unsold && paper.sale != object.first_sale)
-    for (const ListedLot& listed : world.lots())
-      if (listed.in->id() == paper.sale && listed.number() == line.lot)
-        if (const auto entered = object.uncorrected_sellers.find({listed.text(), listed.lot->terms().seller});
-            entered != object.uncorrected_sellers.end())
-          return entered->second;
+    for (const auto& [listing, entered] : object.uncorrected_sellers)
+      if (listing.first.ends_with('(' + paper.sale + '/' + line.lot + ')')) return entered;
   return object.owner_on(paper.id);
 }
 
