@@ -162,8 +162,9 @@ void Follower::on_chunk(const wire::Member& from, const wire::SnapshotChunk& chu
   const auto before = core_.match;
   if (!core_.install(whole->snapshot, whole->encoded)) return;
   if (core_.diverged) core_.say(NoteKind::repaired, "has replaced its state with a copy from " + print(from.uid));
+  // A repaired replica counts at once, because the group needs its digest to repair the next one.
+  core_.copied_from = core_.diverged ? std::nullopt : std::optional(from.uid);
   core_.diverged = false;
-  core_.copied_from = from.uid;
   if (chunk.recovery) {
     core_.match = std::max(std::min(before, core_.log.last()), core_.commit);
     core_.election->on_recovered(from.uid, whole->snapshot.slot);
