@@ -34,7 +34,7 @@ class ReductionPlanner {
     if (!sale::broken(sale::Mistake::drops_reductions)) carry_over();
     take_back_removed_discounts();
     for (const Extra& discount : waiting_discounts(books_.extras, statements_))
-      if (only_ == 0 || only_ == discount.paddle) grant(discount);
+      if (only_ == 0 || only_ == discount.paddle || bills_buyer_of(discount)) grant(discount);
 
     drafts.clear();
     for (std::size_t i = books_.statements.size(); i < statements_.size(); ++i)
@@ -44,6 +44,13 @@ class ReductionPlanner {
   }
 
  private:
+  /// The cashier bills a buyer's paddles one by one, and the discount may be on a paddle without purchases.
+  bool bills_buyer_of(const Extra& discount) const {
+    return has(books_.level, Feature::customer_balances) && std::ranges::any_of(invoices_, [&](const Document& one) {
+             return is_billed_to(one, discount.paddle, discount.party);
+           });
+  }
+
   /// The credit note that cancels a line also reverses its reductions, so the latest one lists what to grant again.
   void carry_over() {
     std::map<Item, std::vector<const Document*>> cancelled_by;

@@ -72,6 +72,7 @@ Reply SaleRequests::on(const Context& context, const RunSaleRequest& run) {
   if (std::exchange(state->ticket, run.ticket) != run.ticket) {
     state->issued = 0;
     state->outcome = {};
+    if (has(context.level, Feature::fixed_terms)) state->closed = false;  // An archived sale sends no new request.
   }
   Reply reply = execute(context, run, *state);
   const auto* outcome = std::get_if<Finished>(&reply);
@@ -102,7 +103,8 @@ Reply SaleRequests::execute(const Context& context, const RunSaleRequest& run, S
   if (const auto* card = command.get_if<sale::Pay>()) return finished_with(pay(context, state, *card, run));
   if (const auto* archive = command.get_if<sale::Archive>()) {
     const auto checked = check_archive(context, state, *archive);
-    state.closed = checked.has_value();
+    // A late duplicate can fail after the sale has been archived. It must not reopen the books.
+    state.closed = checked.has_value() || (state.closed && has(context.level, Feature::fixed_terms));
     return finished_with(checked);
   }
   if (command.get_if<sale::PassResults>() != nullptr) return Finished{};

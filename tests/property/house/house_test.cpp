@@ -93,6 +93,14 @@ TEST_CASE("a merged buyer's fee stays on its invoice when a restore leaves the s
   CHECK_THAT(report.story, Catch::Contains("\nDan (account weber) pays winter-R0Z7-0001 by card\n"));
 }
 
+TEST_CASE("a late duplicate of an archive request does not let staff cancel the archived sale's settlement") {
+  CHECK(run({.seed = 1105, .draws_bookkeeping = true}).failure == "");
+}
+
+TEST_CASE("the cashier deducts a discount that is on another paddle of the buyer") {
+  CHECK(run({.seed = 1266, .draws_bookkeeping = true}).failure == "");
+}
+
 TEST_CASE("a run ends the same whether or not new leaders start from snapshots") {
   for (std::uint64_t seed = 1; seed <= random_cases(6); ++seed) {
     CAPTURE(seed);
