@@ -90,7 +90,7 @@ inline MutantMode cluster_mutant_mode(const std::string& mistake) {
 
 /// The seeds that find an injected bug in sales or invoices. For a rare bug, they start just before a known one.
 inline MutantMode sale_mutant_mode(const std::string& mistake) {
-  return {Mode::sale, mistake == "repeats_requests" ? 72U : 1U, 100};
+  return {Mode::sale, mistake == "repeats_requests" ? 189U : 1U, 100};
 }
 
 }  // namespace gavel::sim
