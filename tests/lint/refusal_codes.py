@@ -61,7 +61,8 @@ def uncoded_refusals(path: str, text: str) -> Iterator[int]:
 
 
 def violations(sources: dict[str, str], page: str) -> Iterator[str]:
-    listed = re.findall(r"^\| `([a-z][a-z0-9_]*)` \| \S", page, re.M)
+    cells = re.findall(r"^\| ((?:`[a-z][a-z0-9_]*`,? )+)\| \S", page, re.M)
+    listed = re.findall(r"\w+", " ".join(cells))
     used: set[str] = set()
     for path, source in sources.items():
         text = COMMENT_LINE.sub("", source)

@@ -20,6 +20,11 @@ class RefusalCodes(unittest.TestCase):
     def test_a_listed_code_passes(self) -> None:
         self.assertEqual(list(violations({"node/ledger/a.cpp": CODED}, ROW)), [])
 
+    def test_each_code_of_a_shared_row_is_checked(self) -> None:
+        found = list(violations({"node/ledger/a.cpp": CODED}, "| `gone`, `nothing_due` | Nothing is left. |\n"))
+        self.assertEqual(len(found), 1)
+        self.assertIn("nothing sends the code gone", found[0])
+
     def test_a_refusal_without_a_code_is_found(self) -> None:
         for path, source in [("common/ledger/a.cpp", 'return fail("the tax code is wrong");'),
                              ("node/ledger/a.cpp", "return OfficeRefused{checked.error().message};"),
