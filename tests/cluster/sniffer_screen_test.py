@@ -26,6 +26,14 @@ class LiveScreen(ClusterTest):
         self.addCleanup(screen.close)
         return screen
 
+    def wait_until_recorded(self, recording: pathlib.Path, fault: str) -> None:
+        """A replay assesses the cluster at other moments than the screen does, so it can need a fault to last longer."""
+        def is_recorded() -> bool:
+            replay = Sniffer(self, "so-far", "--diagnose", "--read", recording)
+            replay.wait()
+            return fault in replay.output.read_text()
+        wait_until(f"the recording shows that {fault}", is_recorded, 30, interval=0.25)
+
     def test_network_faults(self) -> None:
         """the sniffer's screen and --diagnose name a one-way link, a partition and a silent node, live and in a recording"""
         n1, n2, n3, n4 = self.cluster.nodes
@@ -36,12 +44,14 @@ class LiveScreen(ClusterTest):
         faults.partition(self.cluster, ([n2], [n1]), one_way=True)
         screen.wait_for("one-way link: n1 does not receive from n2, but n2 receives from n1")
         screen.wait_for(r"^n1 +up +\d+ +n3 n4 +n2$")
+        self.wait_until_recorded(recording, "n1 does not receive from n2")
         faults.heal(self.cluster)
         faults.partition(self.cluster, ([n1, n2], [n3, n4]))
         script = Sniffer(self, "script", "--diagnose")
         screen.wait_for(rf"n1 and n2 cannot reach n3 and n4; .*{auction}.* no\squorum")
         self.assertEqual(script.wait(), 1, script.said())
         self.assertIn("n1 and n2 cannot reach n3 and n4", script.output.read_text())
+        self.wait_until_recorded(recording, "n1 and n2 cannot reach n3 and n4")
         faults.heal(self.cluster)
         self.pause(n2)
         screen.wait_for("FAULT: n2 is frozen, down or unreachable from here")
