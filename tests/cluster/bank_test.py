@@ -14,10 +14,11 @@ from harness import ROOT
 LOTS = "Lot,Title,Start,Consignor,Tax treatment\n" + "".join(
     f"{lot},Vase {lot},1000,{seller},{treatment}\n" for lot, (seller, treatment) in enumerate(
         [("person:1", "standard")] * 2 + [("Tom", "agent"), ("Tom", "margin-art"), ("person:1", "standard")], 1))
+TODAY = datetime.datetime.now(datetime.timezone.utc).date()  # Read once, because the test may run past midnight.
 
 
 def days_ago(days: int) -> str:
-    return str(datetime.datetime.now(datetime.timezone.utc).date() - datetime.timedelta(days=days))
+    return str(TODAY - datetime.timedelta(days=days))
 
 
 class Bank(ManualTest):
