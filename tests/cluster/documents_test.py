@@ -150,6 +150,7 @@ class Documents(KeyedClusterTest):
 
     def check_clean_up_and_restore(self, invoice: bytes) -> None:
         self.typed("sale archive winter --unsettled --yes")
+        wait_until("the sale is listed as archived", lambda: "all sales are archived" in self.typed("sale list"), 60, interval=0.1)
         for file in self.stored_pdfs().values():
             os.utime(file, (time.time() - 7200,) * 2)
         self.typed("files clean --yes")

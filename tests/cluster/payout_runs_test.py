@@ -155,8 +155,10 @@ class PayoutRuns(PayoutTest):
         self.add_people(1, 1)
         self.typed("person bank 1 --holder =Sue --number 01234567 --bank 20-00-00")
         self.hold_sale("may", [(1, 2, 1000)], "--currency GBP")
-        for line in ("sale paid may-0001 --by bank", "sale archive may --unsettled", "cluster backup --to before.gavel"):
+        for line in ("sale paid may-0001 --by bank", "sale archive may --unsettled"):
             self.typed(line)
+        wait_until("the sale is listed as archived", lambda: self.data("sale list") == [], 60, interval=0.1)
+        self.typed("cluster backup --to before.gavel")
         self.assertNotIn("restored", self.typed("ledger payouts due"))
         self.typed("ledger payouts create --new-accounts")
         self.typed("ledger payouts export 1 --to run.xml", REJECTED)
