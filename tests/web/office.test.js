@@ -156,19 +156,35 @@ await inHouse({}, async (house, claim) => {
     await fillIn(page, `Credit: ${anns}`, { 'Only this amount': '10', Reason: 'a scratch' });
     const colleague = await open('/office#/sales/winter/invoices');
     await press(colleague, `Refund: ${anns}`);
-    await fillIn(page, `Refund: ${anns}`);
+    // The balance changes only when the payment service accepts the refund.
+    house.payment.kill('SIGSTOP');
+    try {
+      await fillIn(page, `Refund: ${anns}`);
+      for (const [method, amount] of [['cash', '10'], ['service', '9'], ['service', '10']]) {
+        await colleague.getByLabel('Method').selectOption(method);
+        await colleague.getByLabel('Amount').fill(amount);
+        await press(colleague, 'Save');
+        const question = colleague.getByRole('dialog', { name: 'Is this correct?' });
+        await question.getByText('A card refund of €10.00 is in progress').waitFor();
+        if (method === 'cash') await look(colleague, 'office-pending-refund');
+        await question.getByRole('button', { name: 'Cancel' }).click();
+        await shows(colleague, 'dialog .wrong', 'in progress');
+      }
+    } finally {
+      house.payment.kill('SIGCONT');
+    }
+    await until(async () => (await admin.get(`${winter}/documents`)).documents.find(one => one.number === anns).balance.minor === 0);
     await colleague.click('dialog[open] button.main');
     await read(colleague, 'dialog .wrong', 'Balance: €0.00');
     await colleague.click('dialog[open] button.main');
     await shows(colleague, 'dialog .wrong', 'not overpaid');
     await colleague.close();
     const [card] = (await admin.get(`/api/ledger/cards?payment=${anns}`)).payments;
-    assert.equal(card.refunds[0].amount, 1000);
+    assert.deepEqual(card.refunds.map(one => one.amount), [1000]);
     assert.equal((await admin.post('/api/ledger/assignments', { payment: card.key, document: anns })).payment.document, anns);
     const numbers = [{ account: 'bank', tax_code: '', number: '1800' }];
     await admin.post('/api/ledger/accounts', { numbers });
     assert.deepEqual((await admin.get('/api/ledger/accounts')).numbers, numbers);
-    await until(async () => (await admin.get(`${winter}/documents`)).documents.find(one => one.number === anns).balance.minor === 0);
     await follow(page, 'Settlements');
     await fillIn(page, 'Issue settlements');
     await fillIn(page, /^Record payout: .*S0001/);

@@ -481,6 +481,8 @@ export default {
   'Dutch auction: price drop': 'Holländische Auktion: Abschlag',
   'Dutch auction: seconds between drops': 'Holländische Auktion: Sekunden zwischen Abschlägen',
   'More fields': 'Weitere Felder',
+  'A card refund of {0} is in progress, and the balance does not include it yet.':
+    'Eine Kartenerstattung über {0} läuft und ist im Saldo noch nicht enthalten.',
   'A colleague has deleted or replaced lot {0}, {1}, so nothing was saved. Copy what you need, then reload the page.':
     'Jemand hat Los {0}, {1}, gelöscht oder ersetzt, daher wurde nichts gespeichert. Kopieren Sie, was Sie brauchen, und laden Sie die Seite neu.',
   'A colleague has merged or deleted this record, so nothing was saved. Copy what you need, then reload the page.':

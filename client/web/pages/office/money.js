@@ -6,6 +6,7 @@ import { day, money, t } from '../all/words.js';
 import { cancelSettlement, credit, lotsIn, paymentMethods, reverse, reversible } from './adjustments.js';
 import { addExtra, consignorsSection, readAgreements, setTaxStatus, taxStatuses, titleOf } from './agreements.js';
 import { bookOffset, offsetParts, opposites, otherBalances, readBalance, showBalance } from './balances.js';
+import { refundCheck } from './card_refunds.js';
 import { Sale, balanceCheck, nameOf, personFinder, readPeople } from './data.js';
 import { amount, calendarDay, choice, count, edit, reason, required, text, tick } from './forms.js';
 import { restoreNote } from './payouts.js';
@@ -100,7 +101,7 @@ async function recordPayment(one, title, refund) {
         ? gavel.command('/api/ledger/refunds', { payment: one.number, amount })
         : gavel.command('/api/ledger/payments', { document: one.number, amount, method, reference, refund, ...rest });
     },
-    { about: restored ? el('div', restored, about) : about, check: balanceCheck(one) },
+    { about: restored ? el('div', restored, about) : about, check: refund ? refundCheck(one) : balanceCheck(one) },
   );
 }
 
@@ -116,7 +117,7 @@ const writeOff = one =>
     {
       action: t('Write off'),
       about: t('This clears the balance without a payment. The tax stays the same.'),
-      check: balanceCheck(one),
+      check: refundCheck(one),
     },
   );
 
