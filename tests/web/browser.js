@@ -55,11 +55,15 @@ export async function read(page, selector, text) {
   await page.waitForTimeout(850);
 }
 
-/** Into the dialog that is open. @param {Page} page @param {string} name */
+/** Fills the open dialog. On a staff page, it also waits for the login. @param {Page} page @param {string} name */
 export async function logIn(page, name, typed = password) {
   await page.fill('dialog[open] [name=name]', name);
   await page.fill('dialog[open] [name=password]', typed);
   await page.keyboard.press('Enter');
+  if (typed !== password || !/\/(office|desk)$/.test(new URL(page.url()).pathname)) return;
+  // The desk ignores keys until the dialog closes. The office then reloads its screen, which forgets what was typed.
+  await page.locator('dialog').waitFor({ state: 'detached' });
+  await reloaded(page);
 }
 
 /** Fills the open dialog by its labels, and submits it. */

@@ -51,6 +51,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.doesNotMatch(await page.locator('ul.entries').textContent(), /premium|commission|tax|without times/i);
     await look(page, 'gala-overview');
     await fillIn(page, 'Publish');
+    await shows(page, '.stages .past', 'Published');
     await fillIn(page, 'Reschedule', { 'Close the first lot': inDays(3) });
     const catalogue = await admin.get(`${api}/catalogue`);
     assert.deepEqual(catalogue.lots.map(lot => Boolean(lot.view.end)), [true, false, true]);
@@ -84,6 +85,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await follow(page, 'Bidders');
     await fillIn(page, 'Block: Paddle 102');
     await fillIn(page, 'Unblock: Paddle 102');
+    await page.getByRole('button', { name: 'Block: Paddle 102', exact: true }).waitFor();
     await follow(page, 'Invite guests');
     await shows(page, 'tbody', /Bo Berg.*Not invited/);
   });

@@ -19,7 +19,6 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   const page = await open(`${url}/office#/sales`);
   await press(page, 'Log in');
   await logIn(page, 'office');
-  await page.locator('dialog').waitFor({ state: 'detached' });
   const top = page.locator('dialog[open]').last();
   const field = (/** @type {string} */ label) => top.getByLabel(RegExp(`^${label}`)).first();
   const answer = (/** @type {string} */ name) => top.getByRole('button', { name, exact: true }).click();
@@ -129,7 +128,8 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await answer('Save');
     await shows(page, 'dialog', 'Reserve: €4,000 is 10 times as much as €400.');
     await answer('Confirm');
-    await until(async () => (await termsOf('m2')).reserve === 400000);
+    await top.waitFor({ state: 'detached' });
+    assert.equal((await termsOf('m2')).reserve, 400000);
     await openForm('sales/winter/bidders', 'Absentee bid: Paddle 12');
     await field('Lot number').fill('2');
     await field('Maximum bid').fill('12000');
@@ -180,13 +180,16 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   });
 
   await claim('a phone shows the price and the countdown while the bidder scrolls and confirms', async () => {
-    for (const step of [() => {}, () => phone.evaluate(() => scrollTo(0, 9999)), () => phone.locator('#amount').pressSequentially('600\n')]) {
+    const review = () => phone.locator('#amount').pressSequentially('600\n').then(() => phone.locator('#confirm').waitFor());
+    for (const step of [() => {}, () => phone.evaluate(() => scrollTo(0, 9999)), review]) {
       await step();
+      // Each tick replaces the countdown's element, so one script both finds and measures it.
       for (const text of [/^€\d+$/, /^\d+ min/])
-        assert.ok(await phone.locator('.glance').getByText(text).evaluate(figure => {
+        assert.ok(await phone.locator('.glance').evaluate((glance, pattern) => {
+          const figure = [...glance.querySelectorAll('.fig')].find(one => pattern.test(one.textContent.replace(/\s/g, ' ')));
           const { x, y, width, height } = figure.getBoundingClientRect();
           return document.elementFromPoint(x + width / 2, y + height / 2) === figure;
-        }));
+        }, text));
     }
   });
 
