@@ -34,6 +34,7 @@ enum class Feature : Level {
   charity_sales = 5,       ///< Timed and live lots in one sale, paddle raises, and more mail for bidders.
   guest_invitations = 5,   ///< A link in an e-mail sets up the login of an imported guest.
   folded_search = 5,       ///< Searches ignore accents and case in the same way.
+  remembered_copies = 5,   ///< A replica remembers after a restart that its state is an unconfirmed copy.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }

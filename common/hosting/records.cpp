@@ -34,6 +34,7 @@ Result<order::Recovered> recovered_from(const store::Recovered& kept) {
     const auto promise = wire::decode<wire::PromiseRecord>(kept.meta);
     if (!promise) return unreadable("promise", promise.error());
     out.promised = promise->promised;
+    out.copied_from = promise->copied_from;
   }
   if (!kept.snapshot.empty()) {
     auto snapshot = wire::decode<wire::SnapshotRecord>(*kept.snapshot.joined());

@@ -151,7 +151,7 @@ bool Commitment::copy_may_count() {
 
 bool Commitment::compare(const wire::Ack& ack) {
   if (core_.copied_from && copy_may_count()) {
-    core_.copied_from.reset();
+    core_.set_copied_from({});
     copy_digested_at_.reset();
   }
   if (!ack.digest_slot) return false;

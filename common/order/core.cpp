@@ -26,13 +26,14 @@ Core::Core(Setup setup_, Recovered recovered, std::unique_ptr<StateMachine> mach
     : setup(std::move(setup_)),
       now(now_),
       random(setup.seed),
-      journal(setup.participation == Participation::member),
+      journal(setup.participation == Participation::member, recovered.copied_from),
       streams(setup.options.stream_window, setup.options.batches_retained),
       applier(setup.options, std::move(machine)),
       publisher(setup.options, setup.self),
       peers(setup.options.suspicion, setup.options.heartbeat),
       candidacy(options, random, alarms, now.at) {
   promised = recovered.promised;
+  copied_from = recovered.copied_from;
   highest_round = promised.round;
   journal.recovered(promised);
   stalled_since = leaderless_since = stamped_at = now.at;
@@ -197,14 +198,23 @@ void Core::cut_to(Slot last_kept) {
       streams.hold(entry.entry.batches[i], entry.payloads[i], last_ordered());
 }
 
-Result<void> Core::install(const wire::SnapshotRecord& snapshot, Rope encoded) {
+void Core::set_copied_from(std::optional<Uid> source) {
+  copied_from = source;
+  if (!source || has(applier.level(), Feature::remembered_copies))
+    journal.set_copied_from(source, promised, out->persists);
+}
+
+Result<void> Core::install(const wire::SnapshotRecord& snapshot, Rope encoded, std::optional<Uid> source) {
   if (auto restored = applier.restore(snapshot.state); !restored) return restored;
+  // A crash between these writes must not leave an unconfirmed copy on the disk without its source.
+  if (source) set_copied_from(source);
   auto kept = snapshot;
   if (broken(Mistake::snapshot_without_config) && snapshot.slot) kept.config = log.derived().config;
   const bool agrees = !log.blank() && log.knows(snapshot.slot) && log.term_at(snapshot.slot) == snapshot.term;
   log.install(kept, encoded);
   stamped_at = now.at;
   journal.snapshot(snapshot.slot, std::move(encoded), agrees, !agrees, out->persists);
+  if (!source) set_copied_from({});
   commit = snapshot.slot;
   match = std::min(std::max(match, commit), log.last());
   streams.settle(last_ordered());

@@ -173,8 +173,9 @@ struct Core {
   void append(wire::FullEntry entry);
   /// I3: a committed entry is never cut.
   void cut_to(Slot last_kept);
-  /// Starts from a foreign snapshot. Error: the snapshot cannot be read.
-  Result<void> install(const wire::SnapshotRecord& snapshot, Rope encoded);
+  /// Starts from a foreign snapshot. Error: the snapshot cannot be read. `source` becomes `copied_from`.
+  Result<void> install(const wire::SnapshotRecord& snapshot, Rope encoded, std::optional<Uid> source = {});
+  void set_copied_from(std::optional<Uid> source);
   /// Bytes of entries after the snapshot from which on another one is due.
   std::size_t log_bound() const { return std::max(log_room, 2 * log.snapshot().size()); }
   /// As many entries after `previous`, up to `upto`, as one message carries; with their payloads.

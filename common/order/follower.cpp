@@ -160,10 +160,9 @@ void Follower::on_chunk(const wire::Member& from, const wire::SnapshotChunk& chu
   auto whole = transfer_.on_chunk(from.uid, chunk);
   if (!whole) return;
   const auto before = core_.match;
-  if (!core_.install(whole->snapshot, whole->encoded)) return;
-  if (core_.diverged) core_.say(NoteKind::repaired, "has replaced its state with a copy from " + print(from.uid));
   // A repaired replica counts at once, because the group needs its digest to repair the next one.
-  core_.copied_from = core_.diverged ? std::nullopt : std::optional(from.uid);
+  if (!core_.install(whole->snapshot, whole->encoded, core_.diverged ? std::nullopt : std::optional(from.uid))) return;
+  if (core_.diverged) core_.say(NoteKind::repaired, "has replaced its state with a copy from " + print(from.uid));
   core_.diverged = false;
   if (chunk.recovery) {
     core_.match = std::max(std::min(before, core_.log.last()), core_.commit);

@@ -27,7 +27,13 @@ void Journal::promise(const wire::Term& term, std::vector<Persist>& out) {
     return;
   }
   ++promises_pending_;
-  push({{}, PersistKind::promise, {}, false, term}, Rope(wire::encode(wire::PromiseRecord{term})), true, out);
+  push({{}, PersistKind::promise, {}, false, term}, Rope(wire::encode(wire::PromiseRecord{term, copied_from_})), true,
+       out);
+}
+
+void Journal::set_copied_from(std::optional<Uid> source, const wire::Term& promised, std::vector<Persist>& out) {
+  if (std::exchange(copied_from_, source) == source || broken(Mistake::lose_promise)) return;
+  push({{}, PersistKind::promise, {}, false, {}}, Rope(wire::encode(wire::PromiseRecord{promised, source})), true, out);
 }
 
 void Journal::append(Slot slot, const wire::FullEntry& entry, std::vector<Persist>& out) {
@@ -58,8 +64,8 @@ std::vector<std::function<void()>> Journal::complete(Ticket upto) {
   std::vector<std::function<void()>> ready;
   if (failed_) return ready;
   while (!pending_.empty() && pending_.front().ticket <= upto) {
-    if (pending_.front().kind == PersistKind::promise) {
-      durable_promise_ = pending_.front().promise;
+    if (pending_.front().promise) {
+      durable_promise_ = *pending_.front().promise;
       --promises_pending_;
     }
     pending_.pop_front();

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <deque>
 #include <functional>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -14,9 +15,12 @@ namespace gavel::order {
 
 class Journal {
  public:
-  explicit Journal(bool keeps) : keeps_(keeps) {}
+  explicit Journal(bool keeps, std::optional<Uid> source = {}) : keeps_(keeps), copied_from_(source) {}
 
   void promise(const wire::Term& term, std::vector<Persist>& out);
+  /// Stores the source of an unconfirmed copy, or that there is none. It shares a record with the current promise.
+  void set_copied_from(std::optional<Uid> source, const wire::Term& promised, std::vector<Persist>& out);
+  std::optional<Uid> copied_from() const { return copied_from_; }
   void append(Slot slot, const wire::FullEntry& entry, std::vector<Persist>& out);
   void cut(Slot last_kept, std::vector<Persist>& out);
   /// `foreign`: it replaces a log that may differ, so nothing after it counts as durable until it is.
@@ -48,12 +52,13 @@ class Journal {
     PersistKind kind;
     Slot slot;
     bool foreign = false;
-    wire::Term promise;
+    std::optional<wire::Term> promise;  ///< Empty if the write makes no new promise.
   };
   static Slot bound(const Pending& pending);
   void push(Pending pending, Rope bytes, bool keep_tail, std::vector<Persist>& out);
 
   bool keeps_;
+  std::optional<Uid> copied_from_;
   bool failed_ = false;
   Ticket issued_;
   std::deque<Pending> pending_;

@@ -415,7 +415,7 @@ bool Replica::accepts_requests() const { return !parts_->core.diverged && !parts
 std::vector<Persist> Replica::durable_state() const {
   const auto& core = parts_->core;
   std::vector<Persist> writes;
-  Journal journal(!core.observer());
+  Journal journal(!core.observer(), core.journal.copied_from());
   if (core.promised) journal.promise(core.promised, writes);
   if (core.log.blank()) return writes;
   journal.snapshot(core.log.base(), core.log.snapshot(), false, false, writes);

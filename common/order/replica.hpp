@@ -23,6 +23,7 @@ struct Recovered {
   wire::Term promised;
   std::optional<wire::SnapshotRecord> snapshot;
   std::vector<wire::FullEntry> entries;  ///< contiguous, the first at snapshot->slot + 1
+  std::optional<Uid> copied_from = {};   ///< See wire::PromiseRecord.
 };
 
 /// The genesis of a group with these voters: what every founding member persists (as snapshot at slot 0) before it

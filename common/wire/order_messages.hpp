@@ -263,7 +263,9 @@ struct RequestViews {
 /// The store's small record of a group.
 struct PromiseRecord {
   Term promised;
-  GAVEL_FIELDS(promised);
+  std::optional<Uid> copied_from = {};  ///< The source of an installed snapshot that no other voter has confirmed.
+  GAVEL_FIELDS(promised, copied_from);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::remembered_copies) ? 2 : 1; }
 };
 
 /// Replaces the log up to and including `slot`. At slot 0 it is a group's genesis.

@@ -46,7 +46,9 @@ order::Recovered stored_log_of(const order::Replica& replica) {
   order::Recovered stored;
   stored.promised = replica.promised();
   for (const auto& record : replica.durable_state()) {
-    if (record.kind == order::PersistKind::snapshot)
+    if (record.kind == order::PersistKind::promise)
+      stored.copied_from = wire::decode<wire::PromiseRecord>(*record.bytes.joined()).value().copied_from;
+    else if (record.kind == order::PersistKind::snapshot)
       stored.snapshot = wire::decode<wire::SnapshotRecord>(*record.bytes.joined()).value();
     else if (record.kind == order::PersistKind::append)
       stored.entries.push_back(wire::decode<wire::FullEntry>(*record.bytes.joined()).value());

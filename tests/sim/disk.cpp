@@ -87,7 +87,11 @@ T decoded(const Rope& bytes) {
 
 order::Recovered Disk::read() const {
   order::Recovered out;
-  if (!safe_.promise.empty()) out.promised = decoded<wire::PromiseRecord>(safe_.promise).promised;
+  if (!safe_.promise.empty()) {
+    const auto record = decoded<wire::PromiseRecord>(safe_.promise);
+    out.promised = record.promised;
+    out.copied_from = record.copied_from;
+  }
   if (!safe_.snapshot.empty()) out.snapshot = decoded<wire::SnapshotRecord>(safe_.snapshot);
   for (const auto& entry : safe_.entries) out.entries.push_back(decoded<wire::FullEntry>(entry.operation.bytes));
   return out;

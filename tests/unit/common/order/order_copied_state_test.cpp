@@ -14,7 +14,7 @@ struct CopyingGroup {
   /// The leader becomes corrupt, and the `lagging` replicas copy its snapshot before the first comparison.
   void copy_corrupt_leader(const std::vector<std::uint64_t>& voters, const std::vector<std::uint64_t>& lagging) {
     const std::uint64_t leader = voters.back();
-    pipe.found(voters);
+    pipe.found(voters, wire::Policy::sequencer, level);
     REQUIRE(pipe.until([&] { return pipe.leader() == leader; }));
     write(leader, 1);
     for (const auto uid : lagging) pipe.crash(uid);
@@ -33,6 +33,7 @@ struct CopyingGroup {
 
   bool is_corrupt(std::uint64_t uid) { return pipe[uid].machine->list().find('?') != Bytes::npos; }
 
+  Level level = kLevel;
   Pipe pipe{Options{.compact_entries = 8, .retained_entries = 2, .digest_interval = 64}};
 };
 
@@ -53,8 +54,27 @@ TEST_CASE_METHOD(CopyingGroup, "the last intact replica is kept, and the differe
   CHECK(pipe[1].noted("too few replicas"));
 }
 
+TEST_CASE_METHOD(CopyingGroup, "a copy that restarts does not outvote the last intact replica") {
+  copy_corrupt_leader({1, 2, 3}, {1});
+  for (int restart = 0; restart < 2; ++restart) {
+    pipe.crash(1);
+    pipe.start(1);
+    write(3, 150);
+    pipe.run(2s);
+    CHECK_FALSE(is_corrupt(2));
+  }
+}
+
+TEST_CASE_METHOD(CopyingGroup, "below level 5, a copy stores nothing that an older node cannot read") {
+  level = 4;
+  copy_corrupt_leader({1, 2, 3}, {1});
+  write(3, 150);
+  CHECK_FALSE(is_corrupt(2));
+  CHECK_FALSE(pipe[1].disk.copied_from.has_value());
+}
+
 TEST_CASE_METHOD(CopyingGroup, "replicas that all copied one founder outvote it when it becomes corrupt later") {
-  pipe.found({3});
+  pipe.found({3}, wire::Policy::sequencer, level);
   write(3, 20);
   pipe.add_blank(1);
   pipe.add_blank(2);
@@ -66,6 +86,7 @@ TEST_CASE_METHOD(CopyingGroup, "replicas that all copied one founder outvote it 
   write(1, 150);
   REQUIRE(pipe.until([&] { return pipe.agree(); }));
   CHECK_FALSE(is_corrupt(3));
+  CHECK_FALSE(pipe[1].disk.copied_from.has_value());
 }
 
 }  // namespace gavel::order

@@ -13,6 +13,7 @@ void apply(Recovered& disk, const Persist& persist) {
   switch (persist.kind) {
     case PersistKind::promise:
       disk.promised = wire::decode<wire::PromiseRecord>(*persist.bytes.joined())->promised;
+      disk.copied_from = wire::decode<wire::PromiseRecord>(*persist.bytes.joined())->copied_from;
       break;
     case PersistKind::append:
       disk.entries.push_back(*wire::decode<wire::FullEntry>(*persist.bytes.joined()));
@@ -36,11 +37,11 @@ void apply(Recovered& disk, const Persist& persist) {
 Pipe::Pipe(Options options) : options_(options) {}
 Pipe::~Pipe() = default;
 
-void Pipe::found(const std::vector<std::uint64_t>& uids, wire::Policy policy) {
+void Pipe::found(const std::vector<std::uint64_t>& uids, wire::Policy policy, Level level) {
   wire::Config config;
   for (const auto uid : uids) config.voters.push_back(Uid{uid});
   for (const auto uid : uids) {
-    seats_[uid].disk.snapshot = genesis(config, ListMachine{}, kFirstLevel, {}, policy);
+    seats_[uid].disk.snapshot = genesis(config, ListMachine{}, level, {}, policy);
     start(uid);
   }
 }

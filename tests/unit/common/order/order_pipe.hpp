@@ -75,7 +75,8 @@ class Pipe {
   ~Pipe();
 
   /// A group's founding members, uids as given.
-  void found(const std::vector<std::uint64_t>& uids, wire::Policy policy = wire::Policy::sequencer);
+  void found(const std::vector<std::uint64_t>& uids, wire::Policy policy = wire::Policy::sequencer,
+             Level level = kFirstLevel);
   void add_blank(std::uint64_t uid) { start(uid); }
   void add_observer(std::uint64_t uid) { start(uid, Participation::observer); }
 
