@@ -1,5 +1,6 @@
 """Archived sales in backups, restores and clean-ups."""
 
+import concurrent.futures
 import os
 import pathlib
 import subprocess
@@ -53,6 +54,25 @@ class RecentArchive(ArchivedSaleTest):
             self.typed(command.removeprefix("gavel "))
         for file in ("backup.gavel", "winter.gavel"):
             self.check_bids(file)
+
+    def test_archive_during_backup(self) -> None:
+        """a backup is complete although staff archive sales while it runs"""
+        sales = [f"sale{number}" for number in range(4)]
+        for sale in sales:
+            for line in (f"sale add {sale} Sale", f"lot add {sale}/1 --title Vase --start 10", f"sale start {sale} --for 1h",
+                         f"sale end {sale} --reason due"):
+                self.typed(line)
+
+        def archive_all() -> None:
+            for sale in sales:
+                self.typed(f"sale archive {sale} --unsettled")
+            wait_until("all sales are listed as archived", lambda: self.data("sale list") == [], 60, interval=0.1)
+
+        with concurrent.futures.ThreadPoolExecutor(1) as pool:
+            archiving = pool.submit(archive_all)
+            while not archiving.done():
+                self.assertNotIn("is missing", self.typed("cluster backup --to backup.gavel"))
+        archiving.result()
 
 
 class LostReplicas(ArchivedSaleTest):

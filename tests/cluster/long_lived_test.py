@@ -18,10 +18,6 @@ class LongLived(people_test.ShopErasureTest):
     OPTIONS = (*people_test.PeopleTest.OPTIONS, "--scrub-interval", "1", "--retain-closed", "1",
                "--metrics", "127.0.0.1", "--log-level", "debug")
 
-    def setUp(self) -> None:
-        super().setUp()
-        self.backup_lock = threading.Lock()
-
     def options_of(self, number: int) -> list[object]:
         """The last node keeps its whole log until the erasure, which therefore frees many pages at once."""
         return [*super().options_of(number), *(["--snapshot-entries", 16] if number < self.NODES else [])]
@@ -35,17 +31,8 @@ class LongLived(people_test.ShopErasureTest):
         count = 0
         while not done.wait(2):
             count += 1
-            with self.backup_lock:
-                self.do("ops", f"cluster backup --to {count}.gavel")
-            self.do("ops", f"cluster verify --file {count}.gavel")
+            self.do("ops", f"cluster backup --to {count}.gavel", f"cluster verify --file {count}.gavel")
         return count
-
-    def archive_between_backups(self, sale: str) -> None:
-        """A backup is partial if the metadata group learns during it that a sale is archived."""
-        with self.backup_lock:
-            self.do("office", f"sale archive {sale} --unsettled --yes")
-            wait_until(f"{sale} is listed as archived", lambda: all(row["sale"] != sale for row in self.data("office", "sale list")),
-                       60, interval=0.1)
 
     def wait_for_scrubbing(self) -> None:
         """Waits until each node has checked as many bytes as its databases have."""
@@ -72,7 +59,7 @@ class LongLived(people_test.ShopErasureTest):
         self.do("office", f"sale end {sale} --reason over --yes", f"sale bill {sale}", f"sale paid {sale}-0001 --by cash",
                 f"ledger settle {sale}", f"lot shop {sale}/2 --price 20")
         self.do(who, f"shop buy {number}")
-        self.archive_between_backups(sale)
+        self.do("office", f"sale archive {sale} --unsettled --yes")
 
     def delete_a_person(self) -> None:
         """The erasure frees the stored responses of the edits, so the database file shrinks."""

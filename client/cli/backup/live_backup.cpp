@@ -57,7 +57,7 @@ class Copier {
     } else {
       for (const auto name : kDatabases)
         if (const auto open = need(cluster_.standing(std::string(name)))) copy({open->group, open->name});
-      not_stored = ArchivedSales(cluster_, nodes_, reader_).store_missing();
+      not_stored = store_archives_and_copy_metadata();
     }
     copy({kDirectoryGroup, "directory"});
     // The copied metadata decides which groups follow, so that the backup is consistent.
@@ -84,6 +84,24 @@ class Copier {
   std::optional<UnpackedDirectory> metadata_without_quorum() const {
     if (has_leader(nodes_, kDirectoryGroup)) return std::nullopt;
     return newest_metadata(cluster_.settings(), nodes_);
+  }
+
+  /// Repeats both steps if a sale was archived between them. Returns why some archives could not be stored.
+  std::map<GroupId, std::string> store_archives_and_copy_metadata() {
+    constexpr int kMostAttempts = 5;
+    for (int attempt = 1;; ++attempt) {
+      auto not_stored = ArchivedSales(cluster_, nodes_, reader_).store_missing();
+      const std::size_t warnings = backup_.archive.warnings.size();
+      copy({kDirectoryGroup, "directory"});
+      const auto was_tried = [&not_stored](const directory::Sale& sale) { return not_stored.contains(sale.group); };
+      if (attempt == kMostAttempts || !stores_archives() || backup_.archive.warnings.size() != warnings ||
+          std::ranges::all_of(unstored_sales(backup_.groups.back().directory.value()), was_tried))
+        return not_stored;
+      backup_.groups.pop_back();
+      backup_.archive.groups.pop_back();
+      tried_.erase(kDirectoryGroup);
+      nodes_ = survey_nodes(cluster_);
+    }
   }
 
   bool stores_archives() const {
