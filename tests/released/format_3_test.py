@@ -17,6 +17,7 @@ class Format3(format_2_test.Format2):
     bidders = 5
     recovery_code = "tcon-a733-jttv-5mot"
     mail_about_accounts = {"verify"}  # A restore does not hold these kinds.
+    timed_mail: set[str] = set()  # The age of the samples decides whether the queue has messages about these.
 
     def file_store(self) -> pathlib.Path:
         (store,) = self.directory.glob("n?-files/*")
@@ -34,7 +35,8 @@ class Format3(format_2_test.Format2):
     def test_a_cluster_is_founded_from_the_backup(self) -> None:
         super().test_a_cluster_is_founded_from_the_backup()
         wait_until("the backup's e-mail is held", lambda: self.gavel("mail", "status")["held"] > 0, 60)
-        self.assertEqual({row["kind"] for row in self.gavel("mail", "list") if not row["held"]}, self.mail_about_accounts)
+        mail = [row for row in self.gavel("mail", "list") if row["about"] not in self.timed_mail]
+        self.assertEqual({row["kind"] for row in mail if not row["held"]}, self.mail_about_accounts)
 
     def start_on_the_data(self) -> None:
         super().start_on_the_data()

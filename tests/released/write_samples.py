@@ -1,14 +1,18 @@
 #!/usr/bin/env python3
 """Writes the fixtures of a release with that release's programs. README.md describes the files.
 
-    write_samples.py build/release/bin tests/released/format-4
+    write_samples.py build/release/bin tests/released/format-5
 """
 
 import argparse
+import datetime
+import email
+import email.policy
 import json
 import lzma
 import os
 import pathlib
+import re
 import shlex
 import shutil
 import subprocess
@@ -23,23 +27,43 @@ from local_cluster import LocalCluster  # noqa: E402
 from processes import Failure, Process, wait_until  # noqa: E402
 
 PASSWORD = "correct horse"
-ROLES = {"office": "house", "ann": "bidder", "sue": "seller", "carl": "cashier"}
+ROLES = {"office": "house", "ann": "bidder", "sue": "seller", "carl": "cashier", "gina": "bidder"}
 DATA = ["n1", "n2", "n3", "payment", "house.key", "house.pub", "ops.key", "pay.key", "web.key"]
 
-# Each line is a command of the admin, unless it has --as.
-HOUSE = """
+SHEETS = {
+    "guests.csv": "Name,Email,Paddle\nGina Ash,gina@example.org,101\nBo Berg,bo@example.org,102\nCy Cole,cy@example.org,103\n",
+    "consignors.csv": "Name,Email,Account holder,IBAN\nDora Falk,dora@example.org,Dora Falk,GB82WEST12345698765432\n",
+    "statement.csv": f"Date,Amount,Currency,Name,Text\n{datetime.date.today()},148.75,EUR,Bo Berg,summer-0001\n",
+}
+
+# Each line is a command of the admin, unless it has --as. The e-mail of SETUP is sent, and later e-mail stays queued.
+SETUP = """
 cluster settings --accounts required --zone Europe/Berlin
 cluster profile --name "Lindqvist & Moor" --email office@example.org
 ledger house --name "Moor GmbH" --address "Musterkai 12|Hamburg" --vat-id DE000000001
+ledger house --account-holder "Moor GmbH" --iban DE89370400440532013000
 ledger tax use de
 ledger tax treatment local --hammer 8.1875 --premium 8.1875 --commission 19
 ledger tax set --checked
-ledger accounts bank=1800 tax:output-19=3806
+ledger accounts bank=1800 tax:output-19=3806 premium:export=4120
 sale defaults --premium 25 --commission 15 --tax-treatment standard
 account details --name "Ann Lee" --email ann@example.org --street "Kai 1" --city Bremen --country DE --as ann
 person add --name "Jörg Weiß" --email weiss@example.org
 person add --name "Mei Chen" --email mei@example.org
 person add --name "M. Chen"
+
+sale add gala "Spring gala" --draft --currency USD
+lot add gala/1 --title "Wine basket" --start 50 --ownership donated --fair-value 30
+lot add gala/2 --title Dinner --start 200 --ownership donated --live yes
+sale set gala --currency EUR
+sale publish gala
+sale start gala --duration 1h
+person import guests.csv --sale gala
+sale invite gala 101 102 --yes
+"""
+
+HOUSE = """
+person import consignors.csv
 person terms 2 --commission 12
 person bank 2 --holder "Jörg Weiß" --number DE89370400440532013000
 mail settings --off closing --as ann
@@ -89,10 +113,44 @@ sale pay winter-0001 --as ann
 sale paid winter-0002 100 --by cash --idempotency-key till-1
 ledger write-off winter-0002 5 --reason Rounding
 ledger settle winter
+ledger collected winter 6
 lot cancel winter/6 --reason Returned
 ledger card refund winter-0001 89.25
 ledger payout winter-S0001 --by bank
 ledger collected winter 1
+
+sale invite gala 103 --yes
+bid gala/1 50 --bidder person:5
+sale raise gala 250 101 103 --yes
+sale end gala --reason over
+sale cashier gala 101 --bill --as carl
+sale cashier gala 103 --bill --as carl
+
+sale add summer "Summer sale"
+lot add summer/1 --title Mirror --start 100 --seller person:8
+lot add summer/2 --title Chair --start 100 --reserve 80 --seller person:8
+lot add summer/3 --title Jug --start 20
+sale register summer --person 6 --paddle 1
+sale register summer --person 5 --paddle 2
+lot sell summer/1 --paddle 1 --price 100 --reason Sheet
+lot sell summer/2 --paddle 2 --price 90 --reason Sheet
+lot sell summer/3 --paddle 2 --price 20 --reason Sheet
+sale bill summer
+ledger owner summer --ownership own
+ledger bank import statement.csv
+sale cashier summer 2 --all-sales --pay cheque --reference bounced --as carl
+ledger reverse summer-0002 --reference bounced
+sale paid summer-0002 200 --by bank --excess
+ledger offset summer-0002 gala-0001
+ledger settle summer
+ledger payouts create --only summer-S0001
+ledger payouts cancel 1
+ledger payouts create --only summer-S0001
+ledger payouts confirm 2
+ledger payouts return 2 1
+ledger payouts create --only summer-S0001
+person terms 8 --commission 30
+ledger tax treatment standard --hammer 21 --premium 21
 
 shop add "Silk lamp" --category Lamps --price 25 --units 3 --as sue
 shop photos 2 bottle.jpg --as sue
@@ -106,7 +164,9 @@ shop ship 1 --tracking "Post 123" --as sue
 QUERIES = [
     "account list", "account log --sale winter", "cluster profile", "cluster settings", "mail settings --as ann",
     "sale defaults", "sale moves winter", "sale bidders winter", "sale show spring", "sale watchlist --as ann",
-    *(f"person {what}" for what in ("list", "show 1", "show 3", "terms 2", "bank 2", "review")),
+    *(f"person {what}" for what in ("list", "show 1", "show 3", "terms 2", "bank 2", "review", "show 5", "bank 8")),
+    "sale bidders gala", "sale pledges gala", "sale export gala catalogue", "sale export summer payments", "ledger balance --person 5",
+    *(f"ledger payouts {what}" for what in ("list", "show 1", "show 2", "show 3")),
     *(f"ledger {what}" for what in ("accounts", "agreements winter", "card list", "extra list winter", "house", "journal", "list",
                                     "pickup winter --all", "shop", "summary", "tax show")),
     *(f"shop {what}" for what in ("find silk --as ann", "orders --as sue", "photos 2", "purchases --as ann", "sales --as sue")),
@@ -153,15 +213,36 @@ class House:
         self.cluster.start(3)
         self.cluster.wait_joined(60)
 
+    def run_lines(self, lines: str) -> None:
+        for line in filter(None, lines.splitlines()):
+            self.gavel(line)
+
+    def send_invitations(self) -> str:
+        """Sends the queued e-mail to a folder, and returns Gina's link."""
+        folder = self.directory / "mail"
+        _, *options = self.cluster.client().command("--site", "https://bid.example", "--folder", folder)
+        sender = Process.start([str(self.cluster.programs / "gavel-mail"), *options], self.directory / "mail.log", tied=True)
+        try:
+            wait_until("the e-mail is sent", lambda: not self.gavel("mail list"), 60, interval=0.3)
+        finally:
+            sender.end(30)
+        messages = (email.message_from_bytes(file.read_bytes(), policy=email.policy.default) for file in folder.glob("*.eml"))
+        text = next(part.get_payload(decode=True) for message in messages if "gina@" in message["To"]
+                    for part in message.walk() if part.get_content_type() == "text/plain")
+        return str(re.findall(r"https://\S+", text.decode())[0])
+
     def fill(self) -> None:
+        for name, text in SHEETS.items():
+            (self.directory / name).write_text(text)
         for photograph in ("bottle.jpg", "violin.jpg"):
             shutil.copy(ROOT / "tools/docs/sample" / photograph, self.directory)
         for name, role in ROLES.items():
             self.gavel(f"account add {name} --role {role}")
         for name in reversed(ROLES):
             self.gavel(f"login {name} --remember")
-        for line in filter(None, HOUSE.splitlines()):
-            self.gavel(line)
+        self.run_lines(SETUP)
+        self.gavel(f"account accept {self.send_invitations()} --as gina")
+        self.run_lines(HOUSE)
         wait_until("the purchase is invoiced", lambda: self.gavel("ledger list --shop"), 60, interval=0.3)
         self.gavel("ledger settle --shop")
         self.gavel("ledger pdf --store-missing")
@@ -187,7 +268,7 @@ class House:
 
 
 def pack(archive: pathlib.Path, directory: pathlib.Path, names: list[str]) -> None:
-    subprocess.run(["tar", "-cJf", archive, "--sparse", "--exclude=payment.json", "-C", directory, *names], check=True)
+    subprocess.run(["tar", "-I", "xz -9", "-cf", archive, "--sparse", "--exclude=payment.json", "-C", directory, *names], check=True)
 
 
 def write_samples(directory: pathlib.Path, samples: pathlib.Path) -> None:
@@ -197,6 +278,8 @@ def write_samples(directory: pathlib.Path, samples: pathlib.Path) -> None:
         house.fill()
         (samples / "recovery-code.txt").write_text(house.enable_second_factor() + "\n")
         (samples / "receipt.json").write_text(json.dumps(house.gavel("lot receipt get winter/1 --as ann")) + "\n")
+        shutil.copy(directory / "statement.csv", samples)
+        house.gavel(f"ledger payouts export 3 --to {samples}/payouts.xml")
         queries = [*QUERIES, *(f"ledger show {row['document']}" for row in house.gavel("ledger list"))]
         answers = {query: house.gavel(query) for query in queries}
         (samples / "answers.json").write_text(json.dumps(answers, indent=1, ensure_ascii=False) + "\n")
@@ -209,7 +292,7 @@ def write_samples(directory: pathlib.Path, samples: pathlib.Path) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("programs", type=pathlib.Path, help="the directory with gavel, gavel-node, gavel-payment and gavel-pdf")
+    parser.add_argument("programs", type=pathlib.Path, help="the directory with gavel, gavel-node, gavel-mail, gavel-payment and gavel-pdf")
     parser.add_argument("samples", type=pathlib.Path, help="the directory to create")
     arguments = parser.parse_args()
     if arguments.samples.exists():
