@@ -196,9 +196,9 @@ house-trials: deps-tests
 	@$(call targets,quick,property_house,$(with_tests))
 	@GAVEL_HOUSE_SEEDS=$(SEEDS) build/quick/tests/property_house '[seeds]'
 
-serve-trials: deps modules ## test gavel serve on three machines, with separate users and with mocks of outside services (needs root)
+serve-trials: deps modules ## test gavel serve on three machines, in an upgrade, with separate users and with mocks of outside services (needs root)
 	@$(call targets,release,$(served))
-	@GAVEL_BIN=$(CURDIR)/build/release/bin python3 tests/cluster/run.py serve_trial trouble_trial
+	@GAVEL_BIN=$(CURDIR)/build/release/bin python3 tests/cluster/run.py serve_trial trouble_trial upgrade_trial
 	@GAVEL_BIN=$(CURDIR)/build/release/bin node tests/web/serve.trial.js
 
 screenshots: deps modules ## take the screenshots of the README and the manual again
