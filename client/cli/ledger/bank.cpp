@@ -145,6 +145,9 @@ void summarize_bank_lines(const std::vector<bank::Proposal>& proposals) {
   if (!parts.empty()) std::cerr << "gavel: " << plural(proposals.size(), "line") << " (" << joined(parts) << ")\n";
   if (counts[bank::Status::suggestion] + counts[bank::Status::recorded] + counts[bank::Status::unmatched] > 0)
     std::cerr << "gavel: to confirm further lines, add --accept LINE or --assign LINE=INVOICE\n";
+  if (counts[bank::Status::imported] > 0)
+    std::cerr << "gavel: imported lines are identical to lines of an earlier statement, and are not booked again. If "
+                 "one is a second transfer, record it with gavel sale paid\n";
   for (std::size_t i = 0; i < proposals.size(); ++i) {
     const bank::Proposal& one = proposals[i];
     if (one.status == bank::Status::refused) std::cerr << "gavel: line " << i + 1 << ": " << one.refusal << '\n';

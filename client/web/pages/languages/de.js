@@ -435,6 +435,11 @@ export default {
   'It resembles a typed payment. Confirming it books no money.':
     'Ähnelt einer von Hand erfassten Zahlung. Das Bestätigen bucht kein Geld.',
   'Items': 'Artikel',
+  'Lines marked “Imported” are identical to lines of an earlier statement, and are not booked again. If one is a second transfer, choose “Book again”.':
+    'Als „Importiert“ markierte Zeilen gleichen Zeilen eines früheren Auszugs und werden nicht erneut gebucht. Ist eine davon eine zweite Überweisung, wählen Sie „Erneut buchen“.',
+  'Book again': 'Erneut buchen',
+  'Do this only if the money arrived twice. An overpayment pays other invoices, or is due as a refund.':
+    'Tun Sie das nur, wenn das Geld zweimal eingegangen ist. Eine Überzahlung begleicht andere Rechnungen oder ist zu erstatten.',
   'Its payment was reversed.': 'Die Zahlung wurde storniert.',
   'Join rows with the same lot number': 'Zeilen mit derselben Losnummer zusammenfassen',
   'Journal account': 'Buchungskonto',

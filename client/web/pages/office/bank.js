@@ -1,7 +1,7 @@
 // Imports a bank statement. The server matches the lines again after each change to a column or an assignment.
-import { notice } from '../all/site.js';
+import { gavel, notice } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
-import { choice, edit, text } from './forms.js';
+import { choice, edit, required, text } from './forms.js';
 import { base64Of } from './import.js';
 import { dropTarget, pickFiles } from './photos.js';
 import { ListState, action, h, heading, report, rowAction, runTask, screen, section, status, table } from './view.js';
@@ -112,6 +112,37 @@ const proposalOf = line => JSON.stringify(line);
 
 const canConfirm = (/** @type {Line} */ line) => ['match', 'suggestion', 'recorded'].includes(line.status);
 const isOpenCredit = (/** @type {Line} */ line) => canConfirm(line) || line.status === 'unmatched';
+
+/** Records a second transfer that no field distinguishes from an imported one. @param {Line} line */
+async function bookAgain({ amount, date, invoices }) {
+  const noon = new Date(`${date}T12:00`).getTime();
+  await edit(
+    `${t('Book again')}: ${money(amount, true)}`,
+    {
+      document: choice(
+        t('Invoice'),
+        invoices.map(({ invoice }) => [invoice, invoice]),
+      ),
+      // An invoice accepts each reference once, so two users cannot both book the transfer.
+      reference: required(t('Reference'), `${date}/${amount.minor}/2`),
+    },
+    async values => {
+      await gavel.command('/api/ledger/payments', {
+        ...values,
+        amount: amount.minor,
+        method: 'bank',
+        allow_excess: true,
+        date: noon < Date.now() ? noon : 0,
+      });
+      notice('lead', t('Saved'), `${values.document}, ${money(amount, true)}`);
+    },
+    {
+      action: t('Record payment'),
+      about: t('Do this only if the money arrived twice. An overpayment pays other invoices, or is due as a refund.'),
+    },
+  );
+  return false;
+}
 
 class BankImport {
   name = '';
@@ -316,6 +347,14 @@ class BankImport {
       t('Transfers'),
       this.list.search(t('Search')),
       filters,
+      lines.some(line => line.status === 'imported') &&
+        h(
+          'p.cap',
+          null,
+          t(
+            'Lines marked “Imported” are identical to lines of an earlier statement, and are not booked again. If one is a second transfer, choose “Book again”.',
+          ),
+        ),
       this.list.paged(rows, some =>
         table(
           t('Transfers'),
@@ -330,7 +369,10 @@ class BankImport {
             [
               '',
               line =>
-                isOpenCredit(line) && rowAction(t('Assign'), t('Row {0}', line.line), () => this.editAssignment(line)),
+                line.status === 'imported' && line.invoices.length > 0
+                  ? rowAction(t('Book again'), t('Row {0}', line.line), () => bookAgain(line))
+                  : isOpenCredit(line) &&
+                    rowAction(t('Assign'), t('Row {0}', line.line), () => this.editAssignment(line)),
             ],
           ],
           { props: line => ({ key: line.line }) },
