@@ -48,10 +48,10 @@ function askBeforeClosing(event) {
   void mayDiscard().then(yes => yes && dialog.close());
 }
 
-/** Only the account that opened a form can continue it. Anyone else can only discard it. */
-async function renewForWork() {
+/** Only the account that opened a form can continue it. Anyone else can only discard it. @param {boolean} always */
+async function renewForWork(always) {
   const forms = openForms();
-  const name = (forms.length > 0 || hasUnsavedWork()) && account.me?.account;
+  const name = (always || forms.length > 0 || hasUnsavedWork()) && account.me?.account;
   if (!name) return false;
   document.body.classList.add('locked');
   let isRenewed = await logInAgain(name);
@@ -64,8 +64,13 @@ async function renewForWork() {
   const words = t('You are logged in again. You can now save your changes.');
   const alert = forms.at(-1)?.querySelector('[role=alert]');
   if (alert) fill(alert, el('span.quiet', words));
-  else notice('lead', t('Done'), words);
+  else notice('lead', t('Done'), always ? '' : words);
   return true;
+}
+
+/** Asks for the password when the login ends during work. With `always`, the page itself counts as work. */
+export function renewEndedLogin({ always = false } = {}) {
+  account.renew = () => (renewal ??= renewForWork(always).finally(() => (renewal = undefined)));
 }
 
 export function protectTypedWork() {
@@ -79,5 +84,5 @@ export function protectTypedWork() {
     'beforeunload',
     event => void ((hasUnsavedWork() || document.querySelector('[data-unsaved=saving]')) && event.preventDefault()),
   );
-  account.renew = () => (renewal ??= renewForWork().finally(() => (renewal = undefined)));
+  renewEndedLogin();
 }

@@ -26,6 +26,7 @@ import {
 import { accountButton, loggedIn } from '../all/login.js';
 import { account, ask, complain, explain, gavel, isStaff, notice, recognise, verdictOf } from '../all/site.js';
 import { checkBid } from '../all/slips.js';
+import { renewEndedLogin } from '../all/unsaved.js';
 import { priceIn, t, time, translatePage } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -417,5 +418,6 @@ follow(() => {
   signed = watch.now();
   gavel.command(`${api}/desk`, { call: 'here' }).catch(explain);
 });
+renewEndedLogin({ always: true });
 await recognise();
 await loggedIn();
