@@ -15,6 +15,11 @@ namespace gavel::staff {
 
 void pause_polling(cli::Cluster& cluster) { cluster.connection().turn(bus::now().at + 50ms); }
 
+void LotMover::expect(const std::vector<std::string>& numbers, const std::vector<std::string>& ids) {
+  for (std::size_t i = 0; i < std::min(numbers.size(), ids.size()); ++i)
+    if (!ids[i].empty()) expected_ids_[sale::lot_key(numbers[i])] = ids[i];
+}
+
 cli::ClusterResult<LotMoves> LotMover::list() {
   return cli::empty_before_upgrade(
       cli::read_pages(sale_, handover::AskMoves{}, &handover::AskMoves::from, &handover::LotMoves::moves));
@@ -82,6 +87,7 @@ cli::ClusterResult<LotMoves> LotMover::move(const std::vector<sale::LotEntry>& l
     handover::MoveLots batch{{}, to};
     for (std::size_t i = all.size(); i < lots.size() && batch.lots.size() < handover::kMovesPerMessage; ++i) {
       batch.lots.push_back(lots[i].terms.number);
+      if (!expected_ids_.empty()) batch.lot_ids.push_back(expected_ids_[sale::lot_key(batch.lots.back())]);
       // A clean-up may remove the photographs of an archived sale, but not those that were just stored.
       if (!sale_.listed().archived) continue;
       if (const auto stored = receipts_for(files, sale_.listed().group, lots[i].photos); !stored)

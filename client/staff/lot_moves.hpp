@@ -1,6 +1,7 @@
 // Moves lots out of a sale and recalls them, and waits for the outcome.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -16,6 +17,9 @@ using LotMoves = std::vector<handover::LotMove>;
 class LotMover {
  public:
   LotMover(cli::Cluster& cluster, cli::RemoteSale& sale) : cluster_(cluster), sale_(sale) {}
+
+  /// The sale will move each of these lots only if it still has the ID in the same position. An empty ID matches any.
+  void expect(const std::vector<std::string>& numbers, const std::vector<std::string>& ids);
 
   /// All moves out of the sale, oldest first.
   cli::ClusterResult<LotMoves> list();
@@ -41,6 +45,7 @@ class LotMover {
 
   cli::Cluster& cluster_;
   cli::RemoteSale& sale_;
+  std::map<std::string, std::string> expected_ids_ = {};  ///< By lot_key.
   bool needs_upgrade_ = false;
 };
 

@@ -34,7 +34,8 @@ Money Registrar::account_limit(const std::string& account) {
 }
 
 ClusterResult<sale::BidderEntry> Registrar::add(const people::Person& person, sale::Paddle paddle,
-                                                std::optional<sale::Amount> limit) {
+                                                std::optional<sale::Amount> limit,
+                                                const std::optional<sale::SeenPaddle>& seen) {
   if (person.state != people::State::active)
     return fail(ErrorKind::rejected, "cannot register person " + std::to_string(person.id) + ": the record is " +
                                          (person.state == people::State::deleted ? "deleted" : "being deleted"));
@@ -46,6 +47,7 @@ ClusterResult<sale::BidderEntry> Registrar::add(const people::Person& person, sa
   registration.cover = account_limit(person.account);
   registration.paddle = paddle;
   registration.person = person.id;
+  registration.seen = seen;
   // Below level 4 a sale knows no merges. A paddle under a merged ID first passes to the person, under its old name.
   const sale::BidderEntry* entry = office::registration_of(person, bidders_);
   if (entry != nullptr && !entry->party.is_set() && entry->person != 0 && entry->person != person.id) {

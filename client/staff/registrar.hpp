@@ -24,7 +24,8 @@ class Registrar {
   ClusterResult<void> check_free(sale::Paddle paddle) const;
   /// With `paddle` 0, the person keeps their paddle or gets the lowest free one. Returns their name and paddle.
   ClusterResult<sale::BidderEntry> add(const people::Person& person, sale::Paddle paddle,
-                                       std::optional<sale::Amount> limit = {});
+                                       std::optional<sale::Amount> limit = {},
+                                       const std::optional<sale::SeenPaddle>& seen = {});
   /// Registers the people of an import, once they are stored.
   ClusterResult<void> add_all(std::vector<office::PersonLine> lines, const Progress& progress = {});
 

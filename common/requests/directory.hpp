@@ -91,6 +91,9 @@ GAVEL_REQUEST(directory::AskFileStore, directory::FileStoreNow, Group::directory
               needs(Role::operators, "managing the file store"), kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(directory::AskHouseProfile, directory::HouseProfileNow, Group::directory, kPublic, kNoSubject, kNotLogged,
               kAllSecret, get("/api/settings/profile", "Get the house's profile with its legal texts"));
+GAVEL_REQUEST(directory::AskSettingsVersion, directory::SettingsVersion, Group::directory,
+              needs(Role::managers, "changing the cluster settings"), kNoSubject, kNotLogged, kAllSecret,
+              get("/api/settings/version", "Get the version of the settings"));
 GAVEL_REQUEST(directory::AskDeployment, directory::DeploymentNow, Group::directory,
               needs(Role::managers, "checking readiness for production"), kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 

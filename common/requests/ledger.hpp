@@ -151,6 +151,9 @@ GAVEL_REQUEST(ledger::AskDefaultTerms, ledger::DefaultTerms, Group::ledger, need
 GAVEL_REQUEST(ledger::AskStandingTerms, ledger::StandingTermsList, Group::ledger,
               needs(Role::house, "keeping the books"), kNoSubject, kNotLogged, kAllSecret,
               get("/api/ledger/standing-terms", "List consignors' standing terms"));
+GAVEL_REQUEST(ledger::AskTermsVersion, ledger::TermsVersion, Group::ledger, needs(Role::house, "keeping the books"),
+              kNoSubject, kNotLogged, kAllSecret,
+              get("/api/ledger/terms-version", "Get the version of the terms or of a sale's agreements"));
 
 // Requests that only nodes send.
 

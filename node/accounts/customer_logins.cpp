@@ -6,6 +6,7 @@
 #include "common/text/text.hpp"
 #include "common/wire/people/links.hpp"
 #include "node/accounts/customers.hpp"
+#include "node/services/edit_conflict.hpp"
 
 namespace gavel {
 namespace {
@@ -31,6 +32,8 @@ bool CustomersService::needs_totp(const shop::Profile& profile) const {
 
 customers::Reply CustomersService::on(const Context& /*context*/, const customers::SetSignInPolicy& set) {
   const auto before = policy();
+  if (set.seen && *set.seen != before.minimum_length)
+    return with_code("edit_conflict"_code, customers::Refused{shop::Refusal::conflict, kEditConflict});
   const shop::PolicyRow row{1, set.strong_passwords.value_or(before.strong_passwords),
                             set.minimum_length.value_or(before.minimum_length),
                             set.staff_totp.value_or(before.staff_totp)};

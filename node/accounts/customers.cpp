@@ -6,6 +6,7 @@
 #include "common/text/wording.hpp"
 #include "common/wire/people/person.hpp"
 #include "common/wire/services/refusals.hpp"
+#include "node/services/edit_conflict.hpp"
 #include "node/shop/legacy/released_words.hpp"
 #include "node/shop/text.hpp"
 
@@ -105,6 +106,8 @@ Reply CustomersService::on(const Context& context, const SetRights& set) {
                                               "the bidding limit must be between 0 (the cluster's default) and {0}",
                                               {format({shop::kMaxAmount, set.limit->currency})})};
   auto profile = profiles_.of(account->name);
+  if (set.seen && *set.seen != profile)
+    return with_code("edit_conflict"_code, Refused{Refusal::conflict, kEditConflict});
   if (set.role || set.clerk || set.cashier) {
     profile.clerk = set.clerk || set.cashier;
     profile.cashier = set.cashier;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/check.hpp"
+#include "common/base/digest.hpp"
 #include "common/sale/terms.hpp"
 #include "common/text/photo_rules.hpp"
 #include "common/text/text.hpp"
@@ -13,6 +14,7 @@
 #include "node/directory/directory_checks.hpp"
 #include "node/directory/directory_staff.hpp"
 #include "node/directory/legacy/released_words.hpp"
+#include "node/services/edit_conflict.hpp"
 #include "node/services/file_setting.hpp"
 #include "node/services/mistakes.hpp"
 
@@ -39,6 +41,12 @@ directory::Sale for_clients(directory::Sale sale) {
 template <wire::Fielded T>
 bool same(const T& a, const T& b) {
   return wire::encode(a) == wire::encode(b);
+}
+
+std::string settings_version(const DirectoryState& state) {
+  const Bytes settings =
+      wire::encode(state.profile) + wire::encode(state.rules) + std::to_string(state.archive_after.count());
+  return std::to_string(digest_of(settings).value);
 }
 
 }  // namespace
@@ -322,6 +330,7 @@ Reply DirectoryService::on(const Context& context, const directory::RecordArchiv
 }
 
 Reply DirectoryService::on(const Context& /*context*/, const directory::SetArchiving& set, Events& /*events*/) {
+  if (!set.seen.empty() && set.seen != settings_version(state_)) return Refused{Refusal::conflict, kEditConflict};
   if (set.after < Duration() || set.after > directory::kMaxArchiveDelay)
     return Refused{Refusal::bad_time, "the time until a sale is archived must be between 0 (never) and 3650 days"};
   return Done{std::exchange(state_.archive_after, set.after) != set.after};
@@ -356,6 +365,7 @@ Reply DirectoryService::on(const Context& /*context*/, const directory::PublishS
 }
 
 Reply DirectoryService::on(const Context& context, const directory::SetHouseProfile& set, Events& /*events*/) {
+  if (!set.seen.empty() && set.seen != settings_version(state_)) return Refused{Refusal::conflict, kEditConflict};
   auto profile = changed_profile(state_.profile, set, context.time);
   if (!profile) return Refused{Refusal::bad_text, profile.error().message};
   const bool changed = *profile != state_.profile;
@@ -394,6 +404,7 @@ Reply DirectoryService::on(const Context& /*context*/, const directory::Identify
 }
 
 Reply DirectoryService::on(const Context& /*context*/, const directory::SetHouseRules& set, Events& /*events*/) {
+  if (!set.seen.empty() && set.seen != settings_version(state_)) return Refused{Refusal::conflict, kEditConflict};
   if (set.limit && (set.limit->minor < 0 || set.limit->minor > auction::kMaxAmount))
     return Refused{Refusal::bad_price,
                    worded(released::kInvalidClusterLimit, "the bidding limit must be between 0 (no limit) and {0}",
@@ -504,6 +515,10 @@ Answer answer(const DirectoryService& service, const directory::AskArchives& ask
 
 Answer answer(const DirectoryState& state, const directory::AskArchiving& /*ask*/) {
   return directory::ArchivingNow{state.archive_after};
+}
+
+Answer answer(const DirectoryState& state, const directory::AskSettingsVersion& /*ask*/) {
+  return directory::SettingsVersion{settings_version(state)};
 }
 
 Answer answer(const DirectoryState& state, const directory::AskHouseProfile& /*ask*/) {

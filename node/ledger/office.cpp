@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/base/check.hpp"
+#include "common/base/digest.hpp"
 #include "common/base/plain_text.hpp"
 #include "common/ledger/account_numbers.hpp"
 #include "common/ledger/checks.hpp"
@@ -21,6 +22,7 @@
 #include "node/ledger/buyer_account.hpp"
 #include "node/ledger/holds.hpp"
 #include "node/ledger/recipients.hpp"
+#include "node/services/edit_conflict.hpp"
 
 namespace gavel::ledger {
 
@@ -309,6 +311,8 @@ OfficeAnswer Office::on(const AskPledges& ask) const {
 }
 
 OfficeReply Office::on(const Context& context, const PutAgreement& put) {
+  if (!put.seen.empty() && put.seen != terms_version(put.agreement.sale))
+    return with_code("edit_conflict"_code, OfficeRefused{kEditConflict});
   Agreement agreement = put.agreement;
   for (const auto& valid : {check_sale(agreement.sale), check_agreement(agreement, settings().tax)})
     if (!valid) return refusal(valid.error());
@@ -421,6 +425,8 @@ OfficeReply Office::on(const Context& context, const SetAccountNumbers& set) {
 }
 
 OfficeReply Office::on(const Context& /*context*/, const SetDefaultTerms& set) {
+  if (!set.seen.empty() && set.seen != terms_version({}))
+    return with_code("edit_conflict"_code, OfficeRefused{kEditConflict});
   DefaultTerms stored{set.terms};
   if (auto& terms = stored.terms) {
     terms->sale = terms->title = "default";
@@ -450,6 +456,8 @@ OfficeReply Office::on(const Context& /*context*/, const SetStandingTerms& set) 
                      OfficeRefused{"invalid commission: give the currency of its bands, such as EUR"});
   const ResolveKey resolve = store_.parties().resolver();
   terms.person = resolve(PartyKey::of_person(terms.person)).person;
+  if (!set.seen.empty() && (set.seen != terms_version({}) || terms.person != set.terms.person))
+    return with_code("edit_conflict"_code, OfficeRefused{kEditConflict});
   for (const StandingTerms& earlier : tables_->all<StandingTerms>("standing", ""))
     if (resolve(PartyKey::of_person(earlier.person)).person == terms.person)
       tables_->remove("standing", "", std::to_string(earlier.person));
@@ -476,6 +484,19 @@ OfficeAnswer Office::on(const AskStandingTerms& ask) const {
   for (auto& [person, terms] : by_person) list.terms.push_back(std::move(terms));
   return list;
 }
+
+std::string Office::terms_version(const std::string& sale) const {
+  if (sale.empty()) {
+    const Bytes terms = wire::encode_any(on(AskDefaultTerms{})) + wire::encode_any(on(AskStandingTerms{}));
+    return std::to_string(digest_of(terms).value);
+  }
+  Digest digest = digest_of(sale);
+  for (const Agreement& agreement : tables_->all<Agreement>("agreement", sale))
+    digest = digest_of(digest, wire::encode(agreement));
+  return std::to_string(digest.value);
+}
+
+OfficeAnswer Office::on(const AskTermsVersion& ask) const { return TermsVersion{terms_version(ask.sale)}; }
 
 OfficeAnswer Office::on(const AskAccountNumbers& /*ask*/) const {
   return tables_->find<AccountNumbers>("settings", "", "account numbers").value_or(AccountNumbers());

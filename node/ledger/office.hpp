@@ -35,6 +35,8 @@ class Office {
   std::uint64_t count() const;
 
  private:
+  std::string terms_version(const std::string& sale) const;
+
   TaxTable tax_table_at(std::uint32_t revision) const;
   OfficeReply on(const Context& context, const PutSettings& put);
   OfficeReply on(const Context& context, const AddExtra& add);
@@ -48,6 +50,7 @@ class Office {
   OfficeReply on(const Context& context, const SetDefaultTerms& set);
   OfficeReply on(const Context& context, const SetStandingTerms& set);
   OfficeAnswer on(const AskDefaultTerms& ask) const;
+  OfficeAnswer on(const AskTermsVersion& ask) const;
   OfficeAnswer on(const AskStandingTerms& ask) const;
   OfficeAnswer on(const AskAccountNumbers& ask) const;
   OfficeAnswer on(const AskBuyerAccount& ask) const;

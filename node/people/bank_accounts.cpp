@@ -4,6 +4,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/people/bank_accounts.hpp"
 #include "common/wire/people/notices.hpp"
+#include "node/services/edit_conflict.hpp"
 
 namespace gavel::people {
 
@@ -90,6 +91,9 @@ class BankAccounts final : public Part {
     if (!person || person->state == State::deleted) return unknown_person();
     const BankAccount& account = set.bank_account;
     if (auto refused = check_bank_account(account)) return *std::move(refused);
+    // After a merge, the ID leads to another record.
+    if (set.seen && (person->id != set.person || *set.seen != account_of(person->id).bank_account))
+      return with_code("edit_conflict"_code, Refused{Refusal::conflict, kEditConflict});
     if (account == account_of(person->id).bank_account) return Saved{{person->id}, false};
     if (!report_change(context, *person))
       return with_code("mail_queue_full"_code, Refused{Refusal::conflict,

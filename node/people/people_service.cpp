@@ -10,6 +10,7 @@
 #include "common/wire/shop/account.hpp"
 #include "node/people/mistakes.hpp"
 #include "node/people/parts.hpp"
+#include "node/services/edit_conflict.hpp"
 
 namespace gavel::people {
 namespace {
@@ -130,6 +131,8 @@ Reply PeopleService::on(const Context& context, const PutPeople& put) {
 Reply PeopleService::on(const Context& context, const LinkAccount& link) {
   const auto person = existing({link.id});
   if (!person) return no_such_person({link.id});
+  if (link.seen && (person->id != link.id || *link.seen != person->account))
+    return with_code("edit_conflict"_code, Refused{Refusal::conflict, kEditConflict});
   if (person->account == link.name) return Saved{{person->id}, false};
   if (person->state == State::deleting) return person_conflict("deletion_pending"_code, person->id, "is being deleted");
   if (!link.name.empty()) {

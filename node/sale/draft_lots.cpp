@@ -131,6 +131,14 @@ std::uint64_t lasting_identity(const Lot& lot) {
   return lot.record().identity != 0 ? lot.record().identity : digest_of(lot_key(lot.terms().number)).value;
 }
 
+Result<void> check_identity(const SaleBook& book, const std::string& number, const std::string& id) {
+  if (id.empty()) return {};
+  if (const auto index = book.find(number); index && std::to_string(lasting_identity(book.lot(*index))) == id)
+    return {};
+  return fail("edit_conflict"_code, "another user renumbered or deleted lot " + gavel::quoted(number) +
+                                        " at the same time; check the lots and try again");
+}
+
 void identify_new_lot(SaleBook& book, LotIndex index, WallTime now) {
   if (!book.record().moves.renumbered) return;
   const std::string origin =

@@ -52,6 +52,9 @@ class SaleService::Mover {
   Bytes on(const handover::MoveLots& command) {
     if (auto why = why_invalid(command); !why.empty())
       return to_staff(refused("move_invalid"_code, "cannot move the lots: " + why));
+    for (std::size_t i = 0; i < std::min(command.lots.size(), command.lot_ids.size()); ++i)
+      if (const auto same = check_identity(book_, command.lots[i], command.lot_ids[i]); !same)
+        return to_staff(refused(same.error()));
     std::set<LotIndex> lots;
     for (const std::string& number : command.lots) {
       const auto index = book_.find(number);

@@ -85,6 +85,8 @@ bool knows_its_moves(const SaleBook& book);
 std::string why_gone(const SaleBook& book, const std::string& number);
 /// Identifies a lot within its sale, whatever its number is.
 std::uint64_t lasting_identity(const Lot& lot);
+/// Fails unless `id` is empty, or is the identity of the lot that has this number now.
+Result<void> check_identity(const SaleBook& book, const std::string& number, const std::string& id);
 /// Distinguishes a new lot from any that had its number before.
 void identify_new_lot(SaleBook& book, std::uint32_t index, WallTime now);
 /// The end of a move's key in a renumbered sale. It identifies the lot in a backup that has other numbers.

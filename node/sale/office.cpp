@@ -14,6 +14,7 @@
 #include "node/sale/legacy/released_words.hpp"
 #include "node/sale/parties.hpp"
 #include "node/sale/sale_service.hpp"
+#include "node/services/edit_conflict.hpp"
 
 namespace gavel::sale {
 namespace {
@@ -87,6 +88,10 @@ std::string reason_required() {
 }
 
 Reply SaleService::on(const Context& /*context*/, const Register& registration, Events& /*events*/) {
+  if (const auto& seen = registration.seen;
+      seen &&
+      (seen->paddle == 0 || book_->paddle_of(seen->name) != seen->paddle || book_->limit(seen->paddle) != seen->limit))
+    return refused("edit_conflict"_code, kEditConflict);
   if (registration.limit.value_or(0) < 0 || registration.limit > kMaxAmount)
     return refused("bidding_limit_invalid"_code,
                    worded(released::kInvalidBidderLimit, "the bidding limit must be between 0 and {0}",

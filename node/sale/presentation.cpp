@@ -8,6 +8,7 @@
 #include "common/text/photo_rules.hpp"
 #include "common/text/text.hpp"
 #include "node/sale/sale_service.hpp"
+#include "node/services/edit_conflict.hpp"
 
 namespace gavel::sale {
 namespace {
@@ -75,6 +76,8 @@ Reply SaleService::on(const Context& context, const SetPhotos& set, Events& even
   const std::string which = "lot " + lot.terms().number + ": ";
   const Galleries& galleries = book_->galleries();
   const Photos& before = galleries.of(*index);
+  if (set.seen && !std::ranges::equal(*set.seen, before, {}, &PhotoRef::hash, &Photo::hash))
+    return refused("edit_conflict"_code, kEditConflict);
   auto after = changed_photos(before, set.photos, set.append, context.level, set.order);
   if (!after) return refused(after.error().refusal, which + after.error().message);
   if (*after == before) return done(*index);
@@ -102,6 +105,7 @@ Reply SaleService::on(const Context& context, const SetPhotos& set, Events& even
 
 Reply SaleService::on(const Context& context, const SetPresentation& set, Events& events) {
   Presentation& present = book_->record().presentation;
+  if (set.seen && *set.seen != present) return refused("edit_conflict"_code, kEditConflict);
   Presentation after{set.description.value_or(present.description), set.video.value_or(present.video),
                      set.cover || set.remove_cover ? set.cover : present.cover, set.viewing.value_or(present.viewing),
                      set.collection.value_or(present.collection)};

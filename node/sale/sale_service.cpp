@@ -191,6 +191,8 @@ Reply SaleService::execute(const Context& context, BytesView bytes, Events& even
                                   "auction house to link the paddle to your account"),
                            Verdict::not_registered);
         using Message = std::decay_t<decltype(one)>;
+        if constexpr (requires { one.lot_id; })
+          if (const auto same = check_identity(*book_, one.lot, one.lot_id); !same) return refused(same.error());
         if constexpr (std::same_as<Message, Intervene> || std::same_as<Message, VoidBid> ||
                       std::same_as<Message, SetPhotos>)
           if (auto why = why_gone(*book_, one.lot); !why.empty()) return refused("lot_moved"_code, std::move(why));

@@ -1145,6 +1145,7 @@ export interface components {
         NodeCount: {
             nodes: number;
             up: number;
+            level: number;
         };
         NodeSeen: {
             name: string;
@@ -1746,6 +1747,11 @@ export interface components {
             /** @description Lot numbers, with the best matches first */
             lots: string[];
         };
+        SeenPaddle: {
+            paddle: number;
+            name: string;
+            limit: number;
+        };
         SellerMatch: {
             seller: string;
             lots: number;
@@ -1792,6 +1798,9 @@ export interface components {
         };
         SettingsNow: {
             settings: components["schemas"]["Settings"];
+        };
+        SettingsVersion: {
+            version: string;
         };
         Setup: {
             needed: boolean;
@@ -1902,6 +1911,9 @@ export interface components {
             full_disclosure: boolean;
             tax_treatment: string;
             tax_tenths: number;
+        };
+        TermsVersion: {
+            version: string;
         };
         /** @description A lot's first photograph, with the dimensions of its small size */
         Thumbnail: {

@@ -10,11 +10,13 @@ namespace {
 struct NodeCount {
   std::uint32_t nodes = 0;
   std::uint32_t up = 0;
-  GAVEL_FIELDS(nodes, up);
+  Level level = 0;  ///< The cluster's feature level.
+  GAVEL_FIELDS(nodes, up, level);
 };
 
 NodeCount count_nodes(TaskCall& call, const NoFields& /*none*/) {
   NodeCount count;
+  count.level = must(call.cluster.level());
   for (const directory::NodeRecord& node : must(call.cluster.nodes_now())) {
     ++count.nodes;
     if (node.life == directory::Life::up) ++count.up;

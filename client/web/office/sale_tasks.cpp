@@ -22,28 +22,33 @@ products::ItemNow move_to_shop(TaskCall& call, const ShopRequest& request) {
 struct MoveRequest {
   std::string to = {};      ///< The ID of the sale that receives the lot.
   std::string number = {};  ///< The lot's number there. Empty: its current number.
-  GAVEL_FIELDS(to, number);
+  std::string lot_id = {};  ///< If set, the move fails unless the lot has this ID.
+  GAVEL_FIELDS(to, number, lot_id);
 };
 
 handover::LotMove move_to_sale(TaskCall& call, const MoveRequest& request) {
   if (request.to.empty()) throw TaskFailure(cli::ErrorKind::misused, "set `to` to the sale that receives the lot");
   cli::RemoteSale sale = call.open_sale();
   const auto lots = must(sale.call(sale::AskCatalogue{call.named.at("lot"), true})).lots;
-  return must(staff::LotMover(call.cluster, sale).move(lots, {request.to, request.number}, call.files)).at(0);
+  staff::LotMover mover(call.cluster, sale);
+  mover.expect({call.named.at("lot")}, {request.lot_id});
+  return must(mover.move(lots, {request.to, request.number}, call.files)).at(0);
 }
 
 struct ChosenLots {
   std::string to = {};  ///< The ID of the sale that receives the lots.
   std::vector<std::string> lots = {};
-  bool keep_numbers = false;  ///< A lot keeps its number if that is free there.
-  GAVEL_FIELDS(to, lots, keep_numbers);
+  bool keep_numbers = false;              ///< A lot keeps its number if that is free there.
+  std::vector<std::string> lot_ids = {};  ///< As in handover::MoveLots.
+  GAVEL_FIELDS(to, lots, keep_numbers, lot_ids);
 };
 
 handover::LotMoves move_chosen_lots(TaskCall& call, const ChosenLots& request) {
   if (request.to.empty()) throw TaskFailure(cli::ErrorKind::misused, "set `to` to the sale that receives the lots");
   cli::RemoteSale sale = call.open_sale();
-  return {
-      must(staff::LotMover(call.cluster, sale).append_to(request.to, request.lots, request.keep_numbers, call.files))};
+  staff::LotMover mover(call.cluster, sale);
+  mover.expect(request.lots, request.lot_ids);
+  return {must(mover.append_to(request.to, request.lots, request.keep_numbers, call.files))};
 }
 
 handover::LotMove recall_moved_lot(TaskCall& call, const NoFields& /*none*/) {
@@ -60,13 +65,15 @@ struct PaddleRequest {
   std::uint64_t person = 0;
   sale::Paddle paddle = 0;                 ///< 0 keeps the person's paddle, or assigns the lowest free one.
   std::optional<sale::Amount> limit = {};  ///< 0 sets the sale's usual limit.
-  GAVEL_FIELDS(person, paddle, limit);
+  std::optional<sale::SeenPaddle> seen = {};
+  GAVEL_FIELDS(person, paddle, limit, seen);
 };
 
 sale::BidderEntry assign_paddle(TaskCall& call, const PaddleRequest& request) {
   cli::RemoteSale sale = call.open_sale();
   const people::Person person = must(cli::find_person(call.cluster, {request.person}));
-  return must(must(staff::Registrar::open(call.cluster, sale)).add(person, request.paddle, request.limit));
+  return must(
+      must(staff::Registrar::open(call.cluster, sale)).add(person, request.paddle, request.limit, request.seen));
 }
 
 struct PhotoNames {

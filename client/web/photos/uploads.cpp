@@ -97,8 +97,10 @@ class Uploads {
   void to_lot(const Reader& reader, const std::string& lot, const Visit& visit) {
     reader.story(lot, or_refuse(visit, [this, group = reader.group, visit](const StoryAt& story) {
                    receive(group, visit,
-                           [number = story.number](const Photo& photo, const std::vector<files::Receipt>& receipts) {
+                           [number = story.number, id = visit->request.query["lot_id"]](
+                               const Photo& photo, const std::vector<files::Receipt>& receipts) {
                              sale::SetPhotos command{number, {photo}, true};
+                             command.lot_id = id;
                              command.receipts = receipts;
                              return wire::encode_as<sale::Command>(command);
                            });
@@ -184,8 +186,10 @@ Uploads& uploads_of(const Call& call) {
   return call.services.state<Uploads>(call.services.loop, call.link(), call.services.settings);
 }
 
+constexpr Parameter kFileName{"name", kStringSchema, "The file's name"};
+
 Route upload_route(std::string_view path, Access access, std::string_view summary, Handler handle) {
-  static constexpr Parameter kName[]{{"name", kStringSchema, "The file's name"}};
+  static constexpr Parameter kName[]{kFileName};
   return {
       .method = "POST",
       .path = path,
@@ -208,6 +212,8 @@ void add_upload_routes(Routes& routes) {
   const Handler to_item = [](const Call& call) { uploads_of(call).to_item(call.named, call.visit); };
   routes.push_back(
       upload_route("/api/sales/{sale}/lots/{lot}/photos", Access::admin, "Add a photograph to a lot", to_sale));
+  static constexpr Parameter kOfLot[]{kFileName, {"lot_id", kStringSchema, "Fail unless the lot still has this ID"}};
+  routes.back().parameters = kOfLot;
   routes.push_back(upload_route("/api/sales/{sale}/cover", Access::admin, "Set the sale's cover", to_sale));
   routes.push_back(upload_route("/api/settings/logo", Access::admin, "Set the house's logo", to_logo));
   routes.push_back(upload_route("/api/shop/items/{item}/photos", Access::login,

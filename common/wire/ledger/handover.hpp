@@ -81,7 +81,9 @@ struct MoveLots {
   static constexpr Level kSince = kHandoverLevel;
   std::vector<std::string> lots = {};
   Destination to = {};
-  GAVEL_FIELDS(lots, to);
+  std::vector<std::string> lot_ids = {};  ///< The command fails unless each lot has the ID in its position, if any.
+  GAVEL_FIELDS(lots, to, lot_ids);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 3 : 2; }
 };
 /// Asks the target to withdraw the lot. The lot is free again once the target has confirmed that.
 struct RecallLot {

@@ -60,7 +60,9 @@ struct PutAgreement {
   static constexpr std::uint64_t kKind = 7353;
   static constexpr Level kSince = 3;
   Agreement agreement = {};
-  GAVEL_FIELDS(agreement);
+  std::string seen = {};  ///< If set, the command fails unless this is still the TermsVersion.
+  GAVEL_FIELDS(agreement, seen);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 2 : 1; }
 };
 /// Issues a credit note or a settlement correction. Without lots or an amount, it cancels the whole document.
 struct CorrectDocument {
@@ -163,7 +165,7 @@ struct AskBuyerAccount {
   GAVEL_FIELDS(sale, paddle, tax_exemption);
 };
 using OfficeQuestion = std::variant<AskSettings, AskTaxTable, AskSaleEntries, AskAccountNumbers, AskBuyerAccount,
-                                    AskDefaultTerms, AskStandingTerms, AskPledges>;
+                                    AskDefaultTerms, AskStandingTerms, AskPledges, AskTermsVersion>;
 
 // Responses.
 
@@ -205,7 +207,7 @@ struct BuyerAccount {
   GAVEL_FIELDS(documents, drafts, deliveries);
 };
 using OfficeAnswer = std::variant<OfficeRefused, SettingsNow, TaxTableNow, SaleEntries, AccountNumbers, BuyerAccount,
-                                  DefaultTerms, StandingTermsList, Pledges>;
+                                  DefaultTerms, StandingTermsList, Pledges, TermsVersion>;
 
 }  // namespace gavel::ledger
 

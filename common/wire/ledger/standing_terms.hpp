@@ -21,7 +21,9 @@ struct SetDefaultTerms {
   static constexpr std::uint64_t kKind = 7430;
   static constexpr Level kSince = level_of(Feature::sale_preparation);
   std::optional<sale::Terms> terms = {};
-  GAVEL_FIELDS(terms);
+  std::string seen = {};  ///< If set, the command fails unless this is still the TermsVersion.
+  GAVEL_FIELDS(terms, seen);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 2 : 1; }
 };
 struct AskDefaultTerms {
   static constexpr std::uint64_t kKind = 7431;
@@ -47,7 +49,9 @@ struct SetStandingTerms {
   static constexpr std::uint64_t kKind = 7433;
   static constexpr Level kSince = level_of(Feature::sale_preparation);
   StandingTerms terms = {};
-  GAVEL_FIELDS(terms);
+  std::string seen = {};  ///< If set, the command fails unless this is still the TermsVersion.
+  GAVEL_FIELDS(terms, seen);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 2 : 1; }
 };
 struct AskStandingTerms {
   static constexpr std::uint64_t kKind = 7434;
@@ -61,6 +65,20 @@ struct StandingTermsList {
   static constexpr Level kSince = level_of(Feature::sale_preparation);
   std::vector<StandingTerms> terms = {};
   GAVEL_FIELDS(terms);
+};
+
+/// The version covers a sale's agreements. Read it before the record that you edit.
+struct AskTermsVersion {
+  static constexpr std::uint64_t kKind = 7436;
+  static constexpr Level kSince = level_of(Feature::checked_edits);
+  std::string sale = {};  ///< If empty, it covers the default and standing terms instead.
+  GAVEL_FIELDS(sale);
+};
+struct TermsVersion {
+  static constexpr std::uint64_t kKind = 7437;
+  static constexpr Level kSince = level_of(Feature::checked_edits);
+  std::string version = {};
+  GAVEL_FIELDS(version);
 };
 
 }  // namespace gavel::ledger

@@ -25,7 +25,9 @@ struct SetBankAccount {
   static constexpr Level kSince = level_of(Feature::sale_preparation);
   PersonId person = 0;
   BankAccount bank_account = {};
-  GAVEL_FIELDS(person, bank_account);
+  std::optional<BankAccount> seen = {};  ///< If set, the command fails unless the person still has this account.
+  GAVEL_FIELDS(person, bank_account, seen);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 3 : 2; }
 };
 /// As SetBankAccount, but refuses to replace an account.
 struct FillBankAccount {

@@ -43,7 +43,9 @@ struct LinkAccount {
   static constexpr Level kSince = 3;
   PersonId id = 0;
   std::string name = {};
-  GAVEL_FIELDS(id, name);
+  std::optional<std::string> seen = {};  ///< If set, the command fails unless the person still has this account.
+  GAVEL_FIELDS(id, name, seen);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 3 : 2; }
 };
 /// Fills the empty fields of `into` from `duplicate`, whose ID refers to `into` from then on.
 struct MergePeople {

@@ -96,6 +96,14 @@ struct PutLot {
   GAVEL_FIELDS(lot, reason, edition, from_level_2, seller_accounts);
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : has(level, Feature::party_ids) ? 5 : 4; }
 };
+/// The fields of a BidderEntry that an edit was made from.
+struct SeenPaddle {
+  Paddle paddle = 0;
+  std::string name = {};
+  Amount limit = 0;
+  GAVEL_FIELDS(paddle, name, limit);
+  bool operator==(const SeenPaddle&) const = default;
+};
 /// The house gives somebody the next paddle, or another limit to who has one.
 struct Register {
   static constexpr std::uint64_t kKind = 501;
@@ -108,8 +116,12 @@ struct Register {
   std::uint64_t person = 0;  ///< If this person has a paddle under another name, the paddle gets the name `bidder`.
   Paddle paddle = 0;         ///< 0 keeps the bidder's paddle, or assigns the lowest free one.
   Identified identified = {};
-  GAVEL_FIELDS(bidder, limit, cover, without_account, person, paddle, identified);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : has(level, Feature::party_ids) ? 7 : 6; }
+  std::optional<SeenPaddle> seen = {};  ///< If set, the command fails unless the paddle is unchanged.
+  GAVEL_FIELDS(bidder, limit, cover, without_account, person, paddle, identified, seen);
+  static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::checked_edits)) return 8;
+    return level < 3 ? 4 : has(level, Feature::party_ids) ? 7 : 6;
+  }
 };
 /// When the lots that are still planned open and end: all open at `start` (0: now); the first ends at `end`, in the
 /// order of their numbers each `every` later than the one before. Without `end` they wait for the clerk.
@@ -156,7 +168,9 @@ struct Intervene {
   Action action = Action::pause;
   WallTime until;
   std::string reason;
-  GAVEL_FIELDS(lot, action, until, reason);
+  std::string lot_id = {};  ///< If set, the command fails unless `lot` has this ID (see Catalogue).
+  GAVEL_FIELDS(lot, action, until, reason, lot_id);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 5 : 4; }
 };
 /// The lot is reckoned anew as if the bid had never been.
 struct VoidBid {
@@ -328,8 +342,13 @@ struct SetPhotos {
   std::vector<files::Receipt> receipts = {};  ///< For each file that is new here.
   /// If not empty, only these photographs remain afterwards, in this order. Use it with `append`.
   std::vector<PhotoRef> order = {};
-  GAVEL_FIELDS(lot, photos, append, reason, receipts, order);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::large_catalogues) ? 6 : 5; }
+  std::string lot_id = {};  ///< If set, the command fails unless `lot` has this ID (see Catalogue).
+  std::optional<std::vector<PhotoRef>> seen = {};  ///< If set, the command fails unless the lot still has these.
+  GAVEL_FIELDS(lot, photos, append, reason, receipts, order, lot_id, seen);
+  static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::checked_edits)) return 8;
+    return has(level, Feature::large_catalogues) ? 6 : 5;
+  }
 };
 /// Changes the fields that are given. An empty text clears its field.
 struct SetPresentation {
@@ -342,8 +361,12 @@ struct SetPresentation {
   std::vector<files::Receipt> receipts = {};  ///< For each file that is new here.
   std::optional<std::string> viewing = {};
   std::optional<std::string> collection = {};
-  GAVEL_FIELDS(description, video, cover, remove_cover, receipts, viewing, collection);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::sale_preparation) ? 7 : 5; }
+  std::optional<Presentation> seen = {};  ///< If set, the command fails unless this is still the presentation.
+  GAVEL_FIELDS(description, video, cover, remove_cover, receipts, viewing, collection, seen);
+  static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::checked_edits)) return 8;
+    return has(level, Feature::sale_preparation) ? 7 : 5;
+  }
 };
 using Command = std::variant<PutLot, Register, Schedule, Bid, Intervene, VoidBid, Respond, Desk, Tick, SetTerms, Import,
                              PutPicture, Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos,

@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/wire/file_setting.hpp"
 #include "common/wire/services/deployment.hpp"
 #include "common/wire/services/directory_records.hpp"
@@ -139,8 +140,12 @@ struct SetHouseRules {
   std::optional<bool> bidders_approved = {};
   std::optional<Money> limit = {};
   std::optional<std::string> zone = {};
-  GAVEL_FIELDS(accounts_required, bidders_approved, limit, zone);
-  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 3 : 4; }
+  std::string seen = {};  ///< If set, the command fails unless this is still the SettingsVersion.
+  GAVEL_FIELDS(accounts_required, bidders_approved, limit, zone, seen);
+  static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::checked_edits)) return 5;
+    return level < 2 ? 3 : 4;
+  }
 };
 /// Gives a sale its group. The gateway puts the secret and the endorsement into its terms.
 struct AddSale {
@@ -319,7 +324,7 @@ struct AskSales {
 };
 using Question = std::variant<AskNodes, AskItems, AskAuctions, AskAuction, AskStanding, AskHouseRules, AskSales,
                               AskPlacement, AskFileStore, AskHouseProfile, AskDeployment, AskArchives, AskArchiving,
-                              AskSaleSummaries, AskOwnSales>;
+                              AskSaleSummaries, AskOwnSales, AskSettingsVersion>;
 
 /// Items or auctions in one answer.
 inline constexpr std::size_t kPage = 256;
@@ -357,9 +362,9 @@ struct Standing {
   std::vector<StandingGroup> groups;
   GAVEL_FIELDS(groups);
 };
-using Answer =
-    std::variant<Refused, Nodes, Items, Auctions, AuctionAnswer, Standing, HouseRulesNow, Sales, PlacementNow,
-                 FileStoreNow, HouseProfileNow, DeploymentNow, Archives, ArchivingNow, SaleSummaries, OwnSales>;
+using Answer = std::variant<Refused, Nodes, Items, Auctions, AuctionAnswer, Standing, HouseRulesNow, Sales,
+                            PlacementNow, FileStoreNow, HouseProfileNow, DeploymentNow, Archives, ArchivingNow,
+                            SaleSummaries, OwnSales, SettingsVersion>;
 
 // Events, pushed to those who watch, in the order in which they came about.
 

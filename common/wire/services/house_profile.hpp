@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/services/photo.hpp"
 
@@ -46,7 +47,9 @@ struct SetHouseProfile {
   std::optional<Photo> logo = {};
   bool remove_logo = false;
   std::vector<files::Receipt> receipts = {};  ///< For each file that is new here.
-  GAVEL_FIELDS(name, tagline, colour, address, email, phone, legal, privacy, logo, remove_logo, receipts);
+  std::string seen = {};                      ///< If set, the command fails unless this is still the SettingsVersion.
+  GAVEL_FIELDS(name, tagline, colour, address, email, phone, legal, privacy, logo, remove_logo, receipts, seen);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 12 : 11; }
 };
 struct AskHouseProfile {
   static constexpr std::uint64_t kKind = 1551;
@@ -58,6 +61,19 @@ struct HouseProfileNow {
   static constexpr Level kSince = 3;
   HouseProfile profile = {};
   GAVEL_FIELDS(profile);
+};
+
+/// The version covers the profile, the rules and archiving. Read it before the settings that you edit.
+struct AskSettingsVersion {
+  static constexpr std::uint64_t kKind = 1558;
+  static constexpr Level kSince = level_of(Feature::checked_edits);
+  GAVEL_FIELDS();
+};
+struct SettingsVersion {
+  static constexpr std::uint64_t kKind = 1559;
+  static constexpr Level kSince = level_of(Feature::checked_edits);
+  std::string version = {};
+  GAVEL_FIELDS(version);
 };
 
 /// Makes a draft sale public, permanently. The reply is Done.

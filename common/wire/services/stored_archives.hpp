@@ -103,8 +103,10 @@ struct Archives {
 struct SetArchiving {
   static constexpr std::uint64_t kKind = 1653;
   static constexpr Level kSince = level_of(Feature::stored_archives);
-  Duration after = {};  ///< A settled sale is archived this long after its last lot closed. 0 turns that off.
-  GAVEL_FIELDS(after);
+  Duration after = {};    ///< A settled sale is archived this long after its last lot closed. 0 turns that off.
+  std::string seen = {};  ///< If set, the command fails unless this is still the SettingsVersion.
+  GAVEL_FIELDS(after, seen);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 2 : 1; }
 };
 
 struct AskArchiving {

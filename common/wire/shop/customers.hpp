@@ -158,10 +158,14 @@ struct SetRights {
   std::string name;
   std::optional<shop::AccountRole> role = {};
   std::optional<Money> limit = {};
-  bool clerk = false;    ///< Goes with the role bidder. Setting a role without it removes it.
-  bool cashier = false;  ///< Implies `clerk`.
-  GAVEL_FIELDS(name, role, limit, clerk, cashier);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : has(level, Feature::sale_day) ? 5 : 4; }
+  bool clerk = false;                      ///< Goes with the role bidder. Setting a role without it removes it.
+  bool cashier = false;                    ///< Implies `clerk`.
+  std::optional<shop::Profile> seen = {};  ///< If set, the command fails unless the account still has this profile.
+  GAVEL_FIELDS(name, role, limit, clerk, cashier, seen);
+  static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::checked_edits)) return 6;
+    return level < 3 ? 3 : has(level, Feature::sale_day) ? 5 : 4;
+  }
 };
 /// All sessions of the account end. From the gateway, which has seen the password.
 struct ReplacePassword {

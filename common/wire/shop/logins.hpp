@@ -90,7 +90,9 @@ struct SetSignInPolicy {
   std::optional<bool> strong_passwords = {};
   std::optional<std::uint32_t> minimum_length = {};
   std::optional<bool> staff_totp = {};
-  GAVEL_FIELDS(strong_passwords, minimum_length, staff_totp);
+  std::optional<std::uint32_t> seen = {};  ///< If set, the command fails unless this is still the minimum length.
+  GAVEL_FIELDS(strong_passwords, minimum_length, staff_totp, seen);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 4 : 3; }
 };
 struct AskSignInPolicy {
   static constexpr std::uint64_t kKind = 4015;

@@ -3,9 +3,10 @@ import { changeWarning } from '../all/changes.js';
 import { gavel, whole } from '../all/site.js';
 import { checkAmount } from '../all/slips.js';
 import { rate, t } from '../all/words.js';
+import { retryOnConflict } from './conflicts.js';
 import { nameOf, personFinder, readPeople, sum } from './data.js';
 import { amount, choice, count, doubleCheck, edit, editRecord, required, tick, tiers } from './forms.js';
-import { readLedgerSettings, treatmentOptions } from './tax.js';
+import { readLedgerSettings, termsVersion, treatmentOptions } from './tax.js';
 import { h, orEmpty, rowAction, section, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Api } from '../all/words.js' */
@@ -92,14 +93,17 @@ export async function setTaxStatus(sale, old) {
   return edit(
     t('Set a tax status'),
     { paddle: count(t('Paddle'), old?.paddle ?? 0), tax_status: choice(t('Tax status'), statuses, old?.tax_status) },
-    async values => {
-      const stored = (await readAgreements(sale)).find(one => one.paddle === values.paddle)?.tax_status ?? '';
-      const seen = old?.paddle === values.paddle ? old.tax_status : '';
-      warn([seen, values.tax_status].includes(stored) ? [] : [`${t('Tax status')}: ${stored || t('The usual one')}`]);
-      await gavel.command('/api/ledger/agreements', {
-        agreement: { ...values, sale: sale.id, party: await buyerWith(sale, values.paddle) },
-      });
-    },
+    values =>
+      retryOnConflict(async () => {
+        const version = await termsVersion(sale.id);
+        const stored = (await readAgreements(sale)).find(one => one.paddle === values.paddle)?.tax_status ?? '';
+        const seen = old?.paddle === values.paddle ? old.tax_status : '';
+        warn([seen, values.tax_status].includes(stored) ? [] : [`${t('Tax status')}: ${stored || t('The usual one')}`]);
+        await gavel.command('/api/ledger/agreements', {
+          agreement: { ...values, sale: sale.id, party: await buyerWith(sale, values.paddle) },
+          seen: version,
+        });
+      }),
     { about: t('It applies when you next issue invoices. The tax rules under Settings define the statuses.') },
   );
 }
@@ -131,13 +135,15 @@ const setCommission = (sale, seller, name, agreed) =>
       bands: tiers(t('Seller’s commission'), 'rate', agreed ?? sale.view.terms.commission, sale.currency),
       usual: tick(t('Use the usual commission instead')),
     }),
-    ({ bands, usual }) =>
+    ({ bands, usual }, _, seen) =>
       gavel.command('/api/ledger/agreements', {
         agreement: { sale: sale.id, party: consignorOf(seller), commission: usual ? null : bands },
+        seen,
       }),
     {
       about: t('This applies to the lots of this sale that are not settled and have no commission of their own.'),
       together: true,
+      version: () => termsVersion(sale.id),
     },
   );
 

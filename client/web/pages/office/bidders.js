@@ -3,6 +3,7 @@ import { changeWarning } from '../all/changes.js';
 import { gavel, isStaff, notice } from '../all/site.js';
 import { checkBid } from '../all/slips.js';
 import { t } from '../all/words.js';
+import { condition } from './conflicts.js';
 import { isSameLot } from './data.js';
 import { amount, count, edit, editRecord, onlyChanged, required } from './forms.js';
 import { doubts, identify, personChoice, reviewParties } from './parties.js';
@@ -71,10 +72,13 @@ const editPaddle = (sale, bidder, person) =>
       paddle: count(t('Paddle'), bidder.paddle),
       limit: amount(t('Bidding limit'), bidder.limit, sale.currency),
     }),
-    (values, bidder) =>
-      person && bidder.person
-        ? register(sale, { person: person.id, ...onlyChanged(bidder, values) })
-        : gavel.command(`${sale.api}/bidders`, { bidder: bidder.name, ...onlyChanged(bidder, values) }),
+    async (values, bidder) => {
+      const { paddle, name, limit } = bidder;
+      const change = { ...onlyChanged(bidder, values), seen: await condition({ paddle, name, limit }) };
+      return person && bidder.person
+        ? register(sale, { person: person.id, ...change })
+        : gavel.command(`${sale.api}/bidders`, { bidder: name, ...change });
+    },
   );
 
 /** @param {Sale} sale @param {Api['BidderEntry']} bidder */
@@ -89,7 +93,8 @@ function absenteeBid(sale, bidder) {
       const name = `${t('Lot {0}', lot)}, ${current.terms.title}`;
       warn(seen && !isSameLot(seen, current) ? [name] : []);
       await checkBid(current, minor, sale.view.terms.factor);
-      const { verdict } = await gavel.command(`${sale.lotApi(lot)}/bids`, {
+      const api = sale.isDraft ? await sale.currentApi(current) : sale.lotApi(lot);
+      const { verdict } = await gavel.command(`${api}/bids`, {
         bidder: bidder.name,
         amount: { minor, currency: sale.currency },
         maximum: current.terms.kind === 'english',

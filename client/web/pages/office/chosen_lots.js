@@ -3,6 +3,7 @@ import { same } from '../all/changes.js';
 import { el } from '../all/dom.js';
 import { confirmed, gavel, notice } from '../all/site.js';
 import { t } from '../all/words.js';
+import { condition } from './conflicts.js';
 import { Sale, isSameLot, listSales } from './data.js';
 import { choice, edit, editRecord, required, text, tick } from './forms.js';
 import { action, h, runTask, screen } from './view.js';
@@ -78,9 +79,10 @@ async function assign(sale, seen) {
       keep_numbers: tick(t('Keep their numbers where they are free'), true),
     },
     async ({ to, keep_numbers }) => {
-      const lots = numbersOf((await locate(sale, seen)).lots);
+      const { lots } = await locate(sale, seen);
+      const lot_ids = sale.isDraft ? await condition(lots.map(lot => lot.id)) : undefined;
       /** @type {Api['LotMoves']} */
-      const { moves } = await runTask(`${sale.api}/moves`, { to, lots, keep_numbers });
+      const { moves } = await runTask(`${sale.api}/moves`, { to, lots: numbersOf(lots), lot_ids, keep_numbers });
       notice('lead', t('Moved to {0}', to), moves.map(move => `${move.lot} → ${move.to.number}`).join(', '));
     },
     {

@@ -71,22 +71,23 @@ async function correct(sale, lot) {
       }),
       reason: reason(),
     },
-    async ({ action, until, reason }) => {
-      const current = await sale.current(lot);
-      const { number } = current.terms;
-      checkState(current.view);
-      if (Number(action)) return gavel.command(`${sale.lotApi(number)}/void`, { ordinal: Number(action), reason });
-      if (action === 'accept' || action === 'decline') return respond(action === 'accept');
-      // A lot that is reopened without a closing time goes to the clerk's desk.
-      const needsTime = action === 'offer_next' || (action === 'reopen' && isTimed);
-      if (needsTime && !until) throw new Error(t('Enter until when the lot is open or on offer.'));
-      return gavel.command(`${sale.api}/intervene`, {
-        lot: number,
-        action,
-        until: needsTime || action === 'reopen' ? until : 0,
-        reason,
-      });
-    },
+    ({ action, until, reason }) =>
+      sale.changeLot(lot, async (current, lot_id) => {
+        const { number } = current.terms;
+        checkState(current.view);
+        if (Number(action)) return gavel.command(`${sale.lotApi(number)}/void`, { ordinal: Number(action), reason });
+        if (action === 'accept' || action === 'decline') return respond(action === 'accept');
+        // A lot that is reopened without a closing time goes to the clerk's desk.
+        const needsTime = action === 'offer_next' || (action === 'reopen' && isTimed);
+        if (needsTime && !until) throw new Error(t('Enter until when the lot is open or on offer.'));
+        return gavel.command(`${sale.api}/intervene`, {
+          lot: number,
+          lot_id,
+          action,
+          until: needsTime || action === 'reopen' ? until : 0,
+          reason,
+        });
+      }),
     { action: t('Confirm') },
   );
 }

@@ -2,6 +2,7 @@
 import { stateCheck } from '../all/changes.js';
 import { gavel, isStaff, whole } from '../all/site.js';
 import { money, t } from '../all/words.js';
+import { condition, retryOnConflict } from './conflicts.js';
 
 /** @import { Api } from '../all/words.js' */
 /** @typedef {Api['LotEntry'] & {id?: string}} Lot The ID stays the same when the lot is renumbered. */
@@ -70,6 +71,17 @@ export class Sale {
       error.status === 404 ? null : Promise.reject(error),
     );
     return holder && isSameLot(holder, seen) ? holder : (await Sale.load(this.id)).find(seen);
+  }
+
+  /**
+   * Changes a lot under its current number, and starts again if a colleague renumbers it before the change arrives.
+   * @template T @param {Lot} seen @param {(current: Lot, id?: string) => Promise<T>} write sends `id` as `lot_id`
+   */
+  changeLot(seen, write) {
+    return retryOnConflict(async () => {
+      const current = await this.current(seen);
+      return write(current, this.isDraft ? await condition(current.id) : undefined);
+    }, ['edit_conflict', 'unknown_lot']);
   }
 
   /** @param {Lot} seen */

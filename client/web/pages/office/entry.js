@@ -50,11 +50,12 @@ class TypedResults {
     form.lot.focus();
     try {
       const result = {
-        lot: seen && sale.isDraft ? (await sale.current(seen)).terms.number : typed.lot.trim(),
+        lot: typed.lot.trim(),
         paddle: Number(typed.paddle),
         price: priceIn(typed.price, sale.currency).minor,
       };
       if (seen) await checkBid(seen, result.price, sale.view.terms.factor);
+      if (seen && sale.isDraft) result.lot = (await sale.current(seen)).terms.number;
       const done = await gavel.command(`${sale.api}/results`, {
         results: [result],
         reason: typed.reason.trim(),

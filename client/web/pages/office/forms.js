@@ -4,6 +4,7 @@ import { button, checkbox, el, labelled, set } from '../all/dom.js';
 import { ask, explain, notice, verdictOf } from '../all/site.js';
 import { checkAmount, doubleCheck } from '../all/slips.js';
 import { bareAmount, readAmount, t } from '../all/words.js';
+import { retryOnConflict } from './conflicts.js';
 import { hasWords } from './view.js';
 
 export { doubleCheck };
@@ -255,24 +256,27 @@ export function edit(title, fields, save, { action = t('Save'), about, repeatabl
  * @template Stored @template {Record<string, Field<unknown>>} Fields
  * @param {string} title @param {Stored} seen @param {() => Promise<NoInfer<Stored>>} read gets the current record
  * @param {(record: Stored) => Fields | Promise<Fields>} fieldsOf
- * @param {(values: Values<Fields>, current: Stored) => unknown} save
- * @param {Wording & {together?: boolean | RegExp[]}} [options] see fieldMerger
+ * @param {(values: Values<Fields>, current: Stored, version?: string) => unknown} save
+ * @param {Wording & {together?: boolean | RegExp[], version?: () => Promise<string | undefined>}} [options] For
+ *   `together`, see fieldMerger. `version` reads the version that `save` gets.
  */
-export async function editRecord(title, seen, read, fieldsOf, save, { together, ...wording } = {}) {
+export async function editRecord(title, seen, read, fieldsOf, save, { together, version, ...wording } = {}) {
   const fields = await fieldsOf(seen);
   const merge = fieldMerger(valuesOf(fields), together);
   let wasSubmitted = false;
   const submit = async (/** @type {Values<Fields>} */ typed) => {
     wasSubmitted = true;
+    const versionRead = await version?.();
     const current = await read();
     const stored = await fieldsOf(current);
     for (const name in fields) requireUnchanged(fields[name].currency, stored[name]?.currency);
     await save(
       merge(typed, valuesOf(stored), name => wordsIn(stored[name].element)),
       current,
+      versionRead,
     );
   };
-  await edit(title, fields, submit, { ...wording, repeatable: true });
+  await edit(title, fields, typed => retryOnConflict(() => submit(typed)), { ...wording, repeatable: true });
   return wasSubmitted;
 }
 

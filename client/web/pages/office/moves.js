@@ -52,7 +52,8 @@ async function moveToSale(sale, lot) {
       ),
       number: required(t('Lot number'), terms.number),
     },
-    async values => runTask(`${await sale.currentApi(lot)}/move`, values),
+    values =>
+      sale.changeLot(lot, (now, lot_id) => runTask(`${sale.lotApi(now.terms.number)}/move`, { ...values, lot_id })),
     { action: t('Move'), about: t('The lot leaves this sale, with its consignor, tax treatment and photographs.') },
   );
 }

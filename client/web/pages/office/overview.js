@@ -4,6 +4,7 @@ import { el } from '../all/dom.js';
 import { hasEnded } from '../all/lots.js';
 import { confirmed, gavel } from '../all/site.js';
 import { date, t } from '../all/words.js';
+import { condition } from './conflicts.js';
 import { Sale } from './data.js';
 import {
   choice,
@@ -68,7 +69,8 @@ const editPresentation = ({ api, view: { presentation } }) =>
       description: text(t('Summary for the home page'), presentation.description),
       video: text(t('Address of a video stream'), presentation.video, { type: 'url' }),
     }),
-    (values, current) => gavel.command(`${api}/presentation`, onlyChanged(current, values)),
+    async (values, current) =>
+      gavel.command(`${api}/presentation`, { ...onlyChanged(current, values), seen: await condition(current) }),
   );
 
 /** @param {Sale} sale */
@@ -81,7 +83,8 @@ const editVisiting = ({ api, view: { presentation } }) =>
       viewing: lines(t('Viewing'), presentation.viewing),
       collection: lines(t('Collection and shipping'), presentation.collection),
     }),
-    (values, current) => gavel.command(`${api}/presentation`, onlyChanged(current, values)),
+    async (values, current) =>
+      gavel.command(`${api}/presentation`, { ...onlyChanged(current, values), seen: await condition(current) }),
   );
 
 /** @param {Api['SaleView']} view */

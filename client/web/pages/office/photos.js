@@ -3,6 +3,7 @@ import { button, el, fill, set } from '../all/dom.js';
 import { photoAt } from '../all/photos.js';
 import { explain, gavel, inform, notice } from '../all/site.js';
 import { t } from '../all/words.js';
+import { condition } from './conflicts.js';
 import { edit, merged, text } from './forms.js';
 import { act, h } from './view.js';
 
@@ -11,6 +12,7 @@ import { act, h } from './view.js';
 const pictureTypes = 'image/*,.heic,.heif,.avif,.tif,.tiff';
 /** More photographs do not fit into one command, so they are reordered by their hashes. */
 const mostInCommand = 50;
+const hashesOf = (/** @type {Api['Photo'][]} */ photos) => photos.map(({ hash }) => ({ hash }));
 
 /**
  * @param {string} label
@@ -52,7 +54,10 @@ export const dropTarget = take => ({
 export async function upload(sale, lots, problems = [], seen = sale.lots) {
   const send = async (/** @type {string} */ number, /** @type {File} */ file) => {
     const lot = sale.isDraft && seen.find(one => one.terms.number === number);
-    return gavel.upload(`${lot ? await sale.currentApi(lot) : sale.lotApi(number)}/photos`, file);
+    if (!lot) return gavel.upload(`${sale.lotApi(number)}/photos`, file);
+    return sale.changeLot(lot, (now, id) =>
+      gavel.upload(`${sale.lotApi(now.terms.number)}/photos${id ? `?lot_id=${id}` : ''}`, file),
+    );
   };
   const total = lots.flatMap(([, files]) => files).length;
   const queue = lots.values();
@@ -148,14 +153,17 @@ export function arrangePhotos(sale, lot) {
       reason: text(t('Reason, if the lot is open or has bids (bidders can see it)')),
     },
     async ({ photos, files, reason }) => {
-      const now = await sale.current(lot);
-      if (photos !== lot.photos) {
+      await sale.changeLot(lot, async (now, lot_id) => {
+        if (photos === lot.photos) return;
         /** @type {Api['Photo'][]} */
         const kept = merged(lot, { photos }, now).photos;
         const change =
-          kept.length > mostInCommand ? { append: true, order: kept.map(({ hash }) => ({ hash })) } : { photos: kept };
-        await gavel.command(`${sale.lotApi(now.terms.number)}/photo-order`, { ...change, reason });
-      }
+          kept.length > 0 && now.photos.length > mostInCommand
+            ? { append: true, order: hashesOf(kept) }
+            : { photos: kept };
+        const seen = await condition(hashesOf(now.photos));
+        await gavel.command(`${sale.lotApi(now.terms.number)}/photo-order`, { ...change, reason, lot_id, seen });
+      });
       if (files.length) await upload(sale, [[number, files]]);
     },
   );

@@ -2,6 +2,7 @@
 import { el } from '../all/dom.js';
 import { confirmed, gavel } from '../all/site.js';
 import { t } from '../all/words.js';
+import { condition } from './conflicts.js';
 import { Sale, currentAccount } from './data.js';
 import { amount, choice, editRecord, onlyChanged } from './forms.js';
 import { runTask } from './view.js';
@@ -60,6 +61,7 @@ export async function editRights(account) {
   const rightsOf = (/** @type {Api['Account']} */ { profile }) => ({
     role: profile.clerk ? 'clerk' : profile.role,
     minor: profile.limit.minor,
+    profile,
   });
   return editRecord(
     name,
@@ -80,12 +82,13 @@ export async function editRights(account) {
       ),
       minor: amount(t('Bidding limit'), rights.minor, currency),
     }),
-    (values, current) => {
+    async (values, current) => {
       const { role, minor } = onlyChanged(current, values);
       return gavel.command('/api/accounts/rights', {
         name,
         ...(role === 'clerk' ? { role: 'bidder', clerk: true } : { role }),
         limit: minor === undefined ? null : { minor, currency },
+        seen: await condition(current.profile),
       });
     },
   );

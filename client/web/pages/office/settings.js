@@ -2,6 +2,7 @@
 import { config } from '../all/config.js';
 import { account, gavel } from '../all/site.js';
 import { date, t } from '../all/words.js';
+import { condition, readVersion } from './conflicts.js';
 import { currentAccount, listAccounts } from './data.js';
 import {
   amount,
@@ -32,6 +33,7 @@ import { action, facts, h, heading, orEmpty, rowAction, section, status, table }
 const readProfile = async () => (await gavel.get('/api/settings/profile')).profile;
 /** @returns {Promise<Api['HouseRules']>} */
 const readRules = async () => (await gavel.get('/api/settings')).rules;
+const settingsVersion = () => readVersion('/api/settings/version');
 
 /** @param {Api['SettingsHouseProfile']} profile */
 const editProfile = profile =>
@@ -49,7 +51,8 @@ const editProfile = profile =>
       legal: lines(t('Legal notice'), profile.legal),
       privacy: lines(t('Privacy policy'), profile.privacy),
     }),
-    (values, current) => gavel.command('/api/settings/profile', onlyChanged(current, values)),
+    (values, current, seen) => gavel.command('/api/settings/profile', { ...onlyChanged(current, values), seen }),
+    { version: settingsVersion },
   );
 
 /** @param {Api['HouseRules']} rules @param {Api['RegistrationRules']} registration */
@@ -74,10 +77,10 @@ const editRules = (rules, registration) =>
       email_required: tick(t('Bidders need a verified e-mail address'), registration.email),
       address_required: tick(t('Bidders need a name and a postal address'), registration.address),
     }),
-    async ({ email_required, address_required, currency, ...values }, { rules, registration }) => {
+    async ({ email_required, address_required, currency, ...values }, { rules, registration }, seen) => {
       const limit =
         currency.toUpperCase() === rules.limit.currency ? null : { minor: 0, currency: currency.toUpperCase() };
-      await gavel.command('/api/settings', { ...onlyChanged(rules, values), limit });
+      await gavel.command('/api/settings', { ...onlyChanged(rules, values), limit, seen });
       await gavel.command(
         '/api/accounts/rules',
         onlyChanged(
@@ -86,6 +89,7 @@ const editRules = (rules, registration) =>
         ),
       );
     },
+    { version: settingsVersion },
   );
 
 /** @returns {[string, string][]} */
@@ -98,9 +102,9 @@ const rightsOf = (/** @type {string} */ role) => ({
   role: role === 'admin' ? 'house' : 'bidder',
   clerk: role === 'clerk' || role === 'cashier',
 });
-/** @param {string} name @param {string} role */
-const setRole = (name, role) =>
-  gavel.command('/api/accounts/rights', { name, ...rightsOf(role), cashier: role === 'cashier' });
+/** @param {string} name @param {string} role @param {Api['Account']['profile']} [seen] */
+const setRole = (name, role, seen) =>
+  gavel.command('/api/accounts/rights', { name, ...rightsOf(role), cashier: role === 'cashier', seen });
 const roleOf = (/** @type {Api['Account']} */ { profile }) =>
   profile.role === 'house' ? 'admin' : profile.cashier ? 'cashier' : profile.clerk ? 'clerk' : '';
 
@@ -130,7 +134,7 @@ const editStaff = member =>
     member,
     () => currentAccount(member),
     member => ({ role: choice(t('Role'), [...roles(), ['', t('No longer staff')]], roleOf(member)) }),
-    ({ role }) => setRole(member.name, role),
+    async ({ role }, { profile }) => setRole(member.name, role, await condition(profile)),
   );
 
 /** @param {Api['Account'][]} accounts */
@@ -158,7 +162,8 @@ const editLimit = limit =>
     limit,
     async () => (await readRules()).limit,
     ({ minor, currency }) => ({ minor: amount(t('Bidding limit'), minor, currency) }),
-    (values, { currency }) => gavel.command('/api/settings', { limit: { ...values, currency } }),
+    (values, { currency }, seen) => gavel.command('/api/settings', { limit: { ...values, currency }, seen }),
+    { version: settingsVersion },
   );
 
 const DAY = 86_400_000;
@@ -170,7 +175,8 @@ const editArchiving = after =>
     after,
     async () => (await gavel.get('/api/settings/archiving')).after,
     after => ({ after: count(t('Days until a settled sale is archived (empty: never)'), after, DAY) }),
-    values => gavel.command('/api/settings/archiving', values),
+    (values, _, seen) => gavel.command('/api/settings/archiving', { ...values, seen }),
+    { version: settingsVersion },
   );
 
 async function editPolicy() {
@@ -185,7 +191,11 @@ async function editPolicy() {
       strong_passwords: tick(t('Apply the password rules to older programs too'), policy.strong_passwords),
       staff_totp: tick(t('Staff need two-step login. Turn on your own first'), policy.staff_totp),
     }),
-    (values, current) => gavel.command('/api/accounts/policy', onlyChanged(current, values)),
+    async (values, current) =>
+      gavel.command('/api/accounts/policy', {
+        ...onlyChanged(current, values),
+        seen: await condition(current.minimum_length),
+      }),
   );
 }
 

@@ -2,6 +2,7 @@
 import { el } from '../all/dom.js';
 import { confirmed, gavel } from '../all/site.js';
 import { rate, t } from '../all/words.js';
+import { readVersion } from './conflicts.js';
 import { documentLanguageChoice } from './countries.js';
 import { existing } from './data.js';
 import {
@@ -29,6 +30,12 @@ const taxIdLabel = (/** @type {{language: string}} */ house) =>
 export async function readLedgerSettings() {
   const read = () => gavel.get('/api/ledger/settings');
   return ((await orEmpty(read(), null)) ?? (await gavel.post('/api/ledger/sessions', {}).then(read))).settings;
+}
+
+/** The version of a sale's agreements, or else of the default and standing terms. @param {string} [sale] */
+export async function termsVersion(sale) {
+  await readLedgerSettings(); // This creates the ledger if necessary.
+  return readVersion('/api/ledger/terms-version', { sale });
 }
 
 /**

@@ -1,9 +1,10 @@
 // The terms of a sale, the house's defaults for them, and a consignor's standing terms and bank account.
 import { gavel, verdictOf } from '../all/site.js';
 import { date, duration, money, rate, t } from '../all/words.js';
+import { condition } from './conflicts.js';
 import { Sale, currentPerson, listSales, personFinder } from './data.js';
 import { amount, choice, count, editRecord, lines, rare, taxRate, text, tick, tiers } from './forms.js';
-import { treatmentOptions } from './tax.js';
+import { termsVersion, treatmentOptions } from './tax.js';
 import { action, facts, h, orEmpty, section } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -72,7 +73,7 @@ export async function defaultTermsSection(tax, currency) {
       terms,
       read,
       one => termFields(one, tax),
-      ({ limit, tax: single, ...values }, current) =>
+      ({ limit, tax: single, ...values }, current, seen) =>
         gavel.command('/api/ledger/default-terms', {
           terms: {
             ...current,
@@ -81,8 +82,9 @@ export async function defaultTermsSection(tax, currency) {
             tax_tenths: single.tenths,
             limit: { minor: limit, currency },
           },
+          seen,
         }),
-      { about: t('Each new sale starts with these terms. Existing sales keep theirs.') },
+      { about: t('Each new sale starts with these terms. Existing sales keep theirs.'), version: termsVersion },
     );
   return () => section(t('Default terms'), action(t('Edit default terms'), change), termFacts(terms));
 }
@@ -125,11 +127,12 @@ async function editStandingTerms(person, standing) {
       commission: tiers(t('Seller’s commission'), 'rate', standing?.commission ?? [], currency),
       usual: tick(t('Use each sale’s commission instead')),
     }),
-    ({ commission, usual }) =>
+    ({ commission, usual }, _, seen) =>
       gavel.command('/api/ledger/standing-terms', {
         terms: { person: person.id, commission: usual ? null : commission, currency },
+        seen,
       }),
-    { about: about.join(' '), together: true },
+    { about: about.join(' '), together: true, version: termsVersion },
   );
 }
 
@@ -147,7 +150,8 @@ const editBankAccount = ({ id, details }, account) =>
       number: text(t('IBAN or account number'), account.number),
       bank: text(t('BIC or bank code'), account.bank),
     }),
-    bank_account => gavel.command('/api/people/bank-account', { person: id, bank_account }),
+    async (bank_account, current) =>
+      gavel.command('/api/people/bank-account', { person: id, bank_account, seen: await condition(current) }),
     {
       together: true,
       about: details.email
