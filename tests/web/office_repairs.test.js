@@ -208,6 +208,9 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(page, 'Cancel');
     await fillIn(page, /^Refund to the card/, { Amount: '5' });
     await until(async () => (await card()).refunds.length === 1);
+    await Promise.all([fillIn(page, /^Refund to the card/, { Amount: '3' }),
+      shows(page, 'dialog', 'already has refunds of €5.00').then(() => press(page, 'Confirm'))]);
+    assert.deepEqual((await card()).refunds.map(one => one.amount), [500, 300]);
     await press(page, /^Mark as resolved/);
     await page.getByLabel('What you did').fill('Nothing');
     await press(page, 'Save');

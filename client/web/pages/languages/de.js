@@ -1006,6 +1006,7 @@ export default {
     'Diese Bieternummer ist gesperrt. Wenden Sie sich an das Auktionshaus.',
   'This permanently deletes the record and the account, as soon as no bid or invoice is open. Issued documents are kept.':
     'Eintrag und Konto werden endgültig gelöscht, sobald kein Gebot und keine Rechnung offen ist. Ausgestellte Belege bleiben erhalten.',
+  'This payment already has refunds of {0}.': 'Für diese Zahlung gibt es bereits Erstattungen über {0}.',
   'This sends money, and cannot be undone. The payment was {0}.':
     'Das Geld wird unwiderruflich gesendet. Die Zahlung betrug {0}.',
   'Transferred leadership': 'Leitung übertragen',

@@ -2,6 +2,7 @@
 import { el } from '../all/dom.js';
 import { confirmed, gavel, verdictOf, whole } from '../all/site.js';
 import { money, t } from '../all/words.js';
+import { refundCheck } from './card_refunds.js';
 import { edit, tick } from './forms.js';
 import { figures } from './view.js';
 
@@ -88,5 +89,5 @@ export async function showBalance(one) {
     if (!chosen.length) throw new Error(t('Select at least one document.'));
     return bookOffset(one, chosen);
   };
-  return edit(title, {}, book, { action: t('Offset'), about: el('div.stack', ...summary) });
+  return edit(title, {}, book, { action: t('Offset'), about: el('div.stack', ...summary), check: refundCheck(one) });
 }

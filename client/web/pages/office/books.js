@@ -3,6 +3,7 @@ import { changeWarning } from '../all/changes.js';
 import { url } from '../all/config.js';
 import { gavel } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
+import { askAboutEarlierRefunds } from './card_refunds.js';
 import { amount, choice, edit, required, text } from './forms.js';
 import { documentTable } from './money.js';
 import { RemoteList } from './remote.js';
@@ -72,6 +73,7 @@ function cardActions(card) {
       },
       {
         action: t('Refund'),
+        check: () => askAboutEarlierRefunds(card),
         about: t('This sends money, and cannot be undone. The payment was {0}.', money(card.amount, true)),
       },
     );
