@@ -113,6 +113,12 @@ class Cards::State {
     return std::max<std::int64_t>(left, 0);
   }
 
+  std::int64_t pending_refunds(const std::string& document) const {
+    std::int64_t pending = 0;
+    for (const InvoiceFunds& invoice : invoices_.linked_to(document)) pending += requested_on(invoice.document);
+    return pending;
+  }
+
   bool has_dispute(const std::string& document, DisputeState wanted) const {
     for (const auto& row : named(document, true))
       for (const auto& dispute : disputes_of_.all(row.key))
@@ -644,6 +650,7 @@ std::optional<CardPayment> Cards::under_way(const std::string& document) const {
 }
 
 std::int64_t Cards::left_to_pay_back(const std::string& document) const { return state_->left_to_pay_back(document); }
+std::int64_t Cards::pending_refunds(const std::string& document) const { return state_->pending_refunds(document); }
 bool Cards::is_disputed(const std::string& document) const { return state_->has_dispute(document, DisputeState::open); }
 bool Cards::has_lost_dispute(const std::string& document) const {
   return state_->has_dispute(document, DisputeState::lost);

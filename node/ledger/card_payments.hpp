@@ -91,6 +91,8 @@ class Cards {
   /// How much of the money of the invoice and its linked invoices may still be paid back, by any method. Requested
   /// refunds and open disputes are not booked yet, and already count.
   std::int64_t left_to_pay_back(const std::string& document) const;
+  /// The card refunds of the invoice and its linked invoices that the payment service has not accepted yet.
+  std::int64_t pending_refunds(const std::string& document) const;
   /// Whether a card payment of the invoice, or of a linked invoice, has an open dispute.
   bool is_disputed(const std::string& document) const;
   /// The same for a dispute that the house has lost.

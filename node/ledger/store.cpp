@@ -151,6 +151,11 @@ Result<Payment> Store::check_payment(const Context& context, const Statement& st
   Amount most = cards_.left_to_pay_back(invoice.number);
   // An invoice whose total is negative owes money although nothing was paid.
   for (const cards::InvoiceFunds& one : linked_to(invoice.number)) most -= std::min<Amount>(one.paid + one.balance, 0);
+  // The balance still shows an excess that is on its way back to a card.
+  const Amount excess = -ledger::balance_of(statement);
+  if (const Amount pending = cards_.pending_refunds(invoice.number);
+      has(context.level, Feature::customer_balances) && excess > 0 && pending > 0)
+    most = std::min(most, std::max<Amount>(excess - pending, 0));
   if (-payment->amount <= most) return payment;
   return fail(
       "refund_too_large"_code,
@@ -176,10 +181,11 @@ void Store::offset(const Context& context, const std::string& sale) {
     return;
   statements = documents_.of_sale(sale);
   // An excess that is on its way back to a card is no longer available.
-  std::erase_if(statements, [this](const Statement& one) {
+  std::erase_if(statements, [&](const Statement& one) {
     const Amount excess = -ledger::balance_of(one);
     return one.document.kind == DocumentKind::invoice && excess > 0 &&
-           cards_.left_to_pay_back(one.document.number) < excess;
+           (cards_.left_to_pay_back(one.document.number) < excess ||
+            (has(context.level, Feature::customer_balances) && cards_.pending_refunds(one.document.number) > 0));
   });
   for (const Payment& payment : netting_reversals_due(statements, context.time)) add_payment(payment);
 }

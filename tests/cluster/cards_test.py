@@ -218,6 +218,22 @@ class WithSimulator(CardTest):
         self.until("the dispute is lost", lambda: self.flags() == {paid: "dispute lost"})
         self.assertEqual([(row["document"], row["open"]) for row in self.data("ledger list --open")], [("may-0003", "100.00 EUR")])
 
+    def test_pending_refund(self) -> None:
+        """a credit cannot be refunded in cash or offset while its card refund is in progress"""
+        self.open_shop("b1")
+        [paid] = self.bill(1)
+        paying = self.pay(paid)
+        WITHOUT_PROXY.open(paying.checkout(), b"do=pay", timeout=20).close()
+        self.assertEqual(paying.result()[0], 0)
+        self.payment.kill()
+        self.typed(f"ledger credit {paid} --amount 10 --reason Scratch")
+        self.typed(f"ledger card refund {paid} --timeout 5", 6)  # The outcome is unknown.
+        for line in ("sale add may May", "lot add may/1 --title Jug --start 150", "sale start may --for 1h",
+                     "sale register may --accept --as b1", "bid may/1 150 --as b1", "sale end may --reason Over", "sale bill may"):
+            self.typed(line)
+        for line in (f"sale refund {paid} --by cash", f"sale refund {paid} 10 --by cash", f"ledger offset {paid}"):
+            self.assertIn("being refunded to a card", self.typed(line, REJECTED))
+
     def test_outcomes(self) -> None:
         """late payments are refunded, and failed refunds and disputes are booked and flagged until staff resolve them"""
         self.open_shop("ada")
