@@ -276,13 +276,17 @@ class DocumentFiles::State {
   }
 
   void add_mail(const Context& context, const std::string& name, const Document& document, mail::Kind kind) {
-    if (const auto deferred = deferred_.find(name)) deferred_.remove(*deferred);
+    const auto deferred = deferred_.find(name);
+    if (deferred) deferred_.remove(*deferred);
+    // A restore holds only the mail that was requested before it, so a deferred message keeps its time.
+    const WallTime requested =
+        deferred && deferred->due <= context.time ? deferred->due - kWaitForDeskPayment : context.time;
     if (mail_.find(name, kind)) return;
     DocumentMailStateRow state = mail_state();
     Party recipient = document.party;
     if (has(context.level, Feature::party_ids)) recipient.key = recipient_of(document);
     const people::PersonRef to = person_ref(recipient);
-    mail_.insert({name, kind, ++state.last_mail, context.time, to.id, to.name, document.sale});
+    mail_.insert({name, kind, ++state.last_mail, requested, to.id, to.name, document.sale});
     store(state);
   }
 

@@ -12,7 +12,7 @@ class Format5(format_4_test.Format4):
     groups = [*format_4_test.Format4.groups, "gala", "summer"]
     recovery_code = (samples / "recovery-code.txt").read_text().strip()
     mail_about_accounts = {"bank_account_changed"}
-    timed_mail = {"invitation/gala", "gala-0002"}
+    timed_mail = {"invitation/gala"}
 
     def balance(self, document: str) -> int:
         return int(self.gavel("ledger", "show", document)["open_minor"])
