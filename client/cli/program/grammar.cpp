@@ -135,7 +135,7 @@ void unify_options(args::Command& command, Context& context) {
   for (args::Option* option : command.get_options()) {
     if (option->get_lnames() == std::vector{std::string(kHiddenOptionName)})
       option->add_name(option->get_type_name().starts_with("NAME") ? "bidder" : "duration");
-    if (option->check_lname("accept")) option->add_name("yes");
+    if (option->check_lname("accept") && option->get_type_name().empty()) option->add_name("yes");
     if (option->check_lname("yes")) option->add_name("y");
     if (option->check_lname("follow")) option->add_name("f");
   }
