@@ -231,7 +231,7 @@ class WithSimulator(CardTest):
         for line in ("sale add may May", "lot add may/1 --title Jug --start 150", "sale start may --for 1h",
                      "sale register may --accept --as b1", "bid may/1 150 --as b1", "sale end may --reason Over", "sale bill may"):
             self.typed(line)
-        for line in (f"sale refund {paid} --by cash", f"sale refund {paid} 10 --by cash", f"ledger offset {paid}"):
+        for line in (f"sale paid {paid} --refund --by cash", f"sale paid {paid} 10 --refund --by cash", f"ledger offset {paid}"):
             self.assertIn("being refunded to a card", self.typed(line, REJECTED))
 
     def test_outcomes(self) -> None:
