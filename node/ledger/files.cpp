@@ -280,7 +280,7 @@ class DocumentFiles::State {
     if (deferred) deferred_.remove(*deferred);
     // A restore holds only the mail that was requested before it, so a deferred message keeps its time.
     const WallTime requested =
-        deferred && deferred->due <= context.time ? deferred->due - kWaitForDeskPayment : context.time;
+        deferred && deferred->due <= context.time ? deferred->due + -kWaitForDeskPayment : context.time;
     if (mail_.find(name, kind)) return;
     DocumentMailStateRow state = mail_state();
     Party recipient = document.party;
