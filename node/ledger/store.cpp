@@ -175,17 +175,29 @@ void Store::reverse_write_off(const Context& context, const std::string& number)
 }
 
 void Store::offset(const Context& context, const std::string& sale) {
-  std::vector<Statement> statements = documents_.of_sale(sale);
+  // An excess that is on its way back to a card counts as refunded.
+  const auto read = [&] {
+    std::vector<Statement> all = documents_.of_sale(sale);
+    if (!has(context.level, Feature::customer_balances)) return all;
+    for (Statement& one : all) {
+      const Amount excess = -ledger::balance_of(one);
+      if (one.document.kind != DocumentKind::invoice || excess <= 0) continue;
+      if (const Amount pending = std::min(excess, cards_.pending_refunds(one.document.number)); pending > 0)
+        one.payments.push_back(
+            {.document = one.document.id, .time = context.time, .amount = -pending, .method = Method::service});
+    }
+    return all;
+  };
+  std::vector<Statement> statements = read();
   for (const Payment& payment : offsets_due(statements, context.time)) add_payment(payment);
   if (!has(context.level, Feature::ledger_corrections) || netting_reversals_due(statements, context.time).empty())
     return;
-  statements = documents_.of_sale(sale);
-  // An excess that is on its way back to a card is no longer available.
-  std::erase_if(statements, [&](const Statement& one) {
+  statements = read();
+  // Money that is disputed or being refunded is not available.
+  std::erase_if(statements, [this](const Statement& one) {
     const Amount excess = -ledger::balance_of(one);
     return one.document.kind == DocumentKind::invoice && excess > 0 &&
-           (cards_.left_to_pay_back(one.document.number) < excess ||
-            (has(context.level, Feature::customer_balances) && cards_.pending_refunds(one.document.number) > 0));
+           cards_.left_to_pay_back(one.document.number) < excess;
   });
   for (const Payment& payment : netting_reversals_due(statements, context.time)) add_payment(payment);
 }

@@ -233,6 +233,9 @@ class WithSimulator(CardTest):
             self.typed(line)
         for line in (f"sale paid {paid} --refund --by cash", f"sale paid {paid} 10 --refund --by cash", f"ledger offset {paid}"):
             self.assertIn("being refunded to a card", self.typed(line, REJECTED))
+        self.typed("ledger extra add winter shipping 20 --paddle 1")
+        [second] = [row["invoice"] for row in self.data("sale bill winter")]
+        self.assertEqual(self.data(f"ledger show {second}")["open_minor"], 2000)
 
     def test_outcomes(self) -> None:
         """late payments are refunded, and failed refunds and disputes are booked and flagged until staff resolve them"""
