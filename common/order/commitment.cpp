@@ -130,21 +130,29 @@ bool Commitment::copy_may_count() {
     copy_digested_at_.reset();
     return false;
   }
-  if (!copy_digested_at_) copy_digested_at_ = core_.now.at;
-  // A voter without a digest is about to send its first one, or is a copy too.
-  const bool has_waited = core_.now.at - *copy_digested_at_ >= core_.options.suspicion;
+  const Slot latest = marks.rbegin()->first;
+  // A voter without a digest is a copy too, or is about to send one. After a restart, that takes until the next digest.
+  if (!copy_digested_at_ && copy_doubted_at_ != latest) copy_digested_at_ = core_.now.at;
+  const bool has_waited = copy_digested_at_ && core_.now.at - *copy_digested_at_ >= core_.options.suspicion;
   std::size_t agreeing = 0;
   bool unanimous = true;
   for (const auto voter : core_.config().voters) {
-    const auto* peer = core_.peers.find(voter);
-    if (peer == nullptr || !core_.peers.hears(voter, core_.now.at) || (!peer->ack.digest_slot && has_waited)) continue;
-    const auto mine = marks.find(peer->ack.digest_slot);
-    if (mine != marks.end() && mine->second == peer->ack.digest)
+    const bool is_source = voter == core_.copied_from;
+    const bool is_live = core_.peers.hears(voter, core_.now.at);
+    if (voter == core_.self() || (is_source && !is_live)) continue;
+    const wire::Ack ack = is_live ? core_.peers.find(voter)->ack : wire::Ack{};
+    if (is_live && !ack.digest_slot && has_waited && ack.applied >= latest) continue;
+    const auto mine = ack.digest_slot ? marks.find(ack.digest_slot) : marks.end();
+    if (mine != marks.end() && mine->second == ack.digest) {
       ++agreeing;
-    else if (mine != marks.end() && voter == core_.copied_from)
-      return true;  // It no longer repeats its source.
-    else
-      unanimous = false;
+      continue;
+    }
+    if (mine != marks.end() && is_source) return true;  // It no longer repeats its source.
+    unanimous = false;
+    if (!is_live || mine != marks.end()) {
+      copy_doubted_at_ = latest;
+      copy_digested_at_.reset();
+    }
   }
   return unanimous || agreeing >= 2;
 }

@@ -36,6 +36,7 @@ class Commitment {
   Slot idle_at_;
   TimePoint idle_since_ = kLongAgo;
   std::optional<TimePoint> copy_digested_at_;
+  std::optional<Slot> copy_doubted_at_;  ///< The latest digest at which another voter was unreachable or differed.
 };
 
 }  // namespace gavel::order

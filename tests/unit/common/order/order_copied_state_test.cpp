@@ -65,6 +65,18 @@ TEST_CASE_METHOD(CopyingGroup, "a copy that restarts does not outvote the last i
   }
 }
 
+TEST_CASE_METHOD(CopyingGroup, "the last intact replica is not outvoted after it was down") {
+  copy_corrupt_leader({1, 2, 3}, {1});
+  write(3, GENERATE(0, 40));
+  pipe.crash(2);
+  pipe.run(GENERATE(10ms, 2000ms));
+  pipe.start(2);
+  pipe.run(2s);
+  write(3, 150);
+  pipe.run(2s);
+  CHECK_FALSE(is_corrupt(2));
+}
+
 TEST_CASE_METHOD(CopyingGroup, "below level 5, a copy stores nothing that an older node cannot read") {
   level = 4;
   copy_corrupt_leader({1, 2, 3}, {1});
