@@ -64,7 +64,7 @@ inline MutantMode cluster_mutant_mode(const std::string& mistake) {
       {"crowds_a_domain", {Mode::domains, 1, 20}},
       {"never_moves_back", {Mode::domains, 1, 50}},
       {"keeps_forerunner", {Mode::heal, 1, 200}},
-      {"late_founder_stays_away", {Mode::heal, 341, 100}},
+      {"late_founder_stays_away", {Mode::heal, 566, 100}},
       {"founds_with_members", {Mode::manager, 1, 400}},
       {"forgets_drain", {Mode::pool, 44, 100}},
       {"archives_anything", {Mode::house, 1, 400}},
