@@ -155,6 +155,12 @@ class Cards::State {
                 " is left of what the buyer paid, because money was paid back in another way. See gavel ledger show " +
                 row.document});
     }
+    if (repeats_pending_refund(context, row, amount))
+      return with_code("refund_too_large"_code,
+                       CardRefused{subject + format(money_of(row, pending_refunds(row.document))) +
+                                   " is already being refunded to a card. Wait until that refund is booked, then check "
+                                   "the balance with gavel ledger show " +
+                                   row.document});
     const std::size_t earlier = refunds_of_.all(row.key).size();
     if (earlier >= payment::kMaxRefunds / 2)
       return with_code("too_many_payments"_code,
@@ -548,6 +554,14 @@ class Cards::State {
     for (const InvoiceFunds& invoice : invoices_.linked_to(row.document))
       owed -= invoice.balance + requested_on(invoice.document);
     return owed;
+  }
+
+  /// Whether a credit is being refunded, and this refund exceeds what is left of it.
+  bool repeats_pending_refund(const Context& context, const PaymentRow& row, std::int64_t amount) const {
+    if (!has(context.level, Feature::customer_balances) || row.document.empty()) return false;
+    const std::int64_t pending = pending_refunds(row.document);
+    const std::int64_t owed = overpaid(context, row);
+    return pending > 0 && owed + pending > 0 && amount > owed;
   }
 
   std::int64_t requested_on(const std::string& document) const {

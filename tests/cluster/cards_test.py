@@ -219,7 +219,7 @@ class WithSimulator(CardTest):
         self.assertEqual([(row["document"], row["open"]) for row in self.data("ledger list --open")], [("may-0003", "100.00 EUR")])
 
     def test_pending_refund(self) -> None:
-        """a credit cannot be refunded in cash or offset while its card refund is in progress"""
+        """a credit cannot be refunded again or offset while its card refund is in progress"""
         self.open_shop("b1")
         [paid] = self.bill(1)
         paying = self.pay(paid)
@@ -231,7 +231,8 @@ class WithSimulator(CardTest):
         for line in ("sale add may May", "lot add may/1 --title Jug --start 150", "sale start may --for 1h",
                      "sale register may --accept --as b1", "bid may/1 150 --as b1", "sale end may --reason Over", "sale bill may"):
             self.typed(line)
-        for line in (f"sale paid {paid} --refund --by cash", f"sale paid {paid} 10 --refund --by cash", f"ledger offset {paid}"):
+        for line in (f"sale paid {paid} --refund --by cash", f"sale paid {paid} 10 --refund --by cash", f"ledger offset {paid}",
+                     f"ledger card refund {paid} 10"):
             self.assertIn("being refunded to a card", self.typed(line, REJECTED))
         self.typed("ledger extra add winter shipping 20 --paddle 1")
         [second] = [row["invoice"] for row in self.data("sale bill winter")]

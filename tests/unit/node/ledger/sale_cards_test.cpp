@@ -149,6 +149,23 @@ TEST_CASE("cards: a payment stays refundable after a reissue, under either invoi
   CHECK(room.accepts(cards::RefundCard{name}));
 }
 
+TEST_CASE("cards: from level 5, a credit is refunded once while its first refund is pending") {
+  CardRoom room(GENERATE(4U, 5U));
+  room.pay_by_card();
+  const bool reissued = GENERATE(false, true);
+  if (reissued) room.reissue();
+  room.credit(reissued ? "winter-0003" : "winter-0001", 900);
+  REQUIRE(room.accepts(cards::RefundCard{"winter-0001", 600}));
+  SECTION("only the rest can follow") {
+    CHECK(room.accepts(cards::RefundCard{room.status.key, 301}) == (room.level == 4));
+    CHECK(room.accepts(cards::RefundCard{room.status.key, 300}));
+  }
+  SECTION("a failed refund no longer counts") {
+    room.end_refund(payment::RefundState::failed);
+    CHECK(room.accepts(cards::RefundCard{room.status.key, 900}));
+  }
+}
+
 TEST_CASE("cards: a chargeback opens the reissued invoice, and its reversal pays it again") {
   CardRoom room;
   room.pay_by_card();
