@@ -197,7 +197,7 @@ bool Commitment::compare(const wire::Ack& ack) {
                   ? "its state differs from the only other voter's at log index " + print(ack.digest_slot) +
                         ": one of the two replicas is corrupt"
                   : "its state differs from another voter's at log index " + print(ack.digest_slot) +
-                        ", and too few replicas agree to tell which is corrupt; start the replicas that are down");
+                        ", and too few replicas agree to tell which is corrupt; start any replica that is down");
     return false;
   }
   if (broken(Mistake::serves_diverged)) return false;
