@@ -170,11 +170,17 @@ ClusterResult<std::vector<sale::LotEntry>> RemoteSale::lots() {
 }
 
 ClusterResult<std::vector<sale::LotEntry>> RemoteSale::catalogue() {
-  for (std::vector<sale::LotEntry> all;;) {
-    auto page = call(sale::AskCatalogue{all.empty() ? "" : all.back().terms.number});
+  return catalogue_with_ids().map([](sale::Catalogue all) { return std::move(all.lots); });
+}
+
+ClusterResult<sale::Catalogue> RemoteSale::catalogue_with_ids() {
+  for (sale::Catalogue all;;) {
+    auto page = call(sale::AskCatalogue{all.lots.empty() ? "" : all.lots.back().terms.number});
     if (!page) return fail(page.error());
-    if (page->lots.empty()) return all;  // A page of long descriptions has fewer than kMaxPage lots.
-    append_page(all, page->lots);
+    if (page->lots.empty()) return all;   // A page of long descriptions has fewer than kMaxPage lots.
+    page->ids.resize(page->lots.size());  // A node of an older version sends none.
+    append_page(all.lots, page->lots);
+    append_page(all.ids, page->ids);
   }
 }
 

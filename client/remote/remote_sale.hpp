@@ -64,6 +64,7 @@ class RemoteSale {
   ClusterResult<sale::Bids> bids(const std::string& lot, bool of_house);
   // For the house.
   ClusterResult<std::vector<sale::LotEntry>> catalogue();
+  ClusterResult<sale::Catalogue> catalogue_with_ids();
   /// Adds those that came after the ones that are known.
   ClusterResult<void> more_bidders(std::vector<sale::BidderEntry>& known);
   /// Empty below feature level 4.

@@ -51,7 +51,8 @@ ClusterResult<void> copy_unsold_lots(cli::FileClient& files, cli::RemoteSale& fr
     if (lot.photos.empty() || has_photos[lot.terms.number]) continue;
     const auto receipts = receipts_for(files, from.listed().group, lot.photos);
     if (!receipts) return fail(receipts.error());
-    const auto set = to.call(sale::SetPhotos{.lot = lot.terms.number, .photos = lot.photos, .receipts = *receipts});
+    const auto set =
+        to.call(sale::SetPhotos{.lot = lot.terms.number, .photos = lot.photos, .append = true, .receipts = *receipts});
     if (!set) return fail(set.error());
   }
   return {};

@@ -117,11 +117,17 @@ Result<Photos> changed_photos(const Photos& present, const Photos& given, bool a
 std::vector<PhotoChange> photo_changes(Photos present, const Photos& wanted,
                                        const std::vector<files::Receipt>& receipts) {
   if (present == wanted) return {};
+  const auto references_to = [](const Photos& photos) {
+    std::vector<PhotoRef> references;
+    for (const Photo& photo : photos) references.push_back({photo.hash});
+    return references;
+  };
   // Appending keeps what another user has uploaded since `present` was read.
   const bool only_appends =
       wanted.size() > present.size() && std::equal(present.begin(), present.end(), wanted.begin());
   if (!only_appends && wanted.size() <= kMaxPhotosInCommand)
-    return {{wanted, false, receipts_among(receipts, wanted), {}, loses_photo(present, wanted)}};
+    return {
+        {wanted, false, receipts_among(receipts, wanted), {}, loses_photo(present, wanted), references_to(present)}};
 
   std::vector<PhotoChange> changes(1);
   for (const Photo& photo : wanted) {
@@ -138,8 +144,8 @@ std::vector<PhotoChange> photo_changes(Photos present, const Photos& wanted,
     Photos after = &change == &changes.back() ? wanted : appended;
     for (auto at = after.begin(); at != after.end() && after.size() > kMaxPhotos;)
       at = lists_photo(wanted, at->hash) ? at + 1 : after.erase(at);
-    if (after != appended)
-      for (const Photo& photo : after) change.order.push_back({photo.hash});
+    if (after != appended) change.order = references_to(after);
+    change.seen = references_to(present);
     change.removes = loses_photo(present, after);
     present = std::move(after);
   }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <vector>
 
 #include "common/base/result.hpp"
@@ -30,6 +31,8 @@ struct PhotoChange {
   std::vector<files::Receipt> receipts = {};
   std::vector<PhotoRef> order = {};
   bool removes = false;  ///< It removes or replaces a photograph, so a lot may need a reason.
+  /// The photographs that the command expects to find. It is not set if the command only appends.
+  std::optional<std::vector<PhotoRef>> seen = {};
 };
 /// The commands that turn `present` into `wanted`. Each fits into a request. A photograph is removed as late as
 /// possible, so an interruption does not leave the owner without any.

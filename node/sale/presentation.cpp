@@ -77,7 +77,7 @@ Reply SaleService::on(const Context& context, const SetPhotos& set, Events& even
   const Galleries& galleries = book_->galleries();
   const Photos& before = galleries.of(*index);
   if (set.seen && !std::ranges::equal(*set.seen, before, {}, &PhotoRef::hash, &Photo::hash))
-    return refused("edit_conflict"_code, kEditConflict);
+    return refused("edit_conflict"_code, which + kEditConflict);
   auto after = changed_photos(before, set.photos, set.append, context.level, set.order);
   if (!after) return refused(after.error().refusal, which + after.error().message);
   if (*after == before) return done(*index);

@@ -82,6 +82,36 @@ class Photographs(PhotographTest):
         self.kill(self.cluster.node(self.client.wait_for_leader("winter")))
         self.assertEqual([width for _, width in self.photos("winter/1")], [26, 23])
 
+    def test_changes_during_import(self) -> None:
+        """an import keeps a colleague's upload, and gives nothing to a lot that took over another's number"""
+        for width, name in enumerate(("1.jpg", "theirs.jpg", "photos/1.jpg", "photos/2.jpg", "photos/4.jpg"), 21):
+            self.picture(name, width)
+        self.typed("sale add winter Winter --draft")
+        for number in "1234":
+            self.typed(f"lot add winter/{number} --title Vase --start 10")
+        self.typed("lot photos winter/1 1.jpg")
+        started, resumed, waiting = (self.directory / name for name in ("started", "resumed", "bin/vips"))
+        waiting.parent.mkdir()
+        waiting.write_text(f'#!/bin/sh\n[ -L original ] && touch {shlex.quote(str(started))} &&\n'
+                           f'for i in $(seq 600); do [ -e {shlex.quote(str(resumed))} ] && break; sleep 0.1; done\n'
+                           f'exec {shlex.quote(str(shutil.which("vips")))} "$@"\n')
+        waiting.chmod(0o755)
+        environment = plain_environment()
+        environment["PATH"] = f"{waiting.parent}:{environment['PATH']}"
+        with subprocess.Popen(self.command("sale photos winter photos"), cwd=self.directory, env=environment,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as running:
+            try:
+                wait_until("the import has read the lots", started.exists, 60)
+                for line in ("lot photos winter/1 theirs.jpg", "lot renumber winter/2 5", "lot renumber winter/3 2"):
+                    self.typed(line)
+            finally:
+                resumed.touch()
+            said = running.communicate(timeout=90)[0]
+        self.assertEqual([[width for _, width in self.photos(f"winter/{number}")] for number in "124"], [[21, 22], [], [25]])
+        self.assertEqual(running.returncode, REJECTED)
+        for words in ("lot 1: another user changed", "renumbered or deleted lot", "1 added, 0 unchanged, 2 failed"):
+            self.assertIn(words, said)
+
     def interrupt_at_second_file(self, line: str, first_is_saved: Callable[[], bool]) -> None:
         """Runs an import whose vips waits for ever on 13.jpg, and presses Ctrl-C."""
         stalling = self.directory / "bin/vips"

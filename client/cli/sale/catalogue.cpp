@@ -324,8 +324,9 @@ void put_lot(Context& context, const TypedWords& typed, bool adds) {
       Photos wanted = photos->photos;
       for (auto kept = present.begin() + (drops_first ? 1 : 0); kept != present.end(); ++kept)
         if (photos->photos.empty() || !is_same_original(kept->hash, wanted.front().hash)) wanted.push_back(*kept);
-      need(save_lot_photos(opened.sale, lot.number, photo_changes(present, wanted, photos->receipts),
-                           adds ? "" : typed["--reason"]));
+      need(save_lot_photos(need(context.cluster().level()), opened.sale, lot.number,
+                           photo_changes(present, wanted, photos->receipts), adds ? "" : typed["--reason"],
+                           adds || known->ids.empty() ? "" : known->ids[0]));
     }
   }
   context.output().record(lot_row(opened.id(), now, lot.title).row,

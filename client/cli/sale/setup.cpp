@@ -149,10 +149,13 @@ void show_or_set_defaults(Context& context, const TypedWords& typed) {
   if (changes && typed.has("--reset"))
     fail_with(Exit::usage, "--reset removes all defaults, so omit the other options");
   if (typed.has("--reset")) need(context.cluster().call(ledger::SetDefaultTerms{}));
+  // The command sends all terms, so it must not replace what another user changes after they are read.
+  const bool is_checked = changes && has(need(context.cluster().level()), Feature::checked_edits);
+  const std::string seen = is_checked ? need(context.cluster().call(ledger::AskTermsVersion{})).version : "";
   sale::SaleView view;
   view.lots.resize(static_cast<std::size_t>(sale::State::withdrawn) + 1);
   view.terms = typed_new_terms(context, typed, "default", "default");
-  if (changes) need(context.cluster().call(ledger::SetDefaultTerms{view.terms}));
+  if (changes) need(context.cluster().call(ledger::SetDefaultTerms{view.terms, seen}));
   const Row all =
       sale_row(view).text("currency", view.terms.limit.currency.code()).text("letterhead", view.terms.letterhead).row;
   Row row;

@@ -169,17 +169,17 @@ class PhotoProgress {
 class PhotoImport {
  public:
   PhotoImport(const Settings& settings, OpenedSale& opened, std::vector<FileTask> tasks, std::string reason,
-              std::size_t limit)
+              Level level)
       : opened_(opened),
         reason_(std::move(reason)),
-        limit_(limit),
+        level_(level),
         progress_(tasks.size()),
         queue_(settings, std::move(tasks)) {
     progress_.show(0);
   }
 
   /// Takes the results of the lot's files, which are the next ones, and saves the lot.
-  void add(const sale::LotEntry& lot, const LotFiles& wanted) {
+  void add(const sale::LotEntry& lot, const std::string& id, const LotFiles& wanted) {
     using Kind = FileResult::Kind;
     std::vector<files::Receipt> receipts;
     Photos named = wanted.append ? lot.photos : Photos();
@@ -200,8 +200,7 @@ class PhotoImport {
             1);
       progress_.show(++done_);
     }
-    if (save(lot, office::merged_photos(lot.photos, named), receipts) && !keeps_picture)
-      remove_picture(lot.terms.number);
+    if (save(lot, id, office::merged_photos(lot.photos, named), receipts) && !keeps_picture) remove_picture(lot.terms);
   }
 
   const PhotoCounts& counts() const { return counts_; }
@@ -231,7 +230,8 @@ class PhotoImport {
   }
 
   /// Returns whether the lot has these photographs now.
-  bool save(const sale::LotEntry& lot, const Photos& photos, const std::vector<files::Receipt>& receipts) {
+  bool save(const sale::LotEntry& lot, const std::string& id, const Photos& photos,
+            const std::vector<files::Receipt>& receipts) {
     std::size_t added = 0;
     std::size_t renewed = 0;
     for (const Photo& photo : photos) {
@@ -242,16 +242,17 @@ class PhotoImport {
     }
     const bool removes = photos.size() - added < lot.photos.size();
     const auto changes = photo_changes(lot.photos, photos, receipts);
-    if (!went_through(save_lot_photos(opened_.sale, lot.terms.number, changes, removes ? reason_ : ""), added))
-      return false;
+    const auto saved = save_lot_photos(level_, opened_.sale, lot.terms.number, changes, removes ? reason_ : "", id);
+    if (!went_through(saved, added)) return false;
     counts_.added += added;
     counts_.renewed += renewed;
     return true;
   }
 
-  void remove_picture(const std::string& number) {
+  void remove_picture(const sale::LotTerms& seen) {
     const std::uint64_t edition = need(opened_.sale.view()).edition;
-    auto terms = need(opened_.sale.call(sale::AskCatalogue{number, true})).lots.at(0).terms;
+    auto terms = need(opened_.sale.call(sale::AskCatalogue{seen.number, true})).lots.at(0).terms;
+    if (terms.picture_hash != seen.picture_hash) return;  // Another user has changed it since.
     terms.picture.clear();
     terms.picture_hash.clear();
     went_through(opened_.sale.call(sale::PutLot{terms, reason_, edition}), 1);
@@ -285,7 +286,8 @@ class PhotoImport {
 
   OpenedSale& opened_;
   std::string reason_;
-  std::size_t limit_;
+  Level level_;
+  std::size_t limit_ = max_photos(level_);
   PhotoCounts counts_;
   std::size_t done_ = 0;
   PhotoProgress progress_;
@@ -309,15 +311,21 @@ void PhotoCounts::require_success() const {
 PhotoCounts import_photos(Context& context, OpenedSale& opened, const std::vector<LotFiles>& wanted,
                           const std::string& reason) {
   if (wanted.empty()) return {};
-  const auto catalogue = wanted.size() > 1 ? need(opened.sale.catalogue())
-                                           : need(opened.sale.call(sale::AskCatalogue{wanted[0].lot, true})).lots;
-  std::map<std::string, const sale::LotEntry*> lots;
-  for (const sale::LotEntry& lot : catalogue) lots[sale::lot_key(lot.terms.number)] = &lot;
+  sale::Catalogue catalogue = wanted.size() > 1 ? need(opened.sale.catalogue_with_ids())
+                                                : need(opened.sale.call(sale::AskCatalogue{wanted[0].lot, true}));
+  catalogue.ids.resize(catalogue.lots.size());
+  std::map<std::string, std::size_t> positions;
+  for (std::size_t at = 0; at < catalogue.lots.size(); ++at)
+    positions[sale::lot_key(catalogue.lots[at].terms.number)] = at;
   std::vector<FileTask> tasks;
   for (const LotFiles& one : wanted)
-    for (const fs::path& file : one.files) tasks.push_back({file, lots.at(sale::lot_key(one.lot))});
-  PhotoImport import(context.cluster().settings(), opened, std::move(tasks), reason, photo_limit(context));
-  for (const LotFiles& one : wanted) import.add(*lots.at(sale::lot_key(one.lot)), one);
+    for (const fs::path& file : one.files)
+      tasks.push_back({file, &catalogue.lots[positions.at(sale::lot_key(one.lot))]});
+  PhotoImport import(context.cluster().settings(), opened, std::move(tasks), reason, need(context.cluster().level()));
+  for (const LotFiles& one : wanted) {
+    const std::size_t at = positions.at(sale::lot_key(one.lot));
+    import.add(catalogue.lots[at], catalogue.ids[at], one);
+  }
   return import.counts();
 }
 

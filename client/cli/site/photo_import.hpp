@@ -39,13 +39,11 @@ std::string obstacle_to_photos(Context& context);
 /// Throws Failure{rejected} if there is an obstacle.
 void require_photos(Context& context);
 
-/// How many photographs a lot can have in this cluster.
-std::size_t photo_limit(Context& context);
-
 /// Sends the changes in order, and stops at the first that fails. The reason goes with each that removes a photograph,
-/// and with the last.
-ClusterResult<sale::Done> save_lot_photos(RemoteSale& sale, const std::string& lot,
-                                          const std::vector<PhotoChange>& changes, const std::string& reason);
+/// and with the last. A change fails if it would undo another user's, or if `lot` no longer has the ID `lot_id`.
+ClusterResult<sale::Done> save_lot_photos(Level level, RemoteSale& sale, const std::string& lot,
+                                          const std::vector<PhotoChange>& changes, const std::string& reason,
+                                          const std::string& lot_id = {});
 
 /// Appends the files of `folder` that are named after one of `lots` to `wanted`, and warns about the other pictures.
 void add_files_by_name(const std::filesystem::path& folder, const std::vector<std::string>& lots,

@@ -7,15 +7,18 @@
 
 namespace gavel::cli {
 
-std::size_t photo_limit(Context& context) { return max_photos(need(context.cluster().level())); }
-
-ClusterResult<sale::Done> save_lot_photos(RemoteSale& sale, const std::string& lot,
-                                          const std::vector<PhotoChange>& changes, const std::string& reason) {
+ClusterResult<sale::Done> save_lot_photos(Level level, RemoteSale& sale, const std::string& lot,
+                                          const std::vector<PhotoChange>& changes, const std::string& reason,
+                                          const std::string& lot_id) {
   ClusterResult<sale::Done> done;
   for (const PhotoChange& change : changes) {
     const bool has_reason = change.removes || &change == &changes.back();
-    done = sale.call(
-        sale::SetPhotos{lot, change.photos, change.append, has_reason ? reason : "", change.receipts, change.order});
+    sale::SetPhotos set{lot, change.photos, change.append, has_reason ? reason : "", change.receipts, change.order};
+    if (has(level, Feature::checked_edits)) {
+      set.lot_id = lot_id;
+      set.seen = change.seen;
+    }
+    done = sale.call(set);
     if (!done) break;
   }
   return done;

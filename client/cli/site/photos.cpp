@@ -54,7 +54,8 @@ void change_lot_photos(Context& context, const TypedWords& typed) {
   if (typed.has("FILE")) require_photos(context);
   if (after.size() < before.photos.size() && !typed.has("--reason") && before.view.state != sale::State::planned)
     fail_with(Exit::usage, "the lot has opened, so removing a photograph requires --reason; the reason is public");
-  need(save_lot_photos(opened.sale, address.lot, photo_changes(before.photos, after, {}), typed["--reason"]));
+  need(save_lot_photos(need(context.cluster().level()), opened.sale, address.lot,
+                       photo_changes(before.photos, after, {}), typed["--reason"]));
   PhotoCounts counts;
   if (const auto files = sheet::split_at(typed["FILE"], "\n"); !files.empty())
     counts = import_photos(context, opened,

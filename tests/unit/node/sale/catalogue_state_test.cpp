@@ -85,7 +85,7 @@ TEST_CASE("250 photographs of a lot or an item are added, reordered and replaced
     auto receipts = receipts_for(wanted, std::max(room.now, shop.now) + 1h);
     for (files::Receipt& receipt : receipts) receipt.seal.resize(32);
     for (const PhotoChange& change : photo_changes(present, wanted, receipts)) {
-      const sale::SetPhotos set{"1", change.photos, change.append, {}, change.receipts, change.order};
+      const sale::SetPhotos set{"1", change.photos, change.append, {}, change.receipts, change.order, {}, change.seen};
       CHECK(wire::encode(set).size() < wire::kMaxRequestBytes);
       room.done(set);
       CHECK(room.shown("1").size() >= std::min(present.size(), wanted.size()));
