@@ -81,7 +81,7 @@ class BuyerIndex {
 
 sale::EnterResults with_results(sale::EnterResults command, std::span<const PlannedResult> rows) {
   for (const PlannedResult& row : rows)
-    if (row.is_new()) command.results.push_back({row.lot, row.paddle, row.price});
+    if (row.is_new()) command.results.push_back({row.lot, row.paddle, row.price, row.lot_id});
   return command;
 }
 
@@ -145,11 +145,27 @@ Result<void> plan_result(const office::ResultRow& row, const sale::LotEntry& lot
   return {};
 }
 
+/// Maps the key of each lot number to the lot's ID. It is empty until the cluster can check IDs.
+cli::ClusterResult<std::map<std::string, std::string>> ids_by_lot_key(cli::Cluster& cluster, cli::RemoteSale& sale) {
+  std::map<std::string, std::string> ids;
+  const auto level = cluster.level();
+  if (!level) return cli::fail(level.error());
+  if (!has(*level, Feature::checked_edits)) return ids;
+  const auto catalogue = sale.catalogue_with_ids();
+  if (!catalogue) return cli::fail(catalogue.error());
+  for (std::size_t at = 0; at < catalogue->lots.size(); ++at)
+    ids[sale::lot_key(catalogue->lots[at].terms.number)] = catalogue->ids[at];
+  return ids;
+}
+
 }  // namespace
 
 cli::ClusterResult<PlannedResults> plan_results(cli::Cluster& cluster, cli::RemoteSale& sale,
                                                 const office::ResultSheet& file, const sale::EnterResults& options) {
   if (const auto ready = cluster.require_level(sale::EnterResults::kSince); !ready) return cli::fail(ready.error());
+  // The IDs are read first, so that any later renumbering is refused.
+  auto ids = ids_by_lot_key(cluster, sale);
+  if (!ids) return cli::fail(ids.error());
   const auto lots = sale.lots();
   if (!lots) return cli::fail(lots.error());
   const auto buyers = list_buyers(cluster, sale);
@@ -169,6 +185,7 @@ cli::ClusterResult<PlannedResults> plan_results(cli::Cluster& cluster, cli::Remo
         plan.emplace_back(PlannedResult{row.row, row.lot, {}, row.price, row.email.empty() ? row.paddle : 0});
     const auto lot = by_key.find(key_of(row));
     if (lot != by_key.end()) planned.title = lot->second->terms.title;
+    planned.lot_id = (*ids)[key_of(row)];
     if (!row.problem.empty())
       planned.problem = row.problem;
     else if (lot == by_key.end())

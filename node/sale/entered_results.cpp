@@ -29,6 +29,7 @@ class ResultChecks {
       : book_(book), command_(command), level_(level) {}
 
   Result<void> check(const EnteredResult& result) {
+    if (auto same = check_identity(book_, result.lot, result.lot_id); !same) return same;
     const auto index = book_.find(result.lot);
     if (!index) return fail("unknown_lot"_code, "there is no such lot; check its number");
     if (!seen_.insert(*index).second) return fail("result_repeated"_code, "it is listed twice; keep one result");

@@ -162,7 +162,8 @@ void SaleService::prefetch(BytesView command) const {
 }
 
 Bytes SaleService::respond(const Context& context, BytesView command, Events& events) {
-  if (take_bid(command, context.level, bid_) && !(bid_.vouched && book_->has_no_account(bid_.bidder))) {
+  if (take_bid(command, context.level, bid_) && bid_.lot_id.empty() &&
+      !(bid_.vouched && book_->has_no_account(bid_.bidder))) {
     const bool announces = place_bid(context, bid_, events);
     return encode_bid_reply(bid_reply_, announces ? &events.emplace_back().body : nullptr);
   }

@@ -72,6 +72,23 @@ class Slips(ClusterTest):
         self.unprompted("load bids lot-7 --duration 200ms --yes")
         self.assertIn("bidder-1", self.script("bidders lot-7 --for 2s"))
 
+    def test_renumbered(self) -> None:
+        """a result is not recorded for a lot that took over its number during the prompt"""
+        for line in ("sale add winter Winter --draft", "person add --name Bo --sale winter --paddle 4",
+                     "lot add winter/1 --title Lamp --start 10", "lot add winter/2 --title Rug --start 10"):
+            self.script(line)
+        sheet = self.directory / "results.csv"
+        sheet.write_text("Lot,Price,Paddle\n1,20,4\n")
+        for line in ("lot sell winter/1 --paddle 4 --price 20", f"sale import-results winter {shlex.quote(str(sheet))}"):
+            with self.subTest(line):
+                terminal = self.terminal(line + " --reason paper")
+                terminal.wait_for("[y/N] ")
+                for old, new in ("13", "21", "32"):
+                    self.script(f"lot renumber winter/{old} {new}")
+                terminal.type("y\n")
+                self.assertEqual(terminal.wait_for_end(), REJECTED)
+                self.assertEqual([lot["state"] for lot in self.data("lot list winter")], ["planned", "planned"])
+
     def test_bids(self) -> None:
         """a bid far above the price, a maximum bid that buys the lot, and the end of a sale need a yes at a terminal"""
         self.auction()

@@ -131,12 +131,29 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     assert.deepEqual((await lotsOf('winter')).slice(1).map(lot => lot.terms.title), ['Rug']);
   });
 
+  await claim('an absentee bid and an entered result reach only their own lot during a renumbering', async () => {
+    for (const line of ['lot add draft/7 --start 5 --title Jug', 'lot add draft/8 --start 5 --title Lamp',
+      'lot add draft/9 --start 5 --title Clock', 'person add --name Bo --sale draft --paddle 4']) await house.gavel(line);
+    await load('sales/draft/bidders');
+    await press(page, 'Absentee bid: Paddle 4');
+    beforeWrite('bids', () => swap('7', '8'));
+    await submit(page, { 'Lot number': '7', 'Maximum bid': '10' });
+    assert.deepEqual(await titlesOf(lot => lot.has_bids), ['Jug']);
+
+    await load('sales/draft/entry');
+    for (const [name, value] of [['lot', '9'], ['price', '10'], ['paddle', '4']]) await page.fill(`input[name=${name}]`, value);
+    beforeWrite('results', () => swap('7', '9'));
+    await Promise.all([page.waitForResponse(response => response.url().endsWith('/results') && response.ok() &&
+      response.request().method() === 'POST'), page.keyboard.press('Enter')]);
+    assert.deepEqual(await titlesOf(lot => lot.view.state === 'sold'), ['Clock']);
+  });
+
   await claim('the cluster refuses outdated photographs and links, and a merged person', async () => {
-    for (const line of ['person add --name Tom', 'person add --name Thomas', 'person merge 3 2 --yes']) await house.gavel(line);
+    for (const line of ['person add --name Tom', 'person add --name Thomas', 'person merge 4 3 --yes']) await house.gavel(line);
     for (const [path, fields] of [
       ['sales/draft/lots/1/photo-order', { photos: [], seen: [], reason: 'Blurred' }],
       ['people/link', { id: 1, name: '', seen: 'sue' }],
-      ['people/bank-account', { person: 3, bank_account: { holder: 'Thomas', number: 'GB82WEST12345698765432' }, seen: {} }],
+      ['people/bank-account', { person: 4, bank_account: { holder: 'Thomas', number: 'GB82WEST12345698765432' }, seen: {} }],
     ]) await assert.rejects(colleague.command(`/api/${path}`, fields), { code: 'edit_conflict' });
   });
 

@@ -519,6 +519,7 @@ export interface components {
             lot: string;
             paddle: number;
             price: number;
+            lot_id: string;
         };
         Extra: {
             id: number;
@@ -1416,6 +1417,7 @@ export interface components {
             buyer: string;
             unchanged: boolean;
             problem: string;
+            lot_id: string;
         };
         PlannedRow: {
             row: number;

@@ -147,9 +147,13 @@ struct Bid {
   Via via = Via::online;
   Money cover = {};  ///< the limit of the bidder's account, as the gateway says; 0: none
   bool vouched = false;
-  bool by_clerk = false;  ///< The gateway sets it, so that the bidding limit reveals no sealed bid to a clerk.
-  GAVEL_FIELDS(lot, bidder, amount, maximum, meant, via, cover, vouched, by_clerk);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::party_ids) ? 9 : 8; }
+  bool by_clerk = false;    ///< The gateway sets it, so that the bidding limit reveals no sealed bid to a clerk.
+  std::string lot_id = {};  ///< If set, the command fails unless `lot` has this ID (see Catalogue).
+  GAVEL_FIELDS(lot, bidder, amount, maximum, meant, via, cover, vouched, by_clerk, lot_id);
+  static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::checked_edits)) return 10;
+    return has(level, Feature::party_ids) ? 9 : 8;
+  }
 };
 enum class Action : std::uint8_t {
   pause = 0,

@@ -32,7 +32,9 @@ struct EnteredResult {
   std::string lot = {};
   Paddle paddle = 0;
   Amount price = 0;
-  GAVEL_FIELDS(lot, paddle, price);
+  std::string lot_id = {};  ///< If set, the command fails unless `lot` has this ID (see Catalogue).
+  GAVEL_FIELDS(lot, paddle, price, lot_id);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 4 : 3; }
 };
 
 /// Records all of these results, or none. No lot opens for bidding. A result that a lot already has is skipped.

@@ -93,16 +93,19 @@ function absenteeBid(sale, bidder) {
       const name = `${t('Lot {0}', lot)}, ${current.terms.title}`;
       warn(seen && !isSameLot(seen, current) ? [name] : []);
       await checkBid(current, minor, sale.view.terms.factor);
-      const api = sale.isDraft ? await sale.currentApi(current) : sale.lotApi(lot);
-      const { verdict } = await gavel.command(`${api}/bids`, {
-        bidder: bidder.name,
-        amount: { minor, currency: sale.currency },
-        maximum: current.terms.kind === 'english',
-        meant: true,
-        via: 'absentee',
-      });
+      const { verdict, lot: placed } = await sale.changeLot(current, (now, lot_id) =>
+        gavel.command(`${sale.lotApi(now.terms.number)}/bids`, {
+          bidder: bidder.name,
+          amount: { minor, currency: sale.currency },
+          maximum: current.terms.kind === 'english',
+          meant: true,
+          via: 'absentee',
+          lot_id,
+        }),
+      );
       if (verdict === 'outbid') notice('out', t('Outbid by an earlier maximum bid'));
-      else notice('lead', t('Bid placed'), `${name}, ${sale.money(minor)}`);
+      else
+        notice('lead', t('Bid placed'), `${t('Lot {0}', placed.number)}, ${current.terms.title}, ${sale.money(minor)}`);
     },
   );
 }

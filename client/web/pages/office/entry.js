@@ -55,12 +55,12 @@ class TypedResults {
         price: priceIn(typed.price, sale.currency).minor,
       };
       if (seen) await checkBid(seen, result.price, sale.view.terms.factor);
-      if (seen && sale.isDraft) result.lot = (await sale.current(seen)).terms.number;
-      const done = await gavel.command(`${sale.api}/results`, {
-        results: [result],
-        reason: typed.reason.trim(),
-        force,
-      });
+      const enter = (/** @type {object} */ entered) =>
+        gavel.command(`${sale.api}/results`, { results: [entered], reason: typed.reason.trim(), force });
+      const done =
+        seen && sale.isDraft
+          ? await sale.changeLot(seen, (now, lot_id) => enter({ ...result, lot: now.terms.number, lot_id }))
+          : await enter(result);
       for (const lot of sale.lots) if (lot.terms.number === done.lot.number) lot.view = done.lot;
       if (!this.paddles.names.has(result.paddle)) void this.paddles.refresh().then(screen.draw);
     } catch (error) {

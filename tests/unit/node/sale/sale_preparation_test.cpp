@@ -31,6 +31,28 @@ EditLots renumbering(std::string lot, std::string to) {
 
 }  // namespace
 
+TEST_CASE("a command with a lot's ID reaches only that lot, and level 4 refuses the ID", "[preparation]") {
+  Saleroom room;
+  add_titled_lots(room, {"1", "2"});
+  const std::string id = room.question<Catalogue>(AskCatalogue{"1", true}).ids.at(0);
+  room.done(EditLots{{}, {NewLotNumber{"1", "2"}, NewLotNumber{"2", "1"}}});
+  const auto bid = [&id](const char* lot) {
+    return Bid{.lot = lot, .bidder = "ann", .amount = euros(300), .maximum = true, .lot_id = id};
+  };
+  const auto result = [&id](const char* lot) { return EnterResults{{{lot, 1, euros(300).minor, id}}, "on paper"}; };
+  const SetPhotos photos{.lot = "2", .seen = std::vector<PhotoRef>{}};
+  for (const Command& command : std::vector<Command>{bid("2"), result("2"), photos}) {
+    CHECK(wire::decode_any<Command>(wire::encode_any(command), 5));
+    CHECK_FALSE(wire::decode_any<Command>(wire::encode_any(command), 4));
+  }
+  CHECK(room.ask(result("1")).code == "edit_conflict");
+  CHECK(room.ask(bid("1")).code == "edit_conflict");
+  CHECK(std::get<BidReply>(room.apply(bid("2"))).verdict == Verdict::accepted);
+  room.done(result("2"));
+  CHECK(room.view("1").state == State::planned);
+  CHECK(room.view("2").state == State::sold);
+}
+
 TEST_CASE("lots keep their photographs and bids when others are deleted or swap numbers", "[preparation]") {
   Saleroom room;
   add_titled_lots(room, {"1", "2", "3", "4"});
