@@ -1,6 +1,8 @@
 #include "client/serve/agent.hpp"
 
+#include <future>
 #include <iostream>
+#include <thread>
 
 #include "client/serve/backups.hpp"
 #include "client/serve/payment_role.hpp"
@@ -75,8 +77,15 @@ class Agent {
   void start_jobs() {
     const TimePoint now = bus::steady_now();
     if (now < back_up_at_ || supervisor_.has(kStoreMoveJob)) return;
+    if (!backup_due_.valid()) {
+      // The backup disk may hang, and this thread also supervises the payment service.
+      std::packaged_task<bool()> check([house = house_] { return is_backup_due(house, bus::wall_now()); });
+      backup_due_ = check.get_future();
+      std::thread(std::move(check)).detach();
+    }
+    if (backup_due_.wait_for(50ms) != std::future_status::ready) return;
     back_up_at_ = now + 1s;
-    if (!is_backup_due(house_, bus::wall_now()))
+    if (!backup_due_.get())
       note_current_backup();
     else if (now >= retry_at_)
       start_backup();
@@ -114,6 +123,7 @@ class Agent {
   bool is_ready_ = false;
   StoreMove store_move_{house_, cluster_, supervisor_};
   TimePoint back_up_at_ = bus::steady_now() + 3s;  ///< The other programs start first.
+  std::future<bool> backup_due_;
   TimePoint retry_at_ = kLongAgo;
   Duration retry_delay_{};
 };

@@ -7,6 +7,7 @@ import pathlib
 import pwd
 import shutil
 import signal
+import subprocess
 import threading
 import time
 from unittest import mock
@@ -16,6 +17,21 @@ from file_store_test import stored_files
 from house_backup_test import OffSiteTest
 from processes import Process, stat_of
 from served import DOMAIN, Served, until
+
+# Listing a folder of backups blocks while the file FLAG exists.
+HUNG_BACKUP_FOLDER = """
+#define _GNU_SOURCE
+#include <dirent.h>
+#include <dlfcn.h>
+#include <errno.h>
+#include <unistd.h>
+struct dirent* readdir(DIR* folder) {
+  int error = errno;
+  while (access(FLAG, F_OK) == 0 && faccessat(dirfd(folder), ".gavel-backups", F_OK, 0) == 0) usleep(100000);
+  errno = error;
+  return ((struct dirent* (*)(DIR*))dlsym(RTLD_NEXT, "readdir"))(folder);
+}
+"""
 
 
 class Outside(http.server.ThreadingHTTPServer):
@@ -81,6 +97,25 @@ class Trouble(AlertTest, OffSiteTest):
         with (house.folder / "backups/.lock").open("w") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
             self.assertIn("overdue", wait_for_finding(house, "backup_failed")["what"])
+        until("the finding ends", lambda: "backup_failed" not in house.gaps())
+
+    def test_hung_backup_disk(self) -> None:
+        """while the backup disk hangs, a payment service that crashes is restarted, and the backup is reported"""
+        library, hangs = self.directory / "hung_disk.so", self.directory / "hangs"
+        subprocess.run(["cc", "-shared", "-fPIC", "-x", "c", f'-DFLAG="{hangs}"', "-o", library, "-"],
+                       input=HUNG_BACKUP_FOLDER, text=True, check=True, timeout=60)
+        with mock.patch.dict(os.environ, LD_PRELOAD=str(library)):
+            house = Served(self, "north").start("--set alerts.after=3s --set backups.every=20s --set machine.backup-command-timeout=1s")
+        until("the first backup is finished", lambda: list(house.folder.glob("backups/backup-*")))
+        time.sleep(3)
+        hangs.touch()
+        self.addCleanup(hangs.unlink, missing_ok=True)
+        self.assertIn("overdue", wait_for_finding(house, "backup_failed")["what"])
+        crashed = house.children()["gavel-payment"]
+        os.kill(crashed, signal.SIGKILL)
+        until("the payment service is back", lambda: house.children().get("gavel-payment", crashed) != crashed)
+        self.assertNotIn("agent has not responded", house.log.read_text())
+        hangs.unlink()
         until("the finding ends", lambda: "backup_failed" not in house.gaps())
 
     def test_unreadable_mail_file(self) -> None:
