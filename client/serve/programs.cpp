@@ -1,5 +1,8 @@
 #include "client/serve/programs.hpp"
 
+#include <future>
+#include <thread>
+
 #include "client/serve/caddy.hpp"
 #include "client/serve/findings.hpp"
 #include "client/serve/journals.hpp"
@@ -11,6 +14,7 @@ namespace gavel::serve {
 namespace {
 
 constexpr std::uint16_t kFirstOpenPort = 1024;
+constexpr Duration kLongestDiskWait = 10s;
 
 std::string for_shell(const std::string& text) {
   std::string out = "'";
@@ -31,6 +35,16 @@ void create_folder_for(const House& house, const char* role, fs::path folder) {
   if (fs::create_directory(folder) || folder.parent_path() == house.root) give_to(house.user(role), folder);
 }
 
+/// A network disk that hangs must not keep the house from starting. The program that needs it reports the fault.
+bool disk_responds(const fs::path& folder) {
+  std::packaged_task<fs::space_info()> probe([folder] { return fs::space(folder); });
+  const auto response = probe.get_future();  // An error is a response too.
+  std::thread(std::move(probe)).detach();
+  if (response.wait_for(kLongestDiskWait) == std::future_status::ready) return true;
+  log("serve", "the disk of " + folder.string() + " does not respond, so the house starts without it; check its mount");
+  return false;
+}
+
 std::string advice_to_check(const House& house) {
   return "See this machine's log, or run: gavel serve " + house.root.string() + " --check";
 }
@@ -42,7 +56,7 @@ void create_folders(const House& house) {
   failure_of([&] { create_folder_for(house, "mail", house.root / "mail"); });
   const std::string trouble = failure_of([&] {
     house.config.validate("backups");
-    create_folder_for(house, "node", house.backups());
+    if (disk_responds(house.backups())) create_folder_for(house, "node", house.backups());
   });
   if (!trouble.empty()) {
     log("serve", "backups cannot start: " + trouble);
@@ -53,7 +67,7 @@ void create_folders(const House& house) {
   create_folder_for(house, "caddy", house.root / "caddy");
   // Caddy reports a folder that it cannot use.
   if (const fs::path storage = house.root / house.config["site.certificates"];
-      !is_within(storage, house.root / "caddy"))
+      !is_within(storage, house.root / "caddy") && disk_responds(storage))
     failure_of([&] { create_folder_for(house, "caddy", storage); });
 }
 

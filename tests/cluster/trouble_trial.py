@@ -18,13 +18,25 @@ from house_backup_test import OffSiteTest
 from processes import Process, stat_of
 from served import DOMAIN, Served, until
 
-# Listing a folder of backups blocks while the file FLAG exists.
+# Listing, creating or measuring the folder of backups blocks while the file FLAG exists.
 HUNG_BACKUP_FOLDER = """
 #define _GNU_SOURCE
 #include <dirent.h>
 #include <dlfcn.h>
 #include <errno.h>
+#include <string.h>
 #include <unistd.h>
+static void hang_on(const char* path) {
+  while (strstr(path, "/backups") && access(FLAG, F_OK) == 0) usleep(100000);
+}
+int mkdir(const char* path, unsigned mode) {
+  hang_on(path);
+  return ((int (*)(const char*, unsigned))dlsym(RTLD_NEXT, "mkdir"))(path, mode);
+}
+int statvfs(const char* path, void* result) {
+  hang_on(path);
+  return ((int (*)(const char*, void*))dlsym(RTLD_NEXT, "statvfs"))(path, result);
+}
 struct dirent* readdir(DIR* folder) {
   int error = errno;
   while (access(FLAG, F_OK) == 0 && faccessat(dirfd(folder), ".gavel-backups", F_OK, 0) == 0) usleep(100000);
@@ -100,7 +112,7 @@ class Trouble(AlertTest, OffSiteTest):
         until("the finding ends", lambda: "backup_failed" not in house.gaps())
 
     def test_hung_backup_disk(self) -> None:
-        """while the backup disk hangs, a payment service that crashes is restarted, and the backup is reported"""
+        """while the backup disk hangs, the backup is reported, a crashed payment service is restarted, and the house can restart"""
         library, hangs = self.directory / "hung_disk.so", self.directory / "hangs"
         subprocess.run(["cc", "-shared", "-fPIC", "-x", "c", f'-DFLAG="{hangs}"', "-o", library, "-"],
                        input=HUNG_BACKUP_FOLDER, text=True, check=True, timeout=60)
@@ -115,6 +127,11 @@ class Trouble(AlertTest, OffSiteTest):
         os.kill(crashed, signal.SIGKILL)
         until("the payment service is back", lambda: house.children().get("gavel-payment", crashed) != crashed)
         self.assertNotIn("agent has not responded", house.log.read_text())
+        house.stop()
+        with mock.patch.dict(os.environ, LD_PRELOAD=str(library)):
+            house.start()
+        self.assertIn("backups does not respond", house.log.read_text())
+        wait_for_finding(house, "backup_failed")
         hangs.unlink()
         until("the finding ends", lambda: "backup_failed" not in house.gaps())
 
