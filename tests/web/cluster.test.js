@@ -58,7 +58,9 @@ await inHouse({ nodes: 5 }, async (house, claim) => {
   });
 
   await claim('a node that is cut off hears nobody until it is healed, and a frozen one comes back', async () => {
-    const node = leader === 'n2' ? 'n3' : 'n2';
+    // The ring draws a leader differently, and any node can be the metadata leader by now.
+    const excluded = [leader, await house.leaderOf('directory')];
+    const node = ['n2', 'n3', 'n4'].find(name => !excluded.includes(name));
     const heard = () => page.locator('#hears tr', { hasText: `${node} receives` }).locator('[aria-label=yes]').count();
     await page.selectOption('#group', 'directory');
     await until(heard);
