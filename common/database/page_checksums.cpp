@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <optional>
 #include <utility>
 
@@ -16,6 +17,10 @@ namespace {
 // The layout of the WAL is described at sqlite.org/fileformat.html.
 constexpr int kWalHeaderBytes = 32;
 constexpr int kFrameHeaderBytes = 24;
+constexpr int kDatabaseHeaderBytes = 100;
+
+constexpr auto kSlowSync = std::chrono::milliseconds(50);
+constexpr sqlite3_int64 kLargestWalToTruncate = 64 << 20;
 
 // These two values take the place of a checksum.
 constexpr std::uint64_t kNeverWritten = 0;
@@ -64,20 +69,48 @@ struct PageChecksums::Vfs {
     return file != nullptr && file->pMethods == methods() ? inner(file) : nullptr;
   }
 
-  /// The page that a read or write covers. Empty for headers, and for the frames that WAL recovery reads, which SQLite
-  /// checks itself.
+  /// The page in which a read or write begins. Empty for headers, and for the frames that WAL recovery reads, which
+  /// SQLite checks itself.
   static std::optional<Position> position_of(const File& file, int size, sqlite3_int64 offset) {
     const int page_size = file.owner->page_size_;
-    if (page_size == 0 || size != page_size) return std::nullopt;
+    if (page_size == 0 || (!file.is_wal && offset + size <= kDatabaseHeaderBytes)) return std::nullopt;
     if (!file.is_wal) return Position{false, static_cast<std::uint64_t>(offset / page_size)};
-    return Position{true, static_cast<std::uint64_t>((offset - kWalHeaderBytes) / (kFrameHeaderBytes + page_size))};
+    const Position frame{true,
+                         static_cast<std::uint64_t>((offset - kWalHeaderBytes) / (kFrameHeaderBytes + page_size))};
+    return offset >= file.owner->offset_of(frame) ? std::optional(frame) : std::nullopt;
   }
 
+  /// SQLite 3.45 and later read parts of overflow pages. Each part is copied from a whole page that has been checked.
   static int read(sqlite3_file* file, void* bytes, int size, sqlite3_int64 offset) {
     auto* const real = inner(file);
-    if (const auto position = position_of(outer(file), size, offset))
-      return outer(file).owner->read_checked(real, *position, bytes, Reader::sqlite);
-    return real->pMethods->xRead(real, bytes, size, offset);
+    auto& owner = *outer(file).owner;
+    const auto position = position_of(outer(file), size, offset);
+    if (!position) return real->pMethods->xRead(real, bytes, size, offset);
+    const int page_size = owner.page_size_;
+    const auto skipped = static_cast<int>(offset - owner.offset_of(*position));
+    if (skipped == 0 && size == page_size) return owner.read_checked(real, *position, bytes, Reader::sqlite);
+    std::vector<char> page(static_cast<std::size_t>(page_size));
+    const int result = owner.read_checked(real, *position, page.data(), Reader::sqlite);
+    if (result != SQLITE_OK) return result;
+    const int part = std::min(size, page_size - skipped);
+    char* const rest = std::copy_n(page.data() + skipped, part, static_cast<char*>(bytes));
+    return part == size ? SQLITE_OK : read(file, rest, size - part, offset + part);
+  }
+
+  static bool has_at_most(sqlite3_file* file, sqlite3_int64 bytes) {
+    sqlite3_int64 size = 0;
+    return inner(file)->pMethods->xFileSize(inner(file), &size) == SQLITE_OK && size <= bytes;
+  }
+
+  // The commit that starts or resets the WAL syncs its header. Otherwise a power cut could leave the old header with
+  // only some of the old frames, and recovery would apply those. A WAL without old frames needs no such sync, so
+  // write() truncates the file at a reset if the disk is slow. On a quick disk, reusing the file costs less.
+  static int sync(sqlite3_file* file, int flags) {
+    if (outer(file).is_wal && has_at_most(file, kWalHeaderBytes)) return SQLITE_OK;
+    const auto begun = std::chrono::steady_clock::now();
+    const int result = inner(file)->pMethods->xSync(inner(file), flags);
+    outer(file).owner->last_sync_was_slow_ = std::chrono::steady_clock::now() - begun >= kSlowSync;
+    return result;
   }
 
   static int write(sqlite3_file* file, const void* bytes, int size, sqlite3_int64 offset) {
@@ -89,8 +122,10 @@ struct PageChecksums::Vfs {
       else if (size == kFrameHeaderBytes)
         owner.note_frame_header(static_cast<std::uint64_t>((offset - kWalHeaderBytes) / (size + page_size)),
                                 static_cast<const unsigned char*>(bytes));
+      if (offset == 0 && owner.last_sync_was_slow_ && has_at_most(file, kLargestWalToTruncate))
+        if (const int result = inner(file)->pMethods->xTruncate(inner(file), 0); result != SQLITE_OK) return result;
     }
-    const auto position = position_of(outer(file), size, offset);
+    const auto position = size == page_size ? position_of(outer(file), size, offset) : std::nullopt;
     if (position) owner.expect(*position, kBeingWritten);
     const int result = inner(file)->pMethods->xWrite(inner(file), bytes, size, offset);
     if (position && result == SQLITE_OK) owner.expect(*position, checksum_of(bytes, size));
@@ -115,7 +150,7 @@ struct PageChecksums::Vfs {
                                      read,
                                      write,
                                      kPass<&Methods::xTruncate>,
-                                     kPass<&Methods::xSync>,
+                                     sync,
                                      kPass<&Methods::xFileSize>,
                                      kPass<&Methods::xLock>,
                                      kPass<&Methods::xUnlock>,

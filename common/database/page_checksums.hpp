@@ -4,6 +4,8 @@
 // of a page that differs fails, so SQLite never sees its contents. The checksums stay in memory (8 bytes per page).
 // The files keep SQLite's ordinary format, so older releases and the sqlite3 program can read them. Corruption from
 // before record() is not detected here: verify the database after recording it (verification.hpp).
+//
+// The VFS also spares a commit its only sync when the disk is slow (see Vfs::sync).
 #pragma once
 
 #include <atomic>
@@ -38,6 +40,7 @@ class PageChecksums {
   /// Returns the number of bytes that it checked, which is 0 after the last page.
   std::size_t scrub(sqlite3* connection, std::uint64_t number);
 
+  bool disk_is_slow() const { return last_sync_was_slow_; }
   bool corrupt() const { return corrupt_; }
   /// The first problem that was found, or an empty string.
   std::string corruption() const;
@@ -70,6 +73,7 @@ class PageChecksums {
   std::unique_ptr<sqlite3_vfs> vfs_;
   std::atomic<int> page_size_ = 0;  ///< 0 until record() has finished.
   std::atomic<bool> corrupt_ = false;
+  std::atomic<bool> last_sync_was_slow_ = false;
 
   mutable std::mutex mutex_;  ///< Guards the members below. Never held during I/O.
   std::vector<std::uint64_t> pages_;

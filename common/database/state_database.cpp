@@ -7,6 +7,7 @@
 #include <charconv>
 #include <chrono>
 #include <filesystem>
+#include <system_error>
 #include <utility>
 #include <vector>
 
@@ -23,6 +24,8 @@ constexpr int kMostPages = 262'144;           // 1 GiB: then it is better to wai
 constexpr auto kQuick = std::chrono::milliseconds(10);
 constexpr auto kSoon = std::chrono::milliseconds(100);  // until the next transaction ends; little is written
 constexpr auto kIdle = std::chrono::seconds(1);
+constexpr auto kWaitForRebuild = std::chrono::milliseconds(20);
+constexpr auto kRebuildRetry = std::chrono::seconds(2);
 constexpr std::uint64_t kBusyCommands = 64;
 constexpr auto kBusyTransaction = std::chrono::seconds(1);
 constexpr std::size_t kAnswersInRow = 32;
@@ -110,6 +113,26 @@ Result<Checkpointed> move_into_database(const std::string& path, const PageCheck
   } catch (const SQLite::Exception& error) {
     return fail(sqlite_error_text(error));
   }
+}
+
+/// Uses SQLite's descriptor, because closing another one would release SQLite's POSIX locks.
+Result<void> sync_database_file(const std::string& path, const PageChecksums& checksums) {
+  try {
+    const SQLite::Database connection(path, SQLite::OPEN_READWRITE, kWaitForOthers, checksums.vfs());
+    sqlite3_file* file = nullptr;
+    sqlite3_file_control(connection.getHandle(), "main", SQLITE_FCNTL_FILE_POINTER, static_cast<void*>(&file));
+    if (file->pMethods->xSync(file, SQLITE_SYNC_NORMAL) != SQLITE_OK) return fail(path + ": cannot be synced");
+  } catch (const SQLite::Exception& error) {
+    return fail(sqlite_error_text(error));
+  }
+  return store::sync_directory(fs::path(path).parent_path().string());
+}
+
+/// Null if the write-ahead log is not open.
+sqlite3_file* log_file_of(const SQLite::Database& database) {
+  sqlite3_file* log = nullptr;
+  sqlite3_file_control(database.getHandle(), "main", SQLITE_FCNTL_JOURNAL_POINTER, static_cast<void*>(&log));
+  return log != nullptr && log->pMethods != nullptr ? log : nullptr;
 }
 
 /// One pass over the database file and the WAL. It holds no transaction, so it does not block checkpoints.
@@ -230,6 +253,7 @@ Result<void> StateDatabase::open(const Place& place) {
   in_slot_ = 0;
   discarded_ = false;
   failure_.clear();
+  sync_new_files();
   start_scrubbing();
   return {};
 }
@@ -244,11 +268,8 @@ bool StateDatabase::find(const Place& place) {
 
 void StateDatabase::create(std::uint64_t number) {
   make_private(path(number));
-  SQLite::Database made(path(number), SQLite::OPEN_READWRITE);
-  made.exec("PRAGMA journal_mode=WAL");
-  made.exec("BEGIN");
-  made.exec(kTables);
-  made.exec("COMMIT");
+  SQLite::Database(path(number), SQLite::OPEN_READWRITE)
+      .exec(std::string("PRAGMA synchronous=OFF; PRAGMA journal_mode=WAL; BEGIN;") + kTables + "COMMIT");
   if (!open(number, {})) throw SQLite::Exception("cannot open " + path(number));
 }
 
@@ -280,8 +301,6 @@ bool StateDatabase::open(std::uint64_t number, const Place& place, std::shared_p
   } catch (const SQLite::Exception& error) {
     return reject(error_of(error));
   }
-  std::error_code missing;
-  if (const auto size = fs::file_size(path(number, ".db-wal"), missing); !missing) log_bytes_ = size;
   // The last connection would do it when it ends, while everybody waits.
   sqlite3_db_config(database_->getHandle(), SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
   sqlite3_wal_hook(
@@ -293,6 +312,16 @@ bool StateDatabase::open(std::uint64_t number, const Place& place, std::shared_p
       },
       this);
   return true;
+}
+
+// The database and its write-ahead log may have just been created without a sync. The group's log can rebuild them
+// until kept() allows it to be cut, and every checkpoint runs after this task.
+void StateDatabase::sync_new_files() {
+  keeper_.give(
+      [path = path(number_), checksums = checksums_, checkpoints = checkpoints_](const std::stop_token& /*stop*/) {
+        if (const auto synced = sync_database_file(path, *checksums); !synced)
+          checkpoints->fail(synced.error().message);
+      });
 }
 
 void StateDatabase::start_scrubbing() {
@@ -339,6 +368,7 @@ bool StateDatabase::holds(const Place& place) {
 
 void StateDatabase::close() {
   scrubber_ = {};
+  rebuild_.reset();
   find_.reset();
   insert_.reset();
   reach_.reset();
@@ -349,7 +379,7 @@ void StateDatabase::close() {
   repeated_ = {};
   forget_.reset();
   forgotten_.reset();
-  rebuilt_.reset();
+  erasing_.reset();
   pages_ = frames_ = 0;
   log_bytes_ = 0;
   blocked_since_.reset();
@@ -376,6 +406,7 @@ std::optional<Outcome> StateDatabase::repeat(Slot slot) {
 }
 
 void StateDatabase::begin() {
+  if (rebuild_) finish_rebuild();
   if (std::exchange(writing_, true)) return;
   database_->exec("BEGIN IMMEDIATE");
   begun_ = std::chrono::steady_clock::now();
@@ -421,7 +452,7 @@ void StateDatabase::settle() {
   if (!database_ || failed()) return;
   try {
     if (writing_) commit();
-    shrink_log();
+    if (!rebuild_) shrink_log();
   } catch (const SQLite::Exception& error) {
     fail(error);
   }
@@ -465,12 +496,9 @@ void StateDatabase::cut_log() {
 void StateDatabase::checkpoint() {
   keeper_.give([path = path(number_), checksums = checksums_, checkpoints = checkpoints_,
                 mark = ++asked_](const std::stop_token& /*stop*/) {
+    if (checkpoints->failed) return;  // A sync that succeeds after a failed one proves nothing.
     const auto result = move_into_database(path, *checksums);
-    if (!result) {
-      if (!checkpoints->failed) checkpoints->error = "a checkpoint failed: " + result.error().message;
-      checkpoints->failed = true;
-      return;
-    }
+    if (!result) return checkpoints->fail("a checkpoint failed: " + result.error().message);
     checkpoints->quick = result->second_pass < kQuick;
     checkpoints->moved = result->moved;
     checkpoints->blocked = result->blocked;
@@ -482,7 +510,9 @@ void StateDatabase::checkpoint() {
 void StateDatabase::note_frames(int frames) {
   if (frames < frames_) checkpoints_->moved = 0;
   frames_ = frames;
-  log_bytes_ = std::max(log_bytes_, kLogHeader + static_cast<std::uint64_t>(frames) * frame_bytes_);
+  sqlite3_int64 size = 0;
+  if (auto* const log = log_file_of(*database_); log != nullptr && log->pMethods->xFileSize(log, &size) == SQLITE_OK)
+    log_bytes_ = static_cast<std::uint64_t>(size);
 }
 
 // A reader can make the write-ahead log grow without limit. This returns it to its usual size afterwards, even if no
@@ -507,10 +537,9 @@ void StateDatabase::shrink_log() {
   // SQLite ignores the file beyond its last frame. Freeing gigabytes takes long, so each call frees only a part.
   const auto used = kLogHeader + static_cast<std::uint64_t>(frames_) * frame_bytes_;
   log_bytes_ = std::max({used, kUsualLogBytes, log_bytes_ - kShrinkStep});
-  sqlite3_file* log = nullptr;
-  sqlite3_file_control(database_->getHandle(), "main", SQLITE_FCNTL_JOURNAL_POINTER, static_cast<void*>(&log));
+  auto* const log = log_file_of(*database_);
   sqlite3_int64 size = 0;
-  if (log == nullptr || log->pMethods == nullptr || log->pMethods->xFileSize(log, &size) != SQLITE_OK) return;
+  if (log == nullptr || log->pMethods->xFileSize(log, &size) != SQLITE_OK) return;
   log_bytes_ = std::min(log_bytes_, static_cast<std::uint64_t>(size));
   log->pMethods->xTruncate(log, static_cast<sqlite3_int64>(log_bytes_));
 }
@@ -532,23 +561,52 @@ void StateDatabase::forget(Slot slot) {
 // pages. VACUUM builds every page again from the live rows.
 bool StateDatabase::erase_before(Slot slot) {
   if (!database_ || failed() || !forgotten_ || *forgotten_ < slot) return false;
+  const auto now = std::chrono::steady_clock::now();
   try {
-    if (rebuilt_ == slot) return truncate_log();
-    begin();
-    commit();
-    database_->exec("VACUUM");
-    rebuilt_ = slot;
-    checkpoint();
+    if (rebuild_ && !rebuild_->ends_within({})) return false;
+    if (rebuild_) finish_rebuild();
+    if (!erasing_ || erasing_->slot != slot) erasing_ = Erasing{slot, now + options_.erasure_patience};
+    if (erasing_->rebuilt) return truncate_log();
+    if (now >= erasing_->next_attempt) start_rebuild();
   } catch (const SQLite::Exception& error) {
     fail(error);
   }
   return false;
 }
 
-// This runs on the writer's connection, after the other thread has moved most of the log. It never waits for a reader.
+void StateDatabase::start_rebuild() {
+  begin();
+  commit();  // This deletes the stored responses.
+  try {
+    rebuild_ = std::make_unique<Rebuild>(path(number_), checksums_);
+  } catch (const std::system_error&) {
+    erasing_->next_attempt = std::chrono::steady_clock::now() + kRebuildRetry;
+  }
+}
+
+void StateDatabase::finish_rebuild() {
+  const auto now = std::chrono::steady_clock::now();
+  const auto rebuild = std::exchange(rebuild_, nullptr);
+  if (now < erasing_->overdue_at && !rebuild->ends_within(kWaitForRebuild)) rebuild->cancel();
+  erasing_->next_attempt = now + kRebuildRetry;
+  const auto frames = rebuild->finish();
+  if (!frames) return;
+  erasing_->rebuilt = true;
+  pages_ = *frames;
+  note_frames(*frames);
+  checkpoint();
+}
+
+// This runs on the writer's connection, and never waits for a reader. It syncs only if commits have followed the last
+// checkpoint. On a slow disk, the other thread moves those first.
 bool StateDatabase::truncate_log() {
   settle();
   if (!kept()) return false;
+  if (checkpoints_->moved != frames_ && checksums_->disk_is_slow() &&
+      std::chrono::steady_clock::now() < erasing_->overdue_at) {
+    checkpoint();
+    return false;
+  }
   database_->setBusyTimeout(0);
   const int result =
       sqlite3_wal_checkpoint_v2(database_->getHandle(), nullptr, SQLITE_CHECKPOINT_TRUNCATE, nullptr, nullptr);
@@ -557,7 +615,6 @@ bool StateDatabase::truncate_log() {
   if (result != SQLITE_OK) return false;
   pages_ = 0;
   note_frames(0);
-  log_bytes_ = 0;
   return true;
 }
 

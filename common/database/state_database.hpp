@@ -19,6 +19,7 @@
 #include "common/base/time.hpp"
 #include "common/database/answers.hpp"
 #include "common/database/copies.hpp"
+#include "common/database/rebuild.hpp"
 #include "common/order/state_file.hpp"
 #include "common/threads/worker_pool.hpp"
 
@@ -34,6 +35,8 @@ struct DatabaseOptions {
   bool secure_delete = false;      ///< Overwrites deleted rows, as erase_before() requires.
   /// Runs at the end of each transaction, so that the service can write the rows that it has deferred.
   std::function<void()> before_commit = {};
+  /// For this long, an erasure gives way to commands. Then they wait for it, so that it ends under any load.
+  Duration erasure_patience = 300s;
 };
 
 /// What the health findings and metrics report about a database.
@@ -121,6 +124,9 @@ class StateDatabase final : public order::StateFile {
   void checkpoint();
   void cut_log();
   void shrink_log();
+  void sync_new_files();
+  void start_rebuild();
+  void finish_rebuild();
   bool truncate_log();
   void note_frames(int frames);
 
@@ -156,12 +162,23 @@ class StateDatabase final : public order::StateFile {
   std::string failure_;
   std::optional<Slot> forget_;     ///< with the next transaction
   std::optional<Slot> forgotten_;  ///< The last argument of forget().
-  std::optional<Slot> rebuilt_;    ///< The argument of erase_before() for which the database was rebuilt.
+  struct Erasing {
+    Slot slot;  ///< The argument of erase_before().
+    std::chrono::steady_clock::time_point overdue_at = {};
+    std::chrono::steady_clock::time_point next_attempt = {};
+    bool rebuilt = false;
+  };
+  std::optional<Erasing> erasing_;
+  std::unique_ptr<Rebuild> rebuild_;  ///< While it exists, this thread must not write or change the write-ahead log.
   std::optional<Incoming> incoming_;
   std::uint64_t incoming_number_ = 0;
   std::uint64_t copy_progress_ = 0;
   std::uint64_t copies_ = 0;
   struct Checkpoints {
+    void fail(std::string why) {
+      if (!failed) error = std::move(why);
+      failed = true;
+    }
     std::atomic<std::uint64_t> done = 0;
     std::atomic<bool> failed = false;
     std::string error;  ///< Written once, before `failed` is set.
@@ -176,7 +193,7 @@ class StateDatabase final : public order::StateFile {
   int pages_ = 0;   ///< that wait in the write-ahead log
   int frames_ = 0;  ///< The length of the write-ahead log after the last commit.
   std::uint64_t frame_bytes_ = 0;
-  std::uint64_t log_bytes_ = 0;  ///< The size of its file, which SQLite never reduces.
+  std::uint64_t log_bytes_ = 0;  ///< The size of its file, which can exceed the frames in use.
   std::chrono::steady_clock::time_point log_large_at_;
   std::optional<std::chrono::steady_clock::time_point> blocked_since_;
   std::weak_ptr<const order::StateCopy> last_copy_;
