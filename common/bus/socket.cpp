@@ -29,10 +29,10 @@ constexpr int kProbeS = kShortProbeSeconds;
 constexpr std::int64_t kSealBytes = 64;
 constexpr int kHandshakeMs = 10'000;
 constexpr int kLongestReconnectMs = 250;
-/// An attempt to connect is given up after so long, and made anew. The kernel would repeat it ever more seldom, so that
-/// a network that returns after a minute would be noticed half a minute later. With the wait between two: within a
-/// second.
-constexpr int kConnectMs = 700;
+/// An attempt to connect is abandoned after this long, and repeated. The kernel's own backoff would notice a returning
+/// network up to half a minute late. This allows a round trip of 1 s. The kernel resends its SYN after 1 s, so a SYN
+/// still leaves at least once a second.
+constexpr int kConnectMs = 1400;
 
 int milliseconds(Duration d) {
   return static_cast<int>(std::chrono::duration_cast<std::chrono::milliseconds>(d).count());

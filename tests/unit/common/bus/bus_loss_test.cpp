@@ -1,4 +1,6 @@
 // Against real processes: a child runs a bus; the parent kills or stops it, and looks at what it is told.
+#include <netinet/in.h>
+#include <poll.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -8,6 +10,7 @@
 #include <cstring>
 
 #include "common/bus/link_watch.hpp"
+#include "common/bus/socket.hpp"
 #include "tests/unit/common/bus/bus_recorder.hpp"
 
 using namespace gavel;
@@ -130,6 +133,37 @@ TEST_CASE("a peer that nobody answers for is not reported lost: its network may 
   CHECK_FALSE(loss.on_event(LinkEvent::refused, at(3700ms)));
   loss.on_event(LinkEvent::trying, at(3800ms));
   CHECK(loss.on_event(LinkEvent::refused, at(3801ms)));  // back, and without the process
+}
+
+TEST_CASE("an attempt to connect lasts longer than the promised round trip of 1 s, and is then abandoned") {
+  // A listener whose backlog is full does not respond to a SYN.
+  const int listener = ::socket(AF_INET, SOCK_STREAM, 0);
+  const int filler = ::socket(AF_INET, SOCK_STREAM, 0);
+  sockaddr_in address{AF_INET, 0, {htonl(INADDR_LOOPBACK)}, {}};
+  auto* const generic = reinterpret_cast<sockaddr*>(&address);
+  socklen_t size = sizeof address;
+  REQUIRE(::bind(listener, generic, size) == 0);
+  REQUIRE(::listen(listener, 0) == 0);
+  REQUIRE(::getsockname(listener, generic, &size) == 0);
+  REQUIRE(::connect(filler, generic, size) == 0);
+  pollfd full{listener, POLLIN, 0};
+  REQUIRE(::poll(&full, 1, 10'000) == 1);
+
+  zmq::context_t context;
+  zmq::socket_t dealer = make_socket(context, zmq::socket_type::dealer, {});
+  set_reconnect(dealer, 1ms);
+  LinkWatch watch(context, dealer);
+  const TimePoint begun = steady_now();
+  bus::connect(dealer, "tcp://127.0.0.1:" + std::to_string(ntohs(address.sin_port)));
+  bool abandoned = false;
+  while (!abandoned && steady_now() < begun + 20s) {
+    ::usleep(10'000);
+    watch.drain([&](LinkEvent event) { abandoned = abandoned || event == LinkEvent::refused; });
+  }
+  CHECK(abandoned);
+  CHECK((steady_now() - begun) / 1ms > 1200);
+  ::close(filler);
+  ::close(listener);
 }
 
 TEST_CASE("a peer that was never there is not reported lost") {
