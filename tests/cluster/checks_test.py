@@ -1,10 +1,13 @@
 """The comparison that all other tests end with: each of its complaints fires on a history that deserves it."""
 
 import copy
+import dataclasses
 import unittest
 
 import harness  # noqa: F401 (finds the tools)
+from account import Account
 from checks import compare, failover_milliseconds
+from closings import LastBid
 
 
 def answer(number, verdict="accepted", **other):
@@ -24,6 +27,22 @@ def replica(node, bids, **other):
 class Checks(unittest.TestCase):
     def compare(self, answers, *replicas, most_unacknowledged=0):
         return compare(answers, replicas, most_unacknowledged)
+
+    def test_closing_check_fires(self) -> None:
+        """the check of closing lots fires when a timely bid neither counts nor gets an extension, and excuses a late bid"""
+        lost = LastBid("s/1", due=100, usual=0.5, began=97.5, response="closed", price=10000)
+        self.assertIn("began 2.5 s before the end", lost.broken_promise())
+        for excuse in ({"price": 20000}, {"extended": True}, {"began": 97.6}, {"usual": 0.6}):
+            self.assertEqual(dataclasses.replace(lost, **excuse).broken_promise(), "", excuse)
+        self.assertIn("was accepted", dataclasses.replace(lost, response="accepted", began=99, extended=True).broken_promise())
+        self.assertIn("did not close", dataclasses.replace(lost, price=None, extended=True).broken_promise())
+
+    def test_no_failover(self) -> None:
+        """chaos reports a failover time only if it has measured one"""
+        account = Account(None)
+        self.assertEqual(account.worst_failover(), "no failover timed")
+        account.failovers += [12.0, 340.2]
+        self.assertEqual(account.worst_failover(), "worst failover 340 ms")
 
     def test_checks_fire(self):
         """the comparison accepts a true history, and fires on each kind of a false one"""

@@ -140,8 +140,8 @@ class Account:
             if len(wrong) > 5:
                 yield f"          and {len(wrong) - 5} more"
 
-    def worst_failover(self):
-        return max(self.failovers, default=0)
+    def worst_failover(self) -> str:
+        return f"worst failover {max(self.failovers):.0f} ms" if self.failovers else "no failover timed"
 
     def __str__(self):
         return f"acknowledged {self.acknowledged}, present {self.present}, lost {self.lost}, doubled {self.doubled}"

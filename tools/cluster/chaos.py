@@ -6,6 +6,9 @@ strike is up to the machine.
 
 In every other round, starting with the first, one node's disk and another node's link stay slow while all the other faults
 happen. A restart does not cure them.
+
+Each round ends with lots that close during one more fault, while the auctions continue (closings.py). That fault strikes a
+healed cluster, because the promise to bidders depends on a bid's usual time, which must be measured first.
 """
 
 import itertools
@@ -14,13 +17,15 @@ import pathlib
 import random
 import signal
 import time
+from collections.abc import Callable
 
+import closings
 import faults
 from account import Account
 from checks import failover_milliseconds
 from client import DIRECTORY, ClientError
 from corruption_reports import CorruptionReports
-from local_cluster import LocalCluster
+from local_cluster import LocalCluster, Node
 from processes import Failure, wait_until
 from recorder import Recorder
 from trade import Trade
@@ -41,6 +46,8 @@ class Chaos:
         self.chance = random.Random(seed)
         self.trade = Trade(cluster, lanes, seed=seed)
         self.account = Account(cluster)
+        self.account.invariants["closings"] = closings.PROMISE
+        self.closings = 0
         self.wrong = {}            # node -> (until, how it is put right)
         self.slow = {}             # node -> its lasting faults in this round
         self.gone = []             # nodes that were killed for good and are still listed
@@ -65,6 +72,8 @@ class Chaos:
                     self.slow_down_for_the_round()
                 self.faults_until(min(end, time.monotonic() + ROUND_SECONDS))
                 self.calm()
+                self.close_lots()
+                self.calm()
                 self.check_finished()
             self.trade.stop()
             self.check_finished()
@@ -80,8 +89,7 @@ class Chaos:
     def report(self):
         for line in self.account.lines():
             self.say(line)
-        return (f"{self.account}, elections {elections(self.cluster)}, "
-                f"worst failover {self.account.worst_failover():.0f} ms")
+        return f"{self.account}, elections {elections(self.cluster)}, {self.account.worst_failover()}"
 
     def faults_until(self, end):
         while time.monotonic() < end:
@@ -264,6 +272,47 @@ class Chaos:
         faults.inject(node, **fault)
         self.say(f"{node.name} {what}: {fault}")
         self.impair(node, self.moment(), lambda: node.alive() and faults.inject(node, **healed))
+
+    # -- lots that close during a fault
+
+    def close_lots(self) -> None:
+        """Every other fault stalls all disks. The first of a run lasts from before the bids until after the lots' ends."""
+        self.closings += 1
+        first = self.closings == 1
+        fault = self.stall_disks if self.closings % 2 else self.chance.choice([self.stall_disks, self.freeze, self.crash])
+        whom = "all" if self.closings % 2 else self.chance.choice(["all", "leader", "followers"])
+        lead, seconds = (0.5, 6.0) if first else (self.chance.uniform(-0.5, 1.5), self.chance.uniform(0.5, 8))
+
+        sale = closings.ClosingSale(self.cluster, f"closing-{self.seed}-{self.closings}")
+        leader = self.cluster.client().wait_for_leader(sale.name, 40)
+        nodes = [node for node in self.cluster.live() if whom == "all" or (node.name == leader) == (whom == "leader")]
+        closings.sleep_until(sale.start() - lead)
+        self.say(f"{fault.__name__.replace('_', ' ')}: {LocalCluster.named(nodes)} for {seconds:.1f} s, "
+                 f"while the lots of {sale.name} close")
+        heal = fault(nodes, seconds)
+        self.struck += 1
+        time.sleep(seconds)
+        heal()
+        for bid in sale.finish():
+            self.account.checked["closings"] += bid.is_timely()
+            if problem := bid.broken_promise():
+                self.account.blame("closings", problem)
+
+    def stall_disks(self, nodes: list[Node], seconds: float) -> Callable[[], object]:
+        """The stalled sync outlasts the fault a little. Otherwise the next sync would begin a second stall."""
+        for node in nodes:
+            faults.inject(node, sync_delay=int(seconds * 1000) + 500)
+        return lambda: faults.heal(self.cluster)
+
+    def freeze(self, nodes: list[Node], _seconds: float) -> Callable[[], object]:
+        for node in nodes:
+            node.process.send(signal.SIGSTOP)
+        return lambda: [node.process.send(signal.SIGCONT) for node in nodes]
+
+    def crash(self, nodes: list[Node], _seconds: float) -> Callable[[], object]:
+        for node in nodes:
+            node.process.kill()
+        return lambda: [self.start_again(node) for node in nodes]
 
     # -- the operator's part
 
