@@ -3,8 +3,10 @@
 // tools/docs/reference/node.md.
 #include <fcntl.h>
 #include <malloc.h>
+#include <poll.h>
 #include <unistd.h>
 
+#include <filesystem>
 #include <iostream>
 
 #include "common/bus/clock.hpp"
@@ -26,20 +28,43 @@ bool have_standard_streams() {
   return true;
 }
 
+Result<DataDirectory> open_directory(const Settings& settings, bool leaves_cluster, bool after_disk_error) {
+  try {
+    return DataDirectory::open(settings, bus::wall_now(), leaves_cluster, after_disk_error);
+  } catch (const std::filesystem::filesystem_error& error) {
+    return fail(ErrorCode::io, error.path1().string() + ": " + error.code().message() + "; check the disk");
+  }
+}
+
 /// One life of the node: until it is to end, or to begin anew with a cluster that goes on without what it holds.
-Result<host::Exit> live(const Settings& settings, const Signals& signals, Log& log, bool leaves_cluster) {
+Result<host::Exit> live(const Settings& settings, const Signals& signals, Log& log, DiskRecovery& recovery,
+                        bool leaves_cluster) {
   const auto former = former_name(settings.data_directory + kCardFile);
-  auto directory = DataDirectory::open(settings, bus::wall_now(), leaves_cluster);
+  auto directory = open_directory(settings, leaves_cluster, recovery.has_restarted());
   if (!directory) return tl::unexpected<Error>(directory.error());
+  recovery.on_opened();
   const auto uid = directory->identity.uid();
   log.set_name(!settings.name.empty() ? settings.name : !former.empty() ? former : name_from(uid));
   const auto place = find_whereabouts(settings, signals, log);
   if (!place || !*place) directory->take_back();
   if (!place) return tl::unexpected<Error>(place.error());
   if (!*place) return host::Exit{};  // asked to go before there was a network
-  auto runtime = Runtime::open(settings, **place, *std::move(directory), signals, log);
+  auto runtime = Runtime::open(settings, **place, *std::move(directory), signals, log, recovery);
   if (!runtime) return tl::unexpected<Error>(runtime.error());
   return (*runtime)->run();
+}
+
+/// Waits after a restart has failed. Returns false if a signal stops the node first.
+bool wait_for_disk(DiskRecovery& recovery, const Signals& signals, Log& log) {
+  constexpr int kIntervalMs = 1000;
+  recovery.on_failure(bus::steady_now());
+  log.warn("the restart has failed; the node tests its disk again in " + std::to_string(recovery.delay() / 1s) + " s");
+  for (std::string logged; !recovery.restart_is_due(bus::steady_now());) {
+    if (std::exchange(logged, recovery.obstacle()) != recovery.obstacle()) log.warn("waiting for the disk: " + logged);
+    pollfd signal{signals.fd(), POLLIN, 0};
+    if (::poll(&signal, 1, kIntervalMs) > 0 && signals.take(log) != 0) return false;
+  }
+  return true;
 }
 
 }  // namespace
@@ -67,13 +92,17 @@ int main(int argc, char** argv) {
   prefer_huge_pages();
   const Signals signals;
   Log log(settings);
+  DiskRecovery recovery(settings.data_directory);
   for (bool leaves_cluster = false;;) {
-    const auto end = live(settings, signals, log, leaves_cluster);
-    if (!end) {
-      std::cerr << "gavel-node: " << end.error().message << "\n";
+    const auto end = live(settings, signals, log, recovery, leaves_cluster);
+    if (!end && (!recovery.has_restarted() || end.error().code == gavel::ErrorCode::corrupt)) {
+      log.print("gavel-node: " + end.error().message + "\n");
       return kFailed;
     }
-    if (!end->leaves_cluster && !end->restarts) return end->code;
+    if (!end) log.error(end.error().message);
+    if (end && !end->leaves_cluster && !end->restarts) return end->code;
+    if ((!end || end->code != 0) && !wait_for_disk(recovery, signals, log)) return 0;
+    if (!end) continue;
     leaves_cluster = end->leaves_cluster;
     if (end->restarts) {
       settings.bootstrap = false;

@@ -9,6 +9,7 @@
 #include "client/print/rows.hpp"
 #include "client/remote/placement.hpp"
 #include "client/staff/health_clocks.hpp"
+#include "client/staff/health_leader.hpp"
 #include "client/staff/health_quorum.hpp"
 #include "common/base/print.hpp"
 #include "common/wire/doubt.hpp"
@@ -257,7 +258,8 @@ void Search::look_at(const NodeAnswer& one) {
   // Without the metadata group there are no records, and `slots` is unknown.
   if (up && !node.version.empty() && node.slots == 0 && !has_alarm(one, finding::kDataDirectoryMissing))
     add(Health::degraded, "node", finding::kDiskFailed, name, "",
-        "cannot host replicas because its disk has failed; free or repair the disk, then restart the node");
+        "cannot host replicas because its disk has failed; free or repair the disk, and restart the node if it does "
+        "not resume");
   if (node.draining)
     add(Health::degraded, "draining", finding::kDraining, name, "",
         "is draining and accepts no new replicas; to return it to service, run: gavel cluster undrain " + name);
@@ -355,6 +357,7 @@ void Search::look_at(const GroupView& group) {
   for (const MemberView& member : group.members)
     if (member.is_voter) look_at_member(group, member);
   if (!group.has_majority()) return;  // No replica can move, so adding a node would not help.
+  if (auto slow = slow_leader_of(sight_, group)) found_.push_back(*std::move(slow));
   look_at_healing(group);
   const std::size_t possible = members_possible(sight_, group);
   if (group.leader && group.healing.empty() && group.config.voters.size() < possible)

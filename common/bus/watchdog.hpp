@@ -5,7 +5,9 @@
 #include <unistd.h>
 
 #include <cstdlib>
+#include <functional>
 #include <string>
+#include <utility>
 
 #include "common/bus/clock.hpp"
 
@@ -17,7 +19,9 @@ class Watchdog {
   static constexpr char kPaused = '\x13';
 
   /// Call it on the main loop's thread after start-up. On other threads, feed() and pause() do nothing.
-  static void start() {
+  /// A program that queues its stderr passes the function that does so.
+  static void start(std::function<void(char)> enqueue = {}) {
+    queue() = std::move(enqueue);
     const char* parent = std::getenv("GAVEL_WATCHDOG");
     if (parent != nullptr && parent == std::to_string(::getppid())) next_sign() = kLongAgo;
   }
@@ -35,8 +39,13 @@ class Watchdog {
     thread_local TimePoint at = kNever;
     return at;
   }
+  static std::function<void(char)>& queue() {
+    thread_local std::function<void(char)> enqueue;
+    return enqueue;
+  }
   static void send(char sign, TimePoint next) {
-    if (::write(STDERR_FILENO, &sign, 1) == 1) next_sign() = next;
+    if (queue()) queue()(sign);
+    if (queue() || ::write(STDERR_FILENO, &sign, 1) == 1) next_sign() = next;
   }
 };
 

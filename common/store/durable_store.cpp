@@ -68,7 +68,7 @@ Result<Image> DurableStore::load() {
   auto mark = open_mark(segments->empty());
   if (!mark) return tl::unexpected(mark.error());
   auto recovery = recover_log(directory_, mark->mark(), std::move(*segments));
-  if (!recovery) return damaged(recovery.error().message);
+  if (!recovery) return tl::unexpected(stop(recovery.error(), Condition::damaged).error());
   log_ = std::move(recovery->log);
   index_ = std::move(recovery->index);
   notes_ = std::move(recovery->notes);

@@ -10,6 +10,7 @@ inline constexpr const char* kNoQuorum = "no_quorum";
 inline constexpr const char* kQuorumLost = "quorum_lost";
 inline constexpr const char* kReplicasLost = "replicas_lost";
 inline constexpr const char* kStalled = "stalled";
+inline constexpr const char* kLeaderSlow = "leader_slow";
 inline constexpr const char* kReplicaLag = "replica_lag";
 inline constexpr const char* kReplicaMoving = "replica_moving";
 inline constexpr const char* kNoSpareNode = "no_spare_node";

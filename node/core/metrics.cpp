@@ -308,6 +308,8 @@ std::string metrics(const Node& node, Now now, const Surroundings& around) {
   write_queues(out, node.queues(), around);
   write_traffic(out, node.counters(), around);
   write_disk(out, node.counters(), around);
+  out.counter("gavel_log_lines_dropped_total", "Log lines dropped because stderr was not read in time.");
+  out.sample(around.log_lines_dropped);
   write_backups(out, node, now);
   return out.take();
 }

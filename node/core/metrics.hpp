@@ -26,6 +26,7 @@ struct Surroundings {
   std::uint64_t disk_free = 0;        ///< bytes that the data directory's disk has left for this process
   std::uint64_t disk_size = 0;        ///< bytes that it holds in all; 0: it does not say
   std::uint64_t connections = 0;      ///< at the socket for clients, whoever they are
+  std::uint64_t log_lines_dropped = 0;
 };
 
 /// Groups that are told of one by one; of more only how many there are.

@@ -129,13 +129,14 @@ void Node::on_durable(Now machine, DiskTicket upto, NodeEffects& effects) {
 }
 
 void Node::on_storage_failed(Now machine, const std::string& why, NodeEffects& effects) {
-  on_storage_lost(machine,
-                  {wire::finding::kDiskFailed,
-                   "the disk failed: " + why +
-                       ". This node no longer acknowledges writes or leads groups, and its replicas move to other "
-                       "nodes. If the disk is full, free some space, and the node resumes. Otherwise repair it, then "
-                       "restart the node"},
-                  effects);
+  on_storage_lost(
+      machine,
+      {wire::finding::kDiskFailed,
+       "the disk failed: " + why +
+           ". This node no longer acknowledges writes or leads groups, and its replicas move to other "
+           "nodes. Repair the disk, or free at least 64 MiB. The node resumes when a test write succeeds. If it "
+           "does not, restart the node"},
+      effects);
 }
 
 void Node::on_storage_lost(Now machine, wire::Alarm alarm, NodeEffects& effects) {
@@ -154,6 +155,8 @@ void Node::on_storage_note(Now machine, const std::string& note, NodeEffects& ef
 void Node::on_sync_time(Now machine, Duration sync_time, NodeEffects& effects) {
   parts_->mesh.report_sync_time(machine, sync_time, effects);
 }
+
+TimePoint Node::measure_delays(TimePoint now, NodeEffects& effects) { return parts_->delay_meter.run(now, effects); }
 
 void Node::on_hashed(Now machine, Hashed hashed, NodeEffects& effects) {
   const Now now = parts_->clock.tell(machine);

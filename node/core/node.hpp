@@ -76,6 +76,8 @@ class Node {
   void on_storage_note(Now now, const std::string& note, NodeEffects& effects);
   /// Call this about once a second, with the disk's sync time if it is slow, and otherwise with 0.
   void on_sync_time(Now now, Duration sync_time, NodeEffects& effects);
+  /// Measures the delays from which `gavel health` finds a slow leader. Returns when to call it again.
+  TimePoint measure_delays(TimePoint now, NodeEffects& effects);
   /// What came of NodeEffects::hashing, in any order.
   void on_hashed(Now now, Hashed hashed, NodeEffects& effects);
   /// The result of one of NodeEffects::file_tasks, in any order.

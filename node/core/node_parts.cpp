@@ -183,6 +183,8 @@ void Node::Parts::on_discovery(Now now, const wire::Discovery& message, Uid unic
   }
   if (std::holds_alternative<wire::Probe>(message)) return mesh.on_probe(now, unicast_from, effects);
   if (!beacon && !mesh.believes(unicast_from)) return;
+  if (const auto* pong = std::get_if<wire::TellTime>(&message))
+    if (delay_meter.on_response(now.at, unicast_from, *pong)) return;
   if (const auto* ask = std::get_if<wire::AskTime>(&message)) return clock.on(now.at, unicast_from, *ask, effects);
   if (const auto* told = std::get_if<wire::TellTime>(&message)) return clock.on(now.at, unicast_from, *told);
   const bool newcomer = !mesh.has_heard_of(beacon->uid) && beacon->uid != setup.self.uid;
@@ -416,6 +418,7 @@ std::string Node::Parts::name_of(GroupId group) const {
 wire::StatusReport Node::Parts::report(Now now) const {
   auto out = overview(now);
   for (const auto& [group, hosted] : replicas.all()) out.groups.push_back(hosted.replica->status(now.at));
+  delay_meter.add_counters(now.at, out.counters);
   if (!placement.settled(now.at))
     for (const auto& [uid, name] : setup.remembered_names)
       out.counters.push_back({std::string(wire::kPeerUidCounter) + name, uid.value});

@@ -14,6 +14,7 @@
 #include "node/host/backup_export.hpp"
 #include "node/host/backup_import.hpp"
 #include "node/host/cluster_clock.hpp"
+#include "node/host/delay_meter.hpp"
 #include "node/host/erasure.hpp"
 #include "node/host/faults.hpp"
 #include "node/host/group_recovery.hpp"
@@ -109,6 +110,7 @@ struct Node::Parts {
   JobForwarding job_forwarding{setup, replicas, proposals, counters};
   Outboxes outboxes;
   NodeDeaths node_deaths;
+  DelayMeter delay_meter{setup, replicas, mesh};
   Upgrades upgrades;
   Faults faults;
   BackupExport backup_export;

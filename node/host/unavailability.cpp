@@ -125,9 +125,10 @@ std::string Unavailability::no_quorum_among(Now now, GroupId group, const std::v
   std::vector<Uid> down;
   std::ranges::copy_if(voters, std::back_inserter(down), [&](Uid uid) { return is_down(now, uid); });
   if (down.empty() || 2 * down.size() < voters.size()) return {};
-  const auto words = no_quorum_message(now.at, label_of(group), voters.size(), down, placement_.directory(), mesh_);
   if (std::ranges::find(down, setup_.self.uid) != down.end())
-    return words + " (the disk of " + setup_.name + " has failed: free space or repair it first)";
+    return label_of(group) + " has no quorum: the disk of " + setup_.name +
+           " has failed; run `gavel health` for the cause and the fix";
+  const auto words = no_quorum_message(now.at, label_of(group), voters.size(), down, placement_.directory(), mesh_);
   return std::ranges::all_of(down, [this](Uid uid) { return has_exited(uid); }) ? words
                                                                                 : words + ", or check the network";
 }

@@ -1,10 +1,13 @@
 #include "node/process/log.hpp"
 
 #include <spdlog/logger.h>
-#include <spdlog/sinks/stdout_sinks.h>
+#include <spdlog/sinks/base_sink.h>
+#include <unistd.h>
 
 #include <array>
 #include <cstdio>
+#include <cstdlib>
+#include <mutex>
 #include <nlohmann/json.hpp>
 
 #include "common/base/check.hpp"
@@ -56,20 +59,49 @@ std::string time_text(WallTime now) {
   return text.data();
 }
 
+class LogOutputSink final : public spdlog::sinks::base_sink<std::mutex> {
+ public:
+  explicit LogOutputSink(LogOutput& output) : output_(output) {}
+
+ private:
+  void sink_it_(const spdlog::details::log_msg& message) override {
+    output_.write(std::string(message.payload.data(), message.payload.size()) + "\n");
+  }
+  void flush_() override {}
+
+  LogOutput& output_;
+};
+
 }  // namespace
 
-Log::Log(const Settings& settings) : logger_(spdlog::stderr_logger_mt("gavel-node")), json_(settings.log_json) {
-  logger_->set_pattern("%v");
+Log::Log(const Settings& settings)
+    : output_(STDERR_FILENO),
+      logger_(std::make_shared<spdlog::logger>("gavel-node", std::make_shared<LogOutputSink>(output_))),
+      json_(settings.log_json) {
   logger_->set_level(spdlog::level::from_str(settings.log_level));
-  logger_->flush_on(spdlog::level::trace);
   logger_->set_error_handler([](const std::string& /*a log that cannot be written stops nobody*/) {});
   set_check_witness([this](const std::string& what) {
-    std::fprintf(stderr, "gavel-node: %s\nLast log entries before the failure:\n", what.c_str());
-    for (const auto& line : last_) std::fprintf(stderr, "  %s\n", line.c_str());
+    std::string text = "gavel-node: " + what + "\nLast log entries before the failure:\n";
+    for (const auto& line : last_) text += "  " + line + "\n";
+    print(std::move(text));
+    if (!output_.flush()) std::abort();  // The failed check would block on its own message.
   });
 }
 
-Log::~Log() { set_check_witness({}); }
+Log::~Log() {
+  set_check_witness({});
+  if (!output_.flush()) return;
+  report_dropped_lines();
+  output_.flush();
+}
+
+void Log::report_dropped_lines() {
+  const std::uint64_t dropped = dropped_lines() - reported_drops_;
+  if (dropped == 0 || !output_.is_idle()) return;
+  reported_drops_ += dropped;
+  warn("dropped " + std::to_string(dropped) +
+       " log lines because stderr was not read in time; check the program that collects this log");
+}
 
 void Log::set_level(LogLevel least) { logger_->set_level(static_cast<spdlog::level::level_enum>(least)); }
 

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "node/host/node_effects.hpp"
+#include "node/process/log_output.hpp"
 
 namespace spdlog {
 class logger;
@@ -34,6 +35,11 @@ class Log {
   void info(std::string_view text);
   void warn(std::string_view text);
   void error(std::string_view text);
+  /// Writes the text as it is, at any log level.
+  void print(std::string text) { output_.write(std::move(text)); }
+  std::uint64_t dropped_lines() const { return output_.dropped_lines(); }
+  /// Call this regularly. Once the reader has caught up, it logs how many lines were dropped.
+  void report_dropped_lines();
 
  private:
   struct Line {
@@ -46,6 +52,8 @@ class Log {
   };
   void write(const Line& line);
 
+  LogOutput output_;
+  std::uint64_t reported_drops_ = 0;
   std::shared_ptr<spdlog::logger> logger_;
   bool json_;
   std::string name_;

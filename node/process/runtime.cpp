@@ -1,12 +1,10 @@
 #include "node/process/runtime.hpp"
 
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <fstream>
 #include <iterator>
-#include <system_error>
 #include <utility>
 
 #include "common/base/check.hpp"
@@ -30,19 +28,7 @@
 namespace gavel::node {
 namespace {
 
-/// Also bounds how often a node restarts on a disk that reports free space but rejects writes.
-constexpr Duration kRestartAfterFullDisk = 3s;
-
-constexpr std::uint64_t kRoomToRestart = 64U << 20U;
 constexpr std::uint64_t kRoomOfFullDisk = 1U << 20U;
-
-bool disk_has_room(const std::string& path, std::uint64_t bytes) {
-  constexpr std::uint64_t kInodes = 64;
-  struct statvfs disk {};
-  return ::statvfs(path.c_str(), &disk) == 0 && disk.f_bavail * disk.f_frsize >= bytes &&
-         (disk.f_files == 0 || disk.f_favail >= kInodes);
-}
-
 constexpr std::size_t kSetupTokenDigits = 32;
 
 /// With each key that the payment service may have; without one, if it may have none yet.
@@ -66,8 +52,9 @@ bool is_of_this_machine(const std::string& address, const std::string& own_endpo
 // ---- life -------------------------------------------------------------------------------------------------------
 
 Result<std::unique_ptr<Runtime>> Runtime::open(const Settings& settings, const Whereabouts& place,
-                                               DataDirectory directory, const Signals& signals, Log& log) {
-  std::unique_ptr<Runtime> runtime(new Runtime(settings, std::move(directory), signals, log));
+                                               DataDirectory directory, const Signals& signals, Log& log,
+                                               DiskRecovery& recovery) {
+  std::unique_ptr<Runtime> runtime(new Runtime(settings, std::move(directory), signals, log, recovery));
   if (auto started = runtime->start(place); !started) {
     runtime->storage_.reset();
     runtime->directory_.take_back();
@@ -76,11 +63,13 @@ Result<std::unique_ptr<Runtime>> Runtime::open(const Settings& settings, const W
   return runtime;
 }
 
-Runtime::Runtime(const Settings& settings, DataDirectory directory, const Signals& signals, Log& log)
+Runtime::Runtime(const Settings& settings, DataDirectory directory, const Signals& signals, Log& log,
+                 DiskRecovery& recovery)
     : settings_(settings),
       directory_(std::move(directory)),
       signals_(signals),
       log_(log),
+      recovery_(recovery),
       name_(log.name()),
       proofs_(settings.keys, settings.key_required, settings.cluster),
       neighbours_(directory_.path + "/neighbours"),
@@ -232,6 +221,7 @@ host::NodeSetup Runtime::setup() const {
     counters.push_back({"disk_syncs", syncs_.count()});
     counters.push_back({"disk_syncs_direct", direct_syncs_});
     counters.push_back({std::string(wire::kOpenCounter), is_open_to_all() ? 1U : 0U});
+    counters.push_back({"log_lines_dropped", log_.dropped_lines()});
     files_.add_counters(counters);
     payments_.add_counters(counters);
   };
@@ -268,7 +258,7 @@ bool Runtime::is_open_to_all() const {
 void Runtime::begin_to_serve() {
   if (settings_.bootstrap && !something_durable_) return;
   serving_ = true;
-  if (auto published = publish_card(); !published) exit_ = host::Exit{1, published.error().message};
+  if (auto published = publish_card(); !published) exit_after_failed_write(published.error());
   if (!setup_token_.empty())
     log_.info("to create the first admin account, open /office on the web server and enter the setup token " +
               std::exchange(setup_token_, {}));
@@ -297,16 +287,18 @@ Result<void> Runtime::publish_card() const {
 
 host::Exit Runtime::run() {
   carry_out();
-  bus::Watchdog::start();
+  bus::Watchdog::start([&log = log_](char sign) { log.print({sign}); });
   while (!exit_) {
     if (!serving_) begin_to_serve();
-    TimePoint deadline =
-        std::min({node_->next_deadline(), tap_->next_deadline(), process_faults_.next_deadline(), payments_.next()});
+    TimePoint deadline = std::min({node_->next_deadline(), tap_->next_deadline(), process_faults_.next_deadline(),
+                                   payments_.next(), next_measurement_});
     if (!unsubmitted_.empty()) deadline = std::min(deadline, bus::steady_now() + 1ms);
     bus_->poll(deadline, *this);
     if (!lost_.empty()) tell_of_lost_peers();
     if (const Now now = bus::now(); node_->next_deadline() <= now.at) node_->on_tick(now, effects_);
     if (const Now now = bus::now(); payments_.next() <= now.at) payments_.turn(now, *node_, effects_);
+    if (const TimePoint now = bus::steady_now(); next_measurement_ <= now)
+      next_measurement_ = node_->measure_delays(now, effects_);
     carry_out();
     if (serving_ && lookout_.is_time(bus::steady_now())) look_around();
     const TimePoint woken = bus::steady_now();
@@ -318,15 +310,13 @@ host::Exit Runtime::run() {
 }
 
 void Runtime::look_around() {
+  log_.report_dropped_lines();
   bus::Watchdog::feed();
   const Now now = bus::now();
   lookout_.look(now, *node_, *bus_);
   if (disk_watch_ && !storage_failed_) look_at_disk(now);
   if (disk_watch_) node_->on_sync_time(now, disk_watch_->slow_sync_time(), effects_);
-  // A failed sync may have dropped its data, so it is never retried. Only a recovery shows what the log contains.
-  if (!exit_ && disk_full_since_ && now.at > *disk_full_since_ + kRestartAfterFullDisk &&
-      disk_has_room(directory_.path, kRoomToRestart))
-    exit_ = host::Exit{.reason = "the disk has room again; restarting to recover the log", .restarts = true};
+  if (disk_watch_ && storage_failed_ && !directory_lost_) look_at_failed_disk(now);
   if (const auto* known = node_->directory()) payments_.follow(known->state().deployment.payment.address);
   if (const auto* known = node_->directory())
     if (const auto news = files_.watch(now.at, known->state().file_store))
@@ -347,11 +337,12 @@ void Runtime::look_around() {
 void Runtime::look_at_disk(Now now) {
   disk_watch_->on_log_progress(now.at, syncs_.count(), storage_->queue().batches > 0);
   auto loss = disk_watch_->loss();
+  directory_lost_ = loss.has_value();
   // The log's space is allocated in advance, so a database usually fails first. It needs the same restart.
   const auto has_lost_state = [this](GroupId group) { return node_->replica(group)->retakes_state(); };
   if (!loss && std::ranges::any_of(node_->groups(), has_lost_state) && ::access(directory_.path.c_str(), F_OK) == 0 &&
       !disk_has_room(directory_.path, kRoomOfFullDisk)) {
-    disk_full_since_ = now.at;
+    recovery_.on_failure(now.at);
     loss = wire::Alarm{
         wire::finding::kDiskFailed,
         "the disk of " + directory_.path +
@@ -364,6 +355,22 @@ void Runtime::look_at_disk(Now now) {
   carry_out();
 }
 
+/// Without its data directory, the node's memory may hold the only copy of the data, so it must not restart.
+void Runtime::look_at_failed_disk(Now now) {
+  if (auto loss = disk_watch_->loss()) {
+    directory_lost_ = true;
+    node_->on_storage_lost(now, *std::move(loss), effects_);
+    carry_out();
+  } else if (!exit_ && !stopping_ && recovery_.restart_is_due(now.at)) {
+    exit_ = host::Exit{.reason = "a test write has succeeded; restarting to recover the log", .restarts = true};
+  }
+}
+
+/// A node that has restarted by itself tries again, because no operator is watching that start.
+void Runtime::exit_after_failed_write(const Error& error) {
+  exit_ = host::Exit{.code = 1, .reason = error.message, .restarts = recovery_.has_restarted() && !stopping_};
+}
+
 /// What a dead peer said last may still wait in the sockets; heard after the hint, it would count as a sign of life.
 void Runtime::tell_of_lost_peers() {
   bus_->poll(kLongAgo, *this);
@@ -374,7 +381,8 @@ void Runtime::tell_of_lost_peers() {
 host::Exit Runtime::finish() {
   if (!exit_->reason.empty()) exit_->code == 0 ? log_.info(exit_->reason) : log_.error(exit_->reason);
   submit_writes();
-  if (const auto time = node_->time(bus::steady_now())) time_note_.end(*time);
+  // The time since a disk error is part of the outage.
+  if (const auto time = node_->time(bus::steady_now()); time && !storage_failed_) time_note_.end(*time);
   storage_->stop();
   if (!serving_ && !something_durable_)
     directory_.take_back();
@@ -453,8 +461,7 @@ void Runtime::on_storage() {
   if (!report.failure || storage_failed_) return;
   storage_failed_ = true;
   unsubmitted_.clear();
-  if (report.failure->message.find(std::generic_category().message(ENOSPC)) != std::string::npos)
-    disk_full_since_ = bus::steady_now();
+  recovery_.on_failure(bus::steady_now());
   node_->on_storage_failed(bus::now(), report.failure->message, effects_);
 }
 
@@ -494,16 +501,15 @@ void Runtime::on_metrics_wanted() {
       .disk_free = space.free,
       .disk_size = space.size,
       .connections = bus_->doors().client_connections,
+      .log_lines_dropped = log_.dropped_lines(),
   };
   const Now now = bus::now();
   metrics_->answer({host::metrics(*node_, now, around), node_->ailment(now)});
 }
 
 void Runtime::on_signal() {
-  static bool asked = false;
   while (const int signal = signals_.take(log_)) {
-    if (asked) ::_exit(128 + signal);
-    asked = true;
+    if (std::exchange(stopping_, true)) ::_exit(128 + signal);
     node_->on_drain(bus::now(), effects_);
   }
 }
@@ -554,7 +560,7 @@ void Runtime::keep_life() {
   }
   if (!std::exchange(effects_.takes_part, false)) return;
   if (auto kept = directory_.keep_life(); !kept) {
-    exit_ = host::Exit{1, kept.error().message};
+    exit_after_failed_write(kept.error());
     effects_.clear();
   }
 }

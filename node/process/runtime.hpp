@@ -15,6 +15,7 @@
 #include "node/files/file_service.hpp"
 #include "node/process/console.hpp"
 #include "node/process/disk/data_directory.hpp"
+#include "node/process/disk/disk_recovery.hpp"
 #include "node/process/disk/disk_watch.hpp"
 #include "node/process/disk/neighbours.hpp"
 #include "node/process/disk/peer_names.hpp"
@@ -38,14 +39,15 @@ class Runtime final : private bus::Sink {
  public:
   /// Binds the sockets, starts the storage and the node. An error's message is for the operator.
   static Result<std::unique_ptr<Runtime>> open(const Settings& settings, const Whereabouts& place,
-                                               DataDirectory directory, const Signals& signals, Log& log);
+                                               DataDirectory directory, const Signals& signals, Log& log,
+                                               DiskRecovery& recovery);
   ~Runtime() override;
 
   /// Until the node is to end.
   host::Exit run();
 
  private:
-  Runtime(const Settings& settings, DataDirectory directory, const Signals& signals, Log& log);
+  Runtime(const Settings& settings, DataDirectory directory, const Signals& signals, Log& log, DiskRecovery& recovery);
   Result<void> start(const Whereabouts& place);
   Result<void> open_bus(const Whereabouts& place);
   host::NodeSetup setup() const;
@@ -71,6 +73,8 @@ class Runtime final : private bus::Sink {
   void tell_of_lost_peers();
   void look_around();
   void look_at_disk(Now now);
+  void look_at_failed_disk(Now now);
+  void exit_after_failed_write(const Error& error);
 
   /// Carries out what the node asked for.
   void carry_out();
@@ -86,6 +90,7 @@ class Runtime final : private bus::Sink {
   DataDirectory directory_;
   const Signals& signals_;
   Log& log_;
+  DiskRecovery& recovery_;
   const std::string name_;
   Proofs proofs_;
   std::uint32_t room_ = 0;  ///< clients at most
@@ -113,7 +118,9 @@ class Runtime final : private bus::Sink {
   bool serving_ = false;
   bool something_durable_ = false;
   bool storage_failed_ = false;
-  std::optional<TimePoint> disk_full_since_;
+  bool directory_lost_ = false;
+  bool stopping_ = false;  ///< A signal has asked the node to stop.
+  TimePoint next_measurement_ = kLongAgo;
   std::optional<host::Exit> exit_;
   Console console_;
   PasswordHashing hashing_;

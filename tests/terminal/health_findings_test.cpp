@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "client/cli/cluster/status_rows.hpp"
+#include "common/wire/delay_counters.hpp"
 #include "common/wire/standstill.hpp"
 
 namespace gavel::cli {
@@ -103,6 +104,47 @@ TEST_CASE("terminal: a cluster that lacks nothing is healthy") {
   const SmallCluster cluster;
   CHECK(cluster.findings().empty());
   CHECK(cluster.summary() == "5 nodes up, 2 groups, all healthy");
+}
+
+TEST_CASE("terminal: a slow leader is named with a better one, and the cluster stays healthy") {
+  SmallCluster cluster;
+  // Each node's own link adds this many milliseconds to its round trips.
+  const auto set_links = [&](const std::vector<std::uint64_t>& delays) {
+    for (std::uint64_t from = 1; from <= 5; ++from)
+      for (std::uint64_t to = 1; to <= 5; ++to)
+        if (from != to)
+          cluster.node(from).report->counters.push_back(
+              {wire::round_trip_counter({to}), delays[from - 1] + delays[to - 1]});
+  };
+  const auto check_advice = [&](const std::string& cause, const std::string& successor) {
+    REQUIRE(cluster.codes() == Kinds{"leader_slow", "leader_slow"});
+    const Finding finding = cluster.findings().front();
+    CHECK(finding.node == "n5");
+    CHECK(finding.health == Health::healthy);
+    CHECK_THAT(finding.what, Catch::Matchers::Contains(cause) &&
+                                 Catch::Matchers::EndsWith("gavel cluster transfer-leader directory " + successor));
+  };
+  SECTION("the leader alone is distant") {
+    set_links({20, 0, 5, 5, 300});
+    check_advice("305 ms", "n2");
+    cluster.node(5).report->counters.clear();  // An older leader measures nothing.
+    check_advice("305 ms", "n2");
+    cluster.node(2).report->counters.push_back({wire::kPausedPercentCounter, 95});
+    check_advice("305 ms", "n3");
+  }
+  SECTION("the leader is paused") {
+    set_links({20, 0, 5, 5, 40});
+    cluster.node(5).report->counters.push_back({wire::kPausedPercentCounter, 75});
+    check_advice("paused", "n2");
+  }
+  SECTION("all nodes are equally distant") {
+    set_links({200, 200, 200, 200, 200});
+    CHECK(cluster.findings().empty());
+  }
+  SECTION("only a follower is distant") {
+    set_links({0, 500, 0, 0, 0});
+    CHECK(cluster.findings().empty());
+  }
 }
 
 TEST_CASE("terminal: a node that is gone degrades, and is told once, with where it sits") {

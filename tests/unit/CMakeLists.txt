@@ -8,7 +8,7 @@ gavel_split(unit_sniffer "sniffer_(follow|diagnosis|ladder|screen|stories|watch)
 target_link_libraries(unit_store PRIVATE gavel_process)
 # Parts of the program around the node that need neither sockets nor a disk.
 gavel_add_test(unit_program LABEL unit SOURCES node/process/program_proofs_test.cpp node/process/program_surroundings_test.cpp
-               node/process/program_causes_test.cpp
+               node/process/program_causes_test.cpp node/process/program_faults_test.cpp
                LIBRARIES gavel_process gavel_own_pid)
 # The benchmark tool is tested with the simulator, among the long tests, so that the quick tests need not build it.
 gavel_find_tests(bench_tests bench peers)

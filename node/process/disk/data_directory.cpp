@@ -21,6 +21,7 @@
 #include "common/store/memory_store.hpp"
 #include "common/store/node_id.hpp"
 #include "common/wire/archive.hpp"
+#include "node/process/disk/disk_watch.hpp"
 #include "node/process/disk/whole_file.hpp"
 #include "node/process/settings/settings.hpp"
 #include "node/survivor/held_group.hpp"
@@ -180,7 +181,7 @@ tl::unexpected<Error> not_a_founder(const std::string& damage) {
               "its cluster.");
 }
 
-Result<void> open_durable(DataDirectory& directory, const Settings& settings) {
+Result<void> open_durable(DataDirectory& directory, const Settings& settings, bool after_disk_error) {
   if (const auto& replaced = directory.identity.was_replaced(); !replaced.empty()) {
     directory.notes.push_back(replaced + ": this node's new uid is " + hex(directory.identity.uid().value) +
                               ". Its old uid stays listed as lost until you run `gavel cluster remove`");
@@ -196,12 +197,15 @@ Result<void> open_durable(DataDirectory& directory, const Settings& settings) {
   const bool had_log = fs::exists(directory.path + kCardFile) || directory.identity.starts() > 1;
   auto recovered = recover_into(directory, had_log);
   if (recovered || directory.store->condition() != store::Condition::damaged) return recovered;
+  if (after_disk_error && recovered.error().code == ErrorCode::io) return recovered;
   const std::string damage = recovered.error().message;
   if (settings.bootstrap) return not_a_founder(damage);
   if (!settings.rejoin_if_damaged)
-    return fail(damage +
-                "\nThe node cannot safely continue under its uid. Start it with --if-damaged rejoin: it then moves the "
-                "log aside, joins as a new node and fetches the data from the other nodes.");
+    return fail(
+        ErrorCode::corrupt,
+        damage +
+            "\nThe node cannot safely continue under its uid. Start it with --if-damaged rejoin: it then moves the "
+            "log aside, joins as a new node and fetches the data from the other nodes.");
   if (auto aside = set_log_aside(directory, damage); !aside) return aside;
   directory.log_was_corrupt = true;
   if (auto renewed = give_up_uid(directory); !renewed) return renewed;
@@ -308,7 +312,11 @@ Result<void> leave_to_the_other(DataDirectory& directory, const Settings& settin
 
 }  // namespace
 
-Result<DataDirectory> DataDirectory::open(const Settings& settings, WallTime now, bool leaves_cluster) {
+Result<DataDirectory> DataDirectory::open(const Settings& settings, WallTime now, bool leaves_cluster,
+                                          bool after_disk_error) {
+  if (after_disk_error && settings.durable)
+    if (const auto missing = DiskWatch::missing_path(settings.data_directory, {}); !missing.empty())
+      return fail(ErrorCode::io, missing + " is missing");
   using IfDamaged = store::NodeIdentity::IfDamaged;
   const bool may_replace = settings.rejoin_if_damaged && !settings.bootstrap;
   auto identity = store::NodeIdentity::open(settings.data_directory, settings.cluster, settings.priority,
@@ -326,7 +334,7 @@ Result<DataDirectory> DataDirectory::open(const Settings& settings, WallTime now
   if (!out.life.took_part.empty())  // at once: a start that fails is no gap in the record
     if (auto written = write_life(out); !written) return tl::unexpected<Error>(written.error());
   auto opened = !settings.durable            ? open_volatile(out)
-                : out.life.overtaken.empty() ? open_durable(out, settings)
+                : out.life.overtaken.empty() ? open_durable(out, settings, after_disk_error)
                                              : leave_to_the_other(out, settings);
   const bool leaves = leaves_cluster || (settings.leave_cluster && out.cluster == settings.leave_cluster);
   if (opened && leaves && !out.kept.empty()) opened = leave_cluster(out, now);

@@ -32,7 +32,10 @@ struct DataDirectory {
   /// Opens and locks it. `leaves_cluster`: what it holds is of a cluster that this node leaves, as it is if that is the
   /// one of --leave-cluster: an archive is made of it, and the node is a new one from then on. Errors say what is
   /// wrong, in which file, and what the operator can do.
-  static Result<DataDirectory> open(const Settings& settings, WallTime now = {}, bool leaves_cluster = false);
+  /// `after_disk_error`: the node restarts by itself, so a missing directory or an unreadable log is an error, and no
+  /// reason to continue as a new node.
+  static Result<DataDirectory> open(const Settings& settings, WallTime now = {}, bool leaves_cluster = false,
+                                    bool after_disk_error = false);
 
   /// Keeps it for the next start: without it, another cluster of the same name could not be told apart until this one
   /// has a leader again.

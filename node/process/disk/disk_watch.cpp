@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -43,12 +44,17 @@ bool is_disk_error(int error) { return error == EIO || error == EROFS || error =
 
 }  // namespace
 
+bool disk_has_room(const std::string& path, std::uint64_t bytes) {
+  constexpr std::uint64_t kInodes = 64;
+  struct statvfs disk {};
+  return ::statvfs(path.c_str(), &disk) == 0 && disk.f_bavail * disk.f_frsize >= bytes &&
+         (disk.f_files == 0 || disk.f_favail >= kInodes);
+}
+
 DiskWatch::DiskWatch(std::string directory, Log& log, Duration sync_delay)
-    : directory_(std::move(directory)),
-      log_(log),
-      mark_(id_of(directory_ + kLogMark)),
-      sync_delay_(sync_delay),
-      thread_([this] { run(); }) {}
+    : directory_(std::move(directory)), log_(log), mark_(mark_of(directory_)), sync_delay_(sync_delay), thread_([this] {
+        run();
+      }) {}
 
 DiskWatch::~DiskWatch() {
   {
@@ -59,17 +65,21 @@ DiskWatch::~DiskWatch() {
   thread_.join();
 }
 
-std::optional<DiskWatch::FileId> DiskWatch::id_of(const std::string& path) {
+std::optional<DiskWatch::FileId> DiskWatch::mark_of(const std::string& directory) {
   struct stat status {};
-  if (::stat(path.c_str(), &status) != 0) return {};
+  if (::stat((directory + kLogMark).c_str(), &status) != 0) return {};
   return FileId{status.st_dev, status.st_ino};
 }
 
-DiskWatch::Outcome DiskWatch::probe(const std::string& directory, std::optional<FileId> mark, bool write) {
+std::string DiskWatch::missing_path(const std::string& directory, std::optional<FileId> mark) {
   for (const std::string& path : {directory, directory + "/" + store::kNodeIdFile, directory + "/log"})
-    if (is_absent(path)) return {path};
-  const auto found = id_of(directory + kLogMark);
-  if (mark && (found ? found != mark : is_absent(directory + kLogMark))) return {directory + kLogMark};
+    if (is_absent(path)) return path;
+  const auto found = mark_of(directory);
+  return mark && (found ? found != mark : is_absent(directory + kLogMark)) ? directory + kLogMark : std::string();
+}
+
+DiskWatch::Outcome DiskWatch::probe(const std::string& directory, std::optional<FileId> mark, bool write) {
+  if (auto missing = missing_path(directory, mark); !missing.empty()) return {std::move(missing)};
   if (!write) return {};
   const TimePoint began = bus::steady_now();
   const int error = write_and_sync(directory + kProbeFile);

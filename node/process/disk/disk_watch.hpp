@@ -18,8 +18,21 @@ namespace gavel::node {
 
 class Log;
 
+/// Whether the file system reports this much free space, and some free inodes.
+bool disk_has_room(const std::string& path, std::uint64_t bytes);
+
 class DiskWatch {
  public:
+  struct FileId {
+    std::uint64_t device = 0;
+    std::uint64_t inode = 0;
+    bool operator==(const FileId&) const = default;
+  };
+  /// Identifies the log in a data directory by its mark file.
+  static std::optional<FileId> mark_of(const std::string& directory);
+  /// The path that is gone or has been replaced since mark_of() returned `mark`, or an empty string.
+  static std::string missing_path(const std::string& directory, std::optional<FileId> mark);
+
   /// `directory` is the data directory. Its log must be open.
   DiskWatch(std::string directory, Log& log, Duration sync_delay);
   /// Does not wait for a disk that hangs.
@@ -41,11 +54,6 @@ class DiskWatch {
   std::optional<wire::Alarm> loss() const;
 
  private:
-  struct FileId {
-    std::uint64_t device = 0;
-    std::uint64_t inode = 0;
-    bool operator==(const FileId&) const = default;
-  };
   struct Outcome {
     std::string missing = {};  ///< The path that is gone.
     bool wrote = false;        ///< A test write was attempted.
@@ -53,7 +61,6 @@ class DiskWatch {
     Duration write_time = {};
   };
 
-  static std::optional<FileId> id_of(const std::string& path);
   static Outcome probe(const std::string& directory, std::optional<FileId> mark, bool write);
   void run();
   std::optional<wire::Alarm> problem() const;
