@@ -4,6 +4,7 @@
 #include <csignal>
 #include <iostream>
 
+#include "client/print/full_screen.hpp"
 #include "client/print/output.hpp"
 #include "client/print/paint.hpp"
 #include "client/remote/pass.hpp"
@@ -259,7 +260,7 @@ void Connection::check_outage(TimePoint now) {
   if (!outage_.empty() && !client_.welcomed())
     outage_ += has_key_ ? "; if the cluster's key was rotated, restart with the new key"
                         : "; if the cluster now requires a key, restart with --key FILE";
-  if (Repainter::is_active() || had_outage == !outage_.empty()) return;
+  if (full_screen_is_open || Repainter::is_active() || had_outage == !outage_.empty()) return;
   if (!had_outage)
     std::cerr << "gavel: lost the connection, so what you see may be out of date (retrying): " + outage_ + '\n';
   else if (watched() > 0)

@@ -82,27 +82,6 @@ std::string Frame::text() const {
   return all;
 }
 
-bool edit(std::string& input, const Key& key, std::size_t max_bytes) {
-  switch (key.code) {
-    case Key::Code::text:
-    case Key::Code::paste:
-      for (const Glyph& glyph : glyphs_of(key.text)) {
-        if (input.size() + glyph.bytes.size() > max_bytes) break;
-        input += glyph.bytes;
-      }
-      return true;
-    case Key::Code::backspace:
-      while (!input.empty() && (input.back() & 0xc0) == 0x80) input.pop_back();
-      if (!input.empty()) input.pop_back();
-      return true;
-    case Key::Code::clear_line:
-      input.clear();
-      return true;
-    default:
-      return false;
-  }
-}
-
 std::string displayable(std::string_view text, bool utf8) {
   if (is_ascii_text(text)) return std::string(text);
   std::string shown;

@@ -37,7 +37,8 @@ struct Size {
 /// One picture. Whatever exceeds the terminal's size is cut off.
 struct Frame {
   std::vector<Line> lines = {};
-  std::optional<std::size_t> cursor_row = {};  ///< Shows the cursor at the end of this line.
+  std::optional<std::size_t> cursor_row = {};  ///< Shows the cursor in this line.
+  std::size_t cursor_column = 0;
 
   /// The lines without their styles, each followed by a newline.
   std::string text() const;
@@ -50,7 +51,10 @@ struct Key {
     enter,
     escape,
     backspace,
-    clear_line,  ///< Ctrl-U
+    clear_line,    ///< Ctrl-U
+    erase,         ///< Delete
+    erase_to_end,  ///< Ctrl-K
+    erase_word,    ///< Ctrl-W
     tab,
     back_tab,
     up,
@@ -65,13 +69,11 @@ struct Key {
     quit,  ///< Ctrl-C, Ctrl-D, SIGTERM, or the terminal is gone
   };
   Code code = Code::text;
-  std::string text = {};  ///< UTF-8: one character for Code::text, and one line for Code::paste.
+  std::string text = {};      ///< UTF-8: one character for Code::text, and one line for Code::paste.
+  bool after_escape = false;  ///< It came together with Esc, which is how terminals send Alt and a key.
 
   bool is(char letter) const { return code == Code::text && text.size() == 1 && text[0] == letter; }
 };
-
-/// Applies a character, pasted text, Backspace or Ctrl-U to a line of input. Returns false for any other key.
-bool edit(std::string& input, const Key& key, std::size_t max_bytes);
 
 /// Removes control characters and changes of writing direction. Tabs and line breaks become spaces, and invalid bytes
 /// become '?'. Without `utf8`, every other character becomes ASCII of the same width.

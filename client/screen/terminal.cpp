@@ -1,21 +1,20 @@
 #include "client/screen/terminal.hpp"
 
 #include <fcntl.h>
-#include <poll.h>
+#include <sys/ioctl.h>
 #include <termios.h>
 #include <unistd.h>
 
 #include <array>
-#include <climits>
 #include <clocale>
 #include <csignal>
 #include <cstdlib>
 #include <cstring>
-#include <cwchar>
 #include <iostream>
 #include <utility>
 
 #include "client/print/failure.hpp"
+#include "client/print/full_screen.hpp"
 #include "client/remote/interrupts.hpp"
 
 #define NCURSES_NOMACROS
@@ -27,19 +26,12 @@ namespace {
 
 constexpr std::array kFatalSignals{SIGHUP, SIGQUIT, SIGABRT, SIGSEGV, SIGBUS,  SIGFPE,
                                    SIGILL, SIGPIPE, SIGALRM, SIGUSR1, SIGUSR2, SIGXFSZ};
-constexpr int kEscapeDelayMs = 25;
-
-/// In bracketed paste mode, the terminal sends a marker before and after pasted text.
-constexpr std::string_view kPasteModeOn = "\x1b[?2004h";
-constexpr std::string_view kPasteModeOff = "\x1b[?2004l";
-/// The markers' key codes. ncurses gives the codes just above KEY_MAX to a terminal's extra keys.
-constexpr int kPasteBegins = KEY_MAX + 1000;
-constexpr int kPasteEnds = kPasteBegins + 1;
 
 /// What restores the terminal. It is prepared in advance, because a signal handler cannot call ncurses.
 struct Saved {
   SCREEN* session = nullptr;
   termios modes{};
+  winsize window{};
   std::string reset_sequence;
   int standard_error = -1;
   int held_errors = -1;
@@ -54,13 +46,12 @@ extern "C" void suspend_without_paste_mode(int number) {
   send_to_terminal(kPasteModeOn);
 }
 
-void enable_paste_mode() {
-  define_key("\x1b[200~", kPasteBegins);
-  define_key("\x1b[201~", kPasteEnds);
-  sigaction(SIGTSTP, nullptr, &saved.ncurses_suspend);
-  if (saved.ncurses_suspend.sa_handler != SIG_DFL && saved.ncurses_suspend.sa_handler != SIG_IGN)
-    std::signal(SIGTSTP, suspend_without_paste_mode);
-  send_to_terminal(kPasteModeOn);
+void wrap_suspend_handler() {
+  struct sigaction current {};
+  sigaction(SIGTSTP, nullptr, &current);
+  if (current.sa_handler == suspend_without_paste_mode) return;  // ncurses kept it from an earlier screen.
+  saved.ncurses_suspend = current;
+  if (current.sa_handler != SIG_DFL && current.sa_handler != SIG_IGN) std::signal(SIGTSTP, suspend_without_paste_mode);
 }
 
 void hold_errors() {
@@ -125,75 +116,20 @@ attr_t attributes_of(Ink ink, bool colour) {
   return A_NORMAL;
 }
 
-constexpr wint_t control(char letter) { return static_cast<wint_t>(letter & 0x1f); }
-
-std::optional<Key> key_of(wint_t input, bool is_function_key) {
-  using Code = Key::Code;
-  constexpr std::pair<wint_t, Code> kKeys[] = {{'\n', Code::enter},
-                                               {'\r', Code::enter},
-                                               {KEY_ENTER, Code::enter},
-                                               {control('['), Code::escape},
-                                               {0x7f, Code::backspace},
-                                               {'\b', Code::backspace},
-                                               {KEY_BACKSPACE, Code::backspace},
-                                               {control('U'), Code::clear_line},
-                                               {control('D'), Code::quit},
-                                               {'\t', Code::tab},
-                                               {KEY_BTAB, Code::back_tab},
-                                               {KEY_UP, Code::up},
-                                               {KEY_DOWN, Code::down},
-                                               {KEY_LEFT, Code::left},
-                                               {KEY_RIGHT, Code::right},
-                                               {KEY_PPAGE, Code::page_up},
-                                               {KEY_NPAGE, Code::page_down},
-                                               {KEY_HOME, Code::home},
-                                               {KEY_END, Code::end},
-                                               {KEY_RESIZE, Code::resize},
-                                               {control('L'), Code::resize}};
-  for (const auto& [number, code] : kKeys)
-    if (number == input && (number >= KEY_MIN) == is_function_key) return Key{code};
-  if (is_function_key) return std::nullopt;
-  std::array<char, MB_LEN_MAX> bytes{};
-  std::mbstate_t state{};
-  const std::size_t length = std::wcrtomb(bytes.data(), static_cast<wchar_t>(input), &state);
-  std::string text = length <= bytes.size() ? displayable({bytes.data(), length}) : "";
-  if (text.empty()) return std::nullopt;
-  return Key{Code::text, std::move(text)};
-}
-
-/// Reads up to the closing marker. A slash joins lines and cells, because "1 200" would be a valid amount.
-Key read_paste() {
-  constexpr int kLostMarkerMs = 2000;
-  constexpr std::size_t kMaxBytes = 4096;
-  wtimeout(stdscr, kLostMarkerMs);
-  Key pasted{Key::Code::paste};
-  bool after_break = false;
-  while (!cli::interrupted()) {
-    wint_t input = 0;
-    const int status = wget_wch(stdscr, &input);
-    if (status == ERR || (status == KEY_CODE_YES && std::cmp_equal(input, kPasteEnds))) break;
-    const auto key = key_of(input, status == KEY_CODE_YES);
-    if (!key || pasted.text.size() >= kMaxBytes) continue;
-    if (key->code == Key::Code::text && after_break && !pasted.text.empty()) pasted.text += " / ";
-    after_break = key->code != Key::Code::text;
-    pasted.text += key->text;
-  }
-  return pasted;
-}
-
-bool terminal_is_gone() {
-  pollfd input{STDIN_FILENO, 0, 0};
-  return poll(&input, 1, 0) > 0;
+/// Returns whether the window's size has changed.
+bool follow_window_size() {
+  winsize window{};
+  if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &window) != 0) return false;
+  const winsize previous = std::exchange(saved.window, window);
+  return (window.ws_row != previous.ws_row || window.ws_col != previous.ws_col) &&
+         resize_term(window.ws_row, window.ws_col) == OK;
 }
 
 }  // namespace
 
-bool is_available() {
-  const char* type = std::getenv("TERM");
-  return isatty(STDIN_FILENO) != 0 && isatty(STDOUT_FILENO) != 0 && type != nullptr && std::strcmp(type, "dumb") != 0;
-}
+bool is_available() { return isatty(STDIN_FILENO) != 0 && isatty(STDOUT_FILENO) != 0 && understands_escapes(); }
 
-Terminal::Terminal(bool colour) : colour_(colour), utf8_(terminal_uses_utf8()) {
+Terminal::Terminal(bool colour, CtrlZ ctrl_z) : colour_(colour), utf8_(terminal_uses_utf8()) {
   if (!is_available())
     cli::fail_with(cli::Exit::usage,
                    "cannot open the screen: the input or output is not a terminal. Run the command in a terminal, "
@@ -206,19 +142,22 @@ Terminal::Terminal(bool colour) : colour_(colour), utf8_(terminal_uses_utf8()) {
   std::signal(SIGPIPE, on_broken_pipe);
   use_tioctl(true);  // The real size takes precedence over LINES and COLUMNS.
   saved.session = newterm(nullptr, stdout, stdin);
+  // Terminals that are too new for this machine's database emulate xterm.
+  if (saved.session == nullptr) saved.session = newterm("xterm", stdout, stdin);
   if (saved.session == nullptr)
     cli::fail_with(cli::Exit::usage,
                    "cannot open the screen: this machine does not know your terminal's type. Set TERM=xterm-256color");
   saved.reset_sequence = kPasteModeOff;
-  for (const char* capability : {"sgr0", "cnorm", "rmkx", "rmcup"})
+  for (const char* capability : {"sgr0", "cnorm", "rmcup"})
     if (const char* sequence = tigetstr(capability)) saved.reset_sequence += sequence;
   hold_errors();
   replace_fatal_handlers(SIG_DFL, restore_terminal_and_die);
-  cbreak();
-  noecho();
-  keypad(stdscr, true);
-  set_escdelay(kEscapeDelayMs);
-  enable_paste_mode();
+  cli::full_screen_is_open = true;
+  keyboard_.emplace(ctrl_z);
+  def_prog_mode();  // ncurses returns to the keyboard's modes after Ctrl-Z.
+  typeahead(-1);
+  follow_window_size();
+  wrap_suspend_handler();
   colour_ = colour_ && has_colors() && start_color() == OK;
   if (!colour_) return;
   const short background = use_default_colors() == OK ? short{-1} : short{COLOR_BLACK};
@@ -227,7 +166,8 @@ Terminal::Terminal(bool colour) : colour_(colour), utf8_(terminal_uses_utf8()) {
 
 Terminal::~Terminal() {
   sigaction(SIGTSTP, &saved.ncurses_suspend, nullptr);
-  send_to_terminal(kPasteModeOff);
+  cli::full_screen_is_open = false;
+  keyboard_.reset();
   endwin();
   delscreen(saved.session);
   replace_fatal_handlers(restore_terminal_and_die, SIG_DFL);
@@ -261,20 +201,13 @@ void Terminal::draw(const Frame& frame) {
   }
   const std::size_t cursor_row = frame.cursor_row.value_or(rows);
   if (cursor_row < rows)
-    wmove(stdscr, static_cast<int>(cursor_row),
-          static_cast<int>(std::min(width_of(frame.lines[cursor_row].text()), room.columns - 1)));
+    wmove(stdscr, static_cast<int>(cursor_row), static_cast<int>(std::min(frame.cursor_column, room.columns - 1)));
   curs_set(cursor_row < rows ? 1 : 0);
   wrefresh(stdscr);
 }
 
 std::optional<Key> Terminal::read_key(Duration wait) {
-  if (cli::interrupted() || terminal_is_gone()) return Key{Key::Code::quit};
-  wtimeout(stdscr, static_cast<int>(std::chrono::ceil<std::chrono::milliseconds>(std::max(wait, Duration(0))).count()));
-  wint_t input = 0;
-  const int status = wget_wch(stdscr, &input);
-  if (status == ERR) return std::nullopt;
-  if (status == KEY_CODE_YES && std::cmp_equal(input, kPasteBegins)) return read_paste();
-  auto key = key_of(input, status == KEY_CODE_YES);
+  auto key = follow_window_size() ? Key{Key::Code::resize} : keyboard_->read_key(wait);
   if (key && key->code == Key::Code::resize) clearok(curscr, true);
   return key;
 }

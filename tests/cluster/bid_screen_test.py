@@ -93,7 +93,7 @@ class BiddingClient(ClusterTest):
         screen.wait_for(r" > winter/2 .*\n   winter/10 ")
         screen.press("Down")
         self.assertNotIn("777", screen.wait_for("The high bidder is paddle 1"))
-        self.enter(screen, "200", "accept these terms")
+        self.enter(screen, "200", "(?s)accept these terms.*a bid of 200.00 EUR on winter/10")
         self.assertNotIn("777", self.enter(screen, "y", "(?s)You were outbid by paddle 1.*outbid immediately"))
         self.kill(self.leader("winter"))
         screen.wait_for("Failover")
@@ -125,6 +125,7 @@ class BiddingClient(ClusterTest):
         self.enter(screen, "", "(?s)May be out of date.*Retrying the same request")
         screen.press("q")
         self.assertEqual(screen.wait_for_exit(), 6)
+        self.assertNotIn("lost the connection", screen.text())
 
     def test_shell(self) -> None:
         """the shell applies short commands to the one joined auction, and prints your own action once at a terminal"""
@@ -133,7 +134,7 @@ class BiddingClient(ClusterTest):
         shell.resize(160, 100)
         shell.wait_for("gavel>")
         for command, expected in (("bid 25", "joined no auction"), ("list", "lot-2 .*running"), ("join lot-2", "ann has joined"),
-                                  ("bid 2..5", "not an amount"), ("bid 3 EUR", "too low"),
+                                  ("bid 2..5", "not an amount"), ("bid 3 EUR", "too low"), ("bid 1 000", "without spaces"),
                                   ("bid 25", "accepted: 25.00 EUR"), ("like", "1 like"), ("say lot-2 hello", "sent message"),
                                   ("history", "ann +25.00 EUR"), ("auction item add Vase --start 1 --id lot-10", "added item"),
                                   ("start lot-10", "bid with"), ("join lot-10", "has joined lot-10"),

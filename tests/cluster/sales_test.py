@@ -1,15 +1,12 @@
 """Sales on real processes: from a spreadsheet to paid invoices, through deaths, backups and terminals."""
 
 import csv
-import fcntl
 import json
 import pathlib
 import shlex
 import shutil
-import struct
 import subprocess
 import sys
-import termios
 import time
 from decimal import Decimal
 from typing import Any
@@ -18,6 +15,7 @@ from harness import ROOT, ClusterTest
 from local_cluster import LocalCluster
 from payment_test import Service
 from processes import plain_environment, wait_until
+from tmux import Tmux
 
 sys.path.insert(0, str(ROOT / "tests" / "terminal"))
 from terminal import Terminal  # noqa: E402
@@ -191,22 +189,23 @@ class Terminals(SaleTest):
         """a clerk sells by single keys, while one bidder looks at the whole screen and another sits in a shell"""
         self.winter("--patience 3s")
         self.typed("sale start winter --live")
-        clerk, view, shell = self.terminal("clerk winter"), self.terminal("view winter --as ann"), self.terminal("shell --as ann")
+        clerk, view = (self.enterContext(Tmux(self.command(line), {"XDG_STATE_HOME": str(self.directory / "state")}))
+                       for line in ("clerk winter", "view winter --as ann"))
+        shell = self.terminal("shell --as ann")
 
         def press(keys: str, shown: str) -> None:
             time.sleep(0.6)  # the desk ignores a key that follows a new price too quickly
             clerk.type(keys)
             clerk.wait_for(shown)
-            while view.read(0):
-                pass
 
         view.wait_for("Kommode")
         clerk.wait_for("no lot is open")
         press("n", "asking 100.00 EUR")
-        self.assertIn("█", clerk.everything)
+        self.assertIn("█", clerk.text())
         shell.wait_for("gavel> ")
         shell.type("bid win\t7.1 3000\r")
-        shell.wait_for("anyway? [y/N]")
+        shell.wait_for("winter/7.1: ")
+        shell.wait_for("bid 3000.00 EUR anyway? [y/N]")
         shell.type("n\n")
         shell.wait_for("gavel> ")
         shell.type("bid winter/7.1 300\r")
@@ -216,7 +215,7 @@ class Terminals(SaleTest):
         shell.wait_for("outbid: winter/7.1")
         view.wait_for("outbid")
         press("g", "going once")
-        press("h", "which paddle?")
+        press("h", r"which paddle\?")
         self.assertEqual(self.data("lot show winter/7.1")["state"], "paused")
         press("2", "> 2  bob")
         press("u", "asking 320.00")
@@ -235,12 +234,12 @@ class Terminals(SaleTest):
         press("u", "high bid 1200.00 EUR from the floor")
         clerk.type("q")
         view.wait_for("the clerk is disconnected")
-        fcntl.ioctl(view.fd, termios.TIOCSWINSZ, struct.pack("HHHH", 10, 32, 0, 0))
+        view.resize(32, 10)
         view.type("m")
         view.wait_for("7.1 320.00  sold   won")
         view.type("q")
         shell.type("exit\r")
-        self.assertEqual([one.wait_for_end() for one in (clerk, view, shell)], [0, 0, 0])
+        self.assertEqual([clerk.wait_for_exit(), view.wait_for_exit(), shell.wait_for_end()], [0, 0, 0])
         self.assertNotIn("\x1b", self.typed("view winter --as ann"))
 
 

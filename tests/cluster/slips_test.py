@@ -9,6 +9,7 @@ from typing import Any
 
 from harness import ROOT, ClusterTest
 from processes import plain_environment
+from tmux import Tmux
 
 sys.path.insert(0, str(ROOT / "tests" / "terminal"))
 from terminal import Terminal  # noqa: E402
@@ -37,6 +38,10 @@ class Slips(ClusterTest):
 
     def terminal(self, line: str) -> Terminal:
         return Terminal(self.command(line), XDG_STATE_HOME=str(self.directory / "state"), NO_COLOR="1")
+
+    def screen(self, line: str, **environment: str) -> Tmux:
+        return self.enterContext(Tmux(["env", *(f"{name}={value}" for name, value in environment.items()), *self.command(line)],
+                                      {"XDG_STATE_HOME": str(self.directory / "state")}))
 
     def answer(self, line: str, question: str, answer: str) -> None:
         terminal = self.terminal(line)
@@ -130,7 +135,7 @@ class Slips(ClusterTest):
     def test_clerk(self) -> None:
         """a key at the clerk's desk never records an amount that has only just appeared"""
         self.sale("--live")
-        clerk = self.terminal("sale clerk winter")
+        clerk = self.screen("sale clerk winter")
         clerk.wait_for("no lot is open")
         # Each second key is typed before the result of the first is on the screen.
         clerk.type("nf")
@@ -140,6 +145,8 @@ class Slips(ClusterTest):
         clerk.wait_for("high bid 200.00 EUR from the floor")
         clerk.wait_for("nothing was recorded")
         time.sleep(LOOK)
+        clerk.press("Escape")
+        clerk.wait_for(r"(?s)\A(?!.*nothing was recorded)")
         # The keys follow the online bid faster than a person could read its price.
         online = self.terminal("bid winter/1 220 --as ann")
         clerk.wait_for("asking 240.00")
@@ -151,7 +158,80 @@ class Slips(ClusterTest):
         clerk.type("300af1h")
         clerk.wait_for("sold to paddle 1 for 300.00")
         clerk.type("q")
-        self.assertEqual(clerk.wait_for_end(), 0)
+        self.assertEqual(clerk.wait_for_exit(), 0)
+
+    def test_clerk_input(self) -> None:
+        """the desk takes no command from pasted text, Alt, Ctrl-Z or keys typed during a slow request, and works without a screen"""
+        self.sale("--live")
+        self.assertIn("asking 200.00", self.script("sale clerk winter", stdin="n"))
+        self.assertIn("some keys were rejected", self.script("sale clerk winter", REJECTED, stdin="x"))
+        clerk = self.screen("sale clerk winter", TERM="xterm-of-the-future")
+        clerk.wait_for("asking 200.00")
+        time.sleep(LOOK)
+        clerk.paste("Ruth Meyer, phone 0171")
+        clerk.wait_for("ignored the pasted text")
+        clerk.press("C-z", "M-f", "KP4", "KP0", "KP0", "KP0", "Home", "2", "f")
+        clerk.wait_for(r"24000.00\sEUR\son\slot\s1")
+        self.pause(*self.cluster.nodes)
+        clerk.type("240f260f")
+        clerk.wait_for("^> 240$")
+        time.sleep(2)  # longer than a request may take before the desk discards keys
+        self.resume(*self.cluster.nodes)
+        clerk.wait_for("meanwhile were ignored")
+        self.assertEqual([bid["amount"] for bid in self.data("lot history winter/1")], ["240.00 EUR"])
+        clerk.press("C-c")
+        self.assertEqual(clerk.wait_for_exit(), 130)
+        plain = self.screen("sale clerk winter", TERM="dumb")
+        plain.wait_for("winter/1: open, high bid 240.00")
+        plain.type("q")
+        self.assertEqual(plain.wait_for_exit(), 0)
+
+    def test_screen_login(self) -> None:
+        """a screen says when its login ends, picks up a new one of the same account, and resends nothing"""
+        self.script("account add office --role house", stdin=PASSWORD)
+        for name in ("ann", "bob"):
+            self.script(f"account add {name} --role bidder", stdin=PASSWORD)
+        self.sale("--duration 10m")
+        self.script("cluster settings --accounts required")
+        visitor = self.screen("bid --screen winter/1")
+        self.assertNotIn("bidding as", visitor.wait_for("You are not logged in"))
+        self.script("login ann", stdin=PASSWORD)
+        self.script("bid winter/1 --max 300")
+        screen, view = self.screen("bid --screen winter/1"), self.screen("sale view winter")
+        screen.wait_for("(?s)You are the high bidder.*500.00 EUR or more buys.*Your maximum is 300.00")
+        view.wait_for("leads")
+        self.script("logout")
+        self.script("login bob", stdin=PASSWORD)
+        self.script("sale register winter --accept")
+        self.script("bid winter/1 240")
+        self.assertNotRegex(screen.wait_for("(?s)260.00.*Your login has ended"), "You were outbid|Outbid on|bidding as")
+        view.wait_for("Your login has ended")
+        screen.type("max 400\r")
+        screen.wait_for(r"^ \d\d:\d\d:\d\d .*log")
+        self.script("login ann", stdin=PASSWORD)
+        screen.wait_for("(?s)bidding as ann.*Your maximum is 300.00")
+        view.wait_for(r"(?s)leads(?!.*login has ended)")
+        screen.type("max 340\r")
+        screen.wait_for("Your maximum is 340.00")
+
+    def test_screen_lots(self) -> None:
+        """the bidding screen says what a bid does, and reports that you are outbid on a lot or auction that is not selected"""
+        self.auction()
+        self.sale("--duration 10m")
+        self.script("lot add winter/2 --title Tulips --start 100 --kind dutch --floor 10 --fall 10 --every 5m")
+        self.script("lot add winter/3 --title Letter --start 100 --kind sealed")
+        self.script("sale register winter --accept --as bob")
+        screen = self.screen("bid --screen --as ann")
+        for keys, shown in (("", "No bids yet"), ("30\r", "(?s)leads.*accepted"), ("/1\r200\r", "(?s)Your maximum is 200.*accepted"),
+                            ("/letter\r", "Sealed bids"), ("/tul\r9", "(?s)a bid buys it.*winter/2: 9$")):
+            screen.type(keys)
+            screen.wait_for(shown)
+        self.script("bid winter/1 240 --as bob")
+        screen.wait_for(r"Outbid on winter/1 \(now 240.00 EUR\)")
+        self.script("bid lot-7 40 --as bob")
+        screen.wait_for(r"(?s)Outbid on lot-7 \(now 40.00 EUR\) and 1 more.*Bid on winter/2: 9$")
+        screen.press("BSpace", "*")
+        screen.wait_for(r"Your lots \(2\).*\n.*\n +lot-7 .* 40.00 EUR .*outbid\n +winter/1 .* 240.00 EUR .*outbid")
 
     def test_login(self) -> None:
         """after a login, commands act as that account unless --as names another, also in the shell"""

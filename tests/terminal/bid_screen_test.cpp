@@ -1,7 +1,9 @@
 // The bidding screen's keys and layout, without a terminal.
 #include <catch2/catch.hpp>
+#include <map>
 
 #include "client/cli/bid_screen/drawing.hpp"
+#include "client/screen/key_decoder.hpp"
 
 namespace gavel::cli::bid_screen {
 namespace {
@@ -28,6 +30,31 @@ struct Keyboard {
     type(text);
     return state.press({KeyCode::enter});
   }
+
+  /// Sends bytes as a terminal does, and returns the requests that they cause.
+  std::string send(std::string_view bytes) {
+    screen::KeyDecoder decoder([&bytes](Duration /*wait*/) -> std::optional<char> {
+      if (bytes.empty()) return std::nullopt;
+      return std::exchange(bytes, bytes.substr(1)).front();
+    });
+    std::string sent;
+    while (const auto key = decoder.read({}))
+      if (const auto request = state.press(*key).request) sent += request->target + " " + request->text;
+    return sent;
+  }
+  /// Lists 2,000 lots, with the user's standing on some.
+  void list_sale(std::map<int, std::string> standings = {}) {
+    Listings lots;
+    for (int number = 1; number <= 2000; ++number)
+      lots.push_back({.id = "winter/" + std::to_string(number),
+                      .title = number == 3 ? "12 Löffel" : "A lamp",
+                      .status = standings[number] == "lost" ? "sold" : "live",
+                      .price = *parse_money("150 EUR", {}),
+                      .standing = standings[number],
+                      .ended = standings[number] == "lost"});
+    state.update({std::make_shared<const Listings>(std::move(lots))});
+  }
+  std::string shown() const { return draw(state, {}, {}).text(); }
 
   State state;
 };
@@ -75,7 +102,9 @@ TEST_CASE_METHOD(Keyboard, "a chat line that was typed before a question appeare
 TEST_CASE_METHOD(Keyboard, "a second bid stays in the line while the first is pending") {
   state.progress.pending = true;
   CHECK_FALSE(enter("30").request);
-  CHECK(state.input == "30");
+  CHECK(state.input.text() == "30");
+  state.set_progress({.result = {"too low"}});
+  CHECK_THAT(draw(state, {}, {}).text(), Contains("too low") && !Contains("pending"));
 }
 
 TEST_CASE_METHOD(Keyboard, "the bidding screen keeps the price and the input visible at every usable size") {
@@ -98,6 +127,65 @@ TEST_CASE_METHOD(Keyboard, "long terms of a sale scroll to their last line") {
   CHECK_THAT(draw(state, {}, {}).text(), Contains("first") && Contains("read more") && !Contains("last"));
   for (int page = 0; page < 5; ++page) state.press({KeyCode::page_down});
   CHECK_THAT(draw(state, {}, {}).text(), Contains("last"));
+}
+
+TEST_CASE_METHOD(Keyboard, "an edited amount is bid as it was edited, on every kind of terminal") {
+  for (const std::string keys :
+       {"50\033[H1", "50\033OH1", "50\033[1~1", "50\033[7~1", "50\0011", "190\033[D\1775", "5\0011\0050",
+        "5\0011\033[4~0", "1950\001\033[C\033[3~", "15099\033OD\033[1;5D\013", "9 9\027\027150", "99\033[D\025150",
+        "\033Oq\033Ou\033Op", "1€50\033[D\033[D\177", "10\033[D\033[200~5\r\033[201~", "1\033[15~5\033[[D0",
+        "\177\033[D\033[3~\033[C\027150", "99\033150"}) {
+    CAPTURE(keys);
+    CHECK(send(keys + "\r") == "lot-2 150");
+  }
+  CHECK(send("2\033On5\033OM") == "lot-2 2.5");
+}
+
+TEST_CASE_METHOD(Keyboard, "pasted text of any length is no command, and is cut between characters") {
+  std::string text = "/";
+  for (int count = 0; count < 3000; ++count) text += "花";
+  CHECK(send("\033[200~" + text + "\02525\r\033[201~").empty());
+  CHECK(state.input.text() == text.substr(0, 499));
+}
+
+TEST_CASE_METHOD(Keyboard, "the cursor stays in view in a long line") {
+  send("花" + std::string(200, '9') + "\001\033[C");
+  CHECK_THAT(shown(), Contains(" Bid on lot-2: 花9"));
+  CHECK(draw(state, {}, {}).cursor_column == screen::width_of(" Bid on lot-2: 花"));
+}
+
+TEST_CASE_METHOD(Keyboard, "a search selects one of 2,000 lots, and its Enter never bids") {
+  list_sale();
+  CHECK(send("/12").empty());
+  CHECK(state.selected == "lot-2");
+  CHECK(send("\r\r").empty());
+  CHECK(send("200\r") == "winter/12 200");
+  CHECK(send("/LOFFEL\r200\r") == "winter/3 200");
+  CHECK(send("/199\033[B\r200\r") == "winter/1199 200");
+  CHECK(send("/piano\r200\r").empty());
+  CHECK_THAT(shown(), Contains("Nothing matches"));
+  send("\033");
+  CHECK_THAT(shown(), Contains("1199 of 2000") && Contains("Bid on winter/1199: \n"));
+}
+
+TEST_CASE_METHOD(Keyboard, "being outbid on another lot is reported, and moves neither the selection nor the line") {
+  list_sale({{7, "outbid"}, {900, "leads"}, {1500, "leads"}});
+  send("/5\r20");
+  list_sale({{7, "outbid"}, {900, "leads"}, {1500, "outbid"}});
+  CHECK_THAT(shown(), Contains("Outbid on winter/1500 (now 150.00 EUR) and 1 more"));
+  CHECK(send("0\r") == "winter/5 200");
+  for (int update = 0; update < 2; ++update) list_sale({{7, "lost"}, {900, "lost"}, {1500, "leads"}});
+  send("*");
+  CHECK_THAT(shown(), Contains("Outbid on winter/900 (sold for 150.00 EUR).") && Contains("Your lots (3)"));
+  CHECK(state.selected == "winter/5");
+}
+
+TEST_CASE_METHOD(Keyboard, "a question names its bid, even under long terms and after the selection has moved") {
+  list_sale();
+  send("/12\rmax 1.200,5\r\033[B");
+  state.set_progress({.pending = true, .question = "terms" + std::string(90, '\n') + "accept these terms?"});
+  CHECK_THAT(shown(), Contains("a maximum bid of 1200.50 EUR on winter/12."));
+  CHECK(draw(state, {50, 16}, {}).lines.size() == 16);
 }
 
 }  // namespace

@@ -1,3 +1,5 @@
+#include "client/cli/auction/amounts.hpp"
+
 #include <algorithm>
 #include <array>
 
@@ -6,12 +8,16 @@
 namespace gavel::cli {
 namespace {
 
+bool amounts_are_unexpanded = false;
+
 /// What a shell makes of $100 and of $20.00, for it takes $1 and $2 for variables: nothing is left of them.
 bool lost_its_beginning(const std::string& text) {
   return text.size() > 1 && text.find_first_not_of("0.,") == std::string::npos;
 }
 
 }  // namespace
+
+void expect_unexpanded_amounts() { amounts_are_unexpanded = true; }
 
 Money read_amount(const std::string& text, const std::string& currency, Currency otherwise) {
   if (!currency.empty()) {
@@ -24,6 +30,10 @@ Money read_amount(const std::string& text, const std::string& currency, Currency
   if (!currency.empty() && money->currency != otherwise)
     fail_with(Exit::usage,
               "--currency is " + currency + ", but the amount is in " + std::string(money->currency.code()));
+  if (lost_its_beginning(text) && amounts_are_unexpanded)
+    fail_with(Exit::usage, "'" + text +
+                               "' looks like the end of an amount; write the whole amount without spaces, such as "
+                               "1000. For zero, write 0");
   if (lost_its_beginning(text))
     fail_with(Exit::usage, "'" + text +
                                "' looks like an amount whose $ was expanded by the shell; use single quotes ('$100') "

@@ -23,7 +23,7 @@ void confirm_bid(Context& context, const directory::Auction& auction, const std:
     doubts.push_back("you are already the high bidder in " + harmless(auction.id) + ", at " +
                      format(summary.leading->amount));
   if ((amount.minor - 1) / kFarAboveFactor >= std::max(summary.enough.minor, auction.terms.increment.minor))
-    doubts.push_back("this is far above the minimum bid of " + format(summary.enough) +
+    doubts.push_back("this is far above the minimum bid of " + format(summary.enough) + " in " + harmless(auction.id) +
                      ", and the winner pays the full amount");
   if (!doubts.empty() && !agrees(context, joined(doubts, "; ") + "; bid " + format(amount) + " anyway?"))
     fail_with(Exit::rejected, "no bid was placed");

@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <sstream>
 
+#include "client/cli/sale/lot_table.hpp"
 #include "client/print/times.hpp"
 
 namespace gavel::cli::bid_screen {
 namespace {
 
-using screen::fit, screen::fit_right, screen::line;
+using screen::fit, screen::line;
 using Lines = std::vector<screen::Line>;
 
 constexpr screen::Size kSmallest{50, 16};
@@ -17,18 +18,21 @@ constexpr std::size_t kMessageRows = 2;
 constexpr std::size_t kFixedRows = 4 + kMessageRows;
 
 constexpr const char* kKeyHelp =
-    "\n"
     "25 Enter       Bid 25 in the selected auction\n"
     "max 400 Enter  Leave a maximum bid on a lot\n"
     "Up, Down       Select an auction or a lot\n"
     "PgUp, PgDn     Move by ten\n"
+    "/              Search by lot number or title\n"
+    "*              Show only your own lots, or all\n"
     "Tab            Switch between bidding and chat\n"
-    "Esc            Clear the line\n"
+    "Esc            Clear the line, or the search\n"
     "l              Like the selected auction\n"
     "?              Show or close this help\n"
     "q, Ctrl-C      Quit\n"
     "\n"
-    "l, ? and q work while the bid line is empty. Every bid is binding.";
+    "/, *, l, ? and q work while the bid line is empty. Every bid is binding.\n"
+    "Edit a line with Left, Right, Home, End, Delete and Ctrl-A, E, K, U and W.\n"
+    "A * after a price means that the reserve is not met.";
 
 Lines paragraphs(const std::string& text, std::size_t columns, Ink ink = Ink::plain) {
   Lines lines;
@@ -46,32 +50,40 @@ std::string heading(const std::string& title, std::size_t columns) {
   return screen::head(rule, columns);
 }
 
-std::string countdown(const Listing& listing, WallTime now) {
+std::string countdown(const Listing& listing, WallTime now, const char* suffix = " left") {
   if (!listing.status.empty()) return listing.status;
   const Duration left = std::chrono::ceil<std::chrono::seconds>(listing.end - now);
   if (left <= 0s) return "closing";
-  return (left >= 48h ? std::to_string(left / 24h) + "d" : print(left >= 1h ? left - left % 1min : left)) + " left";
+  return (left >= 48h ? std::to_string(left / 24h) + "d" : print(left >= 1h ? left - left % 1min : left)) + suffix;
 }
 
 Lines draw_list(const State& state, screen::Size size, WallTime now) {
-  constexpr std::size_t kTimeColumns = 14;
-  const Listings& listings = *state.snapshot.listings;
-  const std::size_t position = state.position().value_or(0);
-  const std::size_t count = std::min(size.rows, listings.size());
-  const std::size_t first = std::min(position - std::min(position, count / 2), listings.size() - count);
-  std::size_t id_columns = 12;
-  for (std::size_t index = first; index < first + count; ++index)
-    id_columns = std::clamp(listings[index].id.size() + 1, id_columns, size.columns / 2);
-  const std::string place = std::to_string(position + 1) + " of " + std::to_string(listings.size());
-  Lines lines{line(heading("Auctions and lots (" + place + ")", size.columns), Ink::faint)};
+  const std::size_t total = state.visible.size();
+  const auto marked = state.mode == Mode::search && total > 0 ? std::optional(state.match) : state.position();
+  const std::size_t position = marked.value_or(0);
+  const std::size_t count = std::min(size.rows, total);
+  const std::size_t first = std::min(position - std::min(position, count / 2), total - count);
+  const std::string title = state.only_own         ? "Your lots"
+                            : state.search.empty() ? "Auctions and lots"
+                                                   : "Search for " + state.search;
+  const std::string place = (marked ? std::to_string(position + 1) + " of " : "") + std::to_string(total);
+  Lines lines{line(heading(title + " (" + place + ")", size.columns), Ink::faint)};
+  if (total == 0) {
+    lines.push_back(line(" None found. Press Esc to list everything."));
+    return lines;
+  }
+  std::vector<LotCells> rows;
   for (std::size_t index = first; index < first + count; ++index) {
-    const Listing& detailed = state.snapshot.details.listing;
-    const Listing& listing = listings[index].id == detailed.id ? detailed : listings[index];
-    const bool is_selected = listing.id == state.selected;
-    lines.push_back(line((is_selected ? " > " : "   ") + fit(screen::tail(listing.id, id_columns), id_columns + 1) +
-                             fit(listing.title, size.columns - id_columns - kTimeColumns - 5) +
-                             fit_right(countdown(listing, now), kTimeColumns),
-                         is_selected ? Ink::strong : Ink::plain));
+    const Listing& one = state.snapshot.listings->at(state.visible[index]);
+    rows.push_back({screen::tail(one.id, size.columns / 2 - 11), one.title, one.price ? format(*one.price) : "",
+                    one.bids, countdown(one, now, ""), one.standing, one.below_reserve});
+  }
+  const auto table = lot_table(std::move(rows), "PRICE", size.columns - 3);
+  for (std::size_t row = 0; row < table.size(); ++row) {
+    const bool is_marked = marked && first + row == position + 1;
+    const auto& [text, ink] = table[row];
+    lines.push_back(
+        line(is_marked ? " > " : "   ", Ink::strong).add(text, is_marked && ink == Ink::plain ? Ink::strong : ink));
   }
   return lines;
 }
@@ -107,13 +119,16 @@ Lines draw_bids_and_chat(const Details& details, screen::Size size) {
 
 Lines draw_auctions(const State& state, screen::Size size, WallTime now) {
   if (!state.snapshot.listings) return paragraphs("\nLoading the auctions...", size.columns);
-  if (state.snapshot.listings->empty())
+  if (state.selected.empty() && state.visible.empty())
     return paragraphs("\nNo auction is running. New auctions and lots appear here when they start.", size.columns);
-  Lines lines = draw_list(state, {size.columns, size.rows / 3}, now);
+  Lines lines = draw_list(state, {size.columns, (size.rows - 4) * 2 / 5}, now);
   const Details& details = state.snapshot.details;
   if (state.selected.empty()) return lines;
+  const Listing* listed = state.selection();
+  const std::string rule = listed == nullptr ? "" : listed->rule;
   if (details.listing.id != state.selected) {
-    append_lines(lines, {line(heading(state.selected, size.columns), Ink::faint), line(" Loading...")});
+    append_lines(lines, {line(heading(state.selected, size.columns), Ink::faint), line(" Loading..."),
+                         line(" " + rule, Ink::warning)});
     return lines;
   }
   lines.push_back(line(heading(state.selected + ": " + details.listing.title, size.columns), Ink::faint));
@@ -122,8 +137,43 @@ Lines draw_auctions(const State& state, screen::Size size, WallTime now) {
   lines.push_back(line(" " + countdown(details.listing, now), ends_soon ? Ink::bad : Ink::plain)
                       .add(details.minimum.empty() ? "" : "   minimum bid " + details.minimum)
                       .add("   " + plural(details.bid_count, "bid") + "   " + plural(details.likes, "like")));
-  append_lines(lines, draw_bids_and_chat(details, {size.columns, size.rows - lines.size()}));
+  if (!rule.empty()) lines.push_back(line(" " + rule, Ink::warning));
+  if (!details.own_bid.empty()) lines.push_back(line(" " + details.own_bid));
+  if (lines.size() < size.rows)
+    append_lines(lines, draw_bids_and_chat(details, {size.columns, size.rows - lines.size()}));
   return lines;
+}
+
+/// What the user must know whichever lot is selected.
+Lines draw_alert(const State& state, std::size_t columns) {
+  if (!state.snapshot.login_problem.empty()) {
+    Lines lines = paragraphs(state.snapshot.login_problem, columns, Ink::bad);
+    lines.resize(std::min<std::size_t>(lines.size(), 2));
+    return lines;
+  }
+  if (state.outbid.empty()) return {};
+  const Listing& latest = state.outbid.front();
+  std::string text = " Outbid on " + latest.id;
+  if (latest.price) text += (latest.ended ? " (sold for " : " (now ") + format(*latest.price) + ")";
+  if (state.outbid.size() > 1) text += " and " + std::to_string(state.outbid.size() - 1) + " more";
+  return {line(fit(text + ". * lists your lots.", columns), Ink::bad)};
+}
+
+/// The end of a question, which stays in view while long terms scroll.
+Lines draw_consequence(const State& state, std::size_t columns) {
+  if (state.progress.question.empty() || state.sent_bid.empty()) return {};
+  const Listing* listed = state.selection();
+  const bool has_rule = listed != nullptr && state.sent_bid.ends_with(" " + listed->id);
+  Lines lines = paragraphs("If you confirm, you place " + state.sent_bid + ".\n" + (has_rule ? listed->rule : ""),
+                           columns, Ink::strong);
+  lines.resize(std::min<std::size_t>(lines.size(), 5));
+  return lines;
+}
+
+/// The most rows that a message can use.
+std::size_t message_room(const State& state, screen::Size size) {
+  return size.rows - kFixedRows + kMessageRows - draw_alert(state, size.columns).size() -
+         draw_consequence(state, size.columns).size();
 }
 
 screen::Span message_of(const State& state) {
@@ -134,21 +184,21 @@ screen::Span message_of(const State& state) {
   return state.progress.pending ? screen::Span{"Sending...", Ink::faint} : state.progress.result;
 }
 
-screen::Line draw_input(const State& state, std::size_t columns) {
-  const std::string room = state.selected.substr(0, state.selected.find('/'));
-  const std::string prompt = !state.progress.question.empty() ? " Confirm [y/N]: "
-                             : state.selected.empty()         ? " > "
-                             : state.chatting                 ? " Chat in " + screen::tail(room, columns / 2) + ": "
-                                              : " Bid on " + screen::tail(state.selected, columns / 2) + ": ";
-  return line(prompt, Ink::strong).add(screen::tail(state.input, columns - screen::width_of(prompt) - 1));
+std::string prompt_of(const State& state, std::size_t columns) {
+  if (!state.progress.question.empty()) return " Confirm [y/N]: ";
+  if (state.mode == Mode::search) return " Search: ";
+  if (state.selected.empty()) return " > ";
+  if (state.mode == Mode::bid) return " Bid on " + screen::tail(state.selected, columns / 2) + ": ";
+  return " Chat in " + screen::tail(state.selected.substr(0, state.selected.find('/')), columns / 2) + ": ";
 }
 
 std::string key_summary(const State& state, bool scrolls) {
   if (!state.progress.question.empty())
     return std::string(" y Enter confirm   Esc cancel") + (scrolls ? "   Up/Down read more" : "");
   if (state.shows_help) return " Esc close help   q quit";
-  if (state.chatting) return " Enter send   Tab back to bidding   Esc clear   Ctrl-C quit";
-  return " AMOUNT Enter bid   Up/Down select   Tab chat   l like   ? help   q quit";
+  if (state.mode == Mode::search) return " Up/Down choose   Enter select   Esc cancel";
+  if (state.mode == Mode::chat) return " Enter send   Tab back to bidding   Esc clear   Ctrl-C quit";
+  return " AMOUNT Enter bid  Up/Down  / search  * mine  Tab chat  l like  ? help  q quit";
 }
 
 }  // namespace
@@ -158,15 +208,19 @@ bool is_too_small(screen::Size size) { return size.columns < kSmallest.columns |
 std::size_t scroll_limit(const State& state, screen::Size size) {
   if (is_too_small(size)) return 0;
   const std::size_t rows = paragraphs(state.progress.question, size.columns).size();
-  return rows - std::min(rows, size.rows - kFixedRows + kMessageRows);
+  return rows - std::min(rows, message_room(state, size));
 }
 
 screen::Frame draw(const State& state, screen::Size size, WallTime now) {
   if (is_too_small(size)) return {{line("Enlarge the window"), line("to 50 by 16.")}};
-  const screen::Size body{size.columns, size.rows - kFixedRows};
+  const Lines alert = draw_alert(state, size.columns);
+  const screen::Size body{size.columns, size.rows - kFixedRows - alert.size()};
+  const std::string user = !state.snapshot.user.empty()           ? "bidding as " + state.snapshot.user
+                           : state.snapshot.login_problem.empty() ? ""
+                                                                  : "not logged in";
   const std::string& gateway = state.snapshot.gateway;
   const std::string link = gateway.empty() ? "connecting " : "connected to " + screen::head(gateway, 16) + " ";
-  Lines lines{line(fit(" Gavel   bidding as " + state.user, size.columns - screen::width_of(link)) + link)};
+  Lines lines{line(fit(" Gavel   " + user, size.columns - screen::width_of(link)) + link)};
   lines.back().highlighted = true;
   append_lines(lines, state.shows_help ? paragraphs(kKeyHelp, size.columns) : draw_auctions(state, body, now));
 
@@ -175,13 +229,17 @@ screen::Frame draw(const State& state, screen::Size size, WallTime now) {
   Lines message = paragraphs(text, size.columns, ink);
   const std::size_t limit = scroll_limit(state, size);
   message.erase(message.begin(), message.begin() + static_cast<std::ptrdiff_t>(std::min(state.scroll, limit)));
-  message.resize(std::clamp(message.size(), kMessageRows, body.rows + kMessageRows));
+  message.resize(std::clamp(message.size(), kMessageRows, message_room(state, size)));
+  append_lines(message, draw_consequence(state, size.columns));
   lines.resize(1 + body.rows + kMessageRows - message.size());
+  append_lines(lines, alert);
   lines.push_back(line(fit(" " + state.snapshot.connection.text, size.columns), state.snapshot.connection.ink));
   append_lines(lines, message);
-  append_lines(lines, {draw_input(state, size.columns), line(key_summary(state, limit > 0))});
-  lines.back().highlighted = true;
-  return {std::move(lines), size.rows - 2};
+  screen::Frame frame{std::move(lines)};
+  state.input.draw(frame, prompt_of(state, size.columns), size.columns);
+  frame.lines.push_back(line(key_summary(state, limit > 0)));
+  frame.lines.back().highlighted = true;
+  return frame;
 }
 
 }  // namespace gavel::cli::bid_screen

@@ -1,6 +1,7 @@
 #include "client/cli/bid_screen/feed.hpp"
 
 #include "client/cli/bid_screen/selection.hpp"
+#include "client/cli/sale/login_watch.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli::bid_screen {
@@ -43,8 +44,8 @@ class FailoverNotice {
 
 }  // namespace
 
-Feed::Feed(const Settings& settings, OwnNames user, std::string selected)
-    : user_(std::move(user)), selected_(std::move(selected)), thread_([this, settings] { run(settings); }) {}
+Feed::Feed(const Settings& settings, std::string selected)
+    : selected_(std::move(selected)), thread_([this, settings] { run(settings); }) {}
 
 Feed::~Feed() {
   stopping_ = true;
@@ -54,6 +55,16 @@ Feed::~Feed() {
 void Feed::select(const std::string& id) {
   const std::lock_guard lock(mutex_);
   selected_ = id;
+}
+
+void Feed::note_response(const std::string& id) {
+  const std::lock_guard lock(mutex_);
+  responses_.insert(id);
+}
+
+std::set<std::string> Feed::take_responses() {
+  const std::lock_guard lock(mutex_);
+  return std::exchange(responses_, {});
 }
 
 std::string Feed::selection() const {
@@ -81,18 +92,24 @@ void Feed::run(Settings settings) {
   FailoverNotice failover;
   Snapshot latest;
   if (const auto now = cluster->now()) latest.clock_offset = *now - bus::wall_now();
-  ClusterResult<void> listed;
+  LoginWatch login(*cluster);
+  std::uint64_t listed_changes = 0;
   for (TimePoint list_at = kLongAgo; !stopping_;) {
     const std::string selected = selection();
-    if (bus::steady_now() >= list_at) {
-      listed = listings.catch_up(selected);
+    const auto logged_in = login.catch_up();
+    if (std::exchange(latest.user, login.user().name) != login.user().name) details.reset();
+    latest.login_problem = login.problem();
+    for (const std::string& id : take_responses()) listings.reread_own_lots(id);
+    const auto listed = listings.catch_up(selected, login.user());
+    if (!details || details->id() != selected) details.emplace(*cluster, login.user(), selected);
+    auto read = selected.empty() ? listed : details->catch_up(listings);
+    if (read) read = listed ? logged_in : listed;
+    if (bus::steady_now() >= list_at || listings.changes() != listed_changes) {
       if (auto all = listings.listings(selected); listed || latest.listings || !all.empty())
         latest.listings = std::make_shared<const Listings>(std::move(all));
+      listed_changes = listings.changes();
       list_at = bus::steady_now() + kListInterval;
     }
-    if (!details || details->id() != selected) details.emplace(*cluster, user_, selected);
-    auto read = selected.empty() ? listed : details->catch_up(listings);
-    if (read) read = listed;
     latest.details = details->details();
     latest.gateway = connection.client().welcomed() ? connection.client().gateway_name() : "";
     failover.observe(*cluster, latest.gateway, selected, details->leader());

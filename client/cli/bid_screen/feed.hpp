@@ -3,32 +3,36 @@
 
 #include <atomic>
 #include <mutex>
+#include <set>
 #include <thread>
 
 #include "client/cli/bid_screen/state.hpp"
-#include "client/remote/account_queries.hpp"
+#include "client/print/settings.hpp"
 
 namespace gavel::cli::bid_screen {
 
 class Feed {
  public:
-  Feed(const Settings& settings, OwnNames user, std::string selected);
+  Feed(const Settings& settings, std::string selected);
   /// Waits for a pending read, unless interrupted() is true.
   ~Feed();
   Feed(const Feed&) = delete;
   Feed& operator=(const Feed&) = delete;
 
   void select(const std::string& id);
+  /// The user's request about this auction or lot has had its response.
+  void note_response(const std::string& id);
   Snapshot snapshot() const;
 
  private:
   void run(Settings settings);
   std::string selection() const;
+  std::set<std::string> take_responses();
   void publish(const Snapshot& latest);
 
-  OwnNames user_;
   mutable std::mutex mutex_;
   std::string selected_;
+  std::set<std::string> responses_;
   Snapshot snapshot_;
   std::atomic<bool> stopping_ = false;
   std::thread thread_;

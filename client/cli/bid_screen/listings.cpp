@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/cli/sale/command.hpp"
+#include "client/cli/sale/lot_table.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "common/bus/clock.hpp"
 
@@ -14,40 +15,97 @@ constexpr std::size_t kMaxWatchedSales = 32;
 /// New sales cause no event. This is also the pause after a failed read, which holds up all other reads.
 constexpr Duration kRereadAfter = 5s;
 
+std::string rule_of(const sale::LotEntry& lot, sale::Paddle own) {
+  if (own != 0 && lot.view.offered_to == own) return "Offered to you: a bid buys it immediately.";
+  if (has_ended(lot.view.state)) return {};
+  if (lot.terms.kind == sale::Kind::dutch) return "Dutch lot: the price falls, and a bid buys it.";
+  if (lot.terms.kind == sale::Kind::sealed) return "Sealed bids: the winner pays their own bid.";
+  if (lot.terms.kind == sale::Kind::vickrey) return "Sealed bids: the second-highest sets the price.";
+  if (lot.terms.buy_now == 0) return {};
+  return "A bid of " + format({lot.terms.buy_now, lot.view.price.currency}) + " or more buys this lot.";
+}
+
 }  // namespace
 
+WatchedSale::WatchedSale(Cluster& cluster, const directory::Sale& listed)
+    : remote(cluster, listed), board(cluster, remote) {
+  board.on_lot = [this](const sale::LotEntry& lot, const std::optional<sale::Note>& /*note*/) {
+    own.observe(lot.view);
+  };
+}
+
+// Each read adds a log entry. It is needed only for what no event shows, such as a maximum bid from another device.
+bool WatchedSale::own_lots_are_due(bool is_selected) const {
+  const TimePoint now = bus::steady_now();
+  if (board.changes() != own_read_changes) return now - 2s >= own_read_at;
+  return own_read_at == kLongAgo || ((is_selected || own.paddle() != 0) && now - 15s >= own_read_at);
+}
+
 Listing WatchedSale::listing_of(const sale::LotEntry& lot) const {
-  Listing listing{remote.id() + "/" + lot.terms.number, lot.terms.title, lot.view.end};
+  const WallTime now = board.now();
+  const LotCells cells = lot_cells(lot, now, own.standing(lot.view));
+  Listing listing{.id = remote.id() + "/" + lot.terms.number,
+                  .title = cells.title,
+                  .end = lot.view.end,
+                  .price = view_at(lot, now).price,
+                  .below_reserve = cells.below_reserve,
+                  .bids = cells.bids,
+                  .standing = cells.standing,
+                  .rule = rule_of(lot, own.paddle()),
+                  .ended = has_ended(lot.view.state)};
   if (board.view().paused != WallTime{} && !has_ended(lot.view.state))
     listing.status = "paused";
   else if (lot.view.state != sale::State::open || lot.view.end == WallTime{} || lot.view.calls != 0)
-    listing.status = time_left(lot.view, board.now());
+    listing.status = cells.time;
   return listing;
 }
 
 ListingWatch::ListingWatch(Cluster& cluster)
     : cluster_(cluster),
       directory_(
-          cluster, [this](const Telling& /*event*/) { read_at_ = kLongAgo; }, false) {
+          cluster, [this](const Telling& /*event*/) { read_at_ = kLongAgo; }, false),
+      prices_(cluster.connection()) {
   static_cast<void>(directory_.follow_directory());  // It fails only if interrupted.
 }
 
-ClusterResult<void> ListingWatch::catch_up(const std::string& selected) {
-  ClusterResult<void> result;
-  if (bus::steady_now() >= read_at_) {
+ClusterResult<void> ListingWatch::catch_up(const std::string& selected, const OwnNames& user) {
+  const std::string selected_sale = LotAddress(selected).sale;
+  if (bus::steady_now() >= std::max(read_at_, listed_at_ + 1s)) {
     read_at_ = kNever;
-    result = read_auctions(selected);
-    if (result) result = read_sales(LotAddress(selected).sale);
-    read_at_ = std::min(read_at_, bus::steady_now() + kRereadAfter);
+    listed_ = read_auctions(selected);
+    if (listed_) listed_ = read_sales(selected_sale);
+    listed_at_ = bus::steady_now();
+    read_at_ = std::min(read_at_, listed_at_ + kRereadAfter);
+    ++reads_;
   }
+  prices_.poll(auctions_, selected, user.bidder);
+  const bool user_changed = std::exchange(user_, user.name) != user.name;
+  ClusterResult<void> result = listed_;
   for (const auto& [id, watched] : sales_) {
-    if (bus::steady_now() < watched->retry_at) continue;
-    if (const auto read = watched->board.catch_up(); !read) {
-      watched->retry_at = bus::steady_now() + kRereadAfter;
-      result = read;
+    if (user_changed) watched->own_read_at = kLongAgo;
+    if (bus::steady_now() >= watched->retry_at) {
+      watched->last_read = watched->board.catch_up();
+      if (watched->last_read && watched->own_lots_are_due(id == selected_sale)) {
+        watched->own_read_changes = watched->board.changes();
+        watched->last_read = watched->own.read(watched->remote, user.name);
+        watched->own_read_at = watched->last_read ? bus::steady_now() : kLongAgo;
+        ++reads_;
+      }
+      if (!watched->last_read) watched->retry_at = bus::steady_now() + kRereadAfter;
     }
+    if (!watched->last_read) result = watched->last_read;
   }
   return result;
+}
+
+void ListingWatch::reread_own_lots(const std::string& id) {
+  if (const auto watched = find_sale(LotAddress(id).sale)) watched->own_read_at = kLongAgo;
+}
+
+std::uint64_t ListingWatch::changes() const {
+  std::uint64_t total = reads_ + prices_.changes();
+  for (const auto& [id, watched] : sales_) total += watched->board.changes();
+  return total;
 }
 
 /// Reads the gateway's own copy of the metadata, which needs no quorum and adds no log entry.
@@ -85,7 +143,7 @@ ClusterResult<void> ListingWatch::read_sales(const std::string& selected_sale) {
 
 Listings ListingWatch::listings(const std::string& selected) const {
   Listings all;
-  for (const auto& one : auctions_) all.push_back({one.id, one.terms.title, one.terms.end});
+  for (const auto& one : auctions_) all.push_back(prices_.listing_of(one));
   std::vector<std::string> ids;
   for (const auto& [id, watched] : sales_) ids.push_back(id);
   std::ranges::sort(ids, counts_before);
@@ -93,7 +151,8 @@ Listings ListingWatch::listings(const std::string& selected) const {
   for (const std::string& id : ids) {
     const WatchedSale& watched = *sales_.at(id);
     for (const auto& lot : watched.board.lots())
-      if (!has_ended(lot.view.state) || (id == kept.sale && lot.terms.number == kept.lot))
+      if (!has_ended(lot.view.state) || watched.own.contains(lot.terms.number) ||
+          (id == kept.sale && lot.terms.number == kept.lot))
         all.push_back(watched.listing_of(lot));
   }
   return all;

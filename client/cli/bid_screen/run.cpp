@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <csignal>
 
+#include "client/cli/auction/amounts.hpp"
 #include "client/cli/bid_screen/drawing.hpp"
 #include "client/cli/bid_screen/feed.hpp"
 #include "client/cli/bid_screen/sender.hpp"
@@ -35,7 +36,9 @@ Request interact(State& state, Feed& feed, Sender& sender) {
   Request last;
   for (;;) {
     state.update(feed.snapshot());
+    const bool was_pending = state.progress.pending;
     state.set_progress(sender.progress());
+    if (was_pending && !state.progress.pending) feed.note_response(last.target);
     state.hidden = is_too_small(terminal.size());
     state.scroll = std::min(state.scroll, scroll_limit(state, terminal.size()));
     feed.select(state.selected);
@@ -44,7 +47,10 @@ Request interact(State& state, Feed& feed, Sender& sender) {
     const Effect effect = key ? state.press(*key) : Effect{};
     if (effect.quit) return last;
     if (effect.answer) sender.answer(*effect.answer);
-    if (effect.request) sender.send(last = *effect.request);
+    if (effect.request) {
+      sender.send(last = *effect.request);
+      state.progress = {.pending = true};
+    }
   }
 }
 
@@ -60,12 +66,12 @@ void run_bid_screen(Context& context, const std::string& auction) {
   Settings settings = context.settings;
   settings.stays = true;
   need(context.cluster().nodes());  // Reports a missing cluster or key before the screen opens.
-  const OwnNames user = need(own_names(context.cluster()));
-  State state{user.name, listed_id(context, auction)};
+  expect_unexpanded_amounts();
+  State state{listed_id(context, auction)};
   Request last;
   bool was_interrupted = false;
   {
-    Feed feed(settings, user, state.selected);
+    Feed feed(settings, state.selected);
     Sender sender(settings);
     last = interact(state, feed, sender);
     was_interrupted = interrupted();

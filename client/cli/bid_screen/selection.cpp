@@ -23,17 +23,17 @@ bool announces_bid(const client::Event& event) {
 std::uint64_t first_shown(std::uint64_t bids) { return bids - std::min<std::uint64_t>(bids, kShownBids) + 1; }
 
 /// `high_bidder` is empty if there is no public bid.
-screen::Span standing_of(const std::string& high_bidder, bool is_user, bool has_bid, bool sold) {
+screen::Span standing_of(const std::string& high_bidder, bool is_user, bool is_outbid, bool sold) {
   if (high_bidder.empty()) return {"No bids yet"};
   if (is_user) return {sold ? "You won" : "You are the high bidder", Ink::good};
   if (sold) return {"Sold to " + high_bidder};
-  if (has_bid) return {"You were outbid by " + high_bidder, Ink::bad};
+  if (is_outbid) return {"You were outbid by " + high_bidder, Ink::bad};
   return {"The high bidder is " + high_bidder};
 }
 
 std::string paddle_label(sale::Paddle paddle) { return paddle == 0 ? "the floor" : "paddle " + std::to_string(paddle); }
 
-screen::Span standing_in(const sale::LotEntry& lot, sale::Paddle own, bool has_bid) {
+screen::Span standing_in(const sale::LotEntry& lot, sale::Paddle own, bool is_outbid) {
   const sale::LotView& view = lot.view;
   const bool sold = view.state == sale::State::sold;
   if (has_ended(view.state) && !sold) return {own != 0 && view.offered_to == own ? "Offered to you" : "Not sold"};
@@ -41,9 +41,15 @@ screen::Span standing_in(const sale::LotEntry& lot, sale::Paddle own, bool has_b
   if (!sold && (lot.terms.kind == sale::Kind::sealed || lot.terms.kind == sale::Kind::vickrey))
     return {"Bids are sealed until the close"};
   auto standing = standing_of(view.bids > 0 || sold ? paddle_label(view.leader) : "", own != 0 && view.leader == own,
-                              has_bid, sold);
+                              is_outbid, sold);
   if (!sold && view.bids > 0 && view.reserve == sale::Reserve::not_met) standing.text += "; the reserve is not met";
   return standing;
+}
+
+std::string describe_own_bid(const sale::LotEntry& lot, sale::Amount highest) {
+  const bool is_sealed = lot.terms.kind >= sale::Kind::sealed;
+  if (highest == 0) return is_sealed ? "You have placed a sealed bid." : "";
+  return (is_sealed ? "Your sealed bid is " : "Your maximum is ") + format({highest, lot.view.price.currency}) + ".";
 }
 
 }  // namespace
@@ -69,12 +75,12 @@ void SelectionWatch::arm(Trigger& trigger, GroupId group, Slot after, const Byte
   trigger.watch = cluster_.connection().watch(group, after, client::kWholeSlot, topic, {on_event, on_gap});
 }
 
-ClusterResult<void> SelectionWatch::catch_up(const ListingWatch& listings) {
+ClusterResult<void> SelectionWatch::catch_up(ListingWatch& listings) {
   const LotAddress address(id_);
   const auto watched = listings.find_sale(address.sale);
   ClusterResult<void> read;
   if (const auto* listed = listings.find_auction(id_)) {
-    read = read_auction(*listed);
+    read = read_auction(*listed, listings.prices());
     if (read) read = read_chat({id_, listed->group, *listed});
   } else if (const auto* lot = watched ? watched->board.find(address.lot) : nullptr) {
     read = read_lot(*watched, sale::LotEntry(*lot));  // A copy, because events change the board.
@@ -91,7 +97,7 @@ ClusterResult<void> SelectionWatch::catch_up(const ListingWatch& listings) {
   return read;
 }
 
-ClusterResult<void> SelectionWatch::read_auction(const directory::Auction& listed) {
+ClusterResult<void> SelectionWatch::read_auction(const directory::Auction& listed, AuctionPrices& prices) {
   if (details_.listing.status == "closed") return {};
   if (!std::exchange(bids_.stale, false) && bids_.group == listed.group) return {};
   const auto shown = cluster_.show(listed);
@@ -106,28 +112,24 @@ ClusterResult<void> SelectionWatch::read_auction(const directory::Auction& liste
   for (const auto& bid : history->bids) {
     if (bid.ordinal > summary.bids) break;
     details_.bids.push_back({bid.time, bid.bidder, format(bid.amount), bid.bidder == user_.bidder});
-    has_bid_ = has_bid_ || details_.bids.back().own;
   }
   const bool closed = summary.outcome.has_value();
   const std::string high_bidder = summary.leading ? summary.leading->bidder : "";
-  details_.listing = {id_, summary.terms.title, end_of(summary), closed ? "closed" : ""};
+  prices.record(listed.group, summary, std::ranges::any_of(details_.bids, &BidLine::own));
+  details_.listing = prices.listing_of(listed);
   details_.price = format(summary.leading ? summary.leading->amount : summary.terms.start_price);
   details_.minimum = closed ? "" : format(summary.enough);
   details_.bid_count = summary.bids;
-  details_.standing = closed && !summary.outcome->winner
-                          ? screen::Span{"Not sold"}
-                          : standing_of(high_bidder, high_bidder == user_.bidder, has_bid_, closed);
+  details_.standing = closed && !summary.outcome->winner ? screen::Span{"Not sold"}
+                                                         : standing_of(high_bidder, high_bidder == user_.bidder,
+                                                                       !details_.listing.standing.empty(), closed);
   return {};
 }
 
 ClusterResult<void> SelectionWatch::read_lot(WatchedSale& watched, const sale::LotEntry& lot) {
   const Currency currency = lot.view.price.currency;
-  if (shown_lot_ != lot.view) {
-    // A visitor who is not logged in may still watch.
-    auto mine = watched.remote.call(sale::AskMine{user_.name, 0, false, {lot.terms.number}});
-    if (!mine && needs_upgrade(mine.error())) mine = watched.remote.mine(user_.name);
-    if (!mine && mine.error().kind != ErrorKind::not_allowed) return fail(mine.error());
-    const sale::Paddle own = mine ? mine->paddle : 0;
+  const sale::Paddle own = watched.own.paddle();
+  if (shown_lot_ != lot.view || shown_paddle_ != own) {
     const auto page = watched.remote.call(sale::AskBids{lot.terms.number, first_shown(lot.view.bids)});
     if (!page) return fail(page.error());
     details_.bids.clear();
@@ -136,11 +138,13 @@ ClusterResult<void> SelectionWatch::read_lot(WatchedSale& watched, const sale::L
       const bool outbid = std::ranges::binary_search(page->outbid, bid.ordinal);
       const std::string amount = outbid ? "outbid" : bid.amount == 0 ? "private" : format({bid.amount, currency});
       details_.bids.push_back({bid.time, paddle_label(bid.paddle), amount, own != 0 && bid.paddle == own});
-      has_bid_ = has_bid_ || details_.bids.back().own;
     }
-    details_.standing = standing_in(lot, own, has_bid_);
+    shown_paddle_ = own;
     shown_lot_ = lot.view;
   }
+  const bool has_bid = watched.own.contains(lot.terms.number);
+  details_.standing = standing_in(lot, own, watched.own.standing(lot.view) == "outbid");
+  details_.own_bid = has_bid ? describe_own_bid(lot, watched.own.highest(lot.terms.number)) : "";
   const sale::LotView view = view_at(lot, watched.board.now());  // The price of a Dutch lot falls without an event.
   details_.listing = watched.listing_of(lot);
   details_.price = format(view.price);

@@ -17,7 +17,7 @@ class SelectionWatch {
   SelectionWatch& operator=(const SelectionWatch&) = delete;
 
   /// Reads what has changed. After an error it can be called again.
-  ClusterResult<void> catch_up(const ListingWatch& listings);
+  ClusterResult<void> catch_up(ListingWatch& listings);
 
   const std::string& id() const { return id_; }
   /// Its listing has no ID until the first successful read.
@@ -34,7 +34,7 @@ class SelectionWatch {
   };
   void arm(Trigger& trigger, GroupId group, Slot after, const Bytes& topic);
 
-  ClusterResult<void> read_auction(const directory::Auction& listed);
+  ClusterResult<void> read_auction(const directory::Auction& listed, AuctionPrices& prices);
   ClusterResult<void> read_lot(WatchedSale& watched, const sale::LotEntry& lot);
   ClusterResult<void> read_chat(const RoomPlace& place);
   void poll_leader(const RoomPlace& place);
@@ -51,7 +51,7 @@ class SelectionWatch {
   CountWatch likes_;
   TimePoint read_likes_at_ = kLongAgo;
   std::optional<sale::LotView> shown_lot_;
-  bool has_bid_ = false;
+  sale::Paddle shown_paddle_ = 0;
 };
 
 }  // namespace gavel::cli::bid_screen

@@ -3,6 +3,7 @@
 #include <sstream>
 
 #include "client/cli/sale/command.hpp"
+#include "client/cli/sale/login_watch.hpp"
 #include "client/cli/sale/lots.hpp"
 #include "client/remote/auction_ids.hpp"
 #include "common/bus/clock.hpp"
@@ -15,6 +16,7 @@ constexpr Duration kRetryFor = 30s;
 constexpr Duration kOverdueAfter = 1s;
 
 void send_request(Context& context, const Request& request) {
+  adopt_saved_login(context.cluster());
   const std::string target = names_lot(request.target) ? request.target : exact_auction_id(request.target);
   const std::string room = target.substr(0, target.find('/'));
   if (request.kind == Request::Kind::like) return send_like(context, target);

@@ -7,7 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "client/screen/frame.hpp"
+#include "client/screen/input.hpp"
+#include "common/base/money.hpp"
 #include "common/base/time.hpp"
 
 namespace gavel::cli::bid_screen {
@@ -17,7 +18,13 @@ struct Listing {
   std::string id = {};
   std::string title = {};
   WallTime end = {};
-  std::string status = {};  ///< If not empty, it replaces the countdown.
+  std::string status = {};          ///< If not empty, it replaces the countdown.
+  std::optional<Money> price = {};  ///< Absent until it has been read.
+  bool below_reserve = false;
+  std::string bids = {};
+  std::string standing = {};  ///< See OwnLots::standing().
+  std::string rule = {};      ///< What a bid does, if it does more than raise the price.
+  bool ended = false;
 };
 using Listings = std::vector<Listing>;
 
@@ -36,6 +43,7 @@ struct Details {
   screen::Span standing = {};
   std::uint64_t bid_count = 0;
   std::uint64_t likes = 0;
+  std::string own_bid = {};            ///< "Your maximum is 400.00 EUR."
   std::vector<BidLine> bids = {};      ///< Oldest first.
   std::vector<std::string> chat = {};  ///< Oldest first.
 };
@@ -47,6 +55,8 @@ struct Snapshot {
   std::string gateway = {};
   screen::Span connection = {};  ///< Reports an outage or a recent failover.
   Duration clock_offset = {};    ///< The cluster's time minus this machine's.
+  std::string user = {};         ///< Empty while the user cannot bid.
+  std::string login_problem = {};
 };
 
 struct Request {
@@ -73,24 +83,33 @@ struct Effect {
   std::optional<bool> answer = {};
 };
 
+enum class Mode { bid, chat, search };
+
 struct State {
-  std::string user = {};
   std::string selected = {};  ///< An ID and not a position, so that a change of the list cannot move it.
   Snapshot snapshot = {};
   Progress progress = {};
-  std::string input = {};
+  screen::Input input = {};
   std::string hint = {};  ///< Why the last key had no effect.
-  bool chatting = false;
+  Mode mode = Mode::bid;
   bool shows_help = false;
   bool hidden = false;     ///< The window is too small to show what a key would do, so keys can only quit.
   std::size_t scroll = 0;  ///< The first visible line of a long question.
+  std::string search = {};
+  bool only_own = false;
+  std::vector<std::size_t> visible = {};  ///< The listings that pass both filters.
+  std::size_t match = 0;                  ///< During a search, the place in `visible` that Enter selects.
+  Listings outbid = {};                   ///< The latest is first.
+  std::string sent_bid = {};              ///< "a bid of 25.00 EUR on lot-7", for the questions about it.
 
   void update(Snapshot latest);
   /// A new question clears the line, so that text that was typed ahead cannot answer it.
   void set_progress(Progress latest);
   Effect press(const screen::Key& key);
-  /// The position of the selection in the list.
+  /// The position of the selection in `visible`.
   std::optional<std::size_t> position() const;
+  /// Null if the selection is not listed.
+  const Listing* selection() const;
 };
 
 }  // namespace gavel::cli::bid_screen

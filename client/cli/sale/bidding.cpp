@@ -95,8 +95,8 @@ void ask_who_leads(Context& context, OpenedSale& opened, const sale::Bid& bid) {
   for (const auto& lot : need(opened.sale.mine(bid.bidder)).lots)
     if (lot.fate == sale::Fate::leads && sale::lot_key(lot.view.number) == sale::lot_key(bid.lot) &&
         bid.amount.minor >= lot.view.enough &&
-        !agrees(context, "you are already the high bidder, at " + format(lot.view.price) + "; bid " +
-                             format(bid.amount) + " anyway?"))
+        !agrees(context, "you are already the high bidder on " + opened.id() + "/" + lot.view.number + ", at " +
+                             format(lot.view.price) + "; bid " + format(bid.amount) + " anyway?"))
       fail_with(Exit::rejected, std::string("no bid was placed; use ") + (context.ask ? "max AMOUNT" : "--max") +
                                     " to raise your maximum bid without raising the price");
 }
@@ -236,7 +236,8 @@ void bid_for_lot(Context& context, const BidOptions& options) {
   if (asks) confirm_buy_now(context, opened, bid);
   auto reply = need(opened.sale.call(bid));
   if (asks && reply.verdict == sale::Verdict::far_above) {
-    if (!agrees(context, harmless(reply.message) + "; bid " + format(bid.amount) + " anyway?"))
+    if (!agrees(context, harmless(opened.id() + "/" + bid.lot + ": " + reply.message) + "; bid " + format(bid.amount) +
+                             " anyway?"))
       fail_with(Exit::rejected, "no bid was placed");
     bid.meant = true;
     reply = need(opened.sale.call(bid));

@@ -2,10 +2,15 @@
 // the hammer back.
 #include <unistd.h>
 
+#include <sstream>
+
+#include "client/cli/auction/amounts.hpp"
 #include "client/cli/sale/command.hpp"
-#include "client/cli/sale/keyboard.hpp"
+#include "client/cli/sale/login_watch.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/remote/sale_board.hpp"
+#include "client/screen/input.hpp"
+#include "client/screen/terminal.hpp"
 #include "client/staff/buyers.hpp"
 #include "common/bus/clock.hpp"
 #include "common/sale/lot_number.hpp"
@@ -24,6 +29,19 @@ constexpr const char* kDeskKeys =
 
 /// A key that arrives sooner than this after the screen changed was pressed for what the screen showed before.
 constexpr Duration kReactionTime = 500ms;
+/// Keys that were typed during a request of this length were meant for another moment.
+constexpr Duration kSlowDeskRequest = 1s;
+
+/// Whether the text can only be part of an amount, a paddle or a lot number.
+bool is_desk_entry(std::string_view text) {
+  return text.size() <= sale::kMaxLotNumber &&
+         text.find_first_not_of("0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ.,-_") == std::string_view::npos;
+}
+
+void add_desk_lines(screen::Frame& frame, const std::string& text) {
+  std::istringstream lines(text);
+  for (std::string one; std::getline(lines, one);) frame.lines.push_back(screen::line(one));
+}
 
 /// Whether the same bid leads the same lot in both.
 bool same_standing(const sale::LotView& a, const sale::LotView& b) {
@@ -53,8 +71,12 @@ class ClerksDesk {
       : context_(context), opened_(opened), board_(context.cluster(), opened.sale) {
     need(opened.sale.call(sale::Desk{}));
     need(board_.catch_up());
-    if (has_full_screen() && context.output().for_people()) screen_.emplace();
-    if (!screen_) context.output().text(kDeskKeys);
+    if (screen::is_available() && context.output().for_people()) {
+      screen_.emplace(context.output().coloured(), screen::CtrlZ::ignored);
+    } else {
+      keyboard_.emplace(screen::CtrlZ::ignored);
+      context.output().text(kDeskKeys);
+    }
   }
   ~ClerksDesk() { context_.cluster().connection().forget(sign_); }
   ClerksDesk(const ClerksDesk&) = delete;
@@ -63,28 +85,40 @@ class ClerksDesk {
   void run() {
     while (!interrupted()) {
       give_sign();
-      if (const auto read = look(); !read) message_ = read.error().message;
+      const TimePoint began = bus::steady_now();
+      if (const auto read = look())
+        discard_keys_if_slow(began);
+      else
+        message_ = read.error().message;
       screen_ ? paint() : print_news();
       note_what_is_shown();
-      const std::string key = keyboard_.next(context_.cluster().connection(), sign_at_);
-      if (key == "q" && refused_ && ::isatty(STDIN_FILENO) == 0)
+      context_.cluster().connection().turn(sign_at_, STDIN_FILENO);
+      const auto key = screen_ ? screen_->read_key({}) : keyboard_->read_key({});
+      if (!key || interrupted()) continue;
+      const bool quits = key->is('q') || key->code == KeyCode::quit;
+      if (quits && refused_ && ::isatty(STDIN_FILENO) == 0)
         fail_with(Exit::rejected, "some keys were rejected; see the messages above");
-      if (key == "q") return;
-      if (key.size() == 1) on_key(key.front());
+      if (quits) return;
+      on_key(*key);
     }
     fail_with(Exit::interrupted, "");
   }
 
  private:
+  using KeyCode = screen::Key::Code;
+
   void give_sign() {
     if (bus::steady_now() < sign_at_) return;
     const Duration patience = board_.view().terms.patience;
     sign_at_ = bus::steady_now() + (patience == Duration{} ? 5s : std::clamp<Duration>(patience / 4, 50ms, 5s));
     Connection& connection = context_.cluster().connection();
     connection.forget(sign_);
+    if (login_refused_) adopt_saved_login(context_.cluster());
     sign_ = connection.begin_command(opened_.sale.listed().group, wire::encode_as<sale::Command>(sale::Desk{}), 5s,
                                      [this](const client::Outcome& outcome) {
-                                       if (const auto error = error_in(outcome)) message_ = error->message;
+                                       const auto error = error_in(outcome);
+                                       if (error || login_refused_) message_ = error ? error->message : "";
+                                       login_refused_ = error && error->kind == ErrorKind::not_allowed;
                                      });
   }
 
@@ -124,27 +158,42 @@ class ClerksDesk {
 
   // ---- keys
 
-  void on_key(char key) {
-    // Between two lots, what follows a number is part of it: 12a.
-    const bool is_suffix = opened_.view.live.empty() && !entry_.empty() && key >= 'a' && key < 'n';
-    if (is_suffix || (key >= '0' && key <= '9') || (key >= 'A' && key <= 'Z') || key == '.' || key == ',' ||
-        key == '-' || key == '_') {
-      if (entry_.size() < sale::kMaxLotNumber) entry_ += key;
+  void on_key(const screen::Key& key) {
+    if (key.code == KeyCode::enter && hammer_ && !entry_.empty()) return run_command('h');
+    if (key.code == KeyCode::escape) return run_command('\x1b');
+    if (key.code == KeyCode::tab) return run_command('\t');
+    if (key.code == KeyCode::paste && !is_desk_entry(key.text)) {
+      message_ = "ignored the pasted text: you can paste only an amount, a paddle or a lot number";
       return;
     }
-    if (key == '\x7f' || key == '\b') return entry_.resize(entry_.size() - (entry_.empty() ? 0 : 1));
-    const bool is_enter = key == '\n' || key == '\r';
-    if (key == ' ' || (is_enter && (!hammer_ || entry_.empty()))) return;
+    if (key.code == KeyCode::text && !is_desk_entry(key.text)) {
+      const char letter = key.text.front();
+      if (letter == ' ' || key.after_escape) return;  // Alt-F moves by a word in a shell, and must not bid here.
+      // Between two lots, what follows a number is part of it: 12a.
+      const bool is_suffix = opened_.view.live.empty() && !entry_.empty() && letter >= 'a' && letter < 'n';
+      if (!is_suffix) return run_command(letter);
+    }
+    entry_.edit(key, sale::kMaxLotNumber);
+  }
+
+  void discard_keys_if_slow(TimePoint began) {
+    if (bus::steady_now() - began <= kSlowDeskRequest || !(screen_ ? screen_->keyboard() : *keyboard_).discard())
+      return;
+    entry_.clear();  // It may be half an amount now.
+    if (message_.empty()) message_ = "the cluster was slow, so the keys that you typed meanwhile were ignored";
+  }
+
+  void run_command(char key) {
     message_.clear();
     seen_ = 0;
     const TimePoint pressed = bus::steady_now();
     try {
-      act(is_enter ? 'h' : key, std::exchange(entry_, {}));
+      act(key, entry_.take());
     } catch (const Failure& failure) {
       message_ = failure.message;
       refused_ = true;
     }
-    if (bus::steady_now() - pressed > 1s) keyboard_.discard();
+    discard_keys_if_slow(pressed);
   }
 
   void act(char key, const std::string& entry) {
@@ -207,7 +256,7 @@ class ClerksDesk {
     message_ = format(bid.amount) + ": " + std::string(words_for(reply.verdict)) +
                (reply.message.empty() ? "" : "; " + reply.message);
     if (reply.verdict != sale::Verdict::far_above) return;
-    message_ += "; press y to confirm";
+    message_ += "; press y to confirm " + format(bid.amount) + " on lot " + bid.lot;
     bid.meant = true;
     doubted_ = bid;
   }
@@ -223,7 +272,7 @@ class ClerksDesk {
   std::string typed_buyer() const {
     if (!hammer_ || entry_.empty()) return {};
     for (const staff::Buyer& buyer : buyers_)
-      if (std::to_string(buyer.entry.paddle) == entry_) return "  " + buyer.name();
+      if (std::to_string(buyer.entry.paddle) == entry_.text()) return "  " + buyer.name();
     return {};
   }
 
@@ -235,60 +284,61 @@ class ClerksDesk {
 
   void paint() {
     // On a low screen the keys go first, then the big figures.
-    const Extent extent = terminal_extent();
-    const auto has_rows = [&](std::size_t rows) { return extent.rows == 0 || extent.rows > rows; };
-    const auto line = [&](const std::string& text, Ink ink = Ink::plain) {
-      return painted(harmless(text), ink, context_.output().coloured()) + "\n";
+    const screen::Size extent = screen_->size();
+    screen::Frame frame;
+    const auto line = [&frame](const std::string& text, Ink ink = Ink::plain) {
+      frame.lines.push_back(screen::line(text, ink));
     };
     const auto count = [&](sale::State state) {
       return std::to_string(opened_.view.lots.at(static_cast<std::size_t>(state)));
     };
-    std::string picture =
-        line(opened_.view.terms.title + ": " + count(sale::State::sold) + " sold for " +
-                 opened_.money(opened_.view.hammer) + ", " + count(sale::State::planned) + " remaining",
-             Ink::faint);
+    line(opened_.view.terms.title + ": " + count(sale::State::sold) + " sold for " +
+             opened_.money(opened_.view.hammer) + ", " + count(sale::State::planned) + " remaining",
+         Ink::faint);
     if (lot_) {
       const auto& [terms, view, has_bids, photos] = *lot_;
       const bool is_round = view.price.minor % view.price.currency.scale() == 0;
-      picture += line("Lot " + terms.number + "  " + terms.title, Ink::strong);
-      picture += line(terms.reserve == 0 ? "no reserve" : "reserve " + opened_.money(terms.reserve), Ink::faint);
-      if (has_rows(15))
-        picture += "\n" +
-                   big_figures(is_round ? std::to_string(view.price.minor / view.price.currency.scale())
-                                        : format_amount(view.price),
-                               extent.columns) +
-                   "\n";
+      line("Lot " + terms.number + "  " + terms.title, Ink::strong);
+      line(terms.reserve == 0 ? "no reserve" : "reserve " + opened_.money(terms.reserve), Ink::faint);
+      if (extent.rows > 15)
+        add_desk_lines(frame, "\n" +
+                                  big_figures(is_round ? std::to_string(view.price.minor / view.price.currency.scale())
+                                                       : format_amount(view.price),
+                                              extent.columns) +
+                                  "\n");
       const std::string said = describe_lot(opened_.id(), view);
-      picture += line(said.substr(said.find(' ') + (said.find(": open, ") == std::string::npos ? 1 : 7)),
-                      view.state == sale::State::sold ? Ink::good
-                      : view.calls > 0                ? Ink::warning
-                                                      : Ink::strong);
-      picture += line(view.state == sale::State::open ? "asking " + opened_.money(view.enough) : "", Ink::strong);
+      line(said.substr(said.find(' ') + (said.find(": open, ") == std::string::npos ? 1 : 7)),
+           view.state == sale::State::sold ? Ink::good
+           : view.calls > 0                ? Ink::warning
+                                           : Ink::strong);
+      line(view.state == sale::State::open ? "asking " + opened_.money(view.enough) : "", Ink::strong);
     } else {
-      picture += line(standing());
+      line(standing());
     }
     const auto next = std::ranges::find_if(board_.lots(), [](const auto& lot) {
       return lot.view.state == sale::State::planned && lot.view.end == WallTime{} &&
              lot.terms.kind == sale::Kind::english;
     });
-    picture +=
-        line(next == board_.lots().end() ? "" : "next: " + next->terms.number + "  " + next->terms.title, Ink::faint);
+    line(next == board_.lots().end() ? "" : "next: " + next->terms.number + "  " + next->terms.title, Ink::faint);
     const std::string& outage = context_.cluster().connection().outage();
     const bool shows_pause = message_.empty() && opened_.view.paused != WallTime{};
-    picture += line(!outage.empty() ? "NOT CONNECTED: " + outage
-                    : shows_pause   ? "the sale is paused"
-                                    : message_,
-                    Ink::bad) +
-               line("> " + entry_ + typed_buyer()) + (has_rows(22) ? std::string("\n") + kDeskKeys : "");
-    if (picture != shown_) screen_->show(shown_ = picture);
+    const std::string notice = !outage.empty() ? "NOT CONNECTED: " + outage
+                               : shows_pause   ? "the sale is paused"
+                                               : message_;
+    for (const std::string& part : screen::wrap(notice, extent.columns)) line(part, Ink::bad);
+    while (!frame.lines.empty() && frame.lines.size() >= extent.rows) frame.lines.erase(frame.lines.begin());
+    entry_.draw(frame, "> ", extent.columns);
+    frame.lines.back().add(typed_buyer());
+    if (extent.rows > 22) add_desk_lines(frame, std::string("\n") + kDeskKeys);
+    screen_->draw(frame);
   }
 
   Context& context_;
   OpenedSale& opened_;
   SaleBoard board_;
-  Keyboard keyboard_;
-  std::optional<Repainter> screen_;
-  std::uint64_t seen_ = 0;  ///< of the board's changes
+  std::optional<screen::Terminal> screen_;
+  std::optional<screen::Keyboard> keyboard_;  ///< Only without a screen.
+  std::uint64_t seen_ = 0;                    ///< of the board's changes
   std::string number_;
   std::optional<sale::LotEntry> lot_;
   sale::LotView displayed_;
@@ -296,18 +346,20 @@ class ClerksDesk {
   sale::Amount own_ask_ = 0;              ///< the asking price, if the clerk's last key set it
   TimePoint standing_seen_at_ = kLongAgo;
   TimePoint asking_seen_at_ = kLongAgo;
-  std::string entry_;
+  screen::Input entry_;
   std::optional<sale::Desk> hammer_;  ///< waits for a paddle
   std::optional<sale::Bid> doubted_;  ///< waits for a yes
   std::vector<staff::Buyer> buyers_;
   std::string message_;
   bool refused_ = false;
+  bool login_refused_ = false;
   std::string shown_;
   TimePoint sign_at_ = kLongAgo;
   client::CallId sign_;
 };
 
 void run_desk(Context& context, const TypedWords& typed) {
+  expect_unexpanded_amounts();
   context.settings.stays = true;
   auto opened = open_sale(context, typed["SALE"]);
   ClerksDesk(context, opened).run();

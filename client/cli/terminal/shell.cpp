@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "client/cli/auction/amounts.hpp"
 #include "client/cli/program/first_contact.hpp"
 #include "client/cli/program/wrong_kind.hpp"
 #include "client/cli/sale/lots.hpp"
@@ -18,6 +19,7 @@
 namespace gavel::cli {
 
 Shell::Shell(const Settings& settings) {
+  expect_unexpanded_amounts();
   context_.settings = settings;
   context_.settings.stays = true;
 }

@@ -103,7 +103,7 @@ std::optional<Lane> lane_of(std::string_view name) {
 bool is_routine_kind(std::uint64_t kind) {
   constexpr std::uint64_t kRoutine[]{wire::Beat::kKind,    wire::Beacon::kKind,   wire::Probe::kKind,
                                      wire::AskTime::kKind, wire::TellTime::kKind, wire::Ping::kKind,
-                                     wire::Pong::kKind};
+                                     wire::Pong::kKind,    wire::Watch::kKind};
   return std::ranges::count(kRoutine, kind) != 0;
 }
 

@@ -180,8 +180,7 @@ Drawing draw_screen(const ScreenState& state, const std::string& source, screen:
   lines.resize(bottom);
   append_lines(lines, notice);
   if (choices.typed_filter) {
-    drawing.frame.cursor_row = lines.size();
-    lines.push_back(screen::line("Filter: ", Ink::strong).add(screen::tail(*choices.typed_filter, size.columns - 9)));
+    choices.typed_filter->draw(drawing.frame, "Filter: ", size.columns);
   } else {
     lines.push_back(status_bar(keys, "? keys  q quit", size.columns));
   }

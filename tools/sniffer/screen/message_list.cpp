@@ -2,6 +2,11 @@
 
 #include <algorithm>
 
+#include "common/wire/services/auction.hpp"
+#include "common/wire/services/chat.hpp"
+#include "common/wire/services/directory.hpp"
+#include "common/wire/shop/customers.hpp"
+
 namespace gavel::sniffer {
 namespace {
 
@@ -15,18 +20,40 @@ void MessageList::Ring::push(const SharedSeen& seen) {
   for (; weight > kRingWeight; messages.pop_front()) weight -= weight_of(*messages.front());
 }
 
+/// Returns whether the message is a poll, or a successful response to one.
+bool MessageList::track_poll(const Seen& seen) {
+  constexpr std::size_t kMostOpenPolls = 1024;
+  constexpr std::uint64_t kPolled[]{directory::AskAuctions::kKind, directory::AskSales::kKind,
+                                    directory::AskStanding::kKind, directory::AskHouseRules::kKind,
+                                    auction::AskShow::kKind,       chat::AskRoom::kKind,
+                                    customers::AskSession::kKind};
+  const auto* frame = seen.as<wire::TappedClient>();
+  if (frame == nullptr) return false;
+  if (frame->status)
+    return open_polls_.erase({frame->client, frame->id}) != 0 && frame->status == wire::AnswerStatus::ok;
+  if (std::ranges::count(kPolled, frame->request) == 0) return false;
+  if (open_polls_.size() == kMostOpenPolls) open_polls_.clear();
+  open_polls_.emplace(frame->client, frame->id);
+  return true;
+}
+
 bool MessageList::is_match(const Seen& seen, const Names& names) {
+  if (!with_polls_ && seen.lane == Lane::client &&
+      std::ranges::binary_search(routine_.messages, seen.number, {},
+                                 [](const SharedSeen& kept) { return kept->number; }))
+    return false;
   return (with_routine_ || !is_routine(seen)) && filter_.passes(seen, names);
 }
 
 void MessageList::add(const SharedSeen& seen, const Names& names) {
-  (is_routine(*seen) || seen->lane == Lane::tap ? routine_ : others_).push(seen);
+  (is_routine(*seen) || seen->lane == Lane::tap || track_poll(*seen) ? routine_ : others_).push(seen);
   if (is_match(*seen, names)) matches_.push(seen);
 }
 
-void MessageList::select(const Filter& filter, bool with_routine) {
+void MessageList::select(const Filter& filter, bool with_routine, bool with_polls) {
   filter_ = filter;
   with_routine_ = with_routine;
+  with_polls_ = with_polls;
   matches_ = {};
   unexamined_ = all();
 }

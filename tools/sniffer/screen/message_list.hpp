@@ -3,6 +3,8 @@
 
 #include <deque>
 #include <memory>
+#include <set>
+#include <utility>
 #include <vector>
 
 #include "tools/sniffer/message/filter.hpp"
@@ -19,8 +21,9 @@ inline constexpr std::size_t kWorkSlice = 64 * 1024;
 class MessageList {
  public:
   void add(const SharedSeen& seen, const Names& names);
-  /// The earlier messages reappear through work(), newest first.
-  void select(const Filter& filter, bool with_routine);
+  /// The earlier messages reappear through work(), newest first. Polls are the reads that an idle bidding screen
+  /// repeats, and their responses.
+  void select(const Filter& filter, bool with_routine, bool with_polls);
   /// Returns false if there was nothing to do.
   bool work(const Names& names);
 
@@ -36,6 +39,7 @@ class MessageList {
 
     void push(const SharedSeen& seen);
   };
+  bool track_poll(const Seen& seen);
   bool is_match(const Seen& seen, const Names& names);
 
   Ring routine_;  ///< Kept apart, so that heartbeats do not displace the last bid.
@@ -44,6 +48,8 @@ class MessageList {
   std::vector<SharedSeen> unexamined_;
   Filter filter_;
   bool with_routine_ = false;
+  bool with_polls_ = false;
+  std::set<std::pair<ClientId, std::uint64_t>> open_polls_;
 };
 
 }  // namespace gavel::sniffer

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/wire/services/kinds.hpp"
 #include "tools/sniffer/screen/message_text.hpp"
 
 namespace gavel::sniffer {
@@ -10,7 +11,16 @@ namespace {
 using KeyCode = screen::Key::Code;
 
 constexpr std::size_t kKeptElections = 32;
-constexpr std::size_t kLongestFilter = 500;
+
+/// One failure starts elections in several groups. Those of auctions and sales come before those of built-in groups.
+bool stays_in_front(const Story& kept, const Story& added, const Names& names) {
+  constexpr Duration kSameFailure = 3s;
+  const auto is_built_in = [&names](const Story& story) {
+    return story.group == kDirectoryGroup || standing_service(names.group(story.group)).has_value();
+  };
+  return is_built_in(added) && !is_built_in(kept) && !kept.steps.empty() && !added.steps.empty() &&
+         added.steps.front().at - kept.steps.back().at < kSameFailure;
+}
 
 }  // namespace
 
@@ -41,9 +51,13 @@ void ScreenState::end() {
 }
 
 void ScreenState::keep_election() {
+  Story story = election_finder_->story();
+  std::size_t place = 0;
+  while (place < elections_.size() && stays_in_front(elections_[place], story, names_)) ++place;
   // The election that is being read stays on the screen.
-  if (!elections_.empty()) choices_.election = std::min(choices_.election + 1, kKeptElections - 1);
-  elections_.push_front(election_finder_->story());
+  if (!elections_.empty() && place <= choices_.election)
+    choices_.election = std::min(choices_.election + 1, kKeptElections - 1);
+  elections_.insert(elections_.begin() + static_cast<std::ptrdiff_t>(place), std::move(story));
   if (elections_.size() > kKeptElections) elections_.pop_back();
   election_finder_->go_on();
 }
@@ -91,7 +105,7 @@ void ScreenState::command(char letter) {
       paused_ = live_;
       return;
     case '/':
-      choices_.typed_filter = choices_.filter;
+      choices_.typed_filter.emplace(choices_.filter);
       return open(list_page_);
     case 'h':
       choices_.with_routine = !choices_.with_routine;
@@ -107,8 +121,8 @@ void ScreenState::command(char letter) {
 }
 
 void ScreenState::edit_filter(const screen::Key& key) {
-  if (screen::edit(*choices_.typed_filter, key, kLongestFilter)) return;
-  if (key.code == KeyCode::enter) set_filter(*choices_.typed_filter);
+  if (choices_.typed_filter->edit(key)) return;
+  if (key.code == KeyCode::enter) set_filter(choices_.typed_filter->text());
   if (key.code == KeyCode::escape) choices_.typed_filter.reset();
 }
 
@@ -130,8 +144,9 @@ void ScreenState::set_filter(const std::string& text) {
 
 void ScreenState::select_messages() {
   choices_.selected = 0;
-  live_.select(filter_, choices_.with_routine);
-  if (paused_) paused_->select(filter_, choices_.with_routine);
+  const bool with_polls = choices_.with_routine || !choices_.filter.empty();
+  live_.select(filter_, choices_.with_routine, with_polls);
+  if (paused_) paused_->select(filter_, choices_.with_routine, with_polls);
 }
 
 void ScreenState::scroll(KeyCode code, Viewport viewport) {

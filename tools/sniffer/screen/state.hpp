@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "client/screen/frame.hpp"
+#include "client/screen/input.hpp"
 #include "tools/sniffer/diagnosis/diagnosis.hpp"
 #include "tools/sniffer/screen/message_list.hpp"
 #include "tools/sniffer/screen/trace.hpp"
@@ -28,7 +28,7 @@ struct Choices {
   std::size_t offset = 0;    ///< The first visible line of a page of text.
   std::size_t selected = 0;  ///< While paused, the number of messages below the selected one.
   std::string filter = {};
-  std::optional<std::string> typed_filter = {};
+  std::optional<screen::Input> typed_filter = {};
   bool with_routine = false;
   std::vector<std::string> fields = {};  ///< Those of the opened message.
   std::size_t election = 0;              ///< 0 is the latest.

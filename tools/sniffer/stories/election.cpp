@@ -359,6 +359,7 @@ std::vector<Told> Election::with_deciding_votes() const {
 Story Election::story() const {
   Story story;
   if (!began_) return story;
+  story.group = group_;
   story.title = "election of " + names_.group(group_);
   if (new_term_)
     story.title += ", won by " + names_.node(new_term_->uid) + " for term " + shown_term(*new_term_, names_);

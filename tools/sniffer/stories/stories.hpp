@@ -45,6 +45,7 @@ struct Story {
   std::string since;      ///< what its times count from, if its beginning was not seen
   std::vector<Uid> ring;  ///< in whose order the nodes stand; the others go by their names
   std::set<Actor> gone;   ///< dead since their last step: nothing reaches them
+  GroupId group = {};     ///< Set only for an election.
 
   void add(Step step);
 };

@@ -1,6 +1,7 @@
 // The sniffer's screen without a terminal. tests/cluster/sniffer_screen_test.py runs it in tmux.
 #include <catch2/catch.hpp>
 
+#include "common/wire/services/directory.hpp"
 #include "tests/unit/tools/sniffer/sniffer_mock_cluster.hpp"
 #include "tools/sniffer/screen/drawing.hpp"
 
@@ -38,10 +39,6 @@ TEST_CASE("a screen removes control characters, and keeps its columns without UT
   CHECK(screen::fit("花瓶花瓶", 6) == "花瓶… ");
   CHECK(screen::tail("a花瓶", 3) == "瓶");
   CHECK(screen::wrap("one two seventeen", 7) == std::vector<std::string>{"one two", "sevente", "en"});
-  std::string input = "Zoë";
-  screen::edit(input, {Code::backspace}, 4);
-  screen::edit(input, {Code::text, "花"}, 4);
-  CHECK(input == "Zo");
 }
 
 TEST_CASE_METHOD(Screen, "a paused screen keeps its selection while messages arrive, and still diagnoses") {
@@ -100,6 +97,35 @@ TEST_CASE_METHOD(Screen, "the screen keeps a bounded number of bytes, and heartb
   for (int i = 0; i < 500; ++i) listener.take(beat);
   CHECK(listener.messages().size() < 100);
   CHECK_THAT(type("h"), Contains("#1"));
+}
+
+TEST_CASE_METHOD(Screen, "polls and renewals of watches appear only with the other routine messages") {
+  wire::TappedClient renewal;
+  renewal.incoming = true;
+  renewal.kind = wire::Watch::kKind;
+  listener.take(tapped(1, renewal));
+  Seen poll = call(1, 7, 0, 0);
+  std::get<wire::TappedClient>(poll.body).request = directory::AskSales::kKind;
+  listener.take(poll);
+  listener.take(answer(1, 7, 1));
+  CHECK_THAT(text(), !Contains("Watch") && !Contains("AskSales") && !Contains("Answer"));
+  CHECK_THAT(type("h"), Contains("Watch") && Contains("AskSales") && Contains("Answer"));
+}
+
+TEST_CASE_METHOD(Screen, "of the elections after one failure, the screen shows the auction's first") {
+  const Duration pause = GENERATE(Duration(100ms), Duration(60s));
+  names.learn_group(GroupId{20}, "likes");
+  for (const GroupId group : {kLot, GroupId{20}}) {
+    wire::Token token;
+    token.term = term(2, 2);
+    token.ring = {Uid{1}, Uid{2}, Uid{3}};
+    Seen seen = heard(2, token, 1);
+    seen.group = group;
+    listener.take(seen);
+    now = now + pause;
+  }
+  listener.end();
+  CHECK_THAT(type("e"), Contains(pause < 1s ? "election of lot-1" : "election of likes"));
 }
 
 }  // namespace gavel::sniffer::screen_test

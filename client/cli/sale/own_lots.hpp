@@ -1,0 +1,32 @@
+// The lots of one sale that the user has bid on. The standing follows from each lot's latest public state, so an event
+// changes it without another read.
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "client/remote/remote_sale.hpp"
+
+namespace gavel::cli {
+
+class OwnLots {
+ public:
+  /// Forgets everything if `bidder` is empty or the cluster refuses the read. That is not an error.
+  ClusterResult<void> read(RemoteSale& remote, const std::string& bidder);
+  /// Call this for each event, which may show a bid that the user has placed elsewhere.
+  void observe(const sale::LotView& lot);
+
+  /// 0 if the user has none, or if it is not known.
+  sale::Paddle paddle() const { return paddle_; }
+  bool contains(const std::string& number) const { return lots_.contains(number); }
+  /// The user's highest bid or maximum bid, or 0 if it is not known.
+  sale::Amount highest(const std::string& number) const { return contains(number) ? lots_.at(number).highest : 0; }
+  /// "leads", "outbid", "waits", "offered", "won" or "lost". Empty if the user has not bid on the lot.
+  std::string standing(const sale::LotView& lot) const;
+
+ private:
+  sale::Paddle paddle_ = 0;
+  std::map<std::string, sale::MyLot> lots_;
+};
+
+}  // namespace gavel::cli
