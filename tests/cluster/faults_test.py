@@ -6,6 +6,7 @@ import subprocess
 
 from harness import ROOT, ClusterTest
 from local_cluster import LocalCluster
+from tmux import Tmux
 
 TOOL = ROOT / "tools" / "cluster" / "cluster"
 
@@ -63,6 +64,19 @@ class FaultTools(ClusterTest):
         self.assertRegex(self.tool("heal"), f"{slow.name}.*healed")
         self.bids(load, 10)
         self.assert_nothing_lost(auction, load)
+
+    def test_heal_with_stopped_nodes(self) -> None:
+        """heal continues past a frozen node and names the nodes that are still out, and sniff shows them in the user's locale"""
+        for name in ("n1", "n2"):
+            self.tool("drop", name, 1)
+        self.pause(self.cluster.node("n1"))
+        self.assertIn("n2 healed; n1 is frozen", self.tool("heal", code=1))
+        self.kill(self.cluster.node("n1"))
+        self.assertRegex(self.tool("heal"), "^n1 is not running: start it with")
+        with Tmux([TOOL, "--dir", self.directory, "sniff"], {"LC_ALL": "", "LC_CTYPE": "", "LANG": "C"}) as screen:
+            screen.wait_for("RECEIVES FROM")
+            screen.press("h")
+            self.assertTrue(screen.wait_for(r"n\d . all").isascii())
 
     def test_wrong_use(self):
         """wrong numbers, overlapping sides and nodes that do not run get a message that says what is wrong"""

@@ -6,10 +6,14 @@ A node that starts again has none.
 """
 
 import dataclasses
+from typing import TYPE_CHECKING
 
 from advice import command_for, restart_command
 from processes import Failure
 from zmtp import Gateway, Refused
+
+if TYPE_CHECKING:
+    from local_cluster import Node
 
 SET_FAULTS, OPERATED = 78, 79
 MILLISECOND = 1000  # durations are microseconds on the wire
@@ -38,11 +42,8 @@ def inject(node, **changes):
 
 
 def tell(node, faults):
-    if not node.alive():
-        raise Failure(f"{node.name} is not running: start it with `{restart_command(node.cluster.directory, node.number)}`")
-    if node.process.stopped():
-        resume = command_for(node.cluster.directory, f"cont {node.number}")
-        raise Failure(f"{node.name} is frozen; resume it with `{resume}` before you inject a fault")
+    if outage := outage_of(node):
+        raise Failure(f"{outage} before you inject a fault")
     blocked = [int(node.cluster.node(number).uid, 16) for number in faults.blocked]
     try:
         with Gateway(node.address(), node.cluster.name, "faults") as gateway:
@@ -69,10 +70,27 @@ def partition(cluster, sides, one_way=False):
 
 
 def heal(cluster):
-    """No faults any more, in the nodes that live; the names of those that had some."""
-    healed = []
+    """Removes the injected faults, and returns the names of the nodes that had some. If a node cannot be healed, this heals the
+    others first and then fails."""
+    healed, problems = [], []
     for node in cluster.live():
-        if node.faults:
-            inject(node, **dataclasses.asdict(Faults()))
-            healed.append(node.name)
+        if node.faults and node.process.stopped():
+            problems.append(f"{outage_of(node)}, and then heal again to remove its injected faults")
+        elif node.faults:
+            try:
+                inject(node, **dataclasses.asdict(Faults()))
+                healed.append(node.name)
+            except Failure as error:
+                problems.append(str(error))
+    if problems:
+        raise Failure("; ".join(([f"{', '.join(healed)} healed"] if healed else []) + problems))
     return healed
+
+
+def outage_of(node: "Node") -> str:
+    """Says how to bring back a node that was killed or frozen. Empty if the node is running."""
+    if not node.alive():
+        return f"{node.name} is not running: start it with `{restart_command(node.cluster.directory, node.number)}`"
+    if node.process.stopped():
+        return f"{node.name} is frozen; resume it with `{command_for(node.cluster.directory, f'cont {node.number}')}`"
+    return ""
