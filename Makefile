@@ -196,6 +196,10 @@ house-trials: deps-tests
 	@$(call targets,quick,property_house,$(with_tests))
 	@GAVEL_HOUSE_SEEDS=$(SEEDS) build/quick/tests/property_house '[seeds]'
 
+.PHONY: sniffer-trials
+sniffer-trials: build ## check the sniffer's diagnosis in 20 rounds with random faults (about ten minutes)
+	@GAVEL_BIN=$(CURDIR)/build/release/bin python3 tests/cluster/run.py diagnosis_trial
+
 serve-trials: deps modules ## test gavel serve on three machines, in an upgrade, with separate users and with mocks of outside services (needs root)
 	@$(call targets,release,$(served))
 	@GAVEL_BIN=$(CURDIR)/build/release/bin python3 tests/cluster/run.py serve_trial trouble_trial upgrade_trial

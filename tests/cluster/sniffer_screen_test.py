@@ -90,6 +90,22 @@ class LiveScreen(ClusterTest):
         screen.wait_for("election of .* won by")
 
 
+class StalledNode(ClusterTest):
+    LANE = "patient"
+    NODES = 1
+
+    def test_stalled_disk(self) -> None:
+        """--diagnose names the stall of a single node, even after the bidder has given up"""
+        auction = self.auction()
+        faults.inject(self.cluster.nodes[0], sync_delay=60000)
+        self.assertNotEqual(self.client.run("bid", auction, 11, "--as", "ann", "--timeout", "1s")[0], 0)
+
+        def is_named() -> bool:
+            sniffer = Sniffer(self, "stall", "--diagnose", "--duration", "4s")
+            return sniffer.wait(30) == 1 and "stalled: requests are waiting" in sniffer.output.read_text()
+        wait_until("the diagnosis names the stall", is_named, 30)
+
+
 class RecordedScreen(unittest.TestCase):
     LANE = "patient"
 

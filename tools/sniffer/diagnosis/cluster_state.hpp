@@ -23,6 +23,7 @@ struct NodeState {
   // A peer is in neither set if the heartbeats prove nothing, as between two quiet learners.
   NameSet receives_from = {};
   NameSet misses = {};
+  bool loses_messages = false;
 };
 
 struct ReplicaState {
@@ -46,6 +47,7 @@ struct GroupState {
   bool election_overdue = false;
   std::size_t elections = 0;  ///< Within kElectionWindow, without leadership transfers.
   std::vector<ReplicaState> replicas = {};
+  bool stalled = false;  ///< It commits nothing, although requests wait.
 };
 inline constexpr std::chrono::seconds kElectionWindow{30};
 

@@ -10,6 +10,7 @@ constexpr std::size_t kMostTrackedGroups = 4096;
 /// A running node sends the sniffer a mark every 100 ms, even if all its groups rest.
 constexpr Duration kSilentAfter = 1500ms;
 constexpr Duration kCutAfter = 1s;
+constexpr Duration kStalledAfter = 2s;
 /// A longer step of the clock means that the sniffer itself was paused.
 constexpr Duration kOwnPause = 750ms;
 constexpr Duration kDistrustFor = 500ms;
@@ -23,6 +24,7 @@ void ClusterTracker::take(const Seen& seen) {
   node.heard_at = seen.at;
   node.silent = false;
   if (seen.lane != Lane::tap) ++node.messages;
+  standstills_.on_seen(seen);
   if (!seen.group || !std::holds_alternative<wire::OrderMessage>(seen.body)) return;
   if (groups_.size() >= kMostTrackedGroups && !groups_.contains(seen.group)) return;
   groups_.try_emplace(seen.group, names_, seen.group).first->second.take(seen, now_ >= behind_until_);
@@ -37,10 +39,12 @@ void ClusterTracker::advance(WallTime now) {
   for (auto& [uid, node] : nodes_) node.heard_at = now;
   for (auto& [id, group] : groups_) group.distrust({});
   cut_since_.clear();
+  standstills_.start_anew(now);
   behind_until_ = now + kDistrustFor;
 }
 
 void ClusterTracker::fell_behind() {
+  standstills_.forget_calls();
   if (now_ >= behind_until_)
     for (auto& [id, group] : groups_) group.distrust(now_ + -kDistrustFor);
   behind_until_ = now_ + kDistrustFor;
@@ -78,12 +82,28 @@ Links ClusterTracker::confirmed_links(const std::set<Uid>& silent) {
   return links;
 }
 
+void ClusterTracker::update_losses(const std::set<Uid>& silent) {
+  Receptions receptions;
+  for (auto& [id, group] : groups_) group.collect_receptions(receptions);
+  if (now_ < behind_until_) return;
+  for (const Uid uid : silent) receptions.erase(uid);
+  // A cut link already explains the repairs of its receiver.
+  for (const auto& [ends, since] : cut_since_)
+    if (receptions.contains(ends.first) && !silent.contains(ends.second)) receptions.at(ends.first).repairs = 0;
+  loss_.add_interval(receptions);
+}
+
 ClusterState ClusterTracker::assess() {
   ClusterState state{now_, now_ < behind_until_};
   const auto silent = update_nodes();
   for (auto group = groups_.begin(); group != groups_.end();)
     group = group->second.prune(silent, now_) ? std::next(group) : groups_.erase(group);
-  for (const auto& [id, group] : groups_) state.groups.push_back(group.state(silent, now_, !state.behind));
+  for (const auto& [id, group] : groups_) {
+    state.groups.push_back(group.state(silent, now_, !state.behind));
+    state.groups.back().stalled =
+        standstills_.look(names_, id, group.commit(), now_, kStalledAfter, group.has_backlog());
+  }
+  standstills_.take();  // The diagnosis has its own wording.
   std::ranges::sort(state.groups, NaturalOrder{}, &GroupState::name);
 
   NameSet running;
@@ -102,7 +122,11 @@ ClusterState ClusterTracker::assess() {
     NodeState& receiver = listed.at(ends.first);
     (arrives ? receiver.receives_from : receiver.misses).insert(names_.node(ends.second));
   }
-  for (auto& [uid, node] : listed) state.nodes.push_back(std::move(node));
+  update_losses(silent);
+  for (auto& [uid, node] : listed) {
+    node.loses_messages = !node.silent && loss_.affects(uid);
+    state.nodes.push_back(std::move(node));
+  }
   std::ranges::sort(state.nodes, NaturalOrder{}, &NodeState::name);
   return state;
 }

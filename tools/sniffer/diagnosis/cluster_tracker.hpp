@@ -5,6 +5,7 @@
 #include <map>
 
 #include "tools/sniffer/diagnosis/group_tracker.hpp"
+#include "tools/sniffer/watch/standstill.hpp"
 
 namespace gavel::sniffer {
 
@@ -17,7 +18,7 @@ class ClusterTracker {
   void advance(WallTime now);
   /// The sniffer has lost messages, or is reading them late.
   void fell_behind();
-  /// Call this several times a second.
+  /// Call this four times a second.
   ClusterState assess();
 
  private:
@@ -31,11 +32,14 @@ class ClusterTracker {
   /// Returns the silent ones.
   std::set<Uid> update_nodes();
   Links confirmed_links(const std::set<Uid>& silent);
+  void update_losses(const std::set<Uid>& silent);
 
   const Names& names_;
   std::map<Uid, Node> nodes_;
   std::map<GroupId, GroupTracker> groups_;
   std::map<std::pair<Uid, Uid>, WallTime> cut_since_;
+  StandstillWatch standstills_;
+  MessageLoss loss_;
   WallTime now_;
   WallTime behind_until_;
   WallTime counted_since_;

@@ -37,7 +37,7 @@ void Diagnosis::tick(WallTime now) {
     if (same != previous.end()) previous.erase(same);
   }
   for (Incident& absent : previous) {
-    if (!has_lasted(absent)) continue;
+    if (!has_lasted(absent) || is_symptom_of_loss(absent.fault, state_)) continue;
     if (std::chrono::abs(now - absent.last_seen) < kSettleTime + kAssessEvery)
       open_.push_back(std::move(absent));
     else

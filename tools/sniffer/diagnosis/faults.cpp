@@ -82,6 +82,12 @@ void add_cut_links(const ClusterState& state, std::vector<ClusterFault>& faults)
                       nodes, peers});
 }
 
+void add_lossy_nodes(const ClusterState& state, std::vector<ClusterFault>& faults) {
+  for (const NodeState& node : state.nodes)
+    if (node.loses_messages)
+      faults.push_back({"message_loss", node.name + " is losing messages from other nodes", {node.name}});
+}
+
 void add_slow_replicas(const ClusterState& state, std::vector<ClusterFault>& faults) {
   struct Slowness {
     NameSet groups;
@@ -113,12 +119,16 @@ void add_group_faults(const ClusterState& state, std::vector<ClusterFault>& faul
   NameSet out_of_sight;
   NameSet leaderless;
   NameSet unstable;
+  NameSet stalled;
   std::size_t elections = 0;
   for (const GroupState& group : state.groups) {
     // A group that keeps its leader has a quorum, even if the sniffer's list of its voters is out of date.
     if (group.quorum == Quorum::lost && group.leader.empty()) lost.insert(group.name);
     if (group.quorum == Quorum::out_of_sight && group.leader.empty()) out_of_sight.insert(group.name);
     if (group.quorum == Quorum::present && group.election_overdue) leaderless.insert(group.name);
+    const bool explained =
+        lost.contains(group.name) || out_of_sight.contains(group.name) || leaderless.contains(group.name);
+    if (group.stalled && !explained) stalled.insert(group.name);
     if (group.elections >= kRepeatedElections) unstable.insert(group.name);
     elections = std::max(elections, group.elections);
   }
@@ -128,6 +138,7 @@ void add_group_faults(const ClusterState& state, std::vector<ClusterFault>& faul
   add("no_quorum", lost, "no quorum");
   add("no_visible_quorum", out_of_sight, "no quorum among the nodes visible from here");
   add("no_leader", leaderless, "no leader");
+  add("standstill", stalled, "stalled: requests are waiting, but nothing is committed");
   add("repeated_elections", unstable,
       std::string("repeated elections (") + (unstable.size() > 1 ? "up to " : "") + std::to_string(elections) + " in " +
           std::to_string(kElectionWindow.count()) + "s)");
@@ -139,9 +150,19 @@ std::vector<ClusterFault> faults_in(const ClusterState& state) {
   std::vector<ClusterFault> faults;
   add_silent_nodes(state, faults);
   add_cut_links(state, faults);
+  add_lossy_nodes(state, faults);
   add_slow_replicas(state, faults);
   add_group_faults(state, faults);
+  std::erase_if(faults, [&state](const ClusterFault& fault) { return is_symptom_of_loss(fault, state); });
   return faults;
+}
+
+bool is_symptom_of_loss(const ClusterFault& fault, const ClusterState& state) {
+  if (fault.code != "slow_replica" && fault.code != "one_way_link") return false;
+  return std::ranges::all_of(
+             state.nodes,
+             [&fault](const NodeState& node) { return node.loses_messages || !fault.nodes.contains(node.name); }) &&
+         std::ranges::any_of(state.nodes, &NodeState::loses_messages);
 }
 
 std::string shown_delay(Duration delay) {

@@ -18,6 +18,8 @@ struct ClusterFault {
 
 /// Causes come before their effects.
 std::vector<ClusterFault> faults_in(const ClusterState& state);
+/// A node that loses messages also seems slow or cut off at times. Those symptoms are not reported separately.
+bool is_symptom_of_loss(const ClusterFault& fault, const ClusterState& state);
 
 /// "0.4ms", "120ms" or "2.5s".
 std::string shown_delay(Duration delay);

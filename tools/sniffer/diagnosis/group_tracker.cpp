@@ -21,6 +21,12 @@ bool GroupTracker::Replica::is_fresh(WallTime now) const {
 
 bool GroupTracker::Replica::hears(Uid peer) const { return std::ranges::count(beat.hears, peer) != 0; }
 
+// No recent pause between its heartbeats was long enough for a peer to suspect it.
+bool GroupTracker::Replica::beats_steadily(WallTime now) const {
+  constexpr Duration kLongestPause = 200ms;
+  return beat.rest == Duration{} && now - beat_at <= kLongestPause && pace.lives() <= 3 * kLongestPause;
+}
+
 void GroupTracker::take(const Seen& seen, bool timely) {
   if (const auto* ack = seen.as<wire::Ack>()) {
     on_ack(seen, *ack);
@@ -28,22 +34,34 @@ void GroupTracker::take(const Seen& seen, bool timely) {
     on_beat(seen, *beat);
   } else if (const auto* order = seen.as<wire::Order>(); order && order->term >= term_) {
     on_term(order->term, seen.at);
+    commit_ = std::max(commit_, order->commit);
     for (Slot index = order->previous; const auto& entry : order->entries) on_entry(entry, ++index, seen.at, timely);
   } else if (const auto* sent = seen.as<wire::Entries>(); sent && !sent->recovery && sent->term >= term_) {
     on_term(sent->term, seen.at);
+    commit_ = std::max(commit_, sent->commit);
     for (Slot index = sent->previous; const auto& full : sent->entries) on_entry(full.entry, ++index, seen.at, timely);
   } else if (const auto* token = seen.as<wire::Token>()) {
     if (token->hand_over) transferred_ = token->term;
     if (voters_.empty()) voters_ = token->ring;
   } else if (const auto* request = seen.as<wire::AskVote>(); request && request->hand_over) {
     transferred_ = request->term;
+  } else if (seen.kind == wire::Fetch::kKind || seen.kind == wire::Missing::kKind) {
+    on_repair_request(seen);
   }
 }
 
 void GroupTracker::on_beat(const Seen& seen, const wire::Beat& beat) {
   if (replicas_.empty() || beat.following) led_at_ = seen.at;
   Replica& replica = replicas_[seen.from];
-  if (replica.beat.following != term_ || !replica.is_fresh(seen.at)) delays_.excuse(seen.from);
+  if (replica.beat.following != term_ || !replica.is_fresh(seen.at)) {
+    delays_.excuse(seen.from);
+    replica.catching_up = true;
+  } else if (std::max(beat.last, replica.durable) >= replica.due) {
+    replica.catching_up = false;
+  }
+  replica.due = last_;
+  commit_ = std::max(commit_, beat.commit);
+  count_heartbeat_gaps(seen, beat);
   replica.beat = beat;
   replica.beat_gap = seen.at - std::exchange(replica.beat_at, seen.at);
   replica.pace.beat(seen.incarnation, seen.at);
@@ -55,10 +73,49 @@ void GroupTracker::on_beat(const Seen& seen, const wire::Beat& beat) {
   delays_.committed(beat.commit, voters_, seen.at);
 }
 
+void GroupTracker::count_heartbeat_gaps(const Seen& seen, const wire::Beat& beat) {
+  Replica& replica = replicas_.at(seen.from);
+  if (beat.hears == replica.beat.hears || !replica.beats_steadily(seen.at)) return;
+  for (const Uid uid : replica.beat.hears) {
+    const auto peer = replicas_.find(uid);
+    if (std::ranges::count(beat.hears, uid) == 0 && is_voter(uid) && peer != replicas_.end() &&
+        peer->second.beats_steadily(seen.at))
+      ++replica.reception.heartbeat_gaps;
+  }
+}
+
+void GroupTracker::on_repair_request(const Seen& seen) {
+  constexpr std::size_t kMostPublishers = 64;
+  const auto found = replicas_.find(seen.from);
+  if (found == replicas_.end()) return;
+  Replica& replica = found->second;
+  bool is_new = false;
+  if (const auto* fetch = seen.as<wire::Fetch>()) {
+    is_new = !fetch->recovery && std::exchange(replica.fetched, fetch->from) != fetch->from;
+  } else if (const auto* missing = seen.as<wire::Missing>()) {
+    if (replica.missed.size() > kMostPublishers) replica.missed.clear();
+    is_new = std::exchange(replica.missed[missing->publisher], missing->from) != missing->from;
+  }
+  if (is_new && !replica.catching_up && replica.is_fresh(seen.at)) ++replica.reception.repairs;
+}
+
+void GroupTracker::collect_receptions(Receptions& receptions) {
+  for (auto& [uid, replica] : replicas_) {
+    const Reception counted = std::exchange(replica.reception, {});
+    if (!is_voter(uid)) continue;
+    Reception& total = receptions[uid];
+    if (!replica.catching_up) total.entries += new_entries_;
+    total.repairs += counted.repairs;
+    total.heartbeat_gaps += counted.heartbeat_gaps;
+  }
+  new_entries_ = 0;
+}
+
 void GroupTracker::on_ack(const Seen& seen, const wire::Ack& ack) {
   const auto replica = replicas_.find(seen.from);
   if (replica == replicas_.end()) return;
   replica->second.durable = ack.durable;
+  commit_ = std::max(commit_, ack.applied);
   if (seen.kind == wire::Ack::kKind) replica->second.sends_acks = true;
   if (!replica->second.is_fresh(seen.at)) delays_.excuse(seen.from);
   if (ack.term == term_) delays_.acknowledged(seen.from, ack.durable, seen.at);
@@ -67,6 +124,7 @@ void GroupTracker::on_ack(const Seen& seen, const wire::Ack& ack) {
 void GroupTracker::on_entry(const wire::Entry& entry, Slot index, WallTime at, bool timely) {
   if (index <= ordered_) return;  // A repair repeats old entries.
   ordered_ = index;
+  ++new_entries_;
   last_ = std::max(last_, index);
   if (entry.config) {
     voters_ = entry.config->voters;

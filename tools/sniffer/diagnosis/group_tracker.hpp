@@ -8,6 +8,7 @@
 
 #include "tools/sniffer/diagnosis/ack_delays.hpp"
 #include "tools/sniffer/diagnosis/cluster_state.hpp"
+#include "tools/sniffer/diagnosis/message_loss.hpp"
 #include "tools/sniffer/message/names.hpp"
 #include "tools/sniffer/message/seen.hpp"
 #include "tools/sniffer/watch/pace.hpp"
@@ -31,6 +32,10 @@ class GroupTracker {
 
   void add_links(Links& links, const std::set<Uid>& silent, WallTime now) const;
   GroupState state(const std::set<Uid>& silent, WallTime now, bool timely) const;
+  /// Adds what each voter has received and lacked since the last call.
+  void collect_receptions(Receptions& receptions);
+  Slot commit() const { return commit_; }
+  bool has_backlog() const { return last_ > commit_; }
 
  private:
   struct Replica {
@@ -40,12 +45,21 @@ class GroupTracker {
     BeatPace pace;
     Slot durable;
     bool sends_acks = false;  ///< A Raft leader reports its durable index only in heartbeats.
+    bool catching_up = true;
+    Slot due;  ///< The end of the group's log at this replica's previous heartbeat.
+    // Its latest repair requests. Repeating one is no evidence of another loss.
+    Slot fetched;
+    std::map<Uid, BatchNumber> missed;
+    Reception reception;
 
     bool is_fresh(WallTime now) const;
     bool hears(Uid peer) const;
+    bool beats_steadily(WallTime now) const;
   };
 
   void on_beat(const Seen& seen, const wire::Beat& beat);
+  void count_heartbeat_gaps(const Seen& seen, const wire::Beat& beat);
+  void on_repair_request(const Seen& seen);
   void on_ack(const Seen& seen, const wire::Ack& ack);
   void on_entry(const wire::Entry& entry, Slot index, WallTime at, bool timely);
   void on_term(const wire::Term& term, WallTime at);
@@ -65,6 +79,8 @@ class GroupTracker {
   wire::Term transferred_;  ///< The term that the latest leadership transfer asked for.
   Slot last_;
   Slot ordered_;
+  Slot commit_;
+  std::uint64_t new_entries_ = 0;
   WallTime led_at_;
   std::deque<WallTime> elections_;
   AckDelays delays_;

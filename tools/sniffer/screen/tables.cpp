@@ -53,7 +53,7 @@ Ink ink_of(const ReplicaState& replica) {
 }
 
 int urgency_of(const GroupState& group) {
-  int urgency = group.leader.empty() ? 3 : 0;
+  int urgency = group.leader.empty() || group.stalled ? 3 : 0;
   for (const ReplicaState& replica : group.replicas)
     urgency = std::max(urgency, ink_of(replica) != Ink::plain ? 2 : replica.ack_delay ? 1 : 0);
   return urgency;
@@ -63,7 +63,7 @@ int urgency_of(const GroupState& group) {
 
 ScreenLines node_table(const ClusterState& cluster, screen::Size room) {
   const auto nodes = most_urgent(cluster.nodes, room.rows, [&cluster](const NodeState& node) {
-    return static_cast<int>(node.silent ? cluster.nodes.size() : node.misses.size());
+    return static_cast<int>(node.silent || node.loses_messages ? cluster.nodes.size() : node.misses.size());
   });
   const bool has_room = room.rows > 4 * nodes.size();
   const std::size_t width = std::max(kWidestCell, room.columns / 3);
@@ -78,10 +78,13 @@ ScreenLines node_table(const ClusterState& cluster, screen::Size room) {
     const auto missed = cell(node->misses, 2 * width / 3);
     for (std::size_t i = 0; i < std::max(received.size(), missed.size()); ++i)
       rows.push_back(screen::line(i > 0 ? "" : node->name)
-                         .add(i > 0          ? ""
-                              : node->silent ? "silent"
-                                             : "up",
-                              node->silent ? Ink::bad : Ink::good)
+                         .add(i > 0                  ? ""
+                              : node->silent         ? "silent"
+                              : node->loses_messages ? "lossy"
+                                                     : "up",
+                              node->silent           ? Ink::bad
+                              : node->loses_messages ? Ink::warning
+                                                     : Ink::good)
                          .add(i > 0 ? "" : screen::fit_right(std::to_string(node->messages_per_second), 6))
                          .add(i < received.size() ? received[i] : "")
                          .add(i < missed.size() ? missed[i] : "", node->misses.empty() ? Ink::plain : Ink::bad));

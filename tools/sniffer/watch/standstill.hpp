@@ -1,10 +1,10 @@
-// Groups in which nothing is committed although commands wait. No invariant forbids that (too many members may be
-// gone), so it is told, and is no violation. A command waits if its gateway is heard and has not answered it, and
-// nothing was committed in the group since it came: whoever is not answered asks again, so one that was lost is not
-// counted for long. Bounded: kCalls commands, the newest.
+// Finds groups that commit nothing although requests wait. That breaks no invariant, so it is not a violation.
+// Every unanswered call counts: a command, an ordered read or a new session. Gateways answer local reads immediately.
+// A call stops counting when its group commits or its gateway falls silent. Bounded to the oldest kCalls calls.
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -29,8 +29,11 @@ class StandstillWatch {
   void missed(Uid node);
   /// Nothing was seen for a while: all patience begins anew.
   void start_anew(WallTime now);
-  /// For each group, whenever time passes. `patience`: what suits the pace of its leader.
-  void look(const Names& names, GroupId group, Slot commit, WallTime now, Duration patience);
+  /// Messages of any node may have been missed.
+  void forget_calls() { calls_.clear(); }
+  /// Call this for each group as time passes. Returns whether the group has stood still for `patience`.
+  /// `has_backlog`: its log has uncommitted entries, which shows a standstill even after the clients have given up.
+  bool look(const Names& names, GroupId group, Slot commit, WallTime now, Duration patience, bool has_backlog = false);
   /// Those that began since this was last asked; each is told once.
   std::vector<Standstill> take() { return std::exchange(found_, {}); }
 
@@ -40,8 +43,10 @@ class StandstillWatch {
   static constexpr std::size_t kGroups = 1024;
   /// A node's tap has something to say ten times a second.
   static constexpr Duration kHeard = std::chrono::seconds(1);
+  /// A client can vanish without a Bye, so a call expires this long after the patience has run out.
+  static constexpr Duration kAbandoned = std::chrono::seconds(15);
 
-  using CallKey = std::tuple<Uid, ClientId, std::uint64_t>;
+  using CallKey = std::tuple<ClientId, std::uint64_t, Uid>;
   struct Waiting {
     GroupId group;
     WallTime since;
@@ -50,6 +55,7 @@ class StandstillWatch {
     Slot commit;
     WallTime at;
     bool told = false;
+    std::optional<WallTime> backlog_since = {};
   };
   bool is_heard(Uid node, WallTime now) const;
 

@@ -21,6 +21,14 @@ struct Diagnosed : MockCluster<Diagnosis> {
       if (group == kLot) beat.following = {};
     };
   }
+  /// Each of the nodes asks for the newest entry after every `interval`.
+  void request_repairs(const Nodes& nodes, Duration interval, Duration time) {
+    busy = true;
+    for (const WallTime end = now + time; now < end;) {
+      run(interval);
+      for (const auto node : nodes) listener.take(heard(node, wire::Fetch{leader, Slot{last}, false}, 3));
+    }
+  }
   void expect_no_fault() {
     CHECK_THAT(sentence(), Catch::StartsWith("no faults"));
     CHECK(listener.ended().empty());
@@ -181,6 +189,72 @@ TEST_CASE_METHOD(Diagnosed, "the sniffer's own losses, pauses and clock changes 
     now = now + jump;
     expect_no_fault();
   }
+}
+
+TEST_CASE_METHOD(Diagnosed, "the diagnosis names a stalled group until it commits again") {
+  SECTION("a command waits") { listener.take(call(1, 7, 31, 1)); }
+  SECTION("a read or a new session waits") { listener.take(call(1, 7, 0, 0)); }
+  SECTION("the clients gave up before the sniffer started") {
+    adjust = [](std::uint64_t, GroupId group, wire::Beat& beat) {
+      if (group == kLot) ++beat.last;
+    };
+  }
+  CHECK(sentence() == "lot-1 has stalled: requests are waiting, but nothing is committed");
+  adjust = {};
+  ++last;
+  CHECK(sentence() == kHealthy);
+}
+
+TEST_CASE_METHOD(Diagnosed, "a read that may have had its response is no standstill") {
+  listener.take(call(1, 7, 0, 0));
+  SECTION("another gateway responded") { listener.take(answer(2, 7, last)); }
+  SECTION("the sniffer lost messages") { listener.fell_behind(); }
+  SECTION("the client is a sniffer, whose responses are hidden") { names.learn_sniffer(ClientId{77}); }
+  expect_no_fault();
+}
+
+TEST_CASE_METHOD(Diagnosed, "the diagnosis names a voter that loses messages once, however the loss varies") {
+  request_repairs({2}, 250ms, 5s);
+  CHECK(listener.sentence() == "n2 is losing messages from other nodes");
+  delays[2] = 200ms;
+  request_repairs({2}, 4s, 20s);
+  CHECK(listener.sentence() == "n2 is losing messages from other nodes");
+  delays.clear();
+  run(8s);
+  CHECK(sentence() == kHealthy);
+  CHECK(listener.ended().size() == 1);
+}
+
+TEST_CASE_METHOD(Diagnosed, "a voter that keeps missing heartbeats is losing messages") {
+  for (std::uint64_t round = 0; round < 10; ++round) {
+    blocked = {{2, 3 + round % 2}};
+    run(500ms);
+  }
+  CHECK(listener.sentence() == "n2 is losing messages from other nodes");
+}
+
+TEST_CASE_METHOD(Diagnosed, "repairs that have another cause are not message loss") {
+  SECTION("load") { request_repairs({1, 2, 4}, 250ms, 6s); }
+  SECTION("a learner") { request_repairs({5}, 250ms, 6s); }
+  SECTION("one interruption") { request_repairs({2}, 50ms, 1500ms); }
+  SECTION("a cut link") {
+    block({2}, {3});
+    request_repairs({2}, 250ms, 6s);
+  }
+  SECTION("catching up") {
+    down = {2};
+    run(1s);
+    down.clear();
+    delays[2] = 2s;
+    request_repairs({2}, 250ms, 6s);
+  }
+  SECTION("the sniffer's own losses") {
+    for (int round = 0; round < 24; ++round) {
+      listener.fell_behind();
+      request_repairs({2}, 250ms, 250ms);
+    }
+  }
+  CHECK_THAT(sentence(), !Catch::Contains("losing"));
 }
 
 }  // namespace gavel::sniffer::diagnosis_test

@@ -296,7 +296,7 @@ TEST_CASE("the watch tells once that a group commits nothing while a command wai
   const auto told = bus.watch.standstills();
   REQUIRE(told.size() == 1);
   CHECK(told.front().group == kLot);
-  CHECK(told.front().text.find("1 command is waiting at n2") != std::string::npos);
+  CHECK(told.front().text.find("1 request is waiting at n2") != std::string::npos);
   CHECK(bus.found.empty());
   CHECK(bus.watch.found() == 0);
 }
