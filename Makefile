@@ -197,7 +197,7 @@ house-trials: deps-tests
 	@GAVEL_HOUSE_SEEDS=$(SEEDS) build/quick/tests/property_house '[seeds]'
 
 .PHONY: sniffer-trials
-sniffer-trials: build ## check the sniffer's diagnosis in 20 rounds with random faults (about ten minutes)
+sniffer-trials: build ## check the sniffer's diagnosis in 20 rounds with random faults (about five minutes)
 	@GAVEL_BIN=$(CURDIR)/build/release/bin python3 tests/cluster/run.py diagnosis_trial
 
 serve-trials: deps modules ## test gavel serve on three machines, in an upgrade, with separate users and with mocks of outside services (needs root)

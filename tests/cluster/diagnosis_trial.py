@@ -8,8 +8,10 @@ import os
 import random
 
 from harness import ClusterTest
+from bidders import Bidders
 import faults
 from local_cluster import Node
+from processes import wait_until
 from sniffer_test import Sniffer
 
 ROUNDS = 20
@@ -39,7 +41,8 @@ class RandomFaults(ClusterTest):
         order, pause = chance.choice(("sequencer", "sequencer", "rotating", "raft")), chance.choice(("100ms", "1s"))
         auction = self.auction(order=order)
         for node in self.cluster.nodes:
-            self.load(auction, 1, self.cluster.client([node]), node.number, ("--pause", pause))
+            self.loads.append(Bidders(self.cluster.client([node]), auction, 1, 120, node.number, extra=("--pause", pause)))
+        wait_until("every node has served a bid", lambda: all(load.answers() for load in self.loads), 30)
         victim = self.cluster.node(chance.choice(sorted(self.member_names(auction))))
         self.inject(fault, victim, chance)
         self.say(f"seed {SEED}, {order}, pauses of up to {pause}: {fault} at {victim.name}, {victim.faults}")
