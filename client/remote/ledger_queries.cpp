@@ -10,6 +10,7 @@
 #include "common/ledger/parties.hpp"
 #include "common/ledger/released.hpp"
 #include "common/ledger/standing_terms.hpp"
+#include "common/requests/payouts.hpp"
 #include "common/sale/charges.hpp"
 #include "common/text/tax_ids.hpp"
 #include "common/text/text.hpp"
@@ -166,6 +167,17 @@ ClusterResult<ledger::Statement> find_statement(Cluster& cluster, const std::str
   return std::move(found->front());
 }
 
+ClusterResult<ledger::Disputes> read_disputes(Cluster& cluster, const std::string& sale, const std::string& invoice) {
+  const auto level = cluster.level();
+  if (!level) return fail(level.error());
+  ledger::Disputes disputes;
+  if (!has(*level, Feature::received_money)) return disputes;
+  const auto found = cluster.call(payouts::AskDisputedInvoices{sale, invoice});
+  if (!found) return fail(found.error());
+  for (const payouts::DisputedInvoice& one : found->invoices) disputes[one.id] = one.amount;
+  return disputes;
+}
+
 ClusterResult<ledger::Books> read_books(Cluster& cluster, RemoteSale& sale) {
   const auto view = sale.view();
   if (!view) return fail(view.error());
@@ -185,6 +197,9 @@ ClusterResult<ledger::Books> read_books(Cluster& cluster, RemoteSale& sale) {
   const auto level = cluster.level();
   if (!level) return fail(level.error());
   books.level = *level;
+  auto disputes = read_disputes(cluster, sale.id());
+  if (!disputes) return fail(disputes.error());
+  books.disputes = *std::move(disputes);
   if (books.statements.empty()) {
     // The sale may still hold invoices from before the upgrade.
     const auto earlier = sale.invoices({});

@@ -4,6 +4,8 @@
 
 #include "client/remote/ledger_queries.hpp"
 #include "client/staff/shop_settlements.hpp"
+#include "common/ledger/drafts.hpp"
+#include "common/ledger/lot_funds.hpp"
 #include "common/ledger/released.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/wire/people/person.hpp"
@@ -64,53 +66,109 @@ ClusterResult<std::uint32_t> issue_invoices(cli::RemoteSale& sale, const BillReq
   return sale.call(issue, cli::Remedy::see_invoices).map([](const sale::Done& done) { return done.invoice; });
 }
 
+ledger::SettleOptions settle_options(const ledger::Books& books, const SettleRequest& request) {
+  ledger::SettleOptions options{.paid_only = request.paid_only, .reissue = request.reissue};
+  if (request.consignor.empty()) return options;
+  ledger::Party only{.person = people::id_in(request.consignor), .account = request.consignor};
+  for (const ledger::LotResult& lot : books.results)
+    if (lot.consignor.account == only.account) only.key = lot.consignor.key;
+  options.only = std::move(only);
+  return options;
+}
+
+/// The books have the new settlements, but not their nettings, so they show why each other lot was left out.
+void list_left_out_lots(const ledger::Books& books, const SettleRequest& request, Settled& settled) {
+  const ledger::LotFunds funds(books.statements, books.disputes, books.level);
+  const auto only = settle_options(books, request).only;
+  for (const ledger::LotResult& lot : books.results) {
+    if (lot.state != sale::State::sold || lot.billing.ownership != sale::Ownership::consigned ||
+        lot.consignor.account.empty() || (only && !ledger::is_same_consignor(*only, lot.consignor)))
+      continue;
+    const auto is_on = [&lot](const ledger::StandingLines& lines) {
+      const auto found = lines.find({ledger::LineKind::lot, lot.lot, 0});
+      return found != lines.end() &&
+             ledger::matches_result(lot, found->second.statement->document, *found->second.line);
+    };
+    if (is_on(funds.settled())) continue;
+    if (!is_on(funds.invoiced()))
+      settled.left_out.push_back({ledger::LotRisk::not_invoiced, {}, {lot.lot}});
+    else if (auto missing = funds.missing_money(lot.lot))
+      settled.left_out.push_back(*std::move(missing));
+  }
+  settled.left_out = ledger::grouped_warnings(std::move(settled.left_out));
+}
+
+/// Adds the warnings of the settlements with these IDs. A draft has the ID 0.
+void list_settlement_warnings(const ledger::Books& books, const std::set<ledger::DocumentId>& ids, Settled& settled) {
+  const ledger::LotFunds funds(books.statements, books.disputes, books.level);
+  for (const ledger::Statement& one : books.statements)
+    if (ids.contains(one.document.id))
+      for (ledger::LotWarning& warning : funds.warnings_for(one)) settled.warnings.push_back(std::move(warning));
+  settled.warnings = ledger::grouped_warnings(std::move(settled.warnings));
+}
+
 ClusterResult<Settled> preview_settlements(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request) {
-  const auto books = cli::read_books(cluster, sale);
+  auto books = cli::read_books(cluster, sale);
   if (!books) return fail(books.error());
   if (request.reissue && !has(books->level, Feature::fixed_terms))
     return fail("needs_upgrade"_code, ErrorKind::rejected, "cannot reissue settlements yet: upgrade every node first");
-  ledger::SettleOptions options{.paid_only = request.paid_only, .reissue = request.reissue};
-  if (!request.consignor.empty()) {
-    ledger::Party only{.person = people::id_in(request.consignor), .account = request.consignor};
-    for (const ledger::LotResult& lot : books->results)
-      if (lot.consignor.account == only.account) only.key = lot.consignor.key;
-    options.only = std::move(only);
-  }
+  const ledger::SettleOptions options = settle_options(*books, request);
   const auto now = cluster.now();
   if (!now) return fail(now.error());
   auto drafts = as_statements(ledger::settlements_due(*books, options, *now));
   if (!drafts) return fail(drafts.error());
-  return Settled{*std::move(drafts)};
-}
-
-/// Adds what settlements have paid of each invoice so far, multiplied by `sign`.
-ClusterResult<void> add_netted(cli::Cluster& cluster, const std::string& id, sale::Amount sign, Settled& settled) {
-  const auto all = cli::read_statements(cluster, {.sale = id});
-  if (!all) return fail(all.error());
-  for (const ledger::Statement& one : *all)
-    for (const ledger::Payment& payment : one.payments)
-      if (payment.method == ledger::Method::netting && !is_for_consignor(one.document.kind))
-        settled.netted[one.document.number + " (" + ledger::display_name(one.document.party) + ")"] +=
-            sign * payment.amount;
-  return {};
+  Settled settled{*std::move(drafts)};
+  for (const ledger::Statement& draft : settled.settlements) {
+    // A payout moves to the consignor's own replacement, so only that of another seller counts as an earlier one.
+    const auto is_replacement = [&draft](const ledger::Statement& one) {
+      return one.document.corrects == 0 && ledger::is_same_party(one.document.party, draft.document.party);
+    };
+    if (draft.document.corrects != 0 && std::ranges::none_of(settled.settlements, is_replacement))
+      for (ledger::Statement& one : books->statements)
+        if (one.document.id == draft.document.corrects) one.credited -= ledger::total_of(draft.document);
+    books->statements.push_back(draft);
+  }
+  std::set<ledger::DocumentId> concerned{0};
+  if (request.net)
+    for (const ledger::Payment& row : ledger::nettings_due(books->statements, options.only, *now))
+      concerned.insert(row.document);
+  list_left_out_lots(*books, request, settled);
+  list_settlement_warnings(*books, concerned, settled);
+  return settled;
 }
 
 ClusterResult<Settled> issue_settlements(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,
                                          const Progress& progress) {
-  Settled settled;
-  if (request.net)
-    if (const auto read = add_netted(cluster, sale.id(), -1, settled); !read) return fail(read.error());
+  std::uint64_t last_payment = 0;
+  if (request.net) {
+    const auto before = cli::read_statements(cluster, {.sale = sale.id()});
+    if (!before) return fail(before.error());
+    for (const ledger::Statement& one : *before)
+      for (const ledger::Payment& row : one.payments) last_payment = std::max(last_payment, row.id);
+  }
   const auto first = issue_in_batches(
       sale, sale::IssueSettlements{request.consignor, request.paid_only, request.net, 0, request.reissue}, progress);
   if (!first) return fail(first.error());
-  if (request.net)
-    if (const auto read = add_netted(cluster, sale.id(), 1, settled); !read) return fail(read.error());
-  std::erase_if(settled.netted, [](const auto& invoice) { return invoice.second <= 0; });
-  if (*first == 0) return settled;
-  auto issued = cli::read_statements(cluster, {.sale = sale.id(), .after = *first - 1});
-  if (!issued) return fail(issued.error());
-  for (ledger::Statement& one : *issued)
-    if (is_for_consignor(one.document.kind)) settled.settlements.push_back(std::move(one));
+  auto books = cli::read_books(cluster, sale);
+  if (!books) return fail(books.error());
+  const auto is_new_netting = [&](const ledger::Payment& row) {
+    return request.net && row.method == ledger::Method::netting && row.id > last_payment;
+  };
+  Settled settled;
+  std::set<ledger::DocumentId> concerned;
+  for (const ledger::Statement& one : books->statements) {
+    const ledger::Document& document = one.document;
+    sale::Amount netted = 0;
+    for (const ledger::Payment& row : one.payments) netted += is_new_netting(row) ? row.amount : 0;
+    const bool is_new = is_for_consignor(document.kind) && *first != 0 && document.id >= *first;
+    if (is_new) settled.settlements.push_back(one);
+    if (is_new || netted > 0) concerned.insert(document.id);
+    if (netted > 0 && !is_for_consignor(document.kind))
+      settled.netted[document.number + " (" + ledger::display_name(document.party) + ")"] = netted;
+  }
+  list_settlement_warnings(*books, concerned, settled);
+  for (ledger::Statement& one : books->statements) std::erase_if(one.payments, is_new_netting);
+  list_left_out_lots(*books, request, settled);
   return settled;
 }
 

@@ -7,7 +7,7 @@
 
 #include "client/remote/remote_sale.hpp"
 #include "client/staff/progress.hpp"
-#include "common/wire/ledger/records.hpp"
+#include "common/wire/ledger/payouts.hpp"
 
 namespace gavel::staff {
 
@@ -33,6 +33,8 @@ struct Settled {
   Statements settlements = {};
   /// What the new settlements have paid of each invoice, by a label such as "winter-0007 (Ann Miller)".
   std::map<std::string, sale::Amount> netted = {};
+  std::vector<payouts::LotWarning> warnings = {};  ///< About the settlements that are new or were netted.
+  std::vector<payouts::LotWarning> left_out = {};  ///< Why sold lots with a consignor are still not settled.
 };
 /// Issues the settlements that are due, including those for the sale's lots that the shop has sold.
 cli::ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "client/documents/renderer.hpp"
+#include "common/ledger/received_money.hpp"
 #include "common/ledger/standing_lines.hpp"
 #include "common/ledger/totals.hpp"
-#include "common/ledger/write_offs.hpp"
 #include "common/requests/ledger.hpp"
 #include "common/requests/transfers.hpp"
 #include "common/sale/lot_number.hpp"
@@ -38,7 +38,7 @@ std::vector<CashierLine> cashier_lines_of(const ledger::BuyerSale& books) {
     const ledger::Document& invoice = standing.statement->document;
     CashierLine& line = add(*standing.line, invoice.paddle);
     line.invoice = invoice.number;
-    line.paid = ledger::balance_of(*standing.statement) <= 0 && !ledger::is_bad_debt(*standing.statement);
+    line.paid = ledger::received_money(*standing.statement).is_paid();
     for (const ledger::Delivery& delivery : books.deliveries)
       if (line.kind == ledger::LineKind::lot && delivery.lot == line.lot && delivery.paddle == invoice.paddle)
         line.handover = delivery.state;

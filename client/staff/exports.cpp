@@ -226,13 +226,18 @@ class SaleExporter {
     const auto statements = selected_statements();
     if (!statements) return fail(statements.error());
     if (request_.name == "journal") return make_journal(source_, *statements, {}, request_.printed, made_);
-    return request_.name == "pickup" ? make_pickup_list(*statements) : make_letters(*statements);
+    ClusterResult<ledger::Disputes> disputes;
+    if (source_.cluster() != nullptr) disputes = cli::read_disputes(*source_.cluster(), sale_.id());
+    // Only admins can see disputes.
+    if (!disputes && disputes.error().kind != cli::ErrorKind::not_allowed) return fail(disputes.error());
+    const ledger::Disputes known = disputes.value_or(ledger::Disputes());
+    return request_.name == "pickup" ? make_pickup_list(*statements, known) : make_letters(*statements, known);
   }
 
-  ClusterResult<void> make_pickup_list(const office::Statements& statements) {
+  ClusterResult<void> make_pickup_list(const office::Statements& statements, const ledger::Disputes& disputes) {
     const auto entries = source_.entries(sale_.id());
     if (!entries) return fail(entries.error());
-    const auto rows = ledger::pickup_list(statements, entries->deliveries);
+    const auto rows = ledger::pickup_list(statements, entries->deliveries, disputes);
     made_.book = office::in_one_part(office::pickup_book(rows, made_.currency));
     if (!request_.printed) return {};
     const auto settings = source_.settings();
@@ -241,16 +246,16 @@ class SaleExporter {
   }
 
   /// Donation receipts or payment reminders.
-  ClusterResult<void> make_letters(const office::Statements& statements) {
+  ClusterResult<void> make_letters(const office::Statements& statements, const ledger::Disputes& disputes) {
     const bool is_receipts = request_.name == "receipts";
-    made_.book =
-        office::in_one_part(is_receipts ? office::receipts_book(statements) : office::reminders_book(statements, now_));
+    made_.book = office::in_one_part(is_receipts ? office::receipts_book(statements, disputes)
+                                                 : office::reminders_book(statements, now_));
     if (!request_.printed) return {};
     const auto house = source_.brand();
     if (!house) return fail(house.error());
     PrintedDocuments all;
     for (const ledger::Statement& one : statements) {
-      if (is_receipts && office::has_receipt(one))
+      if (is_receipts && office::has_receipt(one, disputes))
         all.push_back(office::receipt_document(office::after_corrections(one, statements), {*house}));
       if (!is_receipts && office::is_overdue(one, now_)) all.push_back(office::reminder_document(one, now_, {*house}));
     }

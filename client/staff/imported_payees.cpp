@@ -48,7 +48,7 @@ std::string plan_bank_account(office::PersonLine& line, const people::BankAccoun
   if (!stored.number.empty()) return "the person has another one; if it has changed, change it in their record";
   if (line.put.id != 0 && !line.found_by_number) return missing_customer_number(line);
   const people::Details& details = line.put.details;
-  if (account.holder.empty()) account.holder = details.name.empty() ? details.company : details.name;
+  if (account.holder.empty()) account.holder = details.company.empty() ? details.name : details.company;
   if (const auto refused = people::check_bank_account(account))
     refuse_payee(line, refused->message);
   else
@@ -78,8 +78,15 @@ cli::ClusterResult<void> plan_bank_accounts(cli::Cluster& cluster, office::Peopl
     cli::ClusterResult<people::BankAccountNow> stored;
     if (line.put.id != 0) stored = cluster.call(people::AskBankAccount{line.put.id});
     if (!stored) return cli::fail(stored.error());
+    const bool lacks_holder = line.bank_account.holder.empty();
     if (const std::string why = plan_bank_account(line, stored->bank_account); !why.empty())
       plan.remarks.push_back("line " + std::to_string(line.number) + ": the bank account is left out, because " + why);
+    if (const people::Details& details = line.put.details; lacks_holder && !line.bank_account.holder.empty() &&
+                                                           !details.name.empty() &&
+                                                           line.bank_account.holder != details.name)
+      plan.remarks.push_back("line " + std::to_string(line.number) +
+                             ": the company is used as the account holder. If the account is the contact's own, add a "
+                             "column 'account holder'");
   }
   return {};
 }

@@ -9,9 +9,9 @@
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/pages.hpp"
 #include "common/bus/clock.hpp"
-#include "common/ledger/totals.hpp"
 #include "common/requests/directory.hpp"
 #include "common/requests/people.hpp"
+#include "common/text/bank_details.hpp"
 #include "common/text/sepa.hpp"
 
 namespace gavel::staff {
@@ -22,26 +22,63 @@ using cli::ErrorKind;
 
 constexpr Duration kNewAccountSpan = std::chrono::days(7);
 
-/// A hold depends on a sale's latest results, so a sale that cannot pass them on stops the list.
-ClusterResult<void> pass_results_for(cli::Cluster& cluster, const std::vector<payouts::DueSettlement>& due) {
-  const auto sales = cluster.sales();
-  if (!sales) return cli::fail(sales.error());
-  for (const directory::Sale& listed : *sales) {
-    if (listed.archived || std::ranges::count(due, listed.id, &payouts::DueSettlement::sale) == 0) continue;
-    const auto passed = cli::RemoteSale(cluster, listed).call(sale::PassResults{});
-    if (!passed && passed.error().kind != ErrorKind::rejected) return cli::fail(passed.error());
-  }
-  return {};
+ClusterResult<void> check_transfer_count(std::size_t count) {
+  if (count <= payouts::kMaxTransfers) return {};
+  return cli::fail("payout_run_invalid"_code, ErrorKind::rejected,
+                   "a run can have at most " + std::to_string(payouts::kMaxTransfers) +
+                       " transfers, and this one has " + std::to_string(count) +
+                       ". Split it into several runs, for example with --sale or --only");
 }
 
-DuePayout due_payout_of(const payouts::DueSettlement& settlement, const people::BankAccountNow& stored) {
+ClusterResult<std::vector<payouts::DueSettlement>> read_due_settlements(cli::Cluster& cluster, const DueScope& scope,
+                                                                        bool with_checks) {
+  auto due = cli::read_pages(cluster, payouts::AskDueSettlements{0, with_checks}, &payouts::AskDueSettlements::after,
+                             &payouts::DueSettlements::settlements);
+  if (due && scope.sale)
+    std::erase_if(*due, [&scope](const payouts::DueSettlement& one) { return one.sale != *scope.sale; });
+  return due;
+}
+
+ClusterResult<std::vector<payouts::PayoutCheck>> check_due_settlements(cli::Cluster& cluster, const DueScope& scope,
+                                                                       const Progress& progress) {
+  auto open = read_due_settlements(cluster, scope, false);
+  if (!open) return cli::fail(open.error());
+  std::vector<std::string> numbers;
+  std::set<std::string> sales;
+  std::set<people::PersonId> payees;
+  for (const payouts::DueSettlement& one : *open) {
+    numbers.push_back(one.number);
+    sales.insert(one.sale);
+    if (scope.chosen.contains(one.number)) payees.insert(one.person);
+  }
+  if (const auto fits = check_transfer_count(payees.size()); !fits) return cli::fail(fits.error());
+  if (const auto passed = pass_results(cluster, sales); !passed) return cli::fail(passed.error());
+  const auto level = cluster.level();
+  if (!level) return cli::fail(level.error());
+  if (has(*level, Feature::checked_payouts)) return check_settlements(cluster, std::move(numbers), {}, progress);
+  open = read_due_settlements(cluster, scope, true);
+  if (!open) return cli::fail(open.error());
+  std::vector<payouts::PayoutCheck> checks;
+  for (payouts::DueSettlement& one : *open) checks.push_back({std::move(one)});
+  return checks;
+}
+
+DuePayout due_payout_of(const payouts::PayoutCheck& check, const people::BankAccountNow& stored, bool lacks_address) {
+  const payouts::DueSettlement& settlement = check.settlement;
   DuePayout due{settlement, stored.bank_account, stored.changed};
+  due.warnings = check.warnings;
+  due.paid_before = std::ranges::count(check.warnings, payouts::LotRisk::paid_before, &payouts::LotWarning::risk) > 0;
   if (due.bank_account.number.empty()) return due;
   due.new_account = stored.changed + kNewAccountSpan > bus::wall_now();
   due.needs_csv = settlement.balance.currency == Currency() && !office::is_sepa_account(due.bank_account);
-  due.bounced = settlement.returned > stored.changed;
+  due.needs_address = settlement.balance.currency == Currency() && lacks_address;
+  due.other_account = !check.last_paid.number.empty() && !people::is_same_account(check.last_paid, due.bank_account);
+  due.invalid_iban = people::is_mistyped_iban(due.bank_account.number);
+  // A merge can renew the date of an account that stays the same.
+  due.bounced =
+      settlement.returned > stored.changed || (settlement.returned != WallTime{} && check.returned == due.bank_account);
   due.payable = settlement.hold.empty();
-  due.proposed = due.payable && !due.new_account && !due.bounced && !due.needs_csv && !settlement.unpaid;
+  due.proposed = is_acceptable(due, {});
   return due;
 }
 
@@ -59,7 +96,8 @@ ClusterResult<const DuePayout*> still_due(const std::vector<DuePayout>& all, con
     return refuse("payout_run_invalid"_code, "the consignor has no bank account. Add one to their record");
   if (due->bank_account != people::BankAccount{seen.holder, seen.number, seen.bank})
     return refuse("payout_changed"_code, "the bank account has changed. Review what is due again");
-  if (now.balance.minor != seen.balance || (now.unpaid && !seen.unpaid) || (seen.debt != 0 && seen.debt != now.debt))
+  if (now.balance.minor != seen.balance || (now.unpaid && !seen.unpaid) || (due->paid_before && !seen.paid_before) ||
+      (seen.debt != 0 && seen.debt != now.debt))
     return refuse("payout_changed"_code, "a payment or a correction has affected it. Review what is due again");
   return &*due;
 }
@@ -88,31 +126,35 @@ std::string printed_bank_details(const payouts::HouseAccount& house) {
 
 }  // namespace
 
-ClusterResult<std::vector<DuePayout>> due_payouts(cli::Cluster& cluster, const StepProgress& progress) {
-  if (const auto upgraded = cluster.require_level(payouts::kPayoutLevel); !upgraded) return cli::fail(upgraded.error());
-  const auto open = cli::read_pages(cluster, payouts::AskDueSettlements{}, &payouts::AskDueSettlements::after,
-                                    &payouts::DueSettlements::settlements);
-  if (!open) return cli::fail(open.error());
-  std::vector<DuePayout> due;
-  if (open->empty()) return due;
-  if (const auto passed = pass_results_for(cluster, *open); !passed) return cli::fail(passed.error());
+bool is_acceptable(const DuePayout& due, const AcceptedWarnings& accepted) {
+  if (!due.payable || due.bounced || due.paid_before || due.invalid_iban) return false;
+  return (accepted.new_accounts || !(due.new_account || due.other_account)) &&
+         (accepted.unpaid || !due.settlement.unpaid) && (accepted.csv || !(due.needs_csv || due.needs_address));
+}
 
+ClusterResult<std::vector<DuePayout>> due_payouts(cli::Cluster& cluster, const DueScope& scope,
+                                                  const StepProgress& progress) {
+  if (const auto upgraded = cluster.require_level(payouts::kPayoutLevel); !upgraded) return cli::fail(upgraded.error());
+  const auto checks = check_due_settlements(cluster, scope, in_step(progress, "checking the settlements"));
+  if (!checks) return cli::fail(checks.error());
+  const auto own = cluster.call(payouts::AskHouseAccount{});
+  if (!own) return cli::fail(own.error());
+  const auto address = payer_address(cluster);
+  if (!address) return cli::fail(address.error());
+  std::vector<DuePayout> due;
   std::map<people::PersonId, people::BankAccountNow> accounts{{0, {}}};
-  payouts::AskDueSettlements ask{open->front().id - 1, true};
-  do {
-    in_step(progress, "checking the settlements")(std::min(due.size(), open->size()), open->size());
-    const auto page = cluster.call(ask);
-    if (!page) return cli::fail(page.error());
-    for (const payouts::DueSettlement& one : page->settlements) {
-      if (!accounts.contains(one.person)) {
-        const auto stored = cluster.call(people::AskBankAccount{one.person});
-        if (!stored && stored.error().kind != ErrorKind::not_found) return cli::fail(stored.error());
-        accounts[one.person] = stored.value_or(people::BankAccountNow{});
-      }
-      due.push_back(due_payout_of(one, accounts[one.person]));
+  for (const payouts::PayoutCheck& one : *checks) {
+    if (one.settlement.balance.minor <= 0) continue;
+    const auto [account, is_new] = accounts.try_emplace(one.settlement.person);
+    if (is_new) {
+      const auto stored = cluster.call(people::AskBankAccount{one.settlement.person});
+      if (!stored && stored.error().kind != ErrorKind::not_found) return cli::fail(stored.error());
+      account->second = stored.value_or(people::BankAccountNow{});
     }
-    ask.after = page->next;
-  } while (ask.after != 0);
+    due.push_back(
+        due_payout_of(one, account->second,
+                      address->country.empty() && needs_payer_address(own->house, account->second.bank_account)));
+  }
   return due;
 }
 
@@ -140,6 +182,7 @@ ClusterResult<payouts::PayoutRun> create_payout_run(cli::Cluster& cluster, const
     payout->deducted = std::max(payout->deducted, chosen.debt);
   }
   for (payouts::Payout& payout : create.transfers) payout.deducted = std::min(payout.deducted, payout.amount());
+  if (const auto fits = check_transfer_count(create.transfers.size()); !fits) return cli::fail(fits.error());
   create.sepa = create.currency == Currency() && !request.csv;
   if (wire::encode_as<payouts::Command>(create).size() > wire::kMaxRequestBytes - 1'024)
     return cli::fail("payout_run_invalid"_code, ErrorKind::rejected,
@@ -155,31 +198,33 @@ ClusterResult<payouts::PayoutRun> find_payout_run(cli::Cluster& cluster, std::ui
   return run;
 }
 
-ClusterResult<std::vector<std::uint32_t>> outdated_transfers(cli::Cluster& cluster, const payouts::PayoutRun& run) {
-  std::vector<std::uint32_t> numbers;
-  for (std::uint32_t i = 0; i < run.transfers.size() && run.state == payouts::RunState::open; ++i) {
-    const auto stored = cluster.call(people::AskBankAccount{run.transfers[i].person});
-    if (!stored && stored.error().kind != ErrorKind::not_found) return cli::fail(stored.error());
-    bool is_outdated = !stored || stored->bank_account != run.transfers[i].bank_account;
-    for (const payouts::PayoutPart& part : run.transfers[i].parts) {
-      const auto settlement = cli::find_statement(cluster, part.settlement);
-      if (!settlement) return cli::fail(settlement.error());
-      is_outdated = is_outdated || ledger::balance_of(*settlement) < part.amount;
-    }
-    if (is_outdated) numbers.push_back(i + 1);
-  }
-  return numbers;
-}
-
-ClusterResult<Bytes> payout_file(const payouts::PayoutRun& run, const std::string& format) {
+ClusterResult<Bytes> payout_file(cli::Cluster& cluster, const payouts::PayoutRun& run, const std::string& format,
+                                 bool force, RunFindings& findings) {
   if (format != "xml" && format != "csv") return cli::fail(ErrorKind::misused, "invalid format: expected xml or csv");
   if (run.state == payouts::RunState::cancelled)
     return cli::fail("payout_run_state"_code, ErrorKind::rejected,
                      "a cancelled run has no bank file. Create a new run");
-  if (format == "csv") return office::payout_csv(run);
-  if (!run.sepa || !std::ranges::all_of(run.transfers, office::is_sepa_account, &payouts::Payout::bank_account))
+  if (format == "xml" &&
+      !(run.sepa && std::ranges::all_of(run.transfers, office::is_sepa_account, &payouts::Payout::bank_account)))
     return cli::fail("payout_run_invalid"_code, ErrorKind::rejected, "this run has no SEPA file. Export it as CSV");
-  return office::sepa_file(run);
+  auto checked = check_payout_run(cluster, run, !force);
+  if (!checked && !(force && checked.error().kind == ErrorKind::unavailable)) return cli::fail(checked.error());
+  findings = checked ? *std::move(checked)
+                     : RunFindings{{"unchecked", true, 0, "the run was not checked: " + checked.error().message}};
+  if (const auto stop = std::ranges::find_if(findings, &RunFinding::stops); stop != findings.end() && !force) {
+    const std::string subject = "cannot export payout run " + std::to_string(run.run);
+    if (stop->problem == "unchecked")
+      return cli::fail(ErrorKind::unavailable,
+                       subject + ", because a sale does not respond. Try again, or use --force");
+    return cli::fail("payout_changed"_code, ErrorKind::rejected,
+                     subject +
+                         ", because it is out of date. If your bank does not have the file, cancel the run and create "
+                         "a new one. To export it anyway, use --force");
+  }
+  if (format == "csv") return office::payout_csv(run);
+  return payer_address(cluster, run.run).map([&run](const payouts::PayerAddress& address) {
+    return office::sepa_file(run, address);
+  });
 }
 
 ClusterResult<payouts::HouseAccountNow> set_house_account(cli::Cluster& cluster, payouts::SetHouseAccount set) {

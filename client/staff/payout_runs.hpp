@@ -4,9 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "client/remote/cluster.hpp"
-#include "client/staff/progress.hpp"
-#include "common/requests/payouts.hpp"
+#include "client/staff/payout_checks.hpp"
 
 namespace gavel::staff {
 
@@ -19,10 +17,31 @@ struct DuePayout {
   bool needs_csv = false;    ///< The settlement is in euros, but a SEPA file cannot pay this account.
   bool payable = false;      ///< It has a bank account and no hold.
   bool proposed = false;     ///< It is payable, and staff have nothing to check.
-  GAVEL_FIELDS(settlement, bank_account, account_changed, new_account, bounced, needs_csv, payable, proposed);
+  std::vector<payouts::LotWarning> warnings = {};
+  bool paid_before = false;    ///< One of the warnings is about an earlier payout. The others set `settlement.unpaid`.
+  bool other_account = false;  ///< The last run paid this person to another account.
+  bool invalid_iban = false;
+  bool needs_address = false;  ///< A SEPA transfer to this account needs the house's address, which is not set.
+  GAVEL_FIELDS(settlement, bank_account, account_changed, new_account, bounced, needs_csv, payable, proposed, warnings,
+               paid_before, other_account, invalid_iban, needs_address);
 };
+/// The warnings that staff accept for all settlements. Each accepts nothing else.
+struct AcceptedWarnings {
+  bool new_accounts = false;
+  bool unpaid = false;
+  bool csv = false;
+};
+bool is_acceptable(const DuePayout& due, const AcceptedWarnings& accepted);
+
+struct DueScope {
+  std::optional<std::string> sale = {};
+  /// Settlements that a run is to pay. If they need too many transfers, that is refused before any check.
+  std::set<std::string> chosen = {};
+};
+
 /// In the order of issue.
-cli::ClusterResult<std::vector<DuePayout>> due_payouts(cli::Cluster& cluster, const StepProgress& progress = {});
+cli::ClusterResult<std::vector<DuePayout>> due_payouts(cli::Cluster& cluster, const DueScope& scope = {},
+                                                       const StepProgress& progress = {});
 
 /// A settlement to pay, with what staff saw of it.
 struct ChosenPayout {
@@ -33,7 +52,8 @@ struct ChosenPayout {
   std::string bank = {};
   bool unpaid = false;
   sale::Amount debt = 0;  ///< The person's debt if the run is to deduct it, and otherwise 0.
-  GAVEL_FIELDS(settlement, balance, holder, number, bank, unpaid, debt);
+  bool paid_before = false;
+  GAVEL_FIELDS(settlement, balance, holder, number, bank, unpaid, debt, paid_before);
 };
 struct NewPayoutRun {
   std::vector<ChosenPayout> chosen = {};
@@ -46,10 +66,11 @@ cli::ClusterResult<payouts::PayoutRun> create_payout_run(cli::Cluster& cluster, 
                                                          const NewPayoutRun& request);
 
 cli::ClusterResult<payouts::PayoutRun> find_payout_run(cli::Cluster& cluster, std::uint64_t id);
-/// The transfers of an open run, counted from 1, with an old bank account or a cancelled or lowered settlement.
-cli::ClusterResult<std::vector<std::uint32_t>> outdated_transfers(cli::Cluster& cluster, const payouts::PayoutRun& run);
-/// `format` is "xml" or "csv".
-cli::ClusterResult<Bytes> payout_file(const payouts::PayoutRun& run, const std::string& format);
+
+/// `format` is "xml" or "csv". Checks an open run, and fails if one of its `findings` stops it. `force` overrides
+/// that, and waits for no sale.
+cli::ClusterResult<Bytes> payout_file(cli::Cluster& cluster, const payouts::PayoutRun& run, const std::string& format,
+                                      bool force, RunFindings& findings);
 
 /// Invoices print the account too, unless staff have written their own bank details.
 cli::ClusterResult<payouts::HouseAccountNow> set_house_account(cli::Cluster& cluster, payouts::SetHouseAccount set);

@@ -3,10 +3,12 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "common/base/result.hpp"
+#include "common/ledger/received_money.hpp"
 #include "common/wire/ledger/records.hpp"
 
 namespace gavel::ledger {
@@ -23,6 +25,7 @@ struct Books {
   std::vector<Agreement> standing = {};    ///< Today's standing commissions of the sale's consignors.
   /// The tax tables that the documents were priced with, by LineTerms::tax_revision.
   std::map<std::uint32_t, TaxTable> tax_tables = {};
+  Disputes disputes = {};  ///< Only `paid_only` and the checks of payouts need them.
 };
 
 /// Compares IDs if both parties have one, and names otherwise.
@@ -36,15 +39,17 @@ bool is_same_party(const Party& one, const Party& other);
 Result<std::vector<Document>> invoices_due(const Books& books, Paddle only, WallTime now, bool reissue = false);
 /// Whether the lot of this line is still sold at that hammer price and, for an invoice, to that buyer.
 bool matches_result(const Books& books, const Document& document, const Line& line);
+bool matches_result(const LotResult& lot, const Document& document, const Line& line);
 /// The credit notes and settlement corrections for a lot whose sale was cancelled.
 std::vector<Document> corrections_for_lot(const Books& books, const std::string& lot, const std::string& reason,
                                           WallTime now);
 /// Whether the next invoices_due() would credit a line of this invoice. Such an invoice must not be charged to a card.
 bool is_outdated(const Books& books, DocumentId invoice);
+std::set<DocumentId> outdated_invoices(const Books& books);
 
 struct SettleOptions {
   std::optional<Party> only = {};
-  bool paid_only = false;  ///< Leaves out lots whose invoice has a balance due.
+  bool paid_only = false;  ///< Leaves out lots whose invoice is not paid (received_money.hpp).
   bool reissue = false;    ///< Applies today's commissions and tax table, also to issued settlements.
 };
 /// Corrections for lots whose hammer price, consignor or tax treatment has changed, and then settlements for invoiced
@@ -62,6 +67,10 @@ Result<Document> correction_of(const Books& books, DocumentId document, const Cr
 
 /// Pairs of payments that move an excess to the same party's open documents. Call it after storing new documents.
 std::vector<Payment> offsets_due(const std::vector<Statement>& statements, WallTime now);
+/// The same, but the excess of a corrected document first pays its replacement. If that is still one of the `drafts`,
+/// the money waits for it.
+std::vector<Payment> offsets_following_lines(const std::vector<Statement>& statements,
+                                             const std::vector<Document>& drafts, WallTime now);
 /// Pairs of payments that pay consignors' own invoices out of their settlements.
 std::vector<Payment> nettings_due(const std::vector<Statement>& statements, const std::optional<Party>& only,
                                   WallTime now);

@@ -53,8 +53,12 @@ Document cancelling(const Books& books, const Statement& original, std::vector<c
 
 bool matches_result(const Books& books, const Document& document, const Line& line) {
   const auto lot = std::ranges::find(books.results, line.lot, &LotResult::lot);
-  if (lot == books.results.end() || lot->state != sale::State::sold || lot->hammer != line.amount) return false;
-  return is_for_consignor(document.kind) || is_billed_to(document, lot->paddle, lot->buyer);
+  return lot != books.results.end() && matches_result(*lot, document, line);
+}
+
+bool matches_result(const LotResult& lot, const Document& document, const Line& line) {
+  if (lot.state != sale::State::sold || lot.hammer != line.amount) return false;
+  return is_for_consignor(document.kind) || is_billed_to(document, lot.paddle, lot.buyer);
 }
 
 std::vector<Document> corrections_for_lot(const Books& books, const std::string& lot, const std::string& reason,

@@ -191,12 +191,14 @@ Result<std::vector<Document>> invoices_due(const Books& books, Paddle only, Wall
   return drafts;
 }
 
-bool is_outdated(const Books& books, DocumentId invoice) {
-  const auto differences = differences_of(books);
-  return differences && std::ranges::any_of(differences->outdated, [invoice](const StandingLine& billed) {
-           return billed.statement->document.id == invoice;
-         });
+std::set<DocumentId> outdated_invoices(const Books& books) {
+  std::set<DocumentId> outdated;
+  if (const auto differences = differences_of(books))
+    for (const StandingLine& billed : differences->outdated) outdated.insert(billed.statement->document.id);
+  return outdated;
 }
+
+bool is_outdated(const Books& books, DocumentId invoice) { return outdated_invoices(books).contains(invoice); }
 
 Document shop_invoice(const Settings& settings, const Party& buyer, const std::string& item, std::uint32_t quantity,
                       Money price, WallTime now) {

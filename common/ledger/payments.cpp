@@ -5,6 +5,7 @@
 #include "common/ledger/books.hpp"
 #include "common/ledger/drafts.hpp"
 #include "common/ledger/reversals.hpp"
+#include "common/ledger/standing_lines.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::ledger {
@@ -51,19 +52,49 @@ bool have_same_recipient(const Document& one, const Document& other) {
   return is_same_party(one.party, other.party);
 }
 
+bool replaces(const Document& later, const Document& earlier) {
+  if ((later.id != 0 && later.id < earlier.id) || !have_same_recipient(earlier, later)) return false;
+  std::set<Item> items;
+  for (const Line& line : earlier.lines)
+    if (line.kind != LineKind::unsold && !is_reduction(line)) items.insert(item_of(line));
+  return std::ranges::any_of(later.lines, [&items](const Line& line) { return items.contains(item_of(line)); });
+}
+
+/// A draft has no ID. It uses up an excess, but gets no payment.
+void move_excesses(std::vector<Balance>& balances, bool to_replacements, WallTime now, std::vector<Payment>& payments) {
+  for (Balance& from : balances) {
+    for (auto to = balances.begin(); to != balances.end() && from.amount < 0; ++to) {
+      if (to->amount <= 0 || !can_transfer(from, *to)) continue;
+      if (to_replacements ? !replaces(*to->document, *from.document)
+                          : !have_same_recipient(*from.document, *to->document))
+        continue;
+      const Amount amount = std::min(to->amount, -from.amount);
+      const std::array rows{book(from, -amount, Method::offset, "to " + name_of(*to), now),
+                            book(*to, amount, Method::offset, "from " + name_of(from), now)};
+      if (!to_replacements || to->document->id != 0) payments.insert(payments.end(), rows.begin(), rows.end());
+    }
+  }
+}
+
 }  // namespace
 
 std::vector<Payment> offsets_due(const std::vector<Statement>& statements, WallTime now) {
   std::vector<Balance> balances = balances_of(statements);
   std::vector<Payment> payments;
-  for (Balance& from : balances) {
-    for (auto to = balances.begin(); to != balances.end() && from.amount < 0; ++to) {
-      if (to->amount <= 0 || !can_transfer(from, *to) || !have_same_recipient(*from.document, *to->document)) continue;
-      const Amount amount = std::min(to->amount, -from.amount);
-      payments.push_back(book(from, -amount, Method::offset, "to " + name_of(*to), now));
-      payments.push_back(book(*to, amount, Method::offset, "from " + name_of(from), now));
-    }
-  }
+  move_excesses(balances, false, now, payments);
+  return payments;
+}
+
+std::vector<Payment> offsets_following_lines(const std::vector<Statement>& statements,
+                                             const std::vector<Document>& drafts, WallTime now) {
+  std::vector<Balance> balances = balances_of(statements);
+  const std::size_t issued = balances.size();
+  for (const Document& draft : drafts)
+    if (draft.corrects == 0 && total_of(draft) > 0) balances.push_back({&draft, total_of(draft)});
+  std::vector<Payment> payments;
+  move_excesses(balances, true, now, payments);
+  balances.resize(issued);
+  move_excesses(balances, false, now, payments);
   return payments;
 }
 

@@ -4,12 +4,12 @@
 #include <map>
 
 #include "common/ledger/standing_lines.hpp"
-#include "common/ledger/totals.hpp"
 #include "common/sale/lot_number.hpp"
 
 namespace gavel::ledger {
 
-std::vector<PickupRow> pickup_list(const std::vector<Statement>& statements, const std::vector<Delivery>& deliveries) {
+std::vector<PickupRow> pickup_list(const std::vector<Statement>& statements, const std::vector<Delivery>& deliveries,
+                                   const Disputes& disputes, Level level) {
   std::map<std::pair<std::string, Paddle>, Delivery> delivered;
   for (const Delivery& delivery : deliveries) delivered[{delivery.lot, delivery.paddle}] = delivery;
   std::vector<PickupRow> rows;
@@ -17,8 +17,9 @@ std::vector<PickupRow> pickup_list(const std::vector<Statement>& statements, con
     const Line& line = *standing.line;
     const Document& invoice = standing.statement->document;
     if (line.kind != LineKind::lot) continue;
+    const ReceivedMoney received = received_money(*standing.statement, disputes, level);
     rows.push_back({invoice.paddle, invoice.party, line.lot, line.description, line.quantity, invoice.number,
-                    std::max<Amount>(balance_of(*standing.statement), 0), delivered[{line.lot, invoice.paddle}]});
+                    std::max<Amount>(received.open, 0), delivered[{line.lot, invoice.paddle}], received.is_paid()});
   }
   std::ranges::sort(rows, [](const PickupRow& one, const PickupRow& other) {
     return one.paddle != other.paddle ? one.paddle < other.paddle : sale::LotNumberLess()(one.lot, other.lot);

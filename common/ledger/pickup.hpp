@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "common/base/result.hpp"
+#include "common/ledger/received_money.hpp"
 #include "common/wire/ledger/records.hpp"
 
 namespace gavel::ledger {
@@ -18,10 +19,12 @@ struct PickupRow {
   std::string invoice = {};
   Amount balance = 0;  ///< What the buyer still owes on that invoice.
   Delivery delivery = {};
+  bool is_paid = false;
 };
 
 /// The invoiced lots of one sale, by paddle and lot number. A delivery to an earlier buyer of a lot does not count.
-std::vector<PickupRow> pickup_list(const std::vector<Statement>& statements, const std::vector<Delivery>& deliveries);
+std::vector<PickupRow> pickup_list(const std::vector<Statement>& statements, const std::vector<Delivery>& deliveries,
+                                   const Disputes& disputes = {}, Level level = kLevel);
 /// The rows that can change to `state`: those of `lots`, or without lots, those of the paddle. Never empty. Fails for a
 /// lot that has already left, belongs to another paddle, or is not paid for.
 Result<std::vector<PickupRow>> lots_to_mark(const std::vector<PickupRow>& rows, const std::vector<std::string>& lots,

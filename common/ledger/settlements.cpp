@@ -8,7 +8,6 @@
 #include "common/ledger/reductions.hpp"
 #include "common/ledger/tax_rounding.hpp"
 #include "common/ledger/totals.hpp"
-#include "common/ledger/write_offs.hpp"
 #include "common/sale/mistakes.hpp"
 
 namespace gavel::ledger {
@@ -199,7 +198,7 @@ class Settler {
     const auto& [invoice, line] = billed->second;
     return line->amount == lot.hammer && is_billed_to(invoice->document, lot.paddle, lot.buyer) &&
            (line->ownership == Ownership::consigned || has(books_.level, Feature::ledger_corrections)) &&
-           (!needs_payment(lot) || (balance_of(*invoice) <= 0 && !is_bad_debt(*invoice)));
+           (!needs_payment(lot) || received_money(*invoice, books_.disputes, books_.level).is_paid());
   }
 
   Result<void> add(const Extra& extra) {

@@ -20,11 +20,6 @@ Payment write_off_entry(const Document& document, Amount amount, const std::stri
 
 }  // namespace
 
-bool is_bad_debt(const Statement& invoice) {
-  const Amount lost = written_off_of(invoice);
-  return lost > kSmallBalance || (lost > 0 && lost >= total_of(invoice.document) - invoice.credited);
-}
-
 Result<WallTime> booking_time(const Document& document, WallTime date, WallTime now) {
   if (date == WallTime{}) return now;
   // Clients send noon for a day, so today's date can be up to 12 hours ahead.

@@ -11,9 +11,6 @@ namespace gavel::ledger {
 /// The largest balance, in minor units, that staff can write off without stating the amount.
 inline constexpr Amount kSmallBalance = 1'000;
 
-/// Whether more than a small balance was written off, or all of the invoice. Its lots then count as unpaid.
-bool is_bad_debt(const Statement& invoice);
-
 /// The time to book for a payment of this document on `date`. A date of 0 means now.
 Result<WallTime> booking_time(const Document& document, WallTime date, WallTime now);
 Result<Payment> write_off_for(const Statement& statement, const WriteOff& command, WallTime now);

@@ -34,4 +34,16 @@ GAVEL_REQUEST(payouts::AskPayoutRun, payouts::PayoutRun, Group::ledger, needs(Ro
               kNoSubject, kNotLogged, kAllSecret,
               get("/api/ledger/payout-runs/{run}", "Get a payout run with its transfers"));
 
+GAVEL_REQUEST(payouts::SetPayerAddress, payouts::PayerAddressNow, Group::ledger,
+              needs(Role::house, "keeping the books"), kNoSubject, log_as("change_house_account"), kAllSecret,
+              post("/api/ledger/payer-address", "Set the house's address for SEPA files"));
+GAVEL_REQUEST(payouts::AskPayerAddress, payouts::PayerAddressNow, Group::ledger,
+              needs(Role::house, "keeping the books"), kNoSubject, kNotLogged, kAllSecret,
+              get("/api/ledger/payer-address", "Get the house's address for SEPA files"));
+GAVEL_REQUEST(payouts::AskPayoutChecks, payouts::PayoutChecks, Group::ledger, needs(Role::house, "keeping the books"),
+              kNoSubject, kNotLogged, kAllSecret, kNoRoute);
+GAVEL_REQUEST(payouts::AskDisputedInvoices, payouts::DisputedInvoices, Group::ledger,
+              needs(Role::house, "keeping the books"), kNoSubject, kNotLogged, kAllSecret,
+              get("/api/ledger/disputed-invoices", "List the invoices whose money is disputed"));
+
 }  // namespace gavel::requests

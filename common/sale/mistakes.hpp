@@ -61,6 +61,9 @@ namespace gavel::sale {
   X(cashier_misses_sales, "the cashier does not see the uninvoiced lots of other sales") \
   X(forgets_bank_lines, "a line of a bank statement is booked again")                    \
   X(books_outdated_preview, "a bank line is booked although its invoice was paid since") \
+  X(counts_credits_as_money, "a lot is paid out of a credited amount")                   \
+  X(forgets_earlier_payouts, "a lot is paid out again after its seller is corrected")    \
+  X(overlooks_reversals, "a run's file leaves after a payment was taken back")           \
   X(ignores_merges, "the ledger ignores a merge")                                        \
   X(ignores_reservations, "a settlement in a payout run can be paid again")              \
   X(trusts_namesakes, "an account gets a typed namesake's documents")

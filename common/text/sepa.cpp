@@ -19,19 +19,26 @@ bool has_bank_code_form(std::string_view code, std::string_view form) {
 }  // namespace
 
 std::string compact_bank_code(std::string typed) {
+  typed = people::with_plain_spaces(typed);
   std::erase(typed, ' ');
   for (char& c : typed) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
   return typed;
 }
 
-bool is_valid_iban(const std::string& iban) {
-  return iban.size() >= 15 && iban.size() <= 34 && has_bank_code_form(iban, "AA99") && !people::is_mistyped_iban(iban);
+bool is_valid_iban(const std::string& iban, Level level) {
+  return iban.size() >= 15 && iban.size() <= 34 && has_bank_code_form(iban, "AA99") &&
+         !people::is_mistyped_iban(iban, level);
 }
 
 bool is_sepa_iban(const std::string& iban) {
   constexpr std::string_view kCountries =
       "AD AL AT BE BG CH CY CZ DE DK EE ES FI FR GB GI GR HR HU IE IS IT LI LT LU LV MC MD ME MK MT NL NO PL PT RO RS "
       "SE SI SK SM VA";
+  return is_valid_iban(iban) && kCountries.find(iban.substr(0, 2)) != std::string_view::npos;
+}
+
+bool is_sepa_outside_eea(const std::string& iban) {
+  constexpr std::string_view kCountries = "AD AL CH GB GI MC MD ME MK RS SM VA";
   return is_valid_iban(iban) && kCountries.find(iban.substr(0, 2)) != std::string_view::npos;
 }
 

@@ -1,5 +1,6 @@
 #include "node/ledger/card_jobs.hpp"
 
+#include <algorithm>
 #include <cctype>
 #include <utility>
 
@@ -87,11 +88,16 @@ outbox::Job updates_job(const std::string& journal, std::uint64_t after, bool re
 wire::Alarm alarm_for(const CardPayment& payment) {
   const std::string subject = "the card payment for " + subject_of(payment);
   const std::string see = ". See gavel ledger card list --flagged";
+  const char* refund =
+      std::ranges::count(payment.refunds, payment::RefundState::failed, &payment::RefundStatus::state) > 0
+          ? ". A refund of it also failed, so check the balance before you refund it again"
+          : "";
   switch (payment.flag) {
     case Flag::disputed:
-      return {wire::finding::kPaymentDisputed, subject + " is disputed. Respond at your payment provider" + see};
+      return {wire::finding::kPaymentDisputed,
+              subject + " is disputed. Respond at your payment provider" + refund + see};
     case Flag::dispute_lost:
-      return {wire::finding::kPaymentDisputed, subject + " was charged back after a dispute" + see};
+      return {wire::finding::kPaymentDisputed, subject + " was charged back after a dispute" + refund + see};
     case Flag::refund_failed:
       return {wire::finding::kPaymentFlagged, "a refund of " + subject + " failed, so the payer is owed money" + see};
     case Flag::none:

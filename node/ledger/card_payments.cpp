@@ -119,10 +119,10 @@ class Cards::State {
     return pending;
   }
 
-  bool has_dispute(const std::string& document, DisputeState wanted) const {
+  bool is_disputed(const std::string& document) const {
     for (const auto& row : named(document, true))
       for (const auto& dispute : disputes_of_.all(row.key))
-        if (dispute.state == wanted) return true;
+        if (dispute.state == DisputeState::open) return true;
     return false;
   }
 
@@ -207,7 +207,7 @@ class Cards::State {
       return with_code("unknown_document"_code,
                        CardRefused{subject + "there is no invoice " + gavel::quoted(assign.document)});
     const InvoiceFunds& invoice = linked.front();
-    if (row->document == invoice.document && has_money(row->state)) return CardNow{whole(*row)};
+    if (row->document == invoice.document && has_money(row->state)) return CardNow{whole(*row, context.level)};
     if (!row->document.empty())
       return with_code("payment_already_assigned"_code,
                        CardRefused{subject + "it already belongs to invoice " + row->document});
@@ -336,19 +336,20 @@ class Cards::State {
     PaymentRow row;
     WallTime time;
     bool safeguards = false;
+    bool follows_disputes = false;  ///< A later report can change the amount of a dispute, and clear its flags.
     std::vector<Entry> entries = {};
   };
 
   /// Stores the changed row before it calls `invoices_`, which may read or cancel payments.
   template <class Edit>
   CardPayment change(const Context& context, const PaymentRow& before, Events& events, const Edit& edit) {
-    Change one{before, context.time, has_safeguards(context)};
+    Change one{before, context.time, has_safeguards(context), has(context.level, Feature::received_money)};
     edit(one);
     if (one.row.state != CardState::pending) one.row.url.clear();
     if (one.safeguards && !broken(Mistake::hides_excess)) flag_excess_paid_back(one);
     payments_.update(before, one.row);
     for (const Entry& entry : one.entries) invoices_.book(context, entry, events);
-    CardPayment payment = whole(one.row);
+    CardPayment payment = whole(one.row, context.level);
     if (!payment.document.empty())
       invoices_.on_card_changed(context, payment, events);
     else if (!before.document.empty())
@@ -359,8 +360,13 @@ class Cards::State {
   void flag_excess_paid_back(Change& one) const {
     std::int64_t paid = 0;
     for (const Entry& entry : one.entries) paid += entry.amount;
-    if (paid >= 0) return;
+    const bool may_end = one.follows_disputes && paid > 0 && one.row.reason.starts_with("the buyer got back ");
+    if (paid >= 0 && !may_end) return;
     for (const InvoiceFunds& invoice : invoices_.linked_to(one.row.document)) paid += invoice.paid;
+    if (paid >= 0 && may_end) {
+      one.row.flags &= ~bit_of(Flag::unmatched);
+      one.row.reason.clear();
+    }
     if (paid >= 0) return;
     one.row.flags |= bit_of(Flag::unmatched);
     one.row.reason = "the buyer got back " + format(money_of(one.row, -paid)) + " more than they paid";
@@ -492,19 +498,21 @@ class Cards::State {
     // An inquiry that becomes a chargeback stays open, and changes only its reason.
     const bool has_new_reason = one.safeguards && before && status.state == DisputeState::open &&
                                 before->reason != plain_or_empty(status.reason);
-    if (before && before->state == status.state && !has_new_reason) return;
-    const DisputeRow now{one.row.key, status.key, before ? before->amount : status.amount, status.state,
-                         plain_or_empty(status.reason)};
-    before ? disputes_.update(*before, now) : disputes_.insert(now);
+    const std::int64_t amount = before && !one.follows_disputes ? before->amount : status.amount;
+    if (before && before->state == status.state && before->amount == amount && !has_new_reason) return;
+    const DisputeRow now{one.row.key, status.key, amount, status.state, plain_or_empty(status.reason)};
+    // An update cannot change the amount, which is a fixed column.
+    if (before) disputes_.remove(*before);
+    disputes_.insert(now);
     const auto is_open = [](const DisputeRow& row) { return row.state == DisputeState::open; };
     if (is_open(now)) one.row.flags |= bit_of(Flag::disputed);
     if (std::ranges::none_of(disputes_of_.all(one.row.key), is_open)) one.row.flags &= ~bit_of(Flag::disputed);
-    if (now.state == DisputeState::lost) {
-      one.row.flags |= bit_of(Flag::dispute_lost);
-      book(one, Entry::Kind::chargeback, -now.amount, now.key);
-    } else if (before && before->state == DisputeState::lost) {
-      book(one, Entry::Kind::chargeback_reversed, now.amount, now.key);
-    }
+    const auto is_lost = [](const DisputeRow& row) { return row.state == DisputeState::lost; };
+    const std::int64_t taken = (is_lost(now) ? now.amount : 0) - (before && is_lost(*before) ? before->amount : 0);
+    if (taken > 0) one.row.flags |= bit_of(Flag::dispute_lost);
+    if (taken != 0) book(one, taken > 0 ? Entry::Kind::chargeback : Entry::Kind::chargeback_reversed, -taken, now.key);
+    if (one.follows_disputes && std::ranges::none_of(disputes_of_.all(one.row.key), is_lost))
+      one.row.flags &= ~bit_of(Flag::dispute_lost);
   }
 
   PaymentRow add(const CardPayment& payment) {
@@ -587,8 +595,11 @@ class Cards::State {
             .note = row.note};
   }
 
-  CardPayment whole(const PaymentRow& row) const {
+  CardPayment whole(const PaymentRow& row, Level level = kLevel) const {
     CardPayment payment = bare(row);
+    // A dispute comes before a failed refund, because it may already have returned that money.
+    for (const Flag flag : {Flag::dispute_lost, Flag::disputed})
+      if ((row.flags & bit_of(flag)) != 0 && has(level, Feature::received_money)) payment.flag = flag;
     for (const auto& one : refunds_of_.all(row.key))
       payment.refunds.push_back({one.key, one.amount, one.state, one.reason});
     for (const auto& one : disputes_of_.all(row.key))
@@ -665,10 +676,7 @@ std::optional<CardPayment> Cards::under_way(const std::string& document) const {
 
 std::int64_t Cards::left_to_pay_back(const std::string& document) const { return state_->left_to_pay_back(document); }
 std::int64_t Cards::pending_refunds(const std::string& document) const { return state_->pending_refunds(document); }
-bool Cards::is_disputed(const std::string& document) const { return state_->has_dispute(document, DisputeState::open); }
-bool Cards::has_lost_dispute(const std::string& document) const {
-  return state_->has_dispute(document, DisputeState::lost);
-}
+bool Cards::is_disputed(const std::string& document) const { return state_->is_disputed(document); }
 
 std::uint64_t Cards::count() const { return state_->count(); }
 

@@ -95,8 +95,6 @@ class Cards {
   std::int64_t pending_refunds(const std::string& document) const;
   /// Whether a card payment of the invoice, or of a linked invoice, has an open dispute.
   bool is_disputed(const std::string& document) const;
-  /// The same for a dispute that the house has lost.
-  bool has_lost_dispute(const std::string& document) const;
 
   /// The sum of the hashes of all rows, for `count_digest`.
   std::uint64_t count() const;

@@ -66,6 +66,7 @@ class DocumentTable {
 
   std::vector<Payment> payments_of(DocumentId document) const;
   std::optional<Payment> payment(std::uint64_t id) const;
+  std::uint64_t last_payment() const { return last_payment_.value_or(std::uint64_t{0}); }
   /// Adds a payment whose ID is 0, and replaces any other. Returns its ID.
   std::uint64_t put(Payment payment);
 

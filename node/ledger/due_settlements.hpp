@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "common/ledger/lot_funds.hpp"
 #include "common/wire/ledger/payouts.hpp"
 #include "node/ledger/office.hpp"
 #include "node/ledger/shop_proceeds.hpp"
@@ -16,11 +17,13 @@ class DueSettlementList {
  public:
   DueSettlementList(SQLite::Database& database, const Store& store, const Office& office, const ProceedsBook& proceeds);
 
-  payouts::DueSettlements page(const payouts::AskDueSettlements& ask) const;
+  payouts::DueSettlements page(const payouts::AskDueSettlements& ask, const RunFacts& runs) const;
+  /// See payouts::AskPayoutChecks. The bank accounts are left empty.
+  Result<std::vector<payouts::PayoutCheck>> check(const std::vector<std::string>& numbers, const RunFacts& runs) const;
 
  private:
-  /// `books` keeps the last sale's books between calls.
-  void add_checks(payouts::DueSettlement& due, const Document& settlement, std::optional<Books>& books) const;
+  payouts::DueSettlement summary_of(const DocumentRow& row, const Statement& settlement) const;
+  void add_debts(payouts::DueSettlement& due) const;
 
   const Store& store_;
   const Office& office_;

@@ -6,15 +6,38 @@
 #include <vector>
 
 #include "common/ledger/books.hpp"
+#include "common/ledger/lot_funds.hpp"
 #include "common/ledger/pickup.hpp"
-#include "node/ledger/card_payments.hpp"
+#include "node/ledger/store.hpp"
 
 namespace gavel::ledger {
 
-std::string hold_on_lots(const Books& books, const cards::Cards& cards, const std::vector<PickupRow>& rows);
-std::string hold_on_payout(const Books& books, const cards::Cards& cards, const Document& settlement);
+std::string hold_on_lots(const Books& books, const Store& store, const std::vector<PickupRow>& rows);
+
+/// Checks any number of a sale's settlements, and reads the sale only once. It keeps a reference to the books.
+class PayoutHolds {
+ public:
+  /// With `only`, it can check only that consignor's settlements.
+  PayoutHolds(const Books& books, const Store& store, const std::optional<Party>& only = {});
+
+  std::string hold_on(const Statement& settlement);
+  const LotFunds& funds() const { return funds_; }
+  /// Some lot cannot be priced, so each check reads the whole sale again to find out whose it is.
+  bool is_slow() const { return !drafts_; }
+
+ private:
+  std::string hold_on_lot(const Line& settled);
+
+  const Books& books_;
+  const Store& store_;
+  LotFunds funds_;
+  Result<std::vector<Document>> drafts_;
+  std::map<std::string_view, const LotResult*> results_;
+  std::optional<std::set<DocumentId>> outdated_;  ///< The invoices. Few sales need them.
+};
+
 /// The sale's documents, without the settlements of lots whose payment is disputed, taken back or written off.
-std::vector<Statement> without_held_settlements(const std::vector<Statement>& statements, const cards::Cards& cards,
+std::vector<Statement> without_held_settlements(const std::vector<Statement>& statements, const Store& store,
                                                 Level level = kLevel);
 
 }  // namespace gavel::ledger

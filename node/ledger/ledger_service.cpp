@@ -47,6 +47,7 @@ LedgerService::LedgerService(SQLite::Database& database)
                  [this](const Context& context, const Document& settlement) { return hold_on(context, settlement); }),
       bank_lines_(database, sum_, store_, transfers_),
       payouts_(database, sum_, store_, transfers_, office_, proceeds_) {
+  store_.complete_books_with([this](Books& books) { office_.complete(books); });
   store_.listen_to_refunds([this](const Context& context, const std::string& document, Amount amount) {
     credits_.on_refund(context, document, amount);
   });
@@ -167,7 +168,7 @@ Reply LedgerService::execute(const Context& context, BytesView bytes) {
   if (const auto* run = command.get_if<RunSaleRequest>()) return sales_.on(context, *run);
   if (const auto* record = command.get_if<RecordPurchases>()) return shop_.on(context, *record, office_.settings());
   if (const auto* check = command.get_if<CheckUnpaid>()) {
-    std::string what = first_obligation(store_, *check);
+    std::string what = first_obligation(store_, *check, context.level);
     if (what.empty()) what = office_.first_obligation(*check);
     if (what.empty()) what = payouts_.first_obligation(*check);
     return Unpaid{what.empty() ? proceeds_.first_obligation(*check) : std::move(what)};
@@ -207,11 +208,13 @@ Reply LedgerService::record_payment(const Context& context, const RecordPayment&
 }
 
 std::string LedgerService::hold_on(const Context& context, const Document& settlement) const {
-  if (settlement.sale.empty()) return proceeds_.hold_on_payout(settlement);
+  if (settlement.sale.empty()) return proceeds_.hold_on_payout(settlement, context.level);
   auto books = store_.books_of(settlement.sale, context.level);
   if (!books) return {};
   office_.complete(*books);
-  return hold_on_payout(*books, store_.cards(), settlement);
+  const auto own =
+      std::ranges::find(books->statements, settlement.id, [](const Statement& one) { return one.document.id; });
+  return PayoutHolds(*books, store_, settlement.party).hold_on(*own);
 }
 
 Reply LedgerService::write_off(const Context& context, const WriteOff& command) {

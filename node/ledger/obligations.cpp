@@ -23,10 +23,14 @@ std::string open_document(const DocumentTable& documents, const std::string& acc
   return {};
 }
 
-std::string document_to_issue(const Store& store, const std::string& id, const CheckUnpaid& check) {
+bool is_checked_person(const PartyKey& key, const CheckUnpaid& check) {
+  return std::ranges::count(check.people, key.person) > 0 || key == PartyKey::of_account(check.account);
+}
+
+/// In an archived sale, only the lots count for which the house has, or still expects, the buyer's money.
+std::string document_to_issue(const Store& store, const std::string& id, const CheckUnpaid& check, bool is_archived) {
   const auto is_person = [&check](const Party& party, bool by_name) {
-    if (party.key.is_set())
-      return std::ranges::count(check.people, party.key.person) > 0 || party.key == PartyKey::of_account(check.account);
+    if (party.key.is_set()) return is_checked_person(party.key, check);
     if (party.person != 0) return std::ranges::count(check.people, party.person) > 0;
     return by_name && !check.account.empty() && is_same_party(party, {0, check.account});
   };
@@ -58,6 +62,13 @@ std::string document_to_issue(const Store& store, const std::string& id, const C
              !is_same_party(found->second.statement->document.party, party);
     };
     const auto named = [&](std::string what) { return what.append(lot.result.lot).append(" in sale ").append(id); };
+    if (is_archived) {
+      const auto billed = invoiced.find({LineKind::lot, lot.result.lot, 0});
+      if (billed == invoiced.end() || !sells(lot) || !lacks(settled, lot.result.consignor)) continue;
+      if (const ReceivedMoney money = received_money(*billed->second.statement); money.amount > 0 || money.open > 0)
+        return named("the settlement of lot ") + ", which is archived and must be reopened first";
+      continue;
+    }
     if (buys(lot) && lacks(invoiced, lot.result.buyer)) return named("the invoice for lot ");
     if (sells(lot) && lacks(settled, lot.result.consignor)) return named("the settlement of lot ");
   }
@@ -66,11 +77,17 @@ std::string document_to_issue(const Store& store, const std::string& id, const C
 
 }  // namespace
 
-std::string first_obligation(const Store& store, const CheckUnpaid& check) {
+std::string first_obligation(const Store& store, const CheckUnpaid& check, Level level) {
   for (const std::uint64_t person : check.people.empty() ? std::vector<std::uint64_t>{0} : check.people)
     if (auto what = open_document(store.documents(), check.account, person); !what.empty()) return what;
   for (const SaleState& sale : store.results().open_sales())
-    if (auto what = document_to_issue(store, sale.terms.sale, check); !what.empty()) return what;
+    if (auto what = document_to_issue(store, sale.terms.sale, check, false); !what.empty()) return what;
+  if (!has(level, Feature::received_money)) return {};
+  const ResolveKey resolve = store.parties().resolver();
+  const auto is_person = [&](const PartyKey& key) { return is_checked_person(resolve(key), check); };
+  for (const std::string& id : store.results().closed_sales())
+    if (std::ranges::any_of(store.results().sellers_of(id), is_person))
+      if (auto what = document_to_issue(store, id, check, true); !what.empty()) return what;
   return {};
 }
 

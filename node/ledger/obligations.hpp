@@ -9,6 +9,6 @@
 namespace gavel::ledger {
 
 /// Such as "the payment of invoice winter-0004". Empty if there is none.
-std::string first_obligation(const Store& store, const CheckUnpaid& check);
+std::string first_obligation(const Store& store, const CheckUnpaid& check, Level level);
 
 }  // namespace gavel::ledger

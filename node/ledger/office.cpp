@@ -16,7 +16,6 @@
 #include "common/ledger/sellerless_lots.hpp"
 #include "common/ledger/standing_lines.hpp"
 #include "common/ledger/standing_terms.hpp"
-#include "common/ledger/write_offs.hpp"
 #include "common/sale/charges.hpp"
 #include "common/sale/terms.hpp"
 #include "node/ledger/buyer_account.hpp"
@@ -384,22 +383,21 @@ OfficeReply Office::on(const Context& context, const CorrectDocument& correct) {
 OfficeReply Office::on(const Context& context, const MarkLots& mark) {
   auto books = store_.books_of(mark.sale, context.level);
   const std::vector<PickupRow> rows =
-      books ? pickup_list(books->statements, tables_->all<Delivery>("delivery", mark.sale)) : std::vector<PickupRow>();
+      books ? pickup_list(books->statements, tables_->all<Delivery>("delivery", mark.sale), {}, context.level)
+            : std::vector<PickupRow>();
   const auto selected = lots_to_mark(rows, mark.lots, mark.paddle, mark.state, mark.allow_unpaid);
   if (!selected) return refusal(selected.error());
   if (auto valid = check_delivery({.lot = selected->front().lot, .note = mark.note}); !valid)
     return refusal(valid.error());
-  std::set<std::string> invoices;
   for (const PickupRow& row : *selected)
-    if (mark.state != Handover::waiting && !mark.allow_unpaid && invoices.insert(row.invoice).second &&
-        is_bad_debt(store_.find(row.invoice).value()))
+    if (mark.state != Handover::waiting && !mark.allow_unpaid && !row.is_paid)
       return with_code(
           "not_paid"_code,
           OfficeRefused{"lot " + row.lot + " is on invoice " + row.invoice +
                         ", which was written off and not paid. Cancel its sale, or release it with --unpaid"});
   if (books && has(context.level, Feature::ledger_corrections) && mark.state != Handover::waiting && !mark.force) {
     complete(*books);
-    if (auto why = hold_on_lots(*books, store_.cards(), *selected); !why.empty())
+    if (auto why = hold_on_lots(*books, store_, *selected); !why.empty())
       return with_code("lot_held"_code, OfficeRefused{std::move(why)});
   }
   OfficeDone done;

@@ -1,5 +1,7 @@
 #include "node/ledger/payout_runs.hpp"
 
+#include <charconv>
+#include <chrono>
 #include <map>
 #include <set>
 
@@ -7,6 +9,7 @@
 #include "common/text/sepa.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
+#include "node/ledger/disputes.hpp"
 #include "node/ledger/due_settlements.hpp"
 #include "node/ledger/holds.hpp"
 #include "node/ledger/payout_plan.hpp"
@@ -16,6 +19,25 @@ namespace gavel::ledger {
 
 using payouts::PayoutRun;
 using payouts::RunState;
+
+namespace {
+
+/// A time on the run's day, but neither before its creation nor after `now`. A state machine knows no time zones, so
+/// this uses 10:00 UTC, which is on the same day from Hawaii to New Zealand.
+WallTime time_of_payment(const PayoutRun& run, WallTime now) {
+  const auto part = [&run](std::size_t from, std::size_t to) {
+    unsigned number = 0;
+    std::from_chars(run.day.data() + from, run.day.data() + to, number);
+    return number;
+  };
+  const std::chrono::year_month_day date{std::chrono::year(static_cast<int>(part(0, 4))),
+                                         std::chrono::month(part(5, 7)), std::chrono::day(part(8, 10))};
+  if (!date.ok()) return now;
+  const WallTime morning = WallTime{} + (std::chrono::sys_days(date).time_since_epoch() + std::chrono::hours(10));
+  return std::min(std::max(morning, run.created), now);
+}
+
+}  // namespace
 
 class PayoutBook::Runs {
  public:
@@ -28,6 +50,7 @@ class PayoutBook::Runs {
         house_(database, sum),
         checks_(database, sum),
         headers_(database, sum),
+        details_(database, sum),
         payouts_(database, sum, "CREATE INDEX IF NOT EXISTS payouts_by_person ON payouts (person);"),
         newest_(database, "WHERE ?1 = 0 OR run < ?1 ORDER BY run DESC LIMIT ?2"),
         of_run_(database, "WHERE run = ? ORDER BY number"),
@@ -35,13 +58,13 @@ class PayoutBook::Runs {
                    "WHERE person IN (SELECT ?1 UNION SELECT id FROM merged_people WHERE person = ?1) "
                    "ORDER BY run DESC, number") {}
 
-  Result<payouts::HouseAccountNow> on(const Context& /*context*/, const payouts::SetHouseAccount& set) {
+  Result<payouts::HouseAccountNow> on(const Context& context, const payouts::SetHouseAccount& set) {
     const payouts::HouseAccount& next = set.house;
     if (house() != set.seen && house() != next)
       return fail("edit_conflict"_code,
                   "another user has just changed the house's bank account. Check it, and try again");
     if (next != payouts::HouseAccount{}) {
-      if (!is_valid_iban(next.iban))
+      if (!is_valid_iban(next.iban, context.level))
         return fail("house_account_invalid"_code, "the IBAN is missing or invalid. Look for a typing error");
       if (!is_user_text(next.account_holder, 1, 140))
         return fail("house_account_invalid"_code, "enter the account holder as one line of at most 140 bytes");
@@ -50,6 +73,20 @@ class PayoutBook::Runs {
     }
     put_row(house_, house_.find(1), HouseRow{1, {wire::encode(next)}});
     return payouts::HouseAccountNow{next};
+  }
+
+  Result<payouts::PayerAddressNow> on(const Context& /*context*/, const payouts::SetPayerAddress& set) {
+    const payouts::PayerAddress& next = set.address;
+    if (next != payouts::PayerAddress{}) {
+      if (!is_user_text(next.street, 1, 70) || !is_user_text(next.postcode, 0, 16) || !is_user_text(next.town, 1, 35))
+        return fail(
+            "house_account_invalid"_code,
+            "invalid address: enter a street of at most 70 bytes and a town of at most 35. A postcode can have 16");
+      if (next.country.size() != 2 || std::ranges::any_of(next.country, [](char c) { return c < 'A' || c > 'Z'; }))
+        return fail("house_account_invalid"_code, "invalid country: expected two capitals, such as DE");
+    }
+    put_row(details_, details_.find(0), DetailRow{0, 0, {wire::encode(next)}});
+    return payouts::PayerAddressNow{next};
   }
 
   Result<PayoutRun> on(const Context& context, const payouts::CreatePayoutRun& create) {
@@ -74,14 +111,20 @@ class PayoutBook::Runs {
       for (const payouts::PayoutPart& part : payout.parts) store_.reservations().reserve(settlement_of(part).id, id);
     }
     headers_.insert({id, {wire::encode(run)}});
+    if (has(context.level, Feature::checked_payouts))
+      details_.insert({id, store_.documents().last_payment(), {wire::encode(address_of(0))}});
     return find(id);
   }
 
-  /// The bank has paid what the file said, so no balance or hold is checked.
+  /// The bank has paid what the file said, so no balance or hold is checked. It can also have paid a cancelled run.
   Result<PayoutRun> on(const Context& context, const payouts::ConfirmPayoutRun& confirm) {
-    auto run = find_in_state(confirm.run, RunState::open, "confirm");
+    const bool is_current = has(context.level, Feature::checked_payouts);
+    auto run = find(confirm.run);
+    if (!run || run->state != RunState::cancelled || !is_current)
+      run = find_in_state(confirm.run, RunState::open, "confirm");
     if (!run) return run;
-    const auto time = booking_time({.number = run->reference, .issued = run->created}, confirm.date, context.time);
+    const WallTime date = is_current && confirm.date == WallTime{} ? time_of_payment(*run, context.time) : confirm.date;
+    const auto time = booking_time({.number = run->reference, .issued = run->created}, date, context.time);
     if (!time) return tl::unexpected(time.error());
     // A date stands for noon in the user's time zone, which can differ from the sale's.
     if (*time + std::chrono::days(1) <= run->created)
@@ -129,7 +172,31 @@ class PayoutBook::Runs {
   Result<payouts::HouseAccountNow> on(const payouts::AskHouseAccount& /*ask*/) const {
     return payouts::HouseAccountNow{house()};
   }
-  Result<payouts::DueSettlements> on(const payouts::AskDueSettlements& ask) const { return due_.page(ask); }
+  Result<payouts::DueSettlements> on(const payouts::AskDueSettlements& ask) const {
+    return due_.page(ask, facts_for(0));
+  }
+
+  Result<payouts::PayerAddressNow> on(const payouts::AskPayerAddress& ask) const {
+    return payouts::PayerAddressNow{address_of(ask.run)};
+  }
+
+  Result<payouts::PayoutChecks> on(const payouts::AskPayoutChecks& ask) const {
+    auto checks = due_.check(ask.settlements, facts_for(ask.run));
+    if (!checks) return tl::unexpected(checks.error());
+    for (payouts::PayoutCheck& check : *checks) add_paid_accounts(check);
+    return payouts::PayoutChecks{*std::move(checks)};
+  }
+
+  Result<payouts::DisputedInvoices> on(const payouts::AskDisputedInvoices& ask) const {
+    const DocumentTable& documents = store_.documents();
+    payouts::DisputedInvoices found;
+    for (const DocumentRow& row :
+         ask.invoice.empty() ? documents.rows_of(ask.sale) : documents.select({.number = ask.invoice}))
+      if (const Amount amount = disputed_amount(store_, row.id, payment::DisputeState::open, kLevel); amount > 0)
+        found.invoices.push_back({row.id, amount});
+    return found;
+  }
+
   Result<PayoutRun> on(const payouts::AskPayoutRun& ask) const { return find(ask.run); }
 
   Result<payouts::PayoutRuns> on(const payouts::AskPayoutRuns& ask) const {
@@ -158,7 +225,9 @@ class PayoutBook::Runs {
     }
   }
 
-  std::uint64_t count() const { return house_.count() + checks_.count() + headers_.count() + payouts_.count(); }
+  std::uint64_t count() const {
+    return house_.count() + checks_.count() + headers_.count() + details_.count() + payouts_.count();
+  }
 
  private:
   static constexpr std::size_t kRunsPerPage = 200;
@@ -187,6 +256,16 @@ class PayoutBook::Runs {
     shop::Blob record = {};  ///< The run without its transfers.
     GAVEL_FIELDS(run, record);
   };
+  /// Runs from before feature level 6 have none.
+  struct DetailRow {
+    static constexpr std::string_view kTable = "payout_run_details";
+    static constexpr std::size_t kKeys = 1;
+    static constexpr std::size_t kFixed = 1;
+    std::uint64_t run = 0;           ///< 0: the address for new runs.
+    std::uint64_t last_payment = 0;  ///< At the run's creation. Times cannot order payments, because staff choose them.
+    shop::Blob address = {};
+    GAVEL_FIELDS(run, last_payment, address);
+  };
   struct PayoutRow {
     static constexpr std::string_view kTable = "payouts";
     static constexpr std::size_t kKeys = 2;
@@ -210,6 +289,40 @@ class PayoutBook::Runs {
     return store_.documents().row(part.settlement).value_or(DocumentRow{});
   }
 
+  payouts::PayerAddress address_of(std::uint64_t run) const {
+    const auto row = details_.find(run);
+    return row ? decoded<payouts::PayerAddress>(row->address) : payouts::PayerAddress();
+  }
+
+  RunFacts facts_for(std::uint64_t run) const {
+    RunFacts facts;
+    facts.in_open_run = [this, amounts = std::map<std::string, Amount>()](const Document& settlement) mutable {
+      if (!amounts.contains(settlement.number))
+        for (const PayoutRow& row : of_run_.all(store_.reservations().run_of(settlement.id)))
+          for (const payouts::PayoutPart& part : decoded<payouts::Payout>(row.record).parts)
+            amounts[part.settlement] = part.amount;
+      return amounts[settlement.number];
+    };
+    if (const auto stored = headers_.find(run))
+      facts.is_since_run = [details = details_.find(run),
+                            created = decoded<PayoutRun>(stored->record).created](const Payment& row) {
+        return details ? row.id > details->last_payment : row.time > created;
+      };
+    return facts;
+  }
+
+  void add_paid_accounts(payouts::PayoutCheck& check) const {
+    for (const PayoutRow& row : of_person_.all(check.settlement.person)) {
+      if (row.transfer == 0) continue;
+      const payouts::Payout payout = payout_in(row);
+      if (!payout.returned) {
+        check.last_paid = payout.bank_account;
+        return;
+      }
+      if (check.returned.number.empty()) check.returned = payout.bank_account;
+    }
+  }
+
   /// A dispute can arrive after the client has read what is due. This reads each sale once.
   Result<void> check_not_held(const Context& context, const payouts::CreatePayoutRun& create) const {
     std::map<std::string, std::set<DocumentId>> payable;
@@ -219,10 +332,11 @@ class PayoutBook::Runs {
         const auto [ids, is_new] = payable.try_emplace(row.sale);
         if (is_new && !row.sale.empty())
           for (const Statement& one :
-               without_held_settlements(store_.documents().of_sale(row.sale), store_.cards(), context.level))
+               without_held_settlements(store_.documents().of_sale(row.sale), store_, context.level))
             ids->second.insert(one.document.id);
-        if (row.sale.empty() ? !proceeds_.hold_on_payout(store_.documents().statement(row).document).empty()
-                             : !ids->second.contains(row.id))
+        if (row.sale.empty()
+                ? !proceeds_.hold_on_payout(store_.documents().statement(row).document, context.level).empty()
+                : !ids->second.contains(row.id))
           return fail("payout_held"_code,
                       "cannot create the run, because " + row.number + " is on hold. Review what is due again");
       }
@@ -272,6 +386,7 @@ class PayoutBook::Runs {
   shop::Table<HouseRow> house_;
   shop::Table<CheckRow> checks_;
   shop::Table<HeaderRow> headers_;
+  shop::Table<DetailRow> details_;
   shop::Table<PayoutRow> payouts_;
   shop::Selection<HeaderRow> newest_;
   shop::Selection<PayoutRow> of_run_;

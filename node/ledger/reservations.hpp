@@ -12,6 +12,8 @@ class Reservations {
 
   void reserve(DocumentId settlement, std::uint64_t run) { rows_.insert_if_new({settlement, run}); }
   void release(std::uint64_t run);
+  /// The open run that pays exactly this settlement, or 0.
+  std::uint64_t run_of(DocumentId settlement) const { return rows_.find(settlement).value_or(Row{}).run; }
   /// A reservation covers all of the consignor's settlements in that sale, because a correction moves the same proceeds
   /// to a new settlement.
   Result<void> check_unreserved(const Document& document) const;

@@ -15,6 +15,7 @@ Results::Results(SQLite::Database& database, shop::RowSum& sum)
       confirmed_(database, sum),
       all_sales_(database, "ORDER BY sale"),
       pages_of_(database, "WHERE sale = ? ORDER BY page"),
+      page_before_(database, "WHERE sale = ? AND page < ? ORDER BY page DESC LIMIT 1"),
       pieces_of_(database, "WHERE sale = ? ORDER BY start"),
       last_piece_(database, "WHERE sale = ? ORDER BY start DESC LIMIT 1") {}
 
@@ -29,6 +30,14 @@ std::vector<SaleState> Results::open_sales() const {
     if (auto state = decoded<SaleState>(row.state); !state.closed) open.push_back(std::move(state));
   });
   return open;
+}
+
+std::vector<std::string> Results::closed_sales() const {
+  std::vector<std::string> closed;
+  all_sales_.each([&closed](const SaleRow& row) {
+    if (decoded<SaleState>(row.state).closed) closed.push_back(row.sale);
+  });
+  return closed;
 }
 
 void Results::put(const SaleState& state) {
@@ -57,6 +66,17 @@ sale::Roster Results::roster_of(const std::string& id) const {
   if (const auto state = sale(id); state && !state->epoch.empty())
     for (SaleParty& party : all) confirmed_.recall(id, party);
   return sale::Roster(std::move(all));
+}
+
+std::vector<PartyKey> Results::sellers_of(const std::string& id) const {
+  std::vector<PartyKey> sellers;
+  for (auto row = page_before_.first(id, std::uint32_t{UINT32_MAX}); row; row = page_before_.first(id, row->page)) {
+    const auto page = decoded<ResultsPage>(row->lots);
+    for (const SaleParty& party : page.parties)
+      if (party.paddle == 0) sellers.push_back(party.key);
+    if (!page.lots.empty()) break;
+  }
+  return sellers;
 }
 
 Reply Results::on(const OfferResults& offer) {

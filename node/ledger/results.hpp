@@ -44,10 +44,13 @@ class Results {
 
   std::optional<SaleState> sale(const std::string& id) const;
   std::vector<SaleState> open_sales() const;
+  std::vector<std::string> closed_sales() const;
   void put(const SaleState& state);
   std::vector<PassedLot> lots_of(const std::string& id) const;
   /// Empty until the sale has passed its results at feature level 4.
   sale::Roster roster_of(const std::string& id) const;
+  /// Reads only the last pages, which have the parties. The sale's results must be complete.
+  std::vector<PartyKey> sellers_of(const std::string& id) const;
   const ConfirmedNames& confirmed_names() const { return confirmed_; }
   ConfirmedNames& confirmed_names() { return confirmed_; }
 
@@ -95,6 +98,7 @@ class Results {
   ConfirmedNames confirmed_;
   shop::Selection<SaleRow> all_sales_;
   shop::Selection<PageRow> pages_of_;
+  shop::Selection<PageRow> page_before_;
   shop::Selection<PieceRow> pieces_of_;
   shop::Selection<PieceRow> last_piece_;
 };

@@ -13,6 +13,7 @@
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/people/person.hpp"
+#include "node/ledger/disputes.hpp"
 #include "node/ledger/holds.hpp"
 #include "node/ledger/recipients.hpp"
 #include "node/services/records.hpp"
@@ -119,6 +120,8 @@ Reply SaleRequests::issue(const Context& context, const RunSaleRequest& run, std
   const KnownParties known(store_.parties(), run.parties);
   Books books = books_of(id, context.level);
   known.fill_in(books);
+  if (has(context.level, Feature::received_money) && wire::claimed_kind(run.command) == sale::IssueSettlements::kKind)
+    books.disputes = open_disputes(store_, books.statements, context.level);
   auto documents = due(books);
   if (!documents) return with_code(documents.error().refusal, Finished{documents.error().message});
 
@@ -168,7 +171,7 @@ Reply SaleRequests::settle(const Context& context, const RunSaleRequest& run, co
   if (!command.net || outcome == nullptr || !outcome->refusal.empty()) return reply;
   std::vector<Statement> statements = store_.documents().of_sale(run.stamp.sale);
   if (has(context.level, Feature::ledger_corrections))
-    statements = without_held_settlements(statements, store_.cards(), context.level);
+    statements = without_held_settlements(statements, store_, context.level);
   std::erase_if(statements,
                 [this](const Statement& one) { return !store_.reservations().check_unreserved(one.document); });
   for (const Payment& payment : nettings_due(statements, options.only, context.time)) store_.add_payment(payment);

@@ -10,10 +10,10 @@
 #include "common/ledger/lines.hpp"
 #include "common/ledger/shop_documents.hpp"
 #include "common/ledger/totals.hpp"
-#include "common/ledger/write_offs.hpp"
 #include "common/sale/mistakes.hpp"
 #include "common/sale/parties.hpp"
 #include "common/wire/family.hpp"
+#include "node/ledger/disputes.hpp"
 #include "node/ledger/recipients.hpp"
 #include "node/ledger/stored.hpp"
 
@@ -348,7 +348,7 @@ Bytes ProceedsBook::query(BytesView question) const {
   return wire::encode_as<consigned::Answer>(page);
 }
 
-std::string ProceedsBook::hold_on_payout(const Document& settlement) const {
+std::string ProceedsBook::hold_on_payout(const Document& settlement, Level level) const {
   SaleBooks cache;
   for (const Row& row : of_settlement_.all(settlement.id)) {
     const LotResult lot = current(row, cache).goods.lot;
@@ -360,10 +360,12 @@ std::string ProceedsBook::hold_on_payout(const Document& settlement) const {
   }
   for (const Row& row : of_settlement_.all(settlement.id)) {
     const std::string invoice = store_.documents().row(row.invoice).value().number;
-    if (is_contested(invoice))
+    const std::vector<Statement> sold{store_.find(invoice).value()};
+    const ReceivedMoney money = received_money(sold.front(), open_disputes(store_, sold, level), level);
+    if (money.open > 0 || money.is_disputed)
       return "cannot pay out " + settlement.number + ": the payment of invoice " + invoice +
              " is disputed or was taken back. Wait for the outcome, credit that invoice, or use --force";
-    if (is_bad_debt(store_.find(invoice).value()))
+    if (money.is_bad_debt)
       return "cannot pay out " + settlement.number + ": invoice " + invoice +
              " was written off and not paid. Credit that invoice, or use --force";
   }

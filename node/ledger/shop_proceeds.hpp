@@ -39,7 +39,7 @@ class ProceedsBook {
   Bytes query(BytesView question) const;
 
   /// Why this settlement should not be paid out now. Empty if it can be.
-  std::string hold_on_payout(const Document& settlement) const;
+  std::string hold_on_payout(const Document& settlement, Level level) const;
   void offset_settlements(const Context& context);
   /// The first proceeds that still need a settlement with this person. Empty if there are none.
   std::string first_obligation(const CheckUnpaid& check) const;

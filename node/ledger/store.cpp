@@ -174,6 +174,24 @@ void Store::reverse_write_off(const Context& context, const std::string& number)
     if (const auto reversal = write_off_reversal(*statement, context.time)) documents_.put(*reversal);
 }
 
+/// The drafts for which the money of a corrected document may have to wait.
+std::vector<Document> Store::replacements_due(const Context& context, const std::string& sale,
+                                              const std::vector<Statement>& statements) const {
+  std::set<DocumentKind> kinds;
+  for (const Statement& one : statements)
+    if (one.credited != 0 && ledger::balance_of(one) < 0) kinds.insert(one.document.kind);
+  if (kinds.empty() || results_.sale(sale).value_or(SaleState()).closed) return {};
+  auto books = books_of(sale, context.level);
+  if (!books) return {};
+  complete_(*books);
+  std::vector<Document> drafts;
+  for (const DocumentKind kind : kinds)
+    if (auto due = kind == DocumentKind::invoice ? invoices_due(*books, 0, context.time)
+                                                 : settlements_due(*books, {}, context.time))
+      for (Document& draft : *due) drafts.push_back(std::move(draft));
+  return drafts;
+}
+
 void Store::offset(const Context& context, const std::string& sale) {
   // An excess that is on its way back to a card counts as refunded.
   const auto read = [&] {
@@ -189,7 +207,10 @@ void Store::offset(const Context& context, const std::string& sale) {
     return all;
   };
   std::vector<Statement> statements = read();
-  for (const Payment& payment : offsets_due(statements, context.time)) add_payment(payment);
+  std::vector<Payment> offsets = offsets_due(statements, context.time);
+  if (!offsets.empty() && has(context.level, Feature::received_money))
+    offsets = offsets_following_lines(statements, replacements_due(context, sale, statements), context.time);
+  for (const Payment& payment : offsets) add_payment(payment);
   if (!has(context.level, Feature::ledger_corrections) || netting_reversals_due(statements, context.time).empty())
     return;
   statements = read();

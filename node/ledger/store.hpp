@@ -54,6 +54,9 @@ class Store final : private cards::Invoices {
   /// `listener` is called after each refund that the payment service reports, and may issue a credit note.
   using RefundListener = std::function<void(const Context&, const std::string& document, Amount)>;
   void listen_to_refunds(RefundListener listener) { on_refund_ = std::move(listener); }
+  /// offset() needs complete books to know which cancelled lines will be issued again.
+  void complete_books_with(std::function<void(Books&)> complete) { complete_ = std::move(complete); }
+
   /// A page of documents from the rows of a search.
   Documents page_of(const std::vector<DocumentRow>& rows) const;
 
@@ -83,8 +86,11 @@ class Store final : private cards::Invoices {
   bool is_withheld_from(const std::string& document, const std::string& account) const override;
   void on_card_changed(const Context& context, const cards::CardPayment& payment, Events& events) override;
   void cancel_card_payment(DocumentId document);
+  std::vector<Document> replacements_due(const Context& context, const std::string& sale,
+                                         const std::vector<Statement>& statements) const;
 
   RefundListener on_refund_;
+  std::function<void(Books&)> complete_;
   Numbering numbering_;
   DocumentTable documents_;
   BalanceGuard balance_guard_;

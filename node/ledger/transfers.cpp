@@ -69,9 +69,24 @@ Amount repaid_on_later_settlements(const Store& store, const Statement& settleme
   return repaid;
 }
 
+/// Whether the house owed this refund, because credit notes had left the invoice overpaid.
+bool refunds_credit(const Store& store, const Statement& invoice, const Payment& refund) {
+  if (invoice.credited == 0) return false;
+  // A typed date stands for exactly noon, so a credit note of the same day can be up to 12 hours later.
+  const WallTime latest = refund.time + std::chrono::hours(refund.time.micros % 900'000'000 == 0 ? 12 : 0);
+  Statement then{invoice.document, 0, invoice.payments};
+  std::erase_if(then.payments, [&refund](const Payment& one) { return one.id > refund.id; });
+  for (const DocumentRow& row : store.documents().rows_of(invoice.document.sale, invoice.document.paddle)) {
+    if (row.id <= invoice.document.id || row.account != invoice.document.party.account) continue;
+    const Document note = store.documents().statement(row).document;
+    if (note.corrects == invoice.document.id && note.issued <= latest) then.credited -= total_of(note);
+  }
+  return then.credited > 0 && balance_of(then) <= 0;
+}
+
 /// Whether staff have undone this payment with a refund. An invoice's cheque can still bounce after a real refund, so
 /// there the refund must mirror the payment.
-bool is_undone_by_refund(const Store& store, const Statement& statement, const Payment& payment) {
+bool is_undone_by_refund(const Store& store, const Statement& statement, const Payment& payment, Level level) {
   Amount kept = is_for_consignor(statement.document.kind) ? -repaid_on_later_settlements(store, statement) : 0;
   bool is_mirrored = false;
   for (const Payment& one : statement.payments) {
@@ -79,7 +94,8 @@ bool is_undone_by_refund(const Store& store, const Statement& statement, const P
     kept += one.amount;
     is_mirrored =
         is_mirrored || (one.id > payment.id && one.amount == -payment.amount && one.method == payment.method &&
-                        (one.reference.empty() || one.reference == payment.reference));
+                        (one.reference.empty() || one.reference == payment.reference) &&
+                        !(has(level, Feature::received_money) && refunds_credit(store, statement, one)));
   }
   return payment.amount > 0 && kept < payment.amount && (is_mirrored || is_for_consignor(statement.document.kind));
 }
@@ -228,7 +244,7 @@ Result<TransferBooked> Transfers::reverse(const Context& context, TransferId tra
   for (const Payment& row : rows_of(transfer)) {
     const Statement statement = statement_of(row.document);
     if (!is_recorded_by_staff(row.method) || is_refunded_as_reversal(statement, row)) continue;
-    if (is_undone_by_refund(store_, statement, row))
+    if (is_undone_by_refund(store_, statement, row, context.level))
       return fail("already_reversed"_code,
                   "cannot reverse the payment: a refund on " + statement.document.number +
                       " or its replacement has already returned it. Reverse that refund first");

@@ -47,12 +47,17 @@ class BankAccounts final : public Part {
   }
 
   /// The remaining record keeps its own account. If it has none, it gets the duplicate's, which is a change to report.
+  /// Keeping one of two different accounts is such a change too, so payout runs ask staff to check it.
   void on_merge(const Context& context, PersonId duplicate, PersonId into) override {
-    const BankAccount inherited = account_of(duplicate).bank_account;
-    if (inherited == BankAccount{}) return;
+    BankAccount kept = account_of(duplicate).bank_account;
+    if (kept == BankAccount{}) return;
     remove(duplicate);
-    if (rows_.find(into)) return;
-    rows_.insert({into, inherited.holder, inherited.number, inherited.bank, context.time});
+    if (const BankAccount own = account_of(into).bank_account; own != BankAccount{}) {
+      if (!has(context.level, Feature::checked_payouts) || is_same_account(own, kept)) return;
+      kept = own;
+      remove(into);
+    }
+    rows_.insert({into, kept.holder, kept.number, kept.bank, context.time});
     report_change(context, records_.find(into).value_or(Person{}));
   }
 
@@ -72,13 +77,18 @@ class BankAccounts final : public Part {
     return email.empty() || queue_.add_for_address(context.time, person.id, email, mail::kBankAccountChanged);
   }
 
+  static BankAccount as_stored(BankAccount account, Level level) {
+    if (has(level, Feature::checked_payouts)) account.number = with_plain_spaces(account.number);
+    return account;
+  }
+
   void remove(PersonId person) {
     if (const auto row = rows_.find(person)) rows_.remove(*row);
   }
 
   Reply on(const Context& context, const FillBankAccount& fill) {
     const BankAccount stored = account_of(records_.find(fill.person).value_or(Person{}).id).bank_account;
-    if (stored != BankAccount{} && stored != fill.bank_account)
+    if (stored != BankAccount{} && stored != as_stored(fill.bank_account, context.level))
       return with_code("edit_conflict"_code,
                        Refused{Refusal::conflict, "person " + std::to_string(fill.person) +
                                                       " already has a bank account, which an import never replaces. "
@@ -89,8 +99,8 @@ class BankAccounts final : public Part {
   Reply on(const Context& context, const SetBankAccount& set) {
     const auto person = records_.find(set.person);
     if (!person || person->state == State::deleted) return unknown_person();
-    const BankAccount& account = set.bank_account;
-    if (auto refused = check_bank_account(account)) return *std::move(refused);
+    const BankAccount account = as_stored(set.bank_account, context.level);
+    if (auto refused = check_bank_account(account, context.level)) return *std::move(refused);
     // After a merge, the ID leads to another record.
     if (set.seen && (person->id != set.person || *set.seen != account_of(person->id).bank_account))
       return with_code("edit_conflict"_code, Refused{Refusal::conflict, kEditConflict});

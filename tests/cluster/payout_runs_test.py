@@ -41,8 +41,8 @@ class PayoutTest(SaleTest):
         self.data(f"sale bill {sale}")
         self.data(f"ledger settle {sale}")
 
-    def bank_file(self, run: int) -> bytes:
-        return (self.directory / str(self.data(f"ledger payouts export {run}")["file"])).read_bytes()
+    def bank_file(self, run: int, options: str = "") -> bytes:
+        return (self.directory / str(self.data(f"ledger payouts export {run} {options}")["file"])).read_bytes()
 
     def transfers(self, run: int) -> dict[str, Decimal]:
         found = ElementTree.fromstring(self.bank_file(run))
@@ -106,7 +106,8 @@ class PayoutRuns(PayoutTest):
             self.assertIn("reserved for payout run 1", self.typed("ledger " + line, REJECTED))
         self.typed(f"ledger payouts create --only {reissued}", NOT_FOUND)
         self.typed("person merge 1 4 --yes")
-        self.assertEqual(self.bank_file(1), sent)
+        self.assertIn("bank account has since changed", self.typed("ledger payouts export 1", REJECTED))
+        self.assertEqual(self.bank_file(1, "--force"), sent)
         self.assertIn("has since changed", self.typed("ledger payouts show 1"))
 
         self.typed("ledger payouts return 1 1", REJECTED)
@@ -147,8 +148,79 @@ class PayoutRuns(PayoutTest):
         self.typed("ledger collected june 1 --note Signed")
         self.assertNotIn("has since changed", self.typed("ledger payouts show 2"))
         self.typed("lot cancel june/1 --reason Returned")
-        self.assertIn("has since changed", self.typed("ledger payouts export 2"))
+        self.assertIn("has since changed", self.typed("ledger payouts export 2", REJECTED))
         self.assertEqual([(row["lot"], row["note"]) for row in self.data("ledger pickup june --all")], [("1 (returned)", "Signed")])
+
+    def test_checked_export(self) -> None:
+        """a bounced payment, a corrected seller and a cancelled run that the bank paid each stop an export"""
+        self.typed(HOUSE)
+        self.add_people(2, 1)
+        self.hold_sale("may", [(1, 3, 1000)])
+        self.typed("ledger payouts create --new-accounts --unpaid")
+        self.assertIn("lot 1: invoice may-0001 is unpaid", self.typed("ledger payouts export 1"))
+        self.assertIn("may already have the file", self.typed("ledger payouts cancel 1"))
+        for line in ("sale paid may-0001 --by cheque", "ledger payouts create --new-accounts", "ledger reverse may-0001"):
+            self.typed(line)
+        self.assertIn("taken back", self.typed("ledger payouts export 2 --to stopped.csv", REJECTED))
+        self.assertFalse((self.directory / "stopped.csv").exists())
+        self.typed("sale paid may-0001 --by bank")
+        self.assertEqual(self.transfers(2), {iban(1): 900})
+
+        self.typed("lot correct may/1 --seller person:2 --reason Typo")
+        self.assertIn("may-S0001 is out of date", self.typed("ledger payouts export 2", REJECTED))
+        self.typed("ledger settle may")
+        self.assertIn("paid before", self.typed("ledger payouts create --new-accounts --unpaid", REJECTED))
+        for line in ("cancel 2", "create --new-accounts", "export 3", "confirm 2"):
+            self.typed("ledger payouts " + line)
+        self.assertIn("already paid out with settlement may-S0001", self.typed("ledger payouts export 3", REJECTED))
+        self.typed("ledger payout may-S0001 --by bank --refund")
+        self.assertEqual(self.transfers(3), {iban(2): 900})
+
+    def test_unpaid_lots(self) -> None:
+        """every way to pay a consignor names the lots without money, and --paid-only names those that it skips"""
+        self.add_people(1, 1)
+        self.hold_sale("may", [(1, 2, 1000), (2, 1, 100)])
+        unpaid = "lot 1: invoice may-0001 is unpaid"
+        self.typed("ledger credit may-S0001 --reason Address")
+        for options in ("--paid-only --preview", "--paid-only"):
+            self.assertIn("left out " + unpaid, self.typed("ledger settle may " + options))
+        for options in ("--preview", "", "--net --consignor 1"):
+            self.assertIn("warning: " + unpaid, self.typed("ledger settle may " + options))
+        self.assertIn(unpaid, self.typed("ledger payout may-S0004 1 --by cash"))
+        self.hold_sale("june", [(2, 1, 100)])
+        self.assertIn(unpaid, self.typed("ledger offset june-0001 --yes"))
+        self.typed("ledger credit may-0001 --amount 1000 --reason Forgery")
+        self.assertEqual({row["settlement"]: row["lot_warnings"] for row in self.data("ledger payouts due --sale may")},
+                         {"may-S0002": [], "may-S0004": [{"risk": "uncovered", "document": "may-0001", "lots": ["1"]}]})
+        self.assertIn("does not cover", self.typed("ledger payout may-S0004 --by bank --deduct"))
+        self.hold_sale("winter", [(1, 2, 100)])
+        self.typed("ledger write-off winter-0001 100 --reason Insolvent")
+        self.assertEqual([row["buyer_paid"] for row in self.exported("settlements")], ["no"])
+
+    def test_accounts(self) -> None:
+        """staff learn of a company's account, two merged accounts, and what a SEPA file needs outside the EEA"""
+        british = "GB29NWBK60161331926819"
+        self.typed(HOUSE)
+        self.add_people(1, 1)
+        for sale in ("may", "june"):
+            self.hold_sale(sale, [(1, 2, 100)])
+        for line in ("create --only may-S0001", "confirm 1"):
+            self.typed("ledger payouts " + line)
+        company = self.write("company.csv", "name,company,iban", [f"Eva Roe,Art Ltd,{british}"])
+        self.assertIn("the company is used as the account holder", self.typed("person import --yes " + company))
+        self.assertIn(f"keeps {british} and deletes {iban(1)}", self.typed("person merge 1 3 --yes"))
+        wait_until("the ledger follows the merge", lambda: self.data("ledger payouts due")[0]["person"] == 3, 30, interval=0.2)
+        create = "ledger payouts create --new-accounts --unpaid"
+        self.assertIn("not the account last paid, no payer address", self.typed(create, REJECTED))
+        self.typed("ledger payouts address --street 'Kai 12' --town Köln --country Germany", REJECTED)
+        self.typed("ledger payouts address --street 'Kai 12' --town Köln --country de")
+        self.typed(create)
+        self.typed("ledger payouts address --clear")
+        self.assertRegex(self.bank_file(2).decode(), r"(?s)<StrtNm>Kai 12</StrtNm><TwnNm>Koeln</TwnNm><Ctry>DE<.*<Nm>Art Ltd<")
+        self.typed("ledger house --iban TR330006100519786457841326")
+        self.assertIn("your own bank account", self.typed("ledger payouts export 2", REJECTED))
+        self.typed("ledger payouts cancel 2")
+        self.assertIn("not a valid SEPA account", self.typed("ledger payouts create --only june-S0001"))
 
     def test_restore(self) -> None:
         """a run in pounds has a CSV file, a restore needs a check of the bank statement, and a deletion erases the account"""

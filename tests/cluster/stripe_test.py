@@ -172,6 +172,8 @@ class Adapter(unittest.TestCase):
             self.stripe.do("dispute", self.paid(case), status=status, case=case)
             self.until([(1250, state)], self.update, case)
             self.assertEqual(self.refund(case, 1250, case), refund)
+        self.stripe.do("dispute", self.paid("reinstated"), status="lost", later=[{"amount": 250}])
+        self.until([(1000, "lost")], self.update, "reinstated")
 
     def test_restored_journal(self) -> None:
         """with an old copy of its journal, the service finds its checkouts, refunds and disputes again"""

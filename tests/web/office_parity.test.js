@@ -34,7 +34,7 @@ const sentByTasks = {
   '/api/ledger/summary': ['ledger::AskChangedSales'],
   '/api/ledger/bank/import': ['ledger::BookBankLines', 'ledger::AskBankLines', 'ledger::AskTransfers'],
   '/api/ledger/default-terms': ['ledger::AskDefaultTerms'],
-  '/api/ledger/due-payouts': ['payouts::AskDueSettlements'],
+  '/api/ledger/due-payouts': ['payouts::AskDueSettlements', 'payouts::AskPayoutChecks'],
   '/api/ledger/payout-runs': ['payouts::CreatePayoutRun'],
   '/api/ledger/house-account': ['payouts::SetHouseAccount'],
   '/api/ledger/shop/settle': ['consigned::SettleShop'],

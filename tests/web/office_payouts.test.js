@@ -21,7 +21,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
 
   /** @returns {Promise<void>} */
   async function chooseSue() {
-    await press(page, 'Select all');
+    await page.getByLabel('may-S0001').check();
     await page.getByLabel('Deduct debt: Sue').check();
     await shows(page, 'p', 'Transfers: 1, total: €250.00');
   }
@@ -30,9 +30,14 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await follow(page, 'Payout runs');
     await fillIn(page, 'Add your IBAN', { 'Account holder': 'Moor GmbH', IBAN: 'DE89 3704 0044 0532 0130 00' });
     await shows(page, 'button', 'Edit your bank account');
+    await fillIn(page, 'Your address for SEPA', { 'Street and number': 'Kai 12', City: 'Hamburg', 'Country code, such as DE': 'de' });
     await shows(page, 'tr', /Sue.*Unpaid lots.*Bank account changed/);
     await shows(page, 'tr', /Tom.*No bank account/);
+    await press(page, 'Select all without warnings');
+    await press(page, 'Accept new bank accounts');
     await shows(page, 'p', 'Transfers: 0');
+    await press(page, 'Accept unpaid lots');
+    await shows(page, 'p', 'Transfers: 1');
     await chooseSue();
     await look(page, 'office-payouts');
   });
@@ -40,6 +45,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await claim('a run never pays a bank account that its creator did not see', async () => {
     await house.gavel('person bank 1 --holder Σοφία --number GR1601101250000000012300695');
     await press(page, 'Create a payout run');
+    await shows(page, 'dialog', 'Lot 1: Invoice may-0001 is unpaid.');
     await press(page, 'Create');
     await shows(page, 'dialog', 'the bank account has changed');
     await press(page, 'Cancel');
@@ -61,11 +67,34 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, 'tr', /may-S0001.*Returned by the bank.*€250\.00/);
   });
 
-  await claim('a cancelled run has no file', async () => {
-    await press(page, 'Select all');
+  await claim('a download stops if a payment has bounced since the page was drawn', async () => {
+    await house.gavel('sale paid may-0001 --by cheque');
+    await house.gavel('person bank 1 --holder Sue --number DE02120300000000202051');
+    await page.reload();
+    await press(page, 'Accept new bank accounts');
     await fillIn(page, 'Create a payout run');
+    await shows(page, 'p', 'Upload the file');
+    await house.gavel('ledger reverse may-0001');
+    assert.equal((await page.request.get(`${url}/api/ledger/payout-runs/2/file?format=xml`)).status(), 409);
+    await page.getByRole('link', { name: 'SEPA file' }).click();
+    await shows(page, 'dialog', 'A payment of invoice may-0001 was taken back.');
+    await look(page, 'office-payout-stopped');
+    const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download anyway')]);
+    assert.match(String(readFileSync(await download.path())), /<TwnNm>Hamburg<.*>250\.00</s);
+  });
+
+  await claim('a cancelled run has no file, but can be booked', async () => {
     await fillIn(page, 'Cancel the run');
     await shows(page, 'dd', 'Cancelled');
     assert.equal(await page.locator('a[download]').count(), 0);
+    await fillIn(page, 'The bank paid it anyway');
+    await shows(page, 'dd', 'Paid out');
+  });
+
+  await claim('a payout over HTTP is on hold as soon as its price is corrected', async () => {
+    const data = { results: [{ lot: '2', paddle: 2, price: 15000 }], reason: 'Typo', replace: true };
+    assert.equal((await page.request.post(`${url}/api/sales/may/results`, { data })).status(), 200);
+    const payout = await page.request.post(`${url}/api/ledger/payments`, { data: { document: 'may-S0002', method: 'bank' } });
+    assert.equal((await payout.json()).code, 'payout_held');
   });
 });

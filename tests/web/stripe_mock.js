@@ -179,7 +179,7 @@ const actions = {
     const caseType = args.case ?? 'chargeback';
     const isTaken = ['chargeback', 'resolution'].includes(caseType) && args.status !== 'won';
     emit(`charge.dispute.${known ? 'closed' : 'created'}`, Object.assign(dispute, {
-      status: args.status, is_charge_refundable: !isTaken, balance_transactions: isTaken ? [{ amount: -intent.amount }] : [],
+      status: args.status, is_charge_refundable: !isTaken, balance_transactions: isTaken ? [{ amount: -intent.amount }, ...args.later ?? []] : [],
       payment_method_details: { type: 'card', card: { case_type: caseType } } }));
   },
   /** Sends every event so far, the newest first, and then again under another ID. Returns the statuses. */

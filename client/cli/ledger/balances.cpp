@@ -36,11 +36,7 @@ std::string describe_offsets(const std::vector<ledger::TransferPart>& parts, Cur
   return joined(words);
 }
 
-/// Only a settlement's latest results show whether it is on hold.
-ledger::TransferBooked book_offsets(Context& context, const ledger::OffsetBalances& command,
-                                    const OpenDocuments& open) {
-  for (const ledger::OpenDocument& one : open)
-    if (is_for_consignor(one.kind) && one.owed < 0) pass_latest_results(context, one.sale);
+ledger::TransferBooked book_offsets(Context& context, const ledger::OffsetBalances& command) {
   return need(context.cluster().call(command, {Remedy::see_document, command.document}));
 }
 
@@ -97,8 +93,12 @@ void offset_customer_balances(Context& context, const TypedWords& typed) {
               "there is nothing to offset " + own.number +
                   " against: that needs a debt and a credit in one currency. See gavel ledger balance " + own.number);
   const std::string what = "offset " + own.number + " against " + describe_offsets(parts, own.currency);
+  for (const ledger::OpenDocument& one : open)
+    if (is_for_consignor(one.kind) && one.owed < 0 &&
+        (one.number == own.number || std::ranges::count(parts, one.number, &ledger::TransferPart::document) > 0))
+      check_before_payout(context, one.number, one.sale);
   confirm(context, what + "?");
-  print_booked_documents(context, book_offsets(context, {own.number, parts}, open), what);
+  print_booked_documents(context, book_offsets(context, {own.number, parts}), what);
 }
 
 /// Staff, and the cashier's desk of version 1.2.0, may have recorded one cheque separately on each invoice.
@@ -190,7 +190,7 @@ bool offer_deduction(Context& context, const TypedWords& typed, const ledger::St
   const std::string rest = format({-own.owed - ledger::sum_of(parts), own.currency});
   if (!is_asked && !agrees(context, "this consignor owes " + debts + "; deduct it, and pay out " + rest + "?"))
     return false;
-  book_offsets(context, {own.number, parts}, open);
+  book_offsets(context, {own.number, parts});
   std::cerr << "gavel: deducted " << debts << ", so the payout is " << rest << '\n';
   return true;
 }

@@ -10,6 +10,8 @@
 #include "client/remote/people_queries.hpp"
 #include "client/sheet/text_file.hpp"
 #include "client/staff/billing.hpp"
+#include "client/staff/payout_checks.hpp"
+#include "common/ledger/lot_funds.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/people/person.hpp"
 
@@ -59,9 +61,11 @@ WallTime typed_date(const TypedWords& typed, const ledger::Document& document) {
   return *noon;
 }
 
-void pass_latest_results(Context& context, const std::string& sale) {
-  if (sale.empty()) return;
-  if (auto remote = RemoteSale::open(context.cluster(), sale)) std::ignore = remote->call(sale::PassResults{});
+void check_before_payout(Context& context, const std::string& settlement, const std::string& sale, bool force) {
+  if (!force) need(staff::pass_results(context.cluster(), {sale}));
+  for (const payouts::PayoutCheck& check : need(staff::check_settlements(context.cluster(), {settlement})))
+    for (const ledger::LotWarning& one : check.warnings)
+      std::cerr << "gavel: warning: " << settlement << ", " << harmless(ledger::describe_warning(one)) << '\n';
 }
 
 SaleCommand& takes_payment(SaleCommand& command, const char* about_refund) {
@@ -89,7 +93,9 @@ std::optional<ledger::Statement> record_typed_payment(Context& context, const Ty
                                       is_payout && typed.has("--force")};
   check_for_repeat(context, typed, wire::encode_as<ledger::Command>(payment),
                    payment.amount == 0 || !payment.reference.empty());
-  if (is_payout && !payment.force) pass_latest_results(context, document.sale);
+  if (payment.refund && !read_disputes(context.cluster(), {}, document.number).value_or(ledger::Disputes()).empty())
+    std::cerr << "gavel: warning: a card payment of " << document.number
+              << " is disputed. If you refund it and lose the dispute, the buyer gets the money twice\n";
   need(context.cluster().call(payment, {Remedy::see_document, document.number}));
   mention_other_balances(context, document);
   auto now = find_statement(context.cluster(), document.number);

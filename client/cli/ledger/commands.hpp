@@ -33,8 +33,8 @@ ledger::Party consignor_named(Context& context, OpenedSale& opened, const std::s
 
 /// Noon of the day in --date, in the document's time zone. 0 if the option was not given.
 WallTime typed_date(const TypedWords& typed, const ledger::Document& document);
-/// Waits until the ledger has the sale's latest results. An archived or unreachable sale has none to pass on.
-void pass_latest_results(Context& context, const std::string& sale);
+/// Warns of the settlement's unpaid lots. Unless `force` is set, it first waits for the sale's latest results.
+void check_before_payout(Context& context, const std::string& settlement, const std::string& sale, bool force = false);
 
 /// Declares AMOUNT, --by, --reference, --date, --refund and --idempotency-key.
 SaleCommand& takes_payment(SaleCommand& command, const char* about_refund);

@@ -10,6 +10,8 @@
 #include "client/office/books/payout_files.hpp"
 #include "client/remote/pages.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/ledger/lot_funds.hpp"
+#include "common/text/sepa.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::cli {
@@ -20,21 +22,38 @@ std::string payout_warnings(const staff::DuePayout& due) {
   if (!due.settlement.hold.empty()) warnings.emplace_back("held");
   if (due.bank_account.number.empty()) warnings.emplace_back("no bank account");
   if (due.settlement.unpaid) warnings.emplace_back("unpaid lots");
+  if (due.paid_before) warnings.emplace_back("paid before");
   if (due.new_account) warnings.emplace_back("new bank account");
+  if (due.other_account) warnings.emplace_back("not the account last paid");
+  if (due.invalid_iban) warnings.emplace_back("invalid IBAN");
+  if (due.needs_address) warnings.emplace_back("no payer address");
   if (due.bounced) warnings.emplace_back("payout returned");
   if (due.needs_csv) warnings.emplace_back("no SEPA account");
   return joined(warnings);
 }
 
+void print_payout_reasons(const staff::DuePayout& due) {
+  if (!due.settlement.hold.empty()) std::cerr << "gavel: " << harmless(due.settlement.hold) << '\n';
+  for (const ledger::LotWarning& one : due.warnings)
+    std::cerr << "gavel: " << due.settlement.number << ", " << harmless(ledger::describe_warning(one)) << '\n';
+}
+
+void print_run_findings(const staff::RunFindings& findings) {
+  for (const staff::RunFinding& one : findings)
+    std::cerr << "gavel: " << (one.stops ? "" : "warning: ") << harmless(one.message) << '\n';
+}
+
 /// What is due, and which of it the options select.
 class PayoutSelection {
  public:
-  PayoutSelection(Context& context, const TypedWords& typed)
-      : typed_(typed), due_(need(staff::due_payouts(context.cluster(), step_line()))) {
-    if (typed.has("--sale")) {
-      const std::string id = need(RemoteSale::open(context.cluster(), typed["--sale"])).id();
-      std::erase_if(due_, [&id](const staff::DuePayout& one) { return one.settlement.sale != id; });
-    }
+  PayoutSelection(Context& context, const TypedWords& typed, bool creates_run) : typed_(typed) {
+    staff::DueScope scope;
+    if (typed.has("--sale")) scope.sale = need(RemoteSale::open(context.cluster(), typed["--sale"])).id();
+    if (creates_run)
+      for (const std::string& number : sheet::split_at(typed["--only"] + ',' + typed["--include"], ", "))
+        scope.chosen.insert(number);
+    for (const std::string& number : sheet::split_at(typed["--exclude"], ", ")) scope.chosen.erase(number);
+    due_ = need(staff::due_payouts(context.cluster(), scope, step_line()));
     if (typed.has("--currency")) {
       const Currency wanted = typed_right("--currency", Currency::parse(typed["--currency"]));
       std::erase_if(due_, [wanted](const staff::DuePayout& one) { return one.settlement.balance.currency != wanted; });
@@ -56,8 +75,7 @@ class PayoutSelection {
   bool selects(const staff::DuePayout& one) const {
     if (excludes(one)) return false;
     if (names("--only", one) || names("--include", one)) return true;
-    return one.payable && !one.bounced && (!one.new_account || typed_.has("--new-accounts")) &&
-           (!one.settlement.unpaid || typed_.has("--unpaid")) && (!one.needs_csv || typed_.has("--csv"));
+    return staff::is_acceptable(one, {typed_.has("--new-accounts"), typed_.has("--unpaid"), typed_.has("--csv")});
   }
 
  private:
@@ -70,7 +88,7 @@ class PayoutSelection {
 };
 
 void print_due_payouts(Context& context, const TypedWords& typed) {
-  const PayoutSelection selection(context, typed);
+  const PayoutSelection selection(context, typed, false);
   Section section = sale_section("due", "settlement name account amount debt selected warnings",
                                  "nothing is due outside the open runs. Issue settlements with gavel ledger settle");
   for (const staff::DuePayout& one : selection.due()) {
@@ -88,7 +106,10 @@ void print_due_payouts(Context& context, const TypedWords& typed) {
                                .text("warnings", payout_warnings(one))
                                .text("hold", settlement.hold)
                                .row);
-    if (!settlement.hold.empty()) std::cerr << "gavel: " << harmless(settlement.hold) << '\n';
+    Row& lots = section.rows.back()["lot_warnings"] = Row::array();
+    for (const ledger::LotWarning& warning : one.warnings)
+      lots.push_back({{"risk", words_for(warning.risk)}, {"document", warning.document}, {"lots", warning.lots}});
+    print_payout_reasons(one);
   }
   context.output().list(section);
   if (!section.rows.empty()) warn_of_lost_payouts(context);
@@ -107,18 +128,19 @@ void print_payout_transfers(Context& context, std::vector<Row> rows) {
 }
 
 void start_payout_run(Context& context, const TypedWords& typed) {
-  const PayoutSelection selection(context, typed);
+  const PayoutSelection selection(context, typed, true);
   staff::NewPayoutRun request{{}, typed["--date"], typed.has("--csv")};
   for (const staff::DuePayout& one : selection.due()) {
     const payouts::DueSettlement& settlement = one.settlement;
+    if (selection.excludes(one)) continue;
+    print_payout_reasons(one);
     if (!selection.selects(one)) {
-      if (!selection.excludes(one))
-        std::cerr << "gavel: left out " << settlement.number << ": " << payout_warnings(one) << '\n';
+      std::cerr << "gavel: left out " << settlement.number << ": " << payout_warnings(one) << '\n';
       continue;
     }
     request.chosen.push_back({settlement.number, settlement.balance.minor, one.bank_account.holder,
                               one.bank_account.number, one.bank_account.bank, settlement.unpaid,
-                              typed.has("--deduct") ? settlement.debt : 0});
+                              typed.has("--deduct") ? settlement.debt : 0, one.paid_before});
     if (settlement.debt > 0 && !typed.has("--deduct"))
       std::cerr << "gavel: the consignor of " << settlement.number << " owes "
                 << format({settlement.debt, settlement.balance.currency})
@@ -135,6 +157,7 @@ void start_payout_run(Context& context, const TypedWords& typed) {
   for (const staff::ChosenPayout& chosen : request.chosen)
     if (!paid.contains(chosen.settlement))
       std::cerr << "gavel: all of " << chosen.settlement << " was set against a debt\n";
+  print_run_findings(staff::check_payout_file(context.cluster(), run).value_or(staff::RunFindings()));
   print_payout_run(context, run, "\nWrite its bank file with: gavel ledger payouts export " + std::to_string(run.run));
 }
 
@@ -151,9 +174,6 @@ void list_payout_runs(Context& context, const TypedWords& /*typed*/) {
 payouts::PayoutRun typed_payout_run(Context& context, const TypedWords& typed) {
   payouts::PayoutRun run = need(staff::find_payout_run(context.cluster(), typed.number("RUN")));
   if (run.state == payouts::RunState::open) warn_of_lost_payouts(context);
-  for (const std::uint32_t transfer : need(staff::outdated_transfers(context.cluster(), run)))
-    std::cerr << "gavel: the bank account or a settlement of transfer " << transfer
-              << " has since changed. If you have not sent the file, cancel the run\n";
   return run;
 }
 
@@ -164,7 +184,9 @@ WallTime typed_payout_date(Context& context, const TypedWords& typed, const payo
 }
 
 void show_payout_run(Context& context, const TypedWords& typed) {
-  print_payout_transfers(context, office::payout_transfer_rows(typed_payout_run(context, typed)));
+  const payouts::PayoutRun run = typed_payout_run(context, typed);
+  print_run_findings(need(staff::check_payout_run(context.cluster(), run, false)));
+  print_payout_transfers(context, office::payout_transfer_rows(run));
 }
 
 void export_payout_run(Context& context, const TypedWords& typed) {
@@ -172,7 +194,10 @@ void export_payout_run(Context& context, const TypedWords& typed) {
   const std::string file = typed.has("--to") ? typed["--to"] : run.reference + (run.sepa ? ".xml" : ".csv");
   if (!file.ends_with(".xml") && !file.ends_with(".csv"))
     fail_with(Exit::usage, "--to: end the name with .xml or .csv");
-  save_file(file, need(staff::payout_file(run, file.substr(file.size() - 3))));
+  staff::RunFindings findings;
+  auto bytes = staff::payout_file(context.cluster(), run, file.substr(file.size() - 3), typed.has("--force"), findings);
+  print_run_findings(findings);
+  save_file(file, need(std::move(bytes)));
   Row row = office::payout_run_row(run);
   row["file"] = file;
   context.output().record(
@@ -184,14 +209,44 @@ void export_payout_run(Context& context, const TypedWords& typed) {
 
 void confirm_payout_run(Context& context, const TypedWords& typed) {
   const payouts::PayoutRun run = typed_payout_run(context, typed);
+  staff::RunFindings findings = need(staff::check_payout_run(context.cluster(), run, false));
+  std::erase_if(findings, [](const staff::RunFinding& one) { return !one.stops; });
+  print_run_findings(findings);
   print_payout_run(
       context,
       need(context.cluster().call(payouts::ConfirmPayoutRun{run.run, typed_payout_date(context, typed, run)})));
+  if (run.state == payouts::RunState::cancelled)
+    std::cerr << "gavel: this run had been cancelled. If another run pays the same settlements, cancel that one and "
+                 "stop its file at your bank\n";
 }
 
 void cancel_payout_run(Context& context, const TypedWords& typed) {
-  print_payout_run(context,
-                   need(context.cluster().call(payouts::CancelPayoutRun{typed_payout_run(context, typed).run})));
+  const auto run = need(context.cluster().call(payouts::CancelPayoutRun{typed_payout_run(context, typed).run}));
+  print_payout_run(context, run);
+  std::cerr << "gavel: warning: your bank may already have the file. Make sure that it will not pay it before you "
+               "create another run. If it does pay, run gavel ledger payouts confirm "
+            << run.run << '\n';
+}
+
+void edit_payer_address(Context& context, const TypedWords& typed) {
+  need(context.cluster().require_level(payouts::kChecksLevel));
+  const payouts::PayerAddress before = need(staff::payer_address(context.cluster()));
+  payouts::PayerAddress address = typed.has("--clear") ? payouts::PayerAddress() : before;
+  if (typed.has("--street")) address.street = typed["--street"];
+  if (typed.has("--postcode")) address.postcode = typed["--postcode"];
+  if (typed.has("--town")) address.town = typed["--town"];
+  if (typed.has("--country")) address.country = compact_bank_code(typed["--country"]);
+  if (address != before) need(context.cluster().call(payouts::SetPayerAddress{address}));
+  context.output().record(SaleRow()
+                              .text("street", address.street)
+                              .text("postcode", address.postcode)
+                              .text("town", address.town)
+                              .text("country", address.country)
+                              .row,
+                          address.country.empty() ? "new SEPA files have no address"
+                                                  : "new SEPA files have the address " +
+                                                        harmless(address.street + ", " + address.postcode + ' ' +
+                                                                 address.town + ", " + address.country));
 }
 
 void return_payout(Context& context, const TypedWords& typed) {
@@ -215,7 +270,7 @@ SaleCommand& takes_payout_selection(SaleCommand& command) {
       .takes("--only NUMBERS", "Select only these settlements, despite their warnings. Separate them with commas")
       .takes("--include NUMBERS", "Also select these settlements, despite their warnings")
       .takes("--exclude NUMBERS", "Leave out these settlements")
-      .flag("--new-accounts", "Accept bank accounts that were entered or changed in the last 7 days")
+      .flag("--new-accounts", "Accept bank accounts that are under 7 days old, or differ from the one last paid")
       .flag("--unpaid", "Accept settlements of lots that the buyer has not paid for")
       .flag("--csv", "Pay euros with a CSV file, which needs no IBANs");
 }
@@ -248,16 +303,25 @@ void add_ledger_payout_runs(args::Command& ledger, Context& context) {
   const SaleCommand checked(group, context, mark_payouts_checked, "mark-checked",
                             "Confirm after a restore that every payout on your bank statement is recorded",
                             "ledger payouts mark-checked");
+  SaleCommand(group, context, edit_payer_address, "address",
+              "Show or set your address, which SEPA needs outside the EEA",
+              "ledger payouts address --street \"Kai 12\" --postcode 20457 --town Hamburg --country DE")
+      .takes("--street TEXT", "The street and number")
+      .takes("--postcode TEXT", "The postcode")
+      .takes("--town TEXT", "The town")
+      .takes("--country CODE", "The country, such as DE")
+      .flag("--clear", "Remove the address");
   const auto of_run = [&](SaleCommand::Run run, const char* name, const char* about, const char* examples) {
     return SaleCommand(group, context, run, name, about, examples).needs("RUN", "The run's number, such as 1");
   };
   of_run(show_payout_run, "show", "List a run's transfers", "ledger payouts show 1");
   of_run(export_payout_run, "export", "Write a run's bank file: SEPA (pain.001.001.09) or CSV",
          "ledger payouts export 1\nledger payouts export 1 --to payouts.csv")
-      .takes("--to FILE", "Write to this .xml or .csv file (default: named after the run's reference)");
-  of_run(confirm_payout_run, "confirm", "Book a run's transfers after the bank has paid them",
+      .takes("--to FILE", "Write to this .xml or .csv file (default: named after the run's reference)")
+      .flag("--force", "Write the file despite a hold, a changed account or balance, or a payment taken back");
+  of_run(confirm_payout_run, "confirm", "Book a run's transfers after the bank has paid them, even if you cancelled it",
          "ledger payouts confirm 1")
-      .takes("--date DATE", "The day on which the money left, such as 2027-01-31 (default: today)");
+      .takes("--date DATE", "The day on which the money left (default: the run's day, or today if that is earlier)");
   of_run(cancel_payout_run, "cancel", "Cancel a run that the bank has not paid", "ledger payouts cancel 1");
   of_run(return_payout, "return", "Reverse one transfer that the bank returned", "ledger payouts return 1 7")
       .needs("TRANSFER", "The transfer's number in gavel ledger payouts show")

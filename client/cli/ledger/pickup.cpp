@@ -4,6 +4,7 @@
 #include "client/cli/ledger/commands.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/office/books/ledger_rows.hpp"
+#include "client/staff/payout_checks.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -42,7 +43,8 @@ void mark_lots(Context& context, const TypedWords& typed) {
                               typed["--note"],
                               typed.has("--unpaid"),
                               typed.has("--force")};
-  if (!mark.force && !typed.has("--undo")) pass_latest_results(context, mark.sale);
+  // A buyer is waiting, so a sale that does not respond stops no release.
+  if (!mark.force && !typed.has("--undo")) std::ignore = staff::pass_results(context.cluster(), {mark.sale});
   const auto marked = need(context.cluster().call(mark)).lots;
   print_pickups(context, mark.sale, "",
                 [&](const ledger::PickupRow& row) { return std::ranges::count(marked, row.lot) > 0; });

@@ -12,6 +12,7 @@
 #include "client/staff/billing.hpp"
 #include "client/staff/lot_owners.hpp"
 #include "client/staff/shop_settlements.hpp"
+#include "common/ledger/lot_funds.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::cli {
@@ -72,13 +73,18 @@ void settle_sale(Context& context, const TypedWords& typed) {
   staff::SettleRequest request{
       {}, typed.has("--paid-only"), typed.has("--net"), typed.has("--preview"), typed.has("--reissue")};
   if (typed.has("--consignor")) request.consignor = consignor_named(context, opened, typed["--consignor"]).account;
-  const auto [statements, netted] = need(staff::settle_sale(context.cluster(), opened.sale, request, step_line()));
+  const auto [statements, netted, warnings, left_out] =
+      need(staff::settle_sale(context.cluster(), opened.sale, request, step_line()));
   // The shop's settlements belong to no sale.
   for (const std::string& id : {opened.id(), std::string()})
     if (!request.preview && std::ranges::any_of(statements, [&id](const auto& one) { return one.document.sale == id; }))
       store_issued_files(context, id);
   for (const auto& [invoice, amount] : netted)
     std::cerr << "gavel: netted " << opened.money(amount) << " against invoice " << harmless(invoice) << '\n';
+  for (const ledger::LotWarning& one : warnings)
+    std::cerr << "gavel: warning: " << harmless(ledger::describe_warning(one)) << '\n';
+  for (const ledger::LotWarning& one : left_out)
+    std::cerr << "gavel: left out " << harmless(ledger::describe_warning(one)) << '\n';
   print_settlements(context, statements,
                     std::string("A lot is settled only after gavel sale bill has invoiced it") +
                         (request.paid_only ? ", and its buyer has paid" : ""));
@@ -96,6 +102,8 @@ void record_payout(Context& context, const TypedWords& typed) {
   const ledger::Document& document = before.document;
   if (!is_for_consignor(document.kind))
     fail_with(Exit::rejected, document.number + " is not a settlement. Record a buyer's payment with gavel sale paid");
+  if (!typed.has("--refund") && ledger::balance_of(before) > 0)
+    check_before_payout(context, document.number, document.sale, typed.has("--force"));
   std::optional<ledger::Statement> now;
   if (offer_deduction(context, typed, before)) now = need(find_statement(context.cluster(), document.number));
   if (!now || ledger::balance_of(*now) > 0) now = record_typed_payment(context, typed, document, false);
@@ -117,7 +125,7 @@ void add_ledger_settlements(args::Command& ledger, Context& context) {
       .takes("SALE", "The sale ID, such as winter. Its lots that the shop has sold are settled too")
       .flag("--shop", "Settle only what the shop has sold")
       .takes("--consignor NAME", "Settle only with this seller, given by name or by the person's ID")
-      .flag("--paid-only", "Leave out lots whose buyer has not paid in full")
+      .flag("--paid-only", "Leave out lots whose buyer has not paid in full, and list them")
       .flag("--net", "Pay the consignors' own open invoices in this sale out of their settlements")
       .flag("--reissue", "Apply today's commissions and tax table, and replace issued settlements that differ")
       .flag("--preview", "Show the settlements without issuing them");

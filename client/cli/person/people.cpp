@@ -1,5 +1,6 @@
 // person add, set, show, list, duplicates, merge, link, unlink, approve, requirements, export, delete.
 #include <algorithm>
+#include <iostream>
 
 #include "client/cli/person/person_commands.hpp"
 #include "client/cli/sale/rows.hpp"
@@ -10,6 +11,7 @@
 #include "client/remote/account_queries.hpp"
 #include "client/remote/people_queries.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/text/bank_details.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/ledger/person_ref.hpp"
 
@@ -137,6 +139,22 @@ void list_duplicates(Context& context, const TypedWords& /*typed*/) {
   context.output().list(section);
 }
 
+void warn_of_two_bank_accounts(Context& context, people::PersonId duplicate, people::PersonId into) {
+  if (need(context.cluster().level()) < people::AskBankAccount::kSince) return;
+  const auto account_of = [&context](people::PersonId person) {
+    const auto stored = context.cluster().call(people::AskBankAccount{person});
+    // The merge itself reports a missing role or record.
+    if (!stored && stored.error().kind != ErrorKind::unavailable) return people::BankAccount();
+    return need(stored).bank_account;
+  };
+  const people::BankAccount lost = account_of(duplicate);
+  const people::BankAccount kept = account_of(into);
+  if (lost.number.empty() || kept.number.empty() || people::is_same_account(lost, kept)) return;
+  std::cerr << "gavel: warning: the records have different bank accounts. The merge keeps " << harmless(kept.number)
+            << " and deletes " << harmless(lost.number)
+            << ". Ask the consignor which is right, and set it with gavel person bank " << into << '\n';
+}
+
 void merge_people(Context& context, const TypedWords& typed) {
   const people::Person duplicate = typed_person(context, typed, "DUPLICATE");
   const people::Person into = typed_person(context, typed, "INTO");
@@ -145,6 +163,7 @@ void merge_people(Context& context, const TypedWords& typed) {
                             "these records are already merged into " + describe_person(into));
     return update_paddles(context, into);
   }
+  warn_of_two_bank_accounts(context, duplicate.id, into.id);
   confirm(context, "merge " + describe_person(duplicate) + " into " + describe_person(into) + " permanently?");
   update_paddles(context, change_person(context, people::MergePeople{duplicate.id, into.id},
                                         "merged person " + std::to_string(duplicate.id) + " into {}"));

@@ -320,6 +320,7 @@ export interface components {
             bank: string;
             unpaid: boolean;
             debt: number;
+            paid_before: boolean;
         };
         ColumnMapping: {
             column: number;
@@ -389,6 +390,13 @@ export interface components {
             state: "open" | "won" | "lost";
             reason: string;
         };
+        DisputedInvoice: {
+            id: number;
+            amount: number;
+        };
+        DisputedInvoices: {
+            invoices: components["schemas"]["DisputedInvoice"][];
+        };
         Document: {
             id: number;
             number: string;
@@ -430,6 +438,8 @@ export interface components {
         };
         DocumentsIssued: {
             issued: boolean;
+            warnings: components["schemas"]["LotWarning"][];
+            left_out: components["schemas"]["LotWarning"][];
         };
         DocumentsSent: {
             queued: string[];
@@ -448,6 +458,8 @@ export interface components {
         };
         DraftSummaries: {
             drafts: components["schemas"]["DraftSummary"][];
+            warnings: components["schemas"]["LotWarning"][];
+            left_out: components["schemas"]["LotWarning"][];
         };
         DraftSummary: {
             /** @enum {string} */
@@ -469,6 +481,11 @@ export interface components {
             needs_csv: boolean;
             payable: boolean;
             proposed: boolean;
+            warnings: components["schemas"]["LotWarning"][];
+            paid_before: boolean;
+            other_account: boolean;
+            invalid_iban: boolean;
+            needs_address: boolean;
         };
         DuePayouts: {
             due: components["schemas"]["DuePayout"][];
@@ -1061,6 +1078,13 @@ export interface components {
             calls: number;
             offered_to: number;
         };
+        LotWarning: {
+            /** @enum {string} */
+            risk: "not_invoiced" | "unpaid" | "written_off" | "disputed" | "uncovered" | "paid_before";
+            document: string;
+            lots: string[];
+            since_run: boolean;
+        };
         MailDone: {
             /** @enum {string} */
             verdict: "ok" | "unknown" | "invalid" | "full";
@@ -1221,6 +1245,7 @@ export interface components {
         };
         OutdatedPayouts: {
             transfers: number[];
+            findings: components["schemas"]["RunFinding"][];
         };
         OwnDocument: {
             total: number;
@@ -1275,6 +1300,15 @@ export interface components {
         PartyReview: {
             sellers: components["schemas"]["SellerMatch"][];
             findings: components["schemas"]["PartyFinding"][];
+        };
+        PayerAddress: {
+            street: string;
+            postcode: string;
+            town: string;
+            country: string;
+        };
+        PayerAddressNow: {
+            address: components["schemas"]["PayerAddress"];
         };
         Payment: {
             time: components["schemas"]["Time"];
@@ -1612,6 +1646,13 @@ export interface components {
             threshold: number;
             cap: number;
         };
+        RunFinding: {
+            problem: string;
+            stops: boolean;
+            transfer: number;
+            message: string;
+            warning: components["schemas"]["LotWarning"] | null;
+        };
         SaleBoard: {
             place: components["schemas"]["Id"];
             now: components["schemas"]["Time"];
@@ -1803,6 +1844,9 @@ export interface components {
         };
         SettingsVersion: {
             version: string;
+        };
+        SettlementWarnings: {
+            warnings: components["schemas"]["LotWarning"][];
         };
         Setup: {
             needed: boolean;

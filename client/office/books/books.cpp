@@ -11,6 +11,7 @@
 #include "client/sheet/text_file.hpp"
 #include "common/ledger/fixed_terms.hpp"
 #include "common/ledger/released.hpp"
+#include "common/ledger/standing_lines.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/sale/charges.hpp"
 
@@ -184,6 +185,11 @@ Book settlements_book(const SaleRecords& records) {
     const bool is_paid = invoice.corrects == 0 && sale::open_of(invoice) <= 0;
     for (const auto& line : invoice.lines) paid_by[line.lot] = is_paid ? invoice.paddle : 0;
   }
+  // Only the ledger's own documents show write-offs and disputes.
+  for (const auto& [item, billed] : ledger::standing_lines(records.ledger.statements, ledger::DocumentKind::invoice))
+    if (billed.line->kind == ledger::LineKind::lot &&
+        !ledger::received_money(*billed.statement, records.ledger.disputes).is_paid())
+      paid_by.erase(billed.line->lot);
   std::multimap<std::wstring, const sale::LotEntry*> by_seller;
   for (const auto& lot : records.lots)
     if (records.seller.empty() || seller_key(lot.terms.seller) == seller_key(records.seller))

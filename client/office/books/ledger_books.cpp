@@ -113,7 +113,7 @@ Document printed_pickup_list(const std::vector<ledger::PickupRow>& rows, const S
     // The balance belongs to the whole invoice, so only its first row shows it.
     const bool is_first = &row == rows.data() || (&row - 1)->invoice != row.invoice;
     const std::string payment =
-        words.say(row.balance <= 0 ? "pickup_paid" : (is_first ? "pickup_unpaid" : "pickup_not_paid"),
+        words.say(row.is_paid ? "pickup_paid" : (is_first && row.balance > 0 ? "pickup_unpaid" : "pickup_not_paid"),
                   {words.money({row.balance, records.currency()})});
     TableCell handed_over{"____________"};
     if (delivery.state != ledger::Handover::waiting)
@@ -137,10 +137,11 @@ bool is_overdue(const ledger::Statement& statement, WallTime now) {
          day_of(std::max(invoice.due, invoice.issued), invoice.zone) < day_of(now, invoice.zone);
 }
 
-bool has_receipt(const ledger::Statement& statement) {
+bool has_receipt(const ledger::Statement& statement, const ledger::Disputes& disputes) {
+  const ledger::ReceivedMoney money = ledger::received_money(statement, disputes);
   const ledger::Document& invoice = statement.document;
-  return invoice.kind == ledger::DocumentKind::invoice && invoice.issuer.charity &&
-         ledger::balance_of(statement) <= 0 && statement.credited < ledger::total_of(invoice);
+  return invoice.kind == ledger::DocumentKind::invoice && invoice.issuer.charity && money.is_paid() &&
+         statement.credited < ledger::total_of(invoice);
 }
 
 ledger::Statement after_corrections(ledger::Statement invoice, const Statements& all) {
@@ -159,6 +160,8 @@ ledger::Statement after_corrections(ledger::Statement invoice, const Statements&
         lines.push_back(credit);
     }
   }
+  if (const sale::Amount lost = ledger::written_off_of(invoice); lost > 0)
+    lines.push_back({.kind = ledger::LineKind::allowance, .amount = -lost});
   invoice.credited = 0;
   return invoice;
 }
@@ -174,11 +177,11 @@ Book reminders_book(const Statements& statements, WallTime now) {
   return book;
 }
 
-Book receipts_book(const Statements& statements) {
+Book receipts_book(const Statements& statements, const ledger::Disputes& disputes) {
   Book book{"receipts", "invoice date paddle buyer paid fair_value deductible currency",
             "there are no receipts. Only a paid invoice that a charity has issued has one"};
   for (const ledger::Statement& one : statements) {
-    if (!has_receipt(one)) continue;
+    if (!has_receipt(one, disputes)) continue;
     const auto receipt = ledger::charity_receipt_of(after_corrections(one, statements).document);
     book.rows.push_back(invoice_summary_row(one.document)
                             .money("paid", receipt.paid)

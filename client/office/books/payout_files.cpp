@@ -52,6 +52,16 @@ std::string sepa_element(std::string_view path, const std::string& content) {
          name + ">";
 }
 
+std::string sepa_address(const payouts::PayerAddress& address) {
+  if (address.country.empty()) return {};
+  const auto field = [&address](const char* name, const std::string& typed, std::size_t most) {
+    const std::string text = sepa_text(typed, most, sheet::is_among(address.country, "DE AT CH LI"));
+    return text.empty() ? text : sepa_element(name, text);
+  };
+  return sepa_element("PstlAdr", field("StrtNm", address.street, 70) + field("PstCd", address.postcode, 16) +
+                                     field("TwnNm", address.town, 35) + field("Ctry", address.country, 2));
+}
+
 std::string settlements_in(const payouts::Payout& payout) {
   std::vector<std::string> numbers;
   for (const payouts::PayoutPart& part : payout.parts) numbers.push_back(part.settlement);
@@ -78,7 +88,7 @@ bool is_sepa_account(const people::BankAccount& account) {
   return is_sepa_iban(compact_bank_code(account.number)) && !sepa_name(account).empty();
 }
 
-Bytes sepa_file(const payouts::PayoutRun& run) {
+Bytes sepa_file(const payouts::PayoutRun& run, const payouts::PayerAddress& address) {
   const payouts::HouseAccount& house = run.house;
   const std::string name = sepa_name({house.account_holder, house.iban});
   const std::string totals =
@@ -90,7 +100,8 @@ Bytes sepa_file(const payouts::PayoutRun& run) {
   std::string batch = sepa_element("PmtInfId", run.reference) + sepa_element("PmtMtd", "TRF");
   batch += sepa_element("BtchBookg", "true") + totals + sepa_element("PmtTpInf/SvcLvl/Cd", "SEPA");
   batch += sepa_element("ReqdExctnDt/Dt", sepa_text(run.day, 10));
-  batch += sepa_element("Dbtr/Nm", name) + sepa_element("DbtrAcct/Id/IBAN", house.iban);
+  batch += sepa_element("Dbtr", sepa_element("Nm", name) + sepa_address(address)) +
+           sepa_element("DbtrAcct/Id/IBAN", house.iban);
   batch += house.bic.empty() ? sepa_element("DbtrAgt/FinInstnId/Othr/Id", "NOTPROVIDED")
                              : sepa_element("DbtrAgt/FinInstnId/BICFI", house.bic);
   batch += sepa_element("ChrgBr", "SLEV");

@@ -12,7 +12,7 @@ namespace gavel::office {
 /// Whether a SEPA file can name this account and its holder.
 bool is_sepa_account(const people::BankAccount& account);
 /// The format is pain.001.001.09.
-Bytes sepa_file(const payouts::PayoutRun& run);
+Bytes sepa_file(const payouts::PayoutRun& run, const payouts::PayerAddress& address);
 Bytes payout_csv(const payouts::PayoutRun& run);
 
 cli::Row payout_run_row(const payouts::PayoutRun& run);

@@ -123,7 +123,7 @@ bool looks_like_ibans(const ImportColumn& column) {
   return std::ranges::any_of(column.samples, [](const std::string& text) {
     const std::string word = bare_word(text);
     return word.size() >= 15 && word.size() <= 31 && word.find_first_of(kContactDigits) == 2 && word[3] <= '9' &&
-           !people::is_mistyped_iban(word);
+           !people::is_mistyped_iban(word, kFirstLevel);  // A wrong length is reported for its row.
   });
 }
 

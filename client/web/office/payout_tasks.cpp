@@ -15,7 +15,9 @@ DuePayouts list_due_payouts(TaskCall& call, const NoFields& /*none*/) {
 }
 
 payouts::PayoutRun add_payout_run(TaskCall& call, const staff::NewPayoutRun& request) {
-  return must(staff::create_payout_run(call.cluster, must(staff::due_payouts(call.cluster)), request));
+  staff::DueScope scope;
+  for (const staff::ChosenPayout& one : request.chosen) scope.chosen.insert(one.settlement);
+  return must(staff::create_payout_run(call.cluster, must(staff::due_payouts(call.cluster, scope)), request));
 }
 
 payouts::PayoutRun payout_run_in_path(TaskCall& call) {
@@ -24,21 +26,41 @@ payouts::PayoutRun payout_run_in_path(TaskCall& call) {
 
 struct OutdatedPayouts {
   std::vector<std::uint32_t> transfers = {};
-  GAVEL_FIELDS(transfers);
+  staff::RunFindings findings = {};
+  GAVEL_FIELDS(transfers, findings);
+};
+struct PayoutRunCheck {
+  bool latest = false;  ///< Waits for the sales' latest results, as the download of the file does.
+  GAVEL_FIELDS(latest);
 };
 
-OutdatedPayouts list_outdated_payouts(TaskCall& call, const NoFields& /*none*/) {
-  return {must(staff::outdated_transfers(call.cluster, payout_run_in_path(call)))};
+OutdatedPayouts list_outdated_payouts(TaskCall& call, const PayoutRunCheck& request) {
+  OutdatedPayouts outdated{{}, must(staff::check_payout_run(call.cluster, payout_run_in_path(call), request.latest))};
+  for (const staff::RunFinding& one : outdated.findings)
+    if (one.stops && one.transfer != 0 && (outdated.transfers.empty() || outdated.transfers.back() != one.transfer))
+      outdated.transfers.push_back(one.transfer);
+  return outdated;
+}
+
+struct SettlementWarnings {
+  std::vector<payouts::LotWarning> warnings = {};
+  GAVEL_FIELDS(warnings);
+};
+
+SettlementWarnings list_settlement_warnings(TaskCall& call, const NoFields& /*none*/) {
+  return {must(staff::check_settlements(call.cluster, {call.named.at("number")})).front().warnings};
 }
 
 struct PayoutFileRequest {
   std::string format = {};
-  GAVEL_FIELDS(format);
+  bool force = false;
+  GAVEL_FIELDS(format, force);
 };
 
 Response download_payout_file(TaskCall& call, const PayoutFileRequest& request) {
   const auto run = payout_run_in_path(call);
-  Bytes file = must(staff::payout_file(run, request.format));
+  staff::RunFindings findings;
+  Bytes file = must(staff::payout_file(call.cluster, run, request.format, request.force, findings));
   return {200,
           {request.format == "xml" ? "application/xml" : "text/csv; charset=utf-8", share(std::move(file))},
           {{"Content-Disposition", "attachment; filename=\"" + run.reference + '.' + request.format + '"'}}};
@@ -60,6 +82,9 @@ void add_payout_tasks(Routes& routes) {
                                                    "Get a payout run's bank file as xml (pain.001.001.09) or csv"));
   routes.push_back(task<list_outdated_payouts>("GET", "/api/ledger/payout-runs/{run}/outdated", Access::admin,
                                                "List the transfers of an open run that are out of date"));
+  routes.push_back(
+      task<list_settlement_warnings>("GET", "/api/ledger/settlements/{number}/warnings", Access::admin,
+                                     "List the lots of a settlement that are unpaid or were paid out before"));
   routes.push_back(task<save_house_account>("POST", "/api/ledger/house-account", Access::admin,
                                             "Set the house's bank account, unless it differs from the one seen"));
 }

@@ -20,7 +20,9 @@ struct DraftSummary {
 };
 struct DraftSummaries {
   std::vector<DraftSummary> drafts = {};
-  GAVEL_FIELDS(drafts);
+  std::vector<payouts::LotWarning> warnings = {};  ///< This and `left_out` are set only for the settlements of a sale.
+  std::vector<payouts::LotWarning> left_out = {};
+  GAVEL_FIELDS(drafts, warnings, left_out);
 };
 struct BillingPreview {
   bool reissue = false;
@@ -30,7 +32,8 @@ struct SettlementPreview {
   std::string consignor = {};
   bool paid_only = false;
   bool reissue = false;
-  GAVEL_FIELDS(consignor, paid_only, reissue);
+  bool net = false;
+  GAVEL_FIELDS(consignor, paid_only, reissue, net);
 };
 
 DraftSummaries summarize_drafts(const staff::Statements& statements) {
@@ -58,9 +61,13 @@ DraftSummaries preview_billing(TaskCall& call, const BillingPreview& request) {
 
 DraftSummaries preview_settling(TaskCall& call, const SettlementPreview& request) {
   cli::RemoteSale sale = call.open_sale();
-  const staff::SettleRequest settle{
-      .consignor = request.consignor, .paid_only = request.paid_only, .preview = true, .reissue = request.reissue};
-  return summarize_drafts(must(staff::settle_sale(call.cluster, sale, settle)).settlements);
+  const staff::SettleRequest settle{.consignor = request.consignor,
+                                    .paid_only = request.paid_only,
+                                    .net = request.net,
+                                    .preview = true,
+                                    .reissue = request.reissue};
+  const staff::Settled settled = must(staff::settle_sale(call.cluster, sale, settle));
+  return {summarize_drafts(settled.settlements).drafts, settled.warnings, settled.left_out};
 }
 
 DraftSummaries preview_shop_settling(TaskCall& call, const NoFields& /*none*/) {

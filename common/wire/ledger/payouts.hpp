@@ -1,4 +1,5 @@
-// Payout runs: settlements that are reserved, sent to the bank in one file, and booked together. Kinds 7160 to 7179.
+// Payout runs: settlements that are reserved, sent to the bank in one file, and booked together. Kinds 7160 to 7179,
+// and 7190 to 7199.
 #pragma once
 
 #include <cstdint>
@@ -14,6 +15,7 @@ namespace gavel::payouts {
 using ledger::Amount;
 
 inline constexpr Level kPayoutLevel = level_of(Feature::payout_runs);
+inline constexpr Level kChecksLevel = level_of(Feature::checked_payouts);
 inline constexpr std::size_t kMaxTransfers = 400;
 
 /// The account from which the house pays.
@@ -23,6 +25,40 @@ struct HouseAccount {
   std::string bic = {};
   GAVEL_FIELDS(account_holder, iban, bic);
   bool operator==(const HouseAccount&) const = default;
+};
+
+/// The house's postal address, which a SEPA transfer needs if either bank is outside the European Economic Area.
+struct PayerAddress {
+  std::string street = {};
+  std::string postcode = {};
+  std::string town = {};
+  std::string country = {};  ///< Two capitals, such as "DE". Empty if there is no address.
+  GAVEL_FIELDS(street, postcode, town, country);
+  bool operator==(const PayerAddress&) const = default;
+};
+
+enum class LotRisk : std::uint8_t {
+  not_invoiced = 0,
+  unpaid = 1,
+  written_off = 2,
+  disputed = 3,
+  uncovered = 4,   ///< The invoice is paid, but its money is less than the payouts of its lots.
+  paid_before = 5  ///< An earlier settlement paid the lot out, and that money has not returned.
+};
+constexpr bool is_known(LotRisk risk) { return risk <= LotRisk::paid_before; }
+constexpr std::string_view words_for(LotRisk risk) {
+  constexpr std::array<std::string_view, 6> kWords{"not invoiced", "unpaid",    "written off",
+                                                   "disputed",     "uncovered", "paid before"};
+  return kWords[static_cast<std::size_t>(risk)];
+}
+
+/// Why the house would pay for these lots with its own money.
+struct LotWarning {
+  LotRisk risk = LotRisk::unpaid;
+  std::string document = {};  ///< The buyer's invoice, or the earlier settlement.
+  std::vector<std::string> lots = {};
+  bool since_run = false;  ///< The money was taken back, or paid out, after the run was created.
+  GAVEL_FIELDS(risk, document, lots, since_run);
 };
 
 struct PayoutPart {
@@ -95,7 +131,7 @@ struct ConfirmPayoutRun {
   static constexpr std::uint64_t kKind = 7162;
   static constexpr Level kSince = kPayoutLevel;
   std::uint64_t run = 0;
-  WallTime date = {};            ///< When the money moved. 0: now.
+  WallTime date = {};            ///< When the money moved. 0: the run's day, or now if that is earlier.
   std::string recorded_by = {};  ///< The gateway fills it in.
   GAVEL_FIELDS(run, date, recorded_by);
 };
@@ -121,8 +157,16 @@ struct CheckRestore {
   bool checked = false;  ///< Staff have recorded every payout on their bank statement, which ends the warning.
   GAVEL_FIELDS(checked);
 };
-using Command =
-    std::variant<SetHouseAccount, CreatePayoutRun, ConfirmPayoutRun, CancelPayoutRun, ReturnPayout, CheckRestore>;
+/// An empty address removes it. Runs keep the address that they were created with.
+struct SetPayerAddress {
+  static constexpr std::uint64_t kKind = 7175;
+  static constexpr Level kSince = kChecksLevel;
+  PayerAddress address = {};
+  GAVEL_FIELDS(address);
+};
+
+using Command = std::variant<SetHouseAccount, CreatePayoutRun, ConfirmPayoutRun, CancelPayoutRun, ReturnPayout,
+                             CheckRestore, SetPayerAddress>;
 
 // Queries.
 
@@ -152,7 +196,32 @@ struct AskPayoutRun {
   std::uint64_t run = 0;
   GAVEL_FIELDS(run);
 };
-using Question = std::variant<AskHouseAccount, AskDueSettlements, AskPayoutRuns, AskPayoutRun>;
+struct AskPayerAddress {
+  static constexpr std::uint64_t kKind = 7176;
+  static constexpr Level kSince = kChecksLevel;
+  std::uint64_t run = 0;  ///< 0: the address for new runs.
+  GAVEL_FIELDS(run);
+};
+
+/// The response covers at least the first settlement, and ends before another sale. Ask again for the others.
+struct AskPayoutChecks {
+  static constexpr std::uint64_t kKind = 7177;
+  static constexpr Level kSince = kChecksLevel;
+  std::vector<std::string> settlements = {};
+  std::uint64_t run = 0;  ///< The run that LotWarning::since_run refers to, or 0.
+  GAVEL_FIELDS(settlements, run);
+};
+
+struct AskDisputedInvoices {
+  static constexpr std::uint64_t kKind = 7178;
+  static constexpr Level kSince = kChecksLevel;
+  std::string sale = {};
+  std::string invoice = {};  ///< Selects one invoice instead of a sale.
+  GAVEL_FIELDS(sale, invoice);
+};
+
+using Question = std::variant<AskHouseAccount, AskDueSettlements, AskPayoutRuns, AskPayoutRun, AskPayerAddress,
+                              AskPayoutChecks, AskDisputedInvoices>;
 
 // Responses.
 
@@ -177,7 +246,7 @@ struct DueSettlement {
   std::string name = {};
   Money balance = {};
   std::string hold = {};   ///< Why it must not be paid out.
-  bool unpaid = false;     ///< A buyer has not paid for one of its lots in full.
+  bool unpaid = false;     ///< The house does not have a buyer's money for one of its lots.
   Amount debt = 0;         ///< What the person owes in this currency, in all sales.
   WallTime returned = {};  ///< When a payout of it was last reversed, or 0.
   GAVEL_FIELDS(id, number, sale, person, name, balance, hold, unpaid, debt, returned);
@@ -196,8 +265,44 @@ struct PayoutRuns {
   std::uint64_t next = 0;  ///< The `before` of the next page, or 0.
   GAVEL_FIELDS(runs, next);
 };
+struct PayerAddressNow {
+  static constexpr std::uint64_t kKind = 7190;
+  static constexpr Level kSince = kChecksLevel;
+  PayerAddress address = {};
+  GAVEL_FIELDS(address);
+};
+
+struct PayoutCheck {
+  DueSettlement settlement = {};
+  std::vector<LotWarning> warnings = {};
+  people::BankAccount last_paid = {};  ///< Of the person's latest booked transfer that did not come back.
+  people::BankAccount returned = {};   ///< Of their latest booked transfer, if it came back.
+  GAVEL_FIELDS(settlement, warnings, last_paid, returned);
+};
+
+struct PayoutChecks {
+  static constexpr std::uint64_t kKind = 7191;
+  static constexpr Level kSince = kChecksLevel;
+  std::vector<PayoutCheck> checks = {};
+  GAVEL_FIELDS(checks);
+};
+
+struct DisputedInvoice {
+  ledger::DocumentId id = 0;
+  Amount amount = 0;  ///< Of the open disputes of all card payments whose money reached the invoice.
+  GAVEL_FIELDS(id, amount);
+};
+
+struct DisputedInvoices {
+  static constexpr std::uint64_t kKind = 7192;
+  static constexpr Level kSince = kChecksLevel;
+  std::vector<DisputedInvoice> invoices = {};
+  GAVEL_FIELDS(invoices);
+};
+
 /// For commands and queries. A refusal is ledger::Refused.
-using Reply = std::variant<PayoutRun, HouseAccountNow, RestoreStatus, DueSettlements, PayoutRuns>;
+using Reply = std::variant<PayoutRun, HouseAccountNow, RestoreStatus, DueSettlements, PayoutRuns, PayerAddressNow,
+                           PayoutChecks, DisputedInvoices>;
 
 }  // namespace gavel::payouts
 

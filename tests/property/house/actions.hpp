@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "common/wire/ledger/payouts.hpp"
 #include "tests/property/house/paperwork.hpp"
 
 namespace gavel::house {
@@ -22,6 +23,7 @@ Actions bank_actions();
 Actions billing_actions();
 Actions terms_actions();
 Actions payout_actions();
+Actions payout_risk_actions();
 Actions payment_actions();
 Actions balance_actions();
 Actions operator_actions();
@@ -35,6 +37,9 @@ void back_up(World& world, Sale& in);
 void bill_and_settle(World& world, Sale& in);
 /// Runs a command that applies today's terms, and remembers the documents that it issued.
 bool run_reissue(World& world, Sale& in, const std::string& verb, wire::MessageRef<sale::Command> command);
+/// Creates a run, and records what its file says.
+bool start_payout_run(World& world, std::vector<payouts::Payout> transfers);
+void close_payout_run(World& world, PayoutFile& file, bool is_paid);
 void confirm_payout_runs(World& world);
 bool settle_shop(World& world);
 /// Records a bank transfer. A negative amount goes in the opposite direction of the document.

@@ -152,6 +152,7 @@ bool bounce_payment(World& world) {
     return false;
   // Like a chargeback, a bounced payment is not a refund that the house could have refused.
   paper.human().paid_out += paper.is_invoice() ? whole : -whole;
+  if (paper.is_invoice()) paper.human().bounced += whole;
   const bool only_passed_it_on = std::ranges::all_of(paper.payments, [&bounced](const ledger::Payment& one) {
     return one.id == bounced.id || (one.method == ledger::Method::offset && one.reference.starts_with("to "));
   });

@@ -26,6 +26,7 @@ struct Human {
   /// By sale, or "" for the shop: what they paid for invoices by bank, less what they got back.
   std::map<std::string, Amount> paid = {};
   Amount paid_out = 0;       ///< What they received for settlements, less what they returned.
+  Amount bounced = 0;        ///< Payments for invoices that their bank took back. `paid_out` includes them.
   bool pools_sales = false;  ///< Staff have moved their money between sales, so one sale can refund what another got.
 };
 
@@ -110,6 +111,7 @@ struct PayoutFile {
   bool is_open = true;
   std::vector<std::pair<Human*, Amount>> transfers = {};
   std::map<std::string, std::ptrdiff_t> earlier_payouts = {};  ///< How many each settlement had before the run.
+  std::vector<std::pair<Human*, Amount>> cancelled = {};       ///< The bank may still pay these transfers.
 };
 
 /// The facts that a restore of the sale takes back.

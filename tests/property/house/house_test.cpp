@@ -34,6 +34,7 @@ Options find_violation(Rule rule, const std::string& symptom, Level level, std::
   for (std::uint64_t tried = 0; tried < kSeedsToFindBug; ++tried) {
     Options options{(first - 1 + tried) % kSeedsToFindBug + 1, level, rule};
     options.draws_bookkeeping = bookkeeping;
+    options.draws_payout_risks = rule == Rule::payout;
     const Report report = run(options);
     if (report.broken != rule || report.failure.find(symptom) == std::string::npos) continue;
     SUCCEED("seed " << options.seed << ": " << report.failure);
@@ -61,7 +62,7 @@ TEST_CASE("every cent reaches the right person, whatever staff, visitors and job
   std::map<std::string, int> successes;
   int failures = 0;
   for (std::uint64_t seed = first; seed <= last; ++seed) {
-    const Report report = run({.seed = seed, .draws_bookkeeping = true});
+    const Report report = run({.seed = seed, .draws_bookkeeping = true, .draws_payout_risks = true});
     for (const auto& [name, count] : report.successes) successes[name] += count;
     if (seed % 100 == 0) std::cout << "reached seed " << seed << " of " << last << std::endl;
     if (first == last || (!report.failure.empty() && failures == 0)) std::cout << report.story;
@@ -152,6 +153,15 @@ TEST_CASE("the rules about terms and chargebacks catch their injected bugs, and 
   check(Rule::billing, sale::Mistake::forgets_commission, "has another commission", 34);
   check(Rule::billing, sale::Mistake::keeps_old_treatment, "keeps the former treatment", 19);
   check(Rule::object, sale::Mistake::ignores_lost_dispute, "after the chargeback", 24);
+}
+
+TEST_CASE("the rule about payouts catches its injected bugs, and the faults of version 1.3.0") {
+  check_catches(Rule::payout, sale::Mistake::counts_credits_as_money, "but the house has only", 12, true);
+  check_catches(Rule::payout, sale::Mistake::forgets_earlier_payouts, "a second time", 11, true);
+  check_catches(Rule::payout, sale::Mistake::overlooks_reversals, "after its payment bounced", 3, true);
+  find_violation(Rule::payout, "after a bank fee", 5, 11, true);
+  find_violation(Rule::payout, "loses its payment", 5, 1, true);
+  find_violation(Rule::payout, "that the bank paid", 5, 1, true);
 }
 
 TEST_CASE("the rule about balances catches its injected bugs") {

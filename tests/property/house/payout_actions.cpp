@@ -38,8 +38,31 @@ std::vector<payouts::Payout> choose_payouts(World& world) {
   return chosen;
 }
 
-bool create_payout_run(World& world) {
-  const payouts::CreatePayoutRun create{.day = "2027-01-31", .transfers = choose_payouts(world)};
+bool create_payout_run(World& world) { return start_payout_run(world, choose_payouts(world)); }
+
+template <bool kIsPaid>
+bool close_some_payout_run(World& world) {
+  close_payout_run(world, world.pick(world.payout_files, [](const PayoutFile& one) { return one.is_open; }), kIsPaid);
+  return true;
+}
+
+/// Staff may also pick a transfer that is not booked yet, or that they have already reversed.
+bool return_payout(World& world) {
+  PayoutFile& file = world.pick(world.payout_files, [](const PayoutFile& one) { return !one.transfers.empty(); });
+  if (file.is_open && world.random.chance(0.8)) close_payout_run(world, file, true);
+  const auto index = static_cast<std::uint32_t>(world.random.next() % file.transfers.size());
+  auto& [human, amount] = file.transfers[index];
+  if (!world.did("the bank returns the transfer of run " + std::to_string(file.run) + " to " + human->name,
+                 send_to_payouts(world, payouts::ReturnPayout{file.run, index + 1})))
+    return false;
+  human->paid_out -= std::exchange(amount, 0);
+  return true;
+}
+
+}  // namespace
+
+bool start_payout_run(World& world, std::vector<payouts::Payout> transfers) {
+  const payouts::CreatePayoutRun create{.day = "2027-01-31", .transfers = std::move(transfers)};
   if (create.transfers.empty()) throw NoCandidate();
   const Response response = send_to_payouts(world, create);
   if (!world.did("staff create a payout run", response)) return false;
@@ -68,30 +91,9 @@ void close_payout_run(World& world, PayoutFile& file, bool is_paid) {
                 : world.did("staff cancel " + name, send_to_payouts(world, payouts::CancelPayoutRun{file.run}))))
     world.violated(Rule::balance, "staff cannot close " + name);
   file.is_open = false;
-  if (!is_paid) file.transfers.clear();
+  if (!is_paid) file.cancelled = std::exchange(file.transfers, {});
   for (const auto& [human, amount] : file.transfers) human->paid_out += amount;
 }
-
-template <bool kIsPaid>
-bool close_some_payout_run(World& world) {
-  close_payout_run(world, world.pick(world.payout_files, [](const PayoutFile& one) { return one.is_open; }), kIsPaid);
-  return true;
-}
-
-/// Staff may also pick a transfer that is not booked yet, or that they have already reversed.
-bool return_payout(World& world) {
-  PayoutFile& file = world.pick(world.payout_files, [](const PayoutFile& one) { return !one.transfers.empty(); });
-  if (file.is_open && world.random.chance(0.8)) close_payout_run(world, file, true);
-  const auto index = static_cast<std::uint32_t>(world.random.next() % file.transfers.size());
-  auto& [human, amount] = file.transfers[index];
-  if (!world.did("the bank returns the transfer of run " + std::to_string(file.run) + " to " + human->name,
-                 send_to_payouts(world, payouts::ReturnPayout{file.run, index + 1})))
-    return false;
-  human->paid_out -= std::exchange(amount, 0);
-  return true;
-}
-
-}  // namespace
 
 void confirm_payout_runs(World& world) {
   for (PayoutFile& file : world.payout_files)

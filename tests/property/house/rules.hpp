@@ -1,10 +1,11 @@
-// The checkers of the four rules in run.hpp. The `check_` functions that take papers expect that all jobs have ended,
+// The checkers of the rules in run.hpp. The `check_` functions that take papers expect that all jobs have ended,
 // and that staff have just billed and settled everything.
 #pragma once
 
 #include <set>
 #include <string>
 
+#include "common/wire/ledger/payouts.hpp"
 #include "tests/property/house/paperwork.hpp"
 
 namespace gavel::house {
@@ -20,6 +21,11 @@ void check_single_offer(World& world);
 /// Checks the documents from the position `first_new` on, which are those of this round.
 void check_billing(World& world, const Papers& papers, std::size_t first_new);
 void check_fixed_terms(World& world, const Papers& papers);
+
+/// What staff are shown before they pay this settlement, or export the run that pays it.
+payouts::PayoutCheck shown_before_payout(World& world, const std::string& settlement, std::uint64_t run = 0);
+/// Without `is_billed`, documents can be out of date, so a paid lot may be on hold.
+void check_payouts(World& world, const Papers& papers, bool is_billed);
 
 /// Pays, refunds, pays out and reclaims what the ledger shows as open, without --force and without write-offs.
 void clear_balances(World& world);

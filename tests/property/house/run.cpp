@@ -59,6 +59,8 @@ class Director {
       for (Action& action : payout_actions()) actions_.push_back(std::move(action));
     if (world.options.draws_bookkeeping && has(world.options.level, Feature::customer_balances))
       for (Action& action : balance_actions()) actions_.push_back(std::move(action));
+    if (world.options.draws_payout_risks)
+      for (Action& action : payout_risk_actions()) actions_.push_back(std::move(action));
     const std::set<std::string> theme = theme_of(world.options.seed);
     for (const Action& action : actions_) {
       world.saw(action.name, false);
@@ -113,6 +115,7 @@ class Director {
     Papers papers = read_papers(world_);
     check_people(world_, papers);
     check_objects(world_, papers);
+    if (has(world_.options.level, Feature::payout_runs)) check_payouts(world_, papers, true);
     if (world_.options.draws_bookkeeping) check_fixed_terms(world_, papers);
     check_billing(world_, papers, std::exchange(checked_, papers.size()));
     for (auto& [title, object] : world_.objects) object.invoice_may_change = object.settlement_may_change = false;

@@ -16,7 +16,8 @@ enum class Rule : std::uint8_t {
   person,   ///< A person pays for a lot once, gets back no more than they paid, and sees exactly their own documents.
   object,   ///< An object has at most one buyer, and its owner is owed the proceeds.
   billing,  ///< Billing again changes nothing unless a result or an agreed term changed.
-  balance   ///< Every balance can be brought to zero by documented commands.
+  balance,  ///< Every balance can be brought to zero by documented commands.
+  payout  ///< No lot is paid out twice or without its buyer's money, except after that warning. Every paid lot can be.
 };
 
 struct Options {
@@ -27,6 +28,7 @@ struct Options {
   bool draws_corrections = true;  ///< Staff also unlink accounts and correct sellers.
   /// Adds the actions of bookkeeping, such as changed terms. Without them, a seed that found a fault stays the same.
   bool draws_bookkeeping = false;
+  bool draws_payout_risks = false;  ///< In the same way, adds bank fees, large credits and changes to open runs.
 };
 
 struct Report {

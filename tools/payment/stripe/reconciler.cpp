@@ -1,6 +1,7 @@
 #include "tools/payment/stripe/reconciler.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 #include "common/base/random.hpp"
 #include "common/bus/clock.hpp"
@@ -48,6 +49,20 @@ void record_refund(Entry& entry, const json& refund) {
     known->status.reason = reason.empty() ? status : reason;
   }
   known->status.state = std::max(known->status.state, state);
+}
+
+/// What Stripe has kept of a lost dispute. It gives back the part that the house had already refunded. The balance
+/// transactions can be in another currency than the payment, so only their proportion counts.
+std::int64_t kept_of_dispute(const json& dispute, std::int64_t amount) {
+  std::int64_t withdrawn = 0;
+  std::int64_t kept = 0;
+  for (const json& one : dispute.value("balance_transactions", json::array())) {
+    const auto taken = -one.at("amount").get<std::int64_t>();
+    withdrawn = std::max(withdrawn, taken);
+    kept += taken;
+  }
+  if (withdrawn == 0 || kept >= withdrawn) return amount;
+  return std::llround(static_cast<double>(amount) * static_cast<double>(kept) / static_cast<double>(withdrawn));
 }
 
 /// A dispute is prevented either by blocking it, or by a resolution that returns the money to the buyer.
@@ -260,6 +275,12 @@ void Reconciler::read_disputes() {
     disputes.push_back({text_in(dispute, "id"),
                         amount.currency == received.currency ? std::min(amount.minor, received.minor) : received.minor,
                         dispute_state(dispute), dispute_reason(dispute)});
+    if (DisputeStatus& status = disputes.back(); status.state == DisputeState::lost) {
+      if (const std::int64_t kept = kept_of_dispute(dispute, status.amount); kept > 0)
+        status.amount = kept;
+      else
+        status.state = DisputeState::won;
+    }
   }
   change([&disputes](Entry& entry) { entry.details.disputes = disputes; });
 }

@@ -10,8 +10,11 @@ export default {
   'A lot is offered to me': 'Mir wird ein Los angeboten',
   'A lot that I bid on is withdrawn': 'Ein Los mit meinem Gebot wird zurückgezogen',
   'A moderator has temporarily muted you.': 'Ein Moderator hat Sie vorübergehend stummgeschaltet.',
+  'A payment of invoice {0} was taken back.': 'Eine Zahlung der Rechnung {0} wurde zurückgebucht.',
   'A price has changed, so nothing was bought. Check your cart and try again.':
     'Ein Preis hat sich geändert, daher wurde nichts gekauft. Prüfen Sie Ihren Warenkorb und versuchen Sie es erneut.',
+  'A sale does not respond, so the run was not fully checked.':
+    'Eine Auktion antwortet nicht. Der Lauf wurde daher nicht vollständig geprüft.',
   'A tax rate of {0} is unusually low. For 19 percent, enter 19.':
     'Ein Steuersatz von {0} ist ungewöhnlich niedrig. Für 19 Prozent geben Sie 19 ein.',
   'A watched lot closes soon': 'Ein gemerktes Los endet bald',
@@ -179,6 +182,7 @@ export default {
     'Prüfen Sie die Adresse oder beginnen Sie bei der Liste der Auktionen.',
   'Check the amount: {0} is {1} times the minimum bid.':
     'Prüfen Sie den Betrag: {0} ist das {1}-Fache des Mindestgebots.',
+  'Check this run': 'Diesen Lauf prüfen',
   'Check your e-mail': 'Sehen Sie in Ihr Postfach',
   'Checklist': 'Checkliste',
   'Cheque': 'Scheck',
@@ -397,6 +401,8 @@ export default {
     'Falls Sie bezahlt haben, erscheint hier die Bestätigung. Zahlen Sie nicht erneut.',
   'If you lose your phone, log in with one of these codes. Each works once, and you cannot see them again.':
     'Falls Sie Ihr Telefon verlieren, melden Sie sich mit einem dieser Codes an. Jeder gilt einmal, und Sie sehen die Codes nur jetzt.',
+  'If your bank does not have the file, cancel the run and create a new one.':
+    'Wenn Ihre Bank die Datei nicht hat, stornieren Sie den Lauf und erstellen Sie einen neuen.',
   'Import': 'Importieren',
   'Import a bank statement': 'Kontoauszug importieren',
   'Import a spreadsheet': 'Tabelle importieren',
@@ -414,11 +420,14 @@ export default {
   'Incorrect password. If you have forgotten the password of a new account, sign up again with this address.':
     'Das Passwort ist falsch. Wenn Sie das Passwort eines neuen Kontos vergessen haben, registrieren Sie sich mit dieser Adresse erneut.',
   'Increment': 'Schritt',
+  'Invalid IBAN': 'Ungültige IBAN',
   'Invalid tax details: {0}': 'Ungültige Steuerangaben: {0}',
   'Invoice details': 'Rechnungsangaben',
   'Invoice numbers, separated by commas': 'Rechnungsnummern, durch Kommas getrennt',
   'Invoice {0}': 'Rechnung {0}',
   'Invoice': 'Rechnung',
+  'Invoice {0} is unpaid and was written off.': 'Rechnung {0} ist unbezahlt und wurde ausgebucht.',
+  'Invoice {0} is unpaid.': 'Rechnung {0} ist unbezahlt.',
   'Invoiced': 'Berechnet',
   'Invoices and settlements': 'Rechnungen und Abrechnungen',
   'Invoices': 'Rechnungen',
@@ -477,6 +486,7 @@ export default {
   'Set a premium for this lot': 'Eigenes Aufgeld für dieses Los',
   'Symbols beside the number, such as *': 'Zeichen neben der Nummer, etwa *',
   'Without a treatment, tax applies to': 'Ohne Steuerbehandlung wird besteuert',
+  'The payment of invoice {0} is disputed.': 'Die Zahlung der Rechnung {0} ist angefochten.',
   'The premium': 'Das Aufgeld',
   'The premium and the hammer price': 'Aufgeld und Zuschlagspreis',
   'Kind of auction': 'Auktionsart',
@@ -486,6 +496,8 @@ export default {
   'Dutch auction: price drop': 'Holländische Auktion: Abschlag',
   'Dutch auction: seconds between drops': 'Holländische Auktion: Sekunden zwischen Abschlägen',
   'More fields': 'Weitere Felder',
+  'A card payment is disputed. If you refund it and lose the dispute, the buyer gets the money twice.':
+    'Eine Kartenzahlung ist angefochten. Wenn Sie sie erstatten und den Streitfall verlieren, erhält der Käufer das Geld doppelt.',
   'A card refund of {0} is in progress, and the balance does not include it yet.':
     'Eine Kartenerstattung über {0} läuft und ist im Saldo noch nicht enthalten.',
   'A colleague has deleted or replaced lot {0}, {1}, so nothing was saved. Copy what you need, then reload the page.':
@@ -597,6 +609,7 @@ export default {
   'Name': 'Name',
   'Name of the tax, such as Sales tax': 'Name der Steuer, etwa MwSt.',
   'Name, if the buyer is not registered': 'Name, falls der Käufer nicht registriert ist',
+  'Needs your address': 'Ihre Anschrift fehlt',
   'Net change': 'Saldo',
   'New': 'Neu',
   'New documents ignore these values. Check the tax on earlier documents, then clear or correct the values.':
@@ -631,6 +644,7 @@ export default {
   'Not saved': 'Nicht gespeichert',
   'Not settled': 'Nicht abgerechnet',
   'Not sold': 'Unverkauft',
+  'Not the account last paid': 'Anderes Konto als zuletzt',
   'Not verified': 'Nicht bestätigt',
   'Not won': 'Nicht ersteigert',
   'Not yet open': 'Demnächst',
@@ -725,7 +739,8 @@ export default {
   'Create a payout run': 'Zahllauf anlegen',
   'Created a payout run': 'Zahllauf angelegt',
   'Day of payment': 'Tag der Zahlung',
-  'Day of payment (empty: today)': 'Tag der Zahlung (leer: heute)',
+  'Day of payment (empty: the run’s day, at the latest today)':
+    'Tag der Zahlung (leer: Zahltag des Laufs, spätestens heute)',
   'Day of the return (empty: today)': 'Tag der Rückbuchung (leer: heute)',
   'Deduct debt': 'Forderung abziehen',
   'Deducted': 'Abgezogen',
@@ -749,19 +764,20 @@ export default {
   'SEPA file': 'SEPA-Datei',
   'Select at least one settlement.': 'Wählen Sie mindestens eine Abrechnung aus.',
   'Select none': 'Keine auswählen',
-  'The bank account or a settlement of transfer {0} has changed. If you have not sent the file, cancel the run.':
-    'Die Bankverbindung oder eine Abrechnung der Überweisung {0} hat sich geändert. Stornieren Sie den Zahllauf, falls Sie die Datei noch nicht eingereicht haben.',
   'The books were restored, so payouts may already have left. Compare them with your bank statement first.':
     'Die Buchhaltung wurde wiederhergestellt. Auszahlungen können also schon erfolgt sein. Gleichen Sie sie zuerst mit Ihrem Kontoauszug ab.',
   'The settlements become due again. This does not stop a file that your bank already has.':
     'Die Abrechnungen werden wieder fällig. Eine Datei, die Ihre Bank schon hat, wird dadurch nicht gestoppt.',
   'This run is paid. Do not send its file to your bank again.':
     'Dieser Zahllauf ist ausgeführt. Reichen Sie die Datei nicht noch einmal ein.',
+  'Transfers to or from a bank outside the EEA need it. It applies to new runs.':
+    'Überweisungen von oder zu einer Bank außerhalb des EWR benötigen sie. Sie gilt für neue Läufe.',
   'Transfers: {0}, total: {1}': 'Überweisungen: {0}, Summe: {1}',
   'Unpaid lots': 'Unbezahlte Lose',
   'Upload the file to your bank. Once it is paid, confirm the run.':
     'Laden Sie die Datei bei Ihrer Bank hoch. Bestätigen Sie den Zahllauf nach der Ausführung.',
   'Paid out': 'Ausgezahlt',
+  'Paid out before': 'Bereits ausgezahlt',
   'Paid: {0}.': 'Bezahlt: {0}.',
   'Pass': 'Rückgang',
   'Password': 'Passwort',
@@ -800,6 +816,7 @@ export default {
   'Lots taken back': 'Zurückgenommene Lose',
   'Only these lots, such as 1, 2, 12A': 'Nur diese Lose, z. B. 1, 2, 12A',
   'No lot matches this choice.': 'Zu dieser Auswahl passt kein Los.',
+  'Download anyway': 'Trotzdem herunterladen',
   'Download PDF': 'PDF herunterladen',
   'Without lot numbers, a return lists the lots that are unsold or withdrawn.':
     'Ohne Losnummern enthält eine Rückgabe die unverkauften und zurückgezogenen Lose.',
@@ -880,6 +897,8 @@ export default {
     'Gebote nach der Sicherung sind verloren. Prüfen Sie die Lose unter Auktionstag, und setzen Sie die Auktion dann fort oder beenden Sie die Lose.',
   'Schedule late lots': 'Nachgereichte Lose planen',
   'Reschedule': 'Termin ändern',
+  'The records have different bank accounts. The merge keeps {0} and deletes {1}.':
+    'Die Datensätze haben verschiedene Bankverbindungen. {0} bleibt erhalten, {1} wird gelöscht.',
   'The sale has bids, so its lots can only close later. Registered bidders get an e-mail.':
     'Es gibt Gebote, daher können die Lose nur später enden. Registrierte Bieter erhalten eine E-Mail.',
   'This applies to all lots.': 'Das gilt für alle Lose.',
@@ -950,6 +969,7 @@ export default {
   'Other open documents': 'Weitere offene Belege',
   'Offset': 'Verrechnen',
   'This customer has no balance in the other direction.': 'Dieser Kunde hat keinen Saldo in der Gegenrichtung.',
+  'Select all without warnings': 'Alle ohne Warnung auswählen',
   'Select at least one document.': 'Wählen Sie mindestens einen Beleg.',
   'Or find by name': 'Oder nach Namen suchen',
   'No bidder in this sale has that name.': 'In dieser Auktion hat kein Bieter diesen Namen.',
@@ -984,8 +1004,11 @@ export default {
   'The account gets this person’s bids and documents, so first make sure that it is theirs.':
     'Das Konto erhält die Gebote und Belege dieser Person. Prüfen Sie vorher, ob es ihr gehört.',
   'The account {0}, also in future sales': 'Das Konto {0}, auch in künftigen Auktionen',
+  'The consignor’s bank account has changed.': 'Die Bankverbindung des Einlieferers hat sich geändert.',
   'The consignor’s next settlement includes this line.':
     'Die nächste Abrechnung des Einlieferers enthält diesen Posten.',
+  'The day of payment has passed. If your bank pays on another day, enter it when you confirm the run.':
+    'Der Zahltag ist vorbei. Zahlt Ihre Bank an einem anderen Tag, geben Sie ihn beim Bestätigen an.',
   'The discount of {0} is more than the hammer total of {1}.':
     'Der Nachlass von {0} übersteigt die Zuschlagsumme von {1}.',
   'The last day must not be before the first day.': 'Der letzte Tag darf nicht vor dem ersten liegen.',
@@ -1009,6 +1032,7 @@ export default {
   'This payment already has refunds of {0}.': 'Für diese Zahlung gibt es bereits Erstattungen über {0}.',
   'This sends money, and cannot be undone. The payment was {0}.':
     'Das Geld wird unwiderruflich gesendet. Die Zahlung betrug {0}.',
+  'Transfer {0}: {1}': 'Überweisung {0}: {1}',
   'Transferred leadership': 'Leitung übertragen',
   'Took a backup': 'Sicherung erstellt',
   'Started a restore': 'Wiederherstellung gestartet',
@@ -1228,6 +1252,8 @@ export default {
   'The artist’s resale royalty is added to the hammer price.':
     'Die Folgerechtsvergütung kommt zum Zuschlagspreis hinzu.',
   'The auction house offers you this lot for {0}.': 'Das Auktionshaus bietet Ihnen dieses Los für {0} an.',
+  'The balance of a settlement has changed.': 'Der offene Betrag einer Abrechnung hat sich geändert.',
+  'The bank paid it anyway': 'Die Bank hat trotzdem gezahlt',
   'The bank returned this transfer. If you have booked it, reverse it.':
     'Die Bank hat diese Überweisung zurückgebucht. Falls Sie sie gebucht haben, stornieren Sie sie.',
   'The bar is the estimate of the sold lots. The mark is their hammer total.':
@@ -1252,6 +1278,8 @@ export default {
     'Das Los hat sich gerade geändert. Prüfen Sie die Beträge und drücken Sie die Taste erneut.',
   'The lot leaves this sale, with its consignor, tax treatment and photographs.':
     'Das Los verlässt diese Auktion, mit Einlieferer, Besteuerung und Fotos.',
+  'The money received for invoice {0} does not cover the payouts.':
+    'Der Zahlungseingang für Rechnung {0} deckt die Auszahlungen nicht.',
   'The most you will pay': 'Sie zahlen höchstens',
   'The price falls until a bidder buys the lot.': 'Der Preis fällt, bis ein Bieter das Los kauft.',
   'The sale is paused': 'Die Auktion ist angehalten',
@@ -1266,6 +1294,7 @@ export default {
   'There are no sales at the moment.': 'Zurzeit gibt es keine Auktionen.',
   'There are no sales yet. Enter your details under Settings, then create a sale.':
     'Es gibt noch keine Auktionen. Tragen Sie unter Einstellungen Ihre Angaben ein und legen Sie dann eine Auktion an.',
+  'There is no current invoice.': 'Es gibt keine aktuelle Rechnung.',
   'There is no other sale. Create one first.': 'Es gibt keine andere Auktion. Legen Sie zuerst eine an.',
   'This amount has too many decimal places.': 'Dieser Betrag hat zu viele Nachkommastellen.',
   'This bid would exceed your bidding limit of {0}. Ask the auction house to raise it.':
@@ -1395,6 +1424,7 @@ export default {
     'Nicht registriert: {0}. Korrigieren oder entfernen Sie diese Bieternummern.',
   '{0} is far above every other amount in this sale.': '{0} liegt weit über allen anderen Beträgen dieser Auktion.',
   'New pledges of {0}: {1}': 'Neue Zusagen über {0}: {1}',
+  'Already paid out with settlement {0}.': 'Bereits mit Abrechnung {0} ausgezahlt.',
   'Already recorded: {0}': 'Bereits erfasst: {0}',
   'Pledged': 'Zugesagt',
   'Pledges': 'Zusagen',
@@ -1497,9 +1527,12 @@ export default {
   'Your account will be deleted shortly.': 'Ihr Konto wird in Kürze gelöscht.',
   'Your address changes to {0} when you open the link that we sent there.':
     'Ihre Adresse ändert sich in {0}, sobald Sie den Link öffnen, den wir dorthin gesendet haben.',
+  'Your address for SEPA': 'Ihre Anschrift für SEPA',
   'Your address is already verified.': 'Ihre Adresse ist bereits bestätigt.',
   'Your address is verified': 'Ihre Adresse ist bestätigt',
   'Your bank account': 'Ihr Bankkonto',
+  'Your bank may already have the file. Make sure that it will not pay it before you create another run.':
+    'Ihre Bank hat die Datei vielleicht schon. Stellen Sie sicher, dass sie nicht ausgeführt wird, bevor Sie einen neuen Lauf erstellen.',
   'Your bid is too low. The minimum bid is {0}.': 'Ihr Gebot ist zu niedrig. Das Mindestgebot beträgt {0}.',
   'Your bid is {0}.': 'Ihr Gebot beträgt {0}.',
   'Your bid was not placed because the service is unavailable. Try again in a moment.':
@@ -1525,6 +1558,9 @@ export default {
   'Your maximum {0}': 'Ihr Maximum {0}',
   'Your name and address for invoices': 'Ihr Name und Ihre Anschrift für Rechnungen',
   'Your other devices are logged out.': 'Ihre anderen Geräte sind abgemeldet.',
+  'Your own bank account has changed.': 'Ihre eigene Bankverbindung hat sich geändert.',
+  'Your own IBAN is not a valid SEPA account. Use the CSV file.':
+    'Ihre eigene IBAN ist kein gültiges SEPA-Konto. Verwenden Sie die CSV-Datei.',
   'Your purchases': 'Ihre Käufe',
   'Your sealed bid': 'Ihr verdecktes Gebot',
   'Your server’s operator sets up e-mail and card payments.':
@@ -1683,6 +1719,8 @@ export default {
     'Nur ein Administrator kann ein Los unter dem Startpreis aufrufen.',
   'No sale is published yet.': 'Es ist noch keine Auktion veröffentlicht.',
   'Offered to paddle {0}': 'Bieternummer {0} angeboten',
+  'Accept new bank accounts': 'Neue Bankverbindungen akzeptieren',
+  'Accept unpaid lots': 'Unbezahlte Lose akzeptieren',
   'Accept the offer for the bidder': 'Angebot für den Bieter annehmen',
   'Decline the offer for the bidder': 'Angebot für den Bieter ablehnen',
   'Enter until when the lot is open or on offer.': 'Geben Sie an, bis wann das Los offen ist oder angeboten wird.',

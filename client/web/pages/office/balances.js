@@ -4,6 +4,7 @@ import { confirmed, gavel, verdictOf, whole } from '../all/site.js';
 import { money, t } from '../all/words.js';
 import { refundCheck } from './card_refunds.js';
 import { edit, tick } from './forms.js';
+import { payoutNotes } from './payout_warnings.js';
 import { figures } from './view.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -84,6 +85,7 @@ export async function showBalance(one) {
       [...summary, el('p', t('This customer has no balance in the other direction.'))],
       t('Done'),
     );
+  if (one.kind === 'settlement' && one.balance.minor > 0) summary.push(...(await payoutNotes(one.number)));
   const book = () => {
     const chosen = choices.filter(choice => choice.box.read()).map(choice => choice.other);
     if (!chosen.length) throw new Error(t('Select at least one document.'));

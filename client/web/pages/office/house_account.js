@@ -26,6 +26,25 @@ export const editHouseAccount = house =>
     { together: true, about: t('Enter the account holder exactly as your bank has it.') },
   );
 
+/** @returns {Promise<Api['PayerAddress']>} */
+const readAddress = async () => (await gavel.get('/api/ledger/payer-address')).address;
+
+export const editPayerAddress = async () =>
+  editRecord(
+    t('Your address for SEPA'),
+    await readAddress(),
+    readAddress,
+    ({ street, postcode, town, country }) => ({
+      street: text(t('Street and number'), street),
+      postcode: text(t('Postcode'), postcode),
+      town: text(t('City'), town),
+      country: text(t('Country code, such as DE'), country),
+    }),
+    values =>
+      gavel.command('/api/ledger/payer-address', { address: { ...values, country: values.country.toUpperCase() } }),
+    { together: true, about: t('Transfers to or from a bank outside the EEA need it. It applies to new runs.') },
+  );
+
 /** @param {Api['HouseAccount'] | null} house */
 export const houseAccountSection = house =>
   house &&

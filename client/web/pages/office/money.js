@@ -9,6 +9,7 @@ import { bookOffset, offsetParts, opposites, otherBalances, readBalance, showBal
 import { refundCheck } from './card_refunds.js';
 import { Sale, balanceCheck, nameOf, personFinder, readPeople } from './data.js';
 import { amount, calendarDay, choice, count, edit, reason, required, text, tick } from './forms.js';
+import { payoutNotes, refundNotes } from './payout_warnings.js';
 import { restoreNote } from './payouts.js';
 import { sellerlessLots } from './lot_owners.js';
 import { billWithPreview, issueWithPreview, settleWithPreview } from './previews.js';
@@ -66,7 +67,7 @@ async function recordPayout(one, title) {
   const about = otherBalances(one, open);
   const saved = await edit(`${title}: ${one.number}`, { deduct }, save, {
     action: t('Confirm'),
-    about: restored ? el('div', restored, about) : about,
+    about: el('div', restored, ...(await payoutNotes(one.number)), about),
   });
   if (payable?.balance.minor) await recordPayment(payable, title, false);
   return saved;
@@ -77,6 +78,7 @@ async function recordPayment(one, title, refund) {
   const byCard = refund && (await isPaidByCard(one));
   const about = otherBalances(one, await readBalance({ document: one.number }));
   const restored = !refund && isSettlement(one) && (await restoreNote());
+  const notes = refund ? await refundNotes(one.number) : isSettlement(one) ? await payoutNotes(one.number) : [];
   const methods = paymentMethods();
   if (byCard) methods.unshift(['service', t('Back to the buyer’s card')]);
   /** @type {Record<string, ReturnType<typeof tick>>} */
@@ -101,7 +103,10 @@ async function recordPayment(one, title, refund) {
         ? gavel.command('/api/ledger/refunds', { payment: one.number, amount })
         : gavel.command('/api/ledger/payments', { document: one.number, amount, method, reference, refund, ...rest });
     },
-    { about: restored ? el('div', restored, about) : about, check: refund ? refundCheck(one) : balanceCheck(one) },
+    {
+      about: restored || notes.length ? el('div', restored, ...notes, about) : about,
+      check: refund ? refundCheck(one) : balanceCheck(one),
+    },
   );
 }
 

@@ -3,6 +3,7 @@ import { stateCheck } from '../all/changes.js';
 import { el } from '../all/dom.js';
 import { confirmed, gavel, isStaff, whole } from '../all/site.js';
 import { t } from '../all/words.js';
+import { needsUpgrade } from './balances.js';
 import { currentPerson, existing, nameOf, personFinder, readPeople, searchPeople } from './data.js';
 import { edit, requireUnchanged } from './forms.js';
 import { remoteChoice } from './remote.js';
@@ -133,6 +134,21 @@ export async function doubts(sale, { sellers, findings }) {
     );
 }
 
+/** A cluster that is not upgraded yet has no bank accounts. @param {Api['Person'][]} pair the duplicate first */
+async function twoAccountsNote(pair) {
+  /** @type {string[]} */
+  const [lost, kept] = await Promise.all(
+    pair.map(({ id }) =>
+      gavel.get('/api/people/bank-account', { person: id }).then(
+        ({ bank_account: { number, bank } }) => `${number.replace(/[ -]/g, '').toUpperCase()} ${bank}`.trim(),
+        error => (needsUpgrade(error) ? '' : Promise.reject(error)),
+      ),
+    ),
+  );
+  if (!lost || !kept || lost === kept) return undefined;
+  return el('p.wrong', t('The records have different bank accounts. The merge keeps {0} and deletes {1}.', kept, lost));
+}
+
 /** @param {Api['Person']} duplicate @param {Api['Person']} into */
 export async function merge(duplicate, into) {
   const warning = t(
@@ -141,7 +157,12 @@ export async function merge(duplicate, into) {
   if (
     !(await confirmed(
       t('Merge'),
-      [el('p', describe(duplicate)), el('p', describe(into)), el('p', warning)],
+      [
+        el('p', describe(duplicate)),
+        el('p', describe(into)),
+        el('p', warning),
+        await twoAccountsNote([duplicate, into]),
+      ],
       t('Merge'),
     ))
   )

@@ -1,11 +1,25 @@
 // Payout runs: who is due, the file for the bank, and what the bank did with it.
 import { url } from '../all/config.js';
 import { el } from '../all/dom.js';
-import { gavel, verdictOf } from '../all/site.js';
+import { confirmed, gavel, verdictOf } from '../all/site.js';
 import { day, money, t, wordsFor } from '../all/words.js';
 import { calendarDay, choice, edit, text } from './forms.js';
-import { editHouseAccount, readHouseAccount } from './house_account.js';
-import { ListState, action, facts, h, heading, rowAction, runTask, screen, section, status, table } from './view.js';
+import { editHouseAccount, editPayerAddress, readHouseAccount } from './house_account.js';
+import { describeFinding, describeLots } from './payout_warnings.js';
+import {
+  ListState,
+  act,
+  action,
+  facts,
+  h,
+  heading,
+  rowAction,
+  runTask,
+  screen,
+  section,
+  status,
+  table,
+} from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 /** @typedef {Api['DuePayout']} Due */
@@ -42,11 +56,16 @@ const stateOf = ({ state }) =>
 const accountCell = ({ holder, number }) => [holder, h('span.cap', null, number)];
 
 /** @param {Due} due */
-const warningsOf = ({ settlement, bank_account, new_account, bounced, account_changed, needs_csv }) =>
+const warningsOf = ({ settlement, bank_account, new_account, bounced, account_changed, needs_csv, ...due }) =>
   [
     settlement.hold && h('span.wrong', null, wordsFor({ message: settlement.hold })),
     !bank_account.number && status('out', t('No bank account')),
     settlement.unpaid && status('watch', t('Unpaid lots')),
+    due.paid_before && status('out', t('Paid out before')),
+    ...due.warnings.map(one => h('span.cap', null, describeLots(one))),
+    due.other_account && status('watch', t('Not the account last paid')),
+    due.invalid_iban && status('out', t('Invalid IBAN')),
+    due.needs_address && status('watch', t('Needs your address')),
     new_account && status('watch', t('Bank account changed on {0}', day(account_changed))),
     bounced && status('out', t('Returned by the bank')),
     needs_csv && status('watch', t('Not a SEPA account')),
@@ -57,8 +76,8 @@ const ticks = new Map();
 addEventListener('hashchange', () => ticks.clear());
 
 /** A tick applies only to the values that the user saw. @param {Due} due */
-const settlementKey = ({ settlement: { id, balance, unpaid }, bank_account }) =>
-  JSON.stringify([id, balance, unpaid, bank_account]);
+const settlementKey = ({ settlement: { id, balance, unpaid }, bank_account, warnings, bounced }) =>
+  JSON.stringify([id, balance, unpaid, bank_account, warnings, bounced]);
 /** @param {Due} due */
 const debtKey = ({ settlement: { person, balance } }) => `${person} ${balance.currency}`;
 /** @param {Due} due */
@@ -84,6 +103,26 @@ function setTicks(keys, ticked) {
   for (const key of keys) ticks.set(key, ticked);
   screen.draw();
   return false;
+}
+
+/** The warnings that the user can accept for all rows. @type {Record<string, (due: Due) => boolean>} */
+const acceptable = { account: due => due.new_account || due.other_account, unpaid: due => due.settlement.unpaid };
+/** @param {Due} due @param {string} warning */
+const acceptanceKey = (due, warning) => `${warning} ${settlementKey(due)}`;
+/** @param {Due} due */
+const allKeysOf = due => [settlementKey(due), ...Object.keys(acceptable).map(one => acceptanceKey(due, one))];
+
+/** Accepts one kind of warning, and ticks only the rows that have no other left. @param {Due[]} rows @param {string} warning @param {string} label */
+function acceptAction(rows, warning, label) {
+  const affected = rows.filter(due => due.payable && acceptable[warning](due));
+  const isClear = (/** @type {Due} */ due) =>
+    !(due.paid_before || due.bounced || due.invalid_iban || due.needs_csv || due.needs_address) &&
+    Object.entries(acceptable).every(([one, applies]) => !applies(due) || ticks.get(acceptanceKey(due, one)));
+  const accept = () => {
+    for (const due of affected) ticks.set(acceptanceKey(due, warning), true);
+    return setTicks(affected.filter(isClear).map(settlementKey), true);
+  };
+  return affected.length > 0 && action(label, accept);
 }
 
 /** @param {string} key @param {string} shown @param {{checked: boolean} & Record<string, unknown>} props */
@@ -118,6 +157,7 @@ async function createRun(rows, currency) {
       balance: one.settlement.balance.minor,
       unpaid: one.settlement.unpaid,
       debt: deductionOf(one),
+      paid_before: one.paid_before,
     }));
   if (!chosen.length) throw new Error(t('Select at least one settlement.'));
   /** @type {[string, string][]} */
@@ -140,7 +180,18 @@ async function createRun(rows, currency) {
     },
     {
       action: t('Create'),
-      about: `${summaryOf(rows)}. ${chosen.some(one => one.debt) ? t('Deductions stay booked if you cancel the run.') : ''}`,
+      about: el(
+        'div',
+        el(
+          'p',
+          `${summaryOf(rows)}. ${chosen.some(one => one.debt) ? t('Deductions stay booked if you cancel the run.') : ''}`,
+        ),
+        ...rows
+          .filter(isChosen)
+          .flatMap(({ settlement, warnings }) =>
+            warnings.map(one => el('p.wrong', `${settlement.number}, ${describeLots(one)}`)),
+          ),
+      ),
     },
   );
   return created || outdated;
@@ -152,8 +203,12 @@ function dueSection(rows, currency) {
   return section(
     title,
     [
-      action(t('Select all'), () => setTicks(rows.map(settlementKey), true)),
-      action(t('Select none'), () => setTicks(rows.map(settlementKey), false)),
+      action(t('Select all without warnings'), () =>
+        setTicks(rows.filter(one => one.proposed).map(settlementKey), true),
+      ),
+      acceptAction(rows, 'account', t('Accept new bank accounts')),
+      acceptAction(rows, 'unpaid', t('Accept unpaid lots')),
+      action(t('Select none'), () => setTicks(rows.flatMap(allKeysOf), false)),
       action(t('Create a payout run'), () => createRun(rows, currency), 'button.main'),
     ],
     h('p', { role: 'status' }, summaryOf(rows)),
@@ -198,6 +253,7 @@ export async function payoutsScreen() {
       t('Payout runs'),
       h('a', { href: '#/books' }, t('Books')),
       house && action(house.iban ? t('Edit your bank account') : t('Add your IBAN'), () => editHouseAccount(house)),
+      house?.iban && action(t('Your address for SEPA'), editPayerAddress),
     ),
     restored && restoreWarning(),
     due.length
@@ -225,14 +281,15 @@ export async function payoutsScreen() {
 }
 
 /** @param {Api['PayoutRun']} run */
-function runActions({ run, sepa, total }) {
+function runActions({ run, sepa, total, state }) {
   const confirm = () =>
     edit(
       t('Confirm the run'),
-      { date: calendarDay(t('Day of payment (empty: today)')) },
+      { date: calendarDay(t('Day of payment (empty: the run’s day, at the latest today)')) },
       values => gavel.command(`/api/ledger/payout-runs/${run}/confirm`, values),
       { action: t('Confirm'), about: t('Confirm only after your bank has paid {0}.', money(total, true)) },
     );
+  if (state === 'cancelled') return action(t('The bank paid it anyway'), confirm);
   const cancel = () =>
     edit(t('Cancel the run'), {}, () => gavel.command(`/api/ledger/payout-runs/${run}/cancel`, {}), {
       action: t('Cancel the run'),
@@ -245,9 +302,26 @@ function runActions({ run, sepa, total }) {
   ];
 }
 
+/** The books may have changed since the page was drawn. @param {number} run @param {string} href */
+async function downloadChecked(run, href) {
+  /** @type {Api['OutdatedPayouts']} */
+  const { findings } = await gavel.get(`/api/ledger/payout-runs/${run}/outdated`, { latest: true });
+  const stops = findings.some(one => one.stops);
+  const notes = [...findings.map(one => el('p.wrong', describeFinding(one))), el('p', outdatedText())];
+  if (stops && !(await confirmed(t('Check this run'), notes, t('Download anyway')))) return;
+  Object.assign(el('a'), { href: stops ? `${href}&force=true` : href, download: '' }).click();
+}
+const outdatedText = () => t('If your bank does not have the file, cancel the run and create a new one.');
+
 /** @param {number} run @param {string} format @param {string} label */
-const fileLink = (run, format, label) =>
-  h('a.button', { href: url(`/api/ledger/payout-runs/${run}/file?format=${format}`), download: '' }, label);
+function fileLink(run, format, label) {
+  const href = url(`/api/ledger/payout-runs/${run}/file?format=${format}`);
+  const onClick = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    return act(() => downloadChecked(run, href));
+  };
+  return h('a.button', { href, download: '', onClick }, label);
+}
 
 /** @param {number} run @param {number} transfer @param {string} about */
 const markReturned = (run, transfer, about) =>
@@ -282,23 +356,26 @@ export async function payoutRunScreen(id) {
       t('Payout run {0}', id),
       h('a', { href: '#/books/payouts' }, t('Payout runs')),
       run.state !== 'cancelled' && fileLink(id, 'csv', t('CSV file')),
-      run.state === 'open' && runActions(run),
+      run.state !== 'confirmed' && runActions(run),
     ),
     run.state === 'open' &&
       (restored
         ? restoreWarning()
-        : h('p', null, t('Upload the file to your bank. Once it is paid, confirm the run.'))),
+        : h(
+            'p',
+            null,
+            outdated.findings.some(one => one.stops)
+              ? outdatedText()
+              : t('Upload the file to your bank. Once it is paid, confirm the run.'),
+          )),
     run.state === 'confirmed' && h('p', null, t('This run is paid. Do not send its file to your bank again.')),
-    outdated.transfers.map(number =>
+    run.state === 'cancelled' &&
       h(
-        'p.wrong',
+        'p',
         null,
-        t(
-          'The bank account or a settlement of transfer {0} has changed. If you have not sent the file, cancel the run.',
-          number,
-        ),
+        t('Your bank may already have the file. Make sure that it will not pay it before you create another run.'),
       ),
-    ),
+    outdated.findings.map(one => h('p.wrong', null, describeFinding(one))),
     facts([
       [t('Status'), stateOf(run)],
       [t('Total'), h('span.fig', null, money(run.total, true))],

@@ -4,6 +4,7 @@ import { ask, explain, notice } from '../all/site.js';
 import { money, t } from '../all/words.js';
 import { personFinder, readPeople, sum } from './data.js';
 import { tick } from './forms.js';
+import { describeLots } from './payout_warnings.js';
 import { render } from './preact.js';
 import { h, runTask, table } from './view.js';
 
@@ -42,10 +43,9 @@ function draftTable(drafts) {
  * @param {string} title @param {string} path
  * @param {object} [options]
  * @param {Record<string, Field<unknown>>} [options.selection] the fields that decide which documents are due
- * @param {Record<string, Field<unknown>>} [options.others]
- * @param {(drafts: Draft[]) => string | false} [options.warning]
+ * @param {(drafts: Draft[], leftOut: Api['LotWarning'][]) => string | false} [options.warning]
  */
-export async function issueWithPreview(title, path, { selection = {}, others = {}, warning = () => false } = {}) {
+export async function issueWithPreview(title, path, { selection = {}, warning = () => false } = {}) {
   const valuesOf = (/** @type {Record<string, Field<unknown>>} */ fields) =>
     Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, field.read()]));
   const preview = el('div.preview.stack');
@@ -53,12 +53,14 @@ export async function issueWithPreview(title, path, { selection = {}, others = {
   /** Returns whether the same documents were already shown. @param {Record<string, unknown>} values */
   const refresh = async values => {
     /** @type {Api['DraftSummaries']} */
-    const { drafts } = await runTask(`${path}/preview`, values);
+    const { drafts, warnings: risks, left_out } = await runTask(`${path}/preview`, values);
     const findPerson = personFinder(await readPeople(drafts.map(one => one.person)));
     const lacking = drafts.filter(one => !one.corrects && !findPerson(`person:${one.person}`)?.details.billing.street);
     const withoutVatId = drafts.filter(one => one.lacks_vat_id).map(one => one.recipient);
     const warnings = [
-      warning(drafts),
+      warning(drafts, left_out),
+      ...risks.map(describeLots),
+      ...left_out.map(one => `${t('Left out')}: ${describeLots(one)}`),
       withoutVatId.length > 0 &&
         t('An exempt intra-EU supply requires the buyer’s VAT ID, which is missing for: {0}', withoutVatId.join(', ')),
       lacking.length > 0 &&
@@ -66,7 +68,7 @@ export async function issueWithPreview(title, path, { selection = {}, others = {
     ];
     render([draftTable(drafts), warnings.map(words => words && h('p.wrong', null, words))], preview);
     const before = shown;
-    shown = JSON.stringify(drafts);
+    shown = JSON.stringify([drafts, risks]);
     return shown === before;
   };
   let refreshed = Promise.resolve();
@@ -85,18 +87,12 @@ export async function issueWithPreview(title, path, { selection = {}, others = {
   await refresh(valuesOf(selection));
   // A double click starts this twice.
   if (document.querySelector('dialog .preview')) return false;
-  return ask(
-    title,
-    [...Object.values({ ...selection, ...others }).map(field => field.element), preview],
-    t('Issue'),
-    async () => {
-      const values = valuesOf(selection);
-      if (!(await refresh(values)))
-        throw new Error(t('The preview has changed, so nothing was issued. Check it again.'));
-      const { issued } = await runTask(path, { ...values, ...valuesOf(others) });
-      notice(issued ? 'lead' : 'watch', issued ? t('Done') : t('Nothing to issue'));
-    },
-  );
+  return ask(title, [...Object.values(selection).map(field => field.element), preview], t('Issue'), async () => {
+    const values = valuesOf(selection);
+    if (!(await refresh(values))) throw new Error(t('The preview has changed, so nothing was issued. Check it again.'));
+    const { issued } = await runTask(path, values);
+    notice(issued ? 'lead' : 'watch', issued ? t('Done') : t('Nothing to issue'));
+  });
 }
 
 /** The kind of each lot's latest document, among these kinds. @param {Sale} sale @param {string[]} kinds */
@@ -133,10 +129,10 @@ export async function settleWithPreview(sale) {
     selection: {
       paid_only: tick(t('Only lots that their buyers have paid for'), true),
       reissue: tick(t('Also replace settlements whose commission or tax rates have changed')),
+      net: tick(t('Deduct the consignors’ own unpaid invoices')),
     },
-    others: { net: tick(t('Deduct the consignors’ own unpaid invoices')) },
-    warning(drafts) {
-      const included = new Set(drafts.flatMap(one => one.lots));
+    warning(drafts, leftOut) {
+      const included = new Set([...drafts, ...leftOut].flatMap(one => one.lots));
       const omitted = unsettled.filter(lot => !included.has(lot));
       return (
         omitted.length > 0 &&

@@ -227,6 +227,14 @@ TEST_CASE("a charity's receipt states the amount above fair market value, withou
   CHECK(receipt.result.value == "€450.01");
   CHECK(receipt.table.rows.size() == 1);
   CHECK_THAT(html_of(ledger_document(invoice)), Contains("Amount above fair market value") && Contains("€490.01"));
+
+  CHECK_FALSE(has_receipt(invoice, {{invoice.document.id, 70'000}}));
+  for (const sale::Amount lost : {3'500, 3'501, 70'000}) {
+    invoice.payments = {{.amount = 70'000 - lost},
+                        {.amount = lost, .method = ledger::Method::offset, .reference = "write-off"}};
+    CHECK(has_receipt(invoice) == (lost == 3'500));
+    if (has_receipt(invoice)) CHECK(receipt_document(after_corrections(invoice, {credit})).result.value == "€415.01");
+  }
 }
 
 TEST_CASE("a long invoice repeats its column headings, and each document counts its own pages") {

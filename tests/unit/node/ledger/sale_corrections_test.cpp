@@ -241,8 +241,7 @@ TEST_CASE("lots, payouts and netting are held back while a payment is disputed, 
   report(0, payment::DisputeState::open);
   CHECK_THAT(house.tell(MarkLots{"winter", {"1"}}), Contains("disputed"));
   CHECK_THAT(house.tell(RecordPayment{"winter-S0001"}), Contains("disputed"));
-  CHECK(without_held_settlements(house.statements(), house.ledger->store().cards()).back().document.number ==
-        "winter-0003");
+  CHECK(without_held_settlements(house.statements(), house.ledger->store()).back().document.number == "winter-0003");
   report(1, payment::DisputeState::won);
   house.accept(MarkLots{"winter", {"1"}});
   house.accept(RecordPayment{"winter-S0001"});
@@ -260,7 +259,7 @@ TEST_CASE("a lost dispute holds the payout until the buyer pays again, also afte
                              card.amount, {},         {{"dp_1", card.amount.minor, payment::DisputeState::lost}}};
   house.to_ledger(wire::encode_as<cards::Command>(cards::RecordCardUpdates{"journal", 0, 1, {lost}}));
   CHECK_THAT(house.tell(RecordPayment{"winter-S0001"}), Contains("taken back"));
-  CHECK(without_held_settlements(house.statements(), house.ledger->store().cards()).size() == 1);
+  CHECK(without_held_settlements(house.statements(), house.ledger->store()).size() == 1);
   house.accept(CorrectDocument{"winter-0001", {}, 0, "wrong address"});
   house.issue();
   house.accept(RecordPayment{"winter-0003", 10'00});

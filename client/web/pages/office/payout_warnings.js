@@ -1,0 +1,55 @@
+// Why a payout needs a second look, in the user's language.
+import { el } from '../all/dom.js';
+import { gavel } from '../all/site.js';
+import { t } from '../all/words.js';
+
+/** @import { Api } from '../all/words.js' */
+
+/** @param {Api['LotWarning']} warning @returns {string} */
+export function describeLots({ risk, document, lots, since_run }) {
+  const reason = {
+    not_invoiced: t('There is no current invoice.'),
+    unpaid: since_run ? t('A payment of invoice {0} was taken back.', document) : t('Invoice {0} is unpaid.', document),
+    written_off: t('Invoice {0} is unpaid and was written off.', document),
+    disputed: t('The payment of invoice {0} is disputed.', document),
+    uncovered: t('The money received for invoice {0} does not cover the payouts.', document),
+    paid_before: t('Already paid out with settlement {0}.', document),
+  }[risk];
+  return `${lots.length === 1 ? t('Lot') : t('Lots')} ${lots.join(', ')}: ${reason}`;
+}
+
+/** @param {Api['RunFinding']} finding @returns {string} */
+export function describeFinding({ problem, transfer, message, warning }) {
+  /** @type {Record<string, string>} */
+  const known = {
+    unchecked: t('A sale does not respond, so the run was not fully checked.'),
+    account_changed: t('The consignor’s bank account has changed.'),
+    house_account_changed: t('Your own bank account has changed.'),
+    balance_changed: t('The balance of a settlement has changed.'),
+    invalid_iban: t('Invalid IBAN'),
+    past_date: t('The day of payment has passed. If your bank pays on another day, enter it when you confirm the run.'),
+    no_payer_address: t('Needs your address'),
+    house_outside_sepa: t('Your own IBAN is not a valid SEPA account. Use the CSV file.'),
+  };
+  const words = warning ? describeLots(warning) : (known[problem] ?? message.replace(/^transfer \d+: /, ''));
+  return transfer ? t('Transfer {0}: {1}', transfer, words) : words;
+}
+
+/** The paragraphs for a dialog that pays out this settlement. @param {string} number @returns {Promise<HTMLElement[]>} */
+export async function payoutNotes(number) {
+  /** @type {Api['SettlementWarnings']} */
+  const { warnings } = await gavel.get(`/api/ledger/settlements/${encodeURIComponent(number)}/warnings`);
+  return warnings.map(one => el('p.wrong', describeLots(one)));
+}
+
+/** The same for a refund. A cluster that is not upgraded yet cannot tell. @param {string} invoice @returns {Promise<HTMLElement[]>} */
+export async function refundNotes(invoice) {
+  /** @type {Api['DisputedInvoices']} */
+  const { invoices } = await gavel.get('/api/ledger/disputed-invoices', { invoice }).catch(() => ({ invoices: [] }));
+  return invoices.map(() =>
+    el(
+      'p.wrong',
+      t('A card payment is disputed. If you refund it and lose the dispute, the buyer gets the money twice.'),
+    ),
+  );
+}
