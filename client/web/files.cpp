@@ -35,6 +35,18 @@ std::string with_served_imports(std::string script) {
   return script;
 }
 
+/// Removes the JSDoc comments that begin a line, so that a phone loads less. Line numbers stay the same.
+std::string without_jsdoc(std::string script) {
+  for (auto at = script.find("/**"); at != std::string::npos; at = script.find("/**", at + 1)) {
+    const auto end = script.find("*/", at);
+    const bool begins_line = script.find_first_not_of(' ', script.rfind('\n', at) + 1) == at;
+    if (!begins_line || end == std::string::npos) continue;
+    const auto comment = std::string_view(script).substr(at, end + 2 - at);
+    script.replace(at, comment.size(), static_cast<std::size_t>(std::ranges::count(comment, '\n')), '\n');
+  }
+  return script;
+}
+
 bool is_file_name(const std::string& segment) {
   return !segment.starts_with('.') && segment.find_first_of(std::string_view("/\0", 2)) == std::string::npos;
 }
@@ -71,7 +83,9 @@ std::optional<Response> PageFiles::asset(const std::vector<std::string>& path) {
   if (const auto known = built_in_.find(name); known != built_in_.end()) return known->second;
   const std::string_view content = embedded_file(name);
   if (content.data() == nullptr) return {};
-  return built_in_[name] = revalidated(type, with_served_imports(std::string(content)));
+  std::string text = with_served_imports(std::string(content));
+  if (name.ends_with(".js")) text = without_jsdoc(std::move(text));
+  return built_in_[name] = revalidated(type, std::move(text));
 }
 
 std::string PageFiles::html(std::string_view name) const {

@@ -1,7 +1,9 @@
 // Two browsers bid through a dead leader, a break and a soft close, from the log-in to the paid invoice.
 import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import ts from 'typescript';
 import { browserFor, goToLot, logIn, look, phone, placeBid, press, read, shows, showsLots } from './browser.js';
-import { eur, inHouse, until } from './house.js';
+import { eur, inHouse, root, until } from './house.js';
 
 await inHouse({}, async (house, claim) => {
   await house.sale('winter', 300, '--soft-close', '10m', '--premium', '25', '--tax', '19', '--limit', '6000');
@@ -29,6 +31,16 @@ await inHouse({}, async (house, claim) => {
     await Promise.all([listens, shows(page, '.card', '€100')]);
     assert.ok(bytes < 100000, `${bytes} bytes`);
     await page.close();
+  });
+
+  await claim('the served scripts lack only comments', async () => {
+    const code = (/** @type {string} */ text) => ts.createPrinter({ removeComments: true }).printFile(ts.createSourceFile('a.js', text, ts.ScriptTarget.Latest));
+    for (const folder of ['client/js/src', 'client/web/pages/all', 'client/web/pages/sale', 'client/web/pages/office'])
+      for (const name of readdirSync(root + folder).filter(file => file.endsWith('.js'))) {
+        const served = await (await fetch(`${server.url}/${folder.replace('client/web/', '')}/${name}`)).text();
+        const source = readFileSync(`${root}${folder}/${name}`, 'utf8').replaceAll('../../../../client/js/', '../../client/js/');
+        assert.equal(code(served), code(source), name);
+      }
   });
 
   await claim('a wrong password is said, and a new bidder gets from the first tap to a paddle', async () => {
