@@ -22,6 +22,7 @@ async function stub(t) {
   });
   const sockets = new WebSocketServer({ server }).on('connection', (socket, request) => {
     requests.push(`WATCH ${request.url} ${request.headers.authorization}`);
+    socket.on('message', text => requests.push(`MESSAGE ${text}`));
     socket.send(JSON.stringify({ place: '2', now: 0 }));
   });
   const crash = () => {
@@ -75,4 +76,19 @@ test('a board resumes on another server, from its last place and with its login'
   await until(() => second.requests.length > 0 && watch.connected);
   assert.deepEqual(second.requests, ['WATCH /api/sales/winter?from=2 Bearer secret']);
   assert.equal(client.url(''), `${second.url}/`);
+});
+
+test('a selective watch sends nothing to a server that does not confirm it, and reads the board again after a break', async t => {
+  const [first, second] = [await stub(t), await stub(t)];
+  const watch = await new Gavel([first.url, second.url], { WebSocket, ordered: true, token: 'secret' }).watch('/api/sales/winter', { selective: true });
+  t.after(() => watch.close());
+  watch.follow(['1']);
+  await until(() => watch.board.place === '2');
+  watch.follow(['2']);
+  assert.deepEqual([watch.selective, watch.follows('3')], [false, true]);
+  await fetch(`${first.url}/api/later`);
+  first.crash();
+  await until(() => second.requests.length > 0 && watch.connected);
+  const opening = ['GET /api/sales/winter', 'WATCH /api/sales/winter?from=1&feed=selective Bearer secret'];
+  assert.deepEqual([first.requests, second.requests], [[...opening, 'GET /api/later'], opening]);
 });

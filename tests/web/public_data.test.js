@@ -12,7 +12,8 @@ function rewrite(path, body) {
   if (body.sale?.terms) body.sale.restores = restores;
   for (const view of Object.values(body.views ?? {})) if (view.offered_to) view.price.minor = 0;
   for (const line of Object.values(body.lines ?? {})) line.who = line.text === 'Welcome' ? 'Guest 1A2B' : 'Paddle 2';
-  if (path.endsWith('/lots/1/history') && body.rows.length) body.rows.at(-1).amount = 0;
+  const history = path.endsWith('/lots/1/history') ? body : body.history?.[1];
+  if (history?.rows.length) history.rows.at(-1).amount = 0;
   for (const invoice of body.invoices ?? []) Object.assign(invoice, { credited, payments: [declined] });
   return JSON.stringify(body);
 }

@@ -1681,6 +1681,16 @@ export interface components {
             lines?: {
                 [key: string]: components["schemas"]["Line"];
             };
+            /** @description Selective feed: the selection that now applies, or 0 in the first message */
+            selection?: number;
+            /** @description Selective feed: send this number back as `ack` to keep receiving messages */
+            ack?: number;
+            /** @description Selective feed: the milliseconds from the first message to this one */
+            elapsed?: number;
+            /** @description Selective feed: the newest six rows of the open lot's history */
+            history?: {
+                [key: string]: components["schemas"]["BidHistory"];
+            };
             /** @description The number of visitors connected to this server */
             visitors?: number;
             /** @description The sale's time zone, or else the cluster's */

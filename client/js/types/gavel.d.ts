@@ -100,6 +100,7 @@ export class Gavel {
      * Reads a board, and keeps it up to date, across breaks and servers, until it is closed.
      * @template {{place: string, now: number}} [Board=Api['SaleBoard']]
      * @param {string} path `/api/sales/winter`, or `/api/house`
+     * @param {{selective?: boolean}} [options] a selective watch of a sale receives only the bids on the lots that you pass to its `follow`
      * @returns {Promise<Watch<Board>>}
      */
     watch<Board extends {
@@ -127,10 +128,18 @@ export class Gavel {
         lines?: {
             [key: string]: import("../types/api.js").components["schemas"]["Line"];
         };
+        selection?: number;
+        ack?: number;
+        elapsed?: number;
+        history?: {
+            [key: string]: import("../types/api.js").components["schemas"]["BidHistory"];
+        };
         visitors?: number;
         zone?: string;
         draft?: boolean;
-    }>(path: string): Promise<Watch<Board>>;
+    }>(path: string, options?: {
+        selective?: boolean;
+    }): Promise<Watch<Board>>;
     #private;
 }
 export type Api = import("../types/api.js").components["schemas"];

@@ -24,7 +24,6 @@ void Feed::serve(const Visit& visit) {
 }
 
 void Feed::join(const std::shared_ptr<Channel>& channel, Slot from) {
-  constexpr std::size_t kMostOwnPieces = 512;  // who has missed more shares the whole with others
   const Slot place = settle();
   const bool all = !from || board_.count_from(from) > kMostOwnPieces;
   channel->send(all ? whole(false).plain : message(place, board_.from(from)));
@@ -46,10 +45,11 @@ const Content& Feed::whole(bool fresh) {
   return whole_;
 }
 
-SharedBytes Feed::message(Slot place, const std::string& members) const {
-  return share(R"({"place":")" + std::to_string(place.value) + R"(","now":)" + std::to_string(clock_().micros / 1000) +
-               members + '}');
+std::string Feed::head(Slot place) const {
+  return R"({"place":")" + std::to_string(place.value) + R"(","now":)" + std::to_string(clock_().micros / 1000);
 }
+
+SharedBytes Feed::message(Slot place, const std::string& members) const { return share(head(place) + members + '}'); }
 
 void Feed::put(const std::string& section, const std::string& key, std::string json, Slot slot) {
   if (board_.put(section, key, std::move(json), slot)) send_soon();

@@ -27,15 +27,25 @@ class Feed : public std::enable_shared_from_this<Feed> {
   std::size_t watchers() const { return watchers_.size(); }
 
  protected:
+  /// A visitor who has missed more pieces than this shares the whole board with others.
+  static constexpr std::size_t kMostOwnPieces = 512;
+
   /// Before the board is read. Returns the first slot of which it may lack something; 0: it has no order.
   virtual Slot settle() { return {}; }
   void send_soon();
   /// The next HTTP request does not get a copy that was rendered before now.
   void expire_whole() { whole_fresh_until_ = kLongAgo; }
   /// As put(), from within settle(): a round is on its way already.
-  void settled(const std::string& section, const std::string& key, std::string json, Slot slot) {
-    board_.put(section, key, std::move(json), slot);
+  bool settled(const std::string& section, const std::string& key, std::string json, Slot slot, Board::Reach reach) {
+    return board_.put(section, key, std::move(json), slot, reach);
   }
+  const Board& board() const { return board_; }
+  /// The start of every message, up to its first piece.
+  std::string head(Slot place) const;
+  /// Rendering is rationed to a twentieth of the time, or to a quarter if the copy must be `fresh`.
+  const Content& whole(bool fresh);
+  /// The version of the copy that whole() returned last.
+  Board::Version whole_version() const { return whole_version_; }
 
  private:
   struct Watcher {
@@ -47,8 +57,6 @@ class Feed : public std::enable_shared_from_this<Feed> {
   void send_slice();
   void end_round();
   SharedBytes message(Slot place, const std::string& members) const;
-  /// Rendering is rationed to a twentieth of the time, or to a quarter if the copy must be `fresh`.
-  const Content& whole(bool fresh);
 
   std::function<WallTime()> clock_;
   Board board_;

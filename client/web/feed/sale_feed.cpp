@@ -4,14 +4,28 @@
 
 #include "client/web/api/shape.hpp"
 #include "client/web/feed/lot_json.hpp"
+#include "client/web/storefront/bid_history.hpp"
 #include "common/base/digest.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/services/likes.hpp"
 
 namespace gavel::web {
+namespace {
+
+bool is_lot_at_rostrum(const sale::LotView& view) {
+  return (view.state == sale::State::open || view.state == sale::State::paused) && view.end == WallTime{};
+}
+
+}  // namespace
 
 SaleFeed::SaleFeed(Loop& loop, Reader reader)
-    : Feed(loop, [link = reader.link] { return link->now(); }), link_(*reader.link), reader_(std::move(reader)) {}
+    : Feed(loop, [link = reader.link] { return link->now(); }),
+      link_(*reader.link),
+      reader_(std::move(reader)),
+      followers_timer_(loop, [this] { followers_.send_due(head(settle())); }),
+      followers_(board(),
+                 {bus::steady_now, [this](Duration time) { followers_timer_.within(std::max(time, Duration())); },
+                  [this](const auto& lot, const auto& done) { read_open_history(lot, done); }}) {}
 
 SaleFeed::~SaleFeed() {
   for (const auto& [topic, watch] : watches_) link_.connection().unwatch(watch);
@@ -21,13 +35,38 @@ SaleFeed::~SaleFeed() {
 
 void SaleFeed::serve_when_read(const Visit& visit) {
   wanted_at_ = bus::steady_now();
-  if (place_ && (visit->request.upgrades || wanted_at_ < current_until_)) return serve(visit);
+  if (place_ && (visit->request.upgrades || wanted_at_ < current_until_)) return respond(visit);
   waiting_.emplace_back(wanted_at_, visit);
   check();
 }
 
+void SaleFeed::respond(const Visit& visit) {
+  if (!visit->request.upgrades || visit->request.query["feed"] != "selective") return serve(visit);
+  const Slot from{number_in(visit->request.query["from"]).value_or(0)};
+  visit->upgrade([this, self = shared_from_this(), from](const auto& channel) { add_follower(channel, from); });
+}
+
+void SaleFeed::add_follower(const std::shared_ptr<Channel>& channel, Slot from) {
+  const Slot place = settle();
+  if (from && board().count_from(from, true) <= kMostOwnPieces)
+    return followers_.join(channel, head(place) + board().broadcast_from(from), {}, board().broadcast_version());
+  const SharedBytes everything = whole(false).plain;
+  followers_.join(channel, head(from), everything, whole_version());
+}
+
+void SaleFeed::read_open_history(const std::string& lot, const Followers::HistoryRead& done) {
+  constexpr std::uint64_t kPushedRows = 6;
+  const auto view = views_.find(lot);
+  // A draft is read with a staff member's login, which must not be used for a history.
+  if (view == views_.end() || is_draft()) return done({});
+  // A shared response from the log entry of the last change may precede that change.
+  const Slot after_change{slots_.at(lot).value + 1};
+  read_bid_history(reader_, lot, view->second.bids, after_change, kPushedRows,
+                   [done](const auto& json) { done(json ? std::optional(*json) : std::nullopt); });
+}
+
 bool SaleFeed::is_wanted() const {
-  return !denied_ && (watchers() > 0 || bus::steady_now() < wanted_at_ + (is_draft() || archived_ ? 10s : 60s));
+  return !denied_ && (visitors() > 0 || bus::steady_now() < wanted_at_ + (is_draft() || archived_ ? 10s : 60s));
 }
 
 Link::Done SaleFeed::while_here(Link::Done done) {
@@ -118,6 +157,7 @@ void SaleFeed::end_reading(const client::Outcome* failure) {
   reading_ = false;
   if (failure) stale_ = true;
   if (!failure && !place_) place_ = {1};
+  if (!failure) followers_.expire_histories();
   confirm(reading_since_, failure);
   if (!failure) read();
 }
@@ -148,7 +188,7 @@ void SaleFeed::confirm(TimePoint begun, const client::Outcome* failure) {
     if (failure && !place_)
       visit->answer(refusal_for(*failure));
     else if (visit->request.upgrades || arrived < current_until_)
-      serve(visit);
+      respond(visit);
     else
       waiting_.emplace_back(arrived, std::move(visit));
   }
@@ -156,7 +196,7 @@ void SaleFeed::confirm(TimePoint begun, const client::Outcome* failure) {
 }
 
 void SaleFeed::refresh() {
-  put("visitors", {}, std::to_string(watchers()));
+  put("visitors", {}, std::to_string(visitors()));
   check();
   if (is_draft()) return;
   link_.find_standing(requests::Group::likes, false, [this, weak = weak_from_this()](const auto& group) {
@@ -189,17 +229,24 @@ void SaleFeed::on_event(const client::Event& event) {
   // What the house does to a lot has a reason, and may have changed its terms.
   if (!news || !slots_.contains(news->lot.number) || (news->note && !news->note->reason.empty())) stale_ = true;
   if (news && news->note) put("notes", news->lot.number, json_of(*news->note), event.slot);
-  if (news) take(news->lot, event.slot);
+  // Until the board has been read again, a bid's view may be the first to show a change to the whole sale.
+  if (news) take(news->lot, event.slot, !news->note && !stale_ && !reading_);
   heard_ = std::max(heard_, event.slot);
   read();
 }
 
-void SaleFeed::take(const sale::LotView& view, Slot slot) {
+void SaleFeed::take(const sale::LotView& view, Slot slot, bool may_be_bid) {
   Slot& known = slots_[view.number];
   known = std::max(known, slot);
   as_read_.erase(view.number);
   if (unsettled_.empty()) send_soon();
-  unsettled_[view.number] = view;
+  if (unsettled_.empty() && followers_.size() > 0) followers_timer_.within(1ms);
+  sale::LotView& last = views_[view.number];
+  Change& change = unsettled_[view.number];
+  change.is_at_rostrum = change.is_at_rostrum || is_lot_at_rostrum(last) || is_lot_at_rostrum(view);
+  const bool is_bid = may_be_bid && view.state == last.state && view.bids > last.bids;
+  if (!is_bid || change.is_at_rostrum) change.reach = Board::Reach::everyone;
+  last = view;
 }
 
 void SaleFeed::take(const chat::Line& line) {
@@ -211,8 +258,9 @@ void SaleFeed::take(const chat::Line& line) {
 
 /// Of a thousand bids for a lot in one round only the last becomes JSON.
 Slot SaleFeed::settle() {
-  for (const auto& [number, view] : std::exchange(unsettled_, {}))
-    settled("views", number, lot_view_json(view), slots_[number]);
+  for (const auto& [number, change] : std::exchange(unsettled_, {}))
+    if (settled("views", number, lot_view_json(views_[number]), slots_[number], change.reach))
+      followers_.on_view_changed(number, change.is_at_rostrum);
   if (!stale_ && !reading_) place_ = heard_;
   return place_;
 }

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "client/web/feed/feed.hpp"
+#include "client/web/feed/followers.hpp"
 #include "client/web/reader.hpp"
 #include "common/wire/services/chat.hpp"
 
@@ -30,7 +31,18 @@ class SaleFeed final : public Feed {
  private:
   static constexpr std::uint32_t kLines = 50;
 
+  /// What has happened to a lot since its view was last put on the board.
+  struct Change {
+    Board::Reach reach = Board::Reach::followers;
+    bool is_at_rostrum = false;
+  };
+
   Slot settle() override;
+  /// As serve(), but a WebSocket may ask for the selective feed.
+  void respond(const Visit& visit);
+  void add_follower(const std::shared_ptr<Channel>& channel, Slot from);
+  void read_open_history(const std::string& lot, const Followers::HistoryRead& done);
+  std::size_t visitors() const { return watchers() + followers_.size(); }
   /// Calls nobody once the feed is gone.
   Link::Done while_here(Link::Done done);
   void ask(const Bytes& question, Link::Done done);
@@ -49,7 +61,7 @@ class SaleFeed final : public Feed {
   void read_likes(GroupId group, const std::string& from);
 
   void on_event(const client::Event& event);
-  void take(const sale::LotView& view, Slot slot);
+  void take(const sale::LotView& view, Slot slot, bool may_be_bid = false);
   void take(const chat::Line& line);
 
   Link& link_;
@@ -69,8 +81,11 @@ class SaleFeed final : public Feed {
   Slot place_;                             ///< the same, but it waits while the lots are read anew
   std::map<std::string, Slot> slots_;      ///< in which each lot changed last
   std::map<std::string, Digest> as_read_;  ///< Of each lot that no event has changed since it was read.
-  std::map<std::string, sale::LotView> unsettled_;
+  std::map<std::string, sale::LotView> views_;
+  std::map<std::string, Change> unsettled_;
   std::set<std::uint64_t> lines_;
+  Timer followers_timer_;
+  Followers followers_;
 };
 
 }  // namespace gavel::web

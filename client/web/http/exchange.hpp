@@ -59,7 +59,7 @@ Response json_response(std::string json, unsigned status = 200);
 /// `verdict` and `code` are for programs, `message` for people. An empty code stands for the verdict.
 Response refusal(unsigned status, std::string_view verdict, std::string_view message, std::string_view code = {});
 
-/// A WebSocket on which the server alone speaks.
+/// A WebSocket. By default, any message from the client closes it.
 class Channel {
  public:
   virtual ~Channel() = default;
@@ -67,6 +67,11 @@ class Channel {
   virtual bool is_ready() const = 0;
   virtual void send(SharedBytes text) = 0;
   virtual void close() = 0;
+
+  /// Returns an empty text, or a reason of at most 123 bytes with which the connection is closed.
+  using Receiver = std::function<std::string_view(std::string_view message)>;
+  /// Passes each message from the client to `receiver`. One of more than `limit` bytes closes the connection.
+  virtual void accept_messages(std::size_t limit, Receiver receiver) = 0;
 };
 
 /// Counts against a limit for as long as it is held.

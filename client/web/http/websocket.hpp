@@ -1,6 +1,9 @@
 // A connection from its upgrade on.
 #pragma once
 
+#include <array>
+#include <utility>
+
 #include "client/web/http/exchange.hpp"
 #include "client/web/http/transport.hpp"
 
@@ -17,8 +20,8 @@ class WebSocket final : public Channel, public std::enable_shared_from_this<WebS
     stream_.read_message_max(1024);
     stream_.async_accept(request, [self = shared_from_this(), opened = std::move(opened)](IoError error) {
       if (error) return;
-      self->listen();
       opened(self);
+      self->listen();
     });
   }
 
@@ -31,6 +34,10 @@ class WebSocket final : public Channel, public std::enable_shared_from_this<WebS
     });
   }
   void close() override { stream_.next_layer().close(); }
+  void accept_messages(std::size_t limit, Receiver receiver) override {
+    stream_.read_message_max(limit);
+    receiver_ = std::move(receiver);
+  }
 
  private:
   static constexpr std::size_t kMaxShortHeader = 4;
@@ -44,20 +51,31 @@ class WebSocket final : public Channel, public std::enable_shared_from_this<WebS
     stream_.next_layer().push(frame += text, weak_from_this());
   }
 
-  /// For pongs and for the end. Who says anything else has misread the interface.
+  /// Reading also handles pongs and the end of the connection.
   void listen() {
-    stream_.async_read_some(asio::buffer(&heard_, 1), [self = shared_from_this()](IoError error, std::size_t /*size*/) {
-      if (error) return self->close();
-      self->stream_.async_close(
-          {beast::websocket::policy_error, "this WebSocket is read-only; send commands over HTTP"},
-          [self](IoError /*error*/) { self->close(); });
+    stream_.async_read_some(asio::buffer(piece_), [self = shared_from_this()](IoError error, std::size_t size) {
+      error ? self->close() : self->on_piece(size);
     });
+  }
+
+  void on_piece(std::size_t size) {
+    if (!receiver_) return refuse("this WebSocket is read-only; send commands over HTTP");
+    message_.append(piece_.data(), size);
+    const std::string_view reason = stream_.is_message_done() ? receiver_(std::exchange(message_, {})) : "";
+    reason.empty() ? listen() : refuse(reason);
+  }
+
+  void refuse(std::string_view reason) {
+    stream_.async_close({beast::websocket::policy_error, beast::string_view(reason.data(), reason.size())},
+                        [self = shared_from_this()](IoError /*error*/) { self->close(); });
   }
 
   beast::websocket::stream<Transport, false> stream_;
   std::vector<Seat> seats_;
   SharedBytes leaving_;
-  char heard_ = 0;
+  Receiver receiver_;
+  std::array<char, 256> piece_{};
+  std::string message_;
 };
 
 }  // namespace gavel::web

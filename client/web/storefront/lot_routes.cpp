@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "client/web/api/json.hpp"
-#include "client/web/reader.hpp"
+#include "client/web/storefront/bid_history.hpp"
 #include "client/web/storefront/routes.hpp"
 
 namespace gavel::web {
@@ -42,7 +42,7 @@ struct BidHistory {
 /// The state of one request, which reads the last `window` bids in pages.
 struct HistoryRequest {
   Reader reader;
-  Visit visit;
+  Link::Found<std::string> found;
   std::string lot;
   std::uint64_t bids = 0;
   std::uint64_t limit = 0;
@@ -74,7 +74,7 @@ void send_history(const HistoryRequest& request, bool at_prices) {
   BidHistory history{
       request.bids, at_prices, request.rows.size() > request.limit, {request.rows.rbegin(), request.rows.rend()}};
   if (history.more) history.rows.resize(request.limit);
-  request.visit->answer(json_response(json_of(history)));
+  request.found(json_of(history));
 }
 
 /// `counted` is the log index at which the lot had `request->bids` bids. An older page could lack the last one.
@@ -84,7 +84,7 @@ void read_history(const PendingHistory& request, std::uint64_t from, Slot counte
       [counted](const client::Outcome& outcome) { return outcome.slot >= counted; },
       [request, counted](const client::Outcome& outcome) {
         const auto page = answer_in<sale::Bids, sale::Answer>(outcome);
-        if (!page) return request->visit->answer(refusal_for(outcome));
+        if (!page) return request->found(tl::unexpected(refusal_for(outcome)));
         request->add(*page);
         if (page->next != 0) return read_history(request, page->next, counted);
         const bool complete =
@@ -112,20 +112,23 @@ void serve_history(Link& link, const Fields& named, const Visit& visit) {
       return visit->answer(refusal(
           400, "malformed", "invalid query: expected bids=N, or limit=N from 1 to " + std::to_string(kMostRows)));
   }
+  const auto respond = or_refuse(visit, [visit](const std::string& json) { visit->answer(json_response(json)); });
   find_sale(link, visit, named.at("sale"),
-            or_refuse(visit, [visit, lot = named.at("lot"), bids, limit](const Reader& reader) {
-              reader.story(lot,
-                           or_refuse(visit,
-                                     [reader, visit, limit](const StoryAt& story) {
-                                       const auto request = std::make_shared<HistoryRequest>(HistoryRequest{
-                                           reader, visit, story.number, story.lot.view.bids, limit, limit + 1});
-                                       read_history(request, request->first_ordinal(), story.slot);
-                                     }),
-                           bids);
+            or_refuse(visit, [visit, lot = named.at("lot"), bids, limit, respond](const Reader& reader) {
+              const auto read_rows = [reader, limit, respond](const StoryAt& story) {
+                read_bid_history(reader, story.number, story.lot.view.bids, story.slot, limit, respond);
+              };
+              reader.story(lot, or_refuse(visit, read_rows), bids);
             }));
 }
 
 }  // namespace
+
+void read_bid_history(const Reader& reader, const std::string& lot, std::uint64_t bids, Slot counted,
+                      std::uint64_t limit, const Link::Found<std::string>& found) {
+  const auto request = std::make_shared<HistoryRequest>(HistoryRequest{reader, found, lot, bids, limit, limit + 1});
+  read_history(request, request->first_ordinal(), counted);
+}
 
 void add_lot_routes(Routes& routes) {
   static constexpr Parameter kQuery[]{

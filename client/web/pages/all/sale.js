@@ -14,7 +14,7 @@ export const api = `/api/sales/${id}`;
 async function openBoard() {
   for (let failed = false; ; failed = true) {
     try {
-      const opened = await gavel.watch(api);
+      const opened = await gavel.watch(api, { selective: document.body.dataset.feed === 'selective' });
       if (failed) fill($('notice'));
       return opened;
     } catch (error) {
@@ -31,7 +31,8 @@ document.querySelector('main')?.removeAttribute('hidden');
 
 /** The socket notices a lost network only after several seconds, so this lasts from then until its next message. */
 let wasOffline = false;
-export const isCurrent = () => watch.connected && board.available && !wasOffline;
+export const isConnected = () => watch.connected && board.available && !wasOffline;
+export const isCurrent = () => isConnected() && !watch.behind;
 
 /**
  * Has `draw` called now, with each change, and when the clock moves on.

@@ -844,6 +844,9 @@ export default {
   'Previous picture': 'Vorheriges Bild',
   'Price': 'Preis',
   'Prices are up to date.': 'Die Preise sind aktuell.',
+  'Slow connection': 'Langsame Verbindung',
+  'Prices may be out of date. You can still bid.':
+    'Die Preise sind möglicherweise veraltet. Sie können weiterhin bieten.',
   'Prices may be out of date. Reconnecting…':
     'Die Preise sind möglicherweise veraltet. Verbindung wird wiederhergestellt…',
   'Print': 'Drucken',

@@ -2,7 +2,7 @@
 import { saleUrl, url } from '../all/config.js';
 import { $, arrange, button, el, fill, input, link, set } from '../all/dom.js';
 import { hasEnded, isSealed } from '../all/lots.js';
-import { api, board, id, isCurrent, now, priceOf, views } from '../all/sale.js';
+import { api, board, id, isCurrent, now, priceOf, views, watch } from '../all/sale.js';
 import { loggedIn } from '../all/login.js';
 import { complain, gavel, isStaff } from '../all/site.js';
 import { isWatched } from '../all/watchlist.js';
@@ -17,11 +17,18 @@ const chosen = { q: '', category: '', show: '', sort: '' };
 /** The lots that match the search, best first. Without a search, it is undefined. @type {string[] | undefined} */
 let matches;
 /** Bids do not reorder the grid, so that a card never moves away from under a finger. */
-let sorted = { source: /** @type {string[] | undefined} */ (undefined), sort: '', lots: /** @type {string[]} */ ([]) };
+let sorted = {
+  source: /** @type {string[] | undefined} */ (undefined),
+  isSearch: false,
+  sort: '',
+  lots: /** @type {string[]} */ ([]),
+};
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let typing;
 /** The matches while the search that the address names is in flight. @type {string[]} */
 const pending = [];
+/** The heading shows the first closing time, which a bid on one of these lots can change. @type {string[]} */
+export let closingFirst = [];
 
 /** @type {Record<string, (view: Api['LotView']) => unknown>} */
 const filters = {
@@ -45,6 +52,9 @@ const orders = {
 /** A search keeps its best matches first, unless the visitor has chosen an order. */
 function sortedLots() {
   const source = matches ?? board.order;
+  // A reconnection replaces the list of lots with an equal one.
+  if (sorted.source !== source && !matches && !sorted.isSearch && String(sorted.source) === String(source))
+    sorted.source = source;
   if (sorted.source === source && sorted.sort === chosen.sort) return sorted.lots;
   const found = new Set(source);
   const lots =
@@ -54,8 +64,19 @@ function sortedLots() {
           .filter(view => found.has(view.number))
           .sort(orders[chosen.sort])
           .map(view => view.number);
-  sorted = { source, sort: chosen.sort, lots };
+  sorted = { source, isSearch: Boolean(matches), sort: chosen.sort, lots };
   return lots;
+}
+
+/**
+ * Sorting and filtering need the bids on all lots, but the page receives only some.
+ * @param {boolean} reorder
+ */
+async function refreshBids(reorder) {
+  if (!watch.selective) return;
+  await watch.refresh().catch(complain);
+  if (reorder) sorted.source = undefined;
+  mine.onchange();
 }
 
 async function search() {
@@ -63,6 +84,7 @@ async function search() {
   const found = q ? await gavel.get(`${api}/search`, { q }).catch(complain) : { lots: undefined };
   if (!found || q !== chosen.q) return;
   matches = found.lots;
+  if (!q || chosen.sort || chosen.show) void refreshBids(true);
   mine.onchange();
 }
 
@@ -70,6 +92,7 @@ async function search() {
 function choose(choices) {
   const previous = chosen.q;
   Object.assign(chosen, choices);
+  if (Object.keys(choices).some(name => name !== 'q')) void refreshBids('sort' in choices);
   const query = String(new URLSearchParams(Object.entries(chosen).filter(([, value]) => value)));
   route.query = query && `?${query}`;
   history.replaceState(null, '', saleUrl(id) + route.query);
@@ -91,6 +114,8 @@ export function readChoices() {
     chosen[name] = input(name).value ||= '';
   }
   route.query = location.search;
+  const isUnsorted = !sorted.source || sorted.sort !== chosen.sort;
+  if (isUnsorted || chosen.show) void refreshBids(isUnsorted);
   if (chosen.q === previous) return;
   matches = pending;
   void search();
@@ -191,6 +216,11 @@ export function drawCatalogue(changed) {
   const found = sortedLots().filter(lot => inSale.has(lot) && passes(board.views[lot]));
   const lots = found.filter(lot => !chosen.category || board.lots[lot].category === chosen.category);
   drawHeading(views());
+  closingFirst = views()
+    .filter(view => view.end && !hasEnded(view))
+    .sort(orders[''])
+    .slice(0, 8)
+    .map(view => view.number);
   drawCategories(found);
   fill($('count'), lots.length === 1 ? t('1 lot') : t('{0} lots', number(lots.length)));
   fill(

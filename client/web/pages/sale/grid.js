@@ -14,6 +14,12 @@ let lots = [];
 /** @type {Map<string, Card>} */
 let cards = new Map();
 
+export const grid = {
+  /** The lots that have a card. */
+  drawn: () => [...cards.keys()],
+  onscroll: () => {},
+};
+
 /** Returns the number of columns, and the distance between two rows in pixels. */
 function measure() {
   const style = getComputedStyle(list);
@@ -70,5 +76,10 @@ export function drawGrid(numbers = lots) {
 /** Moves the focus to a lot's card if it is near the screen. @param {string} lot */
 export const focusCard = lot => cards.get(lot)?.element.querySelector('a')?.focus({ preventScroll: true });
 
-for (const name of ['scroll', 'resize'])
-  addEventListener(name, () => $('catalogue').hidden || drawRows(false), { passive: true });
+function drawAfterScroll() {
+  if ($('catalogue').hidden) return;
+  drawRows(false);
+  grid.onscroll();
+}
+
+for (const name of ['scroll', 'resize']) addEventListener(name, drawAfterScroll, { passive: true });

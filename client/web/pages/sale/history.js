@@ -1,8 +1,8 @@
-// A lot's bid history. Every row and every time comes from the cluster, and the rows are read again whenever the lot
-// changes.
+// A lot's bid history. Every row and every time comes from the cluster, and the feed sends the newest rows. For a
+// longer list, or on the whole feed, the page reads the rows again whenever the lot changes.
 import { $, el, fill } from '../all/dom.js';
 import { hasEnded, isSealed } from '../all/lots.js';
-import { amount, api, bidderOf, board, now } from '../all/sale.js';
+import { amount, api, bidderOf, board, now, watch } from '../all/sale.js';
 import { gavel } from '../all/site.js';
 import { moment, t } from '../all/words.js';
 import { mine } from './mine.js';
@@ -83,6 +83,7 @@ export function drawHistory(lot, revision) {
     shown = { lot, state: '', limit: fewRows, rows: [], more: false, at_prices: false, reading: false };
   const state = [view.state, view.bids, view.price.minor, view.leader, revision, shown.limit].join();
   if (!view.bids) Object.assign(shown, { rows: [], more: false, state: '' });
+  else if (watch.selective && shown.limit === fewRows) Object.assign(shown, board.history?.[lot]);
   else if (state !== shown.state && !shown.reading) void read(shown, state);
   fill($('bids'), ...shown.rows.map(rowOf));
   $('bid-table').hidden = !shown.rows.length;

@@ -1,7 +1,7 @@
 // The visitor's paddle and bids in this sale.
 import { el } from '../all/dom.js';
 import { hasEnded, isSealed, standingOf } from '../all/lots.js';
-import { amount, api, board, isCurrent } from '../all/sale.js';
+import { amount, api, board, isCurrent, watch } from '../all/sale.js';
 import { loggedIn } from '../all/login.js';
 import { account, complain, inform, whole } from '../all/site.js';
 import { duration, rate, t } from '../all/words.js';
@@ -66,6 +66,8 @@ export function fateAt(view) {
   const leads = view.leader === mine.paddle;
   if (!leads && !mine.lots.has(view.number)) return undefined;
   if (hasEnded(view)) return leads && view.state === 'sold' ? 'won' : 'lost';
+  // Until the page follows the lot, the board may lack its latest bids.
+  if (!watch.follows(view.number)) return mine.lots.get(view.number)?.fate;
   return view.state === 'planned' || isSealed(board.lots[view.number]) ? 'waits' : leads ? 'leads' : 'outbid';
 }
 

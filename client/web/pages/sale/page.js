@@ -2,12 +2,13 @@
 import { lotUrl, saleUrl } from '../all/config.js';
 import { $, el, fill, link, set } from '../all/dom.js';
 import { setTitle, showPaddle, startPage } from '../all/frame.js';
-import { board, follow, id, isCurrent } from '../all/sale.js';
+import { hasEnded } from '../all/lots.js';
+import { board, follow, id, isConnected, isCurrent, watch } from '../all/sale.js';
 import { account, complain } from '../all/site.js';
 import { adoptLocalWatchlist, readWatchlist, watchlist } from '../all/watchlist.js';
 import { t } from '../all/words.js';
-import { drawCatalogue, readChoices } from './catalogue.js';
-import { focusCard } from './grid.js';
+import { closingFirst, drawCatalogue, readChoices } from './catalogue.js';
+import { focusCard, grid } from './grid.js';
 import { drawLive, followAuctioneer, stopFollowing } from './live.js';
 import { fateAt, mine, noticeChanges, readMine, register } from './mine.js';
 import { currentLot, noteAddress, route } from './route.js';
@@ -28,6 +29,18 @@ function drawOutbid() {
   for (const lot of unseen) if (lot === currentLot() || fateAt(board.views[lot]) !== 'outbid') unseen.delete(lot);
   const links = [...unseen].flatMap(lot => [' ', link('a.tap', t('Lot {0}', lot), lotUrl(id, lot))]);
   fill($('outbid'), ...(unseen.size ? [el('span.st.out', t('Outbid')), ...links] : []));
+}
+
+function drawDelay() {
+  const warning = [el('span.st.out', t('Slow connection')), ' ', t('Prices may be out of date. You can still bid.')];
+  fill($('behind'), ...(watch.behind && isConnected() ? warning : []));
+}
+
+/** The page receives the bids on the lots that it shows, and on those that the visitor has bid on. */
+function followShownLots() {
+  const lot = currentLot();
+  const own = [...mine.lots.keys()].filter(number => board.views[number] && !hasEnded(board.views[number]));
+  watch.follow(lot ? own : [...own, ...grid.drawn(), ...closingFirst], lot in board.lots ? lot : '');
 }
 
 /** @param {boolean} [changed] false if only the time has passed */
@@ -53,11 +66,13 @@ function draw(changed = true) {
   if ($('visiting').textContent !== visiting)
     Object.assign($('visiting'), { textContent: visiting, hidden: !visiting });
   showPaddle(mine.paddle);
+  drawDelay();
   drawOutbid();
   drawLive(busy);
   if (!lot) drawCatalogue(changed);
   if (exists) lotPage?.drawLot(lot);
   else lotPage?.leaveLot();
+  followShownLots();
 }
 
 /** A redraw of the catalogue looks at every lot, so a burst of bids shares one. */
@@ -92,6 +107,8 @@ route.onchange = cause => {
 };
 
 mine.onchange = watchlist.onchange = draw;
+watch.onbehind = () => draw();
+grid.onscroll = followShownLots;
 mine.onoutbid = lots => {
   for (const lot of lots) unseen.add(lot);
   drawOutbid();
@@ -113,12 +130,14 @@ startPage(async () => {
 set($('onward'), { href: saleUrl(id) });
 noteAddress();
 if (!currentLot()) readChoices();
-let wasCurrent = true;
+let wasConnected = true;
 follow(changes => {
-  const connectionChanged = wasCurrent !== isCurrent();
-  wasCurrent = isCurrent();
-  if ((changes?.available || connectionChanged) && wasCurrent && account.me) void readMine();
+  const connectionChanged = wasConnected !== isConnected();
+  wasConnected = isConnected();
+  if ((changes?.available || connectionChanged) && wasConnected && account.me) void readMine();
   if (changes) noticeChanges(changes);
+  const isHeartbeat = changes && Object.keys(changes).every(key => ['place', 'now', 'elapsed', 'ack'].includes(key));
+  if (isHeartbeat && !connectionChanged) return;
   if (changes && !currentLot()) drawSoon();
   else draw(connectionChanged || !$('count').textContent);
 });

@@ -24,6 +24,7 @@ class Watcher : public Exchange, public Channel, public std::enable_shared_from_
   bool is_ready() const override { return true; }
   void send(SharedBytes text) override { received_(std::move(text)); }
   void close() override {}
+  void accept_messages(std::size_t /*limit*/, Receiver /*receiver*/) override {}
 
  private:
   std::function<void(SharedBytes)> received_;
