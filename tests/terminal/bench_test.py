@@ -160,7 +160,10 @@ class Bench(BenchTest):
         self.assertGreater(row["caddy_percent"], 0)
 
     def test_every_outbid_bidder_of_a_rush_gets_mail(self):
-        [row] = self.ask("rush", "--bidders", 12, "--rate", 10, "--for", "2s")
+        [row] = self.ask("rush", "--bidders", 12, "--viewers", 9, "--rate", 10, "--for", "2s")
+        self.assertEqual(row["prices_missed"], 0)
+        self.assertGreaterEqual(row["prices"], 3 * 20, "three viewers show each lot")
+        self.assertGreater(min(row["bidder_bytes"], row["viewer_bytes"], row["price_p99_ms"]), 0)
         self.assertEqual((row["accepted"] + row["too_low"], row["failed"]), (20, 0))
         self.assertGreater(row["outbid"], 0)
         self.assertEqual(row["mailed"], row["outbid"])

@@ -18,6 +18,7 @@ constexpr const char* kRushAbout =
     "Measure a closing rush: a crowd bids over HTTPS while the sale's leader is killed\n\n"
     "Examples:\n"
     "  gavel-bench rush\n"
+    "  gavel-bench rush --caddy --viewers 5000\n"
     "  gavel-bench rush --bidders 500 --rate 50 --for 30s --strict";
 
 struct HttpsTyped {
@@ -30,6 +31,7 @@ struct HttpsTyped {
 
 struct RushTyped {
   SiteOptions site{.bidders = 2000};
+  std::size_t viewers = 0;
   std::size_t per_address = 1;
   std::size_t rate = 200;
   std::string length = "60s";
@@ -83,7 +85,16 @@ cli::Row rush_row(const RushFigures& rush, Duration length) {
           {"nodes_percent", percent(rush.used.nodes)},
           {"mail_percent", percent(rush.used.mail)},
           {"client_percent", percent(rush.used.bench)},
-          {"caddy_percent", percent(rush.used.caddy)}};
+          {"caddy_percent", percent(rush.used.caddy)},
+          {"bidder_bytes", rush.bidder_bytes},
+          {"viewer_bytes", rush.viewer_bytes},
+          {"mbit_per_s", rounded(8e-6 * static_cast<double>(rush.bidder_bytes + rush.viewer_bytes) * 1s / length)},
+          {"prices", rush.prices.count()},
+          {"prices_missed", rush.missed_prices},
+          {"price_p50_ms", in(1ms, rush.prices.percentile(50))},
+          {"price_p99_ms", in(1ms, rush.prices.percentile(99))},
+          {"open_price_p50_ms", in(1ms, rush.open_prices.percentile(50))},
+          {"open_price_p99_ms", in(1ms, rush.open_prices.percentile(99))}};
 }
 
 cli::Exit measure_rush(const Context& context, const RushTyped& typed) {
@@ -97,7 +108,7 @@ cli::Exit measure_rush(const Context& context, const RushTyped& typed) {
   BidderSite site({context.target, typed.site.programs, bidders, (bidders + typed.per_address - 1) / typed.per_address,
                    typed.site.caddy});
   context.say("bidding for " + typed.length);
-  const RushFigures rush = measure_closing_rush(site, rate, length);
+  const RushFigures rush = measure_closing_rush(site, typed.viewers, rate, length);
   if (!rush.first_refusal.empty()) context.say("the first refusal was " + cli::harmless(rush.first_refusal));
   cli::Section section{"rush",
                        {{"bids", "BIDS"},
@@ -109,7 +120,9 @@ cli::Exit measure_rush(const Context& context, const RushTyped& typed) {
                         {"outbid", "OUTBID"},
                         {"mailed", "MAILED"},
                         {"mail_p50_s", "MAIL P50 s"},
-                        {"mail_max_s", "MAIL MAX s"}},
+                        {"mail_max_s", "MAIL MAX s"},
+                        {"mbit_per_s", "MBIT/S"},
+                        {"price_p99_ms", "PRICE P99 ms"}},
                        {},
                        ""};
   section.rows.push_back(rush_row(rush, length));
@@ -162,6 +175,7 @@ void add_rush_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("rush", kRushAbout);
   auto typed = std::make_shared<RushTyped>();
   add_bounded_count(*command, "--rate", typed->rate, 1, 2000, "Place N bids per second");
+  add_bounded_count(*command, "--viewers", typed->viewers, 0, 15000, "Add N visitors who only watch");
   add_bounded_count(*command, "--per-address", typed->per_address, 1, 200, "Let N bidders share each IP address");
   command->add_flag(
       "--strict", typed->strict,

@@ -10,13 +10,17 @@
 #include "client/remote/remote_sale.hpp"
 #include "common/base/random.hpp"
 #include "common/bus/clock.hpp"
-#include "tools/bench/load/visitors.hpp"
+#include "tools/bench/site/page_feed.hpp"
 
 namespace gavel::bench {
 namespace {
 
 constexpr std::size_t kViewersOfLot = 4;
-// These four are as in client/web/pages and client/js.
+constexpr std::size_t kCatalogueShare = 5;  ///< Every fifth visitor is on the catalogue.
+// These are as in client/web/pages and client/js.
+constexpr std::size_t kCardsOnPhone = 20;
+constexpr std::size_t kLotsClosingFirst = 8;
+constexpr Duration kStandingInterval = 30s;
 constexpr Duration kHistoryInterval = 400ms;
 constexpr Duration kLoginInterval = 100s;
 constexpr Duration kFirstRetryPause = 50ms;
@@ -24,39 +28,45 @@ constexpr Duration kRetryPatience = 15s;
 
 class ClosingRush {
  public:
-  explicit ClosingRush(BidderSite& site)
+  ClosingRush(BidderSite& site, std::size_t viewers)
       : site_(site),
         pages_(site.bidders()),
         lots_(site.bidders() / kViewersOfLot),
         sale_(site.open_sale(lots_.size())),
         api_("/api/sales/" + sale_.id),
-        clients_(site.port(), 2 * site.bidders()) {
+        clients_(site.port(), 2 * site.bidders() + viewers) {
     // Version 1.1.0 refuses this request, and its page reads the whole list.
     clients_.send(0, http_request(api_ + "/mine?lots=1", site_.headers_of(0)),
                   [this](const HttpResponse& response) { reads_one_lot_ = response.status == 200; });
     const auto place = nlohmann::json::parse(site_.get(api_)).at("place").get<std::string>();
-    for (std::size_t bidder = 0; bidder < pages_.size(); ++bidder) {
-      clients_.watch(pages_.size() + bidder, api_ + "?from=" + place, site_.headers_of(bidder),
-                     [this, bidder](const HttpResponse& update) { on_update(bidder, update); });
-      get(bidder, api_ + "/mine");
-      show_lot(bidder, bidder % lots_.size());
+    for (std::size_t visitor = 0; visitor < pages_.size() + viewers; ++visitor) {
+      arrive(visitor, place);
       clients_.drain(64);
     }
     clients_.drain();
+    clients_.run_until([this] { return std::ranges::all_of(feeds_, &PageFeed::is_ready); });
   }
 
   RushFigures run(std::int64_t rate, Duration length) {
     const std::int64_t bids = std::max<std::int64_t>(1, length * rate / 1s);
     const SiteUsage before = site_.usage();
     const TimePoint begun = bus::steady_now();
+    const std::size_t first_viewer = 2 * pages_.size();
+    const std::size_t connections = pages_.size() + feeds_.size();
+    const std::uint64_t earlier_bidder_bytes = bytes_received(0, first_viewer);
+    const std::uint64_t earlier_viewer_bytes = bytes_received(first_viewer, connections);
     figures_.requests = 0;
     for (std::int64_t turn = 0; turn < bids; ++turn) {
       const TimePoint due = begun + length * turn / bids;
       clients_.at(due, [this, due] { bid(due); });
     }
-    for (std::size_t bidder = 0; bidder < pages_.size(); ++bidder)
-      for (Duration after = random_.between(Duration{}, kLoginInterval); after < length; after += kLoginInterval)
-        clients_.at(begun + after, [this, bidder] { get(bidder, "/api/account"); });
+    const auto poll = [&](const std::string& path, Duration interval) {
+      for (std::size_t bidder = 0; bidder < pages_.size(); ++bidder)
+        for (Duration after = random_.between(Duration{}, interval); after < length; after += interval)
+          clients_.at(begun + after, [this, bidder, path] { get(bidder, path); });
+    };
+    poll("/api/account", kLoginInterval);
+    poll(api_ + "/mine", kStandingInterval);
     run_to(begun + length / 2);
     // Finding the leader takes a few requests, which must not hold up the bidders.
     auto leader = std::async(std::launch::async, [this] { return site_.leader_of(sale_); });
@@ -64,7 +74,11 @@ class ClosingRush {
     site_.kill_node(leader.get());
     run_to(begun + length);
     figures_.used = site_.usage() - before;
+    figures_.bidder_bytes = bytes_received(0, first_viewer) - earlier_bidder_bytes;
+    figures_.viewer_bytes = bytes_received(first_viewer, connections) - earlier_viewer_bytes;
     clients_.run_until([&] { return std::cmp_equal(figures_.bids.count(), bids); });
+    const TimePoint prices_limit = bus::steady_now() + kRetryPatience;
+    clients_.run_until([&] { return figures_.missed_prices == 0 || bus::steady_now() > prices_limit; });
     for (const TimePoint limit = bus::steady_now() + 1min;
          figures_.first_mails.count() < figures_.outbid && bus::steady_now() < limit;) {
       run_to(bus::steady_now() + 1s);
@@ -82,13 +96,12 @@ class ClosingRush {
     std::size_t bids = 0;
     bool is_bidding = false;
     std::string session;
-    /// What the page does when its WebSocket delivers that price. All amounts rise, so a price identifies a bid.
-    std::multimap<std::int64_t, std::function<void()>> reactions;
-    TimePoint history_at = kLongAgo;
+    std::set<std::size_t> own_lots;
     std::optional<FileTime> first_outbid;
   };
   struct Contest {
-    std::set<std::size_t> viewers;
+    std::set<std::size_t> viewers;  ///< The visitors on the lot's page.
+    std::set<std::size_t> cards;    ///< The visitors whose catalogue shows the lot.
     std::optional<std::size_t> last_sender;
     std::size_t leader = 0;
     std::int64_t price = 0;
@@ -97,6 +110,40 @@ class ClosingRush {
 
   void run_to(TimePoint end) {
     clients_.run_until([end] { return bus::steady_now() >= end; }, end - bus::steady_now() + 1min);
+  }
+
+  std::uint64_t bytes_received(std::size_t first_connection, std::size_t end) const {
+    std::uint64_t bytes = 0;
+    for (std::size_t connection = first_connection; connection < end; ++connection)
+      bytes += clients_.bytes_received(connection);
+    return bytes;
+  }
+
+  bool is_bidder(std::size_t visitor) const { return visitor < pages_.size(); }
+  /// The catalogue's visitors start at different lots in each round, so that every lot's page has viewers.
+  bool uses_catalogue(std::size_t visitor) const {
+    return (visitor % lots_.size() + visitor / lots_.size()) % kCatalogueShare == 0;
+  }
+
+  /// Viewers have no login, and share the addresses of a second range for benchmarks.
+  std::string headers_of(std::size_t visitor) const {
+    if (is_bidder(visitor)) return site_.headers_of(visitor);
+    return "X-Forwarded-For: 198.19.0." + std::to_string(visitor % 256) + "\r\n";
+  }
+
+  void arrive(std::size_t visitor, const std::string& place) {
+    const std::size_t lot = visitor % lots_.size();
+    feeds_.emplace_back(clients_, pages_.size() + visitor);
+    clients_.watch(pages_.size() + visitor, api_ + "?feed=selective&from=" + place, headers_of(visitor),
+                   [this, visitor](const HttpResponse& update) {
+                     if (update.status != HttpsClients::kUpgraded) require_success(update);
+                     feeds_[visitor].on_message(update.body);
+                   });
+    if (is_bidder(visitor)) {
+      pages_[visitor].lot = lot;
+      get(visitor, api_ + "/mine");
+    }
+    uses_catalogue(visitor) ? show_catalogue(visitor) : show_lot(visitor, lot);
   }
 
   std::string lot_path(std::size_t lot) const { return api_ + "/lots/" + std::to_string(lot + 1); }
@@ -125,8 +172,9 @@ class ClosingRush {
     });
   }
 
-  void get(std::size_t bidder, const std::string& path) {
-    call(bidder, http_request(path, site_.headers_of(bidder) + "Accept-Encoding: gzip\r\n"),
+  /// Viewers make requests only with an older version, and borrow the bidders' connections for them.
+  void get(std::size_t visitor, const std::string& path) {
+    call(visitor % pages_.size(), http_request(path, headers_of(visitor) + "Accept-Encoding: gzip\r\n"),
          [](const HttpResponse& /*response*/) {});
   }
 
@@ -134,30 +182,51 @@ class ClosingRush {
     get(bidder, api_ + "/mine" + (reads_one_lot_ ? "?lots=" + std::to_string(lot + 1) : ""));
   }
 
-  void read_history(std::size_t bidder) {
-    Page& page = pages_[bidder];
+  void read_history(std::size_t visitor, std::size_t lot) {
+    if (feeds_[visitor].is_selective()) return;
     const TimePoint now = bus::steady_now();
-    if (page.history_at > now) return;
-    page.history_at = std::max(now, page.history_at + kHistoryInterval);
-    clients_.at(page.history_at, [this, bidder] {
-      const std::size_t lot = pages_[bidder].lot;
-      get(bidder, lot_path(lot) + "/history?limit=6&bids=" + std::to_string(lots_[lot].bids));
+    TimePoint& due = history_at_.try_emplace(visitor, now - kHistoryInterval).first->second;
+    if (due > now) return;
+    due = std::max(now, due + kHistoryInterval);
+    clients_.at(due, [this, visitor, lot] {
+      get(visitor, lot_path(lot) + "/history?limit=6&bids=" + std::to_string(lots_[lot].bids));
     });
   }
 
-  void show_lot(std::size_t bidder, std::size_t lot) {
-    lots_[std::exchange(pages_[bidder].lot, lot)].viewers.erase(bidder);
-    lots_[lot].viewers.insert(bidder);
-    get(bidder, lot_path(lot));
-    if (lots_[lot].bids != 0) read_history(bidder);
+  std::set<std::size_t> own_lots(std::size_t visitor) const {
+    return is_bidder(visitor) ? pages_[visitor].own_lots : std::set<std::size_t>();
   }
 
-  void on_update(std::size_t bidder, const HttpResponse& update) {
-    if (update.status != HttpsClients::kUpgraded) require_success(update);
-    auto& reactions = pages_[bidder].reactions;
-    if (reactions.empty()) return;
-    const std::int64_t price = highest_price_in(update.body);
-    while (!reactions.empty() && reactions.begin()->first <= price) reactions.extract(reactions.begin()).mapped()();
+  void show_lot(std::size_t visitor, std::size_t lot) {
+    for (std::size_t card = 0; card < kCardsOnPhone; ++card)
+      lots_[(visitor + card) % lots_.size()].cards.erase(visitor);
+    lots_[lot].viewers.insert(visitor);
+    feeds_[visitor].follow(own_lots(visitor), lot);
+    if (is_bidder(visitor)) get(visitor, lot_path(lot));
+    if (lots_[lot].bids != 0) read_history(visitor, lot);
+  }
+
+  void show_catalogue(std::size_t visitor) {
+    std::set<std::size_t> followed = own_lots(visitor);
+    for (std::size_t lot = 0; lot < std::min(kLotsClosingFirst, lots_.size()); ++lot) followed.insert(lot);
+    for (std::size_t card = 0; card < kCardsOnPhone; ++card) {
+      const std::size_t lot = (visitor + card) % lots_.size();
+      followed.insert(lot);
+      lots_[lot].cards.insert(visitor);
+    }
+    feeds_[visitor].follow(followed, PageFeed::kNoLot);
+  }
+
+  /// All amounts rise, so a price identifies a bid.
+  void time_price(std::size_t visitor, std::size_t lot, std::int64_t amount, TimePoint due, bool is_open) {
+    ++figures_.missed_prices;
+    feeds_[visitor].await_price(lot, amount, [=, this] {
+      const Duration took = bus::steady_now() - due;
+      --figures_.missed_prices;
+      figures_.prices.record(took);
+      if (is_open) figures_.open_prices.record(took);
+      if (lots_[lot].viewers.contains(visitor)) read_history(visitor, lot);
+    });
   }
 
   void bid(TimePoint due) {
@@ -183,9 +252,12 @@ class ClosingRush {
     const std::size_t lot = page.lot;
     const std::int64_t amount = ++amount_;
     for (const std::size_t viewer : lots_[lot].viewers)
-      pages_[viewer].reactions.emplace(amount, [this, viewer] { read_history(viewer); });
+      if (viewer != bidder) time_price(viewer, lot, amount, due, true);
+    for (const std::size_t viewer : lots_[lot].cards)
+      if (viewer != bidder) time_price(viewer, lot, amount, due, false);
+    feeds_[bidder].await_price(lot, amount, [this, bidder, lot] { read_history(bidder, lot); });
     if (const auto loser = std::exchange(lots_[lot].last_sender, bidder))
-      pages_[*loser].reactions.emplace(amount, [this, who = *loser, lot] { read_standing(who, lot); });
+      feeds_[*loser].await_price(lot, amount, [this, who = *loser, lot] { read_standing(who, lot); });
     const std::string name = "Gavel-Request: " + page.session + "/" + std::to_string(++page.bids) + "\r\n";
     call(bidder, http_request(lot_path(lot) + "/bids", site_.headers_of(bidder) + name, bid_json(amount)),
          [=, this](const HttpResponse& response) {
@@ -195,9 +267,14 @@ class ClosingRush {
            if (is_too_low(response)) ++figures_.too_low;
            read_standing(bidder, lot);
            // A bidder who regained a lead would be owed no mail, which could hide a late one.
-           show_lot(bidder, (lot + 1) % lots_.size());
+           pages_[bidder].lot = (lot + 1) % lots_.size();
+           pages_[bidder].own_lots.insert(lot);
+           lots_[lot].viewers.erase(bidder);
+           uses_catalogue(bidder) ? show_catalogue(bidder) : show_lot(bidder, pages_[bidder].lot);
            pages_[bidder].is_bidding = false;
          });
+    // A real bidder opens the lot seconds earlier, so the bid must not wait behind these requests.
+    if (uses_catalogue(bidder)) show_lot(bidder, lot);
   }
 
   /// The responses for one lot may arrive in any order.
@@ -241,7 +318,9 @@ class ClosingRush {
   std::vector<Contest> lots_;
   directory::Sale sale_;
   std::string api_;
-  HttpsClients clients_;  ///< Each bidder's connection, and then each bidder's WebSocket.
+  HttpsClients clients_;        ///< Each bidder's connection, and then each visitor's WebSocket.
+  std::deque<PageFeed> feeds_;  ///< The bidders come first, and then the viewers.
+  std::map<std::size_t, TimePoint> history_at_;
   Random random_{1};
   bool reads_one_lot_ = false;
   std::int64_t amount_ = 1'000;
@@ -256,8 +335,8 @@ bool has_enough_bidders(std::size_t bidders, std::int64_t rate, Duration length)
   return std::cmp_less_equal(length * rate / 1s, bidders * (bidders / kViewersOfLot));
 }
 
-RushFigures measure_closing_rush(BidderSite& site, std::int64_t rate, Duration length) {
-  return ClosingRush(site).run(rate, length);
+RushFigures measure_closing_rush(BidderSite& site, std::size_t viewers, std::int64_t rate, Duration length) {
+  return ClosingRush(site, viewers).run(rate, length);
 }
 
 }  // namespace gavel::bench

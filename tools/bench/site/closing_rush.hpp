@@ -1,4 +1,4 @@
-// The last minute of a sale: a crowd of bidders, each of whom makes the requests of an open lot page.
+// The last minute of a sale: a crowd of visitors, each of whom makes the requests of a lot's page or the catalogue.
 #pragma once
 
 #include "tools/bench/figures/latencies.hpp"
@@ -17,6 +17,11 @@ struct RushFigures {
   std::string first_refusal = {};
   std::uint64_t outbid = 0;  ///< Bidders who lost a lead.
   Latencies first_mails;
+  Latencies prices;       ///< From a bid's scheduled time until another visitor who shows its lot has the price.
+  Latencies open_prices;  ///< The same, only for visitors on the lot's own page.
+  std::uint64_t missed_prices = 0;
+  std::uint64_t bidder_bytes = 0;  ///< Received over HTTP and WebSockets.
+  std::uint64_t viewer_bytes = 0;
   SiteUsage used;
 };
 
@@ -24,6 +29,6 @@ struct RushFigures {
 bool has_enough_bidders(std::size_t bidders, std::int64_t rate, Duration length);
 
 /// Kills the sale's leader halfway. Throws cli::Failure if the sale's bids differ from the acknowledged ones.
-RushFigures measure_closing_rush(BidderSite& site, std::int64_t rate, Duration length);
+RushFigures measure_closing_rush(BidderSite& site, std::size_t viewers, std::int64_t rate, Duration length);
 
 }  // namespace gavel::bench

@@ -31,6 +31,20 @@ std::size_t number_in_head(std::string_view head, std::string_view label) {
   return number;
 }
 
+// The first bytes of unfragmented WebSocket frames, and the markers of longer lengths (RFC 6455, section 5.2).
+constexpr char kTextFrame = '\x81';
+constexpr char kPingFrame = '\x89';
+constexpr char kPongFrame = '\x8a';
+constexpr std::size_t kLengthInTwoBytes = 126;
+constexpr std::size_t kLengthInEightBytes = 127;
+
+void write_frame(SSL* tls, char type, std::string_view text) {
+  std::string frame{type, static_cast<char>(0x80U | std::min(text.size(), kLengthInTwoBytes))};
+  if (text.size() >= kLengthInTwoBytes) frame += {static_cast<char>(text.size() >> 8U), static_cast<char>(text.size())};
+  frame.append(4, '\0').append(text);  // A mask of zeros leaves the text unchanged.
+  if (SSL_write(tls, frame.data(), static_cast<int>(frame.size())) <= 0) ERR_clear_error();
+}
+
 }  // namespace
 
 void write_certificate(const std::filesystem::path& file) {
@@ -85,6 +99,10 @@ void HttpsClients::watch(std::size_t connection, const std::string& path, const 
        http_request(path, headers + "Upgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"
                                     "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n"),
        std::move(done));
+}
+
+void HttpsClients::send_message(std::size_t connection, std::string_view text) {
+  write_frame(streams_.at(connection).tls, kTextFrame, text);
 }
 
 void HttpsClients::run_until(const std::function<bool()>& condition, Duration patience) {
@@ -147,15 +165,8 @@ void HttpsClients::read(Stream& stream) {
 
 void HttpsClients::on_data(Stream& stream, std::string_view data) {
   if (stream.queue.empty()) return;
-  if (stream.is_upgraded) {
-    // A regular pong keeps the connection open, and saves parsing the frames for pings.
-    constexpr std::array<char, 6> kPong{'\x8a', '\x80'};
-    if (const TimePoint now = bus::steady_now(); now >= stream.pong_at) {
-      stream.pong_at = now + 15s;
-      SSL_write(stream.tls, kPong.data(), kPong.size());
-    }
-    return stream.queue.front().done({kUpgraded, data});
-  }
+  stream.bytes += data.size();
+  if (stream.is_upgraded) return on_frames(stream, data);
   const std::size_t head_size = stream.received.append(data).find("\r\n\r\n");
   if (head_size == std::string::npos) return;
   const std::string_view head(stream.received.data(), head_size);
@@ -164,10 +175,25 @@ void HttpsClients::on_data(Stream& stream, std::string_view data) {
   const std::string whole = std::exchange(stream.received, {});
   stream.is_upgraded = status == kUpgraded;
   stream.is_reused = !stream.is_upgraded;
-  if (stream.is_upgraded)
-    --pending_;
-  else
-    complete(stream, {status, std::string_view(whole).substr(head_size + 4)});
+  const std::string_view body = std::string_view(whole).substr(head_size + 4);
+  if (!stream.is_upgraded) return complete(stream, {status, body});
+  --pending_;
+  on_frames(stream, body);
+}
+
+void HttpsClients::on_frames(Stream& stream, std::string_view data) {
+  std::string_view rest = stream.received.append(data);
+  while (rest.size() >= 2) {
+    std::size_t size = static_cast<unsigned char>(rest[1]);
+    const std::size_t header = size == kLengthInEightBytes ? 10 : size == kLengthInTwoBytes ? 4 : 2;
+    if (header > 2) size = 0;
+    for (const char byte : rest.substr(2, header - 2)) size = size << 8U | static_cast<unsigned char>(byte);
+    if (rest.size() < header + size) break;
+    if (rest[0] == kPingFrame) write_frame(stream.tls, kPongFrame, rest.substr(header, size));
+    if (rest[0] == kTextFrame) stream.queue.front().done({kUpgraded, rest.substr(header, size)});
+    rest.remove_prefix(header + size);
+  }
+  stream.received.erase(0, stream.received.size() - rest.size());
 }
 
 void HttpsClients::on_closed(Stream& stream) {

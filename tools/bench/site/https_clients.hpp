@@ -44,8 +44,12 @@ class HttpsClients {
 
   /// Connects if necessary, and sends the request after the connection's earlier ones have their responses.
   void send(std::size_t connection, std::string request, Done done);
-  /// Opens a WebSocket. `done` gets everything that arrives, in arbitrary pieces, with the status kUpgraded.
+  /// Opens a WebSocket. `done` gets each message with the status kUpgraded.
   void watch(std::size_t connection, const std::string& path, const std::string& headers, Done done);
+  /// Sends a message of less than 64 KiB on an open WebSocket.
+  void send_message(std::size_t connection, std::string_view text);
+  /// Counts headers and bodies, without the overhead of TLS and TCP.
+  std::uint64_t bytes_received(std::size_t connection) const { return streams_.at(connection).bytes; }
   void at(TimePoint time, std::function<void()> task) { timers_.emplace(time, std::move(task)); }
 
   /// Throws cli::Failure after `patience`, or on Ctrl-C.
@@ -67,7 +71,7 @@ class HttpsClients {
     bool is_sent = false;  ///< The first request in the queue.
     bool is_reused = false;
     bool is_upgraded = false;
-    TimePoint pong_at;
+    std::uint64_t bytes = 0;
   };
 
   void open(Stream& stream);
@@ -75,6 +79,7 @@ class HttpsClients {
   void write(Stream& stream);
   void read(Stream& stream);
   void on_data(Stream& stream, std::string_view data);
+  static void on_frames(Stream& stream, std::string_view data);
   void on_closed(Stream& stream);
   void complete(Stream& stream, const HttpResponse& response);
 
