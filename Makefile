@@ -209,7 +209,7 @@ screenshots: deps modules ## take the screenshots of the README and the manual a
 	@$(install) screenshots
 	@$(call targets,release,$(served) gavel-sniff)
 	@python3 -B tests/cluster/screens_picture.py tools/docs/screens.svg
-	@for test in tutorial sample; do SCREENSHOTS=tools/docs node tests/web/$$test.test.js || exit; done
+	@for test in tutorial sample bank; do SCREENSHOTS=tools/docs node tests/web/$$test.test.js || exit; done
 
 lintian: package
 	@lintian --allow-root --fail-on error,warning build/package/*.deb

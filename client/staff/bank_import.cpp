@@ -2,14 +2,13 @@
 
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/pages.hpp"
+#include "common/bus/clock.hpp"
 #include "common/requests/bank.hpp"
 #include "common/requests/transfers.hpp"
 
 namespace gavel::staff {
 
-cli::ClusterResult<std::vector<bank::Proposal>> preview_bank_lines(cli::Cluster& cluster,
-                                                                   const std::vector<bank::Line>& lines,
-                                                                   const bank::Assignments& assignments) {
+cli::ClusterResult<bank::LedgerView> read_ledger_view(cli::Cluster& cluster) {
   // The documents come first, so that the later lists cover all of their payments.
   auto issued = cli::read_statements(cluster, {});
   if (!issued) return cli::fail(issued.error());
@@ -19,10 +18,11 @@ cli::ClusterResult<std::vector<bank::Proposal>> preview_bank_lines(cli::Cluster&
   auto known = cli::empty_before_upgrade(
       cli::read_pages(cluster, ledger::AskBankLines{}, &ledger::AskBankLines::after, &ledger::KnownBankLines::lines));
   if (!known) return cli::fail(known.error());
-  auto proposals =
-      bank::match_lines(lines, {*std::move(issued), *std::move(transfers), *std::move(known)}, assignments);
-  if (!proposals) return cli::fail(cli::ErrorKind::misused, proposals.error().message);
-  return *std::move(proposals);
+  return bank::LedgerView{*std::move(issued), *std::move(transfers), *std::move(known)};
+}
+
+bank::StatementFile read_bank_file(BytesView bytes, const bank::ReadOptions& options, const bank::LedgerView& books) {
+  return bank::read_statement_file(bytes, options, bank::facts_of(books, bus::wall_now()));
 }
 
 cli::ClusterResult<void> book_bank_lines(cli::Cluster& cluster, const std::vector<bank::Batch>& batches,

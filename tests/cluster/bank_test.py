@@ -51,6 +51,7 @@ class Bank(ManualTest):
         self.assertEqual(self.balances(), [1100, 1100, 619, 1119, 1309])
         self.check_imports()
         self.check_reports()
+        self.check_questions()
         self.data("verify house/ledger")
 
     def check_imports(self) -> None:
@@ -65,8 +66,11 @@ class Bank(ManualTest):
         self.assertEqual(self.statuses(preview), "match suggestion recorded unmatched debit")
         for wrong in ("--accept 4", "--skip 6", "--accept x", "--assign 5=winter-0001", "--assign 4=winter-0099", "--map 2=price"):
             self.data(f"ledger bank import december.csv {wrong}", 2)
+        [code] = re.findall(r"--preview \d+", self.shell(f"gavel ledger bank import {preview}").stderr)
+        self.data(f"ledger bank import {preview} {code}")
         self.assertEqual(self.statuses(booking), "booked booked linked booked debit")
         self.assertEqual(self.balances(), [0, 10, 619, 1019, 1309])
+        self.assertIn("nothing was booked", self.data(f"ledger bank import december.csv {code}", 3))
 
         self.kill(self.leader("house/ledger"))
         rows += ["100,deposit", "1309,winter-0005"]
@@ -83,7 +87,16 @@ class Bank(ManualTest):
         self.assertRegex(self.statuses("december.csv --assign 7=winter-0004,winter-0003"), "imported booked$")
         self.assertEqual(self.balances(), [0, 10, 229, 0, 1309])
         (self.directory / "future.csv").write_text(f"{days_ago(-5)},1309.00,winter-0005\n")
-        self.assertIn("in the future", self.data("ledger bank import future.csv --currency EUR", 3))
+        self.assertIn("in the future", self.data("ledger bank import future.csv --accept 1", 3))
+
+    def check_questions(self) -> None:
+        (self.directory / "unclear.csv").write_text(f"When,First,Second,Who\n{days_ago(1)},0.50,10.00,buyer2\n{days_ago(1)},0.70,9.00,buyer3\n")
+        [answer] = re.findall(r"(--map \S+) .*row 2 is \+10.00", self.data("ledger bank import unclear.csv", 2))
+        self.assertEqual(self.statuses(f"unclear.csv {answer} --accept name_and_amount"), "booked suggestion")
+        self.assertEqual(self.statuses(f"unclear.csv {answer} --accept 2"), "imported booked")
+        typed = self.shell("gavel --timeout 30 sale paid winter-0003 9 --by bank")
+        self.assertEqual(typed.returncode, 0, typed.stderr)
+        self.assertIn("already has an imported payment of 9.00 EUR", typed.stderr)
 
     def check_reports(self) -> None:
         for line in ("sale paid winter-0005 300 --by cash", "ledger credit winter-0001 --amount 50 --reason chipped",

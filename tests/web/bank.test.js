@@ -1,8 +1,9 @@
 // An admin books a bank statement and reads the accountant's reports in the browser.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { browserFor, fillIn, follow, logIn, look, press, shows } from './browser.js';
+import { browserFor, follow, logIn, look, press, shows, submit } from './browser.js';
 import { eur, inHouse } from './house.js';
+import { screenshot } from './screenshots.js';
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
   writeFileSync(`${house.directory}/lots.csv`, 'lot,title,start,seller\n1,Clock,100,Sue\n2,Vase,200,Sue\n3,Rug,300,Tom\n');
@@ -18,16 +19,17 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
 
   const day = new Date(Date.now() - 2 * 86400000).toISOString().slice(0, 10);
   const rows = ['100.00,A Smith,winter-0001', '195.00,B Jones,winter 2', '50.00,<b>Gallery</b>,deposit', '-9.90,,fee'];
-  const upload = async () => {
-    await page.setInputFiles('input[type=file]', { name: 'bank.csv', mimeType: 'text/csv',
-      buffer: Buffer.from(`Date,Amount,Name,Extra,Memo\n${rows.map(row => `${day},${row},\n`).join('')}`) });
-    await shows(page, '.wrong', 'names no currency');
-    await fillIn(page, 'Import options', { Currency: 'eur' });
-  };
+  const drop = csv => page.setInputFiles('input[type=file]', { name: 'bank.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) });
+  const upload = () => drop(`Date,Moved,Other,Name,Extra,Memo\n${rows.map(row => `${day},${row.replace(',', ',1.50,')},\n`).join('')}`);
 
-  await claim('an admin corrects the columns, accepts a suggestion, and is stopped by a colleague’s payment', async () => {
+  await claim('an admin chooses a reading, corrects the columns, accepts a suggestion, and is stopped by a colleague’s payment', async () => {
     await follow(page, 'Import a bank statement');
     await upload();
+    await shows(page, 'th', 'Row 2: +1.50');
+    await look(page, 'office-bank-question');
+    await press(page, 'Use this reading: +100.00');
+    await shows(page, '.commit', '1 of 3');
+    await page.locator('summary', { hasText: 'Columns' }).click();
     await page.getByLabel('Field for column Extra').selectOption('text');
     await shows(page, '.commit', '1 of 3');
     await page.getByLabel('Confirm line 2').check();
@@ -41,7 +43,9 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
 
   await claim('the confirmed lines are booked once, and the columns are remembered', async () => {
     await page.getByLabel('Confirm line 1').check();
-    await fillIn(page, 'Assign: Row 3', { 'Invoice numbers': 'WINTER-0003' });
+    await press(page, 'Assign: Row 3');
+    await look(page, 'office-bank-assign');
+    await submit(page, { 'Search by': 'cyd', 'winter-0003': true });
     await press(page, 'Book the selected lines');
     await shows(page, '#notice', 'Booked: 2. Already recorded: 1.');
     await shows(page, '.commit', '0 of 0');
@@ -64,5 +68,38 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, 'tr', /Total.*600\.00/);
     const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: 'CSV' }).click()]);
     assert.match(String(readFileSync(await file.path())), /"Sue","name:winter\/Sue",300\.00,0\.00,300\.00/);
+  });
+
+  await claim('typing a payment that was imported needs a confirmation', async () => {
+    await page.goto(`${url}/office#/sales/winter/cashier`);
+    await page.locator('#paddle').fill('3');
+    await page.keyboard.press('Enter');
+    await page.getByRole('button', { name: 'Take payment' }).click();
+    await page.getByLabel('Amount received').fill('50');
+    await page.getByLabel('Method').selectOption('bank');
+    await page.locator('dialog button.main').click();
+    await shows(page, 'dialog', 'already booked €50.00');
+    await page.goto(`${url}/office#/sales/winter/invoices`);
+    await page.reload();
+    await press(page, 'Record payment: winter-0003');
+    await page.getByLabel('Amount').fill('50');
+    await page.getByLabel('Method').selectOption('bank');
+    await page.locator('dialog button.main').click();
+    await shows(page, 'dialog', 'already booked €50.00');
+    assert.deepEqual(await balances(), [0, 5, 250]);
+  });
+
+  await claim('one tick confirms the suggestions in which name and amount agree, and no others', async () => {
+    await page.goto(`${url}/office#/books`);
+    await page.reload();
+    await follow(page, 'Import a bank statement');
+    const later = ['5.00,Ben,Rest', '250.00,Cyd,Auction', '30.00,Ann,winter-0001', '-9.90,,Account fee'];
+    await drop(`Date,Amount,Name,Reference\n${later.map(row => `${day},${row}\n`).join('')}`);
+    await page.getByLabel('Confirm all (2)').check();
+    await look(page, 'office-bank-groups');
+    await screenshot(page, 'how-to/bank-import', '#screen');
+    await press(page, 'Book the selected lines');
+    await shows(page, '#notice', 'Booked: 2.');
+    assert.deepEqual(await balances(), [0, 0, 0]);
   });
 });

@@ -27,7 +27,15 @@ constexpr std::array<std::string_view, bank::kReasonNames.size()> kBankNotes{"",
                                                                              "resembles an imported line",
                                                                              "returned by the bank",
                                                                              "its payment was reversed",
-                                                                             "already has such a payment"};
+                                                                             "already has such a payment",
+                                                                             "unknown status at the bank",
+                                                                             "an equal payment was reversed",
+                                                                             "a debit may take it back",
+                                                                             "the payer is not the named buyer",
+                                                                             "several buyers fit",
+                                                                             "may take back a payment",
+                                                                             "a payout",
+                                                                             "a returned payout or a repayment"};
 
 std::size_t typed_bank_line(const std::string& option, std::string_view word) {
   std::size_t number = 0;
@@ -36,9 +44,16 @@ std::size_t typed_bank_line(const std::string& option, std::string_view word) {
   return number;
 }
 
-std::set<std::size_t> typed_bank_lines(const TypedWords& typed, const std::string& option) {
+std::set<std::size_t> typed_bank_lines(const TypedWords& typed, const std::string& option,
+                                       const std::vector<bank::Proposal>& proposals) {
   std::set<std::size_t> numbers;
-  for (const std::string& word : sheet::split_at(typed[option], ", \n")) numbers.insert(typed_bank_line(option, word));
+  for (const std::string& word : sheet::split_at(typed[option], ", \n")) {
+    if (word != bank::kNameAndAmount)
+      numbers.insert(typed_bank_line(option, word));
+    else
+      for (std::size_t i = 0; i < proposals.size(); ++i)
+        if (group_of(proposals[i]) == word) numbers.insert(i + 1);
+  }
   return numbers;
 }
 
@@ -61,6 +76,7 @@ void describe_bank_file(const bank::StatementFile& file) {
                        std::string(bank::kFieldNames[static_cast<std::size_t>(column.field)]));
   if (!mapped.empty()) std::cerr << "gavel: columns (change them with --map): " << joined(mapped) << '\n';
   for (const std::string& remark : file.remarks) std::cerr << "gavel: " << remark << '\n';
+  for (const std::string& warning : file.warnings) std::cerr << "gavel: warning: " << warning << '\n';
   std::size_t agreeing = 0;
   std::size_t unchecked = 0;
   for (const bank::AccountStatement& one : file.statements) {
@@ -73,24 +89,55 @@ void describe_bank_file(const bank::StatementFile& file) {
               << format({*difference, one.currency}) << (one.account.empty() ? "" : " in account " + one.account)
               << ". Check that the file is complete\n";
   }
-  if (agreeing > 0)
+  if (agreeing > 0 && file.warnings.empty())
     std::cerr << "gavel: the lines agree with the balances of " << plural(agreeing, "statement") << '\n';
   if (unchecked > 0)
     std::cerr << "gavel: cannot check " << plural(unchecked, "statement")
               << " without an opening and a closing balance\n";
 }
 
-bank::StatementFile read_typed_bank_file(const TypedWords& typed) {
-  const auto bytes = sheet::read_file(typed["FILE"], bank::kMaxFileBytes);
+/// The options that choose a reading, and what they make of some rows.
+std::string describe_bank_choice(const bank::ReadingChoice& choice, const std::vector<bank::CsvColumn>& columns) {
+  std::vector<std::string> options;
+  std::vector<std::string> headers;
+  for (const std::string& mapping : choice.columns) {
+    options.push_back("--map " + mapping);
+    if (const std::string& header = columns.at(std::stoul(mapping) - 1).header; !header.empty())
+      headers.push_back(header);
+  }
+  if (!choice.date_order.empty()) options.push_back("--date-order " + choice.date_order);
+  if (!choice.decimal_mark.empty()) options.push_back("--decimal " + choice.decimal_mark);
+  std::vector<std::string> examples;
+  for (const auto& [row, value] : choice.examples) examples.push_back("row " + std::to_string(row) + " is " + value);
+  return harmless(joined(options, " ") + "  (" + (headers.empty() ? "" : joined(headers) + ": ") + joined(examples) +
+                  ')');
+}
+
+Bytes read_typed_bank_file(const TypedWords& typed) {
+  auto bytes = sheet::read_file(typed["FILE"], bank::kMaxFileBytes);
   if (!bytes)
     fail_with(bytes.error().code == ErrorCode::not_found ? Exit::not_found : Exit::usage,
               harmless(bytes.error().message));
-  bank::StatementFile file =
-      bank::read_statement_file(*bytes, {typed["--currency"], typed_list(typed, "--map"), typed["--date-order"],
-                                         typed["--decimal"], typed["--encoding"]});
-  describe_bank_file(file);
-  if (!file.problem.empty()) fail_with(Exit::usage, harmless("cannot read " + typed["FILE"] + ": " + file.problem));
-  return file;
+  return *std::move(bytes);
+}
+
+std::vector<bank::Line> read_bank_lines(BytesView bytes, const TypedWords& typed, const bank::LedgerView& books) {
+  bank::StatementFile file = staff::read_bank_file(
+      bytes,
+      {typed["--currency"], typed_list(typed, "--map"), typed["--date-order"], typed["--decimal"], typed["--encoding"]},
+      books);
+  if (file.choices.empty()) describe_bank_file(file);
+  if (file.problem.empty()) return std::move(file.lines);
+  std::string message = harmless("cannot read " + typed["FILE"] + ": " + file.problem);
+  if (!file.choices.empty()) message += " by adding its options:";
+  for (const bank::ReadingChoice& choice : file.choices) message += "\n  " + describe_bank_choice(choice, file.columns);
+  fail_with(Exit::usage, message);
+}
+
+std::string_view bank_note(const bank::Proposal& proposal) {
+  if (!proposal.refusal.empty()) return proposal.refusal;
+  return group_of(proposal) == bank::kNameAndAmount ? "same name and amount"
+                                                    : kBankNotes[static_cast<std::size_t>(proposal.reason)];
 }
 
 Row bank_line_row(std::size_t number, const bank::Proposal& proposal) {
@@ -103,8 +150,7 @@ Row bank_line_row(std::size_t number, const bank::Proposal& proposal) {
       .text("text", line.text)
       .text("status", words_for(proposal.status))
       .text("reason", words_for(proposal.reason))
-      .text("note",
-            proposal.refusal.empty() ? kBankNotes[static_cast<std::size_t>(proposal.reason)] : proposal.refusal);
+      .text("note", bank_note(proposal));
   Row& invoices = one.row["invoices"] = Row::array();
   for (const bank::Share& share : proposal.shares) {
     SaleRow part(line.amount.currency);
@@ -112,6 +158,7 @@ Row bank_line_row(std::size_t number, const bank::Proposal& proposal) {
     if (share.amount != 0) part.money("amount", share.amount).money("open", share.open);
     invoices.push_back(std::move(part.row));
   }
+  one.text("group", group_of(proposal)).text("extra_text", line.extra_text);
   return std::move(one.row);
 }
 
@@ -136,6 +183,16 @@ void list_bank_lines(Context& context, const std::vector<bank::Proposal>& propos
   context.output().list(section);
 }
 
+void list_suggestion_groups(const std::vector<bank::Proposal>& proposals) {
+  std::map<std::pair<bool, std::string_view>, std::vector<std::string>> groups;
+  for (std::size_t i = 0; i < proposals.size(); ++i)
+    if (proposals[i].status == bank::Status::suggestion)
+      groups[{!proposals[i].has_name_and_amount, bank_note(proposals[i])}].push_back(std::to_string(i + 1));
+  for (const auto& [group, numbers] : groups)
+    std::cerr << "gavel: " << plural(numbers.size(), "suggestion") << " (" << group.second << "): --accept "
+              << (group.first ? joined(numbers, ",") : std::string(bank::kNameAndAmount)) << '\n';
+}
+
 void summarize_bank_lines(const std::vector<bank::Proposal>& proposals) {
   std::map<bank::Status, std::size_t> counts;
   for (const bank::Proposal& proposal : proposals) ++counts[proposal.status];
@@ -143,6 +200,7 @@ void summarize_bank_lines(const std::vector<bank::Proposal>& proposals) {
   for (const auto& [status, count] : counts)
     parts.push_back(std::string(words_for(status)) + ": " + std::to_string(count));
   if (!parts.empty()) std::cerr << "gavel: " << plural(proposals.size(), "line") << " (" << joined(parts) << ")\n";
+  list_suggestion_groups(proposals);
   if (counts[bank::Status::suggestion] + counts[bank::Status::recorded] + counts[bank::Status::unmatched] > 0)
     std::cerr << "gavel: to confirm further lines, add --accept LINE or --assign LINE=INVOICE\n";
   if (counts[bank::Status::imported] > 0)
@@ -151,7 +209,14 @@ void summarize_bank_lines(const std::vector<bank::Proposal>& proposals) {
   for (std::size_t i = 0; i < proposals.size(); ++i) {
     const bank::Proposal& one = proposals[i];
     if (one.status == bank::Status::refused) std::cerr << "gavel: line " << i + 1 << ": " << one.refusal << '\n';
-    if (one.line.is_return)
+    if (one.reason == bank::Reason::payout_returned)
+      std::cerr << "gavel: line " << i + 1
+                << " names a payout. If the bank returned it, run gavel ledger payouts return, or gavel ledger reverse "
+                   "for a payout outside a run\n";
+    else if (one.reason == bank::Reason::takes_back)
+      std::cerr << "gavel: line " << i + 1 << " is a debit that names " << one.shares.front().invoice
+                << ". If it takes back a payment that you have booked, run gavel ledger reverse\n";
+    else if (one.line.is_return)
       std::cerr << "gavel: line " << i + 1
                 << " returns a transfer. If you have booked that transfer, run gavel ledger reverse\n";
   }
@@ -160,10 +225,17 @@ void summarize_bank_lines(const std::vector<bank::Proposal>& proposals) {
 }
 
 void import_bank_statement(Context& context, const TypedWords& typed) {
-  const bank::Choices choices{typed_bank_lines(typed, "--accept"), typed_bank_lines(typed, "--skip")};
   const bank::Assignments assignments = typed_bank_assignments(typed);
-  const bank::StatementFile file = read_typed_bank_file(typed);
-  auto proposals = need(staff::preview_bank_lines(context.cluster(), file.lines, assignments));
+  const Bytes bytes = read_typed_bank_file(typed);
+  const bank::LedgerView books = need(staff::read_ledger_view(context.cluster()));
+  auto proposals = typed_right("", bank::match_lines(read_bank_lines(bytes, typed, books), books, assignments));
+  const std::string fingerprint = bank::fingerprint_of(proposals);
+  if (typed.has("--preview") && typed["--preview"] != fingerprint)
+    fail_with(Exit::rejected,
+              "nothing was booked, because the books, the file or the assignments have changed since that preview. "
+              "Check the lines again with --dry-run");
+  const bank::Choices choices{typed_bank_lines(typed, "--accept", proposals),
+                              typed_bank_lines(typed, "--skip", proposals)};
   const auto batches = typed_right("", bank::batches_for(proposals, choices));
   for (const auto& [number, invoices] : assignments)
     if (proposals[number - 1].status == bank::Status::imported)
@@ -180,6 +252,8 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
   if (will_book) need(staff::book_bank_lines(context.cluster(), batches, proposals, step_line()));
   if (!prompts) list_bank_lines(context, proposals);
   summarize_bank_lines(proposals);
+  if (typed.has("--dry-run") && !proposals.empty())
+    std::cerr << "gavel: to book only if this preview is still current, add --preview " << fingerprint << '\n';
 }
 
 }  // namespace
@@ -191,21 +265,25 @@ void add_ledger_bank(args::Command& ledger, Context& context) {
       noun, context, import_bank_statement, "import",
       "Book the credits of a statement that match invoices. No line is booked twice",
       "ledger bank import december.xml --dry-run\nledger bank import december.xml --accept 3,7 --assign 9=winter-0012\n"
+      "ledger bank import december.xml --accept name_and_amount\n"
       "ledger bank import export.csv --currency GBP --map Memo=text")
-      .needs("FILE", "CAMT.053, a ZIP file of those, or CSV, with at most 50,000 lines and 64 MiB")
+      .needs("FILE", "CAMT.053, a ZIP file of those, CSV, xlsx or ods, with at most 50,000 lines and 64 MiB")
       .flag("--dry-run", "Show the preview and change nothing")
       .flag("--yes", "Do not prompt for confirmation")
-      .takes("--accept LINES", "Confirm these suggestions and already recorded lines, such as 3,7")
+      .takes("--accept LINES",
+             "Confirm these suggestions and already recorded lines, such as 3,7. name_and_amount confirms all "
+             "suggestions in which both agree")
+      .takes("--preview CODE", "Book nothing unless the lines are still as the dry run with this code showed them")
       .takes("--assign LINE=INVOICES", "Book a line on these invoices, separated by commas (repeatable)")
       .takes("--skip LINES", "Do not book these lines")
-      .takes("--currency CODE", "Use this currency if the file names none")
+      .takes("--currency CODE", "Use this currency if the file names none (default: the only one in the ledger)")
       .takes("--map COLUMN=FIELD",
              "Read a CSV column, by header or position, as one of these fields (repeatable): " +
                  joined(std::vector<std::string>(bank::kFieldNames.begin(), bank::kFieldNames.end())))
       .takes("--date-order ORDER", "Read CSV dates with the day, the month or the year first")
       .one_of({"dmy", "mdy", "ymd"})
-      .takes("--decimal MARK", "Read CSV amounts with this decimal mark")
-      .one_of({"comma", "point"})
+      .takes("--decimal MARK", "Read CSV amounts with this decimal mark, or as whole cents")
+      .one_of({"comma", "point", "cents"})
       .takes("--encoding NAME", "Read a CSV file in this encoding (default: Unicode or Windows-1252)");
   for (const char* repeatable : {"--accept", "--assign", "--skip", "--map"})
     noun.find_subcommand("import")->find_option(repeatable)->join('\n');

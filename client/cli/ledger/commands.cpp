@@ -91,6 +91,9 @@ std::optional<ledger::Statement> record_typed_payment(Context& context, const Ty
                                       typed[kIdempotencyKey],
                                       typed_date(typed, document),
                                       is_payout && typed.has("--force")};
+  if (!payment.refund && !is_payout)
+    if (const auto invoice = find_statement(context.cluster(), document.number))
+      check_for_imported(context, *invoice, payment.amount, payment.method);
   check_for_repeat(context, typed, wire::encode_as<ledger::Command>(payment),
                    payment.amount == 0 || !payment.reference.empty());
   if (payment.refund && !read_disputes(context.cluster(), {}, document.number).value_or(ledger::Disputes()).empty())

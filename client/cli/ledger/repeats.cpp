@@ -3,8 +3,11 @@
 #include <iostream>
 
 #include "client/cli/terminal/question.hpp"
+#include "client/office/bank/matcher.hpp"
 #include "client/print/times.hpp"
+#include "client/print/zones.hpp"
 #include "client/remote/ledger_queries.hpp"
+#include "common/ledger/totals.hpp"
 
 namespace gavel::cli {
 
@@ -24,6 +27,23 @@ void check_for_repeat(Context& context, const TypedWords& typed, const Bytes& co
   else
     std::cerr << "gavel: warning: " << earlier << ", and this one counts separately. To retry safely, use "
               << kIdempotencyKey << '\n';
+}
+
+void check_for_imported(Context& context, const ledger::Statement& invoice, ledger::Amount amount,
+                        ledger::Method method) {
+  if (method != ledger::Method::bank && method != ledger::Method::cheque) return;
+  const std::vector<ledger::Payment> imported = bank::imported_payments(invoice);
+  const auto same =
+      std::ranges::find(imported, amount != 0 ? amount : ledger::balance_of(invoice), &ledger::Payment::amount);
+  if (same == imported.end()) return;
+  const ledger::Document& document = invoice.document;
+  const std::string earlier = document.number + " already has an imported payment of " +
+                              format({same->amount, document.currency}) + " from " +
+                              moment_at(same->time, document.zone).substr(0, 10);
+  if (needs_confirmation(context))
+    confirm(context, earlier + "; record another one?");
+  else
+    std::cerr << "gavel: warning: " << earlier << ". If this is the same transfer, undo it with gavel ledger reverse\n";
 }
 
 }  // namespace gavel::cli

@@ -98,8 +98,10 @@ class CashiersDesk {
     std::stable_partition(invoices.begin(), invoices.end(),
                           [this](const ledger::Statement& one) { return one.document.sale == opened_.id(); });
     for (const ledger::Statement& one : invoices)
-      if (ledger::balance_of(one) > 0 && (amount == 0 || transfer.parts.empty()))
+      if (ledger::balance_of(one) > 0 && (amount == 0 || transfer.parts.empty())) {
+        check_for_imported(context_, one, amount, method);
         transfer.parts.push_back({one.document.number, amount != 0 ? amount : ledger::balance_of(one)});
+      }
     need(staff::record_desk_payment(context_.cluster(), account_, transfer));
     finish_step("recorded " + payment);
   }

@@ -98,6 +98,15 @@ export interface components {
             sample: string;
             field: string;
         };
+        BankExample: {
+            row: number;
+            reading: components["schemas"]["Bytes"];
+        };
+        BankOpenInvoice: {
+            invoice: string;
+            buyer: string;
+            open: components["schemas"]["Money"];
+        };
         BankPreview: {
             /** @description Why the file cannot be read */
             problem: string;
@@ -106,6 +115,11 @@ export interface components {
             statements: components["schemas"]["BankBalanceCheck"][];
             lines: components["schemas"]["BankPreviewLine"][];
             fingerprint: string;
+            /** @description About missing days and pages */
+            warnings: string[];
+            /** @description The readings of an ambiguous file. Add the options of one to the request */
+            choices: components["schemas"]["BankReading"][];
+            open_invoices: components["schemas"]["BankOpenInvoice"][];
         };
         BankPreviewLine: {
             line: number;
@@ -117,6 +131,16 @@ export interface components {
             reason: string;
             refusal: string;
             invoices: components["schemas"]["BankShare"][];
+            /** @description For a suggestion: name_and_amount if both agree, or else its reason */
+            group: string;
+            /** @description From unused columns and continuation rows */
+            extra_text: string;
+        };
+        BankReading: {
+            columns: string[];
+            date_order: string;
+            decimal_mark: string;
+            examples: components["schemas"]["BankExample"][];
         };
         BankShare: {
             invoice: string;
@@ -231,6 +255,8 @@ export interface components {
             paid: number;
             balance: number;
             sale: string;
+            /** @description The payments that bank imports have booked */
+            imported: number[];
         };
         CashierLine: {
             /** @enum {string} */

@@ -5,9 +5,13 @@
 #include "client/office/bank/values.hpp"
 #include "client/print/zones.hpp"
 #include "common/base/digest.hpp"
+#include "common/ledger/reversals.hpp"
 
 namespace gavel::bank {
 namespace {
+
+/// Starts the reference of every imported payment.
+constexpr std::string_view kImportedPrefix = "bank-";
 
 /// `booked` has what earlier lines of this import pay on each invoice.
 ledger::BankBooking booking_for(const Proposal& proposal, std::map<std::string, ledger::Amount>& booked) {
@@ -18,7 +22,7 @@ ledger::BankBooking booking_for(const Proposal& proposal, std::map<std::string, 
       .source = line.source,
       .date = cli::parse_time(print_day(line.day) + " 12:00", proposal.zone).value_or(noon_in_utc),
       .currency = line.amount.currency,
-      .reference = std::string(proposal.reason == Reason::none ? kMatchedPrefix : "bank-") +
+      .reference = std::string(proposal.reason == Reason::none ? kMatchedPrefix : kImportedPrefix) +
                    line.key.substr(std::max<std::size_t>(line.key.size(), 10) - 10),
       .recorded = proposal.recorded,
       .again = proposal.was_reversed};
@@ -43,10 +47,19 @@ Result<void> check_choices(const std::vector<Proposal>& proposals, const Choices
 
 }  // namespace
 
+std::vector<ledger::Payment> imported_payments(const ledger::Statement& invoice) {
+  std::vector<ledger::Payment> imported;
+  for (const ledger::Payment& payment : invoice.payments)
+    if (invoice.document.kind == ledger::DocumentKind::invoice && payment.method == ledger::Method::bank &&
+        payment.amount > 0 && payment.reference.starts_with(kImportedPrefix) && !ledger::is_reversed(invoice, payment))
+      imported.push_back(payment);
+  return imported;
+}
+
 std::string fingerprint_of(const std::vector<Proposal>& proposals) {
   std::string all;
   for (const Proposal& proposal : proposals) {
-    all.append(proposal.line.key).append(words_for(proposal.status));
+    all.append(proposal.line.key).append(words_for(proposal.status)).append(group_of(proposal));
     for (const ledger::TransferId transfer : proposal.recorded) all += std::to_string(transfer) + ' ';
     for (const Share& share : proposal.shares)
       if (share.amount != 0)

@@ -1,5 +1,6 @@
 // CAMT.053 of any version. An account report, CAMT.052, has the same entries.
 #include <algorithm>
+#include <charconv>
 #include <map>
 #include <utility>
 
@@ -75,9 +76,10 @@ class CamtHandler final : public sheet::XmlHandler {
   CamtHandler(StatementFile& file, std::size_t& lines_left) : file_(file), lines_left_(lines_left) {}
 
   void open(const sheet::XmlElement& element) override {
+    if (!outcome_) return;
     const std::string_view name = element.name;
     text_.clear();
-    if (scopes_.empty()       ? name == "Stmt" || name == "Rpt"
+    if (scopes_.empty()       ? name == "Stmt" || name == "Rpt" || name == "GrpHdr"
         : scopes_.size() == 1 ? name == "Ntry" || name == "Bal"
                               : scopes_.size() == 2 && name == "TxDtls") {
       scopes_.emplace_back();
@@ -108,6 +110,8 @@ class CamtHandler final : public sheet::XmlHandler {
       outcome_ = add_entry(scope.element, std::exchange(transactions_, {}));
     else if (name == "Bal")
       add_balance(scope.element);
+    else if (name == "GrpHdr")
+      message_ = std::move(scope.element);
     else
       end_statement(scope.element);
     scopes_.pop_back();
@@ -159,13 +163,38 @@ class CamtHandler final : public sheet::XmlHandler {
   void add_balance(const CamtElement& balance) {
     const auto amount = balance.money("/Amt");
     const std::string type = balance.get({"/Tp/CdOrPrtry/Cd", "/Tp/Cd"});
+    if (amount && type == "ITBD")
+      interim_.push_back({balance.sign() < 0 ? -amount->minor : amount->minor, amount->currency});
     if (!amount || !sheet::is_among(type, "OPBD PRCD CLBD") || (type == "PRCD" && statement_.opening)) return;
     if (!statement_.opening) statement_.currency = amount->currency;
     (type == "CLBD" ? statement_.closing : statement_.opening) = balance.sign() < 0 ? -amount->minor : amount->minor;
   }
 
+  /// Interim balances stand at the breaks between pages.
+  void use_interim_balances(std::vector<Money> interim) {
+    if (interim.empty()) return;
+    if (!statement_.opening && (statement_.page > 1 || interim.size() > 1)) {
+      statement_.opening = interim.front().minor;
+      statement_.currency = interim.front().currency;
+      interim.erase(interim.begin());
+    }
+    if (!statement_.closing && !interim.empty()) statement_.closing = interim.back().minor;
+  }
+
+  void read_page(const CamtElement& element, const std::string& path) {
+    const std::string page = element.get({path + "/PgNb"});
+    if (page.empty()) return;
+    std::from_chars(page.data(), page.data() + page.size(), statement_.page);
+    statement_.is_last_page = !sheet::is_among(element.get({path + "/LastPgInd"}), "false 0");
+  }
+
   void end_statement(const CamtElement& head) {
     statement_.account = head.get({"/Acct/Id/IBAN", "/Acct/Id/Othr/Id"});
+    statement_.id = head.get({"/Id"});
+    read_page(message_, "/MsgPgntn");
+    for (const char* path : {"/StmtPgntn", "/RptPgntn"}) read_page(head, path);
+    use_interim_balances(std::exchange(interim_, {}));
+    for (Line& line : statement_.lines) identify_line(line, statement_.account);
     file_.statements.push_back(std::exchange(statement_, {}));
   }
 
@@ -174,6 +203,8 @@ class CamtHandler final : public sheet::XmlHandler {
   std::vector<Scope> scopes_;  ///< The open statement, entry or balance, and transaction.
   std::string text_;
   std::vector<CamtElement> transactions_;
+  CamtElement message_;
+  std::vector<Money> interim_;
   AccountStatement statement_;
   std::size_t entries_ = 0;
   Result<void> outcome_;
@@ -195,9 +226,12 @@ Result<void> read_camt(BytesView bytes, StatementFile& file, std::size_t& lines_
   if (!text) return fail(text.error().message);
   text->utf8.erase(0, text->utf8.find('<'));
   CamtHandler handler(file, lines_left);
-  if (const auto read = sheet::read_xml(text->utf8, handler); !read)
-    return fail(read.error().message + ". Download the statement again");
-  return handler.outcome();
+  const auto read = sheet::read_xml(text->utf8, handler);
+  if (read || !handler.outcome()) return handler.outcome();
+  const std::size_t end = text->utf8.find("Document>", text->utf8.find("</"));
+  if (end != std::string::npos && text->utf8.find("Document", end + 1) != std::string::npos)
+    return fail("the file contains several XML documents. Save each as its own file, and import them in one ZIP file");
+  return fail(read.error().message + ". Download the statement again");
 }
 
 }  // namespace gavel::bank

@@ -62,32 +62,6 @@ constexpr std::array<std::pair<Field, std::string_view>, 12> kHeaders{
       "kontostand solde bokfortsaldo"},
      {Field::status, "status state buchungsstatus transactionstatus statut"}}};
 
-struct HeaderMeaning {
-  Field field = Field::none;
-  std::size_t rank = 0;
-};
-
-HeaderMeaning meaning_of(std::string_view header) {
-  static const auto kMeanings = [] {
-    std::map<std::string, HeaderMeaning> all;
-    for (const auto& [field, names] : kHeaders)
-      for (const std::string& name : sheet::split_at(names, " "))
-        all.emplace(letters_in(name), HeaderMeaning{field, all.size()});
-    return all;
-  }();
-  std::string name;
-  for (const std::string& word : sheet::split_at(header.substr(0, 100), " ()[]_"))
-    if (!currency_in(word)) name += word;
-  name = letters_in(letters_in(name));
-  auto found = kMeanings.find(name);
-  if (found == kMeanings.end() && (name.ends_with("in") || name.ends_with("en")))  // As in "Betrag in EUR".
-    found = kMeanings.find(name.substr(0, name.size() - 2));
-  if (found != kMeanings.end()) return found->second;
-  for (const auto& [part, meaning] : kMeanings)
-    if (meaning.field == Field::text && name.find(part) != std::string::npos) return meaning;
-  return {};
-}
-
 /// How many columns the row names. 0 unless it names a date and an amount.
 std::size_t header_score(const sheet::SheetRow& row) {
   std::map<Field, bool> named;
@@ -100,12 +74,6 @@ std::size_t header_score(const sheet::SheetRow& row) {
 }
 
 bool is_amount(std::string_view text) { return !is_date(text) && parse_amount(text); }
-
-bool looks_like_transfer(const sheet::SheetRow& row) {
-  const std::vector<std::size_t> filled = row.cells.filled();
-  const auto text = [&row](std::size_t column) { return row.cells.text(column); };
-  return std::ranges::any_of(filled, is_date, text) && std::ranges::any_of(filled, is_amount, text);
-}
 
 Rows first_rows(Rows rows, std::size_t count) { return rows.first(std::min(rows.size(), count)); }
 
@@ -243,7 +211,6 @@ class ValueMapper {
       std::erase(amounts, *column);
     }
     if (amounts.size() > 1 && are_sides(amounts[0], amounts[1])) {
-      layout_.has_guessed_sides = true;
       if (count(amounts[1], is_negative) > 0 ||
           balance_rises_by(amounts[0], amounts[1]) > balance_rises_by(amounts[1], amounts[0]))
         std::swap(amounts[0], amounts[1]);
@@ -259,6 +226,46 @@ class ValueMapper {
 };
 
 }  // namespace
+
+HeaderMeaning meaning_of(std::string_view header) {
+  static const auto kMeanings = [] {
+    std::map<std::string, HeaderMeaning> all;
+    for (const auto& [field, names] : kHeaders)
+      for (const std::string& name : sheet::split_at(names, " "))
+        all.emplace(letters_in(name), HeaderMeaning{field, all.size()});
+    return all;
+  }();
+  std::string name;
+  for (const std::string& word : sheet::split_at(header.substr(0, 100), " ()[]_"))
+    if (!currency_in(word)) name += word;
+  name = letters_in(letters_in(name));
+  auto found = kMeanings.find(name);
+  if (found == kMeanings.end() && (name.ends_with("in") || name.ends_with("en")))  // As in "Betrag in EUR".
+    found = kMeanings.find(name.substr(0, name.size() - 2));
+  if (found != kMeanings.end()) return found->second;
+  for (const auto& [part, meaning] : kMeanings)
+    if (meaning.field == Field::text && name.find(part) != std::string::npos) return meaning;
+  return {};
+}
+
+bool looks_like_transfer(const sheet::SheetRow& row) {
+  const std::vector<std::size_t> filled = row.cells.filled();
+  const auto text = [&row](std::size_t column) { return row.cells.text(column); };
+  return std::ranges::any_of(filled, is_date, text) && std::ranges::any_of(filled, is_amount, text);
+}
+
+bool suggests_debit(std::string_view text) {
+  return sign_of_marker(text) < 0 || std::ranges::any_of(words_in(text), [](const std::string& word) {
+           return sheet::is_among(word,
+                                  "debit debito debet withdrawal outgoing outbound expense belastung lastschrift "
+                                  "ausgang ausgabe auszahlung addebito uscita uttag");
+         });
+}
+
+int sign_in_column(std::string_view marker, const std::string& debit_word) {
+  if (debit_word.empty()) return sign_of_marker(marker);
+  return suggests_debit(marker) || words_in(marker) == words_in(debit_word) ? -1 : 1;
+}
 
 std::size_t CsvLayout::column_of(Field field) const {
   std::size_t column = 0;
@@ -307,6 +314,10 @@ CsvLayout detect_layout(const std::vector<sheet::SheetRow>& rows) {
 }
 
 Result<void> correct_layout(CsvLayout& layout, const std::string& mapping) {
+  if (const std::size_t sign = mapping.find("=sign:"); sign != std::string::npos) {
+    const std::size_t colon = mapping.find(':', sign);
+    return correct_layout(layout, mapping.substr(0, colon)).map([&] { layout.debit_word = mapping.substr(colon + 1); });
+  }
   const std::size_t equals = mapping.rfind('=');
   const auto named = std::ranges::find(kFieldNames, mapping.substr(equals + 1));
   if (equals == std::string::npos || named == kFieldNames.end())
@@ -321,8 +332,9 @@ Result<void> correct_layout(CsvLayout& layout, const std::string& mapping) {
     for (CsvColumn& other : layout.columns)
       if ((other.field == field && field != Field::text) || (is_side(field) && other.field == Field::amount) ||
           (field == Field::amount && is_side(other.field)))
-        other.field = Field::none;
+        other = {other.header, other.sample};
     layout.columns[i].field = field;
+    layout.columns[i].is_mapped = true;
     return {};
   }
   return fail("the file has no column " + gavel::quoted(wanted) + ". Use a header, or a number from 1 to " +

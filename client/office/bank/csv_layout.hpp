@@ -1,4 +1,5 @@
-// Finds the table in a bank's CSV file, and what its columns mean.
+// Finds the table in a bank's CSV file, and makes a first guess at its columns. The stored keys and sources of lines
+// depend on this guess, so it must not change. csv_choices.hpp decides how the table is really read.
 #pragma once
 
 #include "client/office/bank/statement.hpp"
@@ -10,7 +11,8 @@ struct CsvLayout {
   std::size_t first_row = 0;  ///< The index of the row after the titles and the header.
   bool has_header = false;
   std::vector<CsvColumn> columns = {};
-  bool has_guessed_sides = false;  ///< Only their values tell the debit and the credit column apart.
+  std::string debit_word = {};  ///< Marks a debit in the column of signs. Other unknown words then mark credits.
+  std::vector<std::size_t> date_columns = {};
 
   /// The first column with this field, or the number of columns.
   std::size_t column_of(Field field) const;
@@ -18,6 +20,17 @@ struct CsvLayout {
   std::string_view cell(const sheet::SheetRow& row, Field field) const;
 };
 
+struct HeaderMeaning {
+  Field field = Field::none;
+  std::size_t rank = 0;  ///< The lowest is the clearest.
+};
+HeaderMeaning meaning_of(std::string_view header);
+
+/// True for a mark such as "DR", and for a type of transfer such as "Direct debit".
+bool suggests_debit(std::string_view text);
+/// 1 for a credit, -1 for a debit, and 0 for an unknown mark.
+int sign_in_column(std::string_view marker, const std::string& debit_word);
+bool looks_like_transfer(const sheet::SheetRow& row);
 char detect_separator(const std::string& text);
 /// Uses the headers that it knows, and the values for the other columns.
 CsvLayout detect_layout(const std::vector<sheet::SheetRow>& rows);

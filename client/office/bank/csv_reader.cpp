@@ -3,7 +3,8 @@
 #include <map>
 #include <span>
 
-#include "client/office/bank/csv_layout.hpp"
+#include "client/office/bank/csv_choices.hpp"
+#include "client/office/bank/csv_evidence.hpp"
 #include "client/office/bank/readers.hpp"
 #include "client/office/bank/values.hpp"
 #include "client/print/output.hpp"
@@ -23,21 +24,34 @@ constexpr std::string_view kClosingLabels =
     "neursaldo "
     "kontostand kontostandvom kontostandam eindsaldo soldeau soldefinal nouveausolde saldofinal saldofinale";
 
-bool means_not_booked(std::string_view status) {
-  return std::ranges::any_of(words_in(status), [](const std::string& word) {
-    return sheet::is_among(
-        word,
-        "pending pdng processing scheduled reserved declined denied rejected failed reverted cancelled canceled "
-        "vorgemerkt offen ausstehend abgelehnt storniert attente pendiente reserverat reservert gereserveerd");
-  });
+/// Whether an amount has a sign such as "$" or "kr" that this currency does not use.
+bool contradicts(std::string_view amount, Currency currency) {
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 12> kSigns{
+      {{"US$", "USD"},
+       {"R$", "BRL"},
+       {"A$", "AUD"},
+       {"C$", "CAD"},
+       {"$", "USD CAD AUD NZD SGD HKD TWD MXN ARS CLP COP"},
+       {"kr", "SEK NOK DKK ISK"},
+       {"zł", "PLN"},
+       {"Kč", "CZK"},
+       {"Ft", "HUF"},
+       {"Fr", "CHF"},
+       {"¥", "JPY CNY"},
+       {"Rs", "INR PKR LKR NPR"}}};
+  for (const auto& [sign, codes] : kSigns)
+    if (amount.find(sign) != std::string_view::npos) return codes.find(currency.code()) == std::string_view::npos;
+  return false;
 }
 
 /// CSV has no mark for a returned transfer, so the bank's wording must tell.
 bool mentions_return(std::string_view text) {
   return std::ranges::any_of(words_in(text), [](const std::string& word) {
-    return sheet::is_among(word,
-                           "return returned reversal reversed recall unpaid ruckbuchung ruckuberweisung "
-                           "rucklastschrift ruckruf storno retoure retour terugboking rejet devolucion");
+    return sheet::is_among(
+        word,
+        "return returned reversal reversed recall unpaid ruckbuchung ruckuberweisung "
+        "rucklastschrift ruckruf storno retoure retour terugboking rejet devolucion "
+        "ruckscheck ruckgabe ruckbelastung stornierung bounced chargeback dishonoured impaye estorno zwrot retur");
   });
 }
 
@@ -64,23 +78,40 @@ struct CsvAccount {
 
 class CsvStatementReader {
  public:
-  CsvStatementReader(const std::vector<sheet::SheetRow>& rows, const CsvLayout& layout, StatementFile& file)
+  /// The keys and sources of the lines come from `key_layout`, and everything else from `layout`.
+  CsvStatementReader(const std::vector<sheet::SheetRow>& rows, const CsvLayout& layout, const CsvLayout& key_layout,
+                     StatementFile& file)
       : titles_(rows.data(), layout.first_row - (layout.has_header ? 1 : 0)),
         body_(std::span(rows).subspan(layout.first_row)),
         layout_(layout),
-        file_(file) {}
+        key_layout_(key_layout),
+        file_(file) {
+    for (const CsvColumn& column : key_layout.columns)
+      key_fields_ += kFieldNames[static_cast<std::size_t>(column.field)];
+    for (std::size_t i = 0; i < layout.columns.size(); ++i)
+      if (std::ranges::count(kAmountFields, layout.columns[i].field) > 0)
+        money_columns_.emplace(i, currency_of_header(layout.columns[i].header));
+  }
 
-  Result<void> read(const ReadOptions& options) {
+  Result<void> read(const ReadOptions& options, const HouseFacts& house) {
     currency_ = currency_of_file();
     if (!currency_) currency_ = currency_in(options.currency);
-    decimal_mark_ = options.decimal_mark.empty() ? detect_decimal_mark() : options.decimal_mark == "comma" ? ',' : '.';
-    date_order_ = options.date_order.empty() ? detect_date_order() : options.date_order;
+    if (!currency_ && house.currency && may_be_in(*house.currency)) currency_ = house.currency;
+    is_in_cents_ = options.decimal_mark == "cents";
+    decimal_mark_ = options.decimal_mark.empty() || is_in_cents_ ? detect_decimal_mark()
+                    : options.decimal_mark == "comma"            ? ','
+                                                                 : '.';
+    date_order_ = options.date_order;
     for (const sheet::SheetRow& row : titles_) read_balance(row);
     for (const sheet::SheetRow& row : body_) {
       if (const auto done = read_row(row); !done)
         return fail("row " + std::to_string(row.number) + ": " + done.error().message);
       if (lines_ > kMaxFileLines) return too_many_lines();
     }
+    finish_line();
+    if (continued_ > 0)
+      file_.remarks.push_back("added the text of " + cli::plural(continued_, "row") +
+                              " without an amount to the transfer above");
     if (!incomplete_.empty())
       file_.remarks.push_back("skipped " + cli::plural(incomplete_.size(), "row") +
                               " without a date or an amount, starting with row " + std::to_string(incomplete_.front()));
@@ -100,15 +131,41 @@ class CsvStatementReader {
 
  private:
   std::optional<Currency> currency_of_row(const sheet::SheetRow& row) const {
-    for (const Field field : {Field::currency, Field::amount, Field::credit, Field::debit})
-      if (const auto currency = currency_in(layout_.cell(row, field))) return currency;
+    std::string code(layout_.cell(row, Field::currency));
+    if (code.size() == 3)
+      for (char& c : code) c = is_letter(c) ? static_cast<char>(c & ~' ') : c;
+    if (const auto currency = currency_in(code)) return currency;
+    for (const auto& [column, of_header] : money_columns_) {
+      const std::string_view text = row.cells.text(column);
+      if (const auto currency = currency_in(text)) return currency;
+      if (of_header && text.find_first_of("123456789") != std::string_view::npos) return of_header;
+    }
     return {};
+  }
+
+  /// Whether nothing in a file without a currency code hints at another currency.
+  bool may_be_in(Currency currency) const {
+    for (const sheet::SheetRow& row : titles_)
+      for (const std::size_t column : row.cells.filled())
+        if (currency_in(row.cells.text(column)).value_or(currency) != currency) return false;
+    for (const auto& [column, of_header] : money_columns_) {
+      if (layout_.columns[column].header.find('$') != std::string::npos && contradicts("$", currency)) return false;
+      for (const sheet::SheetRow& row : body_)
+        if (contradicts(row.cells.text(column), currency) || contradicts(layout_.cell(row, Field::currency), currency))
+          return false;
+    }
+    return true;
+  }
+
+  std::optional<std::int64_t> minor_units(std::string_view text, Currency currency) const {
+    const auto value = parse_amount(text, currency, decimal_mark_);
+    return value && is_in_cents_ && decimal_mark_in(text) == 0 ? *value / currency.scale() : value;
   }
 
   std::optional<Currency> currency_of_file() const {
     for (const Field field : {Field::amount, Field::credit, Field::balance})
       if (layout_.has(field))
-        if (const auto currency = currency_in(layout_.columns[layout_.column_of(field)].header)) return currency;
+        if (const auto currency = currency_of_header(layout_.columns[layout_.column_of(field)].header)) return currency;
     for (const sheet::SheetRow& row : body_)
       if (const auto currency = currency_of_row(row)) return currency;
     for (const sheet::SheetRow& row : titles_)
@@ -127,34 +184,6 @@ class CsvStatementReader {
     return 0;
   }
 
-  /// If every date is valid in both orders, the currency's usual order applies, unless it spreads the dates much wider.
-  std::string detect_date_order() {
-    const bool is_american = currency_ && sheet::is_among(std::string(currency_->code()), "USD CAD PHP");
-    const char* usual = is_american ? "mdy" : "dmy";
-    const char* other = is_american ? "dmy" : "mdy";
-    std::vector<Day> usual_days;
-    std::vector<Day> other_days;
-    std::string_view example;
-    for (const sheet::SheetRow& row : body_) {
-      const std::string_view text = layout_.cell(row, Field::date);
-      const auto first = parse_day(text, usual);
-      const auto second = parse_day(text, other);
-      if (!first && !second) continue;
-      if (!first || !second) return first ? usual : other;
-      if (text.find('.') < 3 || text.find('-') == 4) return "dmy";
-      usual_days.push_back(*first);
-      other_days.push_back(*second);
-      if (first != second) example = text;
-    }
-    if (example.empty()) return usual;
-    const auto spread = [](const std::vector<Day>& days) { return std::ranges::max(days) - std::ranges::min(days); };
-    const char* order = 4 * spread(other_days) < spread(usual_days) ? other : usual;
-    file_.remarks.push_back("the date " + gavel::quoted(example) + " is read as " +
-                            print_day(parse_day(example, order).value_or(0)) +
-                            ". If that is wrong, set the date order");
-    return order;
-  }
-
   /// Returns whether the row states the opening or the closing balance, and has no other text.
   bool read_balance(const sheet::SheetRow& row) {
     std::string label;
@@ -163,7 +192,7 @@ class CsvStatementReader {
     for (const std::size_t column : row.cells.filled()) {
       const std::string_view text = row.cells.text(column);
       if (is_date(text) || (text.size() == 3 && currency_in(text))) continue;
-      if (const auto amount = parse_amount(text, currency_.value_or(Currency()), decimal_mark_))
+      if (const auto amount = minor_units(text, currency_.value_or(Currency())))
         balance = amount;
       else if (const int sign = sign_of_marker(text); sign != 0)
         is_debit = sign < 0 && text != "-";
@@ -178,14 +207,14 @@ class CsvStatementReader {
 
   Result<std::int64_t> amount_of(const sheet::SheetRow& row, Currency currency) const {
     std::map<Field, std::int64_t> values;
-    for (const Field field : kAmountFields) {
-      const std::string_view text = layout_.cell(row, field);
+    for (const auto& [column, of_header] : money_columns_) {
+      const std::string_view text = row.cells.text(column);
       if (text.empty() || text == "-") continue;
-      const auto value = parse_amount(text, currency, decimal_mark_);
+      const auto value = minor_units(text, currency);
       if (!value)
         return fail(gavel::quoted(text) + " is not an amount in " + std::string(currency.code()) +
                     ". Check the columns and the decimal mark");
-      values[field] = *value;
+      values[layout_.columns[column].field] += *value;
     }
     if (values.empty()) return fail("the amount is missing. Check the columns, or download the statement again");
     if (values[Field::credit] != 0 || values[Field::debit] != 0)
@@ -193,15 +222,15 @@ class CsvStatementReader {
     const std::int64_t amount = values[Field::amount];
     if (!layout_.has(Field::sign) || amount <= 0) return amount;
     const std::string_view marker = layout_.cell(row, Field::sign);
-    if (sign_of_marker(marker) == 0)
-      return fail(gavel::quoted(marker) + " marks neither a credit nor a debit. Check the columns");
-    return sign_of_marker(marker) * amount;
+    const int sign = sign_in_column(marker, layout_.debit_word);
+    if (sign == 0) return fail(gavel::quoted(marker) + " marks neither a credit nor a debit. Check the columns");
+    return sign * amount;
   }
 
   /// A separator outside quotes shifts the later cells. That is harmless only inside a text at the end of the row.
   bool has_shifted_cells(const sheet::SheetRow& row) const {
     if (row.cells.size() <= layout_.columns.size() || row.cells.filled().back() < layout_.columns.size()) return false;
-    return layout_.columns.back().field != Field::text || parse_amount(row.cells.text(layout_.columns.size() - 1));
+    return key_layout_.columns.back().field != Field::text || parse_amount(row.cells.text(layout_.columns.size() - 1));
   }
 
   Result<void> read_row(const sheet::SheetRow& row) {
@@ -209,16 +238,25 @@ class CsvStatementReader {
     const std::string_view date = layout_.cell(row, Field::date);
     const auto day = parse_day(date, date_order_);
     const bool has_amount =
-        std::ranges::any_of(kAmountFields, [&](Field field) { return has_digit(layout_.cell(row, field)); });
+        std::ranges::any_of(money_columns_, [&](const auto& one) { return has_digit(row.cells.text(one.first)); });
     const bool is_at_edge = &row - &body_.front() < 2 || &body_.back() - &row < 2;
-    if ((!day || !has_amount || is_at_edge) && read_balance(row)) return {};
-    if (!has_amount && !day) return {};
-    if (means_not_booked(layout_.cell(row, Field::status)) || (!day && means_not_booked(date))) {
+    const bool is_balance = (!day || !has_amount || is_at_edge) && read_balance(row);
+    const bool is_pending = booking_status(layout_.cell(row, Field::status)) == BookingStatus::not_booked ||
+                            (!day && booking_status(date) == BookingStatus::not_booked);
+    if (line_ && !is_balance && !is_pending && !has_amount && (!day || (day == line_->day && is_continuation(row)))) {
+      for (const std::size_t column : row.cells.filled())
+        if (is_searchable(row.cells.text(column))) append_text(line_->extra_text, row.cells.text(column));
+      ++continued_;
+      return {};
+    }
+    finish_line();
+    if (is_balance) return {};
+    if (is_pending && (day || has_amount)) {
       ++file_.pending;
       return {};
     }
     if (day && !is_note(row)) return add_line(row, *day);
-    if (!day && !date.empty() && is_digit(date[0]))
+    if (!day && has_amount && !date.empty() && is_digit(date[0]))
       return fail(gavel::quoted(date) + " is not a date. Check the columns and the date order");
     incomplete_.push_back(row.number);
     return {};
@@ -227,7 +265,43 @@ class CsvStatementReader {
   /// Whether the row is complete, and its amounts are empty.
   bool is_note(const sheet::SheetRow& row) const {
     return row.cells.size() + 1 >= layout_.columns.size() &&
-           std::ranges::all_of(kAmountFields, [&](Field field) { return layout_.cell(row, field).empty(); });
+           std::ranges::all_of(money_columns_, [&](const auto& one) { return row.cells.text(one.first).empty(); });
+  }
+
+  /// A dated row with its own payer or balance is another entry, even without an amount.
+  bool is_continuation(const sheet::SheetRow& row) const {
+    return is_note(row) && layout_.cell(row, Field::name).empty() && layout_.cell(row, Field::balance).empty();
+  }
+
+  static bool is_searchable(std::string_view text) {
+    return !is_date(text) && (decimal_mark_in(text) == 0 || !parse_amount(text));
+  }
+
+  void describe_line(Line& line, const sheet::SheetRow& row, const std::string& account) {
+    append_text(line.name, key_layout_.cell(row, Field::name));
+    for (const std::size_t column : row.cells.filled()) {
+      const std::string_view text = row.cells.text(column);
+      if (column >= layout_.columns.size() || key_layout_.columns[column].field == Field::text)
+        append_text(line.text, text);
+      else if (layout_.columns[column].field == Field::none && !layout_.columns[column].is_mapped &&
+               is_searchable(text))
+        append_text(unused_text_, text);
+    }
+    identify_line(line, account, key_fields_);
+    if (line.name.empty()) append_text(line.name, layout_.cell(row, Field::name));
+    line.has_unknown_status = booking_status(layout_.cell(row, Field::status)) == BookingStatus::unknown;
+    for (const std::size_t column : layout_.date_columns)
+      if (const Day other = parse_day(row.cells.text(column), date_order_).value_or(line.day); other != line.day)
+        line.other_days.push_back(other);
+  }
+
+  /// Unused columns come last, because an invoice number can break between a row and its continuation.
+  void finish_line() {
+    if (!line_) return;
+    append_text(line_->extra_text, unused_text_);
+    line_->is_return = line_->amount.minor < 0 && mentions_return(line_->text + ' ' + line_->extra_text);
+    unused_text_.clear();
+    line_ = nullptr;
   }
 
   Result<void> add_line(const sheet::SheetRow& row, Day day) {
@@ -240,20 +314,16 @@ class CsvStatementReader {
     if (!currency) return fail("the file names no currency. Enter it in the import options, or use --currency");
     const auto amount = amount_of(row, *currency);
     if (!amount) return fail(amount.error().message);
-    const std::int64_t fee = parse_amount(layout_.cell(row, Field::fee), *currency, decimal_mark_).value_or(0);
+    const std::int64_t fee = minor_units(layout_.cell(row, Field::fee), *currency).value_or(0);
     Line line{day, {*amount - std::abs(fee), *currency}};
-    append_text(line.name, layout_.cell(row, Field::name));
-    for (const std::size_t column : row.cells.filled())
-      if (column >= layout_.columns.size() || layout_.columns[column].field == Field::text)
-        append_text(line.text, row.cells.text(column));
-    line.is_return = *amount < 0 && mentions_return(line.text);
     std::string number;
     append_text(number, layout_.cell(row, Field::account));
+    describe_line(line, row, number);
     CsvAccount& account = accounts_[{number, *currency}];
     account.statement.account = number;
     account.statement.currency = *currency;
-    account.statement.lines.push_back(std::move(line));
-    account.balances.push_back(parse_amount(layout_.cell(row, Field::balance), *currency, decimal_mark_));
+    line_ = &account.statement.lines.emplace_back(std::move(line));
+    account.balances.push_back(minor_units(layout_.cell(row, Field::balance), *currency));
     ++lines_;
     return {};
   }
@@ -261,7 +331,14 @@ class CsvStatementReader {
   std::span<const sheet::SheetRow> titles_;
   std::span<const sheet::SheetRow> body_;
   const CsvLayout& layout_;
+  const CsvLayout& key_layout_;
   StatementFile& file_;
+  std::string key_fields_;
+  std::map<std::size_t, std::optional<Currency>> money_columns_;  ///< With the currencies of their headers.
+  Line* line_ = nullptr;                                          ///< The transfer that the next row may continue.
+  std::string unused_text_;
+  std::size_t continued_ = 0;
+  bool is_in_cents_ = false;
   std::optional<Currency> currency_;
   char decimal_mark_ = 0;
   std::string date_order_;
@@ -269,7 +346,7 @@ class CsvStatementReader {
   std::optional<std::int64_t> closing_;
   std::map<std::pair<std::string, Currency>, CsvAccount> accounts_;
   std::size_t lines_ = 0;
-  std::vector<std::size_t> incomplete_;  ///< The rows that have only a date or only an amount.
+  std::vector<std::size_t> incomplete_;  ///< The rows that lack a date or an amount, and continue no transfer.
 };
 
 Result<void> check_read_options(const ReadOptions& options) {
@@ -277,32 +354,42 @@ Result<void> check_read_options(const ReadOptions& options) {
     return fail("invalid currency " + gavel::quoted(options.currency) + ": expected a code such as EUR");
   if (!options.date_order.empty() && !sheet::is_among(options.date_order, "dmy mdy ymd"))
     return fail("invalid date order: expected dmy, mdy or ymd");
-  if (!options.decimal_mark.empty() && !sheet::is_among(options.decimal_mark, "comma point"))
-    return fail("invalid decimal mark: expected comma or point");
+  if (!options.decimal_mark.empty() && !sheet::is_among(options.decimal_mark, "comma point cents"))
+    return fail("invalid decimal mark: expected comma, point or cents");
   return {};
 }
 
 }  // namespace
 
-Result<void> read_bank_csv(BytesView bytes, const ReadOptions& options, StatementFile& file) {
-  if (auto valid = check_read_options(options); !valid) return valid;
-  const auto text = sheet::decode_text(bytes, options.encoding);
+Result<sheet::Sheet> table_in_csv(BytesView bytes, const std::string& encoding) {
+  const auto text = sheet::decode_text(bytes, encoding);
   if (!text) return fail(text.error().message);
-  const sheet::Sheet table = sheet::read_csv(text->utf8, detect_separator(text->utf8));
+  sheet::Sheet table = sheet::read_csv(text->utf8, detect_separator(text->utf8));
+  if (!table.fault.empty() && std::ranges::count(text->utf8, '\n') > std::ptrdiff_t{kMaxFileLines})
+    return too_many_lines();
+  return table;
+}
+
+Result<void> read_bank_table(const sheet::Sheet& table, ReadOptions options, const HouseFacts& house,
+                             StatementFile& file) {
+  if (auto valid = check_read_options(options); !valid) return valid;
   if (table.lines.size() > kMaxFileLines + sheet::kMostTitleLines) return too_many_lines();
-  if (!table.fault.empty())
-    return std::ranges::count(text->utf8, '\n') > std::ptrdiff_t{kMaxFileLines} ? too_many_lines() : fail(table.fault);
+  if (!table.fault.empty()) return fail(table.fault);
   CsvLayout layout = detect_layout(table.lines);
+  CsvLayout key_layout = layout;
   file.columns = layout.columns;
-  for (const std::string& mapping : options.columns)
+  for (const std::string& mapping : options.columns) {
     if (auto corrected = correct_layout(layout, mapping); !corrected) return corrected;
+    // Only a file with debits needs their word, so that word must not change the keys of the credits.
+    if (mapping.find("=sign:") == std::string::npos) std::ignore = correct_layout(key_layout, mapping);
+  }
+  auto chosen = choose_reading(table.lines, house, layout, options, file.choices);
   file.columns = layout.columns;
-  if (!layout.has(Field::date) || (!layout.has(Field::amount) && !layout.has(Field::credit)))
+  if (!chosen) return chosen;
+  if (!layout.has(Field::date) || std::ranges::none_of(kAmountFields, [&](Field field) { return layout.has(field); }))
     return fail(std::string("found no column with the ") + (layout.has(Field::date) ? "amount" : "date") +
                 ". Map the columns, or download the statement as CAMT.053");
-  if (layout.has_guessed_sides && options.columns.empty())
-    file.remarks.emplace_back("the file does not say which column has the credits. Check the signs of the amounts");
-  return CsvStatementReader(table.lines, layout, file).read(options);
+  return CsvStatementReader(table.lines, layout, key_layout, file).read(options, house);
 }
 
 }  // namespace gavel::bank

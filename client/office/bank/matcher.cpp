@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "client/office/bank/receivables.hpp"
+#include "client/office/bank/clues.hpp"
 #include "client/office/bank/values.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/text/text.hpp"
@@ -20,6 +20,8 @@ constexpr Day kDaysTypedEarly = 14;
 constexpr Day kDaysApart = 4;
 /// Bounds the work for one line when many invoices or payments have its amount.
 constexpr std::size_t kMaxComparisons = 100;
+/// If more invoices than this fit a line only by their amount, listing them does not help.
+constexpr std::size_t kMaxCandidates = 20;
 
 /// Each step sees all lines before the next one starts, so stronger evidence gets an invoice or a payment first.
 class Matcher {
@@ -34,37 +36,32 @@ class Matcher {
     for (const auto& [number, invoices] : assignments)
       if (const auto done = assign(number, invoices); !done)
         return fail("cannot assign line " + std::to_string(number) + ": " + done.error().message);
-    for (const auto step :
-         {&Matcher::find_payment_by_number, &Matcher::find_return, &Matcher::find_payment_by_name,
-          &Matcher::find_payment_in_other_format, &Matcher::match_exactly, &Matcher::suggest_by_number,
-          &Matcher::suggest_by_name, &Matcher::find_payment_by_amount, &Matcher::suggest_by_amount}) {
+    for (const auto step : {&Matcher::find_payment_by_number, &Matcher::find_return, &Matcher::find_payment_by_name,
+                            &Matcher::find_payment_in_other_format, &Matcher::match_exactly,
+                            &Matcher::suggest_other_payer, &Matcher::suggest_by_number, &Matcher::suggest_by_name,
+                            &Matcher::find_payment_by_amount, &Matcher::suggest_by_amount}) {
       index_by_amount();
       for (Credit& credit : credits_)
         if (credit.proposal.status == Status::unmatched && credit.proposal.reason == Reason::none)
           (this->*step)(credit);
     }
+    for (Credit& credit : credits_) weigh(credit);
+    flag_debits();
     return std::move(proposals_);
   }
 
  private:
-  struct Credit {
+  struct Credit : Clues {
     Proposal& proposal;
-    InvoiceNumbers::Found named;
-    Words words;
 
     const Line& line() const { return proposal.line; }
   };
+  using Debit = Credit;
 
   void classify(Proposal& proposal) {
     const Line& line = proposal.line;
     if (line.is_return) proposal.reason = Reason::returned;
-    if (line.amount.minor <= 0) {
-      proposal.status = Status::debit;
-      if (!line.is_return) return;
-      mention(proposal, books_.numbers.find(line.text).invoices);
-      returns_.emplace(-line.amount.minor, &proposal);
-      return;
-    }
+    if (line.amount.minor <= 0) return add_debit(proposal);
     for (auto [one, last] = known_.equal_range(line.key); one != last; ++one) {
       ReceivedTransfer& transfer = books_.transfers[one->second];
       transfer.is_taken = true;
@@ -75,12 +72,32 @@ class Matcher {
     if (proposal.status == Status::imported) return;
     proposal.was_reversed = known_.contains(line.key);
     if (proposal.was_reversed) proposal.reason = Reason::reversed;
-    // Some exports have the reference in the column of the name.
-    const std::string text = line.text + ' ' + line.name;
-    InvoiceNumbers::Found named = books_.numbers.find(text);
+    Credit credit{{line, books_}, proposal};
     // A returned payout or a consignor's repayment pays no invoice.
-    if (named.invoices.empty() && !books_.settlement_numbers.find(text).invoices.empty()) return;
-    credits_.push_back({proposal, std::move(named), word_set(text)});
+    if (credit.names_payout) return mark_payout(credit, Reason::payout_returned);
+    credits_.push_back(std::move(credit));
+  }
+
+  void add_debit(Proposal& proposal) {
+    const Line& line = proposal.line;
+    proposal.status = Status::debit;
+    if (line.amount.minor == 0) return;
+    Debit debit{{line, books_}, proposal};
+    if (debit.names_payout && !line.is_return) return mark_payout(debit, Reason::payout);
+    debited_.insert(debit.named.invoices.begin(), debit.named.invoices.end());
+    if (line.is_return) {
+      mention(proposal, debit.named.invoices);
+      returns_.emplace(-line.amount.minor, &proposal);
+      returned_amounts_.emplace(-line.amount.minor, line.amount.currency);
+    }
+    debits_.push_back(std::move(debit));
+  }
+
+  void mark_payout(const Credit& transfer, Reason reason) const {
+    transfer.proposal.reason = reason;
+    for (const std::size_t i : transfer.settlements)
+      transfer.proposal.shares.push_back(
+          {books_.settlements[i]->number, ledger::display_name(books_.settlements[i]->party)});
   }
 
   void index_by_amount() {
@@ -109,6 +126,7 @@ class Matcher {
     if (invoices.empty() || invoices.size() > ledger::kMaxBankParts) return;
     proposal.status = status;
     proposal.reason = reason;
+    proposal.shares.clear();
     Amount rest = proposal.line.amount.minor;
     for (const std::size_t i : invoices) {
       const Amount amount = i == invoices.back() ? rest : std::clamp<Amount>(books_.invoices[i].left, 0, rest);
@@ -116,6 +134,7 @@ class Matcher {
       mention(proposal, {i});
       proposal.shares.back().amount = amount;
       books_.invoices[i].left -= amount;
+      proposed_[&proposal].push_back(i);
       rest -= amount;
     }
   }
@@ -152,7 +171,30 @@ class Matcher {
   static bool may_be_same(const ReceivedTransfer& transfer, const Line& line) {
     if (transfer.is_taken || transfer.amount.currency != line.amount.currency) return false;
     if (transfer.sources.empty()) return !transfer.is_reversed && transfer.day >= line.day - kDaysTypedEarly;
-    return std::abs(transfer.day - line.day) <= (transfer.sources.contains(line.source) ? 0 : kDaysApart);
+    // An earlier import may have used another column of dates, or another date order.
+    return std::abs(transfer.day - line.day) <= kDaysApart || transfer.day == with_day_and_month_swapped(line.day) ||
+           std::ranges::count(line.other_days, transfer.day) > 0;
+  }
+
+  std::size_t buyer_of(const ReceivedTransfer& transfer) const {
+    return books_.invoices[transfer.invoices.front()].buyer;
+  }
+
+  bool is_of_other_buyer(const ReceivedTransfer& transfer, const Credit& credit) const {
+    return std::ranges::all_of(transfer.invoices,
+                               [&](std::size_t i) { return credit.is_from_other_than(books_.invoices[i].buyer); });
+  }
+
+  /// Returns whether one of the invoices has an equal imported payment that this file lacks.
+  bool link_imported(Credit& credit, const InvoiceList& invoices) {
+    for (const std::size_t i : invoices)
+      for (const ledger::TransferId id : books_.invoices[i].transfers)
+        if (ReceivedTransfer& one = books_.transfers[id];
+            !one.sources.empty() && one.amount == credit.line().amount && may_be_same(one, credit.line())) {
+          link(credit.proposal, one);
+          return true;
+        }
+    return false;
   }
 
   void link(Proposal& proposal, ReceivedTransfer& transfer) const {
@@ -167,12 +209,15 @@ class Matcher {
 
   /// Staff may have typed one transfer as a payment for each invoice, or on an invoice that was replaced since.
   void find_payment_by_number(Credit& credit) {
+    const bool is_doubtful = has_other_payer(credit);
     std::set<ledger::TransferId> candidates;
     for (const std::size_t named : credit.named.invoices)
       for (const std::size_t i : books_.buyers[books_.invoices[named].buyer].invoices)
         if (i == named || replaces(i, named) || replaces(named, i))
           for (const ledger::TransferId id : books_.invoices[i].transfers)
-            if (may_be_same(books_.transfers[id], credit.line())) candidates.insert(id);
+            if (const ReceivedTransfer& one = books_.transfers[id];
+                may_be_same(one, credit.line()) && !(is_doubtful && one.sources.empty()))
+              candidates.insert(id);
     Amount sum = 0;
     for (const ledger::TransferId id : candidates) {
       ReceivedTransfer& transfer = books_.transfers[id];
@@ -197,8 +242,11 @@ class Matcher {
     }
   }
 
-  static bool is_from_other_format(const ReceivedTransfer& transfer, const Line& line) {
-    return !transfer.sources.empty() && !transfer.sources.contains(line.source) && transfer.day == line.day;
+  bool is_from_other_format(const ReceivedTransfer& transfer, const Credit& credit) const {
+    const Line& line = credit.line();
+    // Staff may have booked one buyer's money for another, so the payer counts only if they owe this amount.
+    return !transfer.sources.empty() && !transfer.sources.contains(line.source) && transfer.day == line.day &&
+           !(is_of_other_buyer(transfer, credit) && payer_owes_amount(credit));
   }
 
   /// A buyer can have two invoices of one amount, so a name does not outweigh the number of an open invoice.
@@ -206,19 +254,22 @@ class Matcher {
     const bool is_match = matches(credit);
     find_payment(credit, kDaysTypedEarly, [&](const ReceivedTransfer& transfer) {
       if (!transfer.reference.empty() && transfer.reference == credit.line().reference) return true;
-      return !is_match && books_.buyers[books_.invoices[transfer.invoices.front()].buyer].is_named_in(credit.words);
+      return !is_match && books_.buyers[buyer_of(transfer)].is_named_in(credit.words);
     });
+    if (is_match || !credit.proposal.recorded.empty()) return;
+    for (const std::size_t payer : credit.payers)
+      if (link_imported(credit, books_.buyers[payer].invoices)) return;
   }
 
   void find_payment_in_other_format(Credit& credit) {
     if (matches(credit)) return;
-    find_payment(credit, 0,
-                 [&](const ReceivedTransfer& transfer) { return is_from_other_format(transfer, credit.line()); });
+    find_payment(credit, 0, [&](const ReceivedTransfer& transfer) { return is_from_other_format(transfer, credit); });
   }
 
   void find_payment_by_amount(Credit& credit) {
     find_payment(credit, kDaysApart, [&](const ReceivedTransfer& transfer) {
-      return transfer.sources.empty() && transfer.day <= credit.line().day + kDaysApart;
+      return transfer.sources.empty() && transfer.day <= credit.line().day + kDaysApart &&
+             !is_of_other_buyer(transfer, credit);
     });
   }
 
@@ -273,18 +324,66 @@ class Matcher {
     return open;
   }
 
+  /// Uses the balances from before the import, so that the order of the lines does not matter.
+  bool payer_owes_amount(const Credit& credit) const {
+    const Money amount = credit.line().amount;
+    return std::ranges::any_of(credit.payers, [&](std::size_t payer) {
+      Amount sum = 0;
+      for (const std::size_t i : books_.buyers[payer].invoices) {
+        const Receivable& invoice = books_.invoices[i];
+        if (invoice.balance <= 0 || invoice.document->currency != amount.currency) continue;
+        if (invoice.balance == amount.minor) return true;
+        sum += invoice.balance;
+      }
+      return sum == amount.minor;
+    });
+  }
+
+  bool has_other_payer(const Credit& credit) const {
+    return std::ranges::all_of(credit.named.invoices,
+                               [&](std::size_t i) { return credit.is_from_other_than(books_.invoices[i].buyer); }) &&
+           payer_owes_amount(credit);
+  }
+
+  void suggest(Credit& credit, Reason reason, const InvoiceList& invoices) {
+    if (!link_imported(credit, invoices)) propose(credit.proposal, Status::suggestion, reason, invoices);
+  }
+
+  /// Suggests the invoices if they belong to one buyer. Otherwise it lists them all, and staff choose.
+  void suggest_or_list(Credit& credit, Reason reason, const InvoiceList& invoices) {
+    if (!has_several_buyers(invoices)) return suggest(credit, reason, invoices);
+    credit.proposal.reason = Reason::several_buyers;
+    mention(credit.proposal, invoices);
+  }
+
+  bool has_several_buyers(const InvoiceList& invoices) const {
+    return std::ranges::any_of(
+        invoices, [&](std::size_t i) { return books_.invoices[i].buyer != books_.invoices[invoices.front()].buyer; });
+  }
+
   bool matches(const Credit& credit) const {
     const InvoiceList& named = credit.named.invoices;
-    return credit.named.is_exact && !named.empty() && paid_in_full(named, credit.line()) == named;
+    return credit.named.is_exact && !named.empty() && paid_in_full(named, credit.line()) == named &&
+           !has_other_payer(credit);
   }
 
   void match_exactly(Credit& credit) {
     if (!matches(credit)) return;
     // Staff may have booked this transfer from another format, and on another invoice than the one that it names.
     find_payment(credit, 0, [&](const ReceivedTransfer& transfer) {
-      return is_from_other_format(transfer, credit.line()) && !transfer.reference.starts_with(kMatchedPrefix);
+      return is_from_other_format(transfer, credit) && !transfer.reference.starts_with(kMatchedPrefix);
     });
     if (credit.proposal.recorded.empty()) propose(credit.proposal, Status::match, Reason::none, credit.named.invoices);
+  }
+
+  /// The number and the name point to different buyers, and both owe this amount.
+  void suggest_other_payer(Credit& credit) {
+    const InvoiceList& named = credit.named.invoices;
+    Amount owed = 0;
+    for (const std::size_t i : named) owed += books_.invoices[i].balance;
+    if (owed != credit.line().amount.minor || !has_other_payer(credit)) return;
+    if (!suggest_debts_of_payer(credit, Reason::other_payer))
+      suggest(credit, Reason::other_payer, open_among(named, credit.line()));
   }
 
   void suggest_by_number(Credit& credit) {
@@ -298,12 +397,20 @@ class Matcher {
         if (replaces(i, one) || i == one) add_once(meant, i);
       }
     const Receivable& first = books_.invoices[named.front()];
+    // A mangled number can fit the invoices of several buyers.
+    InvoiceList equal = open_among(meant, credit.line());
+    std::erase_if(equal, [&](std::size_t i) {
+      return books_.invoices[i].left != credit.line().amount.minor ||
+             credit.is_from_other_than(books_.invoices[i].buyer);
+    });
+    if (has_several_buyers(equal) || equal.size() == 1) return suggest_or_list(credit, reason, equal);
+    if (has_other_payer(credit) && suggest_debts_of_payer(credit)) return;
     InvoiceList chosen = paid_in_full(meant, credit.line());
     if (chosen.empty()) chosen = paid_in_full(books_.buyers[first.buyer].invoices, credit.line());
     // A mistyped number can be that of another buyer's invoice.
     if (chosen.empty() && suggest_debts_of_payer(credit)) return;
     if (chosen.empty()) chosen = open_among(meant, credit.line());
-    if (!chosen.empty()) return propose(credit.proposal, Status::suggestion, reason, chosen);
+    if (!chosen.empty()) return suggest(credit, reason, chosen);
     if (!credit.named.is_exact) return;
     if (first.document->currency == credit.line().amount.currency)
       return propose(credit.proposal, Status::suggestion, Reason::already_paid, {named.front()});
@@ -311,26 +418,28 @@ class Matcher {
     mention(credit.proposal, named);
   }
 
-  bool suggest_debts_of_payer(Credit& credit) {
-    for (const std::size_t buyer : books_.debtors_named_in(credit.words)) {
-      propose(credit.proposal, Status::suggestion, Reason::name,
-              paid_in_full(books_.buyers[buyer].invoices, credit.line()));
-      if (credit.proposal.status == Status::suggestion) return true;
-    }
-    return false;
+  bool suggest_debts_of_payer(Credit& credit, Reason reason = Reason::name) {
+    InvoiceList debts;
+    for (const std::size_t payer : credit.payers)
+      for (const std::size_t i : paid_in_full(books_.buyers[payer].invoices, credit.line())) debts.push_back(i);
+    suggest_or_list(credit, reason, debts);
+    return !debts.empty();
   }
 
   void suggest_by_name(Credit& credit) {
-    if (suggest_debts_of_payer(credit)) return;
-    if (const auto named = books_.debtors_named_in(credit.words); named.size() == 1)
-      propose(credit.proposal, Status::suggestion, Reason::name,
-              open_among(books_.buyers[*named.begin()].invoices, credit.line()));
+    if (!credit.has_full_name || suggest_debts_of_payer(credit)) return;
+    InvoiceList debts;
+    for (const std::size_t payer : credit.payers)
+      for (const std::size_t i : open_among(books_.buyers[payer].invoices, credit.line())) debts.push_back(i);
+    suggest_or_list(credit, Reason::name, debts);
   }
 
   /// If several invoices have the amount, a bare serial or part of a name must single one out.
   void suggest_by_amount(Credit& credit) {
-    InvoiceList& equal = open_by_amount_[{credit.line().amount.minor, credit.line().amount.currency}];
-    if (equal.empty() || equal.size() > kMaxComparisons) return;
+    InvoiceList& all = open_by_amount_[{credit.line().amount.minor, credit.line().amount.currency}];
+    if (all.size() > kMaxComparisons) return;
+    InvoiceList equal = all;
+    std::erase_if(equal, [&](std::size_t i) { return credit.is_from_other_than(books_.invoices[i].buyer); });
     std::set<std::uint64_t> serials;
     for (const std::string& word : credit.words)
       if (is_digit(word[0])) serials.insert(serial_of(word));
@@ -340,14 +449,88 @@ class Matcher {
                                                           serials.contains(serial_of(invoice.document->number)) ||
                                                           books_.buyers[invoice.buyer].is_hinted_at(credit.words))
         hinted.push_back(i);
-    if (hinted.size() != 1) return;
-    propose(credit.proposal, Status::suggestion, Reason::amount, hinted);
-    std::erase(equal, hinted.front());
+    const InvoiceList& fitting = hinted.empty() ? equal : hinted;
+    if (fitting.size() == 1 || (has_several_buyers(fitting) && fitting.size() <= kMaxCandidates))
+      suggest_or_list(credit, Reason::amount, fitting);
+    if (credit.proposal.status == Status::suggestion) std::erase(all, fitting.front());
+  }
+
+  // Contrary evidence.
+
+  Reason doubt_about(const Credit& credit, InvoiceList invoices) const {
+    const Line& line = credit.line();
+    if (line.has_unknown_status) return Reason::unknown_status;
+    if (returned_amounts_.contains({line.amount.minor, line.amount.currency})) return Reason::debited;
+    for (const std::size_t i : credit.named.invoices) add_once(invoices, i);
+    for (const std::size_t paid : invoices) {
+      if (debited_.contains(paid)) return Reason::debited;
+      for (const std::size_t i : books_.buyers[books_.invoices[paid].buyer].invoices)
+        if (i == paid || replaces(paid, i))
+          for (const ledger::TransferId id : books_.invoices[i].transfers)
+            // Staff may have typed a transfer for several invoices as one payment for each.
+            if (const ReceivedTransfer& one = books_.transfers.at(id);
+                one.is_reversed && (one.amount == line.amount ||
+                                    std::ranges::count(credit.proposal.shares, one.amount.minor, &Share::amount) > 0))
+              return Reason::equal_reversed;
+    }
+    return Reason::none;
+  }
+
+  /// Decides how much confirmation the proposed payment needs.
+  void weigh(Credit& credit) {
+    Proposal& proposal = credit.proposal;
+    if (proposal.reason == Reason::assigned || proposal.reason == Reason::second_payment) return;
+    const InvoiceList& invoices = proposed_[&proposal];
+    if (invoices.empty()) {
+      if (proposal.reason == Reason::none && credit.line().has_unknown_status) proposal.reason = Reason::unknown_status;
+    } else if (const Reason doubt = doubt_about(credit, invoices); doubt != Reason::none) {
+      proposal.status = Status::suggestion;
+      proposal.reason = doubt;
+    } else {
+      proposal.has_name_and_amount =
+          proposal.reason != Reason::other_payer && credit.has_full_name &&
+          std::ranges::all_of(invoices,
+                              [&](std::size_t i) { return credit.payers.contains(books_.invoices[i].buyer); }) &&
+          std::ranges::all_of(proposal.shares, [](const Share& share) { return share.amount == share.open; });
+    }
+  }
+
+  /// Shows which payments a debit may take back, including those of earlier imports.
+  void flag_debits() {
+    std::set<std::size_t> paid;
+    std::multimap<std::pair<Amount, Currency>, const ReceivedTransfer*> received;
+    for (const auto& [proposal, invoices] : proposed_) paid.insert(invoices.begin(), invoices.end());
+    for (auto one = books_.transfers.rbegin(); one != books_.transfers.rend(); ++one) {
+      const ReceivedTransfer& transfer = one->second;
+      if (transfer.is_reversed) continue;
+      paid.insert(transfer.invoices.begin(), transfer.invoices.end());
+      received.emplace(std::pair(transfer.amount.minor, transfer.amount.currency), &transfer);
+    }
+    for (Debit& debit : debits_) {
+      const Line& line = debit.line();
+      InvoiceList invoices;
+      if (!line.is_return) {
+        std::ranges::copy_if(debit.named.invoices, std::back_inserter(invoices),
+                             [&](std::size_t i) { return paid.contains(i); });
+        if (!invoices.empty()) debit.proposal.reason = Reason::takes_back;
+      } else if (debit.named.invoices.empty()) {
+        auto [one, last] = received.equal_range({-line.amount.minor, line.amount.currency});
+        for (std::size_t tried = 0; tried < kMaxComparisons && one != last && invoices.size() < kMaxCandidates;
+             ++tried, ++one)
+          if (!is_of_other_buyer(*one->second, debit))
+            for (const std::size_t i : one->second->invoices) add_once(invoices, i);
+      }
+      mention(debit.proposal, invoices);
+    }
   }
 
   Receivables books_;
   std::vector<Proposal> proposals_;
   std::vector<Credit> credits_;
+  std::vector<Debit> debits_;
+  std::set<std::size_t> debited_;  ///< The invoices that debits name.
+  std::set<std::pair<Amount, Currency>> returned_amounts_;
+  std::map<const Proposal*, InvoiceList> proposed_;
   std::multimap<std::string, ledger::TransferId> known_;
   std::multimap<Amount, const Proposal*> returns_;
   std::map<std::pair<Amount, Currency>, InvoiceList> open_by_amount_;

@@ -15,6 +15,9 @@ struct LedgerView {
   std::vector<ledger::KnownBankLine> known = {};
 };
 
+/// `books` must outlive the result.
+HouseFacts facts_of(const LedgerView& books, WallTime now);
+
 enum class Status : std::uint8_t {
   unmatched,
   match,       ///< It is booked unless staff skip it.
@@ -45,11 +48,38 @@ enum class Reason : std::uint8_t {
   other_statement,
   returned,
   reversed,
-  second_payment
+  second_payment,
+  unknown_status,
+  equal_reversed,
+  debited,
+  other_payer,
+  several_buyers,
+  takes_back,
+  payout,
+  payout_returned
 };
-inline constexpr std::array<std::string_view, 14> kReasonNames{
-    "",     "assigned", "similar_number", "replaced",        "other_amount", "already_paid", "other_currency",
-    "name", "amount",   "typed",          "other_statement", "returned",     "reversed",     "second_payment"};
+inline constexpr std::array<std::string_view, 22> kReasonNames{"",
+                                                               "assigned",
+                                                               "similar_number",
+                                                               "replaced",
+                                                               "other_amount",
+                                                               "already_paid",
+                                                               "other_currency",
+                                                               "name",
+                                                               "amount",
+                                                               "typed",
+                                                               "other_statement",
+                                                               "returned",
+                                                               "reversed",
+                                                               "second_payment",
+                                                               "unknown_status",
+                                                               "equal_reversed",
+                                                               "debited",
+                                                               "other_payer",
+                                                               "several_buyers",
+                                                               "takes_back",
+                                                               "payout",
+                                                               "payout_returned"};
 constexpr std::string_view words_for(Reason reason) { return kReasonNames[static_cast<std::size_t>(reason)]; }
 
 /// Starts the reference of a payment whose line has named its invoices exactly.
@@ -71,7 +101,18 @@ struct Proposal {
   std::string zone = {};      ///< Of the first invoice.
   bool was_reversed = false;  ///< The line was imported, and staff reversed its payment.
   std::string refusal = {};
+  bool has_name_and_amount = false;  ///< The payer owes exactly this amount, and nothing speaks against the suggestion.
 };
+
+inline constexpr std::string_view kNameAndAmount = "name_and_amount";
+/// The group in which staff confirm a suggestion: kNameAndAmount, or its reason. Empty for other lines.
+inline std::string_view group_of(const Proposal& proposal) {
+  if (proposal.status != Status::suggestion) return {};
+  return proposal.has_name_and_amount ? kNameAndAmount : words_for(proposal.reason);
+}
+
+/// The invoice's payments that imports have booked, and staff have not reversed.
+std::vector<ledger::Payment> imported_payments(const ledger::Statement& invoice);
 
 /// The invoices that staff have chosen for a line. Lines count from 1.
 using Assignments = std::map<std::size_t, std::vector<std::string>>;

@@ -2,12 +2,21 @@
 #pragma once
 
 #include "client/office/bank/statement.hpp"
+#include "client/sheet/sheet.hpp"
 
 namespace gavel::bank {
 
 /// Appends nothing for another kind of XML. Reduces `lines_left` by the lines that it reads.
 Result<void> read_camt(BytesView bytes, StatementFile& file, std::size_t& lines_left);
-Result<void> read_bank_csv(BytesView bytes, const ReadOptions& options, StatementFile& file);
+Result<sheet::Sheet> table_in_csv(BytesView bytes, const std::string& encoding);
+Result<sheet::Sheet> sheet_with_transfers(BytesView workbook);
+Result<void> read_bank_table(const sheet::Sheet& table, ReadOptions options, const HouseFacts& house,
+                             StatementFile& file);
+
+/// Sets the source, and the key without its count. `layout` is empty for CAMT.
+void identify_line(Line& line, const std::string& account, const std::string& layout = {});
+/// Lists each line in `file.lines`, unless an earlier statement has it.
+void merge_statements(StatementFile& file);
 
 tl::unexpected<Error> too_many_lines();
 

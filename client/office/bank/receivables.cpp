@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/office/bank/values.hpp"
+#include "client/print/output.hpp"
 #include "client/print/zones.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/ledger/parties.hpp"
@@ -26,6 +27,30 @@ Words name_words(const std::string& name) {
 
 }  // namespace
 
+HouseFacts facts_of(const LedgerView& books, WallTime now) {
+  InvoiceNumbers numbers;
+  std::set<Currency> currencies;
+  std::string zone;
+  for (std::size_t i = 0; i < books.documents.size(); ++i) {
+    const ledger::Document& document = books.documents[i].document;
+    currencies.insert(document.currency);
+    if (!document.zone.empty()) zone = document.zone;
+    if (document.kind == ledger::DocumentKind::invoice) numbers.add(document.number, i);
+  }
+  HouseFacts facts{day_in_zone(now, zone)};
+  if (currencies.size() == 1) facts.currency = *currencies.begin();
+  facts.invoices_named_in = [&books, index = std::move(numbers)](std::string_view text) {
+    std::vector<NamedInvoice> named;
+    if (const InvoiceNumbers::Found found = index.find(text); found.is_exact)
+      for (const std::size_t i : found.invoices) {
+        const ledger::Document& invoice = books.documents[i].document;
+        named.push_back({day_in_zone(invoice.issued, invoice.zone), {ledger::total_of(invoice), invoice.currency}});
+      }
+    return named;
+  };
+  return facts;
+}
+
 Words word_set(std::string_view text) {
   const std::vector<std::string> words = words_in(text);
   return {words.begin(), words.end()};
@@ -48,11 +73,7 @@ Receivables::Receivables(const LedgerView& books) {
   std::map<std::pair<std::string, std::string>, std::size_t> buyer_of;
   for (const ledger::Statement& statement : books.documents) {
     const ledger::Document& document = statement.document;
-    if (document.kind == ledger::DocumentKind::settlement) {
-      // The "S" of "winter-S0001" belongs to the name of the series.
-      std::string number = document.number;
-      settlement_numbers.add(number.insert(number.find_last_not_of("0123456789") + 1, "-"), 0);
-    }
+    if (document.kind == ledger::DocumentKind::settlement) add_settlement(statement);
     if (document.kind != ledger::DocumentKind::invoice) continue;
     const PartyKey key = ledger::recipient_of(document);
     const std::size_t buyer =
@@ -73,7 +94,7 @@ Receivables::Receivables(const LedgerView& books) {
     found->second.sources.insert(line.source);
     found->second.day = day_in_zone(line.date, invoices[found->second.invoices.front()].document->zone);
   }
-  index_debtors();
+  index_buyers();
 }
 
 void Receivables::add_payments(const ledger::Statement& statement,
@@ -95,24 +116,66 @@ void Receivables::add_payments(const ledger::Statement& statement,
   }
 }
 
-void Receivables::index_debtors() {
-  std::set<std::size_t> debtors;
-  for (const Receivable& invoice : invoices)
-    if (invoice.balance > 0) debtors.insert(invoice.buyer);
-  std::map<std::string, std::size_t> uses;
-  for (const std::size_t buyer : debtors)
-    for (const Words& name : buyers[buyer].names)
-      for (const std::string& word : name) ++uses[word];
-  for (const std::size_t buyer : debtors)
-    for (const Words& name : buyers[buyer].names)
-      debtors_by_rarest_word_.emplace(
-          std::ranges::min(name, {}, [&uses](const std::string& word) { return uses[word]; }), buyer);
+void Receivables::add_settlement(const ledger::Statement& statement) {
+  // The "S" of "winter-S0001" belongs to the name of the series.
+  std::string number = statement.document.number;
+  settlement_numbers.add(number.insert(number.find_last_not_of("0123456789") + 1, "-"), settlements.size());
+  for (const ledger::Payment& payment : statement.payments) {
+    // A shorter reference, or one without digits, could appear in any text.
+    constexpr std::size_t kMinReferenceBytes = 6;
+    const std::string reference = cli::joined(words_in(payment.reference), "");
+    if (payment.amount > 0 && ledger::is_recorded_by_staff(payment.method) && reference.size() >= kMinReferenceBytes &&
+        std::ranges::any_of(reference, is_digit))
+      settlements_by_reference_[reference].push_back(settlements.size());
+  }
+  settlements.push_back(&statement.document);
 }
 
-std::set<std::size_t> Receivables::debtors_named_in(const Words& text) const {
+InvoiceList Receivables::payouts_named_in(const std::vector<std::string>& words) const {
+  for (auto first = words.begin(); first != words.end(); ++first) {
+    std::string reference;
+    for (auto word = first; word != words.end(); ++word) {
+      reference += *word;
+      const auto found = settlements_by_reference_.lower_bound(reference);
+      if (found == settlements_by_reference_.end() || !found->first.starts_with(reference)) break;
+      if (found->first == reference) return found->second;
+    }
+  }
+  return {};
+}
+
+void Receivables::index_buyers() {
+  std::map<std::string, std::size_t> uses;
+  for (const Buyer& buyer : buyers)
+    for (const Words& name : buyer.names)
+      for (const std::string& word : name) ++uses[word];
+  for (std::size_t buyer = 0; buyer < buyers.size(); ++buyer)
+    for (const Words& name : buyers[buyer].names) {
+      buyers_by_rarest_word_.emplace(
+          std::ranges::min(name, {}, [&uses](const std::string& word) { return uses[word]; }), buyer);
+      for (const std::string& word : name)
+        for (const std::string& other : name)
+          if (word != other && word.size() > 2 && is_letter(other[0]))
+            buyers_by_word_and_initial_.emplace(std::pair(word, other[0]), buyer);
+    }
+}
+
+std::set<std::size_t> Receivables::buyers_abbreviated_in(std::string_view text) const {
+  const std::vector<std::string> words = words_in(text);
+  std::set<std::size_t> named;
+  for (std::size_t i = 0; i < words.size(); ++i)
+    for (const std::size_t initial : {i - 1, i + 1})
+      if (initial < words.size() && words[initial].size() == 1)
+        for (auto [one, last] = buyers_by_word_and_initial_.equal_range({words[i], words[initial][0]}); one != last;
+             ++one)
+          named.insert(one->second);
+  return named;
+}
+
+std::set<std::size_t> Receivables::buyers_named_in(const Words& text) const {
   std::set<std::size_t> named;
   for (const std::string& word : text)
-    for (auto [one, last] = debtors_by_rarest_word_.equal_range(word); one != last; ++one)
+    for (auto [one, last] = buyers_by_rarest_word_.equal_range(word); one != last; ++one)
       if (buyers[one->second].is_named_in(text)) named.insert(one->second);
   return named;
 }

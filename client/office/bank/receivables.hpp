@@ -47,20 +47,27 @@ struct Receivables {
   /// `books` must outlive this.
   explicit Receivables(const LedgerView& books);
 
-  /// Looks only at buyers with an open invoice.
-  std::set<std::size_t> debtors_named_in(const Words& text) const;
+  std::set<std::size_t> buyers_named_in(const Words& text) const;
+  /// Finds names such as "J SMITH".
+  std::set<std::size_t> buyers_abbreviated_in(std::string_view text) const;
+  /// The settlements that were paid out with a reference that these words contain.
+  InvoiceList payouts_named_in(const std::vector<std::string>& words) const;
 
   std::vector<Receivable> invoices;
   std::vector<Buyer> buyers;
   std::map<ledger::TransferId, ReceivedTransfer> transfers;
   InvoiceNumbers numbers;
+  std::vector<const ledger::Document*> settlements;
   InvoiceNumbers settlement_numbers;
 
  private:
   void add_payments(const ledger::Statement& statement, const std::map<std::uint64_t, ledger::TransferId>& transfer_of);
-  void index_debtors();
+  void add_settlement(const ledger::Statement& statement);
+  void index_buyers();
 
-  std::multimap<std::string, std::size_t> debtors_by_rarest_word_;
+  std::multimap<std::string, std::size_t> buyers_by_rarest_word_;
+  std::multimap<std::pair<std::string, char>, std::size_t> buyers_by_word_and_initial_;
+  std::map<std::string, InvoiceList> settlements_by_reference_;
 };
 
 Words word_set(std::string_view text);

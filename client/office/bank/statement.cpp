@@ -1,12 +1,8 @@
 #include "client/office/bank/statement.hpp"
 
-#include <map>
-#include <set>
-
 #include "client/office/bank/readers.hpp"
 #include "client/print/output.hpp"
 #include "client/sheet/zipped_xml.hpp"
-#include "common/base/digest.hpp"
 
 namespace gavel::bank {
 namespace {
@@ -17,79 +13,68 @@ bool looks_like_xml(BytesView bytes) {
   return first != BytesView::npos && bytes[first] == '<';
 }
 
+/// Names a format that Gavel recognizes and does not read. Empty for all others.
+std::string unsupported_format(BytesView bytes) {
+  const std::string top = '\n' + std::string(bytes.substr(0, 4'096));
+  const auto contains = [&top](const char* part) { return top.find(part) != std::string::npos; };
+  if (bytes.starts_with("%PDF")) return "a PDF";
+  if (bytes.starts_with("\xd0\xcf\x11\xe0")) return "an xls workbook or an encrypted workbook";
+  if (bytes.starts_with("!Type:")) return "QIF";
+  if (looks_like_xml(bytes) && contains("BkToCstmrDbtCdtNtfctn") && !contains("BkToCstmrStmt"))
+    return "CAMT.054 notifications";
+  if (contains("OFXHEADER") && (contains("<OFX>") || contains("\nOFXHEADER:"))) return "OFX";
+  if (looks_like_xml(bytes) && contains("<OFX>")) return "OFX";
+  return contains(":20:") && (contains("\n:25:") || contains("\r:25:")) ? "MT940" : "";
+}
+
+tl::unexpected<Error> refuse_format(const std::string& name) {
+  return fail("Gavel cannot read " + name + ". Download the statement as CAMT.053 or CSV");
+}
+
 Result<void> read_zip(BytesView bytes, StatementFile& file, std::size_t& lines_left) {
   const auto members = sheet::ZippedXml(bytes).unpack(kMaxFileBytes);
   if (!members) return fail(members.error().message);
   std::size_t skipped = 0;
+  std::string other_format;
   for (const auto& [path, content] : *members) {
     const std::size_t before = file.statements.size();
     if (looks_like_xml(content))
       if (const auto read = read_camt(content, file, lines_left); !read)
         return fail(cli::harmless(path) + ": " + read.error().message);
-    if (file.statements.size() == before && !content.empty() && !path.starts_with("__MACOSX/")) ++skipped;
+    if (file.statements.size() != before || content.empty() || path.starts_with("__MACOSX/")) continue;
+    ++skipped;
+    if (other_format.empty()) other_format = unsupported_format(content);
   }
-  if (skipped > 0) file.remarks.push_back("skipped " + cli::plural(skipped, "file") + " without a CAMT.053 statement");
+  if (file.statements.empty() && !other_format.empty()) return refuse_format(other_format);
+  if (skipped > 0)
+    file.remarks.push_back("skipped " + cli::plural(skipped, "file") + " without a CAMT.053 statement" +
+                           (other_format.empty() ? "" : ", including " + other_format));
   return {};
 }
 
-Result<void> read_any_format(BytesView bytes, const ReadOptions& options, StatementFile& file) {
+bool is_workbook(BytesView zip) {
+  const sheet::ZippedXml archive(zip);
+  return archive.contains("[Content_Types].xml") || archive.contains("xl/workbook.xml") ||
+         (archive.contains("content.xml") && archive.contains("mimetype"));
+}
+
+Result<void> read_any_format(BytesView bytes, const ReadOptions& options, const HouseFacts& house,
+                             StatementFile& file) {
   if (bytes.size() > kMaxFileBytes)
     return fail("the file is too large: the limit is " + std::to_string(kMaxFileBytes >> 20U) +
                 " MiB. Download a shorter period");
-  if (bytes.starts_with("%PDF")) return fail("Gavel cannot read a PDF. Download the statement as CAMT.053 or CSV");
   const bool is_zip = bytes.starts_with("PK\3\4");
-  if (!is_zip && !looks_like_xml(bytes)) return read_bank_csv(bytes, options, file);
+  if (const std::string name = unsupported_format(bytes); !is_zip && !name.empty()) return refuse_format(name);
+  if (is_zip ? is_workbook(bytes) : !looks_like_xml(bytes)) {
+    const auto table = is_zip ? sheet_with_transfers(bytes) : table_in_csv(bytes, options.encoding);
+    if (!table) return fail(table.error().message);
+    return read_bank_table(*table, options, house, file);
+  }
   std::size_t lines_left = kMaxFileLines;
   auto read = is_zip ? read_zip(bytes, file, lines_left) : read_camt(bytes, file, lines_left);
   if (!read || !file.statements.empty()) return read;
   return fail(
       "the file contains no CAMT.053 statement. Download the statement as CAMT.053, or as CSV without zipping it");
-}
-
-/// The ledger stores these digests, so a change makes it forget which lines it has booked.
-std::string digest_of_parts(const std::vector<std::string>& parts) {
-  std::string all = cli::joined(parts, "\n");
-  std::erase(all, ' ');
-  return std::to_string(digest_of(all).value);
-}
-
-/// Gives each line its key, and lists it unless an earlier statement has it.
-void merge_statements(StatementFile& file) {
-  using Counts = std::map<std::string, std::size_t>;
-  std::map<std::pair<std::string, std::int64_t>, Counts> by_closing_balance;
-  std::set<std::string> listed;
-  std::size_t repeated = 0;
-  std::string layout;
-  for (const CsvColumn& column : file.columns) layout += kFieldNames[static_cast<std::size_t>(column.field)];
-  for (AccountStatement& statement : file.statements) {
-    const std::string source = digest_of_parts({statement.account, layout});
-    const auto previous =
-        statement.opening ? by_closing_balance.find({source, *statement.opening}) : by_closing_balance.end();
-    Counts counts;
-    std::int64_t shared = 0;
-    for (Line& line : statement.lines) {
-      line.source = source;
-      line.key = digest_of_parts(
-          {statement.account, std::to_string(line.day), format(line.amount), line.name, line.text, line.reference});
-      if (previous == by_closing_balance.end() || !previous->second.contains(line.key)) continue;
-      counts[line.key] = previous->second.at(line.key);
-      shared += line.amount.minor;
-    }
-    // A statement that opens with another's closing balance continues it, so its identical lines are further transfers.
-    // The balances prove nothing if those lines add up to zero.
-    if (shared == 0) counts.clear();
-    for (Line& line : statement.lines) {
-      line.key += '-' + std::to_string(++counts[line.key]);
-      if (listed.insert(line.key).second)
-        file.lines.push_back(line);
-      else
-        ++repeated;
-    }
-    if (statement.closing && statement.closing != statement.opening)
-      by_closing_balance[{source, *statement.closing}] = std::move(counts);
-  }
-  if (repeated > 0)
-    file.remarks.push_back("skipped " + cli::plural(repeated, "line") + " that overlapping statements repeat");
 }
 
 }  // namespace
@@ -106,10 +91,10 @@ tl::unexpected<Error> too_many_lines() {
               ". Download a shorter period");
 }
 
-StatementFile read_statement_file(BytesView bytes, const ReadOptions& options) {
+StatementFile read_statement_file(BytesView bytes, const ReadOptions& options, const HouseFacts& house) {
   StatementFile file;
-  if (const auto read = read_any_format(bytes, options, file); !read)
-    return {.columns = std::move(file.columns), .problem = read.error().message};
+  if (const auto read = read_any_format(bytes, options, house, file); !read)
+    return {.columns = std::move(file.columns), .problem = read.error().message, .choices = std::move(file.choices)};
   merge_statements(file);
   if (file.pending > 0)
     file.remarks.push_back("skipped " + cli::plural(file.pending, "line") + " that the bank has not booked");

@@ -1,8 +1,9 @@
-// Reads a bank's statements: CAMT.053, a ZIP file of them, or CSV.
+// Reads a bank's statements: CAMT.053, a ZIP file of them, CSV or a workbook.
 #pragma once
 
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -31,6 +32,10 @@ struct Line {
   /// The same in every statement of one account and format. It includes a count of identical transfers.
   std::string key = {};
   std::string source = {};  ///< Identifies the account and the format.
+  /// From unused columns and continuation rows. It is searched like `text`, but is no part of the key.
+  std::string extra_text = {};
+  std::vector<Day> other_days = {};  ///< The row's other dates. An earlier import may have used one of them.
+  bool has_unknown_status = false;
 };
 
 /// One period of one account.
@@ -40,6 +45,9 @@ struct AccountStatement {
   std::optional<std::int64_t> opening = {};
   std::optional<std::int64_t> closing = {};
   std::vector<Line> lines = {};
+  std::string id = {};
+  std::size_t page = 1;
+  bool is_last_page = true;
 
   /// The opening balance plus the lines, less the closing balance. Nothing if a balance is missing.
   std::optional<std::int64_t> difference() const;
@@ -68,6 +76,7 @@ struct CsvColumn {
   std::string header = {};
   std::string sample = {};
   Field field = Field::none;
+  bool is_mapped = false;  ///< Staff have set the field.
 };
 
 /// Corrects how a CSV file is read. Gavel detects whatever is empty.
@@ -75,8 +84,28 @@ struct ReadOptions {
   std::string currency = {};              ///< For a file that names none.
   std::vector<std::string> columns = {};  ///< Each is COLUMN=FIELD, with the column's header or its number from 1.
   std::string date_order = {};            ///< "dmy", "mdy" or "ymd".
-  std::string decimal_mark = {};          ///< "comma" or "point".
+  std::string decimal_mark = {};          ///< "comma", "point", or "cents" for whole minor units.
   std::string encoding = {};
+};
+
+struct NamedInvoice {
+  Day issued = 0;
+  Money total = {};
+};
+
+/// What the house knows that can rule out a reading of a file.
+struct HouseFacts {
+  Day today = INT32_MAX;
+  std::optional<Currency> currency = {};  ///< Set if the house has only one.
+  std::function<std::vector<NamedInvoice>(std::string_view text)> invoices_named_in = {};
+};
+
+/// One way to read an ambiguous file. To choose it, add its options to the ReadOptions.
+struct ReadingChoice {
+  std::vector<std::string> columns = {};
+  std::string date_order = {};
+  std::string decimal_mark = {};
+  std::vector<std::pair<std::size_t, std::string>> examples = {};  ///< Row numbers, and how those rows are read.
 };
 
 struct StatementFile {
@@ -85,10 +114,12 @@ struct StatementFile {
   std::size_t pending = 0;       ///< The entries that the bank has not booked.
   std::vector<CsvColumn> columns = {};
   std::vector<std::string> remarks = {};
-  /// Why the file cannot be read. Only `columns` is set then, so that staff can correct them.
+  std::vector<std::string> warnings = {};  ///< About missing days and pages.
+  /// Why the file cannot be read. Only `columns` and `choices` are set then, so that staff can correct the options.
   std::string problem = {};
+  std::vector<ReadingChoice> choices = {};
 };
 
-StatementFile read_statement_file(BytesView bytes, const ReadOptions& options = {});
+StatementFile read_statement_file(BytesView bytes, const ReadOptions& options = {}, const HouseFacts& house = {});
 
 }  // namespace gavel::bank

@@ -118,6 +118,13 @@ std::string print_day(Day day) {
          padded(static_cast<unsigned>(date.day()));
 }
 
+Day with_day_and_month_swapped(Day day) {
+  const std::chrono::year_month_day date{std::chrono::sys_days(std::chrono::days(day))};
+  const auto swapped = date.year() / std::chrono::month(static_cast<unsigned>(date.day())) /
+                       std::chrono::day(static_cast<unsigned>(date.month()));
+  return swapped.ok() ? static_cast<Day>(std::chrono::sys_days(swapped).time_since_epoch().count()) : day;
+}
+
 int sign_of_marker(std::string_view text) {
   if (text.size() > kMaxValueBytes) return 0;
   const std::string word = text == "+" || text == "-" ? std::string(text) : letters_in(text);

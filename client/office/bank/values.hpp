@@ -20,6 +20,8 @@ std::optional<Day> parse_day(std::string_view text, std::string_view order = "dm
 bool is_date(std::string_view text);
 /// Such as "2026-12-20".
 std::string print_day(Day day);
+/// The date with its day and month exchanged, or the same date if that is impossible.
+Day with_day_and_month_swapped(Day day);
 
 /// 1 for a marker such as "CR" or "Bij", -1 for one such as "DR" or "Af", and 0 for other text.
 int sign_of_marker(std::string_view text);

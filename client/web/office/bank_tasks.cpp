@@ -2,6 +2,7 @@
 #include "client/office/bank/values.hpp"
 #include "client/staff/bank_import.hpp"
 #include "client/web/office/tasks.hpp"
+#include "common/ledger/totals.hpp"
 
 namespace gavel::web {
 namespace {
@@ -23,7 +24,7 @@ struct BankImportRequest {
   std::vector<std::uint32_t> skip = {};
   std::string confirm = {};
   GAVEL_FIELDS(file, currency, columns, date_order, decimal_mark, encoding, assign, accept, skip, confirm);
-  static constexpr FieldNote kNotes[]{{"file", "CAMT.053, a ZIP file of those, or CSV, in base64"},
+  static constexpr FieldNote kNotes[]{{"file", "CAMT.053, a ZIP file of those, CSV, xlsx or ods, in base64"},
                                       {"columns", "Corrects the columns of a CSV file, such as 3=amount"},
                                       {"confirm", "The preview's fingerprint. Without it, nothing is booked"}};
 };
@@ -58,7 +59,29 @@ struct BankPreviewLine {
   std::string reason = {};
   std::string refusal = {};
   std::vector<BankShare> invoices = {};
-  GAVEL_FIELDS(line, date, amount, name, text, status, reason, refusal, invoices);
+  std::string group = {};
+  std::string extra_text = {};
+  GAVEL_FIELDS(line, date, amount, name, text, status, reason, refusal, invoices, group, extra_text);
+  static constexpr FieldNote kNotes[]{{"group", "For a suggestion: name_and_amount if both agree, or else its reason"},
+                                      {"extra_text", "From unused columns and continuation rows"}};
+};
+struct BankExample {
+  std::uint32_t row = 0;
+  std::string reading = {};
+  GAVEL_FIELDS(row, reading);
+};
+struct BankReading {
+  std::vector<std::string> columns = {};
+  std::string date_order = {};
+  std::string decimal_mark = {};
+  std::vector<BankExample> examples = {};
+  GAVEL_FIELDS(columns, date_order, decimal_mark, examples);
+};
+struct BankOpenInvoice {
+  std::string invoice = {};
+  std::string buyer = {};
+  Money open = {};
+  GAVEL_FIELDS(invoice, buyer, open);
 };
 struct BankPreview {
   std::string problem = {};
@@ -67,8 +90,14 @@ struct BankPreview {
   std::vector<BankBalanceCheck> statements = {};
   std::vector<BankPreviewLine> lines = {};
   std::string fingerprint = {};
-  GAVEL_FIELDS(problem, remarks, columns, statements, lines, fingerprint);
-  static constexpr FieldNote kNotes[]{{"problem", "Why the file cannot be read"}};
+  std::vector<std::string> warnings = {};
+  std::vector<BankReading> choices = {};
+  std::vector<BankOpenInvoice> open_invoices = {};
+  GAVEL_FIELDS(problem, remarks, columns, statements, lines, fingerprint, warnings, choices, open_invoices);
+  static constexpr FieldNote kNotes[]{
+      {"problem", "Why the file cannot be read"},
+      {"warnings", "About missing days and pages"},
+      {"choices", "The readings of an ambiguous file. Add the options of one to the request"}};
 };
 
 BankPreviewLine bank_preview_line(std::size_t number, const bank::Proposal& proposal) {
@@ -83,13 +112,22 @@ BankPreviewLine bank_preview_line(std::size_t number, const bank::Proposal& prop
                         proposal.refusal};
   for (const bank::Share& share : proposal.shares)
     shown.invoices.push_back({share.invoice, share.buyer, share.amount, share.open});
+  shown.group = group_of(proposal);
+  shown.extra_text = line.extra_text;
   return shown;
 }
 
 BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
-  const bank::StatementFile file = bank::read_statement_file(
-      call.file, {request.currency, request.columns, request.date_order, request.decimal_mark, request.encoding});
-  BankPreview preview{file.problem, file.remarks};
+  const bank::LedgerView books = must(staff::read_ledger_view(call.cluster));
+  const bank::StatementFile file = staff::read_bank_file(
+      call.file, {request.currency, request.columns, request.date_order, request.decimal_mark, request.encoding},
+      books);
+  BankPreview preview{.problem = file.problem, .remarks = file.remarks, .warnings = file.warnings};
+  for (const bank::ReadingChoice& choice : file.choices) {
+    preview.choices.push_back({choice.columns, choice.date_order, choice.decimal_mark});
+    for (const auto& [row, value] : choice.examples)
+      preview.choices.back().examples.push_back({static_cast<std::uint32_t>(row), value});
+  }
   for (const bank::CsvColumn& column : file.columns)
     preview.columns.push_back(
         {column.header, column.sample, std::string(bank::kFieldNames[static_cast<std::size_t>(column.field)])});
@@ -102,9 +140,14 @@ BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
     if (const auto difference = one.difference())
       preview.statements.back().difference = Money{*difference, one.currency};
   }
+  for (const ledger::Statement& one : books.documents)
+    if (const ledger::Document& document = one.document;
+        document.kind == ledger::DocumentKind::invoice && ledger::balance_of(one) > 0)
+      preview.open_invoices.push_back(
+          {document.number, ledger::display_name(document.party), {ledger::balance_of(one), document.currency}});
   bank::Assignments assignments;
   for (const BankAssignment& one : request.assign) assignments[one.line] = one.invoices;
-  auto proposals = must(staff::preview_bank_lines(call.cluster, file.lines, assignments));
+  auto proposals = must(bank::match_lines(file.lines, books, assignments));
   preview.fingerprint = bank::fingerprint_of(proposals);
   if (!request.confirm.empty()) {
     if (request.confirm != preview.fingerprint)

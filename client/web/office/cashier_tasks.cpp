@@ -1,6 +1,7 @@
 // The cashier's desk. The router admits every clerk, and the cluster refuses those who are not cashiers.
 #include <set>
 
+#include "client/office/bank/matcher.hpp"
 #include "client/staff/cashier.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/ledger/totals.hpp"
@@ -14,8 +15,10 @@ struct CashierInvoice {
   sale::Amount paid = 0;
   sale::Amount balance = 0;
   std::string sale = {};
-  GAVEL_FIELDS(number, total, paid, balance, sale);
-  static constexpr FieldNote kNotes[]{{"total", "Less its credit notes"}};
+  std::vector<sale::Amount> imported = {};
+  GAVEL_FIELDS(number, total, paid, balance, sale, imported);
+  static constexpr FieldNote kNotes[]{{"total", "Less its credit notes"},
+                                      {"imported", "The payments that bank imports have booked"}};
 };
 struct CashierView {
   sale::BidderEntry bidder = {};
@@ -72,9 +75,12 @@ CashierView show_buyer(TaskCall& call, const CashierScope& scope) {
                    account.others,
                    account.has_transfers};
   for (const ledger::Statement& one : account.documents())
-    if (one.document.kind == ledger::DocumentKind::invoice)
+    if (one.document.kind == ledger::DocumentKind::invoice) {
       view.invoices.push_back({one.document.number, ledger::total_of(one.document) - one.credited, ledger::paid_of(one),
                                ledger::balance_of(one), one.document.sale});
+      for (const ledger::Payment& payment : bank::imported_payments(one))
+        view.invoices.back().imported.push_back(payment.amount);
+    }
   std::set<std::string> names{view.bidder.name};
   if (!account.sales.empty())
     for (const SaleParty& bidder : account.sales.front().bidders) names.insert(bidder.name);

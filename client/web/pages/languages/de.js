@@ -3,8 +3,11 @@
 export default {
   '1 bid': '1 Gebot',
   '1 lot': '1 Los',
+  'A bank import has already booked {0} for this buyer. Confirm only a further payment.':
+    'Ein Bankimport hat für diesen Käufer bereits {0} gebucht. Bestätigen Sie nur eine weitere Zahlung.',
   'A bid in the last {0} extends the lot’s closing time.':
     'Ein Gebot in den letzten {0} verlängert die Laufzeit des Loses.',
+  'A debit on this statement may take it back.': 'Eine Belastung in diesem Auszug könnte die Rückbuchung sein.',
   'A file named 7-2.jpg becomes the second picture of lot 7. You can also drop files on a row.':
     'Eine Datei namens 7-2.jpg wird das zweite Bild von Los 7. Sie können Dateien auch auf einer Zeile ablegen.',
   'A lot is offered to me': 'Mir wird ein Los angeboten',
@@ -151,8 +154,8 @@ export default {
   'By staff': 'Durch das Haus',
   'Cancel settlement': 'Abrechnung stornieren',
   'Cancel the change': 'Änderung abbrechen',
-  'CAMT.053, also zipped, or CSV, up to 50,000 lines and 24 MB':
-    'CAMT.053, auch als ZIP, oder CSV, bis 50.000 Umsätze und 24 MB',
+  'CAMT.053, also zipped, CSV or a workbook, up to 50,000 lines and 24 MB':
+    'CAMT.053, auch als ZIP, CSV oder Arbeitsmappe, bis 50.000 Umsätze und 24 MB',
   'Cancel': 'Abbrechen',
   'Cancel payment': 'Zahlung abbrechen',
   'Cancel the deletion': 'Löschung abbrechen',
@@ -212,6 +215,7 @@ export default {
   'Condition report': 'Zustandsbericht',
   'Conditions of sale': 'Versteigerungsbedingungen',
   'Confirm': 'Bestätigen',
+  'Confirm all ({0})': 'Alle bestätigen ({0})',
   'Confirm line {0}': 'Umsatz {0} bestätigen',
   'Confirm that you entered this address for your account at {0}.':
     'Bestätigen Sie, dass Sie diese Adresse für Ihr Konto bei {0} angegeben haben.',
@@ -369,6 +373,8 @@ export default {
   'Full name': 'Vor- und Nachname',
   'Further bids are refused. Earlier bids and maximum bids stay valid until you void them under Sale day.':
     'Weitere Gebote werden abgelehnt. Bisherige Gebote und Maximalgebote gelten, bis Sie sie unter Auktionstag streichen.',
+  'Gavel does not know its status. Check that the bank has booked it.':
+    'Gavel kennt den Status nicht. Prüfen Sie, ob die Bank den Umsatz gebucht hat.',
   'Germany': 'Deutschland',
   'Give a reason for opening below the start price.': 'Geben Sie einen Grund für den Aufruf unter dem Startpreis an.',
   'Go to a lot': 'Zu einem Los springen',
@@ -439,6 +445,11 @@ export default {
     'Er gilt, wenn Sie das nächste Mal Rechnungen ausstellen. Die Steuerregeln in den Einstellungen bestimmen die Auswahl.',
   'It has expired or was already used.': 'Er ist abgelaufen oder wurde schon verwendet.',
   'Items and orders': 'Artikel und Bestellungen',
+  'It is a payout.': 'Das ist eine Auszahlung.',
+  'It names a payout. If the bank returned it, record that with the payout.':
+    'Nennt eine Auszahlung. Falls die Bank sie zurückgebucht hat, erfassen Sie das bei der Auszahlung.',
+  'It names one buyer’s invoice, but comes from another buyer who owes this amount.':
+    'Nennt die Rechnung eines Käufers, kommt aber von einem anderen, der diesen Betrag schuldet.',
   'It resembles a line of another statement. Confirming it books no money.':
     'Ähnelt einem Umsatz eines anderen Auszugs. Das Bestätigen bucht kein Geld.',
   'It resembles a typed payment. Confirming it books no money.':
@@ -463,6 +474,8 @@ export default {
   'Last day': 'Letzter Tag',
   'Last lot closes': 'Letztes Los endet',
   'Leading': 'Führend',
+  'This file can be read in more than one way. Compare these rows with your bank account.':
+    'Diese Datei lässt sich auf mehrere Arten lesen. Vergleichen Sie diese Zeilen mit Ihrem Bankkonto.',
   'This has changed since you opened it, so nothing was saved. It now has:':
     'Dies wurde inzwischen geändert, daher wurde nichts gespeichert. Aktueller Stand:',
   'To go ahead anyway, submit it again.': 'Um trotzdem fortzufahren, senden Sie Ihre Eingabe noch einmal ab.',
@@ -477,6 +490,7 @@ export default {
   'The lots have just been renumbered. Try again.':
     'Die Lose wurden gerade neu nummeriert. Versuchen Sie es noch einmal.',
   'Ownership': 'Eigentum',
+  'Other transfers': 'Übrige Umsätze',
   'Our own stock': 'Eigenware',
   'Donated': 'Gespendet',
   'No royalty': 'Kein Folgerecht',
@@ -674,6 +688,7 @@ export default {
   'Online payment is not available. Pay by bank transfer or in cash.':
     'Online-Zahlung ist nicht verfügbar. Zahlen Sie per Überweisung oder bar.',
   'Only for this tax code, such as output-19': 'Nur für diesen Steuerschlüssel, etwa output-19',
+  'An equal payment was reversed.': 'Eine gleich hohe Zahlung wurde storniert.',
   'An exempt intra-EU supply requires the buyer’s VAT ID, which is missing for: {0}':
     'Eine steuerfreie innergemeinschaftliche Lieferung erfordert die USt-IdNr. des Käufers. Sie fehlt bei: {0}',
   'Also replace settlements whose commission or tax rates have changed':
@@ -987,6 +1002,7 @@ export default {
   'Also to pay in {0}: {1}': 'Außerdem zu zahlen in {0}: {1}',
   'Refund due in {0}: {1}': 'Zu erstatten in {0}: {1}',
   'Role and limit': 'Rolle und Limit',
+  'Search by name, number or amount': 'Nach Name, Nummer oder Betrag suchen',
   'Search card payments': 'Kartenzahlungen suchen',
   'Sending of documents': 'Versand von Belegen',
   'Set a tax status': 'Steuerstatus festlegen',
@@ -1160,6 +1176,7 @@ export default {
   'Settled': 'Abgerechnet',
   'Settlement {0}': 'Abrechnung {0}',
   'Settlements': 'Abrechnungen',
+  'Several buyers fit. Assign it to one.': 'Mehrere Käufer passen. Ordnen Sie den Umsatz einem zu.',
   'Share sold': 'Verkaufsquote',
   'Sheet of the workbook': 'Tabellenblatt',
   'Shipped': 'Versandt',
@@ -1375,6 +1392,7 @@ export default {
   'Uploading': 'Wird hochgeladen',
   'Use US Letter paper': 'Papierformat US Letter verwenden',
   'Use the usual commission instead': 'Stattdessen die übliche Provision verwenden',
+  'Use this reading': 'Diese Lesart verwenden',
   'Use this treatment instead': 'Stattdessen diese Besteuerung',
   'Use {0}': '{0} übernehmen',
   'User name': 'Benutzername',
@@ -1463,6 +1481,8 @@ export default {
   'Delete the draft': 'Entwurf löschen',
   'Prices keep their figures. They are not converted.':
     'Die Preise behalten ihre Zahlen. Sie werden nicht umgerechnet.',
+  'This debit names an invoice. If it takes back a booked payment, reverse that payment.':
+    'Diese Belastung nennt eine Rechnung. Falls sie eine gebuchte Zahlung zurückholt, stornieren Sie die Zahlung.',
   'This deletes {0} with all its lots. You cannot undo this.':
     'Damit löschen Sie {0} mit allen Losen. Das lässt sich nicht rückgängig machen.',
   'Live lot: a clerk sells it, even if the other lots are timed':
@@ -1482,6 +1502,7 @@ export default {
     'Sobald das Los beginnt, bieten wir für Sie bis zu Ihrem Maximalgebot. Andere Bieter sehen es nicht.',
   'When they are issued': 'Sobald sie ausgestellt sind',
   'Where you are logged in': 'Wo Sie angemeldet sind',
+  'Which reading is right?': 'Welche Lesart ist richtig?',
   'Who collected them, or a tracking number': 'Abholer oder Sendungsnummer',
   'With bids': 'Mit Geboten',
   'Withdraw': 'Zurückziehen',
@@ -1593,6 +1614,7 @@ export default {
   '{0} of {1} lots sold.': '{0} von {1} Losen verkauft.',
   '{0} of {1} nodes are up': '{0} von {1} Knoten laufen',
   '{0} of {1} open credits selected': '{0} von {1} offenen Eingängen ausgewählt',
+  '{0} of {1} open invoices': '{0} von {1} offenen Rechnungen',
   '{0} of {1} ratings positive': '{0} von {1} Bewertungen positiv',
   '{0} on the hammer price, {1} on the premium': '{0} auf den Zuschlag, {1} auf das Aufgeld',
   '{0} on the portion above {1}': '{0} auf den Anteil über {1}',
@@ -1828,6 +1850,7 @@ export default {
   'Preview': 'Vorschau',
   'Documents: {0}': 'Belege: {0}',
   'Without an address, which the document may need: {0}': 'Ohne Anschrift, die auf dem Beleg nötig sein kann: {0}',
+  'The name and the amount agree.': 'Name und Betrag stimmen überein.',
   'The name is the same.': 'Der Name stimmt überein.',
   'The number is similar.': 'Die Nummer ist ähnlich.',
   'The preview has changed, so nothing was issued. Check it again.':

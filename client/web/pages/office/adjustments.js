@@ -3,7 +3,7 @@ import { gavel } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { needsUpgrade } from './balances.js';
 import { balanceCheck } from './data.js';
-import { amount, calendarDay, choice, edit, required, text } from './forms.js';
+import { amount, calendarDay, choice, doubleCheck, edit, required, text } from './forms.js';
 
 /** @import { Api } from '../all/words.js' */
 /** @typedef {Api['DocumentSummary']} Issued */
@@ -91,6 +91,20 @@ const reversalOf = (/** @type {{id: number}} */ payment) => `reversal-${payment.
 /** @param {Issued['payments'][number]} one @param {{id: number}} earlier */
 const reverses = (one, earlier) =>
   one.reason === `reverses payment ${earlier.id}` || one.reference === reversalOf(earlier);
+
+/** The amounts that bank imports have booked, and staff have not reversed. @param {Issued} one */
+export const importedAmounts = ({ payments }) =>
+  payments
+    .filter(one => one.reference.startsWith('bank-') && !payments.some(other => reverses(other, one)))
+    .map(one => one.amount);
+
+/** Asks before staff type a transfer again. @param {number[]} imported @param {Issued['total']} typed @param {string} method */
+export async function checkNotImported(imported, typed, method) {
+  if (['bank', 'cheque'].includes(method) && imported.includes(typed.minor))
+    await doubleCheck(
+      t('A bank import has already booked {0} for this buyer. Confirm only a further payment.', money(typed, true)),
+    );
+}
 
 /** The entries that staff have recorded and not reversed yet, latest first. @param {Issued} one @returns {[string, string][]} */
 export function reversible({ payments, total: { currency } }) {

@@ -3,6 +3,7 @@ import { gavel, notice } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { choice, edit, required, text } from './forms.js';
 import { base64Of } from './import.js';
+import { invoicePicker } from './invoice_picker.js';
 import { dropTarget, pickFiles } from './photos.js';
 import { ListState, action, h, heading, report, rowAction, runTask, screen, section, status, table } from './view.js';
 
@@ -11,6 +12,7 @@ import { ListState, action, h, heading, report, rowAction, runTask, screen, sect
 
 const PATH = '/api/ledger/bank/import';
 const MAX_FILE_BYTES = 24e6;
+const NAME_AND_AMOUNT = 'name_and_amount';
 
 const fieldNames = () => ({
   none: t('Do not import'),
@@ -55,7 +57,16 @@ const reasonOf = line =>
     returned: t('The bank returned this transfer. If you have booked it, reverse it.'),
     reversed: t('Its payment was reversed.'),
     second_payment: t('The invoice already has such a payment. Confirm only a further one.'),
-  })[line.reason];
+    name_and_amount: t('The name and the amount agree.'),
+    unknown_status: t('Gavel does not know its status. Check that the bank has booked it.'),
+    equal_reversed: t('An equal payment was reversed.'),
+    debited: t('A debit on this statement may take it back.'),
+    other_payer: t('It names one buyer’s invoice, but comes from another buyer who owes this amount.'),
+    several_buyers: t('Several buyers fit. Assign it to one.'),
+    takes_back: t('This debit names an invoice. If it takes back a booked payment, reverse that payment.'),
+    payout: t('It is a payout.'),
+    payout_returned: t('It names a payout. If the bank returned it, record that with the payout.'),
+  })[line.group || line.reason];
 
 /** @param {Line} line */
 const invoicesOf = ({ invoices, amount: { currency } }) =>
@@ -75,8 +86,8 @@ const invoicesOf = ({ invoices, amount: { currency } }) =>
     ),
   );
 
-/** @param {Api['BankBalanceCheck'][]} statements */
-function balanceCheck(statements) {
+/** @param {Api['BankPreview']} preview */
+function balanceCheck({ statements, warnings: missingParts }) {
   const warnings = statements.flatMap(({ account, difference }) =>
     difference?.minor
       ? h(
@@ -90,6 +101,7 @@ function balanceCheck(statements) {
         )
       : [],
   );
+  warnings.push(...missingParts.map(warning => h('p.wrong', { role: 'alert' }, warning)));
   if (warnings.length || !statements.length) return warnings;
   return statements.every(one => one.difference)
     ? h('p', null, status('lead', t('The lines agree with the statement’s balances.')))
@@ -112,6 +124,8 @@ const proposalOf = line => JSON.stringify(line);
 
 const canConfirm = (/** @type {Line} */ line) => ['match', 'suggestion', 'recorded'].includes(line.status);
 const isOpenCredit = (/** @type {Line} */ line) => canConfirm(line) || line.status === 'unmatched';
+const needsCheck = (/** @type {Line} */ line) =>
+  (isOpenCredit(line) && line.status !== 'match') || ['returned', 'takes_back'].includes(line.reason);
 
 /** Records a second transfer that no field distinguishes from an imported one. @param {Line} line */
 async function bookAgain({ amount, date, invoices }) {
@@ -157,6 +171,8 @@ class BankImport {
   /** @type {Api['BankPreview'] | undefined} */
   preview;
   list = new ListState();
+  /** The length of each group of suggestions. @type {Record<string, ListState>} */
+  groupLists = {};
   isBusy = false;
   isEdited = false;
   showsColumns = false;
@@ -177,7 +193,7 @@ class BankImport {
   async update(options = this.options, assign = this.assign) {
     const preview = await this.send({ ...options, assign });
     Object.assign(this, { preview, options, assign });
-    this.showsColumns ||= Boolean(preview.problem);
+    this.showsColumns ||= Boolean(preview.problem) && !preview.choices.length;
     screen.draw();
     return preview;
   }
@@ -215,6 +231,7 @@ class BankImport {
             ['', t('Automatic')],
             ['point', '1,234.50'],
             ['comma', '1.234,50'],
+            ['cents', '123450'],
           ],
           options.decimal_mark,
         ),
@@ -226,18 +243,15 @@ class BankImport {
   }
 
   /** @param {Line} line */
-  async editAssignment({ line, name, amount, invoices, text: reference }) {
+  async editAssignment(line) {
     await edit(
       t('Assign to an invoice'),
-      { numbers: text(t('Invoice numbers, separated by commas'), invoices.map(one => one.invoice).join(', ')) },
-      ({ numbers }) => {
-        const others = this.assign.filter(one => one.line !== line);
-        return this.update(
-          this.options,
-          numbers ? [...others, { line, invoices: numbers.split(/[\s,]+/).filter(Boolean) }] : others,
-        );
+      { invoices: invoicePicker(line, this.preview?.open_invoices ?? []) },
+      ({ invoices }) => {
+        const others = this.assign.filter(one => one.line !== line.line);
+        return this.update(this.options, invoices.length ? [...others, { line: line.line, invoices }] : others);
       },
-      { about: [money(amount, true), name, reference].filter(Boolean).join(', ') },
+      { about: [money(line.amount, true), line.name, line.text].filter(Boolean).join(', ') },
     );
     return false;
   }
@@ -316,18 +330,114 @@ class BankImport {
     );
   }
 
-  /** @param {Line} line */
-  tickBox(line) {
+  /** @param {Api['BankReading']} reading */
+  async choose({ columns, date_order, decimal_mark }) {
+    const { options } = this;
+    await this.update(
+      {
+        ...options,
+        columns: [...options.columns, ...columns],
+        date_order: date_order || options.date_order,
+        decimal_mark: decimal_mark || options.decimal_mark,
+      },
+      [],
+    );
+    return false;
+  }
+
+  /** @param {Api['BankPreview']} preview */
+  question({ choices, columns }) {
+    const headers = (/** @type {Api['BankReading']} */ reading) =>
+      reading.columns
+        .map(mapping => columns[parseInt(mapping) - 1].header)
+        .filter(Boolean)
+        .join(', ');
+    const shown = (/** @type {string} */ value) =>
+      /^\d{4}-\d\d-\d\d$/.test(value) ? day(new Date(`${value}T12:00`)) : value;
+    return section(
+      t('Which reading is right?'),
+      null,
+      h(
+        'p',
+        { role: 'alert' },
+        t('This file can be read in more than one way. Compare these rows with your bank account.'),
+      ),
+      table(t('Which reading is right?'), choices, [
+        [
+          t('Samples'),
+          reading => [
+            reading.examples.map(one => h('div', null, `${t('Row {0}', one.row)}: ${shown(one.reading)}`)),
+            h('span.cap', null, headers(reading)),
+          ],
+        ],
+        [
+          '',
+          reading =>
+            rowAction(t('Use this reading'), reading.examples.map(one => one.reading).join(', '), () =>
+              this.choose(reading),
+            ),
+        ],
+      ]),
+    );
+  }
+
+  /** @param {Line[]} lines @param {string} [label] */
+  tickBox(lines, label) {
+    const checked = lines.every(line => this.isTicked(line));
     const onChange = () => {
-      this.ticks.set(proposalOf(line), !this.isTicked(line));
+      for (const line of lines) this.ticks.set(proposalOf(line), !checked);
       this.isEdited = true;
       screen.draw();
     };
-    return h('input', {
-      type: 'checkbox',
-      'aria-label': t('Confirm line {0}', line.line),
-      checked: this.isTicked(line),
-      onChange,
+    const indeterminate = !checked && lines.some(line => this.isTicked(line));
+    return h('input', { type: 'checkbox', 'aria-label': label, checked, indeterminate, onChange });
+  }
+
+  /** @param {string} label @param {Line[]} lines */
+  table(label, lines) {
+    return table(
+      label,
+      lines,
+      [
+        [t('Booking date'), line => day(new Date(`${line.date}T12:00`))],
+        [t('Name'), line => [line.name, h('span.cap', null, line.text), h('span.cap', null, line.extra_text)]],
+        [t('Amount'), line => money(line.amount, true), 'num fig'],
+        [t('Status'), line => [statusOf(line), !line.group && h('span.cap', null, reasonOf(line))]],
+        [t('Invoice'), invoicesOf],
+        [t('Confirm'), line => canConfirm(line) && this.tickBox([line], t('Confirm line {0}', line.line))],
+        [
+          '',
+          line =>
+            line.status === 'imported' && line.invoices.length > 0
+              ? rowAction(t('Book again'), t('Row {0}', line.line), () => bookAgain(line))
+              : isOpenCredit(line) && rowAction(t('Assign'), t('Row {0}', line.line), () => this.editAssignment(line)),
+        ],
+      ],
+      { name: 'table.data.transfers', props: line => ({ key: line.line }) },
+    );
+  }
+
+  /** The suggestions by their reason, and then all other lines. @param {Line[]} lines */
+  groups(lines) {
+    const names = [...new Set([NAME_AND_AMOUNT, ...lines.map(line => line.group).filter(Boolean), ''])];
+    return names.map(name => {
+      const members = lines.filter(line => line.group === name);
+      if (!members.length) return null;
+      const title = (name && reasonOf(members[0])) || t('Other transfers');
+      const list = name ? (this.groupLists[name] ??= new ListState()) : this.list;
+      return h(
+        'div.group',
+        { key: name },
+        (name || members.length < lines.length) &&
+          h(
+            'div.spread',
+            null,
+            h('h3', null, title),
+            name === NAME_AND_AMOUNT &&
+              h('label.check', null, this.tickBox(members), t('Confirm all ({0})', members.length)),
+          ),
+        list.paged(members, some => this.table(title, some)),
+      );
     });
   }
 
@@ -335,11 +445,13 @@ class BankImport {
   lines(lines) {
     const [filters, rows] = this.list.filtered(
       lines.filter(
-        line => !this.list.text || this.list.matches(line.name, line.text, ...line.invoices.map(one => one.invoice)),
+        line =>
+          !this.list.text ||
+          this.list.matches(line.name, line.text, line.extra_text, ...line.invoices.map(one => one.invoice)),
       ),
       [
         [t('All'), () => true],
-        [t('To check'), line => (isOpenCredit(line) && line.status !== 'match') || line.reason === 'returned'],
+        [t('To check'), needsCheck],
         [t('Matches'), line => line.status === 'match'],
       ],
     );
@@ -355,29 +467,7 @@ class BankImport {
             'Lines marked “Imported” are identical to lines of an earlier statement, and are not booked again. If one is a second transfer, choose “Book again”.',
           ),
         ),
-      this.list.paged(rows, some =>
-        table(
-          t('Transfers'),
-          some,
-          [
-            [t('Booking date'), line => day(new Date(`${line.date}T12:00`))],
-            [t('Name'), line => [line.name, h('span.cap', null, line.text)]],
-            [t('Amount'), line => money(line.amount, true), 'num fig'],
-            [t('Status'), line => [statusOf(line), h('span.cap', null, reasonOf(line))]],
-            [t('Invoice'), invoicesOf],
-            [t('Confirm'), line => canConfirm(line) && this.tickBox(line)],
-            [
-              '',
-              line =>
-                line.status === 'imported' && line.invoices.length > 0
-                  ? rowAction(t('Book again'), t('Row {0}', line.line), () => bookAgain(line))
-                  : isOpenCredit(line) &&
-                    rowAction(t('Assign'), t('Row {0}', line.line), () => this.editAssignment(line)),
-            ],
-          ],
-          { props: line => ({ key: line.line }) },
-        ),
-      ),
+      rows.length ? this.groups(rows) : this.table(t('Transfers'), []),
     );
   }
 
@@ -412,19 +502,23 @@ class BankImport {
         h(
           'div.drop',
           dropTarget(take),
-          pickFiles(t('Drop a bank statement here, or choose a file'), take, { accept: '.xml,.zip,.csv,.tsv,.txt' }),
+          pickFiles(t('Drop a bank statement here, or choose a file'), take, {
+            accept: '.xml,.zip,.csv,.tsv,.txt,.xlsx,.ods',
+          }),
           h(
             'p.cap',
             { role: 'status' },
             this.isBusy
               ? t('Matching the lines…')
-              : this.name || t('CAMT.053, also zipped, or CSV, up to 50,000 lines and 24 MB'),
+              : this.name || t('CAMT.053, also zipped, CSV or a workbook, up to 50,000 lines and 24 MB'),
           ),
         ),
         preview && [
-          preview.problem && h('p.wrong', { role: 'alert' }, preview.problem),
+          preview.choices.length
+            ? this.question(preview)
+            : preview.problem && h('p.wrong', { role: 'alert' }, preview.problem),
           this.refused.map(line => h('p.wrong', null, `${line.name} ${money(line.amount, true)}: ${line.refusal}`)),
-          balanceCheck(preview.statements),
+          balanceCheck(preview),
           preview.remarks.map(remark => h('p.cap', null, remark)),
           (preview.problem || preview.columns.length > 0) &&
             h(

@@ -3,6 +3,7 @@ import { url } from '../all/config.js';
 import { $, el, fill } from '../all/dom.js';
 import { ask, gavel, notice } from '../all/site.js';
 import { money, t } from '../all/words.js';
+import { checkNotImported } from './adjustments.js';
 import { titleOf } from './agreements.js';
 import { BuyerSearch } from './buyer_search.js';
 import { amount, choice, edit, text, tick } from './forms.js';
@@ -174,6 +175,8 @@ class CashiersDesk {
       ({ received, method }) => {
         if (!received) throw new Error(t('Enter an amount above zero.'));
         if (received > balance && method !== 'cash') throw new Error(t('Only {0} is due.', this.money(balance)));
+        const imported = invoices.flatMap(one => (one.balance > 0 ? one.imported : []));
+        return checkNotImported(imported, { minor: received, currency: this.sale.currency }, method);
       },
       { action: t('Record payment') },
     );

@@ -3,7 +3,16 @@ import { url } from '../all/config.js';
 import { el } from '../all/dom.js';
 import { confirmed, gavel, notice, whole } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
-import { cancelSettlement, credit, lotsIn, paymentMethods, reverse, reversible } from './adjustments.js';
+import {
+  cancelSettlement,
+  checkNotImported,
+  credit,
+  importedAmounts,
+  lotsIn,
+  paymentMethods,
+  reverse,
+  reversible,
+} from './adjustments.js';
 import { addExtra, consignorsSection, readAgreements, setTaxStatus, taxStatuses, titleOf } from './agreements.js';
 import { bookOffset, offsetParts, opposites, otherBalances, readBalance, showBalance } from './balances.js';
 import { refundCheck } from './card_refunds.js';
@@ -95,8 +104,10 @@ async function recordPayment(one, title, refund) {
       date: calendarDay(t('Date, if not today')),
       ...exceptions,
     },
-    ({ amount, method, reference, ...rest }) => {
+    async ({ amount, method, reference, ...rest }) => {
       if (!amount) throw new Error(t('Enter an amount above zero.'));
+      if (!refund && !isSettlement(one))
+        await checkNotImported(importedAmounts(one), { ...one.total, minor: amount }, method);
       // To the ledger, 0 means what is owed. It refuses that if a colleague has just refunded it.
       if (refund && amount === -one.balance.minor) amount = 0;
       return method === 'service'

@@ -1,9 +1,13 @@
 // Reading bank statements, and matching their lines. The files in statements/ are invented, in the layouts of real
 // banks.
+#include <unistd.h>
+
 #include <catch2/catch.hpp>
+#include <filesystem>
 
 #include "client/office/bank/matcher.hpp"
 #include "client/office/bank/values.hpp"
+#include "client/sheet/table.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/ledger/reversals.hpp"
 
@@ -14,10 +18,12 @@ using Texts = std::vector<std::string>;
 
 Bytes sample(const std::string& name) { return sheet::read_file(GAVEL_STATEMENTS "/" + name, kMaxFileBytes).value(); }
 
-/// Each line's month, day and amount, and then each statement's difference from its balances.
-std::string outline(BytesView bytes, const ReadOptions& options = {"EUR"}) {
-  const StatementFile file = read_statement_file(bytes, options);
-  std::string text = file.problem;
+/// Each line's month, day and amount, and then each statement's difference from its balances. A question lists its
+/// choices.
+std::string outline(BytesView bytes, const ReadOptions& options = {"EUR"}, const HouseFacts& house = {}) {
+  const StatementFile file = read_statement_file(bytes, options, house);
+  std::string text = file.choices.empty() ? file.problem : "asks";
+  for (const ReadingChoice& choice : file.choices) text += ' ' + choice.examples.at(0).second;
   for (const Line& line : file.lines) text += print_day(line.day).substr(5) + ' ' + format_amount(line.amount) + ", ";
   for (const AccountStatement& one : file.statements)
     text += one.difference() ? '=' + std::to_string(one.difference().value_or(0)) : "?";
@@ -98,7 +104,7 @@ TEST_CASE("bank: the key of a line stays the same, because ledgers have stored i
 TEST_CASE("bank: a credit that names only a settlement is not suggested for an invoice") {
   BankDesk desk;
   desk.invoice("winter-S0001", "Anna Probe", 650).document.kind = ledger::DocumentKind::settlement;
-  CHECK(desk.proposal("650,Anna Probe,WINTER S0001") == "unmatched");
+  CHECK(desk.proposal("650,Anna Probe,WINTER S0001") == "unmatched payout_returned winter-S0001");
   CHECK(desk.proposal("650,Anna Probe,winter-S0001 winter-0002") == "match winter-0002");
 }
 
@@ -106,16 +112,24 @@ TEST_CASE("bank: CSV files need no mapping") {
   CHECK(outline(sample("sparkasse.csv"), {}) == "12-03 100.00, 12-03 100.00, 12-02 1355.00, 12-01 -12.90, ?");
   CHECK(outline(sample("deutsche-bank.csv"), {}) == "12-09 -821.50, 12-03 1355.00, 12-01 900.00, =0");
   CHECK(outline(sample("ing-nl.csv"), {}) == "12-04 -2100.00, 12-02 1355.00, 12-01 650.00, =0");
-  CHECK(outline(sample("lloyds.csv"), {"GBP"}) == "12-04 -821.50, 12-02 650.00, 12-01 1355.00, =0");
-  CHECK(outline(sample("wells-fargo.csv"), {"USD"}) == "12-04 -821.50, 12-02 1355.00, 12-01 1985.00, ?");
+  CHECK(outline(sample("lloyds.csv"), {"GBP", {}, "dmy"}) == "12-04 -821.50, 12-02 650.00, 12-01 1355.00, =0");
+  CHECK(outline(sample("wells-fargo.csv"), {"USD", {}, "mdy"}) == "12-04 -821.50, 12-02 1355.00, 12-01 1985.00, ?");
   for (const char* csv :
        {"Buchungstag;Umsatz;\n1.12.26;1.200,00;H\n2.12.26;5,50;S\n",
-        "Date opération;Libellé;Débit euros;Crédit euros\n01/12/2026;a;;1 200,00\n02/12/2026;b;5,50;\n",
+        "Date opération;Libellé;Débit euros;Crédit euros\n01 déc. 2026;a;;1 200,00\n02 déc. 2026;b;5,50;\n",
         "Date,Memo,Amount\n\"Dec 1, 2026\",a,\"$1,200.00\"\n\"Dec 2, 2026\",b,($5.50)\nTotal,,1194.50\n",
         "Nap\tKözlemény\tÖsszeg\n2026.12.01.\talma\t1'200.00\n2026.12.02.\tdió\t5.50-\n",
         "Amount,Completed Date,State\n1200,2026-12-01 09:30:00,COMPLETED\n7,,PENDING\n-5.5,2026-12-02T10:00Z,COMPLETED",
         "Date,Amount,Fee,X\n1.12.2026,1200,0,Posted\n2.12.2026,-5,0.50,Posted\n2.12.2026,7,0,Pending\n",
-        "01-Dec-26,rent,,1200.00\n02-Dec-26,fee,5.50,\n"}) {
+        "01-Dec-26,rent,,1200.00\n02-Dec-26,fee,-5.50,\n",
+        "Dato;Forklaring;Rentedato;Ut fra konto;Inn på "
+        "konto\n01.12.2026;a;03.12.2026;;1200\n02.12.2026;b;03.12.2026;5.5;\n",
+        "Direction,Created on,Source fee amount,Source amount (after "
+        "fees)\nIN,2026-12-01,6.11,1200.0\nOUT,2026-12-02,0.00,5.5\n",
+        "Data di inizio,Data di completamento,Importo\n2026-11-29,2026-12-01,1200\n2026-11-29,2026-12-02,-5.50\n",
+        "Valutadatum;Gebucht am;Betrag\n29.11.26;01.12.26;1200\n29.11.26;02.12.26;-5,50\n",
+        "Date,Amount in cents\n2026-12-01,120000\n2026-12-02,-550\n",
+        "Data;X;Importo\n1.12.26;CONTABILIZZATO;1200\n2.12.26;;-5,50\n2.12.26;NON CONTABILIZZATO;7\n"}) {
     CAPTURE(csv);
     CHECK(outline(csv) == "12-01 1200.00, 12-02 -5.50, ?");
   }
@@ -129,7 +143,7 @@ TEST_CASE("bank: staff can correct how a CSV file is read") {
 }
 
 TEST_CASE("bank: a file that cannot be read completely is refused") {
-  CHECK_THAT(outline(sample("lloyds.csv"), {}), Catch::Contains("names no currency"));
+  CHECK_THAT(outline(sample("lloyds.csv"), {.date_order = "dmy"}), Catch::Contains("names no currency"));
   CHECK_THAT(outline(sample("traps.xml").substr(0, 5000)), Catch::Contains("invalid XML"));
   CHECK_THAT(outline(sample("overlap.zip").substr(0, 900)), Catch::Contains("corrupt"));
   CHECK_THAT(outline("<!DOCTYPE a [<!ENTITY b 'c'>]><a>&b;</a>"), Catch::Contains("invalid XML"));
@@ -168,8 +182,8 @@ TEST_CASE_METHOD(BankDesk, "bank: weaker evidence is only a suggestion") {
   invoice("winter-0005", "Anna Probe", 650);
   CHECK(proposal("650,,winter-0002") == "suggestion replaced winter-0005");
   invoice("win-ter-0003", "Dora", 250);
-  CHECK_THAT(proposal("250,,winter 0003"), Catch::StartsWith("suggestion"));
-  CHECK(proposal("250,,") == "unmatched");
+  for (const char* row : {"250,,winter 0003", "250,,"})
+    CHECK(proposal(row) == "unmatched several_buyers winter-0003 win-ter-0003");
 }
 
 TEST_CASE_METHOD(BankDesk, "bank: a returned transfer is not booked") {
@@ -206,8 +220,163 @@ TEST_CASE_METHOD(BankDesk, "bank: an imported line does not match again, in any 
 TEST_CASE_METHOD(BankDesk, "bank: a transfer that staff gave to another invoice does not match in a second format") {
   books.known = {{"key", "CAMT", noon, pay(2, 250).id}};
   CHECK(proposal("250,,winter-0003") == "recorded other_statement winter-0002");
+  CHECK(proposal("250,Bert Muster,winter-0003") == "match winter-0003");
   books.documents[1].payments[0].reference = kMatchedPrefix;
   CHECK(proposal("250,,winter-0003") == "match winter-0003");
+}
+
+TEST_CASE("bank: a file with several readings gets a question") {
+  CHECK(outline("Date,Amount\n01/12/2026,5\n") == "asks 2026-12-01 2026-01-12");
+  CHECK(outline("Value date,X,Amount\n2026-12-01,2026-12-02,5\n") == "asks 2026-12-01 2026-12-02");
+  CHECK(outline("01-Dec-26,rent,,1200\n02-Dec-26,fee,5.50,\n") == "asks +1200.00 -1200.00");
+  CHECK(outline("Date,X,Y\n2026-12-01,5.50,\n") == "asks +5.50 -5.50");
+  CHECK(outline("Date,X\n2026-12-01,550\n") == "asks +550.00 +5.50");
+  CHECK(outline("Date,Amount,Direction\n2026-12-01,5,Meno\n2026-12-01,7,Tulo\n") == "asks -5.00 +5.00");
+  CHECK(outline("Date,Amount,Type\n2026-12-01,5,ACH Credit\n2026-12-01,7,ACH Debit\n") == "asks +7.00 -7.00");
+  CHECK(outline("Date,Amount,X,Y\n2026-12-01,5.00,5.80,USD\n") == "asks USD EUR");
+  CHECK_THAT(outline("Date,Amount,Balance\n2026-12-01,5,15\n2026-12-02,3,12\n"), Catch::Contains("are debits"));
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: today's date and the invoices rule out readings") {
+  books.documents[1].document.issued = noon;
+  const HouseFacts house = facts_of(books, noon);
+  CHECK(outline("Date,Amount\n12/11/2026,5\n", {}, house) == "11-12 5.00, ?");
+  CHECK(outline("Date,Amount,X\n01/12/2026,5,\n,,winter-0002\n", {}, house) == "12-01 5.00, ?");
+  CHECK(outline("Date,Amount,X\n26/12/01,5,winter-0002\n", {}, house) == "12-01 5.00, ?");
+  CHECK(outline("2026-12-01,650,winter-0002\n", {}, house) == "12-01 650.00, ?");
+  CHECK(outline("Date,Amount,X\n2026-12-01,65000,winter-0002\n", {}, house) == "asks +65000.00 +650.00");
+  CHECK_THAT(outline("Date,Amount\n2026-12-01,$5\n", {}, house), Catch::Contains("names no currency"));
+  books.documents[0].document.currency = Currency::parse("CHF").value();
+  CHECK_THAT(outline("Date,Amount\n2026-12-01,5\n", {}, facts_of(books, noon)), Catch::Contains("names no currency"));
+}
+
+TEST_CASE("bank: an amount has the currency in which it was booked") {
+  const auto amounts = [](const char* csv) {
+    Texts all;
+    for (const Line& line : read_statement_file(csv).lines) all.push_back(format(line.amount));
+    return all;
+  };
+  CHECK(amounts("Date,CAD$,USD$\n2026-12-01,5.00,\n2026-12-01,,7.00\n") == Texts{"5.00 CAD", "7.00 USD"});
+  CHECK(amounts("Datum;Originalbetrag;Originalwährung;Betrag;X\n1.12.26;6,00;USD;5,00;EUR\n") == Texts{"5.00 EUR"});
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: unused text is searched, and changes neither key nor source") {
+  CHECK(proposals(lines({"650,,", ",Anna Probe,winter-0002"})) == Texts{"suggestion amount winter-0002"});
+  const std::string top = "Date,Amount,Text,X\n2026-12-01,650,Transfer win,";
+  const Line plain = read_statement_file(top, {"EUR"}).lines.at(0);
+  for (const char* rest : {"winter-0002", "SEPA\n,,ter-0002,", "\n2026-12-01,,,winter-0002"}) {
+    const std::vector<Line> read = read_statement_file(top + rest, {"EUR"}).lines;
+    CHECK(proposals(read) == Texts{"match winter-0002"});
+    CHECK(Texts{read.at(0).key, read.at(0).source} == Texts{plain.key, plain.source});
+  }
+  CHECK(proposals(read_statement_file(top + "\nPending,650,,\n,,winter-0002,", {"EUR"}).lines) ==
+        Texts{"suggestion amount winter-0002"});
+}
+
+TEST_CASE("bank: a workbook is read with its dates and numbers") {
+  const std::string path =
+      std::filesystem::temp_directory_path() / ("gavel-bank-" + std::to_string(::getpid()) + ".xlsx");
+  const sheet::Table table{
+      "Account", {{1, {{"Date"}, {"Amount"}}}, {2, {{"2026-12-01"}, {"-1200.5", true}}}}, {sheet::ColumnType::date}};
+  REQUIRE(sheet::write_xlsx(table, path));
+  CHECK(outline(sheet::read_file(path, kMaxFileBytes).value()) == "12-01 -1200.50, ?");
+  std::filesystem::remove(path);
+}
+
+TEST_CASE("bank: a refusal names the format or the first fault") {
+  CHECK_THAT(outline("<Document><BkToCstmrDbtCdtNtfctn/></Document>"), Catch::Contains("CAMT.054"));
+  CHECK_THAT(outline(":20:A\r\n:25:1/2\r\n"), Catch::Contains("MT940"));
+  for (const char* ofx : {"OFXHEADER:100\n", "<?xml version='1.0'?><OFX></OFX>"})
+    CHECK_THAT(outline(ofx), Catch::Contains("read OFX"));
+  const std::string document = "<Document>" + camt(0, 5) + "</Document>";
+  CHECK_THAT(outline(document + document), Catch::Contains("several XML documents"));
+  std::string many;
+  for (int i = 0; i < 9; ++i) many += camt(0, 5);
+  CHECK_THAT(outline("<a><Stmt><Ntry/></Stmt>" + many + "</a>"), Catch::StartsWith("entry 1"));
+}
+
+TEST_CASE("bank: a missing day or page is reported, and every page counts") {
+  const auto warnings = [](const std::string& xml) { return read_statement_file("<a>" + xml + "</a>").warnings; };
+  const auto page = [](int number, const std::string& is_last) {
+    std::string xml = camt(5 * number, 5 * number + 5);
+    sheet::replace_all(xml, number == 1 ? "CLBD" : "PRCD", "ITBD");
+    return xml.insert(
+        6, "<StmtPgntn><PgNb>" + std::to_string(number) + "</PgNb><LastPgInd>" + is_last + "</LastPgInd></StmtPgntn>");
+  };
+  CHECK_THAT(warnings(camt(0, 5) + camt(10, 15)).at(0), Catch::Contains("gap"));
+  CHECK(warnings(camt(5, 10) + camt(0, 5)).empty());
+  CHECK(read_statement_file(sample("overlap.zip")).warnings.empty());
+  CHECK_THAT(warnings(page(1, "false")).at(0), Catch::StartsWith("page 2"));
+  CHECK_THAT(warnings(page(2, "true")).at(0), Catch::StartsWith("page 1"));
+  const std::string shuffled = page(2, "true") + page(1, "false") + page(2, "true");
+  CHECK(warnings(shuffled).empty());
+  CHECK(outline("<a>" + shuffled + "</a>") == "12-01 5.00, 12-01 5.00, =0=0=0");
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: a transfer that was imported with another date is not booked again") {
+  const std::uint64_t payment = pay(2, 325).id;
+  const auto imported_on = [&](const std::string& date) {
+    const Line line =
+        read_statement_file("Date,Amount,Name,Reference\n" + date + ",325,,winter-0002", {"EUR"}).lines.at(0);
+    books.known = {{line.key, line.source, WallTime{} + std::chrono::hours(24 * line.day + 12), payment}};
+    return line;
+  };
+  for (const char* date : {"2026-11-27", "2026-01-12"}) {
+    const Line earlier = imported_on(date);
+    for (const char* row : {"325,,winter-0002", "325,Anna Probe,", "325,,"})
+      CHECK(proposal(row) == "recorded other_statement winter-0002");
+    CHECK(proposals({lines({"325,,winter-0002"})[0], earlier})[0] == "match winter-0002");
+  }
+  imported_on("2026-11-26");
+  CHECK(proposal("325,,winter-0002") == "match winter-0002");
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: contrary evidence turns a match into a suggestion") {
+  const char* statuses = "Date,Amount,Text,Status\n2026-12-01,650,winter-0002,Held\n2026-12-01,250,winter-0003,\n";
+  CHECK(proposals(read_statement_file(statuses, {"EUR"}).lines) ==
+        Texts{"suggestion unknown_status winter-0002", "match winter-0003"});
+  CHECK(proposals(lines({"650,,winter-0002", "-655,,winter-0002"})) ==
+        Texts{"suggestion debited winter-0002", "debit takes_back winter-0002"});
+  CHECK(proposals(lines({"650,,winter-0002", "-650,,Returned item"}))[0] == "suggestion debited winter-0002");
+  const ledger::Payment payment = pay(2, 650);
+  CHECK(proposal("-650,,winter-0002") == "debit takes_back winter-0002");
+  CHECK(proposal("-650,,Returned item") == "debit returned winter-0002");
+  books.documents[1].payments.push_back(ledger::reversal_of(payment, noon));
+  CHECK(proposal("650,,winter-0002") == "suggestion equal_reversed winter-0002");
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: one buyer's money is not offered for another") {
+  invoice("winter-0004", "Dora Test", 650);
+  for (const std::string payer : {"Dora Test", "TEST D"})
+    CHECK(proposals(lines({"650," + payer + ",winter-0002", "650,,winter-0002"})) ==
+          Texts{"suggestion other_payer winter-0004", "match winter-0002"});
+  CHECK(proposal("650,Bert Muster,winter-0002") == "match winter-0002");
+  pay(4, 650);
+  CHECK(proposal("250,Dora Test,") == "unmatched");
+  pay(3, 100);
+  CHECK(proposal("100,Dora Test,") == "unmatched");
+  invoice("winter-0005", "namesake", 650).document.party.name = "Anna Probe";
+  CHECK(proposal("650,Anna Probe,") == "unmatched several_buyers winter-0002 winter-0005");
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: only suggestions without any doubt are confirmed together") {
+  const auto group = [this](const Texts& rows) {
+    return std::string(group_of(match_lines(lines(rows), books)->at(0)));
+  };
+  CHECK(group({"650,Anna Probe,"}) == "name_and_amount");
+  CHECK(group({"650,Anna Probe,winter 2"}) == "name_and_amount");
+  CHECK(group({"600,Anna Probe,"}) == "name");
+  CHECK(group({"650,A Probe,"}) == "amount");
+  CHECK(group({"650,Anna Probe,", "-650,,winter-0002"}) == "debited");
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: a payout's reference marks the payout or its return") {
+  ledger::Statement& settlement = invoice("winter-S0001", "Anna Probe", 650);
+  settlement.document.kind = ledger::DocumentKind::settlement;
+  settlement.payments.push_back({.amount = 650'00, .reference = "PAY1-1796000000000-1"});
+  CHECK(proposal("-650,,PAY1-1796000000000-1") == "debit payout winter-S0001");
+  CHECK(proposal("650,Anna Probe,Closed PAY1-179600 0000000-1") == "unmatched payout_returned winter-S0001");
+  CHECK(proposal("650,Anna Probe,PAY1-1796000000000-12") == "unmatched payout_returned");
 }
 
 }  // namespace gavel::bank
