@@ -71,33 +71,36 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   });
 
   await claim('typing a payment that was imported needs a confirmation', async () => {
+    const typeAndDecline = async () => {
+      const dialogs = page.locator('dialog');
+      await dialogs.getByLabel('Amount').fill('50');
+      await dialogs.getByLabel('Method').selectOption('bank');
+      await dialogs.locator('button.main').click();
+      await shows(page, 'dialog', 'already booked €50.00');
+      for (const dialog of [dialogs.nth(1), dialogs.first()]) {
+        await dialog.getByRole('button', { name: 'Cancel' }).click();
+        await dialog.waitFor({ state: 'detached' });
+      }
+    };
     await page.goto(`${url}/office#/sales/winter/cashier`);
     await page.locator('#paddle').fill('3');
     await page.keyboard.press('Enter');
     await page.getByRole('button', { name: 'Take payment' }).click();
-    await page.getByLabel('Amount received').fill('50');
-    await page.getByLabel('Method').selectOption('bank');
-    await page.locator('dialog button.main').click();
-    await shows(page, 'dialog', 'already booked €50.00');
+    await typeAndDecline();
     await page.goto(`${url}/office#/sales/winter/invoices`);
-    await page.reload();
     await press(page, 'Record payment: winter-0003');
-    await page.getByLabel('Amount').fill('50');
-    await page.getByLabel('Method').selectOption('bank');
-    await page.locator('dialog button.main').click();
-    await shows(page, 'dialog', 'already booked €50.00');
+    await typeAndDecline();
     assert.deepEqual(await balances(), [0, 5, 250]);
   });
 
   await claim('one tick confirms the suggestions in which name and amount agree, and no others', async () => {
     await page.goto(`${url}/office#/books`);
-    await page.reload();
     await follow(page, 'Import a bank statement');
     const later = ['5.00,Ben,Rest', '250.00,Cyd,Auction', '30.00,Ann,winter-0001', '-9.90,,Account fee'];
     await drop(`Date,Amount,Name,Reference\n${later.map(row => `${day},${row}\n`).join('')}`);
     await page.getByLabel('Confirm all (2)').check();
     await look(page, 'office-bank-groups');
-    await screenshot(page, 'how-to/bank-import', '#screen');
+    await screenshot(page, 'how-to/bank-import');
     await press(page, 'Book the selected lines');
     await shows(page, '#notice', 'Booked: 2.');
     assert.deepEqual(await balances(), [0, 0, 0]);

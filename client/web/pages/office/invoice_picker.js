@@ -42,8 +42,11 @@ export function invoicePicker(line, invoices) {
   }
 
   function draw() {
-    const found = options.filter(one => hasWords(search.read(), one.label, one.minor));
-    const shown = found.slice(0, Math.max(MAX_SHOWN, listed.length));
+    // A search must not hide a ticked invoice, because that invoice would be paid first.
+    const chosen = read();
+    const ticked = options.filter(one => chosen.includes(one.invoice));
+    const found = options.filter(one => !ticked.includes(one) && hasWords(search.read(), one.label, one.minor));
+    const shown = [...ticked, ...found.slice(0, Math.max(MAX_SHOWN, listed.length))];
     list.replaceChildren(
       ...shown.map(tickBox),
       el('p.cap', t('{0} of {1} open invoices', shown.length, options.length)),
