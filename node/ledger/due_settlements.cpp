@@ -15,7 +15,7 @@ namespace {
 /// These limit the time and the size of one response, because a query must not hold up the ledger.
 constexpr std::size_t kCheckedPerPage = 1'000;
 constexpr std::size_t kSlowChecksPerPage = 10;
-constexpr std::size_t kWarnedLotsPerPage = 4'000;
+constexpr std::size_t kWarnedLotsPerPage = 20'000;
 
 /// When the person's latest payout by bank transfer came back, or 0 if it did not.
 WallTime last_payout_returned(const DocumentTable& documents, people::PersonId person) {

@@ -213,8 +213,11 @@ class WithSimulator(CardTest):
             self.typed(line)
         self.assertEqual(self.data("ledger list --open"), [])
         [key] = [row["key"] for row in self.data("ledger card list") if row["state"] == "paid"]
-        for incident in ("dispute", "lose-dispute"):
-            self.simulate(incident, key)
+        self.simulate("dispute", key)
+        self.until("the dispute is open", lambda: self.flags() == {paid: "disputed"})
+        self.assertIn("is disputed", self.typed("sale paid may-0003 1 --by bank --refund"))
+        self.typed("sale paid may-0003 --by bank")
+        self.simulate("lose-dispute", key)
         self.until("the dispute is lost", lambda: self.flags() == {paid: "dispute lost"})
         self.assertEqual([(row["document"], row["open"]) for row in self.data("ledger list --open")], [("may-0003", "100.00 EUR")])
 

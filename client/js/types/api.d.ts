@@ -464,8 +464,6 @@ export interface components {
         };
         DocumentsIssued: {
             issued: boolean;
-            warnings: components["schemas"]["LotWarning"][];
-            left_out: components["schemas"]["LotWarning"][];
         };
         DocumentsSent: {
             queued: string[];

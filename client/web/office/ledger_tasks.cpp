@@ -11,10 +11,8 @@ namespace gavel::web {
 namespace {
 
 struct DocumentsIssued {
-  bool issued = false;                             ///< False if nothing was due.
-  std::vector<payouts::LotWarning> warnings = {};  ///< This and `left_out` are set only for the settlements of a sale.
-  std::vector<payouts::LotWarning> left_out = {};
-  GAVEL_FIELDS(issued, warnings, left_out);
+  bool issued = false;  ///< False if nothing was due.
+  GAVEL_FIELDS(issued);
 };
 struct BillingRequest {
   bool reissue = false;
@@ -36,8 +34,7 @@ DocumentsIssued bill_sale(TaskCall& call, const BillingRequest& request) {
 DocumentsIssued settle_sale(TaskCall& call, const SettlementRequest& request) {
   cli::RemoteSale sale = call.open_sale();
   const staff::SettleRequest settle{request.consignor, request.paid_only, request.net, false, request.reissue};
-  const staff::Settled settled = must(staff::settle_sale(call.cluster, sale, settle));
-  return {!settled.settlements.empty(), settled.warnings, settled.left_out};
+  return {!must(staff::settle_sale(call.cluster, sale, settle)).settlements.empty()};
 }
 
 staff::AssignedLots assign_lot_owner(TaskCall& call, const staff::OwnerAssignment& request) {
