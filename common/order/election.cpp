@@ -35,7 +35,16 @@ bool Election::campaigns(Uid voter) const {
   return (candidate && beat.promised >= core_.promised) || core_.reliability.promising(voter, now);
 }
 
-bool Election::protects_election_from(const wire::Term& term) const {
+bool Election::protects_election_from(const wire::Term& term) {
+  // A candidate that keeps asking has not crashed. It may hold the votes that the protected election lacks.
+  auto& [asked_for, since] = first_requests_[term.uid];
+  if (std::exchange(asked_for, term) != term) since = core_.now.at;
+  if (core_.now.at - since >= 20 * core_.options.election_timeout) return false;
+  // A candidate without a quorum soon gives up. That is worth waiting for if a vote takes long to write.
+  const Duration timeout = core_.options.election_timeout;
+  if (core_.timeouts.sync() > timeout && core_.now.at - since < 2 * timeout && term.round > core_.promised.round &&
+      term.uid != core_.promised.uid && campaigns(core_.promised.uid))
+    return true;
   const auto& candidacy = core_.candidacy;
   return term > core_.promised && std::ranges::any_of(core_.config().voters, [&](Uid voter) {
            // The vote for a running election has not been wasted yet.

@@ -3,6 +3,7 @@
 // with a log that is at least as new as those of a majority.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -69,7 +70,7 @@ class Election {
   Ballot& open_ballot(std::uint64_t round, Cause cause);
   /// Whether to withhold a vote for now, because it would interrupt the election of a member on which fewer votes have
   /// been wasted. A member that keeps crashing forgets its own backoff, so its voters must hold it back.
-  bool protects_election_from(const wire::Term& term) const;
+  bool protects_election_from(const wire::Term& term);
   /// Promises another candidate's term.
   void support(const wire::Term& term);
   /// Extends an expired ballot if a quorum can still vote for it. A new round would need the same voters, and would
@@ -89,6 +90,8 @@ class Election {
   /// The voter is a candidate, or is writing a promise.
   bool campaigns(Uid voter) const;
 
+  /// Each candidate's latest term, and when it first asked for this member's vote in it.
+  std::map<Uid, std::pair<wire::Term, TimePoint>> first_requests_;
   wire::Term deferring_in_;
   TimePoint deferring_since_ = kNever;
   std::vector<Uid> won_way_;

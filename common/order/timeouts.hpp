@@ -34,6 +34,8 @@ class Timeouts {
     committed_at_ = std::min(committed_at_, now);
   }
 
+  /// How long the latest promise took to write.
+  Duration sync() const { return sync_; }
   /// The cap of all limits.
   Duration longest() const { return 64 * options_.election_timeout; }
   /// How long a member waits for an election in `round` that it can see running.
