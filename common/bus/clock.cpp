@@ -4,6 +4,7 @@
 
 #include <cerrno>
 #include <chrono>
+#include <ctime>
 
 #include "common/base/check.hpp"
 
@@ -15,6 +16,13 @@ TimePoint steady_now() {
 
 WallTime wall_now() {
   return {std::chrono::duration_cast<Duration>(std::chrono::system_clock::now().time_since_epoch()).count()};
+}
+
+Duration time_asleep() {
+  timespec since_boot{};
+  clock_gettime(CLOCK_BOOTTIME, &since_boot);
+  return std::chrono::seconds(since_boot.tv_sec) + Duration(since_boot.tv_nsec / 1000) -
+         steady_now().time_since_epoch();
 }
 
 namespace {

@@ -14,6 +14,8 @@ TimePoint steady_now();
 /// This machine's wall clock, in microseconds since 1970; may jump.
 WallTime wall_now();
 inline Now now() { return {steady_now(), wall_now()}; }
+/// How long this machine has slept since it booted. A delay between its two clock readings makes the result too small.
+Duration time_asleep();
 /// 64 bits from the kernel's generator (getrandom).
 std::uint64_t random_seed();
 /// Bytes that nobody can guess, from the same: for secrets.

@@ -27,6 +27,11 @@ std::vector<Applier::OwnBatch> Applier::apply(Slot slot, const wire::FullEntry& 
   mark_asked_ = false;
   std::size_t index = 0;
   sessions_.expire(entry.entry.stamp);
+  if (entry.entry.outage != Duration{} && entry.entry.kind != wire::EntryKind::view) {
+    events_.clear();
+    machine_->on_outage({slot, entry.entry.stamp, {}, {}, level_}, entry.entry.outage, events_);
+    tell(slot);
+  }
   if (view != nullptr) {
     events_.clear();
     machine_->on_view({slot, entry.entry.stamp, {}, {}, level_}, *view, events_);

@@ -33,6 +33,11 @@ struct AppliedState {
 /// A replica's digest, of which `machine` is the state machine's part.
 Digest digest_of_applied(Digest chain, Digest machine);
 
+/// GroupView::outage for this entry. Other entries report their outage through StateMachine::on_outage.
+inline Duration outage_of_view(const wire::Entry& entry) {
+  return entry.kind == wire::EntryKind::view ? entry.outage : Duration{};
+}
+
 class Applier {
  public:
   Applier(const Options& options, std::unique_ptr<StateMachine> machine);

@@ -75,6 +75,10 @@ void LeaderCarrier::bring(Uid member, Sent& sent) {
   const auto known = acked ? peer->ack.durable : core_.log.derived().view.slot.prev();
   const bool acks = acked || core_.config().is_member(member);  // an observer never does
   if (acks && sent.upto.since(known) >= core_.options.slots_in_flight) return;
+  // A member that has missed much fetches it, at the pace of its link.
+  std::size_t missed = 0;
+  for (auto slot = sent.upto.next(); slot <= core_.commit; ++slot)
+    if ((missed += weight(core_.log.at(slot))) > Pacer::kFirstBytes) return;
   do {
     auto entries = core_.entries_after(sent.upto, core_.log.last());
     sent.upto = sent.upto + entries.entries.size();

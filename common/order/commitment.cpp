@@ -46,6 +46,7 @@ bool Commitment::advance(Slot hinted) {
   while (core_.commit < upto && !core_.diverged) apply(core_.commit.next());
   if (!core_.diverged) core_.applier.settle();
   if (core_.diverged || lost_file()) return true;
+  core_.outages.on_commit();
   const auto& view = core_.log.derived().view;
   if (view.term == core_.promised && core_.commit >= view.slot) {
     core_.timeouts.committed(view.term.round, core_.now.at);
@@ -83,7 +84,7 @@ void Commitment::apply(Slot slot) {
   const auto& entry = core_.log.at(slot);
   std::optional<GroupView> view;
   if (entry.entry.kind == wire::EntryKind::view || entry.entry.kind == wire::EntryKind::config)
-    view = {entry.entry.term.uid, core_.log.derived_at(slot).config.voters, entry.entry.outage};
+    view = {entry.entry.term.uid, core_.log.derived_at(slot).config.voters, outage_of_view(entry.entry)};
   auto own = core_.applier.apply(slot, entry, core_.setup.self, view ? &*view : nullptr, core_.out->events);
   if (lost_file()) return;
   core_.commit = slot;

@@ -60,6 +60,7 @@ Core::Core(Setup setup_, Recovered recovered, std::unique_ptr<StateMachine> mach
 }
 
 void Core::note_service() {
+  if (outages.enabled()) return;
   const auto& view = log.derived().view;
   const bool serves = view.slot && view.term == promised && commit >= view.slot;
   if (serves && now.at - woke_at >= 2 * options.suspicion) served = time(now);
@@ -182,6 +183,7 @@ void Core::append(wire::FullEntry entry) {
   for (std::size_t i = 0; i < entry.payloads.size(); ++i) streams.ordered(entry.entry.batches[i], entry.payloads[i]);
   if (entry.entry.config)
     say(NoteKind::configured, "changes its membership at log index " + print(slot) + ": " + print(*entry.entry.config));
+  outages.on_append(entry.entry);
   log.append(std::move(entry));
   stamped_at = now.at;
 }
@@ -227,14 +229,14 @@ Result<void> Core::install(const wire::SnapshotRecord& snapshot, Rope encoded, s
   return {};
 }
 
-wire::Entries Core::entries_after(Slot previous, Slot upto) const {
+wire::Entries Core::entries_after(Slot previous, Slot upto, std::size_t limit) const {
   wire::Entries entries;
   entries.term = promised;
   entries.previous = previous;
   entries.previous_term = log.term_at(previous);
   entries.commit = commit;
   // About as much as one entry may carry: never more than a frame takes.
-  const auto most = std::min(wire::kMaxEntriesBytes, options.bytes_per_entry);
+  const auto most = std::min(limit, options.bytes_per_entry);
   std::size_t bytes = 0;
   for (auto slot = previous.next(); slot <= upto && bytes < most; ++slot) {
     entries.entries.push_back(log.at(slot));

@@ -15,6 +15,8 @@
 #include "common/order/effects.hpp"
 #include "common/order/journal.hpp"
 #include "common/order/log.hpp"
+#include "common/order/outages.hpp"
+#include "common/order/pacer.hpp"
 #include "common/order/peers.hpp"
 #include "common/order/print.hpp"
 #include "common/order/publisher.hpp"
@@ -24,6 +26,7 @@
 #include "common/order/role.hpp"
 #include "common/order/streams.hpp"
 #include "common/order/timeouts.hpp"
+#include "common/wire/limits.hpp"
 
 namespace gavel::order {
 
@@ -58,6 +61,8 @@ struct Core {
   Peers peers;
   Reliability reliability{options, peers};
   Timeouts timeouts{options};
+  Outages outages{*this};
+  Pacer pacer;
 
   wire::Term promised;  ///< nobody learns of it before it is durable (PROTOCOL.md §4)
   Slot match;           ///< up to where the log is known to match that of the leader of `promised`
@@ -179,7 +184,11 @@ struct Core {
   /// Bytes of entries after the snapshot from which on another one is due.
   std::size_t log_bound() const { return std::max(log_room, 2 * log.snapshot().size()); }
   /// As many entries after `previous`, up to `upto`, as one message carries; with their payloads.
-  wire::Entries entries_after(Slot previous, Slot upto) const;
+  wire::Entries entries_after(Slot previous, Slot upto) const {
+    return entries_after(previous, upto, wire::kMaxEntriesBytes);
+  }
+  /// The same, but no entry follows the one that reaches `limit` bytes.
+  wire::Entries entries_after(Slot previous, Slot upto, std::size_t limit) const;
   /// The state at `commit`. The log is not blank.
   wire::SnapshotRecord snapshot() const;
   /// Cuts the log up to `commit`; where the state machine has a file, as soon as that holds as much.

@@ -103,9 +103,17 @@ struct SetPool {
   bool watched = false;  ///< Partners need this node's heartbeats at the usual rate.
   bool operator==(const SetPool&) const = default;
 };
+/// While this is false, the host cannot admit clients' requests, and the time counts as an outage.
+struct SetAvailable {
+  bool available = true;
+};
+/// The host had set the time forward by this much in error. Only a group with one voter acts on it.
+struct RetractDowntime {
+  Duration time{};
+};
 
 using Event = std::variant<Received, Persisted, StorageFailed, Submit, PeerLost, SetGoal, SetDraining, SetLoad, SetRank,
                            SetLogRoom, SetNarration, TransferTo, LetIn, Tick, BeatEarly, SetRest, PeerSilent,
-                           StoodStill, TakeSnapshot, SetPool>;
+                           StoodStill, TakeSnapshot, SetPool, SetAvailable, RetractDowntime>;
 
 }  // namespace gavel::order

@@ -25,6 +25,7 @@ void Follower::on_beat(const wire::Member& from, const wire::Beat& beat) {
   if (leads && beat.promised == core_.promised && !core_.leads()) {
     core_.hear_leader(beat.promised, core_.now.at + Rest::credit(beat));
     core_.note_service();
+    core_.outages.on_leader_beat(beat);
     if (!core_.stalled) core_.candidacy.leader_serves();
     core_.candidacy.leader_heard(core_.leader_heard, core_.election->patience(true));
     if (!heard_before && !core_.stalled) {

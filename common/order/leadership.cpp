@@ -20,7 +20,10 @@ void Leadership::begin(const Victory& victory) {
   wire::Entry view;
   view.kind = wire::EntryKind::view;
   view.rotation = rotation_.owners(victory);
-  view.outage = outage(victory.served);
+  if (core_.outages.enabled())
+    core_.outages.on_elected(victory.served);
+  else
+    view.outage = outage(victory.served);
   put_(std::move(view));
   core_.beat_now();
 }
@@ -76,6 +79,7 @@ bool Leadership::keeps_majority(Reign& reign) {
   }
   const bool followed = is_majority(followers, core_.config());
   if (followed) core_.note_service();
+  core_.outages.set_followed(followed);
   // The voters need a round trip, and some also a sync, before their heartbeats can name a new leader.
   const auto age = core_.now.at - reign.since;
   if (followed || age < core_.options.suspicion ||
@@ -113,7 +117,10 @@ bool Leadership::yields_to_higher_promise(Reign& reign) {
   const bool settled = higher && core_.now.at - reign.higher_since > 2 * core_.options.heartbeat;
   if (!settled || reign.hand_over) return false;
   // The clients come first. Two new leaders could otherwise keep taking the voters from each other.
-  const bool young = core_.now.at - reign.since < core_.timeouts.longest();
+  // A leader that cannot commit its view may need those very voters, so it waits only as long as an election takes.
+  const bool commits = core_.commit >= core_.log.derived().view.slot;
+  const bool young =
+      core_.now.at - reign.since < (commits ? core_.timeouts.longest() : core_.timeouts.election(core_.promised.round));
   if (young && !core_.timeouts.has_served(core_.now.at)) return false;
   lead_anew();
   return true;
@@ -209,12 +216,17 @@ void Leadership::hand_over_if_due(Reign& reign) {
   if (chosen && !reign.probe) reign.probe = Reign::Probe{chosen};
 }
 
-bool Leadership::put_probe(bool may_fill) {
+bool Leadership::put_empty(bool may_fill) {
   if (!may_fill) {
     if (rotation_.is_shared()) rotation_.ask_for_turn();
     return false;
   }
   put_({});
+  return true;
+}
+
+bool Leadership::put_probe(bool may_fill) {
+  if (!put_empty(may_fill)) return false;
   auto& probe = core_.reign()->probe;
   probe->slot = core_.log.last();
   probe->until = core_.now.at + prompt_ack();

@@ -34,6 +34,8 @@ class Leadership {
   bool probe_due() const { return core_.leads() && core_.reign()->probe && !core_.reign()->probe->slot; }
   /// Appends that entry if it is this member's turn (`may_fill`), and otherwise asks for the turn.
   bool put_probe(bool may_fill);
+  /// The same for any entry without requests.
+  bool put_empty(bool may_fill);
   void step_down(const std::string& why);
   /// This process did nothing for so long. If all did, the group served nobody: that is for a new reign to say.
   void wake(Duration stood_still);

@@ -58,6 +58,8 @@ namespace gavel::order {
   X(ends_for_anybody, "a node that serves ends on the word of one who hears no leader")                  \
   X(serves_diverged, "a replica whose digest differs from the majority's keeps serving")                 \
   X(idle_uncompared, "the replicas of an idle group do not compare their digests")                       \
+  X(stalls_unnoticed, "a leader that commits nothing counts as serving")                                 \
+  X(floods_thin_links, "each repeated request for missing data gets another full response")              \
   X(fixed_limits, "an election has a fixed time, however slow the voters are")
 
 enum class Mistake {

@@ -16,16 +16,27 @@ constexpr std::uint64_t kBatchesAtOnce = 16;
 // ---- serving ----------------------------------------------------------------------------------------------------
 
 void Repair::on_missing(const wire::Member& from, const wire::Missing& missing) {
+  const Pacer::Flow flow{from.uid, Pacer::Data::batches, missing.publisher};
+  const auto limit = core_.pacer.allow(flow, {}, missing.from.value, core_.now.at);
+  if (limit == 0) return;
   wire::Repair repair;
   std::size_t bytes = 0;
   const auto count = std::min(missing.to.since(missing.from.prev()), kBatchesAtOnce);
-  for (std::uint64_t i = 0; i < count && bytes < wire::kMaxEntriesBytes; ++i) {
+  for (std::uint64_t i = 0; i < count && bytes < limit; ++i) {
     const wire::BatchRef ref{missing.publisher, missing.incarnation, missing.from + i};
     auto payload = core_.streams.payload(ref);
     if (!payload) continue;
     bytes += payload->size();
     repair.batches.push_back({ref, std::move(payload)});
   }
+  // A member that is far behind fetches entries, which contain their batches.
+  const auto* peer = core_.peers.find(from.uid);
+  const bool behind =
+      peer != nullptr && core_.log.last().since(std::max(peer->beat.last, peer->ack.durable)) > core_.options.caught_up;
+  const bool in_log = missing.from <= ordered({missing.publisher, missing.incarnation});
+  if (bytes >= Pacer::kLargeBytes && behind && in_log && !broken(Mistake::floods_thin_links))
+    return core_.pacer.sent(flow, 0);
+  core_.pacer.sent(flow, bytes);
   if (!repair.batches.empty()) core_.send(from.uid, std::move(repair));
 }
 
@@ -36,7 +47,13 @@ void Repair::on_fetch(const wire::Member& from, const wire::Fetch& fetch) {
   const auto previous = std::min(fetch.from.prev(), upto);
   if (!fetch.from || previous.next() < core_.log.first()) return transfer_.offer(from.uid, fetch.recovery);
 
-  auto entries = core_.entries_after(previous, upto);
+  const Pacer::Flow flow{from.uid, Pacer::Data::entries};
+  const auto limit = core_.pacer.allow(flow, fetch.term, previous.value, core_.now.at);
+  if (limit == 0) return;
+  auto entries = core_.entries_after(previous, upto, limit);
+  std::size_t bytes = 0;
+  for (const auto& entry : entries.entries) bytes += weight(entry);
+  core_.pacer.sent(flow, bytes);
   entries.term = fetch.term;
   entries.recovery = fetch.recovery;
   if (!fetch.recovery) core_.carrier->caught_up(from.uid, previous + entries.entries.size());

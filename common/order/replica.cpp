@@ -133,6 +133,8 @@ struct Replica::Parts {
   void on(const PeerSilent& silent) {
     if (trusts(silent)) follower.doubt(silent.uid, silent.since);
   }
+  void on(const SetAvailable& event) { core.outages.set_available(event.available); }
+  void on(const RetractDowntime& event) { core.outages.retract(event.time); }
   void on(const StoodStill& /*event*/) {}
   void on(const Tick& /*tick*/) {}
   void on(const BeatEarly& /*event*/) { core.beat_now(); }
@@ -189,6 +191,7 @@ struct Replica::Parts {
     core.forget_at = core.now.at + core.options.forget_after / 4;
     core.peers.forget(core.config(), core.now.at - core.options.forget_after);
     core.reliability.forget();
+    core.pacer.forget(core.now.at);
     const auto gone = [this](Uid uid) {
       return uid != core.self() && !core.config().is_member(uid) && core.peers.find(uid) == nullptr;
     };
@@ -253,6 +256,7 @@ struct Replica::Parts {
       while (leadership.change_membership(sequencer.may_fill())) more = true;
       if (leadership.probe_due() && leadership.put_probe(sequencer.may_fill())) more = true;
       if (sequencer.fill()) more = true;
+      if (core.outages.entry_due() && leadership.put_empty(sequencer.may_fill())) more = true;
       if (begin_to_lead()) more = true;
     }
     sequencer.flush();
@@ -315,6 +319,7 @@ void Replica::step(Now now, Event event, Effects& effects) {
   if (const auto* stood = std::get_if<StoodStill>(&event)) since = stood->time;
   parts.core.out = &effects;
   if (!parts.core.unsaid.empty()) parts.core.say(NoteKind::diverged, std::exchange(parts.core.unsaid, {}));
+  parts.core.outages.begin_step(since);
   parts.leadership.wake(since);
   parts.stir(event);
   std::visit([&](auto& happened) { parts.on(happened); }, event);
@@ -323,6 +328,7 @@ void Replica::step(Now now, Event event, Effects& effects) {
     if (urgent || now.at >= parts.core.alarms.next()) parts.on_time();
     parts.settle();
   }
+  parts.core.outages.end_step();
   parts.core.out = nullptr;
   if (has_injected_bug()) return;
   const char* const invariant = broken_invariant(before, progress_of(parts.core));
@@ -339,9 +345,14 @@ void Replica::apply_all(Now now) {
   core.out = nullptr;
 }
 
+void Replica::skip(Duration time) { parts_->core.outages.skip(time); }
 void Replica::hold() { parts_->core.held = true; }
 StateFile* Replica::file() { return parts_->core.applier.file(); }
-WallTime Replica::served() const { return std::max(parts_->core.served, parts_->core.log.last_stamp()); }
+WallTime Replica::served() const {
+  const auto& core = parts_->core;
+  // An uncommitted entry can be lost together with the outage that it declares.
+  return std::max(core.served, core.outages.enabled() ? core.log.stamp_at(core.commit) : core.log.last_stamp());
+}
 
 std::vector<wire::FullEntry> Replica::tail() const {
   std::vector<wire::FullEntry> entries;

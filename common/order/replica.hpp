@@ -117,6 +117,8 @@ class Replica {
   /// Its group is given up, and its log is all that there will be: applies it to the end, though nobody says what of it
   /// was committed. Nobody hears of that; only snapshot() is of use afterwards.
   void apply_all(Now now);
+  /// For simulations: the time moves forward by this much, which is not an outage.
+  void skip(Duration time);
   /// Stops taking part in the group, as if it had been started with Setup::held.
   void hold();
   /// The entries after commit(), with their payloads.

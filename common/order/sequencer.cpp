@@ -58,7 +58,8 @@ bool Sequencer::fill() {
   if (!served && !may) return false;
   const auto orderable = core_.streams.orderable(core_.last_ordered());
   if (served) see_commit(orderable.batches);
-  if (!may) return false;
+  // Requests wait for the end of a stall, so that one entry declares its whole length.
+  if (!may || core_.outages.stalled()) return false;
   wire::Entry entry;
   if (orderable.batches == 0) {
     if (!makes_way()) return false;
@@ -80,6 +81,7 @@ void Sequencer::put(wire::Entry entry) {
   entry.term = core_.promised;
   entry.owner = core_.self();
   entry.stamp = broken(Mistake::clock_back) ? core_.now.wall : core_.time(core_.now);
+  if (core_.outages.enabled()) entry.outage = core_.outages.declare(entry);
   wire::FullEntry full{entry, {}};
   GAVEL_CHECK(entry.stamp >= core_.log.last_stamp() || has_injected_bug(), "I8: time never decreases along the log");
   for (const auto& ref : entry.batches) {

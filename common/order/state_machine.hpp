@@ -50,6 +50,11 @@ class StateMachine {
   virtual StateFile* file() { return nullptr; }
   /// A hint that this command comes soon. The state machine may load what it will need into the CPU's cache.
   virtual void prefetch(BytesView /*command*/) const {}
+  /// Whether the service has deadlines that outages move. Its group then also declares outages between views.
+  virtual bool handles_outages() const { return false; }
+  /// The group has served no one for `length`, until the context's time. An outage that continues is reported again
+  /// with its whole length. A negative length corrects the time: it had been set forward by that much in error.
+  virtual void on_outage(const CommandContext& /*context*/, Duration /*length*/, Events& /*events*/) {}
 };
 
 }  // namespace gavel::order

@@ -71,16 +71,20 @@ void Transfer::send_piece(Uid to, std::uint64_t offset, bool recovery) {
   const auto size = bytes.size() + serving_->file;
   if (offset > size) return;
   serving_->used = core_.now.at;
+  const Pacer::Flow flow{to, Pacer::Data::snapshot};
+  const auto limit = core_.pacer.allow(flow, core_.promised, offset, core_.now.at);
+  if (limit == 0) return;
   wire::SnapshotChunk chunk;
   chunk.term = core_.promised;
   chunk.slot = serving_->slot;
   chunk.size = size;
   chunk.offset = offset;
   chunk.digest = serving_->digest;
-  const auto length = std::min(wire::kSnapshotChunkBytes, core_.options.bytes_per_entry);
+  const auto length = std::min({wire::kSnapshotChunkBytes, core_.options.bytes_per_entry, limit});
   chunk.bytes =
       share(offset < bytes.size() || serving_->file == 0 ? bytes.slice(offset, length)
                                                          : serving_->copy->read(offset - bytes.size(), length));
+  core_.pacer.sent(flow, chunk.bytes->size());
   chunk.recovery = recovery;
   chunk.file = serving_->file;
   core_.send(to, std::move(chunk));

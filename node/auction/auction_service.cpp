@@ -205,10 +205,14 @@ Duration AuctionService::make_up_for(Duration outage, const Context& context, Ev
   const auto end = book_.end_after(context.time, outage);
   if (!end || broken(Mistake::outage_counts)) return {};
   const Duration delay = *end - book_.end();
-  refusal_.reset();
-  book_.put_off(*end);
-  push(events, auction::PutOff{book_.terms().auction, *end, outage});
+  extend(delay, outage, events);
   return delay;
+}
+
+void AuctionService::extend(Duration delay, Duration outage, Events& events) {
+  refusal_.reset();
+  book_.put_off(book_.end() + delay);
+  push(events, auction::PutOff{book_.terms().auction, book_.end(), outage});
 }
 
 Bytes AuctionService::query(BytesView question) const {

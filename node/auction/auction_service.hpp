@@ -26,6 +26,8 @@ class AuctionService {
   Bytes apply(const Context& context, BytesView command, Events& events);
   /// Nobody could bid for so long, until now. By how much the end is put off for that; 0: not at all.
   Duration make_up_for(Duration outage, const Context& context, Events& events);
+  /// Moves the end of an open auction, and notifies its watchers.
+  void extend(Duration delay, Duration outage, Events& events);
   Bytes query(BytesView question) const;
 
   /// The end, until the auction is closed.

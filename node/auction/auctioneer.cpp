@@ -41,6 +41,10 @@ std::string words_for_call(const AuctionBook& book, std::uint32_t call) {
   return book.leading() ? going + " at " + format(book.price()) : going + ", no bid yet";
 }
 
+std::string words_for_clock_step(Duration step) {
+  return "the server's clock was ahead, so the closing time is extended by " + roughly(step);
+}
+
 std::string words_for_delay(Duration outage, Duration delay) {
   return worded(released::kExtended, "bidding was unavailable for {0}, so the closing time is extended by {1}",
                 {roughly(outage), roughly(delay)});

@@ -27,6 +27,7 @@ std::string words_for_bid(const auction::BidRecord& bid);
 std::string words_for_call(const AuctionBook& book, std::uint32_t call);
 /// "bidding was unavailable for 4 min, so the closing time is extended by 5 min"
 std::string words_for_delay(Duration outage, Duration delay);
+std::string words_for_clock_step(Duration step);
 /// "sold to ann for 130.00 EUR after 12 bids", "closed without a bid"
 std::string words_for_close(const auction::Outcome& outcome);
 

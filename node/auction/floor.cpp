@@ -20,7 +20,10 @@ struct FloorRecord {
   Digest auction;
   std::uint32_t calls = 0;
   Serving serving;
-  GAVEL_FIELDS(auction, calls, serving);
+  LatestOutage outage;
+  ShortOutages short_outages;
+  GAVEL_FIELDS(auction, calls, serving, outage, short_outages);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::stall_outages) ? 5 : 3; }
 };
 
 std::string unknown_room(const std::string& wanted, const std::string& room) {
@@ -116,10 +119,27 @@ void FloorService::on_view(const Context& context, const GroupView& view, Events
   const WordingScope wording(context.level);
   digest_ = fold(digest_, context, view);
   if (serving_.change(context, view)) room_.tell_serving(context, serving_, events);
-  if (const Duration delay = auction_.make_up_for(view.outage, context, events); delay > Duration{}) {
-    calls_ = 0;
-    room_.announce(context, chat::LineKind::notice, words_for_delay(view.outage, delay), events);
-  }
+  if (view.outage > Duration{}) extend_after(outage_.declare(context, view.outage, true), context, events);
+}
+
+void FloorService::on_outage(const Context& context, Duration length, Events& events) {
+  const WordingScope wording(context.level);
+  digest_ = fold(digest_, context, GroupView{{}, {}, length});
+  if (length > Duration{}) return extend_after(outage_.declare(context, length, false), context, events);
+  if (book().has_ended(context.time)) return;
+  auction_.extend(-length, -length, events);
+  calls_ = 0;
+  room_.announce(context, chat::LineKind::notice, words_for_clock_step(-length), events);
+}
+
+void FloorService::extend_after(const BiddingOutage& outage, const Context& context, Events& events) {
+  if (!short_outages_.allows(outage)) return;
+  const Duration delay = auction_.make_up_for(outage.owed, context, events);
+  if (delay == Duration{}) return;
+  short_outages_.add(outage);
+  outage_.mark_compensated();
+  calls_ = 0;
+  room_.announce(context, chat::LineKind::notice, words_for_delay(outage.owed, delay), events);
 }
 
 bool FloorService::is_here(const std::string& room) const { return room.empty() || room == room_.book().name; }
@@ -181,7 +201,8 @@ Rope FloorService::snapshot() const {
   RopeBuilder snapshot;
   append_record(snapshot.text(), wire::encode(SnapshotHead{digest_}));
   book().append_to(snapshot);
-  append_record(snapshot.text(), wire::encode(FloorRecord{auction_.digest(), calls_, serving_}));
+  append_record(snapshot.text(),
+                wire::encode(FloorRecord{auction_.digest(), calls_, serving_, outage_, short_outages_}));
   room_.book().append_to(snapshot.text());
   return std::move(snapshot).finish();
 }
@@ -213,6 +234,8 @@ Result<void> FloorService::restore(BytesView snapshot) {
   room_ = Room(*std::move(room));
   serving_ = std::move(record->serving);
   calls_ = record->calls;
+  outage_ = record->outage;
+  short_outages_ = record->short_outages;
   digest_ = head->digest;
   return {};
 }

@@ -12,6 +12,7 @@
 #include "common/wire/services/chat.hpp"
 #include "node/auction/auction_service.hpp"
 #include "node/rooms/room.hpp"
+#include "node/services/outages.hpp"
 #include "node/services/service.hpp"
 #include "node/services/serving.hpp"
 
@@ -26,6 +27,7 @@ class FloorService {
 
   Bytes apply(const Context& context, BytesView command, Events& events);
   void on_view(const Context& context, const GroupView& view, Events& events);
+  void on_outage(const Context& context, Duration length, Events& events);
   Bytes query(BytesView question) const;
 
   /// The next call or the end, until the auction is closed, and who lapses next in the room; the earliest of these.
@@ -70,12 +72,15 @@ class FloorService {
   Bytes to_auction(const Context& context, BytesView command, Events& events);
   chat::Answer answer(BytesView question) const;
 
+  void extend_after(const BiddingOutage& outage, const Context& context, Events& events);
   bool is_here(const std::string& room) const;
   chat::RoomReply reply(chat::Verdict verdict, std::string message) const;
 
   AuctionService auction_;
   Room room_;
   Serving serving_;
+  LatestOutage outage_;
+  ShortOutages short_outages_;
   /// Calls that have been made.
   std::uint32_t calls_ = 0;
   /// Of all but the auction.

@@ -273,7 +273,18 @@ std::optional<WallTime> Node::time(TimePoint at) const {
 }
 Company Node::company(Now now) const { return parts_->company(now); }
 ClusterId Node::cluster_id() const { return parts_->mesh.cluster(); }
-void Node::skip(Duration time) { parts_->clock.skip(time); }
+std::optional<WallTime> Node::served(TimePoint at) const {
+  auto until = time(at);
+  if (!until) return {};
+  for (const auto& [group, hosted] : parts_->replicas.all())
+    if (has_closing(hosted)) until = std::min(*until, hosted.replica->served());
+  return until;
+}
+void Node::on_sleep(Duration time) { parts_->clock.skip(time); }
+void Node::skip(Duration time) {
+  parts_->clock.skip(time);
+  for (const auto& [group, hosted] : parts_->replicas.all()) hosted.replica->skip(time);
+}
 std::vector<std::string> Node::neighbours() const {
   std::vector<std::string> out;
   const auto* directory = replica(kDirectoryGroup);

@@ -133,6 +133,10 @@ class Node {
   ClusterId cluster_id() const;
   /// The cluster's time; nothing while this node does not know it.
   std::optional<WallTime> time(TimePoint at) const;
+  /// The same, or the start of an outage that one of this node's sales or auctions has not declared yet.
+  std::optional<WallTime> served(TimePoint at) const;
+  /// The machine has slept for this long, which its steady clock does not count.
+  void on_sleep(Duration time);
   /// For simulations, in which nobody has the patience: the cluster's time is later by so much, if all its nodes are
   /// told at once.
   void skip(Duration time);

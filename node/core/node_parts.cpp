@@ -330,6 +330,8 @@ void Node::Parts::keep_time(Now now, NodeEffects& effects) {
       if (!other.observer && other.replica->config().is_voter(setup.self.uid))
         keepers.other_voters.push_back(other.replica->config().voters);
   clock.run(now.at, keepers, effects);
+  if (const Duration step = clock.take_false_downtime(now.at); step > Duration{})
+    replicas.step_all(now, order::RetractDowntime{step}, effects);
 }
 
 void Node::Parts::leave_as_copy(std::string why, NodeEffects& effects) {

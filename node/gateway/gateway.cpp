@@ -271,7 +271,7 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
                          : placement_.reach(now, call.group, effects);
   if (reach == host::Placement::Reach::unknown && archives_.archived_sale(call.group) != nullptr)
     return take_for_archive(now, routing_id, client, call, passed_here, effects);
-  if (passed_here && (reach != host::Placement::Reach::here || ends_))
+  if (passed_here && (reach != host::Placement::Reach::here || ends_ || replicas_.find(call.group)->defers_to_peers()))
     return answer(routing_id,
                   declined(call, wire::AnswerStatus::unknown_group, "this node has no replica of the group"));
   bool elsewhere = false;
@@ -520,7 +520,7 @@ void Gateway::on(Now now, const wire::Member& from, wire::PassedAnswers& passed,
 }
 
 void Gateway::on_passed_answer(Now now, wire::Answer answer, host::NodeEffects& effects) {
-  if (log_ins_.on_answer(answer)) return;
+  if (log_ins_.on_answer(answer) || accounts_watch_.on_answer(answer)) return;
   const order::SubmitId id{answer.id};
   if (passwords_.asks(id)) {
     auto refusal = passwords_.on_answer(now, std::move(answer), effects);
@@ -754,6 +754,7 @@ void Gateway::run(Now now, host::NodeEffects& effects) {
   end_watches(effects);
   report_slow_disks(now, effects);
   passing_.run(now.at);
+  accounts_watch_.run(now, effects);
   ledger_.tick();
   finish_lists(sale_lists_.run(now.at));
   staff_log_.run(now, effects);

@@ -9,6 +9,7 @@
 #include <functional>
 #include <string>
 
+#include "node/gateway/accounts_watch.hpp"
 #include "node/gateway/archiver.hpp"
 #include "node/gateway/balancer.hpp"
 #include "node/gateway/calls.hpp"
@@ -187,6 +188,7 @@ class Gateway {
   Gathered gathered_;
   Passing passing_;
   LogIns log_ins_;
+  AccountsWatch accounts_watch_{replicas_, placement_, passing_};
   PartyLookups parties_{replicas_, placement_, passing_, gathered_};
   Guard guard_;
   Desk desk_;

@@ -51,12 +51,14 @@ LogIns::Found LogIns::find(Now now, const shop::Caller& by, host::NodeEffects& e
   const auto reach = placement_.reach(now, group, effects);
   if (reach == host::Placement::Reach::elsewhere) return find_elsewhere(now, group, by, known);
   const auto* hosted = reach == host::Placement::Reach::here ? replicas_.find(group) : nullptr;
-  if (!hosted || hosted->replica->blank() || !hosted->machine().has_state()) return {nullptr, kNoAccountsYet};
+  if (hosted && hosted->defers_to_peers()) return find_elsewhere(now, group, by, known);
+  if (!hosted || !hosted->serves()) return {nullptr, kNoAccountsYet};
   return find_here(now, *hosted, by, known);
 }
 
 LogIns::Found LogIns::find_here(Now now, const host::Hosted& hosted, const shop::Caller& by, Known& known) {
   const auto& replica = *hosted.replica;
+  known.said = kLongAgo;
   if (std::exchange(known.slot, replica.commit()) != replica.commit() || !known.session)
     known.session = session_in(hosted.machine().query(question_about(by)));
   if (!hosted.machine().has_state()) return {nullptr, kNoAccountsYet};  // The database failed during this read.
@@ -110,6 +112,7 @@ bool LogIns::on_answer(const wire::Answer& answer) {
   known.asked = kNever;
   if (answer.status != wire::AnswerStatus::ok || answer.body.empty()) return true;  // Empty: the read failed there.
   known.said = question.mapped().at;
+  known.slot = {};
   known.session = session_in(answer.body);
   return true;
 }

@@ -15,6 +15,7 @@ enum class Requester : std::uint8_t {
   party_lookups,
   logins,
   staff_log,
+  accounts_watch,
   nobody  ///< The response is dropped.
 };
 

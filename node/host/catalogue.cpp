@@ -23,6 +23,10 @@ class UnknownMachine final : public ServiceMachine {
   void on_view(const order::CommandContext& context, const GroupView& view, Events& events) override {
     if (known_) known_->on_view(context, view, events);
   }
+  bool handles_outages() const override { return known_ && known_->handles_outages(); }
+  void on_outage(const order::CommandContext& context, Duration length, Events& events) override {
+    if (known_) known_->on_outage(context, length, events);
+  }
   Bytes query(BytesView question) const override { return known_ ? known_->query(question) : Bytes(); }
   Rope snapshot() const override { return known_ ? known_->snapshot() : Rope(); }
   Result<void> restore(BytesView snapshot) override {

@@ -18,7 +18,7 @@ constexpr Duration kAskUntilKnown = 100ms;
 constexpr Duration kAsk = 2s;
 constexpr Duration kAskClocks = 4s;       ///< the keeper asks more seldom: machines draw the time only slowly
 constexpr Duration kLately = 20s;         ///< an answer counts for so long
-constexpr Duration kWorstRoundTrip = 1s;  ///< an answer that took longer says too little
+constexpr Duration kWorstRoundTrip = 2s;  ///< an answer that took longer says too little
 constexpr Duration kFar = 1s;             ///< clocks that are closer to each other agree
 constexpr Duration kPatience = 2s;        ///< for the clocks that could decide between two that disagree
 constexpr Duration kLongPatience = 10s;   ///< for a majority of the directory's voters
@@ -26,6 +26,8 @@ constexpr Duration kTakesOver = 5s;       ///< who comes to keep the time may ha
 constexpr WallTime kFirstYear{1'672'531'200'000'000};  ///< 2023: a clock that says less was never set
 /// After an operator's request, the keeper has this long to collect the voters' clocks.
 constexpr Duration kCorrection = 5s;
+/// A machine has usually reached its time server this long after its start.
+constexpr Duration kClockSettles = 10min;
 constexpr int kSlowly = 1000;  ///< while an auction is open the time is drawn by one part in so many
 constexpr int kQuickly = 2;    ///< while none is
 
@@ -210,6 +212,8 @@ bool ClusterClock::find_out_from(TimePoint now, Clocks clocks) {
   if (!clocks.is_majority(clocks.heard.size())) return false;
   if (const auto agreed = clocks.agreement()) {
     take(std::max(least_, (agreed->first + agreed->second) / 2));
+    assumed_ = time_;
+    if (clocks.count == 1) assumed_downtime_ = time_ - least_;
     return true;
   }
   if (now - started_ < kPatience) return false;
@@ -270,6 +274,14 @@ bool ClusterClock::synchronize(TimePoint now) {
   heard_.clear();  // A jump cannot be undone, so it must not rest on readings from before the request.
   correct_until_ = now + kCorrection;
   return true;
+}
+
+Duration ClusterClock::take_false_downtime(TimePoint now) {
+  const Duration step = std::min(assumed_ - machine_, assumed_downtime_);
+  if (now - started_ > kClockSettles || step < kFar) return {};
+  assumed_ -= step;
+  assumed_downtime_ -= step;
+  return step;
 }
 
 std::optional<Duration> ClusterClock::error_of_machine() const {

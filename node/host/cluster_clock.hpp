@@ -26,9 +26,10 @@ class ClusterClock {
   Now tell(Now machine);
   Now at(TimePoint now) const { return {now, WallTime{(now.time_since_epoch() + time_).count()}, known_}; }
   bool known() const { return known_; }
-  /// See Node::skip.
+  /// Adds time that the steady clock has not counted.
   void skip(Duration time) {
     time_ += time;
+    assumed_ += time;
     heard_.clear();  // it is of the time before, and so may be the answers that are on their way
     void_until_ = ran_at_;
   }
@@ -53,6 +54,10 @@ class ClusterClock {
   /// back, because log entries are stamped with it, and runs at half speed instead. Returns false unless this node is
   /// the keeper.
   bool synchronize(TimePoint now);
+
+  /// A node that starts alone takes its downtime from its own clock. If that clock steps back soon afterwards, this
+  /// returns the step, at most that downtime. Each step is returned once.
+  Duration take_false_downtime(TimePoint now);
 
   /// How far the machine's clock is ahead of the time; nothing while that is not known.
   std::optional<Duration> error_of_machine() const;
@@ -106,8 +111,10 @@ class ClusterClock {
   const TimePoint started_;
   std::map<Uid, Heard> heard_;
   Offset machine_;
-  Offset least_;  ///< it is not earlier than that
-  Offset time_;   ///< while it is not known: a guess that is never too late
+  Offset least_;      ///< it is not earlier than that
+  Offset time_;       ///< while it is not known: a guess that is never too late
+  Offset assumed_{};  ///< The time that a lone node took from its clock, less the steps since.
+  Duration assumed_downtime_{};
   bool known_ = false;
   bool own_ = false;      ///< it is that of this machine alone, since nobody could tell: passed on to nobody
   bool was_own_ = false;  ///< and may still be far from the others'

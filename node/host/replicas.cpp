@@ -11,6 +11,7 @@
 #include "common/base/print.hpp"
 #include "common/hosting/records.hpp"
 #include "common/hosting/topics.hpp"
+#include "common/order/outages.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "node/host/database_machine.hpp"
@@ -60,6 +61,11 @@ order::Recovered stored_log_of(const order::Replica& replica) {
 
 bool leads_surely(const order::Replica& replica) {
   return replica.leads() && replica.view().slot && replica.commit() >= replica.view().slot;
+}
+
+bool has_closing(const Hosted& hosted) {
+  return hosted.machine().handles_outages() && has(hosted.replica->level(), Feature::stall_outages) &&
+         hosted.serves() && hosted.replica->config().is_voter(hosted.self.uid) && hosted.machine().next_deadline();
 }
 
 Topic topic_of(GroupId group, order::Lane lane) {
@@ -266,7 +272,7 @@ void Replicas::beat_along(Now now, NodeEffects& effects) {
 
 void Replicas::step(Now now, Hosted& hosted, order::Event&& event, NodeEffects& effects) {
   const Duration pause = now.at - std::exchange(stepped_at_, now.at);
-  if (pause >= setup_.options.least_outage)
+  if (pause >= order::kShortestOutage)
     for (auto& [group, each] : hosted_)
       if (each.rests) step(now, each, order::StoodStill{pause}, effects);
   const Slot applied = hosted.replica->commit();

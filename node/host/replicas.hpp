@@ -41,14 +41,20 @@ struct Hosted {
   bool rests = false;           ///< the same
   std::string fault = {};       ///< What the replica last reported about corruption, until that is resolved.
   bool repaired = false;        ///< It has replaced its state since then.
+  bool available = true;        ///< The latest order::SetAvailable.
 
   const ServiceMachine& machine() const { return static_cast<const ServiceMachine&>(replica->machine()); }
   /// Whether its state may be read or copied: it has one, and that state is not known to be corrupt.
   bool serves() const { return !replica->blank() && !replica->retakes_state() && machine().has_state(); }
+  /// Its database has failed, and another replica may still have the state.
+  bool defers_to_peers() const { return !serves() && machine().keeps_file() && replica->config().voters.size() > 1; }
 };
 
 /// It leads, and has applied everything that was committed before it did.
 bool leads_surely(const order::Replica& replica);
+
+/// This node votes in a sale or an auction that has a deadline, and whose stalls count as outages.
+bool has_closing(const Hosted& hosted);
 
 class Replicas {
  public:

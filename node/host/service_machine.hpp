@@ -101,6 +101,10 @@ class MachineOf : public ServiceMachine {
   void on_view(const order::CommandContext& context, const GroupView& view, Events& events) override {
     if constexpr (ViewedService<S>) service_->on_view(ours(context), view, events);
   }
+  bool handles_outages() const override { return TimedService<S>; }
+  void on_outage(const order::CommandContext& context, Duration length, Events& events) override {
+    if constexpr (TimedService<S>) service_->on_outage(ours(context), length, events);
+  }
   Bytes query(BytesView question) const override { return service_ ? service_->query(question) : Bytes(); }
   Rope snapshot() const override { return service_ ? Rope(service_->snapshot()) : Rope(); }
   Result<void> restore(BytesView snapshot) override {

@@ -288,12 +288,15 @@ Result<void> Runtime::publish_card() const {
 host::Exit Runtime::run() {
   carry_out();
   bus::Watchdog::start([&log = log_](char sign) { log.print({sign}); });
+  Duration slept = std::max(bus::time_asleep(), bus::time_asleep());  // One of the readings may be delayed.
   while (!exit_) {
     if (!serving_) begin_to_serve();
     TimePoint deadline = std::min({node_->next_deadline(), tap_->next_deadline(), process_faults_.next_deadline(),
                                    payments_.next(), next_measurement_});
     if (!unsubmitted_.empty()) deadline = std::min(deadline, bus::steady_now() + 1ms);
     bus_->poll(deadline, *this);
+    if (const Duration total = bus::time_asleep(); total - slept > 100ms)
+      node_->on_sleep(total - std::exchange(slept, total));
     if (!lost_.empty()) tell_of_lost_peers();
     if (const Now now = bus::now(); node_->next_deadline() <= now.at) node_->on_tick(now, effects_);
     if (const Now now = bus::now(); payments_.next() <= now.at) payments_.turn(now, *node_, effects_);
@@ -325,7 +328,7 @@ void Runtime::look_around() {
   if (lookout_.is_alone(now.at))
     if (auto objection = proofs_.ask_seeds(seeds_.gateways(bus_->endpoints().client)); !objection.why.empty())
       lookout_.on_objection(now.at, objection.node, std::move(objection.why));
-  if (const auto time = node_->time(now.at); time && settings_.durable && node_->leaderless(now).empty())
+  if (const auto time = node_->served(now.at); time && settings_.durable && node_->leaderless(now).empty())
     time_note_.keep(*time);
   if (!storage_failed_) peer_names_.save(node_->peer_names());
   if (!node_->ailment(now).empty()) return;
@@ -382,7 +385,7 @@ host::Exit Runtime::finish() {
   if (!exit_->reason.empty()) exit_->code == 0 ? log_.info(exit_->reason) : log_.error(exit_->reason);
   submit_writes();
   // The time since a disk error is part of the outage.
-  if (const auto time = node_->time(bus::steady_now()); time && !storage_failed_) time_note_.end(*time);
+  if (const auto time = node_->served(bus::steady_now()); time && !storage_failed_) time_note_.end(*time);
   storage_->stop();
   if (!serving_ && !something_durable_)
     directory_.take_back();

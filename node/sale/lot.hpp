@@ -16,6 +16,7 @@
 #include "common/sale/reckoning.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/sale/bid_history.hpp"
+#include "node/services/outages.hpp"
 #include "node/services/records.hpp"
 
 namespace gavel::sale {
@@ -73,10 +74,13 @@ struct LotRecord {
   bool entered = false;        ///< As in Outcome.
   bool billed = false;         ///< Its buyer was invoiced after this live or entered result.
   std::uint64_t identity = 0;  ///< Survives edits and renumbering. While it is 0, the number identifies the lot.
+  ShortOutages short_outages;  ///< Those that have extended its current deadline.
   GAVEL_FIELDS(terms, state, live, start, end, latest, paused, closed, buyer, price, floor, floor_bid, unsold,
                offered_on, offered_to, until, out, ask, calls, voided, notes, offers, round, chain, entered, billed,
-               identity);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::sale_day) ? 27 : 24; }
+               identity, short_outages);
+  static constexpr std::size_t fields_at(Level level) {
+    return has(level, Feature::stall_outages) ? 28 : has(level, Feature::sale_day) ? 27 : 24;
+  }
 };
 
 class Lot {
@@ -154,6 +158,7 @@ class Lot {
   void resume(WallTime now);
   /// All that is still to come happens so much later.
   void shift(Duration by);
+  void count(const BiddingOutage& outage) { touch().short_outages.add(outage); }
   /// There is a next bidder. Who had it or was asked before is out.
   void offer_to_next(WallTime until);
   void answer(bool takes);

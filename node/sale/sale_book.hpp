@@ -84,9 +84,11 @@ struct SaleRecord {
   PartyRecord parties;
   ScheduleAnnounced schedule_mail;  ///< Which bidders have yet to learn of the latest rescheduling.
   RestoreHold hold;
+  LatestOutage outage;
   GAVEL_FIELDS(terms, paused, notes, live, clerk, steps, lots, now, founded, revision, edition, start, archived, import,
-               restores, presentation, galleries, moves, parties, schedule_mail, hold);
+               restores, presentation, galleries, moves, parties, schedule_mail, hold, outage);
   static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::stall_outages)) return 22;
     return level < 3 ? 14 : has(level, Feature::lot_handover) ? 21 : 17;
   }
 };

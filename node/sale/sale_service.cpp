@@ -7,12 +7,10 @@
 
 #include "common/base/digest.hpp"
 #include "common/sale/charges.hpp"
-#include "common/sale/mistakes.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "common/wire/sale/bid_codec.hpp"
 #include "common/wire/services/refusals.hpp"
-#include "node/auction/auctioneer.hpp"
 #include "node/sale/legacy/released_words.hpp"
 #include "node/sale/parties.hpp"
 #include "node/sale/privacy.hpp"
@@ -369,34 +367,7 @@ void SaleService::on_view(const Context& context, const GroupView& view, Events&
   digest_ = fold(digest_, context, view);
   book_->record().now = context.time;
   room_.on_view(context, view, events);
-  if (view.outage <= Duration{} || view.outage > kMaxSpan || book_->is_paused()) return;
-  const auto notices = book_->notices().last();
-  advance(context, context.time + -view.outage, events);
-  if (!broken(Mistake::outage_costs_time)) put_off(context, view.outage, events);
-  announce_notices(context, notices, events);
-}
-
-void SaleService::put_off(const Context& context, Duration outage, Events& events) {
-  const auto ends_by_itself = [](const LotRecord& lot) { return lot.state == State::open && !lot.live; };
-  // All by the same, so that lots go on ending one after the other.
-  Duration by{};
-  for (LotIndex i = 0; i < book_->size(); ++i) {
-    const auto& lot = book_->lot(i).record();
-    if (!ends_by_itself(lot) || lot.terms.kind == Kind::dutch) continue;
-    const Duration grace = std::min(kGrace, (lot.end - lot.start) / 4);
-    if (lot.end < context.time + grace) by = std::max(by, outage + grace);
-  }
-  bool moved = false;
-  for (LotIndex i = 0; i < book_->size(); ++i) {
-    const auto& lot = book_->lot(i).record();
-    Duration later = lot.offered_to != 0 ? outage : Duration{};
-    if (ends_by_itself(lot)) later = lot.terms.kind == Kind::dutch ? outage : by;
-    if (lot.state == State::planned && lot.end != WallTime{} && lot.start < context.time)
-      later = context.time - lot.start;
-    if (later != Duration{}) book_->change(i, [later](Lot& one) { one.shift(later); });
-    moved = moved || later != Duration{};
-  }
-  if (moved) push_note(context, "put off", words_for_delay(outage, std::max(by, outage)), events);
+  extend_after_outage(context, view.outage, true, events);
 }
 
 // ---- snapshots --------------------------------------------------------------------------------------------------

@@ -31,6 +31,7 @@ class SaleService {
   void prefetch(BytesView command) const;
   /// After an outage all ends are put off by it and a grace, if one of them fell into it or comes close after.
   void on_view(const Context& context, const GroupView& view, Events& events);
+  void on_outage(const Context& context, Duration length, Events& events);
   /// Answers a Query. A bare question is answered as it is for the public at level 2.
   Bytes query(BytesView question) const;
   /// Starts a new series of invoices, named after the restore's random identity. The state needs level 3 afterwards.
@@ -70,7 +71,9 @@ class SaleService {
   Reply on(const Context& context, const Tick& tick, Events& events);
   void advance(const Context& context, WallTime now, Events& events);
   void rest_without_clerk(const Context& context, WallTime now, Events& events);
-  void put_off(const Context& context, Duration outage, Events& events);
+  void extend_after_outage(const Context& context, Duration length, bool by_new_leader, Events& events);
+  void put_off(const Context& context, const BiddingOutage& outage, Events& events);
+  void extend_after_clock_step(const Context& context, Duration step, Events& events);
 
   // What is sold, and under which terms (catalogue.cpp).
   Reply on(const Context& context, const SetTerms& set, Events& events);

@@ -50,6 +50,12 @@ concept ViewedService = Service<T> &&
   service.on_view(context, view, events);
 };
 
+/// A service whose deadlines are extended after an outage (order::StateMachine::on_outage).
+template <class T>
+concept TimedService = Service<T> && requires(T service, const Context& context, Events& events) {
+  service.on_outage(context, Duration{}, events);
+};
+
 /// One whose commands can wait: a gateway leaves so much time between two batches, unless they are full, so that many
 /// small commands cost few entries.
 template <class T>

@@ -38,7 +38,7 @@ class Replay {
     derived_.follow(at_.slot, entry);
     std::optional<GroupView> view;
     if (entry.kind == wire::EntryKind::view || entry.kind == wire::EntryKind::config)
-      view = {entry.term.uid, derived_.config.voters, entry.outage};
+      view = {entry.term.uid, derived_.config.voters, order::outage_of_view(entry)};
     events_.clear();
     applier_.apply(at_.slot, full, {}, view ? &*view : nullptr, events_);
     for (const auto& ref : entry.batches) follow(ref);

@@ -3,6 +3,7 @@
 import pathlib
 import time
 
+import faults
 from client import bid_of
 from harness import ClusterTest
 from local_cluster import LocalCluster, Node
@@ -83,3 +84,14 @@ class OutageOverTheEnd(ClusterTest):
         wait_until(f"{auction} is over", lambda: self.client.result(auction), 2 * LENGTH + 10)
         self.assertEqual(self.client.result(auction)["winner"], "ben")
         wait_until("who watches is told", lambda: all(word in told.read_text() for word in ('"put_off"', "is extended by")), 5)
+
+    def test_stalled_disks(self) -> None:
+        """a bid that waits for stalled disks until after the announced end still wins"""
+        auction = self.client.start_auction(self.client.add_item("a lamp", "10.00", "0.50"), 8)["id"]
+        end = time.monotonic() + 8
+        self.client.ask("bid", auction, "11.00", "--as", "ann")
+        time.sleep(max(0.0, end - 4 - time.monotonic()))
+        for node in self.cluster.nodes:
+            faults.inject(node, sync_delay=4500)
+        self.client.ask("--timeout", 60, "bid", auction, "12.00", "--as", "ben")
+        self.assertGreater(time.monotonic(), end)

@@ -126,7 +126,7 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         self.assertEqual([len(before[key]) for key in ("documents", "ann", "sue")], [22, 6, 3])
 
         self.upgrade(third)
-        wait_until("all groups are at level 5", lambda: self.levels() == {5}, 60)
+        wait_until("all groups are at level 6", lambda: self.levels() == {6}, 60)
         self.uses_released_client = False
         self.assertEqual(released.lost(before, self.books()), [])
         for sale in self.sales:

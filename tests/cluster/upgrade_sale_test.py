@@ -53,7 +53,7 @@ class UpgradeDuringSale(SaleTest, upgrade_test.MixedClusterTest):
         before = self.data("sale export winter results"), self.data("audit winter")
 
         self.upgrade(third)
-        wait_until("all groups are at level 5", lambda: self.levels() == {5}, 20)
+        wait_until("all groups are at level 6", lambda: self.levels() == {6}, 20)
         self.assertEqual((self.data("sale export winter results"), self.data("audit winter")), before)
         self.office_work(5)
         self.typed("lot add winter/9 --title Jug --start 10 --maker Meissen")

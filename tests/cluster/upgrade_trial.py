@@ -119,7 +119,7 @@ class Upgrade(ServeTest):
         self.assertEqual((machine.folder / "house.toml").read_text(), settings)
 
     def check_upgraded(self, machine: Machine, books: dict[str, Any], amounts: list[int]) -> None:
-        until("all groups are at level 5", lambda: machine.levels() == {5})
+        until("all groups are at level 6", lambda: machine.levels() == {6})
         self.assertEqual(released.lost(books, machine.books()), [])
         self.assertEqual([bid["amount_minor"] // 100 for bid in machine.ask("sale export may bids", "office")], amounts)
         self.assertGreater(machine.ask("files verify")["files"], 6)

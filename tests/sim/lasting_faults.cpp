@@ -34,6 +34,14 @@ class LastingFaults {
       change_leader();
       serve_requests();
     }
+    for (auto left = random_.between(1, 2); left > 0; --left) {
+      // The bound starts again at the change, because a member of the quorum may go down.
+      world_.clients->go_on();
+      while (!world_.clients->done() && world_.clients->longest_wait() == Duration{}) world_.timeline.step();
+      world_.run_until(world_.timeline.now() + random_.between(Duration{}, any_time({1ms, 300ms, 3s})));
+      change_leader();
+      serve_requests();
+    }
     return longest_wait_;
   }
 
@@ -111,7 +119,6 @@ class LastingFaults {
     });
   }
 
-  // No request is pending now, so the quorum stays up during each request.
   void change_leader() {
     auto* leader = world_.leader();
     if (leader == nullptr) return;

@@ -50,6 +50,8 @@ inline MutantMode mutant_mode(const std::string& mistake) {
       {"last_life_only", {Mode::copies, 1, 200}},
       {"serves_diverged", {Mode::damage, 1, 20}},
       {"idle_uncompared", {Mode::damage, 1, 20}},
+      {"stalls_unnoticed", {Mode::closing, 1, 100}},
+      {"floods_thin_links", {Mode::thin, 1, 20}},
       {"fixed_limits", {Mode::slow, 1, 20}},
       {"ends_for_anybody", {Mode::copies, 1, 100}},
   };
@@ -72,7 +74,7 @@ inline MutantMode cluster_mutant_mode(const std::string& mistake) {
       {"hides_gaps", {Mode::house, 1, 100}},
       {"takes_namesakes", {Mode::meet, 1, 20}},
       {"own_clock", {Mode::house, 30, 400}},
-      {"outage_counts", {Mode::heal, 1, 100}},
+      {"outage_counts", {Mode::closing, 1, 100}},
       {"charges_under_new_keys", {Mode::shop, 1, 400}},
       {"records_unpaid", {Mode::shop, 1, 100}},
       {"silence_declines", {Mode::shop, 1, 100}},
@@ -90,6 +92,7 @@ inline MutantMode cluster_mutant_mode(const std::string& mistake) {
 
 /// The seeds that find an injected bug in sales or invoices. For a rare bug, they start just before a known one.
 inline MutantMode sale_mutant_mode(const std::string& mistake) {
+  if (mistake == "outage_costs_time") return {Mode::closing, 1, 100};
   return {Mode::sale, mistake == "repeats_requests" ? 189U : 1U, 100};
 }
 

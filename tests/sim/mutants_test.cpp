@@ -85,6 +85,7 @@ X(misses_corrections)
 X(loses_credit)
 X(skips_numbers)
 X(needs_no_receipt)
+X(outage_costs_time)
 #undef X
 
 TEST_CASE("no checker fires where no mistake is made") {

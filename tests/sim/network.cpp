@@ -49,6 +49,14 @@ void Network::send_in_order(Index from, Index to, const SharedBytes& frame) {
   timeline_.at(last, [this, from, to, frame] { deliver_(from, to, frame); });
 }
 
+TimePoint Network::transmit(Index to, std::size_t bytes) {
+  Line& line = lines_[to];
+  line.bytes += bytes;
+  if (line.bits_per_second == 0) return timeline_.now();
+  const Duration takes = Duration(8s) * static_cast<std::int64_t>(bytes) / line.bits_per_second;
+  return line.busy_until = std::max(line.busy_until, timeline_.now()) + takes;
+}
+
 void Network::send(Index from, Index to, Path path, const SharedBytes& frame) {
   ++statistics_.messages;
   statistics_.bytes += frame->size();
@@ -61,7 +69,7 @@ void Network::send(Index from, Index to, Path path, const SharedBytes& frame) {
   }
   for (; copies > 0; --copies) {
     auto& state = link(from, to);
-    auto when = std::max({timeline_.now(), state.clogged_until, state.out_until}) + delay();
+    auto when = std::max({transmit(to, frame->size()), state.clogged_until, state.out_until}) + delay();
     if (const auto& extra = state.impairment.delay; extra.most > 0us)
       when = state.last_in_order = std::max(state.last_in_order, when + random_.between(extra.least, extra.most));
     timeline_.at(when, [this, from, to, frame] {

@@ -83,6 +83,9 @@ class Network {
   /// arrives afterwards; what is published is lost.
   void cut_until(Index from, Index to, TimePoint until);
   void impair(Index from, Index to, const Impairment& fault) { link(from, to).impairment = fault; }
+  /// All links into `to` share this many bits per second. Frames wait in one queue, so bulk data delays heartbeats.
+  void limit_bandwidth(Index to, std::int64_t bits_per_second) { lines_[to].bits_per_second = bits_per_second; }
+  std::size_t bytes_sent_to(Index to) const { return lines_[to].bytes; }
   bool is_cut(Index from, Index to) const { return links_[from * endpoints_ + to].cut; }
   /// The node sleeps until then: others may drop its subscriptions, and it does not know.
   void sleeps(Index one, TimePoint until);
@@ -101,6 +104,13 @@ class Network {
     TimePoint out_until = kLongAgo;
     TimePoint deaf_until = kLongAgo;  ///< the subscription over it is half open
   };
+  struct Line {
+    std::int64_t bits_per_second = 0;  ///< 0 means no limit.
+    TimePoint busy_until = kLongAgo;
+    std::size_t bytes = 0;
+  };
+  /// Queues a frame on the line into `to`, and returns when it has been transmitted.
+  TimePoint transmit(Index to, std::size_t bytes);
   Link& link(Index from, Index to) { return links_[from * endpoints_ + to]; }
   bool lost(Index from, Index to, Path path);
   /// The link, or the node at its end, is back then.
@@ -115,6 +125,7 @@ class Network {
   Statistics& statistics_;
   Deliver deliver_;
   std::vector<Link> links_;
+  std::vector<Line> lines_ = std::vector<Line>(endpoints_);
   std::vector<std::array<TimePoint, kPaths>> muted_;
 };
 

@@ -103,6 +103,17 @@ wire::Policy drawn_policy(Mode mode, std::uint64_t seed) {
   constexpr std::uint64_t kInTurn = 17;  // seeds of one policy: each mode of a group comes to meet all
   return kPolicies[seed / kInTurn % kPolicies.size()];
 }
+
+/// Production's settings and a calm network, for a mode that injects its own faults.
+Plan plan_with_defaults(const RunOptions& run, Random& random) {
+  Plan plan;
+  plan.mode = *run.mode;
+  plan.founders =
+      run.nodes.value_or(plan.mode == Mode::thin ? number(random, 3, 5) : one_of<std::size_t, 4>(random, {1, 3, 3, 5}));
+  plan.policy = run.policy.value_or(static_cast<wire::Policy>(random.between(1, 3)));
+  plan.rests = random.chance(0.5);
+  return plan;
+}
 }  // namespace
 
 Result<wire::Policy> parse_policy(const std::string& name) {
@@ -134,6 +145,7 @@ Result<Mode> parse_mode(const std::string& name) {
 }
 
 Plan plan_of(const RunOptions& run, Random& random) {
+  if (run.mode == Mode::closing || run.mode == Mode::thin) return plan_with_defaults(run, random);
   Plan plan;
   plan.mode = run.mode.value_or(mode_of(run.seed));
   plan.founders = number(random, 3, 5);

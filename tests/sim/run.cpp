@@ -13,6 +13,7 @@
 #include "tests/sim/outage.hpp"
 #include "tests/sim/partial_partition.hpp"
 #include "tests/sim/run_frame.hpp"
+#include "tests/sim/thin_link.hpp"
 
 namespace gavel::sim {
 namespace {
@@ -74,6 +75,7 @@ void play(GroupWorld& world, const RunOptions& options, Statistics& statistics) 
   AimedFaults aimed(world);
   FaultInjector injector(world, options.faults);
   world.found(drawn_nodes(world.random, world.plan.founders));
+  if (world.plan.mode == Mode::thin) return count_recovery(statistics, catch_up_over_thin_link(world));
   aimed.start();
   if (!world.plan.scripted()) injector.start();
   world.start_clients();

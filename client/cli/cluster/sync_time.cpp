@@ -4,6 +4,7 @@
 #include "client/cli/commands.hpp"
 #include "client/cli/terminal/question.hpp"
 #include "client/staff/health_clocks.hpp"
+#include "common/base/features.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli {
@@ -71,9 +72,12 @@ void sync_time(Context& context) {
   if (needed) {
     const bool forwards = reading.clocks.offset > Duration{};
     std::cerr << "gavel: " << harmless(reading.clocks.describe()) << '\n';
-    confirm(context,
-            forwards ? "Lots whose announced closing time has passed will close immediately.\nmove the time forward?"
-                     : "This takes twice as long as the offset.\nrun the time at half speed until it is right?");
+    const bool extends =
+        has(need(context.cluster().level()), Feature::stall_outages) && reading.clocks.offset < std::chrono::days(365);
+    const std::string overdue = extends ? "be extended, as after an outage" : "close immediately";
+    confirm(context, forwards
+                         ? "Lots whose announced closing time has passed will " + overdue + ".\nmove the time forward?"
+                         : "This takes twice as long as the offset.\nrun the time at half speed until it is right?");
     correct_time(context, reading);
   }
   const auto offset = std::chrono::duration_cast<std::chrono::milliseconds>(reading.clocks.offset).count();
@@ -93,9 +97,9 @@ void add_sync_time_command(args::Command& cluster, Context& context) {
                              "  gavel cluster sync-time --yes\n\n"
                              "While an auction is open, the cluster follows a change of most system clocks\n"
                              "by only 3.6 seconds an hour. Run this command after you have corrected them.\n"
-                             "A time that is behind jumps forward, and lots whose announced closing time has\n"
-                             "passed close immediately. A time that is ahead runs at half speed until it is\n"
-                             "right, and the command waits for that.");
+                             "A time that is behind jumps forward, which extends overdue lots as an outage\n"
+                             "does. A time that is ahead runs at half speed until it is right, and the\n"
+                             "command waits for that.");
   command->callback(context.deferred([&context] { sync_time(context); }));
 }
 

@@ -17,12 +17,12 @@
 namespace gavel::sim {
 namespace {
 
-/// Who could not bid when the auction was to end had the time to do so afterwards.
+/// A declared outage extends the auction. The `closing` mode checks from the bidders' side that outages are declared.
 void check_grace(Uid uid, const order::Replica& replica, const AuctionBook& book) {
   const Slot slot = replica.view().slot;
   if (slot <= replica.base() || slot > book.outcome()->slot) return;
   const auto& view = replica.entry(slot);
-  const bool concerned = view.outage > Duration{} && book.terms().end > view.stamp + -view.outage;
+  const bool concerned = view.outage >= 2s && book.terms().end > view.stamp + -view.outage;
   const Duration grace = std::min(kGrace, length_of(book.terms()) / 4);
   if (concerned && book.outcome()->closed_at < view.stamp + grace)
     throw Violation(Invariant::one_time, show(uid) + " holds an auction that ended while nobody could bid");

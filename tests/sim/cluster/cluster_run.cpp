@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "tests/sim/checkers/liveness.hpp"
+#include "tests/sim/cluster/closing_drill.hpp"
 #include "tests/sim/cluster/cluster_aims.hpp"
 #include "tests/sim/cluster/cluster_faults.hpp"
 #include "tests/sim/cluster/cluster_mail.hpp"
@@ -145,6 +146,10 @@ void ClusterWithUsers::end(Statistics& statistics) {
 
 /// `other`: a second cluster of the same name, or null.
 void play(ClusterWorld& world, ClusterWorld* other, const RunOptions& options, Statistics& statistics) {
+  if (world.plan.mode == Mode::closing) {
+    found(world, world.plan.founders);
+    return drill_closing(world);
+  }
   ClusterWithUsers cluster(world, options.faults);
   std::optional<ClusterWithUsers> namesake;
   std::optional<Meeting> meeting;

@@ -159,7 +159,7 @@ void ClusterWorld::sync(ClusterNode& node) {
   node.syncing = true;
   auto time = random.between(plan.sync_least, plan.sync_most);
   if (timeline.now() < node.slow_until) time += random.between(Duration(5ms), Duration(60ms));
-  timeline.after(time, [this, &node, starts = node.starts] {
+  timeline.at(std::max(timeline.now() + time, node.stalled_until), [this, &node, starts = node.starts] {
     if (!node.node || node.starts != starts || node.failed) return;
     node.syncing = false;
     if (!node.disk->sync()) return;

@@ -80,7 +80,7 @@ void ClusterWorld::check_time(ClusterNode& node) {
   constexpr Duration kMostOff = 3s;  // as far as the other clocks wander
   const auto time = node.node->time(timeline.now());
   if (!time) return;
-  if (*time - node.served > 1s) node.served = *time;
+  if (*time - node.served > 1s) node.served = *node.node->served(timeline.now());
   const Duration off = *time - true_time();
   if (off > kMostOff || off < -kMostOff)
     throw Violation(Invariant::one_time, show(node.uid) + " takes a time for the cluster's that is " +
@@ -120,7 +120,7 @@ void ClusterWorld::start(ClusterNode& node, bool bootstrap) {
   setup.log_memory = 4 * plan.options.compact_bytes;  // of more than four groups each has less
   setup.seed = random.next();
   if (plan.rests) setup.rest_from = 0;
-  setup.rest_pace = 2 * plan.options.suspicion;
+  if (plan.mode != Mode::closing) setup.rest_pace = 2 * plan.options.suspicion;
   setup.observer_idle = 2s;
   setup.slots = cluster.slots[node.index];
   setup.room = cluster.room;
@@ -280,6 +280,12 @@ void ClusterWorld::skip(Duration time) {
   skipped_ += time;
   for (auto& node : nodes)
     if (node.node) node.node->skip(time);
+}
+
+void ClusterWorld::sleep(Duration time) {
+  skipped_ += time;
+  for (auto& node : nodes)
+    if (node.node) node.node->on_sleep(time);
 }
 
 void ClusterWorld::heal() {

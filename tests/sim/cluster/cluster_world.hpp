@@ -49,6 +49,7 @@ struct ClusterNode {
   ClusterId belongs_to;  ///< as it was told to keep
   TimePoint paused_until = kLongAgo;
   TimePoint slow_until = kLongAgo;
+  TimePoint stalled_until = kLongAgo;  ///< No sync completes before then.
   TimePoint tick_at = kNever;
   Duration skew{};      ///< of its machine's clock
   WallTime served;      ///< what it noted of the time, now and then
@@ -138,6 +139,8 @@ class ClusterWorld {
   void heal();
   /// It is later by so much: whoever is silent now has been silent for that long.
   void skip(Duration time);
+  /// All machines sleep for this long. Their steady clocks stand still.
+  void sleep(Duration time);
   bool healed() const { return healed_; }
   /// What keeps the cluster from being at rest, but for its clients; empty when nothing does.
   std::string missing() const;

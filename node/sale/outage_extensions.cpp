@@ -1,0 +1,88 @@
+// Gives bidders back the time that an outage or a wrong clock has taken from them.
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "common/sale/mistakes.hpp"
+#include "common/text/wording.hpp"
+#include "node/auction/auctioneer.hpp"
+#include "node/sale/sale_service.hpp"
+#include "node/services/serving.hpp"
+
+namespace gavel::sale {
+namespace {
+
+bool closes_on_time(const LotRecord& lot) { return lot.state == State::open && !lot.live; }
+bool opens_on_time(const LotRecord& lot) { return lot.state == State::planned && lot.end != WallTime{}; }
+bool closes_in_sequence(const LotRecord& lot) { return closes_on_time(lot) && lot.terms.kind != Kind::dutch; }
+Duration grace_period(const LotRecord& lot) { return std::min(kGrace, (lot.end - lot.start) / 4); }
+
+}  // namespace
+
+void SaleService::on_outage(const Context& context, Duration length, Events& events) {
+  const WordingScope wording(context.level);
+  digest_ = fold(digest_, context, GroupView{{}, {}, length});
+  book_->record().now = context.time;
+  if (length < Duration{}) return extend_after_clock_step(context, -length, events);
+  extend_after_outage(context, length, false, events);
+}
+
+void SaleService::extend_after_outage(const Context& context, Duration length, bool by_new_leader, Events& events) {
+  if (length <= Duration{} || length > kMaxSpan) return;
+  const BiddingOutage outage = book_->record().outage.declare(context, length, by_new_leader);
+  if (book_->is_paused()) return book_->record().outage.mark_compensated();
+  const auto notices = book_->notices().last();
+  advance(context, context.time + -outage.recent, events);
+  if (!broken(Mistake::outage_costs_time)) put_off(context, outage, events);
+  announce_notices(context, notices, events);
+}
+
+void SaleService::put_off(const Context& context, const BiddingOutage& outage, Events& events) {
+  const auto is_closing = [&](const LotRecord& lot) { return lot.end < context.time + grace_period(lot); };
+  // These lots all move by the same time, so that they keep their order.
+  Duration by{};
+  for (LotIndex i = 0; i < book_->size(); ++i) {
+    const auto& lot = book_->lot(i).record();
+    if (closes_in_sequence(lot) && is_closing(lot) && lot.short_outages.allows(outage))
+      by = std::max(by, outage.owed + grace_period(lot));
+  }
+  bool moved = false;
+  for (LotIndex i = 0; i < book_->size(); ++i) {
+    const auto& lot = book_->lot(i).record();
+    Duration later = lot.offered_to != 0 || closes_on_time(lot) ? outage.recent : Duration{};
+    if (closes_in_sequence(lot)) later = by;
+    if (opens_on_time(lot) && lot.start < context.time) later = context.time - lot.start;
+    if (later == Duration{} || !lot.short_outages.allows(outage)) continue;
+    // A lot that only moves with an earlier one keeps its extensions for its own closing.
+    const bool counts = !closes_in_sequence(lot) || is_closing(lot);
+    book_->change(i, [&](Lot& one) {
+      one.shift(later);
+      if (counts) one.count(outage);
+    });
+    moved = true;
+  }
+  if (!moved) return;
+  if (by > Duration{}) book_->record().outage.mark_compensated();
+  std::string reason =
+      by > Duration{} ? words_for_delay(outage.owed, by) : words_for_delay(outage.recent, outage.recent);
+  // Staff cannot pause or end a sale whose notes are full, so lasting trouble leaves half of them free.
+  if (has(context.level, Feature::stall_outages) && book_->record().notes.size() >= kMaxNotes / 2)
+    events.push_back({wire::encode_any(Event{SaleNews{{context.slot, context.time, "put off", std::move(reason)}}})});
+  else
+    push_note(context, "put off", std::move(reason), events);
+}
+
+// Open Dutch lots, offers and paused lots have lost no time, because the assumed downtime does not count for them.
+void SaleService::extend_after_clock_step(const Context& context, Duration step, Events& events) {
+  if (step > kMaxSpan || book_->is_paused()) return;
+  bool moved = false;
+  for (LotIndex i = 0; i < book_->size(); ++i) {
+    const auto& lot = book_->lot(i).record();
+    if (!closes_in_sequence(lot) && !opens_on_time(lot)) continue;
+    book_->change(i, [step](Lot& one) { one.shift(step); });
+    moved = true;
+  }
+  if (moved) push_note(context, "put off", words_for_clock_step(step), events);
+}
+
+}  // namespace gavel::sale

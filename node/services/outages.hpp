@@ -1,0 +1,58 @@
+// What a sale or an auction remembers about outages, so that it extends a closing neither twice nor forever.
+#pragma once
+
+#include <cstdint>
+
+#include "common/base/features.hpp"
+#include "common/wire/fields.hpp"
+#include "node/services/service.hpp"
+
+namespace gavel {
+
+/// An outage that has lasted until the entry that is being applied.
+struct BiddingOutage {
+  WallTime began;
+  Duration recent{};  ///< The part that no earlier entry has declared.
+  Duration owed{};    ///< The part for which closing times have not been extended.
+  bool is_short = false;
+};
+
+/// The latest outage. It is declared repeatedly if entries are committed while it lasts.
+struct LatestOutage {
+  WallTime began;
+  WallTime declared;
+  WallTime compensated;
+  GAVEL_FIELDS(began, declared, compensated);
+  bool operator==(const LatestOutage&) const = default;
+
+  BiddingOutage declare(const Context& context, Duration length, bool by_new_leader) {
+    const WallTime start = context.time + -length;
+    if (!has(context.level, Feature::stall_outages)) return {start, length, length};
+    if (by_new_leader || start != began) began = declared = compensated = start;
+    const Duration recent = context.time - declared;
+    declared = context.time;
+    return {start, recent, context.time - compensated, length < (by_new_leader ? 2s : 10s)};
+  }
+  void mark_compensated() { compensated = declared; }
+};
+
+/// Limits how many short outages extend one closing. On disks that stay slow, every request is a short outage.
+struct ShortOutages {
+  static constexpr std::uint32_t kLimit = 3;
+
+  std::uint32_t count = 0;
+  WallTime latest;  ///< When the last of them began.
+  GAVEL_FIELDS(count, latest);
+  bool operator==(const ShortOutages&) const = default;
+
+  bool allows(const BiddingOutage& outage) const {
+    return !outage.is_short || count < kLimit || latest == outage.began;
+  }
+  void add(const BiddingOutage& outage) {
+    if (!outage.is_short || latest == outage.began) return;
+    ++count;
+    latest = outage.began;
+  }
+};
+
+}  // namespace gavel
