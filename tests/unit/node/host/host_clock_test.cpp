@@ -1,6 +1,7 @@
 // One time for all: no single machine's clock moves it, and who starts is told it.
 #include <catch2/catch.hpp>
 
+#include "node/auction/auction_service.hpp"
 #include "tests/unit/node/host/host_cluster.hpp"
 
 namespace gavel::host {
@@ -208,7 +209,7 @@ TEST_CASE("an operator's correction does not follow one wrong clock, even the le
   check_all_right(world);
 }
 
-TEST_CASE("an operator's correction closes an auction whose announced end has passed, and no other") {
+TEST_CASE("an operator's correction extends an auction whose announced end has passed, and no other") {
   SmallWorld world;
   found_three(world);
   const Duration length = GENERATE(Duration(1min), Duration(10min));
@@ -218,7 +219,9 @@ TEST_CASE("an operator's correction closes an auction whose announced end has pa
   REQUIRE(requests_sync(world, directory_leader(world)));
   world.run(10s);
   CHECK(off(world, 1) > 4min);
-  CHECK(record_of(world, 1, lot.group).outcome.has_value() == (length < 5min));
+  const auto& book = world.node(1).auction(lot.group)->book();
+  CHECK_FALSE(book.outcome());
+  CHECK((book.end() > book.terms().end) == (length < 5min));
 }
 
 TEST_CASE("an auction is open for as long as it was told, whatever its auctioneer's clock says") {

@@ -66,6 +66,7 @@ TEST_CASE("where accounts are required, an auction stays open while its leader c
   CAPTURE(nodes, failed, required);
   const store::Directory disk;
   gateway::Market market(nodes, [&](NodeSetup& setup) {
+    setup.client_is_local = [] { return true; };
     setup.data_directory = disk.path() + "/" + setup.name;
     std::filesystem::create_directories(setup.data_directory);
   });
