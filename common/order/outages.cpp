@@ -20,6 +20,8 @@ Duration Outages::shortest() const { return std::max(kShortestOutage, core_.opti
 WallTime Outages::start() const { return std::max(core_.served, declared_); }
 
 bool Outages::undeclared() const {
+  // Only the leader's host decides whether the group is available, also if followers order entries in turn.
+  if (!available_ && !core_.leads()) return false;
   return enabled_ && start() != WallTime{} && core_.time(core_.now) - start() >= shortest();
 }
 
@@ -108,7 +110,9 @@ void Outages::on_elected(WallTime served) {
 
 void Outages::set_available(bool available) {
   available_ = available;
-  if (available) began_ = {};
+  if (!available) return;
+  began_ = {};
+  if (!core_.leads()) on_commit();
 }
 
 void Outages::retract(Duration time) {

@@ -100,7 +100,7 @@ struct Entry {
   std::vector<BatchRef> batches;  ///< kind batches only
   std::optional<Config> config;   ///< kind config only
   std::vector<Member> rotation;   ///< kind view only
-  Duration outage{};              ///< kind view only: for so long before it nobody led
+  Duration outage{};              ///< How long the group served no one before this entry (PROTOCOL.md §3.8).
 
   bool operator==(const Entry&) const = default;
   GAVEL_FIELDS(term, kind, owner, stamp, batches, config, rotation, outage);

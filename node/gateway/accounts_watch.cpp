@@ -28,9 +28,9 @@ bool AccountsWatch::can_read(TimePoint now, bool closes_soon) {
   const auto listed = directory->state().standing.find("shop/customers");
   if (listed == directory->state().standing.end()) return true;
   const auto* local = replicas_.find(listed->second.group);
-  if (local != nullptr && local->serves()) {
+  if (local != nullptr && local->serves() && keeps_up(now, *local->replica)) {
     failed_ = false;
-    return keeps_up(now, *local->replica);
+    return true;
   }
   const bool suspect = local != nullptr || failed_ || pending_;
   return !(closes_soon || suspect) || can_read_from_peer(now, listed->second.group);

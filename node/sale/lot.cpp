@@ -286,7 +286,7 @@ void Lot::open(WallTime now, WallTime end) {
   record.until = {};
   record.price = record.ask = 0;
   record.calls = 0;
-  record.short_outages = {};
+  record.short_outages = record.early_outages = {};
   record.out.clear();
   reckon();
   close_if_bought(now);  // by a maximum that was left before
@@ -339,7 +339,7 @@ void Lot::void_offer(std::uint64_t ordinal) {
 void Lot::close(WallTime now, Paddle paddle) {
   auto& record = touch();
   record.closed = now;
-  record.short_outages = {};
+  record.short_outages = record.early_outages = {};
   if (paddle != 0) {
     record.floor = paddle;
     record.floor_bid = standing().offer;

@@ -74,12 +74,13 @@ struct LotRecord {
   bool entered = false;        ///< As in Outcome.
   bool billed = false;         ///< Its buyer was invoiced after this live or entered result.
   std::uint64_t identity = 0;  ///< Survives edits and renumbering. While it is 0, the number identifies the lot.
-  ShortOutages short_outages;  ///< Those that have extended its current deadline.
+  ShortOutages short_outages;  ///< Those that have extended its closing.
+  ShortOutages early_outages;  ///< Those that have moved a Dutch lot or an offer before its grace period.
   GAVEL_FIELDS(terms, state, live, start, end, latest, paused, closed, buyer, price, floor, floor_bid, unsold,
                offered_on, offered_to, until, out, ask, calls, voided, notes, offers, round, chain, entered, billed,
-               identity, short_outages);
+               identity, short_outages, early_outages);
   static constexpr std::size_t fields_at(Level level) {
-    return has(level, Feature::stall_outages) ? 28 : has(level, Feature::sale_day) ? 27 : 24;
+    return has(level, Feature::stall_outages) ? 29 : has(level, Feature::sale_day) ? 27 : 24;
   }
 };
 
@@ -158,7 +159,9 @@ class Lot {
   void resume(WallTime now);
   /// All that is still to come happens so much later.
   void shift(Duration by);
-  void count(const BiddingOutage& outage) { touch().short_outages.add(outage); }
+  void count(const BiddingOutage& outage, bool closing) {
+    (closing ? touch().short_outages : touch().early_outages).add(outage);
+  }
   /// There is a next bidder. Who had it or was asked before is out.
   void offer_to_next(WallTime until);
   void answer(bool takes);

@@ -38,7 +38,9 @@ void SaleService::extend_after_outage(const Context& context, Duration length, b
 }
 
 void SaleService::put_off(const Context& context, const BiddingOutage& outage, Events& events) {
-  const auto is_closing = [&](const LotRecord& lot) { return lot.end < context.time + grace_period(lot); };
+  const auto is_closing = [&](const LotRecord& lot) {
+    return lot.offered_to != 0 ? lot.until < context.time + kGrace : lot.end < context.time + grace_period(lot);
+  };
   // These lots all move by the same time, so that they keep their order.
   Duration by{};
   for (LotIndex i = 0; i < book_->size(); ++i) {
@@ -52,12 +54,14 @@ void SaleService::put_off(const Context& context, const BiddingOutage& outage, E
     Duration later = lot.offered_to != 0 || closes_on_time(lot) ? outage.recent : Duration{};
     if (closes_in_sequence(lot)) later = by;
     if (opens_on_time(lot) && lot.start < context.time) later = context.time - lot.start;
+    const bool closing = is_closing(lot);
     if (later == Duration{} || !lot.short_outages.allows(outage)) continue;
+    if (!closing && !lot.early_outages.allows(outage)) continue;
     // A lot that only moves with an earlier one keeps its extensions for its own closing.
-    const bool counts = !closes_in_sequence(lot) || is_closing(lot);
+    const bool counts = !closes_in_sequence(lot) || closing;
     book_->change(i, [&](Lot& one) {
       one.shift(later);
-      if (counts) one.count(outage);
+      if (counts) one.count(outage, closing);
     });
     moved = true;
   }

@@ -49,6 +49,8 @@ struct ShortOutages {
     return !outage.is_short || count < kLimit || latest == outage.began;
   }
   void add(const BiddingOutage& outage) {
+    if (!outage.is_short && count > 0 && latest == outage.began)
+      *this = {count - 1, {}};  // It has turned out to be long.
     if (!outage.is_short || latest == outage.began) return;
     ++count;
     latest = outage.began;

@@ -113,7 +113,7 @@ class Upgrade(MixedClusterTest):
         findings = self.client.ask("health", "--wait", "25s", "--upgrading")["findings"]
         self.assertEqual([row["finding"] for row in findings], ["versions"])
         self.upgrade(third)
-        wait_until("all groups take what the new programs can", lambda: self.levels() == {5}, 15)
+        wait_until("all groups take what the new programs can", lambda: self.levels() == {6}, 15)
         newest = self.load(auction, count=1, seed=3)  # under a session of its own, which only level 2 keeps
         self.bids(load, 50)
         self.bids(later, 5)

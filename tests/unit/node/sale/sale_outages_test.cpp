@@ -40,7 +40,7 @@ TEST_CASE_METHOD(TwoLots, "a stall long before the end extends nothing") {
   CHECK(view("1").end == end);
 }
 
-TEST_CASE_METHOD(TwoLots, "an outage that is declared every second keeps the lot open, and counts once") {
+TEST_CASE_METHOD(TwoLots, "an outage that is declared every second keeps the lot open, and is not a short one") {
   now = view("1").end + -2s;
   for (Duration length = 1s; length <= 5min; length += 1s) {
     now = now + 1s;
@@ -48,7 +48,7 @@ TEST_CASE_METHOD(TwoLots, "an outage that is declared every second keeps the lot
     REQUIRE(view("1").end >= now + 30s);
   }
   CHECK(view("1").end < now + 5min);
-  for (int i = 0; i < 2; ++i) CHECK(stall_at_end("1", 1s) == 31s);
+  for (int i = 0; i < 3; ++i) CHECK(stall_at_end("1", 1s) == 31s);
 }
 
 TEST_CASE_METHOD(TwoLots, "a Dutch lot reaches its end although the disks stay slow") {
@@ -63,6 +63,8 @@ TEST_CASE_METHOD(TwoLots, "a Dutch lot reaches its end although the disks stay s
     declare(2s);
   }
   CHECK(view("3").end == end + 6s);
+  for (int i = 0; i < 3; ++i) CHECK(stall_at_end("3", 2s) == 2s);
+  CHECK(stall_at_end("3", 2s) == 0s);
 }
 
 TEST_CASE_METHOD(TwoLots, "a retracted downtime extends lots however far away their ends are") {
