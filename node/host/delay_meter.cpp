@@ -18,7 +18,7 @@ constexpr std::size_t kRoundTripsKept = 5;
 
 TimePoint PauseSampler::sample(TimePoint now) {
   constexpr Duration kSampleInterval = 377ms;  // An odd interval does not fall in step with a CPU quota's period.
-  constexpr Duration kLateTimer = 20ms;
+  constexpr Duration kLateTimer = 10ms;
   constexpr int kMostSamplesOfOnePause = 4;  // One long pause does not make a slow node.
   due_ = std::clamp(due_, now - kMostSamplesOfOnePause * kSampleInterval, now + kSampleInterval);
   for (; due_ <= now; due_ += kSampleInterval) {

@@ -102,9 +102,9 @@ TEST_CASE("a node does not restart by itself on a data directory that is missing
 }
 
 TEST_CASE("a process that is paused 95% of the time notices it, but one long pause does not count") {
-  for (const Duration period : {100ms, 200ms, 1000ms, 2000ms}) CHECK(highest_estimate(period * 95 / 100, period) >= 70);
+  for (const Duration period : {60ms, 100ms, 200ms, 1000ms, 2000ms}) CHECK(highest_estimate(period * 95 / 100, period) >= 70);
   CHECK(highest_estimate(20s, 1h) <= 10);
-  CHECK(highest_estimate(15ms, 20ms) == 0);
+  CHECK(highest_estimate(8ms, 20ms) == 0);
 }
 
 }  // namespace gavel::node::faults_test
