@@ -36,7 +36,6 @@ enum class Feature : Level {
   folded_search = 5,       ///< Searches ignore accents and case in the same way.
   remembered_copies = 5,   ///< A replica remembers after a restart that its state is an unconfirmed copy.
   stall_outages = 6,       ///< A stall, a sleep and unreadable accounts extend lots, as the loss of a leader does.
-  leader_delays = 6,       ///< A node reports how long the groups that it leads wait for their followers.
   received_money = 6,      ///< Payouts, releases and receipts depend on the money that an invoice has received.
   checked_payouts = 6,     ///< A payout run is checked against corrections, earlier payouts and changed accounts.
 };
