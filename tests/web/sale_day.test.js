@@ -134,7 +134,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await submit(office);
     await follow(office, 'Settlements');
     await press(office, 'Issue settlements');
-    await shows(office, '.preview', /SelmaSettlement1€150.00.*left out.*: 3, 4, 5/);
+    await shows(office, '.preview', /SelmaSettlement1€150.00.*left out.*: 4, 5.*Lot 3: Invoice live-0002 is unpaid/);
     await office.getByLabel('Only lots that').uncheck();
     await shows(office, '.preview', '1, 3€350.00');
     await submit(office);

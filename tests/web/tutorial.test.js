@@ -151,7 +151,7 @@ const steps = {
     await submit(page);
     await go('Settlements');
     await press(page, quoted('Issue settlements'));
-    await shows(page, '.preview', RegExp(`Sue MillerSettlement2, 3${quoted('€220.25')}.*left out.*: 1`));
+    await shows(page, '.preview', RegExp(`Sue MillerSettlement2, 3${quoted('€220.25')}.*Left out: Lot 1: Invoice winter-0002 is unpaid`));
     await screenshot(page, 'tutorials/settlement', 'dialog[open]');
     await submit(page);
     await select('Record payout', {}, 'winter-S0001');
