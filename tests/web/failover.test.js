@@ -5,6 +5,7 @@ import { createServer } from 'node:http';
 import { test } from 'node:test';
 import WebSocket, { WebSocketServer } from 'ws';
 import { Gavel } from '../../client/js/src/gavel.js';
+import { Watch } from '../../client/js/src/watch.js';
 import { until } from './house.js';
 
 /**
@@ -91,4 +92,17 @@ test('a selective watch sends nothing to a server that does not confirm it, and 
   await until(() => second.requests.length > 0 && watch.connected);
   const opening = ['GET /api/sales/winter', 'WATCH /api/sales/winter?from=1&feed=selective Bearer secret'];
   assert.deepEqual([first.requests, second.requests], [[...opening, 'GET /api/later'], opening]);
+});
+
+test('a selective watch whose socket is slow to open is behind until its lots have arrived', async t => {
+  const socket = { send: () => {}, close: () => {}, onmessage: (/** @type {{data: string}} */ event) => void event };
+  const board = { place: '1', now: 0 };
+  const watch = new Watch(board, () => socket, async () => board);
+  t.after(() => watch.close());
+  await new Promise(resolve => watch.onbehind = watch.onconnection = resolve);
+  assert.equal(watch.behind, true);
+  socket.onmessage({ data: JSON.stringify({ ...board, elapsed: 0, selection: 0 }) });
+  assert.equal(watch.behind, true);
+  socket.onmessage({ data: JSON.stringify({ ...board, elapsed: 60000, selection: 1 }) });
+  assert.equal(watch.behind, false);
 });

@@ -226,7 +226,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
       }
       await route.fulfill({ json: board });
     });
-    await page.routeWebSocket(/winter/, () => {});
+    await page.routeWebSocket(/winter/, socket => socket.send(JSON.stringify({ place: '1', now: Date.now() })));
     await page.goto(`${url}/sales/winter`);
     await shows(page, '#count', '5,000 lots');
     const gridHeight = () => page.locator('#lots').evaluate(grid => grid.offsetHeight);

@@ -121,10 +121,13 @@ export class Watch {
   #open() {
     this.#selection = undefined;
     this.#socket = this.#connect(this.board.place, this.#failures, Boolean(this.#wanted));
+    let silentSince = performance.now();
+    if (this.#read) this.#checkDelay(() => this.#selection?.delay() ?? performance.now() - silentSince);
     this.#socket.onerror = () => {};
     this.#socket.onclose = () => this.#lose();
     this.#socket.onmessage = ({ data }) => {
       this.#after(longestSilence, () => this.#lose());
+      silentSince = Infinity; // The whole feed may be silent for seconds, so only its first message is awaited.
       const changes = JSON.parse(data);
       if (!this.connected) this.#ahead = -Infinity;
       this.#failures = 0;
@@ -133,24 +136,28 @@ export class Watch {
       this.#selection?.receive(changes);
       const delay = this.#selection?.delay() ?? this.now() - changes.now;
       const closings = this.#closings;
-      if (delay < behindUntil) this.#setBehind(false);
+      const hasLots = !this.#selection || this.#selection.confirmed;
+      if (delay < behindUntil && hasLots) this.#setBehind(false);
       else if (delay >= behindFrom && this.#read && !this.#selection) this.#setBehind(true);
       this.onchange(changes);
-      const isComplete = closings === this.#closings && (!this.#selection || this.#selection.confirmed);
-      if (!this.connected && isComplete) this.onconnection(this.connected = true);
+      if (!this.connected && hasLots && closings === this.#closings) this.onconnection(this.connected = true);
     };
     this.#after(longestSilence, () => this.#lose());
   }
 
   /** @param {import('./selection.js').Wanted} wanted */
   #startSelecting(wanted) {
-    const interval = 200;
     const socket = this.#socket;
-    const selection = this.#selection = new Selection(wanted, message => socket?.send(JSON.stringify(message)));
+    this.#selection = new Selection(wanted, message => socket?.send(JSON.stringify(message)));
+  }
+
+  /** Checks regularly until the socket closes. @param {() => number} delay returns the board's age in milliseconds */
+  #checkDelay(delay) {
+    const interval = 200;
     // After a busy moment, a timer can run before the messages that are waiting, so one late check proves nothing.
     let wasLate = false;
     this.#delayTimer = setInterval(() => {
-      const isLate = selection.delay() >= behindFrom - interval;
+      const isLate = delay() >= behindFrom - interval;
       if (isLate && wasLate) this.#setBehind(true);
       wasLate = isLate;
     }, interval);
