@@ -77,8 +77,32 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await until(() => some.connected && !some.selective && some.board.views[5].bids === 1);
   });
 
+  await claim('bids and extensions do not send the sale\'s terms to a selective watch again, but a pause does', async t => {
+    const [some, whole] = [await ann.watch(api, { selective: true }), await ann.watch(api)];
+    t.after(() => [some, whole].forEach(watch => watch.close()));
+    /** Waits for a message that the server builds after this call. @param {string} lot */
+    const roundTrip = lot => {
+      some.follow([lot]);
+      return until(() => some.selective && some.follows(lot));
+    };
+    await until(() => whole.board.sale.hammer > 0);
+    await roundTrip('1');
+    const before = some.board.sale;
+    await bid('2');
+    const { end } = await viewOf('2');
+    await until(() => whole.board.sale.last_end === end);
+    await roundTrip('2');
+    assert.equal(some.board.sale, before);
+    await house.gavel('sale pause winter --reason break');
+    await until(() => some.board.sale.paused > 0);
+    await house.gavel('sale resume winter --reason ready');
+    await until(() => !some.board.sale.paused);
+  });
+
   await claim('a socket without a place gets the whole board, and is closed for an invalid or oversized message', async () => {
-    for (const [text, code] of [['bid 100', 1008], ['x'.repeat(30000), 1009]]) {
+    const manyKeys = JSON.stringify({ ack: 0, ...Array(2000).fill(0) });
+    const deep = `{"open":${'['.repeat(12000)}${']'.repeat(12000)}}`;
+    for (const [text, code] of [['bid 100', 1008], [manyKeys, 1008], [deep, 1008], ['x'.repeat(30000), 1009]]) {
       const socket = new WebSocket(`${url.replace('http', 'ws')}${api}?feed=selective`);
       socket.on('message', data => JSON.parse(data).order?.length === numbers.length && socket.send(text));
       assert.equal((await once(socket, 'close'))[0], code);

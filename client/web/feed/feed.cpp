@@ -51,8 +51,8 @@ std::string Feed::head(Slot place) const {
 
 SharedBytes Feed::message(Slot place, const std::string& members) const { return share(head(place) + members + '}'); }
 
-void Feed::put(const std::string& section, const std::string& key, std::string json, Slot slot) {
-  if (board_.put(section, key, std::move(json), slot)) send_soon();
+void Feed::put(const std::string& section, const std::string& key, std::string json, Slot slot, Board::Reach reach) {
+  if (board_.put(section, key, std::move(json), slot, reach)) send_soon();
 }
 
 void Feed::send_soon() {

@@ -21,7 +21,8 @@ class Feed : public std::enable_shared_from_this<Feed> {
 
   /// The whole board; or, over a WebSocket, all that changes from the place `?from=` on.
   void serve(const Visit& visit);
-  void put(const std::string& section, const std::string& key, std::string json, Slot slot = Board::kUnplaced);
+  void put(const std::string& section, const std::string& key, std::string json, Slot slot = Board::kUnplaced,
+           Board::Reach reach = Board::Reach::everyone);
   void touch(const std::string& section, const std::string& key, Slot slot) { board_.touch(section, key, slot); }
   void drop(const std::string& section, const std::string& key) { board_.drop(section, key); }
   std::size_t watchers() const { return watchers_.size(); }

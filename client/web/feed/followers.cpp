@@ -44,9 +44,10 @@ std::string_view Followers::receive(Follower& follower, std::string_view text) {
   if (follower.input_paid_until > now + 1s)
     return "too many messages: wait until the server confirms a selection before you send the next";
 
-  // Copying deeply nested values could overflow the stack.
-  const auto is_shallow = [](int depth, Json::parse_event_t /*event*/, Json& /*value*/) { return depth <= 2; };
-  Json message = Json::parse(text, is_shallow, false);
+  // Deep nesting could overflow the stack, and many keys take quadratic time to parse. A valid message has few of both.
+  constexpr std::ptrdiff_t kMaxArraysAndKeys = 32;
+  if (std::ranges::count(text, '[') + std::ranges::count(text, ':') > kMaxArraysAndKeys) return kInvalid;
+  Json message = Json::parse(text, nullptr, false);
   if (!message.is_object()) return kInvalid;
   if (message.contains("ack")) {
     const Json& ack = message["ack"];

@@ -16,6 +16,14 @@ bool is_lot_at_rostrum(const sale::LotView& view) {
   return (view.state == sale::State::open || view.state == sale::State::paused) && view.end == WallTime{};
 }
 
+/// Omits what bids and their extensions change, but keeps whether the sale has closing times.
+Bytes encode_without_bids(sale::SaleView view) {
+  view.notices = 0;
+  view.first_end = {};
+  view.last_end.micros = view.last_end == WallTime{} ? 0 : 1;
+  return wire::encode(view);
+}
+
 }  // namespace
 
 SaleFeed::SaleFeed(Loop& loop, Reader reader)
@@ -89,7 +97,10 @@ void SaleFeed::watch(Slot after, const Bytes& topic) {
 
 void SaleFeed::put_view(const sale::SaleView& view) {
   archived_ = view.archived != WallTime{};
-  put("sale", {}, json_of(view));
+  // The conditions and notes can have many KB, which a busy sale must not send to every phone each second.
+  const Bytes previous = std::exchange(sale_without_bids_, encode_without_bids(view));
+  put("sale", {}, json_of(view), Board::kUnplaced,
+      previous == sale_without_bids_ ? Board::Reach::followers : Board::Reach::everyone);
   put("decimals", {}, std::to_string(view.terms.limit.currency.exponent()));
   put("zone", {}, text_of(link_.zone_of(view.terms.zone)));
   put("draft", {}, is_draft() ? "true" : "false");

@@ -77,6 +77,7 @@ class SaleFeed final : public Feed {
   bool archived_ = false;
   bool denied_ = false;  ///< The login with which a draft is read has ended, or has lost its role.
   std::uint64_t edition_ = 0;
+  Bytes sale_without_bids_;
   Slot heard_;                             ///< all events before it have come
   Slot place_;                             ///< the same, but it waits while the lots are read anew
   std::map<std::string, Slot> slots_;      ///< in which each lot changed last
