@@ -100,7 +100,7 @@ export interface components {
         };
         BankExample: {
             row: number;
-            reading: components["schemas"]["Bytes"];
+            reading: string;
         };
         BankOpenInvoice: {
             invoice: string;
