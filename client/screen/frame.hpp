@@ -61,6 +61,8 @@ struct Key {
     down,
     left,
     right,
+    word_left,
+    word_right,
     page_up,
     page_down,
     home,

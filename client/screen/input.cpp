@@ -23,6 +23,12 @@ bool Input::edit(const Key& key, std::size_t max_bytes) {
     case Key::Code::right:
       cursor_ = next();
       return true;
+    case Key::Code::word_left:
+      cursor_ = previous_word();
+      return true;
+    case Key::Code::word_right:
+      cursor_ = std::min(text_.find(' ', text_.find_first_not_of(' ', cursor_)), text_.size());
+      return true;
     case Key::Code::home:
       cursor_ = 0;
       return true;

@@ -34,7 +34,7 @@ std::optional<Key> key_of_control(char byte) {
   return std::nullopt;
 }
 
-/// `sequence` is what follows the escape byte, such as "[1;5D" or "Op". Modifiers are ignored.
+/// `sequence` is what follows the escape byte, such as "[1;5D" or "Op".
 std::optional<Key> key_of_sequence(const std::string& sequence) {
   using Code = Key::Code;
   constexpr std::string_view kKeypad = "*+,-./0123456789";  // In application mode, these send "Oj" to "Oy".
@@ -43,6 +43,9 @@ std::optional<Key> key_of_sequence(const std::string& sequence) {
       {"F", Code::end},     {"Z", Code::back_tab},  {"1", Code::home},  {"3", Code::erase}, {"4", Code::end},
       {"5", Code::page_up}, {"6", Code::page_down}, {"7", Code::home},  {"8", Code::end}};
   const char last = sequence.back();
+  // Ctrl or Alt with Left or Right. All other modifiers are ignored.
+  if (sequence == "[1;5D" || sequence == "[1;3D" || sequence == "Od") return Key{Code::word_left};
+  if (sequence == "[1;5C" || sequence == "[1;3C" || sequence == "Oc") return Key{Code::word_right};
   if (sequence == "OM") return Key{Code::enter};
   if (sequence.front() == 'O' && last >= 'j' && last <= 'y')
     return Key{Code::text, std::string(1, kKeypad[static_cast<std::size_t>(last - 'j')])};
@@ -97,6 +100,10 @@ std::optional<Key> KeyDecoder::read_character(char first) {
 std::optional<Key> KeyDecoder::read_escape_sequence() {
   constexpr std::size_t kLongestSequence = 256;
   const auto introducer = source_(kEscapeDelay);
+  // These edit a line in a shell. Read as Esc, they would end a search, and the next number would be a bid.
+  if (introducer == '\x7f' || introducer == '\b') return Key{Key::Code::erase_word};
+  if (introducer == 'b') return Key{Key::Code::word_left};
+  if (introducer == 'f') return Key{Key::Code::word_right};
   if (!introducer || (*introducer != '[' && *introducer != 'O')) {
     unread_ = introducer;
     after_escape_ = introducer.has_value();

@@ -64,11 +64,4 @@ std::optional<Key> Keyboard::read_key(Duration wait) {
   return key;
 }
 
-// Flushing the terminal could cut pasted text in two, and its second half would then count as keys.
-bool Keyboard::discard() {
-  bool discarded = false;
-  while (previous_modes_ && decoder_.read({})) discarded = true;
-  return discarded;
-}
-
 }  // namespace gavel::screen

@@ -28,8 +28,6 @@ class Keyboard {
 
   /// Waits for at most `wait`. Returns Code::quit at the end of the input, and whenever cli::interrupted() is true.
   std::optional<Key> read_key(Duration wait);
-  /// Drops the keys that wait at a terminal, and returns whether there were any. Piped input is kept.
-  bool discard();
 
  private:
   std::optional<char> read_byte(Duration wait);

@@ -26,7 +26,6 @@ class Terminal {
   void draw(const Frame& frame);
   /// Waits for at most `wait`, which may be zero. Returns Code::quit whenever cli::interrupted() is true.
   std::optional<Key> read_key(Duration wait);
-  Keyboard& keyboard() { return *keyboard_; }
 
  private:
   bool colour_;

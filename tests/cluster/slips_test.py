@@ -170,7 +170,7 @@ class Slips(ClusterTest):
         time.sleep(LOOK)
         clerk.paste("Ruth Meyer, phone 0171")
         clerk.wait_for("ignored the pasted text")
-        clerk.press("C-z", "M-f", "KP4", "KP0", "KP0", "KP0", "Home", "2", "f")
+        clerk.press("C-z", "M-f", "M-t", "KP4", "KP0", "KP0", "KP0", "Home", "2", "f")
         clerk.wait_for(r"24000.00\sEUR\son\slot\s1")
         self.pause(*self.cluster.nodes)
         clerk.type("240f260f")
@@ -185,6 +185,21 @@ class Slips(ClusterTest):
         plain.wait_for("winter/1: open, high bid 240.00")
         plain.type("q")
         self.assertEqual(plain.wait_for_exit(), 0)
+
+    def test_clerk_outage(self) -> None:
+        """keys that the clerk typed during a read that timed out place no bid when the cluster returns"""
+        self.sale("--live")
+        self.script("sale clerk winter", stdin="n")
+        clerk = self.enterContext(Tmux(self.client.command("--timeout", 4, "sale", "clerk", "winter"),
+                                       {"XDG_STATE_HOME": str(self.directory / "state")}))
+        clerk.wait_for("asking 200.00")
+        self.pause(*self.cluster.nodes)
+        clerk.type("xf")  # The unknown key makes the desk read the lot again.
+        clerk.wait_for(r"asking 200.00.*\n\n+[^>\n]")
+        self.resume(*self.cluster.nodes)
+        clerk.type("q")
+        self.assertEqual(clerk.wait_for_exit(), 0)
+        self.assertEqual(self.data("lot history winter/1"), [])
 
     def test_screen_login(self) -> None:
         """a screen says when its login ends, picks up a new one of the same account, and resends nothing"""

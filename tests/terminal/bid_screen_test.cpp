@@ -132,13 +132,32 @@ TEST_CASE_METHOD(Keyboard, "long terms of a sale scroll to their last line") {
 TEST_CASE_METHOD(Keyboard, "an edited amount is bid as it was edited, on every kind of terminal") {
   for (const std::string keys :
        {"50\033[H1", "50\033OH1", "50\033[1~1", "50\033[7~1", "50\0011", "190\033[D\1775", "5\0011\0050",
-        "5\0011\033[4~0", "1950\001\033[C\033[3~", "15099\033OD\033[1;5D\013", "9 9\027\027150", "99\033[D\025150",
+        "5\0011\033[4~0", "1950\001\033[C\033[3~", "15099\033OD\033[1;2D\013", "9 9\027\027150", "99\033[D\025150",
         "\033Oq\033Ou\033Op", "1€50\033[D\033[D\177", "10\033[D\033[200~5\r\033[201~", "1\033[15~5\033[[D0",
         "\177\033[D\033[3~\033[C\027150", "99\033150"}) {
     CAPTURE(keys);
     CHECK(send(keys + "\r") == "lot-2 150");
   }
   CHECK(send("2\033On5\033OM") == "lot-2 2.5");
+}
+
+TEST_CASE_METHOD(Keyboard, "a shell's keys for words edit the line, and do not turn a search into a bid") {
+  for (const std::string keys : {"50\033[1;5D1", "50\033[1;3D1", "50\033b1", "50\033Od1", "max 50\033b1",
+                                 "15\001\033[1;5C0", "max 15\001\033f\033f\033f0"}) {
+    CAPTURE(keys);
+    CHECK(send(keys + "\r") == "lot-2 150");
+  }
+  list_sale();
+  CHECK(send("/12\033\177300\r").empty());
+  CHECK(state.selected == "winter/300");
+}
+
+TEST_CASE_METHOD(Keyboard, "an amount is not bid on a lot that the list of your own lots hides") {
+  list_sale({{7, "outbid"}});
+  CHECK(send("/5\r*200\r").empty());
+  CHECK_THAT(shown(), Contains("winter/5 is not in this list"));
+  send("\033");
+  CHECK(send("\033[B200\r") == "winter/7 200");
 }
 
 TEST_CASE_METHOD(Keyboard, "pasted text of any length is no command, and is cut between characters") {

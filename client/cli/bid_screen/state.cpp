@@ -119,8 +119,13 @@ Effect submit(State& state, Request::Kind kind, std::string text) {
     state.hint = "Not sent, because your previous request is still pending.";
     return {};
   }
-  state.input.clear();
   const bool is_bid = kind == Request::Kind::bid || kind == Request::Kind::maximum_bid;
+  // After * and an amount, the user probably means a lot that is listed.
+  if (is_bid && state.only_own && !state.position()) {
+    state.hint = "Not sent, because " + state.selected + " is not in this list. Press Esc, and select a lot with Down.";
+    return {};
+  }
+  state.input.clear();
   state.sent_bid = is_bid ? describe_bid(state, kind, text) : "";
   return {.request = Request{kind, state.selected, std::move(text)}};
 }

@@ -84,22 +84,24 @@ class ClerksDesk {
 
   void run() {
     while (!interrupted()) {
+      if (quitting_) return;
       give_sign();
       const TimePoint began = bus::steady_now();
-      if (const auto read = look())
-        discard_keys_if_slow(began);
-      else
-        message_ = read.error().message;
+      if (const auto read = look(); !read) message_ = read.error().message;
+      discard_keys_if_slow(began);
+      if (quitting_) continue;
       screen_ ? paint() : print_news();
       note_what_is_shown();
       context_.cluster().connection().turn(sign_at_, STDIN_FILENO);
-      const auto key = screen_ ? screen_->read_key({}) : keyboard_->read_key({});
+      const auto key = read_key();
       if (!key || interrupted()) continue;
-      const bool quits = key->is('q') || key->code == KeyCode::quit;
-      if (quits && refused_ && ::isatty(STDIN_FILENO) == 0)
+      if (is_quit(*key) && refused_ && ::isatty(STDIN_FILENO) == 0)
         fail_with(Exit::rejected, "some keys were rejected; see the messages above");
-      if (quits) return;
-      on_key(*key);
+      if (is_quit(*key)) return;
+      if (bus::steady_now() < discard_until_)
+        discard_key();
+      else
+        on_key(*key);
     }
     fail_with(Exit::interrupted, "");
   }
@@ -158,6 +160,10 @@ class ClerksDesk {
 
   // ---- keys
 
+  std::optional<screen::Key> read_key() { return screen_ ? screen_->read_key({}) : keyboard_->read_key({}); }
+
+  static bool is_quit(const screen::Key& key) { return key.is('q') || key.code == KeyCode::quit; }
+
   void on_key(const screen::Key& key) {
     if (key.code == KeyCode::enter && hammer_ && !entry_.empty()) return run_command('h');
     if (key.code == KeyCode::escape) return run_command('\x1b');
@@ -168,7 +174,7 @@ class ClerksDesk {
     }
     if (key.code == KeyCode::text && !is_desk_entry(key.text)) {
       const char letter = key.text.front();
-      if (letter == ' ' || key.after_escape) return;  // Alt-F moves by a word in a shell, and must not bid here.
+      if (letter == ' ' || key.after_escape) return;  // Alt with a letter is not a command.
       // Between two lots, what follows a number is part of it: 12a.
       const bool is_suffix = opened_.view.live.empty() && !entry_.empty() && letter >= 'a' && letter < 'n';
       if (!is_suffix) return run_command(letter);
@@ -176,10 +182,20 @@ class ClerksDesk {
     entry_.edit(key, sale::kMaxLotNumber);
   }
 
+  /// Reads the keys one by one, because flushing the terminal could cut pasted text in two. Piped input is kept.
   void discard_keys_if_slow(TimePoint began) {
-    if (bus::steady_now() - began <= kSlowDeskRequest || !(screen_ ? screen_->keyboard() : *keyboard_).discard())
-      return;
-    entry_.clear();  // It may be half an amount now.
+    if (bus::steady_now() - began <= kSlowDeskRequest || ::isatty(STDIN_FILENO) == 0) return;
+    for (auto key = read_key(); key; key = read_key()) {
+      quitting_ = is_quit(*key);
+      if (quitting_) return;
+      if (key->code != KeyCode::resize) discard_key();
+    }
+  }
+
+  /// Discarding continues until the clerk pauses. Otherwise the end of "1250f" could bid 250, or the asking price.
+  void discard_key() {
+    discard_until_ = bus::steady_now() + kReactionTime;
+    entry_.clear();
     if (message_.empty()) message_ = "the cluster was slow, so the keys that you typed meanwhile were ignored";
   }
 
@@ -351,6 +367,8 @@ class ClerksDesk {
   std::optional<sale::Bid> doubted_;  ///< waits for a yes
   std::vector<staff::Buyer> buyers_;
   std::string message_;
+  TimePoint discard_until_ = kLongAgo;
+  bool quitting_ = false;
   bool refused_ = false;
   bool login_refused_ = false;
   std::string shown_;
