@@ -153,7 +153,7 @@ ClusterResult<RunFindings> check_payout_file(cli::Cluster& cluster, const payout
     add_run_finding(findings, "past_date", false, 0,
                     "the day of payment, " + run.day +
                         ", has passed. If your bank pays on another day, confirm the run with --date");
-  if (run.sepa && !is_sepa_iban(run.house.iban))
+  if (run.sepa && (!is_valid_iban(run.house.iban) || !is_sepa_iban(run.house.iban)))
     add_run_finding(findings, "house_outside_sepa", false, 0,
                     "your own IBAN is not a valid SEPA account, so your bank may reject a SEPA file. Use the CSV file");
   for (std::uint32_t number = 1; number <= run.transfers.size(); ++number) {

@@ -70,10 +70,11 @@ DuePayout due_payout_of(const payouts::PayoutCheck& check, const people::BankAcc
   due.paid_before = std::ranges::count(check.warnings, payouts::LotRisk::paid_before, &payouts::LotWarning::risk) > 0;
   if (due.bank_account.number.empty()) return due;
   due.new_account = stored.changed + kNewAccountSpan > bus::wall_now();
-  due.needs_csv = settlement.balance.currency == Currency() && !office::is_sepa_account(due.bank_account);
+  due.invalid_iban = people::is_mistyped_iban(due.bank_account.number);
+  due.needs_csv =
+      settlement.balance.currency == Currency() && (due.invalid_iban || !office::is_sepa_account(due.bank_account));
   due.needs_address = settlement.balance.currency == Currency() && lacks_address;
   due.other_account = !check.last_paid.number.empty() && !people::is_same_account(check.last_paid, due.bank_account);
-  due.invalid_iban = people::is_mistyped_iban(due.bank_account.number);
   // A merge can renew the date of an account that stays the same.
   due.bounced =
       settlement.returned > stored.changed || (settlement.returned != WallTime{} && check.returned == due.bank_account);

@@ -34,7 +34,8 @@ bool is_sepa_iban(const std::string& iban) {
   constexpr std::string_view kCountries =
       "AD AL AT BE BG CH CY CZ DE DK EE ES FI FR GB GI GR HR HU IE IS IT LI LT LU LV MC MD ME MK MT NL NO PL PT RO RS "
       "SE SI SK SM VA";
-  return is_valid_iban(iban) && kCountries.find(iban.substr(0, 2)) != std::string_view::npos;
+  // A run from before feature level 6 can have an IBAN of the wrong length, and must keep its file.
+  return is_valid_iban(iban, kFirstLevel) && kCountries.find(iban.substr(0, 2)) != std::string_view::npos;
 }
 
 bool is_sepa_outside_eea(const std::string& iban) {

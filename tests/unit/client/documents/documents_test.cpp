@@ -12,6 +12,7 @@
 
 #include "client/documents/renderer.hpp"
 #include "client/office/books/ledger_books.hpp"
+#include "client/office/books/payout_files.hpp"
 #include "client/office/invoice.hpp"
 #include "common/ledger/totals.hpp"
 
@@ -235,6 +236,11 @@ TEST_CASE("a charity's receipt states the amount above fair market value, withou
     CHECK(has_receipt(invoice) == (lost == 3'500));
     if (has_receipt(invoice)) CHECK(receipt_document(after_corrections(invoice, {credit})).result.value == "€415.01");
   }
+}
+
+TEST_CASE("an earlier run keeps its SEPA file despite an IBAN of the wrong length") {
+  CHECK(is_sepa_account({"Mei", "PT5000201231234567890154"}));
+  CHECK_FALSE(is_sepa_account({"Mei", "PT5100201231234567890154"}));
 }
 
 TEST_CASE("a long invoice repeats its column headings, and each document counts its own pages") {
