@@ -84,11 +84,6 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     const { paddle } = await ann.get('/api/sales/night/mine');
     await run(`lot sell night/2 --paddle ${paddle} --price 90 --reason Sheet`, 'sale bill night', 'ledger settle night', 'sale paid day-0001 --by cash');
     await office.reload();
-    for (const number of ['night-S0001', 'day-0002']) {
-      await press(office, `Offset: ${number}`);
-      await shows(office, 'dialog[open]', 'Lot 2: Invoice night-0002 is unpaid.');
-      await press(office, 'Cancel');
-    }
     await press(office, 'Record payout: night-S0001');
     await shows(office, 'dialog', 'Deduct €60.00 now, and pay out €30.00');
     await look(office, 'office-deduct');

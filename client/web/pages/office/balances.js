@@ -85,9 +85,7 @@ export async function showBalance(one) {
       [...summary, el('p', t('This customer has no balance in the other direction.'))],
       t('Done'),
     );
-  const involved = [...open.filter(other => other.number === one.number), ...opposites(one, open)];
-  for (const { kind, owed, number } of involved)
-    if (kind === 'settlement' && owed < 0) summary.push(...(await payoutNotes(number)));
+  if (one.kind === 'settlement' && one.balance.minor > 0) summary.push(...(await payoutNotes(one.number)));
   const book = () => {
     const chosen = choices.filter(choice => choice.box.read()).map(choice => choice.other);
     if (!chosen.length) throw new Error(t('Select at least one document.'));
