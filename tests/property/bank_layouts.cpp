@@ -89,7 +89,7 @@ class Download {
       add("Direction", [](const Transfer& one) { return one.cents > 0 ? "CR" : "DR"; });
     } else {
       add("", [this](const Transfer& one) { return number(std::abs(one.cents)); });
-      add("", [](const Transfer& one) { return one.cents > 0 ? "Tulo" : "Meno"; });
+      add("", [](const Transfer& one) { return one.cents > 0 ? "Renta" : "Gasto"; });
     }
     if (below(2) == 0) add("Balance", [this](const Transfer& one) { return number(one.balance); });
     if (below(2) == 0) add("Currency", [](const Transfer&) { return "EUR"; });

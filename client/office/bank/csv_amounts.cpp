@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/office/bank/values.hpp"
+#include "client/sheet/text_file.hpp"
 
 namespace gavel::bank {
 namespace {
@@ -33,10 +34,12 @@ struct BalanceFit {
   std::size_t steps = 0;
   std::size_t exact = 0;
   std::size_t ignoring_signs = 0;
+  std::size_t opposite = 0;
+  bool is_before = false;  ///< Each row has the balance before its transfer.
 };
 
 /// Tries both orders of the rows. Some banks give only the last balance of each day.
-BalanceFit fit_balance(const std::vector<std::int64_t>& values, const ColumnEvidence& balance) {
+BalanceFit fit_balance(const std::vector<std::int64_t>& values, const ColumnEvidence& balance, RowOrder order) {
   BalanceFit oldest_first;
   BalanceFit newest_first;
   std::size_t last = values.size();
@@ -51,6 +54,7 @@ BalanceFit fit_balance(const std::vector<std::int64_t>& values, const ColumnEvid
       if (change == 0 && value == 0) return;
       ++fit.steps;
       if (static_cast<long double>(change - value) == between) ++fit.exact;
+      if (static_cast<long double>(-change - value) == between) ++fit.opposite;
       if (std::abs(change) == std::abs(value)) ++fit.ignoring_signs;
     };
     if (last < row) {
@@ -60,14 +64,21 @@ BalanceFit fit_balance(const std::vector<std::int64_t>& values, const ColumnEvid
     last = row;
     between = 0;
   }
+  // A balance before each transfer looks like one after it, with the order of the rows and all signs reversed.
+  if (BalanceFit& reversed = order == RowOrder::oldest_first ? newest_first : oldest_first;
+      order != RowOrder::unknown && std::max(reversed.exact, reversed.opposite) == reversed.steps) {
+    reversed.exact = reversed.opposite;
+    reversed.is_before = true;
+  }
   return std::ranges::max(oldest_first, newest_first, {}, [](const BalanceFit& fit) {
-    return std::pair(std::max(fit.exact, fit.ignoring_signs), fit.exact);
+    return std::tuple(std::max(fit.exact, fit.ignoring_signs), fit.exact, !fit.is_before);
   });
 }
 
 class AmountSearch {
  public:
-  AmountSearch(const TableEvidence& table, const CsvLayout& layout) : table_(table), layout_(layout) {
+  AmountSearch(const TableEvidence& table, const CsvLayout& layout, RowOrder order)
+      : table_(table), layout_(layout), order_(order) {
     for (const ColumnEvidence& column : table.columns)
       if (column.is_unknown() && nonzero_rows(column) > 0) unknown_.push_back(&column);
     if (unknown_.size() > kMaxNumberColumns) unknown_.clear();
@@ -96,6 +107,10 @@ class AmountSearch {
       return fail(
           "the balance shows that some positive amounts are debits, but no column marks them. Map the column with "
           "the sign, or download the statement as CAMT.053");
+    if (std::ranges::any_of(readings_, [this](const AmountReading& one) { return marks_only_credits(one); }))
+      return fail(
+          "only some amounts are marked CR, so the others may be debits. Give each amount its sign, or download the "
+          "statement as CAMT.053");
     return std::move(readings_);
   }
 
@@ -199,6 +214,19 @@ class AmountSearch {
         add_debit_words(plain, column);
   }
 
+  /// Whether a column of two unknown words casts doubt on unsigned amounts with a known header.
+  bool resembles_signs(const ColumnEvidence& column) const {
+    constexpr std::size_t kRowsForAPattern = 4;
+    const auto is_method = [](const std::string& text) {
+      return sheet::is_among(letters_in(text),
+                             "transfer wire ach sepa fpi bacs uberweisung virement bonifico transferencia");
+    };
+    return std::ranges::none_of(column.values, is_method) &&
+           (table_.rows.size() >= kRowsForAPattern ||
+            layout_.columns[column.index].header.find('/') != std::string::npos ||
+            std::ranges::all_of(column.values, [](const std::string& text) { return text.size() == 1; }));
+  }
+
   /// A column of two words may mark debits in a language that Gavel does not know.
   void add_debit_words(AmountReading reading, const ColumnEvidence& column) {
     const auto is_word = [](const std::string& text) {
@@ -209,7 +237,11 @@ class AmountSearch {
     const bool has_known_debit =
         std::ranges::count_if(column.values, suggests_debit) > (column.values.contains("-") ? 1 : 0);
     reading.sign = &column;
-    if (reading.is_named && !is_sign && !has_known_debit) reading.needs_balance = true;
+    if (column.values.size() == 2 && column.values.contains("") && sign_of_marker(*column.values.rbegin()) > 0) {
+      reading.debit_word = "-";  // It has no words, like an empty cell.
+      return add_fees(reading);
+    }
+    if (reading.is_named && !is_sign && !has_known_debit && !resembles_signs(column)) reading.needs_balance = true;
     for (const std::string& word : column.values) {
       const bool may_be_debit = has_known_debit ? suggests_debit(word) : is_pair && sign_of_marker(word) == 0;
       if (!may_be_debit || words_in(word).empty()) continue;
@@ -237,22 +269,32 @@ class AmountSearch {
     for (const ColumnEvidence* balance : balances_) {
       if (balance == reading.debit || balance == reading.credit || std::ranges::count(reading.amounts, balance) > 0)
         continue;
-      const BalanceFit fit = fit_balance(values, *balance);
+      const BalanceFit fit = fit_balance(values, *balance, order_);
       if (2 * fit.exact <= fit.steps || fit.exact <= reading.confirmed_steps) continue;
-      reading.balance = balance;
+      reading.balance = fit.is_before ? nullptr : balance;
       reading.confirmed_steps = fit.exact;
     }
   }
 
   bool lacks_signs(const AmountReading& reading) const {
     return is_unsigned(reading) && std::ranges::any_of(balances_, [&](const ColumnEvidence* balance) {
-             const BalanceFit fit = fit_balance(reading.values(table_), *balance);
+             const BalanceFit fit = fit_balance(reading.values(table_), *balance, order_);
              return balance != reading.amounts[0] && fit.ignoring_signs == fit.steps && fit.exact < fit.steps;
            });
   }
 
+  bool marks_only_credits(const AmountReading& reading) const {
+    if (!is_unsigned(reading) || reading.confirmed_steps + 1 == table_.rows.size()) return false;
+    const ColumnEvidence& amounts = *reading.amounts[0];
+    std::size_t marked = 0;
+    for (std::size_t row = 0; row < table_.rows.size(); ++row)
+      if (amounts.number(row) > 0 && letters_in(table_.cell(row, amounts)) == "cr") ++marked;
+    return marked > 0 && marked < amounts.positive;
+  }
+
   const TableEvidence& table_;
   const CsvLayout& layout_;
+  RowOrder order_;
   EvidenceColumns unknown_;  ///< The columns of numbers whose meaning is open.
   EvidenceColumns balances_;
   bool is_mapped_ = false;
@@ -305,9 +347,9 @@ std::vector<std::int64_t> AmountReading::values(const TableEvidence& table) cons
   return all;
 }
 
-Result<AmountReadings> amount_readings(const TableEvidence& table, const CsvLayout& layout,
-                                       const ReadOptions& options) {
-  auto found = AmountSearch(table, layout).run();
+Result<AmountReadings> amount_readings(const TableEvidence& table, const CsvLayout& layout, const ReadOptions& options,
+                                       RowOrder order) {
+  auto found = AmountSearch(table, layout, order).run();
   if (!found || !options.decimal_mark.empty()) return found;
   AmountReadings readings;
   for (const AmountReading& reading : *found) add_units(readings, reading, table);

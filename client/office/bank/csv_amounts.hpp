@@ -25,9 +25,11 @@ struct AmountReading {
   std::vector<std::int64_t> values(const TableEvidence& table) const;
 };
 
+enum class RowOrder : std::uint8_t { unknown, oldest_first, newest_first };
+
 /// All readings that have the strongest evidence. A running balance outranks headers, and headers outrank values.
 Result<std::vector<AmountReading>> amount_readings(const TableEvidence& table, const CsvLayout& layout,
-                                                   const ReadOptions& options);
+                                                   const ReadOptions& options, RowOrder order);
 
 /// Drops the candidates that fail the test, unless all of them do.
 template <class Candidate, class Test>

@@ -51,6 +51,12 @@ struct DateReading {
   Day earliest() const {
     return std::ranges::min(days, {}, [](Day day) { return std::pair(day == 0, day); });
   }
+  Day distance_from(Day today) const { return std::max(today - earliest(), std::ranges::max(days) - today); }
+  RowOrder row_order() const {
+    if (invalid() > 0 || days.front() == days.back()) return RowOrder::unknown;
+    if (std::ranges::is_sorted(days)) return RowOrder::oldest_first;
+    return std::ranges::is_sorted(days, std::greater()) ? RowOrder::newest_first : RowOrder::unknown;
+  }
 };
 
 std::string print_thousandths(std::int64_t value) {
@@ -115,8 +121,13 @@ class ReadingChooser {
     if (month_first.days != day_first.days &&
         (table_.cell(0, column).find('.') > 2 || month_first.invalid() < day_first.invalid()))
       readings.push_back(month_first);
-    // A short year rarely comes first. It is possible if the other orders make the statement much older.
-    if (constexpr Day kHalfYear = 183; year_first.earliest() > day_first.earliest() + kHalfYear)
+    // A short year rarely comes first. It is possible if it brings the statement much closer to today.
+    // With points or the name of a month it is rarer still, so the statement must then be recent.
+    constexpr Day kHalfYear = 183;
+    const Day distance = year_first.distance_from(house_.today);
+    const bool is_plain =
+        table_.cell(0, column).substr(0, 6).find_first_not_of("0123456789-/") == std::string_view::npos;
+    if (distance < day_first.distance_from(house_.today) - kHalfYear && (is_plain || distance <= 2 * kHalfYear))
       readings.push_back(year_first);
     const std::ptrdiff_t fewest = std::ranges::min(readings, {}, &DateReading::invalid).invalid();
     prefer(readings, [fewest](const DateReading& one) { return one.invalid() == fewest; });
@@ -159,16 +170,17 @@ class ReadingChooser {
     return distinct.require_one("booking dates", table_, choices_).map([&] {
       use(readings.front().column, Field::date);
       options_.date_order = readings.front().order;
+      row_order_ = readings.front().row_order();
     });
   }
 
   ReadingChoice choice_for(const AmountReading& reading, const std::vector<AmountReading>& rivals) const {
     ReadingChoice choice;
     for (const auto& [column, field] : reading.money_columns()) choice.columns.push_back(mapping(*column, field));
+    const std::string word = cli::joined(words_in(reading.debit_word), "-");
     if (reading.sign)
-      choice.columns.push_back(
-          mapping(*reading.sign, Field::sign) +
-          (reading.debit_word.empty() ? "" : ':' + cli::joined(words_in(reading.debit_word), "-")));
+      choice.columns.push_back(mapping(*reading.sign, Field::sign) +
+                               (reading.debit_word.empty() ? "" : ':' + (word.empty() ? "-" : word)));
     for (const AmountReading& rival : rivals) {
       if (rival.money_columns() != reading.money_columns()) continue;
       if (rival.is_in_cents) choice.decimal_mark = reading.is_in_cents ? "cents" : "point";
@@ -179,7 +191,7 @@ class ReadingChooser {
   }
 
   Result<void> choose_amounts() {
-    const auto readings = amount_readings(table_, guess_, options_);
+    const auto readings = amount_readings(table_, guess_, options_, row_order_);
     if (!readings) return fail(readings.error().message);
     if (readings->empty()) return {};
     const std::int64_t cents = default_currency().value_or(Currency()).scale();
@@ -251,6 +263,7 @@ class ReadingChooser {
   CsvLayout& layout_;
   ReadOptions& options_;
   std::vector<ReadingChoice>& choices_;
+  RowOrder row_order_ = RowOrder::unknown;
 };
 
 }  // namespace

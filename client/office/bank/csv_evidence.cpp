@@ -15,14 +15,18 @@ constexpr std::array<std::pair<Field, std::string_view>, 10> kFurtherHeaders{
      {Field::amount,
       "osszeg summa suma objem tutar iznos znesek ciastka montante monto jumlah bookedamount billingamount "
       "montantdeloperation сумма сума"},
-     {Field::debit, "utfrakonto utavkonto outflow fundsout obciazenia terheles cargos addebito ausgehenderbetrag"},
-     {Field::credit, "innpakonto inflow fundsin uznania jovairas abonos accredito eingehenderbetrag"},
+     {Field::debit,
+      "utfrakonto utavkonto outflow fundsout obciazenia terheles cargos addebito ausgehenderbetrag amountdebited "
+      "расход"},
+     {Field::credit,
+      "innpakonto inflow fundsin uznania jovairas abonos accredito eingehenderbetrag amountcredited приход"},
      {Field::fee, "fees gebuhr gebuhren frais costo comision commissione kosten avgift gebyr poplatek"},
      {Field::sign, "debetcredit debetkredit deebetkreedit dk inout"},
      {Field::currency, "buchungswahrung kontowahrung bookingcurrency billingcurrency monn monnaie moda penznem"},
      {Field::name,
       "sourcename sendername remitter debtor debtorname nomdelacontrepartie contrepartie tegenpartij ordinante "
-      "ordenante nadawca nadawcaodbiorca kontrahent avsandare avsender afsender maksaja nazevprotiuctu partnerneve"},
+      "ordenante nadawca nadawcaodbiorca kontrahent avsandare avsender afsender maksaja nazevprotiuctu partnerneve "
+      "tegenrekeninghouder saajamaksja sanemejsmaksatajs"},
      {Field::balance, "zustatek egyenleg bakiye остаток"},
      {Field::status, "contabilizzazione stato estado etat stav tila durum allapot situacao статус"}}};
 constexpr std::size_t kFurtherHeaderRank = 10'000;
@@ -58,8 +62,14 @@ void read_header(ColumnEvidence& column, const std::string& header) {
       column.meaning = {field, kFurtherHeaderRank};
   if (column.meaning.field != Field::none) return;
   if (name.empty() && column.currency) column.meaning = {Field::amount, kFurtherHeaderRank + 1};
-  if (contains_any(name, "balance saldo solde kontostand")) column.meaning = {Field::balance, kFurtherHeaderRank};
-  if (sheet::is_among(name, "paymentstatus bookingstatus postingstatus transferstatus umsatzstatus zahlungsstatus"))
+  if (contains_any(name, "balance saldo solde kontostand")) {
+    column.is_incidental = has_any_word(header, "before previous opening vor voor avant anterior przed");
+    if (column.is_incidental) return;
+    column.meaning = {Field::balance, kFurtherHeaderRank};
+  }
+  if (sheet::is_among(name, "paymentstatus bookingstatus postingstatus transferstatus umsatzstatus zahlungsstatus") ||
+      (has_any_word(header, "status state stato estado etat statut stav статус") &&
+       contains_any(name, "opera transa movim paiement pagament операци")))
     column.meaning = {Field::status, kFurtherHeaderRank};
   column.is_original = contains_any(name, "orig oryg ursprung oorspr foreign fremd instructed puvodni");
   column.is_incidental = !has_any_word(header, "after net incl including") &&
@@ -195,7 +205,8 @@ TableEvidence::TableEvidence(const std::vector<sheet::SheetRow>& all_rows, const
 void TableEvidence::drop_pending_rows() {
   const auto is_status = [](const std::string& text) {
     const std::string word = letters_in(text);
-    return sheet::is_among(word, kBookedWords) || sheet::is_among(word, "pending vorgemerkt umsatzvorgemerkt") ||
+    return sheet::is_among(word, kBookedWords) ||
+           sheet::is_among(word, "pending vorgemerkt umsatzvorgemerkt declined rejected failed") ||
            (has_any_word(text, kBookedWords) && booking_status(text) == BookingStatus::not_booked);
   };
   const auto has_number = [](const std::string& text) { return std::ranges::any_of(text, is_digit); };

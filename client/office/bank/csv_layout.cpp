@@ -256,9 +256,11 @@ bool looks_like_transfer(const sheet::SheetRow& row) {
 
 bool suggests_debit(std::string_view text) {
   return sign_of_marker(text) < 0 || std::ranges::any_of(words_in(text), [](const std::string& word) {
-           return sheet::is_among(word,
-                                  "debit debito debet withdrawal outgoing outbound expense belastung lastschrift "
-                                  "ausgang ausgabe auszahlung addebito uscita uttag");
+           return sheet::is_among(
+               word,
+               "debit debito debet withdrawal outgoing outbound expense belastung lastschrift "
+               "ausgang ausgabe auszahlung addebito uscita uttag "
+               "outflow debited sent meno kiadas terheles gider egreso saida sortie obciazenie расход 支出 出金");
          });
 }
 

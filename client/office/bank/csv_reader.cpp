@@ -41,7 +41,17 @@ bool contradicts(std::string_view amount, Currency currency) {
        {"Rs", "INR PKR LKR NPR"}}};
   for (const auto& [sign, codes] : kSigns)
     if (amount.find(sign) != std::string_view::npos) return codes.find(currency.code()) == std::string_view::npos;
-  return false;
+  return std::ranges::any_of(sheet::split_at(amount, " ()+-.,'0123456789"), [currency](const std::string& sign) {
+    return sheet::names_currency(sign) &&
+           parse_money("1 " + sign, currency).value_or(Money{0, currency}).currency != currency;
+  });
+}
+
+/// Also reads a code in lower case, and the old code of the rouble.
+std::optional<Currency> currency_of_code(std::string code) {
+  if (code.size() == 3)
+    for (char& c : code) c = is_letter(c) ? static_cast<char>(c & ~' ') : c;
+  return currency_in(code == "RUR" ? "RUB" : code);
 }
 
 /// CSV has no mark for a returned transfer, so the bank's wording must tell.
@@ -61,6 +71,36 @@ bool has_digit(std::string_view text) { return text.find_first_of("0123456789") 
 struct CsvAccount {
   AccountStatement statement = {};
   std::vector<std::optional<std::int64_t>> balances = {};
+  std::vector<const sheet::SheetRow*> rows = {};
+
+  bool has_label(std::size_t line, std::string_view labels) const {
+    const sheet::PackedCells& cells = rows[line]->cells;
+    return statement.lines[line].name.empty() && std::ranges::any_of(cells.filled(), [&](std::size_t column) {
+             return sheet::is_among(letters_in(cells.text(column)), labels);
+           });
+  }
+
+  /// Some banks write balances and totals like transfers. A payer could use such a label too, so both ends of the
+  /// statement must have one. Returns how many lines it removes.
+  std::size_t remove_summary_lines() {
+    std::vector<Line>& lines = statement.lines;
+    if (!has_label(0, kOpeningLabels) && !has_label(0, "algsaldo sakumaatlikums likutispradziai saldoanterior"))
+      return 0;
+    while (lines.size() > 1) {
+      const std::size_t last = lines.size() - 1;
+      if (!statement.closing &&
+          (has_label(last, kClosingLabels) || has_label(last, "loppsaldo beiguatlikums likutispabaigai saldo")))
+        statement.closing = lines.back().amount.minor;
+      else if (!has_label(last, "turnover kaive apgrozijums apyvarta"))
+        break;
+      lines.pop_back();
+    }
+    if (lines.size() == rows.size()) return 0;
+    statement.opening = lines.front().amount.minor;
+    lines.erase(lines.begin());
+    balances.clear();
+    return rows.size() - lines.size();
+  }
 
   void derive_balances(bool newest_first) {
     std::int64_t sum = 0;
@@ -118,6 +158,8 @@ class CsvStatementReader {
     for (auto& [name, account] : accounts_) {
       AccountStatement& statement = account.statement;
       const Day span = statement.lines.back().day - statement.lines.front().day;
+      if (const std::size_t removed = account.remove_summary_lines(); removed > 0)
+        file_.remarks.push_back("skipped " + cli::plural(removed, "row") + " with a balance or a total");
       account.derive_balances(span < 0);
       if (span == 0 && statement.difference() != 0) account.derive_balances(true);
       if (accounts_.size() == 1 && opening_ && closing_) {
@@ -131,10 +173,7 @@ class CsvStatementReader {
 
  private:
   std::optional<Currency> currency_of_row(const sheet::SheetRow& row) const {
-    std::string code(layout_.cell(row, Field::currency));
-    if (code.size() == 3)
-      for (char& c : code) c = is_letter(c) ? static_cast<char>(c & ~' ') : c;
-    if (const auto currency = currency_in(code)) return currency;
+    if (const auto currency = currency_of_code(std::string(layout_.cell(row, Field::currency)))) return currency;
     for (const auto& [column, of_header] : money_columns_) {
       const std::string_view text = row.cells.text(column);
       if (const auto currency = currency_in(text)) return currency;
@@ -150,11 +189,19 @@ class CsvStatementReader {
         if (currency_in(row.cells.text(column)).value_or(currency) != currency) return false;
     for (const auto& [column, of_header] : money_columns_) {
       if (layout_.columns[column].header.find('$') != std::string::npos && contradicts("$", currency)) return false;
+      for (const std::string& word : sheet::split_at(layout_.columns[column].header, " ()[]_,"))
+        if (currency_of_code(word).value_or(currency) != currency ||
+            (parse_amount("1 " + word) && contradicts(word, currency)))
+          return false;
       for (const sheet::SheetRow& row : body_)
         if (contradicts(row.cells.text(column), currency) || contradicts(layout_.cell(row, Field::currency), currency))
           return false;
     }
-    return true;
+    // choose_reading has already judged the columns of regular codes.
+    return std::ranges::none_of(layout_.columns, [currency](const CsvColumn& column) {
+      return !column.is_mapped && meaning_of(column.header).field == Field::none && !currency_in(column.sample) &&
+             currency_of_code(column.sample).value_or(currency) != currency;
+    });
   }
 
   std::optional<std::int64_t> minor_units(std::string_view text, Currency currency) const {
@@ -324,6 +371,7 @@ class CsvStatementReader {
     account.statement.currency = *currency;
     line_ = &account.statement.lines.emplace_back(std::move(line));
     account.balances.push_back(minor_units(layout_.cell(row, Field::balance), *currency));
+    account.rows.push_back(&row);
     ++lines_;
     return {};
   }

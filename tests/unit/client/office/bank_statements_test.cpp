@@ -231,7 +231,7 @@ TEST_CASE("bank: a file with several readings gets a question") {
   CHECK(outline("01-Dec-26,rent,,1200\n02-Dec-26,fee,5.50,\n") == "asks +1200.00 -1200.00");
   CHECK(outline("Date,X,Y\n2026-12-01,5.50,\n") == "asks +5.50 -5.50");
   CHECK(outline("Date,X\n2026-12-01,550\n") == "asks +550.00 +5.50");
-  CHECK(outline("Date,Amount,Direction\n2026-12-01,5,Meno\n2026-12-01,7,Tulo\n") == "asks -5.00 +5.00");
+  CHECK(outline("Date,Amount,Direction\n2026-12-01,5,Gasto\n2026-12-01,7,Renta\n") == "asks -5.00 +5.00");
   CHECK(outline("Date,Amount,Type\n2026-12-01,5,ACH Credit\n2026-12-01,7,ACH Debit\n") == "asks +7.00 -7.00");
   CHECK(outline("Date,Amount,X,Y\n2026-12-01,5.00,5.80,USD\n") == "asks USD EUR");
   CHECK_THAT(outline("Date,Amount,Balance\n2026-12-01,5,15\n2026-12-02,3,12\n"), Catch::Contains("are debits"));
@@ -248,6 +248,55 @@ TEST_CASE_METHOD(BankDesk, "bank: today's date and the invoices rule out reading
   CHECK_THAT(outline("Date,Amount\n2026-12-01,$5\n", {}, house), Catch::Contains("names no currency"));
   books.documents[0].document.currency = Currency::parse("CHF").value();
   CHECK_THAT(outline("Date,Amount\n2026-12-01,5\n", {}, facts_of(books, noon)), Catch::Contains("names no currency"));
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: a short year comes first only if that is plausible") {
+  const HouseFacts house = facts_of(books, noon);
+  CHECK(outline("Date,Amount\n26-11-28,5\n", {}, house) == "11-28 5.00, ?");
+  CHECK(outline("Date,Amount\n26.11.18,5\n", {}, house) == "asks 2018-11-26 2026-11-18");
+  CHECK(outline("Date,Amount\n21.03.18,5\n", {}, house) == "03-21 5.00, ?");
+  CHECK(outline("Date,Amount\n05.01.27,5\n", {}, house) == "01-05 5.00, ?");
+}
+
+TEST_CASE("bank: a balance before each transfer does not reverse the signs") {
+  CHECK(outline("2026-12-01,100.00,,50.00\n2026-12-02,150.00,20.00,\n2026-12-03,130.00,,7.00\n") ==
+        "12-01 50.00, 12-02 -20.00, 12-03 7.00, ?");
+  CHECK(outline("2026-12-03,130.00,7.00\n2026-12-02,150.00,-20.00\n2026-12-01,100.00,50.00\n") ==
+        "12-03 7.00, 12-02 -20.00, 12-01 50.00, ?");
+  CHECK(outline("Date,Balance before,Amount\n2026-12-01,100,50\n2026-12-01,150,20\n") == "12-01 50.00, 12-01 20.00, ?");
+}
+
+TEST_CASE("bank: a debit without a known mark is not read as a credit") {
+  const char* unmarked = "Date,Amount,X\n2026-12-01,5,\n2026-12-02,7,CR\n";
+  CHECK(outline(unmarked) == "asks +5.00 -5.00");
+  CHECK(outline(unmarked, {"EUR", read_statement_file(unmarked).choices.at(1).columns}) ==
+        "12-01 -5.00, 12-02 7.00, ?");
+  CHECK_THAT(outline("Date,Amount\n2026-12-01,5\n2026-12-02,7 CR\n"), Catch::Contains("may be debits"));
+  for (const char* csv :
+       {"Date,Amount,X\n1.12.26,5,T\n1.12.26,7,J\n", "Date,Amount,Zu/Ab\n1.12.26,5,Zu\n1.12.26,7,Ab\n",
+        "Date,Amount,X\n1.12.26,5,Zu\n1.12.26,7,Ab\n1.12.26,2,Zu\n1.12.26,9,Ab\n"})
+    CHECK_THAT(outline(csv), Catch::StartsWith("asks"));
+}
+
+TEST_CASE("bank: balances and totals that look like transfers are not lines") {
+  const std::string top = "Account,Date,Text,Amount\nMain,1.12.26,Opening balance,10\nMain,2.12.26,Vase,5\n";
+  CHECK(outline(top + "Main,3.12.26,Turnover,5\nMain,3.12.26,Closing balance,15\n") == "12-02 5.00, =0");
+  CHECK(outline(top) == "12-01 10.00, 12-02 5.00, ?");
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: a file that hints at another currency does not get the house's") {
+  const HouseFacts house = facts_of(books, noon);
+  for (const char* csv : {"Data,Kwota (zł)\n2026-12-01,5.00\n", "date,amount_usd\n2026-12-01,5.00\n",
+                          "Date,Amount\n2026-12-01,₹5.00\n", "Date,Amount,X\n2026-12-01,5.00,usd\n"})
+    CHECK_THAT(outline(csv, {}, house), Catch::Contains("names no currency"));
+  CHECK(outline("date,amount_eur,name\n2026-12-01,5.00,Bob\n", {}, house) == "12-01 5.00, ?");
+}
+
+TEST_CASE("bank: a status is found under a longer or unknown header") {
+  CHECK(read_statement_file("Data,Importo,Stato operazione\n1.12.26,5,In corso\n", {"EUR"})
+            .lines.at(0)
+            .has_unknown_status);
+  CHECK(outline("Date,Amount,X\n1.12.26,5,\n1.12.26,7,Declined\n") == "12-01 5.00, ?");
 }
 
 TEST_CASE("bank: an amount has the currency in which it was booked") {
