@@ -6,6 +6,7 @@
 #include "client/remote/ledger_queries.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/lot_funds.hpp"
+#include "common/ledger/reversals.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/requests/people.hpp"
 #include "common/text/bank_details.hpp"
@@ -26,7 +27,8 @@ ClusterResult<payouts::PayoutChecks> check_in_client(cli::Cluster& cluster, cons
       });
   if (!statements) return cli::fail(statements.error());
   const ledger::LotFunds funds(*statements, {}, level);
-  const ledger::RunFacts runs{{}, [&](const ledger::Payment& row) { return ask.run != 0 && row.time > created; }};
+  const ledger::RunFacts runs{
+      {}, [&](const ledger::Payment& row) { return ask.run != 0 && (row.time > created || ledger::is_reversal(row)); }};
   payouts::PayoutChecks page;
   for (const std::string& number : ask.settlements) {
     const auto found = std::ranges::find_if(

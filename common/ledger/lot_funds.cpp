@@ -58,8 +58,9 @@ std::optional<LotWarning> LotFunds::missing_money(const std::string& lot) const 
   const ReceivedMoney& money = received(invoice);
   if (!money.is_paid())
     return warning(money.is_disputed ? LotRisk::disputed : money.is_bad_debt ? LotRisk::written_off : LotRisk::unpaid);
+  const Amount kept = money.amount + std::min<Amount>(money.open, 0);  // The buyer gets any excess back.
   if (const auto owed = payouts_.find(&invoice);
-      owed != payouts_.end() && money.amount < owed->second && !sale::broken(sale::Mistake::counts_credits_as_money))
+      owed != payouts_.end() && kept < owed->second && !sale::broken(sale::Mistake::counts_credits_as_money))
     return warning(LotRisk::uncovered);
   return {};
 }

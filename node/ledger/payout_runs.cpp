@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "common/ledger/reversals.hpp"
 #include "common/ledger/write_offs.hpp"
 #include "common/text/sepa.hpp"
 #include "common/text/text.hpp"
@@ -306,7 +307,8 @@ class PayoutBook::Runs {
     if (const auto stored = headers_.find(run))
       facts.is_since_run = [details = details_.find(run),
                             created = decoded<PayoutRun>(stored->record).created](const Payment& row) {
-        return details ? row.id > details->last_payment : row.time > created;
+        // An older run does not know its last payment, and a reversal can be backdated.
+        return details ? row.id > details->last_payment : row.time > created || is_reversal(row);
       };
     return facts;
   }

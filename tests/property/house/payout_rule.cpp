@@ -108,8 +108,8 @@ void check_payouts(World& world, const Papers& papers, bool is_billed) {
     if (!was_paid_out && warns_of_payout && !has_open_run)
       world.violated(Rule::payout, name + " waits for a payout that has returned");
 
-    const bool is_funded =
-        lot.invoice != nullptr && counts_as_paid(*lot.invoice) && money_on(*lot.invoice) >= proceeds[lot.invoice];
+    const bool is_funded = lot.invoice != nullptr && counts_as_paid(*lot.invoice) &&
+                           money_on(*lot.invoice) + std::min<Amount>(lot.invoice->balance, 0) >= proceeds[lot.invoice];
     if (warns_of(shown[lot.settlement], key.second, false)) {
       if (is_funded && buyers[&lot.invoice->human()].disputed == 0)
         world.violated(Rule::payout, name + " is paid, but has a warning");

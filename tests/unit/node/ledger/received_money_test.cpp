@@ -1,5 +1,6 @@
 // What the ledger counts as a buyer's money, and whom it pays. Most tests also show that feature level 5 replays as it
 // did.
+#include "common/ledger/lot_funds.hpp"
 #include "common/text/bank_details.hpp"
 #include "common/wire/ledger/payouts.hpp"
 #include "common/wire/services/refusals.hpp"
@@ -57,6 +58,19 @@ TEST_CASE("an invoice is paid after a write-off of at most 10.00 or 5%, but neve
   CHECK(!is_paid(100'000, 5'001));
   CHECK(!is_paid(100'000, 5'000, 5));
   CHECK(!is_paid(500, 500));
+}
+
+TEST_CASE("money that awaits its refund does not cover a payout") {
+  MoneyRoom room(kLevel);
+  room.submit(ledger::RecordPayment{"winter-0001"});
+  room.bill_and_settle();
+  const auto is_covered = [&room] {
+    const auto statements = room.statements();
+    return !ledger::LotFunds(statements, {}, kLevel).missing_money("1");
+  };
+  CHECK(is_covered());
+  room.in_office(ledger::CorrectDocument{"winter-0001", {}, 9'000, "damaged"});
+  CHECK(!is_covered());
 }
 
 TEST_CASE("a payment can bounce after the refund of a credit note, but not after a refund that undid it") {
