@@ -277,6 +277,9 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
   bool elsewhere = false;
   switch (reach) {
     case host::Placement::Reach::here:
+      // A client reads its login before it bids, and does not try another node for a local read.
+      elsewhere = call.kind == wire::CallKind::local && wire::claimed_kind(call.body) == customers::AskSession::kKind &&
+                  replicas_.find(call.group)->defers_to_peers();
       break;
     case host::Placement::Reach::elsewhere:
       elsewhere = true;

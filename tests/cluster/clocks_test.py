@@ -1,6 +1,7 @@
 """Machines whose clocks are wrong, and a lot that nobody can bid for when it is to end."""
 
 import pathlib
+import threading
 import time
 
 import faults
@@ -93,5 +94,8 @@ class OutageOverTheEnd(ClusterTest):
         time.sleep(max(0.0, end - 4 - time.monotonic()))
         for node in self.cluster.nodes:
             faults.inject(node, sync_delay=4500)
+        healing = threading.Timer(4.5, lambda: [faults.inject(node, sync_delay=0) for node in self.cluster.nodes])
+        healing.start()
+        self.addCleanup(healing.join)
         self.client.ask("--timeout", 60, "bid", auction, "12.00", "--as", "ben")
         self.assertGreater(time.monotonic(), end)

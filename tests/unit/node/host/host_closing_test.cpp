@@ -89,4 +89,21 @@ TEST_CASE("where accounts are required, an auction stays open while its leader c
   CHECK(book_of(world, auction).outcome().has_value() == closes);
 }
 
+TEST_CASE("a node whose accounts database has failed reads a bidder's login from a peer") {
+  const store::Directory disk;
+  gateway::Market market(3, [&](NodeSetup& setup) {
+    setup.data_directory = disk.path() + "/" + setup.name;
+    std::filesystem::create_directories(setup.data_directory);
+  });
+  auto& world = market.world;
+  market.greet(1, "ann");
+  market.enrol(1, "ann");
+  market.enter(1, "ann", 'a');
+  world.run(100ms);
+  const_cast<order::Replica*>(world.node(1).replica(market.people))->file()->discard();
+  const Bytes question = gateway::asked(customers::AskSession{{"ann", gateway::id_of('a')}});
+  world.client_sends(1, "ann", asking(market.people, wire::CallKind::local, question));
+  CHECK(wire::claimed_kind(world.next<wire::Answer>("ann").value().body) == customers::SessionNow::kKind);
+}
+
 }  // namespace gavel::host::closing_test
