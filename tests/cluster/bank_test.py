@@ -90,7 +90,8 @@ class Bank(ManualTest):
         self.assertIn("in the future", self.data("ledger bank import future.csv --accept 1", 3))
 
     def check_questions(self) -> None:
-        (self.directory / "unclear.csv").write_text(f"When,First,Second,Who\n{days_ago(1)},0.50,10.00,buyer2\n{days_ago(1)},0.70,9.00,buyer3\n")
+        (self.directory / "unclear.csv").write_text(
+            f"When,First,Second,Who\n{days_ago(1)},0.50,10.00,buyer2\n{days_ago(1)},0.70,9.00,buyer3\n")
         [answer] = re.findall(r"(--map \S+) .*row 2 is \+10.00", self.data("ledger bank import unclear.csv", 2))
         self.assertEqual(self.statuses(f"unclear.csv {answer} --accept name_and_amount"), "booked suggestion")
         self.assertEqual(self.statuses(f"unclear.csv {answer} --accept 2"), "imported booked")

@@ -122,10 +122,10 @@ TEST_CASE("bank: CSV files need no mapping") {
         "Amount,Completed Date,State\n1200,2026-12-01 09:30:00,COMPLETED\n7,,PENDING\n-5.5,2026-12-02T10:00Z,COMPLETED",
         "Date,Amount,Fee,X\n1.12.2026,1200,0,Posted\n2.12.2026,-5,0.50,Posted\n2.12.2026,7,0,Pending\n",
         "01-Dec-26,rent,,1200.00\n02-Dec-26,fee,-5.50,\n",
-        "Dato;Forklaring;Rentedato;Ut fra konto;Inn på "
-        "konto\n01.12.2026;a;03.12.2026;;1200\n02.12.2026;b;03.12.2026;5.5;\n",
-        "Direction,Created on,Source fee amount,Source amount (after "
-        "fees)\nIN,2026-12-01,6.11,1200.0\nOUT,2026-12-02,0.00,5.5\n",
+        ("Dato;Forklaring;Rentedato;Ut fra konto;Inn på konto\n"
+         "01.12.2026;a;03.12.2026;;1200\n02.12.2026;b;03.12.2026;5.5;\n"),
+        ("Direction,Created on,Source fee amount,Source amount (after fees)\n"
+         "IN,2026-12-01,6.11,1200.0\nOUT,2026-12-02,0.00,5.5\n"),
         "Data di inizio,Data di completamento,Importo\n2026-11-29,2026-12-01,1200\n2026-11-29,2026-12-02,-5.50\n",
         "Valutadatum;Gebucht am;Betrag\n29.11.26;01.12.26;1200\n29.11.26;02.12.26;-5,50\n",
         "Date,Amount in cents\n2026-12-01,120000\n2026-12-02,-550\n",
