@@ -16,7 +16,12 @@ bool Rotation::may_own(Uid voter) const {
 std::vector<wire::Member> Rotation::owners(const Victory& victory) const {
   std::vector<wire::Member> owners;
   const auto& before = core_.log.derived().view.rotation;
-  if (core_.policy() == wire::Policy::rotating)
+  // On slow disks, each faulty owner costs a long election, whose winner may give it a turn again. After a view that
+  // has ordered none of the waiting requests, the leader therefore starts alone.
+  const bool starved = core_.timeouts.sync() > core_.options.election_timeout && !before.empty() &&
+                       core_.log.derived().view.slot == core_.log.last() &&
+                       core_.streams.orderable(core_.last_ordered()).batches > 0;
+  if (core_.policy() == wire::Policy::rotating && !starved)
     for (const auto voter : core_.config().voters) {
       if (voter == core_.self() || !may_own(voter)) continue;
       if (shrunk_ && shrunk_ == core_.log.derived().view.term && std::ranges::count(remaining_, voter) == 0) continue;

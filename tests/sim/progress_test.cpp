@@ -66,6 +66,27 @@ TEST_CASE("P9: a leader that cannot commit its view soon wins back a voter with 
   CHECK(answered);
 }
 
+TEST_CASE("P9: on slow disks, an owner that ordered nothing does not hold up the next leader too") {
+  Plan plan;
+  plan.policy = wire::Policy::rotating;
+  Statistics statistics;
+  GroupWorld world({}, plan, Random(1), {}, statistics);
+  SimNode& next = world.nodes[1];
+  world.found({0, 1, 2});
+  world.run_until(TimePoint(1s));
+  REQUIRE(next.replica->view().owner(next.replica->last().next())->uid == world.nodes[0].uid);
+  world.network.mute(0, Path::order, kNever);
+  world.nodes[0].extra_sync = {1h, 1h};
+  next.extra_sync = {400ms, 400ms};
+  bool answered = false;
+  world.on_answer = [&](SimNode& /*node*/, const order::Answered& /*answer*/) { answered = true; };
+  world.submit(next, {wire::RequestKind::query, {}, {}, {}});
+  world.transfer(next.uid);
+  world.run_until(TimePoint(3s));
+  REQUIRE(next.replica->leads());
+  CHECK(answered);
+}
+
 TEST_CASE("P9: a voter stops protecting an election that does not end while another candidate keeps asking") {
   const Uid self{1};
   const Uid stuck{2};
