@@ -29,6 +29,7 @@ struct BuyerMoney {
 
 BuyerMoney money_from(World& world, const Papers& papers, const Human& buyer) {
   BuyerMoney money{-buyer.bounced};
+  std::map<std::string, Amount> open_disputes;
   for (const auto& [place, amount] : buyer.paid) money.kept += amount;
   for (const payment::Entry& card : world.cluster.card_payments()) {
     if (buyer.account == nullptr || card.payer != buyer.account->name) continue;
@@ -37,15 +38,24 @@ BuyerMoney money_from(World& world, const Papers& papers, const Human& buyer) {
       if (refund.status.state != payment::RefundState::failed) money.kept -= refund.status.amount;
     for (const auto& dispute : card.details.disputes) {
       if (dispute.state == payment::DisputeState::lost) money.kept -= dispute.amount;
-      if (dispute.state == payment::DisputeState::open) money.disputed += dispute.amount;
+      if (dispute.state != payment::DisputeState::open) continue;
+      money.disputed += dispute.amount;
+      open_disputes[card.key] += dispute.amount;
     }
   }
   for (const Paper& paper : papers) {
     if (!paper.is_invoice() || &paper.human() != &buyer) continue;
-    for (const ledger::Payment& one : paper.payments)
+    Amount disputed = 0;
+    Amount moved_away = 0;
+    for (const ledger::Payment& one : paper.payments) {
       money.kept += one.method == ledger::Method::netting ? one.amount : 0;
+      if (one.amount > 0) disputed += open_disputes[one.reference];
+      if (one.method == ledger::Method::offset && one.reference != "write-off") moved_away -= one.amount;
+    }
     // A payment that bounces after its refund is a new debt. It takes nothing from the buyer's other lots.
     money.kept -= std::min<Amount>(money_on(paper), 0);
+    // The same holds for disputed money that was refunded, but not for money that moved to another invoice.
+    money.kept += disputed - std::clamp<Amount>(money_on(paper) + std::max<Amount>(moved_away, 0), 0, disputed);
   }
   return money;
 }
