@@ -4,6 +4,7 @@
 #include "common/base/plain_text.hpp"
 #include "common/ledger/books.hpp"
 #include "common/ledger/drafts.hpp"
+#include "common/ledger/replacements.hpp"
 #include "common/ledger/reversals.hpp"
 #include "common/ledger/standing_lines.hpp"
 #include "common/ledger/totals.hpp"
@@ -52,14 +53,6 @@ bool have_same_recipient(const Document& one, const Document& other) {
   return is_same_party(one.party, other.party);
 }
 
-bool replaces(const Document& later, const Document& earlier) {
-  if ((later.id != 0 && later.id < earlier.id) || !have_same_recipient(earlier, later)) return false;
-  std::set<Item> items;
-  for (const Line& line : earlier.lines)
-    if (line.kind != LineKind::unsold && !is_reduction(line)) items.insert(item_of(line));
-  return std::ranges::any_of(later.lines, [&items](const Line& line) { return items.contains(item_of(line)); });
-}
-
 /// A draft has no ID. It uses up an excess, but gets no payment.
 void move_excesses(std::vector<Balance>& balances, bool to_replacements, WallTime now, std::vector<Payment>& payments) {
   for (Balance& from : balances) {
@@ -77,6 +70,14 @@ void move_excesses(std::vector<Balance>& balances, bool to_replacements, WallTim
 }
 
 }  // namespace
+
+bool replaces(const Document& later, const Document& earlier) {
+  if ((later.id != 0 && later.id < earlier.id) || !have_same_recipient(earlier, later)) return false;
+  std::set<Item> items;
+  for (const Line& line : earlier.lines)
+    if (line.kind != LineKind::unsold && !is_reduction(line)) items.insert(item_of(line));
+  return std::ranges::any_of(later.lines, [&items](const Line& line) { return items.contains(item_of(line)); });
+}
 
 std::vector<Payment> offsets_due(const std::vector<Statement>& statements, WallTime now) {
   std::vector<Balance> balances = balances_of(statements);

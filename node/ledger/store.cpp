@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "common/ledger/replacements.hpp"
 #include "common/ledger/tax_rounding.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/ledger/write_offs.hpp"
@@ -214,6 +215,11 @@ void Store::offset(const Context& context, const std::string& sale) {
   if (!has(context.level, Feature::ledger_corrections) || netting_reversals_due(statements, context.time).empty())
     return;
   statements = read();
+  // The money of a credited invoice waits for the invoice's replacement.
+  if (has(context.level, Feature::received_money))
+    for (const Document& draft : replacements_due(context, sale, statements))
+      if (draft.kind == DocumentKind::invoice)
+        std::erase_if(statements, [&draft](const Statement& one) { return replaces(draft, one.document); });
   // Money that is disputed or being refunded is not available.
   std::erase_if(statements, [this](const Statement& one) {
     const Amount excess = -ledger::balance_of(one);
