@@ -38,6 +38,9 @@ enum class Feature : Level {
   stall_outages = 6,       ///< A stall, a sleep and unreadable accounts extend lots, as the loss of a leader does.
   received_money = 6,      ///< Payouts, releases and receipts depend on the money that an invoice has received.
   checked_payouts = 6,     ///< A payout run is checked against corrections, earlier payouts and changed accounts.
+  cluster_rules = 6,       ///< The cluster completes the rules that span two groups, and refuses more stale edits.
+  forgiving_guests = 6,    ///< An invited guest who signs up or resets a password keeps one paddle and one bill.
+  gala_corrections = 6,    ///< Silent lots end alone, donors bid on their gifts, and staff cancel pledges.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }
