@@ -79,6 +79,8 @@ HttpsClients::HttpsClients(std::uint16_t port, std::size_t connections)
       streams_(connections) {
   static_cast<void>(std::signal(SIGPIPE, SIG_IGN));
   SSL_CTX_set_read_ahead(context_, 1);
+  // Browsers offer the groups in this order. A system's default can be P-384, which makes a handshake far slower.
+  SSL_CTX_ctrl(context_, SSL_CTRL_SET_GROUPS_LIST, 0, std::string("X25519:P-256:P-384").data());
 }
 
 HttpsClients::~HttpsClients() {
