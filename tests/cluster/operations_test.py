@@ -46,8 +46,11 @@ class Operations(ClusterTest):
         row = next(row for row in self.client.ask("servers") if row["node"] == node.name)
         self.assertEqual((row["used"], row["draining"]), (0, True))
         another = self.cluster.node(sorted(self.member_names(auction))[0])
-        self.gavel("drain", another.name, code=EXIT_REJECTED)  # nobody is free to take its seat
+        self.assertIn("--replicas 3", self.gavel("drain", another.name, code=EXIT_REJECTED))  # The others all have a replica.
         self.assertIn(another.name, self.member_names(auction))
+        self.gavel("cluster", "settings", "--replicas", "3")
+        self.gavel("drain", another.name)
+        self.assertNotIn(another.name, self.member_names(auction))
         self.gavel("undrain", another.name)
         self.gavel("undrain", node.name)
         self.bids(load, 20)

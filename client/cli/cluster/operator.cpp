@@ -27,6 +27,8 @@ void rest(Cluster& cluster, Duration duration) {
 struct Seats {
   std::vector<std::string> moving;
   std::vector<std::string> staying;
+  /// Some of `staying` have a member that they can do without.
+  bool can_shrink = false;
   bool operator==(const Seats&) const = default;
 };
 
@@ -48,6 +50,7 @@ Seats seats_of(Cluster& cluster, Uid node) {
   const auto look_at = [&](const std::string& id, GroupId group, const std::vector<Uid>& members) {
     if (std::binary_search(members.begin(), members.end(), node)) {
       seats.staying.push_back(id);
+      seats.can_shrink = seats.can_shrink || members.size() == directory::kMaxMembers;
     } else if (is_listed(nodes, group, node)) {
       const auto* word = leaders_word(nodes, group);  // none while the lead is handed over
       const auto steps = word ? healing(members, word, records) : std::vector<std::string>{"electing its next leader"};
@@ -90,9 +93,13 @@ void drain(Context& context, const std::string& text, bool wait) {
   context.output().record(all,
                           told.staying.empty() ? name + " is drained: it hosts no auction or sale" : std::string());
   if (!told.staying.empty())
-    fail_with(Exit::rejected, name + " still hosts " + joined(told.staying) +
-                                  " because no other node has free capacity. The node keeps draining; add a node, or "
-                                  "wait until the auction closes");
+    fail_with(
+        Exit::rejected,
+        name + " still hosts " + joined(told.staying) +
+            ", because every other node already has a replica or has no free capacity. The node keeps draining. " +
+            (told.can_shrink ? "To continue with three replicas instead of four, run `gavel cluster settings "
+                               "--replicas 3`, and drain it again. Otherwise add a node"
+                             : "Add a node, or wait until the auction closes or the sale is archived"));
 }
 
 void undrain(Context& context, const std::string& text) {
@@ -181,7 +188,7 @@ void add_operator_commands(args::Command& app, Context& context) {
                                   "Examples:\n"
                                   "  gavel cluster drain n3             wait until the node is drained\n"
                                   "  gavel cluster drain n3 --no-wait\n\n"
-                                  "Exit code 3: some replicas stay, because no other node has free capacity.");
+                                  "Exit code 3: some replicas stay, because no other node can take them over.");
   away->add_option("NODE", *node, "Drain this node (name or uid)")->required();
   away->add_flag("--no-wait", *flag, "Return as soon as draining has started");
   away->callback(context.deferred([&context, node, flag] { drain(context, *node, !*flag); }));
