@@ -204,8 +204,10 @@ Result<void> open_durable(DataDirectory& directory, const Settings& settings, bo
     return fail(
         ErrorCode::corrupt,
         damage +
-            "\nThe node cannot safely continue under its uid. Start it with --if-damaged rejoin: it then moves the "
-            "log aside, joins as a new node and fetches the data from the other nodes.");
+            "\nThe node cannot safely continue under its uid. If it is the only node, restore a backup with `gavel "
+            "serve "
+            "DIR --restore` or `gavel-node --bootstrap --restore FILE`. If other nodes have the data, start it with "
+            "--if-damaged rejoin, which moves the log aside and joins as a new node.");
   if (auto aside = set_log_aside(directory, damage); !aside) return aside;
   directory.log_was_corrupt = true;
   if (auto renewed = give_up_uid(directory); !renewed) return renewed;
