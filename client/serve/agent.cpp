@@ -100,6 +100,7 @@ class Agent {
   void start_backup() {
     back_up_at_ = kNever;
     Program job{"backup", {find_program("gavel", "gavel"), "serve", house_.root, "--back-up"}};
+    job.environment = {std::string(kScheduledBackup) + "=1"};
     job.on_exit = [this](int code) {
       back_up_at_ = kLongAgo;
       if (code == 0) {

@@ -1,4 +1,4 @@
-// `gavel cluster backup` begins certain lines with these words, so that `gavel serve` can pass them on.
+// `gavel cluster backup` uses these words in certain lines, so that `gavel serve` can recognize them.
 #pragma once
 
 #include <string_view>
@@ -8,5 +8,7 @@ namespace gavel::serve {
 /// The file store still lacks something that the house needs.
 inline constexpr std::string_view kMissingNote = "gavel: missing: ";
 inline constexpr std::string_view kRepairedNote = "gavel: repaired: ";
+/// Part of the error with which `--leave-room` stops a backup.
+inline constexpr std::string_view kTooFullNote = " is too full for the backup";
 
 }  // namespace gavel::serve

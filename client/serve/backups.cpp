@@ -1,69 +1,32 @@
 #include "client/serve/backups.hpp"
 
 #include <algorithm>
-#include <fstream>
-#include <set>
+#include <cerrno>
 #include <thread>
 
-#include "client/serve/backup_checks.hpp"
+#include "client/serve/backup_folder.hpp"
 #include "client/serve/backup_notes.hpp"
 #include "client/serve/findings.hpp"
 #include "client/serve/journals.hpp"
+#include "client/serve/off_site_copy.hpp"
 #include "client/serve/peer_calls.hpp"
 #include "client/serve/programs.hpp"
 #include "client/serve/run_once.hpp"
-#include "common/base/duration_text.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::serve {
 namespace {
 
-constexpr const char* kCompletePrefix = "backup-";
-/// Partial backups are counted separately, so that a long outage cannot push out the last complete one.
-constexpr const char* kPartialPrefix = "partial-";
-constexpr std::size_t kPartialBackupsKept = 3;
-constexpr const char* kBackupFolderMarker = ".gavel-backups";
-/// In a partial backup, it names each group or journal that is missing, one on a line.
-constexpr const char* kMissingParts = "missing-parts";
 constexpr std::size_t kLongestBackupError = 16'384;
-
-/// The latest first.
-Words backups_in(const fs::path& folder, const std::string& prefix) {
-  Words names;
-  std::error_code missing;
-  for (const auto& entry : fs::directory_iterator(folder, missing)) {
-    const std::string name = entry.path().filename();
-    if (name.starts_with(prefix) && name.ends_with('Z') && name.size() == prefix.size() + time_stamp({}).size())
-      names.push_back(name);
-  }
-  std::ranges::sort(names, std::greater());
-  return names;
-}
-
-std::string time_in(const std::string& backup_name) { return backup_name.substr(backup_name.find('-')); }
-
-/// The node's disk records the folder, so an empty folder in its place is the mount point of a missing disk.
-void require_backup_disk(const House& house) {
-  const fs::path record = house.data() / "backup-folder";
-  const fs::path marker = house.backups() / kBackupFolderMarker;
-  const bool was_used = fs::exists(record) && read_file(record) == house.config["backups.folder"];
-  if (!fs::is_directory(house.backups()) || (was_used && !fs::exists(marker) && !has_backups(house)))
-    fail_with(Exit::no_quorum, "the backups in " + house.backups().string() +
-                                   " are gone, so their disk is probably not mounted. Mount it. To start again on a "
-                                   "new disk, create the empty file " +
-                                   marker.string());
-  if (!fs::exists(marker)) write_file(marker, "This folder contains the backups of gavel serve.\n");
-  if (!was_used) write_file(record, house.config["backups.folder"]);
-}
 
 /// Returns why the backup is partial, or an empty string. Fails if there is no verified backup.
 std::string back_up_cluster(const House& house, const fs::path& file, std::string& missing_parts) {
   Program command =
       operator_command(house, "backup", {"cluster", "backup", "--to", file, "--separate-files", "--leave-room"});
   // Any backup that is about to expire may have the last copy of a file.
-  for (const char* prefix : {kCompletePrefix, kPartialPrefix})
-    for (const std::string& name : backups_in(house.backups(), prefix))
-      command.add({"--previous", house.backups() / name / kClusterBackup});
+  const StoredBackups previous = backups_in(house.backups());
+  for (auto at = previous.rbegin(); at != previous.rend(); ++at)
+    command.add({"--previous", house.backups() / at->name / kClusterBackup});
   std::string error;
   std::string missing;
   command.on_line = [&](const std::string& line) {
@@ -99,11 +62,6 @@ void back_up_journals(const House& house, cli::Cluster& cluster, const fs::path&
   fetch_journals(house, owner.empty() ? house.config.address(Port::agent) : agent_of(cluster, owner), to);
 }
 
-void wait_briefly() {
-  if (cli::interrupted()) fail_with(Exit::interrupted, "");
-  std::this_thread::sleep_for(100ms);
-}
-
 /// Returns why the backup is partial, or an empty string.
 std::string fill_backup(const House& house, const fs::path& work) {
   cli::Cluster cluster = cli::need(cli::Cluster::at(house.operator_settings()));
@@ -120,130 +78,132 @@ std::string fill_backup(const House& house, const fs::path& work) {
     if (fs::exists(house.run() / name)) write_file(work / name, read_file(house.run() / name));
   if (!journal_trouble.empty()) missing_parts += "payment/journal\n";
   if (!missing_parts.empty()) write_file(work / kMissingParts, missing_parts);
-  write_checksums(work);
   return trouble.empty() ? journal_trouble : trouble;
 }
 
-std::set<std::string> parts_missing_from(const fs::path& backup) {
-  std::set<std::string> parts;
-  std::ifstream in(backup / kMissingParts);
-  for (std::string part; in >> part;) parts.insert(part);
-  return parts;
-}
-
-/// The partial backups that have the newest copy of a group or journal that `latest` lacks.
-Words backups_with_last_copies(const fs::path& latest) {
-  auto wanted = parts_missing_from(latest);
-  Words names;
-  for (const std::string& name : backups_in(latest.parent_path(), kPartialPrefix)) {
-    const auto missing = parts_missing_from(latest.parent_path() / name);
-    if (std::erase_if(wanted, [&missing](const std::string& part) { return !missing.contains(part); }) > 0)
-      names.push_back(name);
-  }
-  return names;
-}
-
-/// `latest` has every file of the older backups that the house may still need.
-void expire_backups(const fs::path& latest, const std::string& prefix, std::size_t keep) {
-  const fs::path folder = latest.parent_path();
-  Words expired = backups_in(folder, prefix);
-  std::erase(expired, latest.filename().string());
-  if (expired.size() < keep) return;
-  const std::string oldest_kept = keep > 1 ? expired[keep - 2] : latest.filename().string();
-  expired.erase(expired.begin(), expired.begin() + static_cast<std::ptrdiff_t>(keep - 1));
-  // Partial backups also contain people who have since been deleted.
-  if (prefix == kCompletePrefix)
-    for (const std::string& name : backups_in(folder, kPartialPrefix))
-      if (time_in(name) < time_in(oldest_kept)) expired.push_back(name);
-  for (const std::string& name : backups_with_last_copies(latest)) std::erase(expired, name);
-  for (const std::string& name : expired) {
-    // A half-deleted backup must not keep its name.
-    fs::remove_all(folder / ".expired");
-    fs::rename(folder / name, folder / ".expired");
-  }
-  fs::remove_all(folder / ".expired");
-}
-
-void run_backup_command(const House& house, const fs::path& backup) {
-  if (!house.config.has("machine.backup-command")) return;
-  const Duration limit = house.config.duration("machine.backup-command-timeout");
-  // timeout also stops the processes that the shell has started.
-  Program command{"command",
-                  {find_program("timeout", "coreutils"), "--kill-after=10", std::to_string((limit + 999ms) / 1s),
-                   "/bin/sh", "-c", house.config["machine.backup-command"]}};
-  command.environment = {"BACKUP=" + backup.string(), "BACKUP_FOLDER=" + house.backups().string()};
-  const TimePoint deadline = bus::steady_now() + limit;
-  const int code = run_once(command);
-  if (code == 0) return;
-  const bool is_late = limit > Duration() && bus::steady_now() >= deadline;
-  // The command and its output may contain passwords, so the finding has neither.
-  fail_with(
-      Exit::internal,
-      "it " +
-          (is_late ? "did not finish within " + house.config["machine.backup-command-timeout"] : describe_exit(code)) +
-          ". To try again and see its output, run: gavel serve " + house.root.string() + " --back-up");
-}
-
-/// Runs a step whose failure leaves the new backup intact.
-void after_backup(const House& house, const char* code, const std::string& subject, const std::string& failure,
-                  const std::function<void()>& step) {
-  const std::string why = failure_of(step);
-  if (cli::interrupted()) fail_with(Exit::interrupted, "");
-  if (why.empty()) return clear_finding(house, code, subject);
-  log("backup", failure + why);
-  raise_finding(house, code, failure + why, subject);
-}
+/// Exists from a restore until the next backup. Until then, the latest backup may have a state that was abandoned.
+fs::path restored_house_marker(const House& house) { return house.data() / "restored"; }
 
 fs::path failed_backup_finding(const House& house) { return findings_folder(house) / wire::finding::kBackupFailed; }
 
-}  // namespace
+bool has_backup_schedule(const House& house) { return house.config.duration("backups.every") > Duration{}; }
 
-fs::path take_backup(const House& house) {
-  const fs::path folder = house.backups();
-  const fs::path work = folder / ".work";
-  Descriptor lock;
-  fs::path backup;
-  std::string partial;
-  std::string prefix;
-  const std::string failure = failure_of([&] {
-    require_backup_disk(house);
-    lock = try_lock(folder);
-    if (!lock) log("backup", "waiting for another backup to finish");
-    for (; !lock; lock = try_lock(folder)) wait_briefly();
-    fs::remove_all(work);
-    fs::create_directory(work);
-    partial = fill_backup(house, work);
-    // The finding makes a backup due. If it stayed, a quick series of backups would replace all older ones.
-    if (partial.empty()) fs::remove(failed_backup_finding(house));
-    prefix = partial.empty() ? kCompletePrefix : kPartialPrefix;
-    while (fs::exists(backup = folder / (prefix + time_stamp(bus::wall_now())))) wait_briefly();
-    rename_durably(work, backup);
-  });
-  if (!failure.empty()) {
-    if (std::error_code ignored; lock) fs::remove_all(work, ignored);
+bool is_new_backup_due(const House& house, WallTime now) {
+  const Duration interval = house.config.duration("backups.every");
+  // A backup from a wrong clock must not suspend the schedule.
+  const auto is_recent = [&](const StoredBackup& one) { return std::chrono::abs(now - one.date) < interval; };
+  std::error_code ignored;
+  return has_backup_schedule(house) &&
+         (fs::exists(failed_backup_finding(house), ignored) || fs::exists(restored_house_marker(house), ignored) ||
+          std::ranges::none_of(backups_in(house.backups(), kCompletePrefix), is_recent));
+}
+
+Descriptor lock_backups(const House& house) {
+  require_backup_disk(house);
+  Descriptor lock = try_lock(house.backups());
+  if (!lock) log("backup", "waiting for another backup to finish");
+  while (!lock) {
     if (cli::interrupted()) fail_with(Exit::interrupted, "");
-    raise_finding(house, wire::finding::kBackupFailed, "the backup failed: " + failure);
-    fail_with(Exit::no_quorum, "the backup failed: " + failure);
+    std::this_thread::sleep_for(100ms);
+    require_backup_disk(house);
+    lock = try_lock(house.backups());
   }
-  if (!partial.empty()) raise_finding(house, wire::finding::kBackupFailed, "the latest backup is partial: " + partial);
-  after_backup(house, wire::finding::kBackupFailed, "expiry", "cannot delete an expired backup: ", [&] {
-    expire_backups(backup, prefix, partial.empty() ? house.config.number("backups.keep") : kPartialBackupsKept);
+  return lock;
+}
+
+struct NewBackup {
+  fs::path path;        ///< Empty if none was written.
+  std::string partial;  ///< Why it is partial.
+  std::string failure;  ///< Why none was written.
+};
+
+NewBackup attempt_backup(const House& house) {
+  const fs::path work = house.backups() / ".work";
+  NewBackup backup;
+  backup.failure = failure_of([&] {
+    fs::remove_all(work);
+    mark_backup_disk(house);
+    fs::create_directory(work);
+    backup.partial = fill_backup(house, work);
+    // Both make a backup due. If one stayed, backups would follow each other without end.
+    if (backup.partial.empty()) fs::remove(failed_backup_finding(house));
+    backup.path = publish_backup(work, backup.partial.empty() ? kCompletePrefix : kPartialPrefix);
+    if (fs::exists(restored_house_marker(house))) fs::remove(restored_house_marker(house));
   });
-  after_backup(house, wire::finding::kBackupCommandFailed, "",
-               "the command after the backup failed: ", [&] { run_backup_command(house, backup); });
-  if (!partial.empty()) fail_with(Exit::no_quorum, "the backup " + backup.string() + " is partial: " + partial);
+  std::error_code ignored;
+  fs::remove_all(work, ignored);
   return backup;
 }
 
+bool is_lack_of_space(const std::string& failure) {
+  const auto mentions = [&failure](std::string_view words) { return failure.find(words) != std::string::npos; };
+  return mentions(kTooFullNote) || mentions(std::generic_category().message(ENOSPC)) ||
+         mentions(std::generic_category().message(EDQUOT));
+}
+
+/// A failure to delete leaves the new backup intact, so it is only a finding.
+void expire_and_report(const House& house, const fs::path& latest) {
+  const std::string why = failure_of([&] { expire_backups(house, latest); });
+  if (why.empty()) return clear_finding(house, wire::finding::kBackupFailed, "expiry");
+  log("backup", "cannot delete an expired backup: " + why);
+  raise_finding(house, wire::finding::kBackupFailed, "cannot delete an expired backup: " + why, "expiry");
+}
+
+NewBackup add_backup(const House& house) {
+  // The operator may find that they have restored the wrong backup, so all others stay for now.
+  const bool may_delete = !fs::exists(restored_house_marker(house));
+  NewBackup backup = attempt_backup(house);
+  if (may_delete && is_lack_of_space(backup.failure) && make_room_for_backup(house)) backup = attempt_backup(house);
+  if (is_lack_of_space(backup.failure))
+    backup.failure += may_delete ? ". To make room, lower backups.keep and restart, or delete old backups"
+                                 : ". To make room, delete old backups";
+  if (may_delete && backup.failure.empty()) expire_and_report(house, backup.path);
+  return backup;
+}
+
+/// Returns the new backup, or an empty path if `only_if_due` and none is due.
+fs::path back_up_and_copy(const House& house, bool only_if_due) {
+  Descriptor lock;
+  NewBackup backup;
+  std::string failure = failure_of([&] {
+    lock = lock_backups(house);
+    // Another machine or an operator may have taken a backup since the agent looked.
+    if (!only_if_due || is_new_backup_due(house, bus::wall_now()))
+      backup = add_backup(house);
+    else if (!is_backup_disk_marked(house))
+      mark_backup_disk(house);
+  });
+  if (cli::interrupted()) fail_with(Exit::interrupted, "");
+  if (failure.empty()) failure = backup.failure;
+  if (!failure.empty())
+    raise_finding(house, wire::finding::kBackupFailed, "the backup failed: " + failure);
+  else if (!backup.partial.empty())
+    raise_finding(house, wire::finding::kBackupFailed, "the latest backup is partial: " + backup.partial);
+
+  const bool copies = !backup.path.empty() || (lock && only_if_due && is_off_site_copy_due(house, bus::wall_now()));
+  const bool is_copy_recorded = !copies || copy_off_site(house);
+  if (!failure.empty()) fail_with(Exit::no_quorum, "the backup failed: " + failure);
+  if (!backup.partial.empty())
+    fail_with(Exit::no_quorum, "the backup " + backup.path.string() + " is partial: " + backup.partial);
+  // After a success, the agent would repeat the copy without a pause.
+  if (only_if_due && !is_copy_recorded) fail_with(Exit::internal, "check that the disk of the node is writable");
+  return backup.path;
+}
+
+}  // namespace
+
+fs::path take_backup(const House& house) { return back_up_and_copy(house, std::getenv(kScheduledBackup) != nullptr); }
+
 bool is_backup_due(const House& house, WallTime now) {
-  const Duration interval = or_fail(read_duration(house.config["backups.every"]));
-  // A backup from a wrong clock must not suspend the schedule.
-  const auto is_recent = [&](const std::string& name) {
-    return name > kCompletePrefix + time_stamp(now + -interval) && name <= kCompletePrefix + time_stamp(now + interval);
-  };
-  std::error_code ignored;
-  return interval > Duration{} && (fs::exists(failed_backup_finding(house), ignored) ||
-                                   std::ranges::none_of(backups_in(house.backups(), kCompletePrefix), is_recent));
+  // The job reports a missing disk, and marks a new one before it can vanish unnoticed.
+  return is_new_backup_due(house, now) || is_off_site_copy_due(house, now) ||
+         (has_backup_schedule(house) && !is_backup_disk_marked(house));
+}
+
+void resume_backups(const House& house) {
+  // Without a schedule, no backup would end the finding.
+  if (!has_backup_schedule(house)) clear_finding(house, wire::finding::kBackupFailed);
+  resume_off_site_copy(house);
 }
 
 fs::path find_backup(const fs::path& place) {
@@ -253,16 +213,24 @@ fs::path find_backup(const fs::path& place) {
                                                                                               : file;
   }
   if (fs::exists(place / kClusterBackup)) return fs::canonical(place);
-  const Words names = backups_in(place, kCompletePrefix);
-  if (names.empty())
+  const StoredBackups complete = backups_in(place, kCompletePrefix);
+  if (complete.empty())
     fail_with(Exit::not_found, "there is no complete backup in " + place.string() +
                                    "; name a backup, or the folder that contains it, after --restore");
+  const std::string latest = place / complete.back().name;
   // An outage can make every backup partial for weeks, and the complete one then lacks all of those weeks.
-  const Words partial = backups_in(place, kPartialPrefix);
-  if (!partial.empty() && time_in(partial.front()) > time_in(names.front()))
-    fail_with(Exit::rejected, "the latest backup is partial. Name either " + (place / partial.front()).string() +
-                                  " or the older, complete " + (place / names.front()).string());
-  return fs::canonical(place / names.front());
+  if (const StoredBackups partial = backups_in(place, kPartialPrefix);
+      !partial.empty() && partial.back().order > complete.back().order)
+    fail_with(Exit::rejected, "the latest backup is partial. Name either " + (place / partial.back().name).string() +
+                                  " or the older, complete " + latest);
+  const WallTime now = bus::wall_now();
+  if (const StoredBackup* rival = rival_of_latest(complete, now))
+    fail_with(
+        Exit::rejected,
+        "cannot tell which backup is the latest, because a clock is or was wrong. Name either " + latest +
+            (rival->date > complete.back().date ? ", which was written last," : ", which is dated in the future,") +
+            " or " + (place / rival->name).string());
+  return fs::canonical(latest);
 }
 
 std::string cluster_backup_in(const std::string& place) {
@@ -272,11 +240,10 @@ std::string cluster_backup_in(const std::string& place) {
   return is_of_house && !place.empty() ? (find_backup(place) / kClusterBackup).string() : place;
 }
 
-bool has_backups(const House& house) {
-  return !backups_in(house.backups(), kCompletePrefix).empty() || !backups_in(house.backups(), kPartialPrefix).empty();
-}
+bool has_backups(const House& house) { return !backups_in(house.backups()).empty(); }
 
 fs::path stage_backup(const House& house, const fs::path& backup) {
+  write_file(restored_house_marker(house), backup.string() + '\n');
   copy_journals(backup / "payment", live_journals(house));
   fs::path file = fs::is_directory(backup) ? backup / kClusterBackup : backup;
   const auto user = house.user("node");

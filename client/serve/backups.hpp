@@ -9,12 +9,20 @@ inline constexpr const char* kClusterBackup = "cluster.gavel";
 /// Names the folder that `gavel cluster backup --separate-files` writes.
 inline constexpr const char* kBackupFilesSuffix = ".files";
 
-/// Backs up the running house, removes the oldest backups, and returns the new one. A partial backup is kept under
-/// another name, and is a failure. It then runs machine.backup-command, and updates the findings about backups.
-fs::path take_backup(const House& house);
-bool is_backup_due(const House& house, WallTime now);
+/// The agent sets this variable for `--back-up`, which then does only the work that is due.
+inline constexpr const char* kScheduledBackup = "GAVEL_SCHEDULED_BACKUP";
 
-/// `place` is a backup, a folder of backups, or a file from `gavel cluster backup`. Of several, it returns the latest.
+/// Backs up the running house, deletes the surplus, and returns the new backup. A partial backup is kept under another
+/// name, and is a failure. It then runs machine.backup-command, and updates the findings about backups. With
+/// kScheduledBackup, the result is empty if no new backup was due.
+fs::path take_backup(const House& house);
+/// Whether a scheduled take_backup() has work to do, which may be only the off-site copy.
+bool is_backup_due(const House& house, WallTime now);
+/// Call it when the house starts. It clears the findings and delays that belong to the previous settings.
+void resume_backups(const House& house);
+
+/// `place` is a backup, a folder of backups, or a file from `gavel cluster backup`. Of several, it returns the latest,
+/// and fails if that is partial or in doubt.
 fs::path find_backup(const fs::path& place);
 /// The cluster's backup file, if `place` is a backup or a folder of backups. Otherwise `place` itself.
 std::string cluster_backup_in(const std::string& place);

@@ -10,6 +10,7 @@
 #include "client/serve/backup_checks.hpp"
 #include "client/serve/backups.hpp"
 #include "client/serve/invitation.hpp"
+#include "client/serve/restore_report.hpp"
 #include "client/serve/settings_check.hpp"
 #include "client/serve/supervisor.hpp"
 #include "common/base/print.hpp"
@@ -183,28 +184,44 @@ void plan_bootstrap(const House& house, const fs::path& backup) {
 
 bool has_data(const House& house) { return fs::exists(house.data()) && !fs::is_empty(house.data()); }
 
-void restore_house(House& house, const Opening& opening) {
+[[noreturn]] void refuse_to_replace_data(const House& house, const fs::path& place) {
   const std::string data = house.data();
-  if (has_data(house) && !fs::exists(house.bootstrap_file()))
-    fail_with(Exit::rejected,
-              "this house has data, and a restore never replaces it. To continue with it, omit --restore. To go back "
-              "to the backup, first run: mv " +
-                  data + " " + data + ".old");
-  const fs::path backup = find_backup(opening.backup.empty() ? house.backups() : fs::path(opening.backup));
+  fail_with(Exit::rejected,
+            "this house has data, and a restore never replaces it. To continue with it, omit --restore.\n"
+            "To restore the backup with its own settings and key, use a new folder: gavel serve " +
+                house.root.string() + "-restored --restore " + place.string() +
+                "\nTo restore it here, with this folder's settings and key, first run: mv " + data + " " + data +
+                ".old");
+}
+
+void restore_house(House& house, const Opening& opening) {
+  const fs::path place = opening.backup.empty() ? house.backups() : fs::path(opening.backup);
+  if (has_data(house) && !fs::exists(house.bootstrap_file())) refuse_to_replace_data(house, place);
+  const fs::path backup = find_backup(place);
   refuse_links_in(backup);
-  if (!fs::exists(house.settings_file()) && fs::exists(backup / "house.toml")) {
+  report_chosen_backup(backup);
+  const bool has_settings = fs::exists(house.settings_file());
+  if (!has_settings && fs::exists(backup / "house.toml")) {
     house.config = settings_in_backup(house, backup / "house.toml");
     if (opening.check) leave_shared_backups(house);
   }
   configure(house, opening);
   check_backup(backup, opening.check);
+  Words chosen;
+  for (const auto& setting : opening.settings) chosen.push_back(setting.first);
+  if (has_settings) report_kept_settings(house, backup, chosen);
+  report_kept_key(house, backup);
   plan_bootstrap(house, backup);
 }
 
 void create_or_continue(House& house, const Opening& opening) {
   configure(house, opening);
   if (has_data(house) || fs::exists(house.peers_file())) return;
-  if (fs::exists(house.bootstrap_file())) return plan_bootstrap(house, read_file(house.bootstrap_file()));
+  if (fs::exists(house.bootstrap_file())) {
+    const fs::path backup = read_file(house.bootstrap_file());
+    if (!backup.empty()) report_chosen_backup(backup);
+    return plan_bootstrap(house, backup);
+  }
   // An empty house would replace the backups one by one.
   if (house.has_secret("cluster.key") || has_backups(house))
     fail_with(Exit::usage, "this house has keys or backups, but " + house.data().string() +
@@ -247,6 +264,7 @@ OpenHouse open_house(const Opening& opening) {
     throw;
   }
   save_settings(house);
+  if (!opening.check) resume_backups(house);
   return {std::move(house), std::move(lock)};
 }
 

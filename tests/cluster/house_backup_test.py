@@ -1,5 +1,6 @@
 """The backups and the file store of `gavel serve`: last copies, repairs, disks, buckets and the off-site copy."""
 
+import fcntl
 import json
 import os
 import pathlib
@@ -7,6 +8,7 @@ import re
 import shutil
 import subprocess
 import textwrap
+import time
 from unittest import mock
 
 from after_restore_test import make_old, put_file
@@ -20,6 +22,10 @@ from served import PATIENCE, Served, ServeTest, until
 CORRUPT, NOT_FOUND = 1, 4
 SIZES = 2  # The files that make up the sample photograph.
 OFF_SITE = "tools/docs/how-to/copy-backups-off-site.md"
+
+
+def dated(folder: pathlib.Path, days_ago: int) -> pathlib.Path:
+    return folder / time.strftime("backup-%Y%m%dT%H%M%SZ", time.gmtime(time.time() - 86400 * days_ago))
 
 
 class KeyedBucket(AwkwardBucket):
@@ -169,25 +175,106 @@ class LastCopies(HouseBackupTest):
 
 class Disks(HouseBackupTest):
     def test_backup_disk(self) -> None:
-        """a backup notices that its disk is not mounted, and does not fill it"""
+        """a backup notices that its disk is not mounted, does not fill it, and makes room without losing a file"""
         disk = self.directory / "disk"
-        self.open_house(f"--set backups.folder={disk}")
+        house = self.open_house(f"--set backups.folder={disk}")
+        first = self.back_up()
+        covered = disk.rename(self.directory / "covered")  # The backups move to a new disk, but the marker stays.
+        disk.mkdir()
+        (covered / first.name).rename(first)
         self.back_up()
         disk.rename(self.directory / "unplugged")
+        covered.rename(disk)
+        self.fail_to_back_up("not mounted")
+        shutil.rmtree(disk)
         disk.mkdir()
         self.fail_to_back_up("not mounted")
         self.assertEqual(list(disk.iterdir()), [])
         self.wait_for_findings("backup_failed")
+        house.stop()
+        self.assertNotIn("backup_failed", house.start().gaps(), "without a schedule, the finding would never end")
 
+        shutil.copytree(self.directory / "unplugged", disk, dirs_exist_ok=True)  # These stay under the mount point.
         if subprocess.run(["mount", "-t", "tmpfs", "-o", "size=8m,mode=700", "tmpfs", disk], check=False).returncode != 0:
             self.skipTest("mounting a small file system needs root")
-        self.addCleanup(subprocess.run, ["umount", "--lazy", disk], check=True)
+        self.addCleanup(subprocess.run, ["umount", "--lazy", disk], check=False, capture_output=True)
         (disk / ".gavel-backups").touch()
         kept = self.back_up()
         self.wait_for_findings()
-        put_file(self.store(), bytes(shutil.disk_usage(disk).free - 500_000))
+        large = put_file(self.store(), bytes(shutil.disk_usage(disk).free - 500_000))
         self.fail_to_back_up("too full")
         self.assertEqual([path for path in disk.iterdir() if path.is_dir()], [kept])
+
+        large.unlink()
+        old = [dated(disk, days) for days in range(35, 20, -1)]  # The first two are surplus.
+        for backup in old:
+            (backup / "cluster.gavel.files").mkdir(parents=True)
+        name, lost = stored_files(self.store()).popitem()
+        lost.unlink()
+        (kept / "cluster.gavel.files" / name).rename(old[0] / "cluster.gavel.files" / name)
+        (old[0] / "cluster.gavel").touch()
+        (old[1] / "cluster.gavel").write_bytes(bytes(shutil.disk_usage(disk).free))
+        house.refuses(f"serve {house.folder} --back-up", 0, f"keeping {old[0].name}")
+        self.assertEqual(sorted(disk.glob("backup-*"))[:-1], [*old[3:], kept])
+        house.ask("files verify")
+
+        house.stop()
+        house.start("--set backups.every=24h")
+        subprocess.run(["umount", "--lazy", disk], check=True)
+        self.wait_for_findings("backup_failed")
+        self.assertEqual(len(list(disk.glob("backup-*"))), 2)
+
+
+class History(HouseBackupTest):
+    def test_extra_backups_and_restores(self) -> None:
+        """extra backups spare the history, and a restore says what it chose and kept, and is backed up at once"""
+        house = self.open_house("--set backups.keep=6 --set payment.provider=none")
+        folder, first = house.folder / "backups", self.back_up()
+        history = [shutil.copytree(first, dated(folder, days)) for days in range(5, 0, -1)]
+        for _ in range(3):
+            latest = self.back_up()
+        self.assertEqual(sum(backup.exists() for backup in history), 4)
+        house.stop()
+
+        # Another machine takes the backup that is due, while this one waits for the lock.
+        with (folder / ".lock").open("w") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            for backup in self.backups("backup")[4:]:
+                backup.rename(self.directory / backup.name)
+            house.start(f"--set backups.every=1h --set 'machine.backup-command=echo $BACKUP > {self.directory}/copied'")
+            until("the scheduled backup waits", lambda: "waiting for another backup" in house.log.read_text())
+            (self.directory / latest.name).rename(latest)
+        until("this machine copies it off site", (house.folder / "data/backup-copied").exists)
+        self.assertEqual((self.directory / "copied").read_text(), f"{latest}\n")
+        self.assertEqual(self.backups("backup")[4:], [latest])
+
+        future = shutil.copytree(latest, dated(folder, -400))
+        written_last = self.back_up()
+        house.stop()
+        shutil.rmtree(house.folder / "data/node/log")
+        house.refuses(house.arguments(""), CORRUPT, "If it is the only node, restore a backup")
+        house.refuses(f"serve {house.folder} --restore", REJECTED, f"gavel serve {house.folder}-restored --restore {folder}")
+        shutil.rmtree(house.folder / "data")
+        house.refuses(f"serve {house.folder} --restore", REJECTED, f"{written_last}, which was written last, or {future}")
+
+        before = self.backups("backup")
+        house.start(f"--restore {before[0]}")
+        self.assertIn(f"{before[0]}, taken ", house.log.read_text())
+        self.assertRegex(house.log.read_text(), r"(?s)[45] days ago.*backup's: backups.every, machine.backup-command\. ")
+        self.assertNotIn("cluster key", house.log.read_text())
+        until("the restored house is backed up", lambda: "backup written" in house.log.read_text())
+        self.assertEqual((len(self.backups("backup")), all(backup.exists() for backup in before)), (7, True))
+        latest = self.back_up()
+        self.assertEqual((len(self.backups("backup")), future.exists()), (6, False))
+        house.stop()
+
+        other = Served(self, "south")
+        other.ask(other.arguments("--check"))
+        log = other.start(f"--restore {folder}").log.read_text()
+        self.assertRegex(log, rf"(?s)using the backup {latest}.*payment.provider, backups.every, backups.keep")
+        other.stop()
+        subprocess.run(re.findall(r"run: (cp .*)", log)[0].split(), check=True)
+        other.start().ask(f"--key {house.folder}/keys/operator.key files verify")
 
 
 class Rehearsal(HouseBackupTest):
@@ -318,7 +405,7 @@ class OffSite(OffSiteTest):
             file.write_bytes(intact)
 
     def test_failing_command(self) -> None:
-        """a backup command that fails or hangs is a finding, and the backup still counts"""
+        """a backup command that fails or hangs is a finding, the backup still counts, and only the command is retried"""
         script, pid = self.directory / "copy", self.directory / "pid"
         house = self.open_house(f"--set 'machine.backup-command=sh {script}' --set machine.backup-command-timeout=3s")
         for text, words in (("exit 7", "exited with code 7"), (f"sleep 300 & echo $! > {pid}; wait", "did not finish within 3s")):
@@ -326,6 +413,13 @@ class OffSite(OffSiteTest):
             house.refuses(f"serve {house.folder} --back-up", 0, words)
         until("the command's child has ended", lambda: (stat_of(int(pid.read_text())) or "Z")[0] == "Z")
         self.wait_for_findings("backup_command_failed")
-        script.write_text('cd "$BACKUP" && sha256sum --check SHA256SUMS')
-        self.back_up()
+        backups = self.backups("backup")
+        pid.unlink()
+        house.stop()
+        house.start("--set machine.backup-command-timeout=1h")
+        until("the failed command runs again", pid.exists)
+        house.stop()
+        script.write_text(f'test "$BACKUP" = {backups[-1]} && cd "$BACKUP" && sha256sum --check SHA256SUMS')
+        house.start()
         self.wait_for_findings()
+        self.assertEqual(self.backups("backup"), backups)

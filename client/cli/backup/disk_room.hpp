@@ -7,6 +7,7 @@
 #include <string>
 
 #include "client/print/failure.hpp"
+#include "client/serve/backup_notes.hpp"
 
 namespace gavel::cli {
 
@@ -17,8 +18,8 @@ inline std::string lack_of_room(const std::string& folder, std::uint64_t bytes) 
   const auto disk = std::filesystem::space(folder, error);
   const std::uint64_t reserve = std::min<std::uint64_t>(kLargestReserve, disk.capacity / 10);
   if (error || disk.available >= reserve + bytes) return {};
-  return "the disk of " + folder + " is too full for the backup, which leaves " + std::to_string(reserve >> 20U) +
-         " MiB free for the node";
+  return "the disk of " + folder + std::string(serve::kTooFullNote) + ", which leaves " +
+         std::to_string(reserve >> 20U) + " MiB free for the node";
 }
 
 inline void require_room(const std::string& folder, std::uint64_t bytes) {

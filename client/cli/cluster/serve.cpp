@@ -84,7 +84,7 @@ void back_up_house(const Context& context, const serve::House& house) {
   become_node_user(house);
   if (::isatty(STDERR_FILENO) != 0) std::cerr << "gavel: backing up to " << house.backups().string() << '\n';
   const std::string backup = serve::take_backup(house);
-  context.output().record({{"backup", backup}}, "backup written to " + backup);
+  if (!backup.empty()) context.output().record({{"backup", backup}}, "backup written to " + backup);
 }
 
 void report_valid_settings(const Context& context, const serve::OpenHouse& open) {
