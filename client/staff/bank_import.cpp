@@ -2,11 +2,36 @@
 
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/pages.hpp"
+#include "client/remote/remote_sale.hpp"
 #include "common/bus/clock.hpp"
 #include "common/requests/bank.hpp"
+#include "common/requests/ledger.hpp"
 #include "common/requests/transfers.hpp"
 
 namespace gavel::staff {
+namespace {
+
+/// The currency of the sales and their defaults, or else the one from the house's set-up. Nothing if there are several.
+cli::ClusterResult<std::optional<Currency>> currency_before_billing(cli::Cluster& cluster) {
+  std::set<Currency> currencies;
+  const auto defaults = cli::empty_before_upgrade(cluster.call(ledger::AskDefaultTerms{}));
+  if (!defaults) return cli::fail(defaults.error());
+  if (const auto& terms = defaults->terms) currencies.insert(terms->limit.currency);
+  const auto sales = cluster.current_sales();
+  if (!sales) return cli::fail(sales.error());
+  for (const directory::Sale& listed : *sales) {
+    const auto view = cli::RemoteSale(cluster, listed).view();
+    // A sale that does not respond may have any currency. It must not stop a file that names its own.
+    if (view) currencies.insert(view->terms.limit.currency);
+    if (!view || currencies.size() > 1) return std::optional<Currency>();
+  }
+  if (!currencies.empty()) return std::optional(*currencies.begin());
+  const auto rules = cluster.house_rules();
+  if (!rules) return cli::fail(rules.error());
+  return std::optional(rules->limit.currency);
+}
+
+}  // namespace
 
 cli::ClusterResult<bank::LedgerView> read_ledger_view(cli::Cluster& cluster) {
   // The documents come first, so that the later lists cover all of their payments.
@@ -18,7 +43,12 @@ cli::ClusterResult<bank::LedgerView> read_ledger_view(cli::Cluster& cluster) {
   auto known = cli::empty_before_upgrade(
       cli::read_pages(cluster, ledger::AskBankLines{}, &ledger::AskBankLines::after, &ledger::KnownBankLines::lines));
   if (!known) return cli::fail(known.error());
-  return bank::LedgerView{*std::move(issued), *std::move(transfers), *std::move(known)};
+  bank::LedgerView books{*std::move(issued), *std::move(transfers), *std::move(known)};
+  if (!books.documents.empty()) return books;
+  const auto currency = currency_before_billing(cluster);
+  if (!currency) return cli::fail(currency.error());
+  books.usual_currency = *currency;
+  return books;
 }
 
 bank::StatementFile read_bank_file(BytesView bytes, const bank::ReadOptions& options, const bank::LedgerView& books) {

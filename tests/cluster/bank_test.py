@@ -46,8 +46,12 @@ class Bank(ManualTest):
             "sale add winter Winter --premium 10 --commission 10", "sale import winter lots.csv", "sale start winter --duration 1h",
             *(line for lot in range(1, 6)
               for line in (f"sale register winter --bidder buyer{lot} --accept", f"bid winter/{lot} 1000 --bidder buyer{lot}")),
-            "sale end winter --reason over", "ledger buyer winter 1 --tax-status export", "ledger buyer winter 2 --tax-status eu-business",
-            "sale bill winter", "sale paid winter-0003 500 --by bank")])
+            "sale end winter --reason over", "ledger buyer winter 1 --tax-status export",
+            "ledger buyer winter 2 --tax-status eu-business")])
+        (self.directory / "early.csv").write_text(f"Date,Amount\n{days_ago(1)},5.00\n")
+        self.assertEqual(self.data("ledger bank import early.csv")[0]["amount"], "5.00 EUR")
+        self.data("sale bill winter")
+        self.data("sale paid winter-0003 500 --by bank")
         self.assertEqual(self.balances(), [1100, 1100, 619, 1119, 1309])
         self.check_imports()
         self.check_reports()
@@ -95,6 +99,9 @@ class Bank(ManualTest):
         [answer] = re.findall(r"(--map \S+) .*row 2 is \+10.00", self.data("ledger bank import unclear.csv", 2))
         self.assertEqual(self.statuses(f"unclear.csv {answer} --accept name_and_amount"), "booked suggestion")
         self.assertEqual(self.statuses(f"unclear.csv {answer} --accept 2"), "imported booked")
+        (self.directory / "held.csv").write_text(f"Date,Amount,Reference,Helyzet\n{days_ago(1)},220.00,winter-0003,Held\n")
+        [held] = self.data("ledger bank import held.csv")
+        self.assertEqual((held["status"], held["note"]), ("suggestion", "unknown word in Helyzet: Held"))
         typed = self.shell("gavel --timeout 30 sale paid winter-0003 9 --by bank")
         self.assertEqual(typed.returncode, 0, typed.stderr)
         self.assertIn("already has an imported payment of 9.00 EUR", typed.stderr)

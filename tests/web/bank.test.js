@@ -105,4 +105,21 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, '#notice', 'Booked: 2.');
     assert.deepEqual(await balances(), [0, 0, 0]);
   });
+
+  await claim('credits with unknown words are not selected, and one tick confirms those of one word', async () => {
+    for (const invoice of ['winter-0002', 'winter-0003']) {
+      const [{ payments }] = [await house.gavel(`ledger show ${invoice}`)].flat();
+      await house.gavel(`ledger reverse ${invoice} --reference ${payments[0].reference}`);
+    }
+    await house.gavel('sale paid winter-0002 90 --by cash');
+    await house.gavel('sale paid winter-0003 10 --by cash');
+    const later = ['105.00,winter-0002,Kész', '40.00,winter-0003,Függő', '-9.90,Account fee,Kész'];
+    await drop(`Date,Amount,Reference,Helyzet\n${later.map(row => `${day},${row}\n`).join('')}`);
+    await shows(page, '.commit', '0 of 2');
+    await page.locator('.group', { hasText: 'Helyzet: Kész' }).getByLabel('Confirm all (1)').check();
+    await look(page, 'office-bank-words');
+    await press(page, 'Book the selected lines');
+    await shows(page, '#notice', 'Booked: 1.');
+    assert.deepEqual(await balances(), [0, 0, 40]);
+  });
 });

@@ -28,7 +28,7 @@ constexpr std::array<std::string_view, bank::kReasonNames.size()> kBankNotes{"",
                                                                              "returned by the bank",
                                                                              "its payment was reversed",
                                                                              "already has such a payment",
-                                                                             "unknown status at the bank",
+                                                                             "",
                                                                              "an equal payment was reversed",
                                                                              "a debit may take it back",
                                                                              "the payer is not the named buyer",
@@ -134,10 +134,14 @@ std::vector<bank::Line> read_bank_lines(BytesView bytes, const TypedWords& typed
   fail_with(Exit::usage, message);
 }
 
-std::string_view bank_note(const bank::Proposal& proposal) {
+std::string bank_note(const bank::Proposal& proposal) {
   if (!proposal.refusal.empty()) return proposal.refusal;
-  return group_of(proposal) == bank::kNameAndAmount ? "same name and amount"
-                                                    : kBankNotes[static_cast<std::size_t>(proposal.reason)];
+  if (group_of(proposal) == bank::kNameAndAmount) return "same name and amount";
+  std::string note(kBankNotes[static_cast<std::size_t>(proposal.reason)]);
+  if (const std::string& words = proposal.line.unknown_words;
+      !words.empty() && proposal.status != bank::Status::imported)
+    note += (note.empty() ? "unknown word in " : ", unknown word in ") + words;
+  return note;
 }
 
 Row bank_line_row(std::size_t number, const bank::Proposal& proposal) {
@@ -158,7 +162,7 @@ Row bank_line_row(std::size_t number, const bank::Proposal& proposal) {
     if (share.amount != 0) part.money("amount", share.amount).money("open", share.open);
     invoices.push_back(std::move(part.row));
   }
-  one.text("group", group_of(proposal)).text("extra_text", line.extra_text);
+  one.text("group", group_of(proposal)).text("extra_text", line.extra_text).text("unknown_words", line.unknown_words);
   return std::move(one.row);
 }
 
@@ -184,13 +188,18 @@ void list_bank_lines(Context& context, const std::vector<bank::Proposal>& propos
 }
 
 void list_suggestion_groups(const std::vector<bank::Proposal>& proposals) {
-  std::map<std::pair<bool, std::string_view>, std::vector<std::string>> groups;
+  std::map<std::pair<bool, std::string>, std::vector<std::string>> groups;
   for (std::size_t i = 0; i < proposals.size(); ++i)
     if (proposals[i].status == bank::Status::suggestion)
       groups[{!proposals[i].has_name_and_amount, bank_note(proposals[i])}].push_back(std::to_string(i + 1));
   for (const auto& [group, numbers] : groups)
     std::cerr << "gavel: " << plural(numbers.size(), "suggestion") << " (" << group.second << "): --accept "
               << (group.first ? joined(numbers, ",") : std::string(bank::kNameAndAmount)) << '\n';
+  if (std::ranges::any_of(proposals, [](const bank::Proposal& one) {
+        return one.status == bank::Status::suggestion && !one.line.unknown_words.empty();
+      }))
+    std::cerr << "gavel: an unknown word may mark a debit, or a transfer that the bank has not booked. Accept its "
+                 "lines only if the money has arrived\n";
 }
 
 void summarize_bank_lines(const std::vector<bank::Proposal>& proposals) {
@@ -276,7 +285,7 @@ void add_ledger_bank(args::Command& ledger, Context& context) {
       .takes("--preview CODE", "Book nothing unless the lines are still as the dry run with this code showed them")
       .takes("--assign LINE=INVOICES", "Book a line on these invoices, separated by commas (repeatable)")
       .takes("--skip LINES", "Do not book these lines")
-      .takes("--currency CODE", "Use this currency if the file names none (default: the only one in the ledger)")
+      .takes("--currency CODE", "Use this currency if the file names none (default: the house's, if it has only one)")
       .takes("--map COLUMN=FIELD",
              "Read a CSV column, by header or position, as one of these fields (repeatable): " +
                  joined(std::vector<std::string>(bank::kFieldNames.begin(), bank::kFieldNames.end())))

@@ -135,6 +135,8 @@ export interface components {
             group: string;
             /** @description From unused columns and continuation rows */
             extra_text: string;
+            /** @description The cells that may mark this credit as a debit or as not booked */
+            unknown_words: string;
         };
         BankReading: {
             columns: string[];

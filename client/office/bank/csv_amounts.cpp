@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "client/office/bank/csv_labels.hpp"
 #include "client/office/bank/values.hpp"
-#include "client/sheet/text_file.hpp"
 
 namespace gavel::bank {
 namespace {
@@ -38,7 +38,8 @@ struct BalanceFit {
   bool is_before = false;  ///< Each row has the balance before its transfer.
 };
 
-/// Tries both orders of the rows. Some banks give only the last balance of each day.
+/// Tries both orders of the rows. A row without a balance may be part of the next one, as when a bank gives only the
+/// last of each day, or it may be pending.
 BalanceFit fit_balance(const std::vector<std::int64_t>& values, const ColumnEvidence& balance, RowOrder order) {
   BalanceFit oldest_first;
   BalanceFit newest_first;
@@ -53,8 +54,8 @@ BalanceFit fit_balance(const std::vector<std::int64_t>& values, const ColumnEvid
     const auto count = [between](BalanceFit& fit, std::int64_t change, std::int64_t value) {
       if (change == 0 && value == 0) return;
       ++fit.steps;
-      if (static_cast<long double>(change - value) == between) ++fit.exact;
-      if (static_cast<long double>(-change - value) == between) ++fit.opposite;
+      if (change == value || static_cast<long double>(change - value) == between) ++fit.exact;
+      if (-change == value || static_cast<long double>(-change - value) == between) ++fit.opposite;
       if (std::abs(change) == std::abs(value)) ++fit.ignoring_signs;
     };
     if (last < row) {
@@ -210,27 +211,15 @@ class AmountSearch {
     add_fees(plain);
     if (is_signed) return;
     for (const ColumnEvidence& column : table_.columns)
-      if (column.meaning.field == Field::none && !column.is_mapped && !column.is_empty && !column.has_currencies)
+      if (column.meaning.field == Field::none && !column.is_mapped && !column.is_empty && !column.has_currencies &&
+          !layout_.columns[column.index].marks_no_debit)
         add_debit_words(plain, column);
-  }
-
-  /// Whether a column of two unknown words casts doubt on unsigned amounts with a known header.
-  bool resembles_signs(const ColumnEvidence& column) const {
-    constexpr std::size_t kRowsForAPattern = 4;
-    const auto is_method = [](const std::string& text) {
-      return sheet::is_among(letters_in(text),
-                             "transfer wire ach sepa fpi bacs uberweisung virement bonifico transferencia");
-    };
-    return std::ranges::none_of(column.values, is_method) &&
-           (table_.rows.size() >= kRowsForAPattern ||
-            layout_.columns[column.index].header.find('/') != std::string::npos ||
-            std::ranges::all_of(column.values, [](const std::string& text) { return text.size() == 1; }));
   }
 
   /// A column of two words may mark debits in a language that Gavel does not know.
   void add_debit_words(AmountReading reading, const ColumnEvidence& column) {
     const auto is_word = [](const std::string& text) {
-      return words_in(text).size() == 1 && std::ranges::none_of(text, is_digit);
+      return !words_in(text).empty() && std::ranges::none_of(text, is_digit);
     };
     const bool is_sign = column.meaning.field == Field::sign;
     const bool is_pair = column.values.size() == 2 && (is_sign || std::ranges::all_of(column.values, is_word));
@@ -241,9 +230,11 @@ class AmountSearch {
       reading.debit_word = "-";  // It has no words, like an empty cell.
       return add_fees(reading);
     }
-    if (reading.is_named && !is_sign && !has_known_debit && !resembles_signs(column)) reading.needs_balance = true;
+    if (!is_sign && !has_known_debit && !resembles_signs(column, table_.rows.size())) reading.needs_balance = true;
     for (const std::string& word : column.values) {
-      const bool may_be_debit = has_known_debit ? suggests_debit(word) : is_pair && sign_of_marker(word) == 0;
+      // A letter can mean the opposite in another language, as "C" does for "cargo".
+      const bool is_open = sign_of_marker(word) == 0 || word.size() == 1;
+      const bool may_be_debit = has_known_debit ? suggests_debit(word) : is_pair && is_open;
       if (!may_be_debit || words_in(word).empty()) continue;
       reading.debit_word = word;
       add_fees(reading);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/office/bank/csv_amounts.hpp"
+#include "client/office/bank/csv_labels.hpp"
 #include "client/office/bank/values.hpp"
 #include "client/print/output.hpp"
 
@@ -184,8 +185,10 @@ class ReadingChooser {
     for (const AmountReading& rival : rivals) {
       if (rival.money_columns() != reading.money_columns()) continue;
       if (rival.is_in_cents) choice.decimal_mark = reading.is_in_cents ? "cents" : "point";
-      if (rival.sign && !reading.sign && std::ranges::count(choice.columns, exclusion(*rival.sign)) == 0)
-        choice.columns.push_back(exclusion(*rival.sign));
+      if (!rival.sign || reading.sign) continue;
+      // The column may still be a status, so this answer must not rule it out altogether.
+      const std::string no_debit = mapping(*rival.sign, Field::sign) + ":+";
+      if (std::ranges::count(choice.columns, no_debit) == 0) choice.columns.push_back(no_debit);
     }
     return choice;
   }
@@ -212,6 +215,7 @@ class ReadingChooser {
     use(reading.balance, Field::balance);
     if (!reading.balance) use(table_.best_for(Field::balance), Field::balance);
     layout_.debit_word = reading.debit_word;
+    layout_.unknown_words = unknown_words_of_credits(table_, layout_, reading);
     if (reading.is_in_cents) options_.decimal_mark = "cents";
     return choose_currency(reading);
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "client/office/bank/csv_labels.hpp"
 #include "client/office/bank/values.hpp"
 #include "client/sheet/text_file.hpp"
 
@@ -114,6 +115,9 @@ void read_numbers(ColumnEvidence& column, const std::vector<std::string_view>& c
     if (text.find_first_not_of("+-0123456789") != std::string_view::npos) column.has_fractions = true;
     has_ids = has_ids && text.size() >= kDigitsOfAnId && is_digit(text[0]) && text[0] != '0';
   }
+  // Codes such as 1, 2, 1 also change by one, but do not count.
+  counts_rows =
+      counts_rows && std::abs(column.number(cells.size() - 1) - column.number(0)) == 1'000 * (std::ssize(cells) - 1);
   if (!column.has_fractions && (counts_rows || has_ids)) column.is_incidental = true;
 }
 
@@ -183,6 +187,7 @@ TableEvidence::TableEvidence(const std::vector<sheet::SheetRow>& all_rows, const
     ColumnEvidence column{.index = columns.size(), .is_mapped = given.is_mapped};
     read_header(column, given.header);
     if (given.is_mapped || given.field == Field::status) column.meaning = {given.field};
+    if (given.marks_no_debit && column.meaning.field == Field::sign) column.meaning = {};
     columns.push_back(std::move(column));
   }
   drop_pending_rows();
@@ -199,6 +204,7 @@ TableEvidence::TableEvidence(const std::vector<sheet::SheetRow>& all_rows, const
         is_mostly(cells, [](std::string_view text) { return thousandths_in(text); }))
       read_numbers(column, cells);
     if (!column.is_mapped) reconcile_header(column, layout.columns[column.index].header);
+    judge_labels(column, layout.columns[column.index], std::span(all_rows).subspan(layout.first_row), house);
   }
 }
 

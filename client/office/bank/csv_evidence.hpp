@@ -26,6 +26,11 @@ struct ColumnEvidence {
   std::vector<std::optional<std::int64_t>> numbers = {};
   std::set<std::string> values = {};  ///< The different ones. Empty if there are many.
 
+  // What its labels may mean. See csv_labels.hpp.
+  bool has_labels = false;
+  bool may_be_sign = false;
+  bool may_be_status = false;
+
   bool is_unknown() const { return meaning.field == Field::none && !is_mapped && !is_original && !is_incidental; }
   std::int64_t number(std::size_t row) const { return numbers.empty() ? 0 : numbers[row].value_or(0); }
 };

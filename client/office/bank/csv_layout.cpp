@@ -225,6 +225,14 @@ class ValueMapper {
   const std::vector<const sheet::SheetRow*>& rows_;
 };
 
+Result<std::size_t> column_named(const CsvLayout& layout, const std::string& wanted) {
+  for (std::size_t i = 0; i < layout.columns.size(); ++i)
+    if (wanted == std::to_string(i + 1) || (!wanted.empty() && words_in(wanted) == words_in(layout.columns[i].header)))
+      return i;
+  return fail("the file has no column " + gavel::quoted(wanted) + ". Use a header, or a number from 1 to " +
+              std::to_string(layout.columns.size()));
+}
+
 }  // namespace
 
 HeaderMeaning meaning_of(std::string_view header) {
@@ -318,6 +326,10 @@ CsvLayout detect_layout(const std::vector<sheet::SheetRow>& rows) {
 Result<void> correct_layout(CsvLayout& layout, const std::string& mapping) {
   if (const std::size_t sign = mapping.find("=sign:"); sign != std::string::npos) {
     const std::size_t colon = mapping.find(':', sign);
+    if (mapping.substr(colon + 1) == "+")
+      return column_named(layout, mapping.substr(0, sign)).map([&](std::size_t i) {
+        layout.columns[i].marks_no_debit = true;
+      });
     return correct_layout(layout, mapping.substr(0, colon)).map([&] { layout.debit_word = mapping.substr(colon + 1); });
   }
   const std::size_t equals = mapping.rfind('=');
@@ -326,21 +338,15 @@ Result<void> correct_layout(CsvLayout& layout, const std::string& mapping) {
     return fail("invalid mapping " + gavel::quoted(mapping) + ": expected COLUMN=FIELD with one of these fields: " +
                 cli::joined(std::vector<std::string>(kFieldNames.begin(), kFieldNames.end())));
   const auto field = static_cast<Field>(named - kFieldNames.begin());
-  const std::string wanted = mapping.substr(0, equals);
-  for (std::size_t i = 0; i < layout.columns.size(); ++i) {
-    if (wanted != std::to_string(i + 1) && (wanted.empty() || words_in(wanted) != words_in(layout.columns[i].header)))
-      continue;
+  return column_named(layout, mapping.substr(0, equals)).map([&](std::size_t i) {
     const auto is_side = [](Field one) { return one == Field::debit || one == Field::credit; };
     for (CsvColumn& other : layout.columns)
-      if ((other.field == field && field != Field::text) || (is_side(field) && other.field == Field::amount) ||
-          (field == Field::amount && is_side(other.field)))
+      if ((other.field == field && field != Field::text && field != Field::none) ||
+          (is_side(field) && other.field == Field::amount) || (field == Field::amount && is_side(other.field)))
         other = {other.header, other.sample};
     layout.columns[i].field = field;
     layout.columns[i].is_mapped = true;
-    return {};
-  }
-  return fail("the file has no column " + gavel::quoted(wanted) + ". Use a header, or a number from 1 to " +
-              std::to_string(layout.columns.size()));
+  });
 }
 
 }  // namespace gavel::bank

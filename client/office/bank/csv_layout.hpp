@@ -2,6 +2,8 @@
 // depend on this guess, so it must not change. csv_choices.hpp decides how the table is really read.
 #pragma once
 
+#include <map>
+
 #include "client/office/bank/statement.hpp"
 #include "client/sheet/sheet.hpp"
 
@@ -13,6 +15,7 @@ struct CsvLayout {
   std::vector<CsvColumn> columns = {};
   std::string debit_word = {};  ///< Marks a debit in the column of signs. Other unknown words then mark credits.
   std::vector<std::size_t> date_columns = {};
+  std::map<std::size_t, std::string> unknown_words = {};  ///< As in Line, by the number of the row.
 
   /// The first column with this field, or the number of columns.
   std::size_t column_of(Field field) const;

@@ -336,7 +336,8 @@ class CsvStatementReader {
     }
     identify_line(line, account, key_fields_);
     if (line.name.empty()) append_text(line.name, layout_.cell(row, Field::name));
-    line.has_unknown_status = booking_status(layout_.cell(row, Field::status)) == BookingStatus::unknown;
+    if (const auto words = layout_.unknown_words.find(row.number); words != layout_.unknown_words.end())
+      line.unknown_words = words->second;
     for (const std::size_t column : layout_.date_columns)
       if (const Day other = parse_day(row.cells.text(column), date_order_).value_or(line.day); other != line.day)
         line.other_days.push_back(other);

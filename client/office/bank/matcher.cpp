@@ -459,7 +459,6 @@ class Matcher {
 
   Reason doubt_about(const Credit& credit, InvoiceList invoices) const {
     const Line& line = credit.line();
-    if (line.has_unknown_status) return Reason::unknown_status;
     if (returned_amounts_.contains({line.amount.minor, line.amount.currency})) return Reason::debited;
     for (const std::size_t i : credit.named.invoices) add_once(invoices, i);
     for (const std::size_t paid : invoices) {
@@ -481,9 +480,8 @@ class Matcher {
     Proposal& proposal = credit.proposal;
     if (proposal.reason == Reason::assigned || proposal.reason == Reason::second_payment) return;
     const InvoiceList& invoices = proposed_[&proposal];
-    if (invoices.empty()) {
-      if (proposal.reason == Reason::none && credit.line().has_unknown_status) proposal.reason = Reason::unknown_status;
-    } else if (const Reason doubt = doubt_about(credit, invoices); doubt != Reason::none) {
+    if (invoices.empty()) return;
+    if (const Reason doubt = doubt_about(credit, invoices); doubt != Reason::none) {
       proposal.status = Status::suggestion;
       proposal.reason = doubt;
     } else {
@@ -493,6 +491,12 @@ class Matcher {
                               [&](std::size_t i) { return credit.payers.contains(books_.invoices[i].buyer); }) &&
           std::ranges::all_of(proposal.shares, [](const Share& share) { return share.amount == share.open; });
     }
+    // Staff confirm all lines with one unknown word together, so a line with another doubt keeps that reason.
+    if (proposal.line.unknown_words.empty() || (proposal.status != Status::match && !proposal.has_name_and_amount))
+      return;
+    proposal.status = Status::suggestion;
+    proposal.reason = Reason::unknown_word;
+    proposal.has_name_and_amount = false;
   }
 
   /// Shows which payments a debit may take back, including those of earlier imports.

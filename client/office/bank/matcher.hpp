@@ -13,6 +13,8 @@ struct LedgerView {
   std::vector<ledger::Statement> documents = {};
   std::vector<ledger::TransferredPayment> transfers = {};
   std::vector<ledger::KnownBankLine> known = {};
+  /// Stands in for the currency of the documents while there are none. Empty if the house has several.
+  std::optional<Currency> usual_currency = {};
 };
 
 /// `books` must outlive the result.
@@ -49,7 +51,7 @@ enum class Reason : std::uint8_t {
   returned,
   reversed,
   second_payment,
-  unknown_status,
+  unknown_word,
   equal_reversed,
   debited,
   other_payer,
@@ -72,7 +74,7 @@ inline constexpr std::array<std::string_view, 22> kReasonNames{"",
                                                                "returned",
                                                                "reversed",
                                                                "second_payment",
-                                                               "unknown_status",
+                                                               "unknown_word",
                                                                "equal_reversed",
                                                                "debited",
                                                                "other_payer",

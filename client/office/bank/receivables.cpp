@@ -1,6 +1,7 @@
 #include "client/office/bank/receivables.hpp"
 
 #include <algorithm>
+#include <memory>
 
 #include "client/office/bank/values.hpp"
 #include "client/print/output.hpp"
@@ -39,6 +40,14 @@ HouseFacts facts_of(const LedgerView& books, WallTime now) {
   }
   HouseFacts facts{day_in_zone(now, zone)};
   if (currencies.size() == 1) facts.currency = *currencies.begin();
+  if (currencies.empty()) facts.currency = books.usual_currency;
+  // Most files never need this index.
+  facts.recognizes = [&books, index = std::make_shared<std::unique_ptr<Receivables>>()](std::string_view text) {
+    if (!*index) *index = std::make_unique<Receivables>(books);
+    const Receivables& known = **index;
+    return !known.numbers.find(text).invoices.empty() || !known.buyers_named_in(word_set(text)).empty() ||
+           !known.buyers_abbreviated_in(text).empty();
+  };
   facts.invoices_named_in = [&books, index = std::move(numbers)](std::string_view text) {
     std::vector<NamedInvoice> named;
     if (const InvoiceNumbers::Found found = index.find(text); found.is_exact)

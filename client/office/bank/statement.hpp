@@ -35,7 +35,8 @@ struct Line {
   /// From unused columns and continuation rows. It is searched like `text`, but is no part of the key.
   std::string extra_text = {};
   std::vector<Day> other_days = {};  ///< The row's other dates. An earlier import may have used one of them.
-  bool has_unknown_status = false;
+  /// The cells that may mark this credit as a debit or as not booked, each as "HEADER: WORD".
+  std::string unknown_words = {};
 };
 
 /// One period of one account.
@@ -76,7 +77,8 @@ struct CsvColumn {
   std::string header = {};
   std::string sample = {};
   Field field = Field::none;
-  bool is_mapped = false;  ///< Staff have set the field.
+  bool is_mapped = false;       ///< Staff have set the field.
+  bool marks_no_debit = false;  ///< Staff have said that none of its words marks a debit.
 };
 
 /// Corrects how a CSV file is read. Gavel detects whatever is empty.
@@ -98,6 +100,8 @@ struct HouseFacts {
   Day today = INT32_MAX;
   std::optional<Currency> currency = {};  ///< Set if the house has only one.
   std::function<std::vector<NamedInvoice>(std::string_view text)> invoices_named_in = {};
+  /// Whether the text names a buyer or resembles an invoice's number.
+  std::function<bool(std::string_view text)> recognizes = {};
 };
 
 /// One way to read an ambiguous file. To choose it, add its options to the ReadOptions.

@@ -61,9 +61,12 @@ struct BankPreviewLine {
   std::vector<BankShare> invoices = {};
   std::string group = {};
   std::string extra_text = {};
-  GAVEL_FIELDS(line, date, amount, name, text, status, reason, refusal, invoices, group, extra_text);
-  static constexpr FieldNote kNotes[]{{"group", "For a suggestion: name_and_amount if both agree, or else its reason"},
-                                      {"extra_text", "From unused columns and continuation rows"}};
+  std::string unknown_words = {};
+  GAVEL_FIELDS(line, date, amount, name, text, status, reason, refusal, invoices, group, extra_text, unknown_words);
+  static constexpr FieldNote kNotes[]{
+      {"group", "For a suggestion: name_and_amount if both agree, or else its reason"},
+      {"extra_text", "From unused columns and continuation rows"},
+      {"unknown_words", "The cells that may mark this credit as a debit or as not booked"}};
 };
 struct BankExample {
   std::uint32_t row = 0;
@@ -114,6 +117,7 @@ BankPreviewLine bank_preview_line(std::size_t number, const bank::Proposal& prop
     shown.invoices.push_back({share.invoice, share.buyer, share.amount, share.open});
   shown.group = group_of(proposal);
   shown.extra_text = line.extra_text;
+  shown.unknown_words = line.unknown_words;
   return shown;
 }
 

@@ -373,8 +373,8 @@ export default {
   'Full name': 'Vor- und Nachname',
   'Further bids are refused. Earlier bids and maximum bids stay valid until you void them under Sale day.':
     'Weitere Gebote werden abgelehnt. Bisherige Gebote und Maximalgebote gelten, bis Sie sie unter Auktionstag streichen.',
-  'Gavel does not know its status. Check that the bank has booked it.':
-    'Gavel kennt den Status nicht. Prüfen Sie, ob die Bank den Umsatz gebucht hat.',
+  'Gavel does not know what “{0}” means. Check that the money has arrived.':
+    'Gavel weiß nicht, was „{0}“ bedeutet. Prüfen Sie, ob das Geld eingegangen ist.',
   'Germany': 'Deutschland',
   'Give a reason for opening below the start price.': 'Geben Sie einen Grund für den Aufruf unter dem Startpreis an.',
   'Go to a lot': 'Zu einem Los springen',

@@ -13,6 +13,7 @@ import { ListState, action, h, heading, report, rowAction, runTask, screen, sect
 const PATH = '/api/ledger/bank/import';
 const MAX_FILE_BYTES = 24e6;
 const NAME_AND_AMOUNT = 'name_and_amount';
+const UNKNOWN_WORD = 'unknown_word';
 
 const fieldNames = () => ({
   none: t('Do not import'),
@@ -42,6 +43,13 @@ const statusOf = line =>
   })[line.status];
 
 /** @param {Line} line */
+const unknownWordsOf = line =>
+  t('Gavel does not know what “{0}” means. Check that the money has arrived.', line.unknown_words);
+
+/** Each unknown word has its own group, because one may mean booked and another pending. @param {Line} line */
+const groupOf = line => (line.group === UNKNOWN_WORD ? `${line.group} ${line.unknown_words}` : line.group);
+
+/** @param {Line} line */
 const reasonOf = line =>
   ({
     assigned: t('You assigned it.'),
@@ -58,7 +66,7 @@ const reasonOf = line =>
     reversed: t('Its payment was reversed.'),
     second_payment: t('The invoice already has such a payment. Confirm only a further one.'),
     name_and_amount: t('The name and the amount agree.'),
-    unknown_status: t('Gavel does not know its status. Check that the bank has booked it.'),
+    unknown_word: unknownWordsOf(line),
     equal_reversed: t('An equal payment was reversed.'),
     debited: t('A debit on this statement may take it back.'),
     other_payer: t('It names one buyer’s invoice, but comes from another buyer who owes this amount.'),
@@ -402,7 +410,17 @@ class BankImport {
         [t('Booking date'), line => day(new Date(`${line.date}T12:00`))],
         [t('Name'), line => [line.name, h('span.cap', null, line.text), h('span.cap', null, line.extra_text)]],
         [t('Amount'), line => money(line.amount, true), 'num fig'],
-        [t('Status'), line => [statusOf(line), !line.group && h('span.cap', null, reasonOf(line))]],
+        [
+          t('Status'),
+          line => [
+            statusOf(line),
+            !line.group && h('span.cap', null, reasonOf(line)),
+            line.unknown_words &&
+              line.group !== UNKNOWN_WORD &&
+              isOpenCredit(line) &&
+              h('span.cap', null, unknownWordsOf(line)),
+          ],
+        ],
         [t('Invoice'), invoicesOf],
         [t('Confirm'), line => canConfirm(line) && this.tickBox([line], t('Confirm line {0}', line.line))],
         [
@@ -419,9 +437,9 @@ class BankImport {
 
   /** The suggestions by their reason, and then all other lines. @param {Line[]} lines */
   groups(lines) {
-    const names = [...new Set([NAME_AND_AMOUNT, ...lines.map(line => line.group).filter(Boolean), ''])];
+    const names = [...new Set([NAME_AND_AMOUNT, ...lines.map(groupOf).filter(Boolean), ''])];
     return names.map(name => {
-      const members = lines.filter(line => line.group === name);
+      const members = lines.filter(line => groupOf(line) === name);
       if (!members.length) return null;
       const title = (name && reasonOf(members[0])) || t('Other transfers');
       const list = name ? (this.groupLists[name] ??= new ListState()) : this.list;
@@ -433,7 +451,7 @@ class BankImport {
             'div.spread',
             null,
             h('h3', null, title),
-            name === NAME_AND_AMOUNT &&
+            [NAME_AND_AMOUNT, UNKNOWN_WORD].includes(members[0].group) &&
               h('label.check', null, this.tickBox(members), t('Confirm all ({0})', members.length)),
           ),
         list.paged(members, some => this.table(title, some)),

@@ -1,4 +1,5 @@
 // Writes a statement in many layouts. Each gives the right lines, or a question with an answer that leads to them.
+// Where unknown words hide that money has not arrived, the line has those words, so it cannot match.
 #include <algorithm>
 #include <catch2/catch.hpp>
 #include <random>
@@ -16,17 +17,27 @@ struct Transfer {
   std::int64_t cents = 0;
   std::int64_t balance = 0;
   std::string invoice = {};
+  bool is_booked = true;
+};
+
+enum class Layout : std::uint8_t {
+  clear,  ///< The headers are known, and the dates show their order.
+  any,
+  unknown_signs,  ///< Only unknown words mark the debits, and there is no balance.
+  unknown_status  ///< Only unknown words under an unknown header mark the credits that are not booked.
 };
 
 class Download {
  public:
-  Download(std::uint64_t seed, bool is_clear) : random_(seed), is_clear_(is_clear) {
+  Download(std::uint64_t seed, Layout layout) : random_(seed), layout_(layout) {
     Day day = kFirstOfJune + below(20);
     std::int64_t balance = below(400'000) - 100'000;
     for (int i = 0, count = 1 + below(8); i < count; ++i) {
       const std::int64_t size = below(2) == 0 ? 100 * (1 + below(3'000)) : 1 + below(300'000);
-      const std::int64_t cents = i == 0 || below(2) == 0 ? size : -size;
-      transfers_.push_back({day += below(3), cents, balance += cents, "june-000" + std::to_string(i + 1)});
+      const std::int64_t cents = (i == 0 && layout != Layout::unknown_signs) || below(2) == 0 ? size : -size;
+      const bool is_booked = layout != Layout::unknown_status || cents < 0 || below(2) == 0;
+      balance += is_booked ? cents : 0;
+      transfers_.push_back({day += below(3), cents, balance, "june-000" + std::to_string(i + 1), is_booked});
     }
     if (below(2) == 0) std::ranges::reverse(transfers_);
     add_columns();
@@ -36,9 +47,9 @@ class Download {
   }
 
   bool has_these(const std::vector<Line>& lines) const {
-    return std::ranges::equal(lines, transfers_, [](const Line& line, const Transfer& transfer) {
+    return std::ranges::equal(lines, transfers_, [this](const Line& line, const Transfer& transfer) {
       const std::string text = line.text + line.extra_text;
-      return line.day == transfer.day && line.amount == Money{transfer.cents, {}} &&
+      return line.day == transfer.day && has_amount(line, transfer) &&
              text.find(transfer.invoice) != std::string::npos && text.find("june") == text.rfind("june");
     });
   }
@@ -47,6 +58,36 @@ class Download {
 
  private:
   int below(int limit) { return static_cast<int>(random_() % static_cast<unsigned>(limit)); }
+
+  bool has_amount(const Line& line, const Transfer& transfer) const {
+    const bool is_right = line.amount == Money{transfer.cents, {}};
+    if (line.unknown_words.empty()) return is_right && transfer.is_booked;
+    if (layout_ == Layout::unknown_signs) return line.amount == Money{std::abs(transfer.cents), {}};
+    return is_right && !is_clear_;
+  }
+
+  std::string one_of(const std::vector<std::string>& words, int count) {
+    return words.at(static_cast<std::size_t>(below(count)));
+  }
+
+  void add_unknown_signs() {
+    using Words = std::vector<std::string>;
+    const std::vector<std::pair<Words, Words>> languages{
+        {{"Vklad", "Úrok"}, {"Výběr", "Poplatek"}},
+        {{"Příchozí platba", "Vklad hotovosti"}, {"Odchozí platba", "Platba kartou"}},
+        {{"Deposit", "Transfer"}, {"Card", "Transfer out"}},
+        {{"Tulo", ""}, {"Maksu", "Nosto"}}};
+    const auto& words = languages.at(static_cast<std::size_t>(below(4)));
+    const int count = 1 + below(2);
+    add("Amount", [this](const Transfer& one) { return number(std::abs(one.cents)); });
+    add("Type", [&](const Transfer& one) { return one_of(one.cents > 0 ? words.first : words.second, count); });
+  }
+
+  void add_unknown_status() {
+    const std::string booked = one_of({"Kész", "", "Sikeresen teljesült"}, 3);
+    const int count = 1 + below(3);
+    add("", [&](const Transfer& one) { return one.is_booked ? booked : one_of({"Függő", "Nem ment át", "F"}, count); });
+  }
 
   std::string date(Day day) const {
     const std::string iso = print_day(day);
@@ -77,6 +118,8 @@ class Download {
     add("Description", [](const Transfer&) { return "Bank transfer"; });
     add("", [this](const Transfer& one) { return splits_rows_ ? "see below" : "Invoice " + one.invoice; });
     const int style = below(is_clear_ ? 3 : 4);
+    if (layout_ == Layout::unknown_signs) return add_unknown_signs();
+    if (layout_ == Layout::unknown_status) add_unknown_status();
     if (style == 0) {
       add("Amount", [this](const Transfer& one) { return number(one.cents); });
     } else if (style == 1) {
@@ -91,7 +134,7 @@ class Download {
       add("", [this](const Transfer& one) { return number(std::abs(one.cents)); });
       add("", [](const Transfer& one) { return one.cents > 0 ? "Renta" : "Gasto"; });
     }
-    if (below(2) == 0) add("Balance", [this](const Transfer& one) { return number(one.balance); });
+    if (below(2) == 0) add("Balance", [this](const Transfer& one) { return one.is_booked ? number(one.balance) : ""; });
     if (below(2) == 0) add("Currency", [](const Transfer&) { return "EUR"; });
   }
 
@@ -119,7 +162,8 @@ class Download {
   }
 
   std::mt19937_64 random_;
-  bool is_clear_;  ///< The headers are known, and the dates show their order.
+  Layout layout_;
+  bool is_clear_ = layout_ == Layout::clear;
   std::size_t date_style_ = static_cast<std::size_t>(below(is_clear_ ? 3 : 5));
   char mark_ = below(2) == 0 ? '.' : ',';
   bool omits_zeros_ = below(3) == 0;
@@ -131,7 +175,10 @@ class Download {
 
 /// Whether the file is read correctly, after the right answers to at most this many questions.
 bool reads_correctly(const Download& download, int questions, const ReadOptions& options = {}) {
-  const StatementFile file = read_statement_file(download.csv, options, {kFirstOfJune + 60, Currency()});
+  const HouseFacts house{.today = kFirstOfJune + 60, .currency = Currency(), .recognizes = [](std::string_view text) {
+                           return text.find("june-") != std::string_view::npos;
+                         }};
+  const StatementFile file = read_statement_file(download.csv, options, house);
   if (file.choices.empty()) return download.has_these(file.lines);
   return questions > 0 && std::ranges::any_of(file.choices, [&](const ReadingChoice& choice) {
            ReadOptions answered = options;
@@ -146,26 +193,36 @@ bool reads_correctly(const Download& download, int questions, const ReadOptions&
 
 TEST_CASE("bank layouts: any layout gives the right lines or a question") {
   for (std::uint64_t seed = 1; seed <= random_cases(300); ++seed) {
-    const Download download(seed, false);
+    const Download download(seed, Layout::any);
     CAPTURE(seed, download.csv);
     CHECK(reads_correctly(download, 4));
   }
 }
 
+TEST_CASE("bank layouts: money that has not arrived cannot match, whatever words mark it") {
+  for (const Layout layout : {Layout::unknown_signs, Layout::unknown_status})
+    for (std::uint64_t seed = 1; seed <= random_cases(200); ++seed) {
+      const Download download(seed, layout);
+      CAPTURE(seed, download.csv);
+      CHECK(reads_correctly(download, 4));
+    }
+}
+
 TEST_CASE("bank layouts: known headers with clear dates need no question") {
   for (std::uint64_t seed = 1; seed <= random_cases(200); ++seed) {
-    const Download download(seed, true);
+    const Download download(seed, Layout::clear);
     CAPTURE(seed, download.csv);
     CHECK(reads_correctly(download, 0));
   }
 }
 
-TEST_CASE("bank layouts: the check notices a wrong date, sign or reference") {
-  const Download download(1, true);
-  std::vector wrong(3, read_statement_file(download.csv, {"EUR"}).lines);
+TEST_CASE("bank layouts: the check notices a wrong date, sign or reference, and a needless doubt") {
+  const Download download(1, Layout::clear);
+  std::vector wrong(4, read_statement_file(download.csv, {"EUR"}).lines);
   ++wrong[0].at(0).day;
   wrong[1].at(0).amount.minor *= -1;
   wrong[2].at(0).extra_text.clear();
+  wrong[3].at(0).unknown_words = "X: Y";
   for (const std::vector<Line>& lines : wrong) CHECK_FALSE(download.has_these(lines));
 }
 

@@ -74,6 +74,21 @@ struct BankDesk {
     return texts;
   }
   std::string proposal(const std::string& row) const { return proposals(lines({row})).at(0); }
+  /// The status and unknown words of each line. The rows pay winter-0001, winter-0002 and winter-0003 in full, and
+  /// each gets one of `cells`.
+  Texts with_column(const std::string& header, const Texts& cells, const Texts& mappings = {}) const {
+    const Texts rows{"1355,winter-0001,", "650,winter-0002,", "250,winter-0003,", "-9,Fee,"};
+    std::string csv = "Date,Amount,Text," + header + '\n';
+    for (std::size_t i = 0; i < cells.size(); ++i) csv += "2026-12-01," + rows.at(i) + cells[i] + '\n';
+    const StatementFile file = read_statement_file(csv, {"EUR", mappings}, facts_of(books, noon));
+    if (!file.problem.empty()) return {file.choices.empty() ? file.problem : "asks"};
+    Texts texts;
+    const auto matched = match_lines(file.lines, books);
+    for (const Proposal& one : matched.value())
+      texts.push_back(std::string(words_for(one.status)) + (one.line.unknown_words.empty() ? "" : " ") +
+                      one.line.unknown_words);
+    return texts;
+  }
 
   LedgerView books;
   std::uint64_t payments = 0;
@@ -293,10 +308,84 @@ TEST_CASE_METHOD(BankDesk, "bank: a file that hints at another currency does not
 }
 
 TEST_CASE("bank: a status is found under a longer or unknown header") {
-  CHECK(read_statement_file("Data,Importo,Stato operazione\n1.12.26,5,In corso\n", {"EUR"})
-            .lines.at(0)
-            .has_unknown_status);
+  CHECK(read_statement_file("Data,Importo,Stato operazione\n1.12.26,5,In corso\n", {"EUR"}).lines.at(0).unknown_words ==
+        "Stato operazione: In corso");
   CHECK(outline("Date,Amount,X\n1.12.26,5,\n1.12.26,7,Declined\n") == "12-01 5.00, ?");
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: unsigned amounts beside unknown words do not match") {
+  CHECK(with_column("Type", {"Příjem", "Výdaj"}) == Texts{"asks"});
+  CHECK(with_column("Směr", {"Příchozí platba", "Odchozí platba", "Příchozí platba"}) == Texts{"asks"});
+  CHECK(with_column("Type", {"Výdaj"}) == Texts{"suggestion Type: Výdaj"});
+  CHECK(with_column("Type", {"Transfer in", "Transfer out"}) == Texts{"match", "suggestion Type: Transfer out"});
+  CHECK(with_column("Type", {"Deposit", "Transfer", "Card"}) ==
+        Texts{"match", "suggestion Type: Transfer", "suggestion Type: Card"});
+  CHECK(with_column("Type", {"Příjem", ""}) == Texts{"suggestion Type: Příjem", "suggestion Type: -"});
+  CHECK(with_column("X", {"1", "2", "1"}) == Texts{"suggestion X: 1", "suggestion X: 2", "suggestion X: 1"});
+  CHECK(with_column("Details", {"Direct debit", "Thank you"}) == Texts{"suggestion Details: Direct debit", "match"});
+  CHECK(with_column("Direction", {"C", "A"}) == Texts{"asks"});
+  CHECK(with_column("Direction", {"D", "W"}) == Texts{"debit", "suggestion Direction: W"});
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: an answer about the signs explains no other words") {
+  CHECK(with_column("X", {"Příjem", "Výdaj"}, {"4=sign:vydaj"}) == Texts{"match", "debit"});
+  CHECK(with_column("X", {"Deposit", "Direct debit", "Card"}, {"4=sign:direct-debit"}) ==
+        Texts{"match", "debit", "suggestion X: Card"});
+  CHECK(with_column("Type", {"Dar", "Aukce"}, {"4=sign:+"}) == Texts{"match", "match"});
+  const char* statuses = "Date,Amount,X\n2026-12-01,5,Kész\n2026-12-01,7,Függő\n";
+  const ReadOptions all_credits{"EUR", read_statement_file(statuses).choices.at(0).columns};
+  CHECK(outline(statuses, all_credits) == "12-01 5.00, 12-01 7.00, ?");
+  CHECK(read_statement_file(statuses, all_credits).lines.at(1).unknown_words == "X: Függő");
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: a word that may be a status does not match") {
+  CHECK(with_column("Helyzet", {"Kész", "Függő", "", "Kész"}) ==
+        Texts{"suggestion Helyzet: Kész", "suggestion Helyzet: Függő", "match", "debit"});
+  CHECK(with_column("Status text", {"Held"}) == Texts{"suggestion Status text: Held"});
+  CHECK(with_column("Result code", {"P"}) == Texts{"suggestion Result code: P"});
+  CHECK(with_column("Type", {"Vklad", "Cancelled", "Vklad", "Poplatek"}) ==
+        Texts{"match", "suggestion Type: Cancelled", "match", "debit"});
+  CHECK(with_column("X,Y", {"Kész,Bonn"}, {"X=none", "Y=none"}) == Texts{"match"});
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: explained columns leave matches alone") {
+  const Texts both{"match", "match"};
+  CHECK(with_column("Type", {"SEPA-Überweisung", "Faster payment"}) == both);
+  CHECK(with_column("X", {"Incoming transfer", "Deposit"}) == both);
+  CHECK(with_column("City", {"Bonn", "Köln"}) == both);
+  CHECK(with_column("X", {"Gallery", "A Probe"}) == both);
+  CHECK(with_column("X", {"Thanks", "winter 2"}) == both);
+  CHECK(with_column("X", {"*", "*"}) == both);
+  CHECK(with_column("Transaction type", {"OV", "ID", "OV", "GT"}) == Texts{"match", "match", "match", "debit"});
+  CHECK(with_column("X,Status", {"OV,Booked", "ID,Booked", "OV,Booked", "GT,Booked"}).at(1) == "match");
+  for (const char* name : {"sparkasse.csv", "deutsche-bank.csv", "ing-nl.csv", "lloyds.csv"})
+    for (const Line& line : read_statement_file(sample(name), {"EUR", {}, "dmy"}).lines)
+      CHECK(line.unknown_words.empty());
+}
+
+TEST_CASE("bank: a running balance explains the word that all credits have") {
+  const auto last_words = [](const std::string& row) {
+    const std::string top = "Date,Amount,Balance,X\n2026-12-01,-5,15,Kész\n2026-12-02,7,22,Kész\n2026-12-03,";
+    return read_statement_file(top + row, {"EUR"}).lines.at(2).unknown_words;
+  };
+  CHECK(last_words("3,25,Kész").empty());
+  for (const char* row : {"3,,Függő", "3,22,Függő", "3,25,Függő"}) CHECK(last_words(row) == "X: Függő");
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: an unknown word hides no other doubt") {
+  const auto group = [this](const std::string& rows) {
+    const StatementFile file = read_statement_file("Date,Status,Amount,Name,Text\n1.12.26,Held," + rows, {"EUR"});
+    return std::string(group_of(match_lines(file.lines, books)->at(0)));
+  };
+  CHECK(group("650,,winter-0002") == "unknown_word");
+  CHECK(group("650,Anna Probe,") == "unknown_word");
+  CHECK(group("650,,") == "amount");
+  CHECK(group("650,,winter-0002\n1.12.26,,-650,,winter-0002") == "debited");
+}
+
+TEST_CASE("bank: a house without documents has the currency of its settings") {
+  const LedgerView books{.usual_currency = Currency::parse("CHF").value()};
+  CHECK(facts_of(books, {}).currency == books.usual_currency);
 }
 
 TEST_CASE("bank: an amount has the currency in which it was booked") {
@@ -383,7 +472,7 @@ TEST_CASE_METHOD(BankDesk, "bank: a transfer that was imported with another date
 TEST_CASE_METHOD(BankDesk, "bank: contrary evidence turns a match into a suggestion") {
   const char* statuses = "Date,Amount,Text,Status\n2026-12-01,650,winter-0002,Held\n2026-12-01,250,winter-0003,\n";
   CHECK(proposals(read_statement_file(statuses, {"EUR"}).lines) ==
-        Texts{"suggestion unknown_status winter-0002", "match winter-0003"});
+        Texts{"suggestion unknown_word winter-0002", "match winter-0003"});
   CHECK(proposals(lines({"650,,winter-0002", "-655,,winter-0002"})) ==
         Texts{"suggestion debited winter-0002", "debit takes_back winter-0002"});
   CHECK(proposals(lines({"650,,winter-0002", "-650,,Returned item"}))[0] == "suggestion debited winter-0002");

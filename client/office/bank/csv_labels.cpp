@@ -1,0 +1,241 @@
+#include "client/office/bank/csv_labels.hpp"
+
+#include <algorithm>
+
+#include "client/office/bank/values.hpp"
+#include "client/sheet/text_file.hpp"
+
+namespace gavel::bank {
+namespace {
+
+// These lists have only what is known to be safe. A missing word costs staff a tick, and never books money.
+// The words are spelled as words_in() returns them.
+
+/// Headers of columns that say who has paid, and from where.
+constexpr std::string_view kPartyHeaders =
+    "account konto compte cunta conto rekening tegenrekening gegenkonto kontonummer kontoname kontobezeichnung "
+    "bezeichnung auftragskonto iban bic swift blz bank bankname branch product produkt name from who payer payor "
+    "payee sender recipient beneficiary originator creditor customer client buyer kunde zahler empfanger partner "
+    "counterparty party counter merchant holder owner user kontoinhaber inhaber zahlungsbeteiligter abweichender "
+    "address street city town country adresse strasse ort land email mail phone no";
+/// Headers of columns that say what kind of transfer it is. They can have a sign, but no status.
+constexpr std::string_view kKindHeaders =
+    "type typ tipo art umsatzart umsatztyp buchungsart transaktionsart transaktionstyp zahlungsart vorgang "
+    "mutatiesoort soort code category subcategory kategorie unterkategorie categorie categoria method channel tag tags "
+    "label operation operazione operacion tapahtumalaji";
+/// Words that add nothing to a header or a label.
+constexpr std::string_view kFillerWords = "transaction payment zahlung spending bank online of de di der d e";
+/// Labels of money that comes in.
+constexpr std::string_view kCreditWords =
+    "credit credited cr crdt deposit in incoming inward inbound income received gutschrift gutschr eingang "
+    "zahlungseingang einzahlung einnahme uberweisungsgutschrift haben bij recu accredito abono ingreso fpi bgc";
+/// Labels of ways to pay, which have no direction.
+constexpr std::string_view kMethodWords =
+    "transfer wire ach sepa bacs chaps swift faster instant standing order chequ check cash giro uberweisung "
+    "echtzeituberweisung daurauftrag overschrijving virement bonifico transferencia";
+
+/// Whether the text has one of the `wanted` words, and otherwise only `allowed` ones and fillers.
+bool consists_of(std::string_view text, std::string_view wanted, std::string_view allowed) {
+  bool has_wanted = false;
+  for (const std::string& word : words_in(text)) {
+    if (sheet::is_among(word, wanted))
+      has_wanted = true;
+    else if (!is_digit(word[0]) && !sheet::is_among(word, allowed) && !sheet::is_among(word, kFillerWords))
+      return false;
+  }
+  return has_wanted;
+}
+
+bool is_blank_label(std::string_view text) { return text.empty() || text == "-"; }
+
+bool is_label(std::string_view text) {
+  constexpr std::size_t kMaxLabelBytes = 80;
+  return text.size() <= kMaxLabelBytes && std::ranges::count_if(text, is_digit) <= 2;
+}
+
+/// "Credit transfer" is the name of a method, also for money that leaves.
+bool is_method_label(const std::string& text) {
+  return consists_of(text, kMethodWords, {}) || letters_in(text).ends_with("credittransfer");
+}
+
+bool is_credit_label(const std::string& text) {
+  return !is_method_label(text) && consists_of(text, kCreditWords, kMethodWords);
+}
+
+bool header_mentions_status(const std::string& header) {
+  return letters_in(header).find("status") != std::string::npos ||
+         std::ranges::any_of(words_in(header), [](const std::string& word) {
+           return sheet::is_among(word, "state stato estado etat statut");
+         });
+}
+
+/// Some banks number their statuses or their signs.
+bool has_digit_codes(const ColumnEvidence& column) {
+  return column.values.size() > 1 && column.values.size() <= 3 &&
+         std::ranges::all_of(column.values, [](const std::string& text) { return text.size() <= 1 || text == "-1"; });
+}
+
+/// Labels repeat, and name no buyer or invoice. Rows that continue a transfer count too.
+bool has_free_text(const ColumnEvidence& column, std::span<const sheet::SheetRow> body, const HouseFacts& house) {
+  constexpr std::size_t kManyLabels = 12;
+  constexpr std::size_t kSampledRows = 200;
+  if (column.values.size() > kManyLabels && 2 * column.values.size() > body.size()) return true;
+  if (!house.recognizes) return false;
+  std::set<std::string_view> cells;
+  for (const sheet::SheetRow& row : body.first(std::min(body.size(), kSampledRows)))
+    cells.insert(row.cells.text(column.index));
+  return std::ranges::any_of(cells, house.recognizes);
+}
+
+/// The rows whose amounts the running balance includes, in either order of the rows.
+std::vector<bool> rows_in_balance(const std::vector<std::int64_t>& values, const ColumnEvidence* balance) {
+  std::vector<bool> included(values.size());
+  std::size_t last = values.size();
+  long double between = 0;  // A hostile file could overflow an integer.
+  for (std::size_t row = 0; balance && row < values.size(); ++row) {
+    if (!balance->numbers[row]) {
+      between += static_cast<long double>(values[row]);
+      continue;
+    }
+    if (last < row) {
+      const std::int64_t step = balance->number(row) - balance->number(last);
+      const bool fits_oldest_first = static_cast<long double>(step - values[row]) == between;
+      const bool fits_newest_first = static_cast<long double>(-step - values[last]) == between;
+      if (fits_oldest_first || step == values[row]) included[row] = true;
+      if (fits_newest_first || -step == values[last]) included[last] = true;
+      for (std::size_t i = last + 1; i < row; ++i) included[i] = fits_oldest_first || fits_newest_first;
+    }
+    last = row;
+    between = 0;
+  }
+  return included;
+}
+
+class LabelCheck {
+ public:
+  LabelCheck(const TableEvidence& table, const CsvLayout& layout, const AmountReading& reading)
+      : table_(table),
+        layout_(layout),
+        reading_(reading),
+        values_(reading.values(table)),
+        is_in_balance_(rows_in_balance(values_, reading.balance)),
+        has_signs_(reading.sign || reading.amounts.empty() || (reading.debit && reading.credit) ||
+                   std::ranges::any_of(reading.amounts, [](const ColumnEvidence* one) { return one->negative > 0; })),
+        has_status_(layout.has(Field::status) && !table.columns[layout.column_of(Field::status)].is_empty) {}
+
+  std::map<std::size_t, std::string> run() const {
+    std::map<std::size_t, std::string> words;
+    for (const ColumnEvidence& column : table_.columns) {
+      const std::set<std::string> unknown = unknown_labels(column);
+      const std::string& header = layout_.columns[column.index].header;
+      for (std::size_t row = 0; row < values_.size() && !unknown.empty(); ++row) {
+        const std::string label(table_.cell(row, column));
+        if (values_[row] <= 0 || !unknown.contains(label)) continue;
+        std::string& text = words[table_.rows[row]->number];
+        if (!text.empty()) text += ',';
+        append_text(
+            text, (header.empty() ? std::to_string(column.index + 1) : header) + ": " + (label.empty() ? "-" : label));
+      }
+    }
+    return words;
+  }
+
+ private:
+  /// The labels of the credits in one column, and whether the balance includes a credit with that label.
+  using CreditLabels = std::map<std::string, bool>;
+
+  std::set<std::string> unknown_labels(const ColumnEvidence& column) const {
+    const Field field = layout_.columns[column.index].field;
+    const bool is_unused = column.has_labels && (field == Field::none || field == Field::text);
+    if (!is_unused && field != Field::status && field != Field::sign) return {};
+    CreditLabels labels;
+    for (std::size_t row = 0; row < values_.size(); ++row)
+      if (values_[row] > 0) {
+        bool& is_included = labels[std::string(table_.cell(row, column))];
+        is_included = is_included || is_in_balance_[row];
+      }
+    std::set<std::string> unknown;
+    for (const auto& [label, is_in_balance] : labels) {
+      const bool is_doubtful = field == Field::status ? booking_status(label) == BookingStatus::unknown
+                               : field == Field::sign
+                                   ? !is_in_balance && is_unknown_sign(column, label, labels)
+                                   : is_label(label) && ((!is_in_balance && may_mark_debit(column, label)) ||
+                                                         may_mark_unbooked(column, label, labels));
+      if (is_doubtful) unknown.insert(label);
+    }
+    return unknown;
+  }
+
+  /// One word for debits does not show that all other words mark credits.
+  bool is_unknown_sign(const ColumnEvidence& column, const std::string& label, const CreditLabels& labels) const {
+    if (reading_.debit_word.empty() || sign_of_marker(label) > 0 || is_credit_label(label)) return false;
+    return labels.size() > 1 || (!column.is_mapped && !is_blank_label(label));
+  }
+
+  bool may_mark_debit(const ColumnEvidence& column, const std::string& label) const {
+    if (layout_.columns[column.index].marks_no_debit) return false;
+    if (has_signs_) return column.may_be_sign && label != "-" && sign_of_marker(label) < 0;
+    if (!column.may_be_sign) return label != "-" && suggests_debit(label);
+    if (is_credit_label(label)) return false;
+    // Beside any other label, a method or an empty cell may be what marks the debits.
+    const auto is_neutral = [](const std::string& one) {
+      return is_blank_label(one) || !is_label(one) || is_method_label(one);
+    };
+    return !std::ranges::all_of(column.values, is_neutral);
+  }
+
+  bool may_mark_unbooked(const ColumnEvidence& column, const std::string& label, const CreditLabels& labels) const {
+    // Some banks include pending rows in the balance, so it explains only a label that all credits have.
+    if (labels.size() == 1 && labels.begin()->second) return false;
+    if (const BookingStatus status = booking_status(label); status != BookingStatus::unknown)
+      return status == BookingStatus::not_booked;
+    if (!column.may_be_status || is_credit_label(label) || is_method_label(label)) return false;
+    if (column.values.size() > 1 && std::ranges::all_of(column.values, sign_of_marker)) return false;
+    return !has_status_ || header_mentions_status(layout_.columns[column.index].header);
+  }
+
+  const TableEvidence& table_;
+  const CsvLayout& layout_;
+  const AmountReading& reading_;
+  std::vector<std::int64_t> values_;
+  std::vector<bool> is_in_balance_;
+  bool has_signs_;   ///< Something else tells the debits from the credits.
+  bool has_status_;  ///< Another column has the status.
+};
+
+}  // namespace
+
+void judge_labels(ColumnEvidence& column, const CsvColumn& given, std::span<const sheet::SheetRow> body,
+                  const HouseFacts& house) {
+  const Field field = column.meaning.field;
+  const bool is_filler = column.values == std::set<std::string>{"*"};
+  if (column.is_mapped || column.is_empty || is_filler || column.has_dates || column.has_currencies ||
+      (field != Field::none && field != Field::text) || std::ranges::none_of(column.values, is_label) ||
+      (!column.numbers.empty() && !has_digit_codes(column)))
+    return;
+  const bool mentions_status = header_mentions_status(given.header);
+  const bool is_kind = consists_of(given.header, kKindHeaders, {});
+  // A code can be anything, unlike an ID, a rate or a fee.
+  const bool is_incidental = column.is_incidental && !letters_in(given.header).ends_with("code");
+  if (!mentions_status && !is_kind &&
+      (is_incidental || column.is_original || consists_of(given.header, kPartyHeaders, "type")))
+    return;
+  column.has_labels = true;
+  if (!mentions_status && (field == Field::text || has_free_text(column, body, house))) return;
+  column.may_be_sign = true;
+  column.may_be_status = !is_kind;
+}
+
+bool resembles_signs(const ColumnEvidence& column, std::size_t rows) {
+  const auto is_one_word = [](const std::string& text) { return words_in(text).size() == 1; };
+  return column.may_be_sign && std::ranges::none_of(column.values, is_method_label) &&
+         !std::ranges::all_of(column.values, is_credit_label) &&
+         (rows > column.values.size() || std::ranges::all_of(column.values, is_one_word));
+}
+
+std::map<std::size_t, std::string> unknown_words_of_credits(const TableEvidence& table, const CsvLayout& layout,
+                                                            const AmountReading& reading) {
+  return LabelCheck(table, layout, reading).run();
+}
+
+}  // namespace gavel::bank

@@ -1,0 +1,23 @@
+// A label is a short cell such as "Transfer" or "Held". It can mark a debit, or money that the bank has not booked, in
+// any language. So a label casts doubt on a credit unless its header, its words, the books, a balance or staff explain
+// it.
+#pragma once
+
+#include <span>
+
+#include "client/office/bank/csv_amounts.hpp"
+
+namespace gavel::bank {
+
+/// Decides whether the column has labels, and whether they may be signs or statuses. `body` has all rows of the table.
+void judge_labels(ColumnEvidence& column, const CsvColumn& given, std::span<const sheet::SheetRow> body,
+                  const HouseFacts& house);
+
+/// Whether the column's two labels look so much like signs that Gavel asks about them.
+bool resembles_signs(const ColumnEvidence& column, std::size_t rows);
+
+/// The labels of each credit that nothing explains, by the number of its row.
+std::map<std::size_t, std::string> unknown_words_of_credits(const TableEvidence& table, const CsvLayout& layout,
+                                                            const AmountReading& reading);
+
+}  // namespace gavel::bank
