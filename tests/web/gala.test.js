@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { browserFor, fillIn, follow, logIn, look, phone, placeBid, press, read, shows, submit } from './browser.js';
 import { inHouse, password, root } from './house.js';
 import { linkIn, mailboxFor } from './mailbox.js';
+import { screenshot } from './screenshots.js';
 
 const guide = String(readFileSync(`${root}tools/docs/how-to/run-a-charity-sale.md`));
 const [lots, guests] = [...guide.matchAll(/```csv\n(.*?)```/gs)].map(found => found[1].replace(/^ +/gm, ''));
@@ -107,6 +108,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await clerk.getByLabel('Paddles').fill('101 130');
     await shows(clerk, 'dialog output', '101 Ann Ash130 Not registered');
     await look(clerk, 'gala-pledges');
+    await screenshot(clerk, 'how-to/paddle-raise');
     await submit(clerk, { Amount: '250', Paddles: '101 103' });
     await shows(clerk, '#notice', 'Already recorded: 101');
     await fillIn(clerk, /^Remove: Paddle 102/);

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { browserFor, fillIn, follow, logIn, look, press, shows, submit } from './browser.js';
 import { inHouse } from './house.js';
+import { screenshot } from './screenshots.js';
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
   for (const name of ['Sue', 'Tom', 'Ann']) await house.gavel(`person add --name ${name} --email ${name}@example.org`);
@@ -40,6 +41,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, 'p', 'Transfers: 1');
     await chooseSue();
     await look(page, 'office-payouts');
+    await screenshot(page, 'how-to/payout-run');
   });
 
   await claim('a run never pays a bank account that its creator did not see', async () => {
