@@ -1,5 +1,5 @@
 // Where each deliberate mistake is looked for: the mode that is directed at it, and how many seeds it may take. Found
-// by running them all (README.md has the table); a mistake that is not named here shows in the mixed mode.
+// by running them all; a mistake that is not named here shows in the mixed mode.
 #pragma once
 
 #include <map>

@@ -1,7 +1,6 @@
 // Every deliberate mistake of common/order/mistakes.hpp and node/services/mistakes.hpp is caught, and those of
 // node/services/sql/mistakes.hpp that touch purchases by a checker, within a
-// bounded number of seeds, in the mode that is directed at it. README.md beside this file says which checker caught it,
-// and after how many seeds.
+// bounded number of seeds, in the mode that is directed at it.
 #include <catch2/catch.hpp>
 
 #include "common/order/mistakes.hpp"

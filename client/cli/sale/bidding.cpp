@@ -274,7 +274,7 @@ void add_sale_bidding(const SaleGroups& under, Context& context) {
               "sale register winter --person 17 --paddle 101")
       .of_sale()
       .flag("--accept", "Accept the terms without a prompt")
-      .takes("--for NAME", "Register this bidder, or change their limit (admin)")
+      .takes("--for NAME", "Register this bidder, or change their limit (clerk or admin)")
       .takes("--person ID", "Register this person, who needs no account (staff)")
       .takes("--paddle NUMBER", "With --person or --bidder, choose the paddle (default: the lowest free number)")
       .flag("--link", "With --bidder, link the paddle to an account of that name that was created later")

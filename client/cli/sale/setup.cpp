@@ -185,7 +185,7 @@ void add_sale(Context& context, const TypedWords& typed) {
   context.output().record(all,
                           "added sale " + terms.sale + ", with replicas on " + cell(all["served_by"]) +
                               "\nnext, import its lots: gavel sale import " + terms.sale + " FILE" +
-                              (draft ? "\nonly staff see it until you run: gavel sale publish " + terms.sale : ""));
+                              (draft ? "\nonly admins see it until you run: gavel sale publish " + terms.sale : ""));
 }
 
 void set_sale(Context& context, const TypedWords& typed) {
@@ -393,7 +393,7 @@ void add_sale_setup(const SaleGroups& under, Context& context) {
                   .of_sale()
                   .needs("TITLE", "The title that bidders see")
                   .flag("--draft", "Show the sale only to admins until you run gavel sale publish")
-                  .takes("--currency CODE", "ISO 4217 currency of all amounts (default: EUR)"));
+                  .takes("--currency CODE", "ISO 4217 currency of all amounts (default: that of gavel sale defaults)"));
   takes_terms(SaleCommand(under.sale, context, set_sale, "set", "Change a sale's terms (staff only)",
                           "sale set winter --limit 5000\nsale set winter --tax 7 --reason \"the rate for art\"")
                   .of_sale()
