@@ -209,7 +209,7 @@ screenshots: deps modules ## take the screenshots of the README and the manual a
 	@$(install) screenshots
 	@$(call targets,release,$(served) gavel-sniff)
 	@python3 -B tests/cluster/screens_picture.py tools/docs/screens.svg
-	@for test in tutorial sample bank; do SCREENSHOTS=tools/docs node tests/web/$$test.test.js || exit; done
+	@for test in tutorial sample bank office_payouts gala; do SCREENSHOTS=tools/docs node tests/web/$$test.test.js || exit; done
 
 lintian: package
 	@lintian --allow-root --fail-on error,warning build/package/*.deb
@@ -242,6 +242,17 @@ tidy: deps modules ## check the files that are not in tests/lint/released.txt: c
 	@python3 tests/lint/new_files.py build/quick $(ONLY)
 	@$(if $(ONLY),,npm run --silent --prefix tests/web lint)
 
+# The check of WIRE.md's tables comes last, so that a missing row leaves no other file out of date.
+generate: deps-tests tests/web/node_modules ## regenerate vectors.json, verdicts.txt, the traces and client/js/types; fails if a released vector or sample would change
+	@git diff --exit-code --stat --diff-filter=M HEAD -- 'tests/released/format-*' || \
+	  { echo "Released samples must not change. Restore the files above with git restore." >&2; exit 1; }
+	@$(call targets,quick,property_wire unit_admission trace_scenarios gavel-web,$(with_tests))
+	@build/quick/tests/property_wire '[.write]'
+	@GAVEL_REWRITE_VERDICTS=1 build/quick/tests/unit_admission
+	@build/quick/tests/trace_scenarios '[.write]'
+	@GAVEL_BIN=$(CURDIR)/build/quick/bin npm run --silent --prefix tests/web types
+	@build/quick/tests/property_wire '[tables]'
+
 format: deps ## reformat all sources
 	@clang-format -i $(sources)
 
@@ -266,4 +277,4 @@ check-package: package ## install, use, upgrade and remove the packages in Debia
 clean: ## remove all build output
 	@rm -rf build $(modules)
 
-.PHONY: thorough-tests house-trials help screenshots serve serve-trials quick test-programs release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean
+.PHONY: generate thorough-tests house-trials help screenshots serve serve-trials quick test-programs release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean

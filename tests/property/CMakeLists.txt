@@ -1,6 +1,7 @@
 gavel_add_tests_by_layer(property rapidcheck)
 # Each instantiates code for many messages, which is enough for one translation unit.
 set_source_files_properties(wire_messages.cpp wire_service_messages.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+target_link_libraries(property_wire PRIVATE sodium)
 set_target_properties(property_services PROPERTIES UNITY_BUILD_BATCH_SIZE 3)
 # The group that they trouble.
 target_sources(property_order PRIVATE ${PROJECT_SOURCE_DIR}/tests/unit/common/order/order_pipe.cpp)

@@ -1,4 +1,4 @@
-// Fills any message with values from a source: random ones for properties, counted ones for the vectors of WIRE.md.
+// Fills any message with values from a source: random ones for properties, counted ones for vectors.json.
 #pragma once
 
 #include <algorithm>

@@ -1,15 +1,17 @@
-// WIRE.md is read, and held to what the code does: each vector is decoded, printed and encoded again; each message has
-// one, a number of its own, and a line in the table of kinds. `property_wire "[.print]"` prints vectors for all
-// messages, for those that are new, and `property_wire "[.write]"` writes all of WIRE.md to vectors.json beside it.
+// Checks vectors.json and the tables of WIRE.md against the code. `make generate` runs the test case "[.write]", which
+// keeps the released vectors and generates all others.
+#include <sodium.h>
+
 #include <algorithm>
+#include <array>
 #include <catch2/catch.hpp>
 #include <filesystem>
 #include <fstream>
-#include <iostream>
 #include <map>
 #include <set>
 #include <string>
 
+#include "common/base/hex.hpp"
 #include "common/base/print.hpp"
 #include "common/wire/kind_ranges.hpp"
 #include "common/wire/services/auction_chain.hpp"
@@ -24,61 +26,67 @@ struct Vector {
   std::string kind;
   std::string text;
   Bytes bytes;
+
+  std::string heading() const { return family + ' ' + kind + ' ' + text; }
 };
 
-std::filesystem::path beside_wire_md(const std::string& name) {
-  return std::filesystem::path(__FILE__).parent_path() / "../../common/wire" / name;
+std::filesystem::path in_checkout(const std::string& path) {
+  return std::filesystem::path(__FILE__).parent_path() / "../.." / path;
 }
 
-std::vector<std::string> lines_of_wire_md() {
-  std::ifstream stream(beside_wire_md("WIRE.md"));
+std::filesystem::path vectors_file() { return in_checkout("common/wire/vectors.json"); }
+
+std::vector<std::string> lines_in(const std::filesystem::path& path) {
+  std::ifstream stream(path);
+  INFO(path);
   REQUIRE(stream);
   std::vector<std::string> lines;
   for (std::string line; std::getline(stream, line);) lines.push_back(line);
   return lines;
 }
 
-int nibble(char c) { return c <= '9' ? c - '0' : c - 'a' + 10; }
+std::vector<std::string> lines_of_wire_md() { return lines_in(in_checkout("common/wire/WIRE.md")); }
 
-/// In blocks fenced as "vectors": "family kind text", then lines of hex, then an empty line.
-std::vector<Vector> vectors() {
+/// The string that follows `"key": ` in a line of vectors.json.
+std::string string_after(const std::string& line, const std::string& key) {
+  const std::string opening = '"' + key + "\": \"";
+  std::string out;
+  for (std::size_t i = line.find(opening) + opening.size(); line.at(i) != '"'; ++i)
+    out += line.at(line[i] == '\\' ? ++i : i);
+  return out;
+}
+
+/// Reads the lines that vectors_json() writes. A JSON library would take longer to compile than this whole file.
+std::vector<Vector> stored_vectors() {
+  constexpr std::string_view kKindKey = "\"kind\": ";
   std::vector<Vector> out;
-  bool inside = false;
-  bool begun = false;
-  for (const auto& line : lines_of_wire_md()) {
-    if (line.rfind("```", 0) == 0) {
-      inside = line == "```vectors";
-      begun = false;
-    } else if (inside && line.empty()) {
-      begun = false;
-    } else if (inside && !begun) {
-      const auto first = line.find(' ');
-      const auto second = line.find(' ', first + 1);
-      out.push_back({line.substr(0, first), line.substr(first + 1, second - first - 1), line.substr(second + 1), {}});
-      begun = true;
-    } else if (inside) {
-      for (std::size_t i = 0; i + 1 < line.size(); i += 2)
-        out.back().bytes += static_cast<char>(nibble(line[i]) * 16 + nibble(line[i + 1]));
+  for (const auto& line : lines_in(vectors_file())) {
+    if (line.starts_with("{\"family\": ")) {
+      const std::size_t start = line.find(kKindKey) + kKindKey.size();
+      const std::string kind = line.substr(start, line.find(',', start) - start);
+      out.push_back({string_after(line, "family"), kind == "null" ? "-" : kind, string_after(line, "message"), {}});
+    } else if (line.starts_with(" \"hex\": ") && !out.empty()) {
+      out.back().bytes = from_hex(string_after(line, "hex")).value();
     }
   }
   return out;
 }
 
-std::string hex_lines(BytesView bytes) {
-  static constexpr std::size_t kBytesPerLine = 50;
-  static constexpr char kDigits[] = "0123456789abcdef";
-  std::string out;
-  for (std::size_t i = 0; i < bytes.size(); ++i) {
-    if (i > 0 && i % kBytesPerLine == 0) out += '\n';
-    const auto byte = static_cast<unsigned char>(bytes[i]);
-    out += {kDigits[byte >> 4U], kDigits[byte & 0xfU]};
-  }
-  return out + "\n";
+/// Identifies a vector in the lists of released vectors. tests/released/write_samples.py computes the same.
+std::string fingerprint_of(const Vector& vector) {
+  const std::string text = vector.heading() + ' ' + in_hex(vector.bytes);
+  const std::vector<unsigned char> input(text.begin(), text.end());
+  std::array<unsigned char, crypto_hash_sha256_BYTES> hash{};
+  crypto_hash_sha256(hash.data(), input.data(), input.size());
+  return in_hex(Bytes(hash.begin(), hash.begin() + 8)) + ' ' + vector.text.substr(0, vector.text.find('{'));
 }
 
-std::string hex_of(BytesView bytes) {
-  std::string out = hex_lines(bytes);
-  std::erase(out, '\n');
+std::set<std::string> released_fingerprints() {
+  std::set<std::string> out;
+  for (const auto& folder : std::filesystem::directory_iterator(in_checkout("tests/released")))
+    if (const auto list = folder.path() / "vectors.txt"; folder.is_directory() && std::filesystem::exists(list))
+      for (const auto& line : lines_in(list)) out.insert(line);
+  REQUIRE(!out.empty());
   return out;
 }
 
@@ -97,14 +105,14 @@ std::string json_of(Value value) {
   if (const auto boolean = value.boolean()) return *boolean ? "true" : "false";
   if (const auto number = value.number()) return in_quotes(std::to_string(*number));
   if (const auto number = value.signed_number()) return in_quotes(std::to_string(*number));
-  if (const auto bytes = value.bin()) return "{\"hex\": " + in_quotes(hex_of(*bytes)) + "}";
+  if (const auto bytes = value.bin()) return "{\"hex\": " + in_quotes(in_hex(*bytes)) + "}";
   std::string out;
   for (std::size_t i = 0; i < value.elements().value(); ++i) out += (i > 0 ? ", " : "") + json_of(value[i]);
   return "[" + out + "]";
 }
 
 std::string digest_json(Digest before, const Bytes& bytes) {
-  return "{\"seed\": " + in_quotes(hex(before.value)) + ", \"hex\": " + in_quotes(hex_of(bytes)) +
+  return "{\"seed\": " + in_quotes(hex(before.value)) + ", \"hex\": " + in_quotes(in_hex(bytes)) +
          ", \"digest\": " + in_quotes(hex(digest_of(before, bytes).value)) + "}";
 }
 
@@ -135,16 +143,15 @@ std::vector<std::string> digests() {
   return {digest_json({}, encode(terms)), digest_json(first, encode(bid)), digest_json(second, encode(outcome))};
 }
 
-/// vectors.json as it should be.
-std::string vectors_json() {
+std::string vectors_json(const std::vector<Vector>& vectors) {
   std::string out = "{\n\"vectors\": [";
   std::string comma = "\n";
-  for (const auto& vector : vectors()) {
+  for (const auto& vector : vectors) {
     const auto document = Document::parse(vector.bytes, kAtRest);
     REQUIRE(document);
     out += comma + "{\"family\": " + in_quotes(vector.family) +
            ", \"kind\": " + (vector.kind == "-" ? "null" : vector.kind) + ", \"message\": " + in_quotes(vector.text) +
-           ",\n \"value\": " + json_of(document->root()) + ",\n \"hex\": " + in_quotes(hex_of(vector.bytes)) + "}";
+           ",\n \"value\": " + json_of(document->root()) + ",\n \"hex\": " + in_quotes(in_hex(vector.bytes)) + "}";
     comma = ",\n";
   }
   out += "\n],\n\"digests\": [";
@@ -182,42 +189,93 @@ const Message* message_of(const Vector& vector) {
   return it == all.end() ? nullptr : &*it;
 }
 
+/// Why the code no longer reads and writes a vector as it is stored, or nothing if it does.
+std::string mismatch_of(const Vector& vector) {
+  const Message* message = message_of(vector);
+  if (message == nullptr) return "its message no longer exists";
+  if (kind_of(*message) != vector.kind) return "its kind is now " + kind_of(*message);
+  const auto specimen = message->read(vector.bytes);
+  if (!specimen) return "it cannot be decoded: " + specimen.error().message;
+  if (specimen->text != vector.text) return "it is now decoded as " + specimen->text;
+  if (specimen->bytes != vector.bytes) return "it is now encoded as " + in_hex(specimen->bytes);
+  return {};
+}
+
+/// The released vectors among `stored`. Fails if one of them is missing, was edited, or no longer matches the code.
+Result<std::vector<Vector>> released_among(const std::vector<Vector>& stored, std::set<std::string> fingerprints) {
+  std::vector<Vector> out;
+  for (const auto& vector : stored) {
+    if (fingerprints.erase(fingerprint_of(vector)) == 0) continue;
+    if (const std::string why = mismatch_of(vector); !why.empty())
+      return fail("the released vector '" + vector.heading() + "' would change: " + why +
+                  ". Undo the change to the message. Add fields only at its end, behind an unreleased feature level");
+    out.push_back(vector);
+  }
+  if (!fingerprints.empty())
+    return fail("the released vector '" + *fingerprints.begin() +
+                "' was edited or removed. Restore vectors.json from git, and run `make generate`");
+  return out;
+}
+
+/// The released vectors, followed by one for each message whose current layout they do not show.
+std::vector<Vector> current_vectors() {
+  const auto released = released_among(stored_vectors(), released_fingerprints());
+  if (!released) FAIL(released.error().message);
+  std::vector<Vector> out = *released;
+  std::set<std::pair<std::string, Bytes>> shown;  // A message can belong to several families.
+  for (const auto& vector : out) shown.emplace(vector.text, vector.bytes);
+  for (const auto& message : all_messages()) {
+    CountingSource source;
+    const Specimen specimen = message.make(source);
+    if (shown.emplace(specimen.text, specimen.bytes).second)
+      out.push_back({std::string(message.family), kind_of(message), specimen.text, specimen.bytes});
+  }
+  return out;
+}
+
 }  // namespace
 
-TEST_CASE("each vector of WIRE.md is decoded to what stands beside it, and encoded to the same bytes") {
-  for (const auto& vector : vectors()) {
-    INFO(vector.family << " " << vector.kind << " " << vector.text);
-    const auto* message = message_of(vector);
-    REQUIRE(message);
-    CHECK(kind_of(*message) == vector.kind);
-    const auto specimen = message->read(vector.bytes);
-    if (!specimen) FAIL(specimen.error().message);
-    CHECK(specimen->text == vector.text);
-    CHECK(hex_lines(specimen->bytes) == hex_lines(vector.bytes));
+TEST_CASE("each vector is decoded to its text, and encoded to the same bytes") {
+  for (const auto& vector : stored_vectors()) {
+    INFO(vector.heading());
+    CHECK(mismatch_of(vector) == "");
   }
 }
 
-TEST_CASE("each message has a vector in WIRE.md") {
-  std::set<std::string_view> covered;
-  const auto all = vectors();
-  for (const auto& vector : all)
-    if (const auto* message = message_of(vector)) covered.insert(std::string_view(message->name));
-  std::set<std::pair<std::string, std::string>> named;
-  for (const auto& vector : all) named.emplace(vector.kind, vector.text.substr(0, vector.text.find('{')));
-  for (const auto& message : all_messages()) {
-    INFO(message.family << " " << message.name);
-    CHECK(named.contains({kind_of(message), std::string(message.name)}));
-  }
-}
-
-TEST_CASE("vectors.json has the vectors of WIRE.md, and digests as they are computed") {
-  std::ifstream stream(beside_wire_md("vectors.json"));
+TEST_CASE("vectors.json has every released vector, a current one for each message, and the computed digests") {
+  std::ifstream stream(vectors_file());
   const std::string written(std::istreambuf_iterator<char>(stream), {});
-  INFO("property_wire \"[.write]\" writes it anew");
-  CHECK((written == vectors_json()));
+  INFO("Run `make generate`, and review the diff of vectors.json.");
+  CHECK((written == vectors_json(current_vectors())));
 }
 
-TEST_CASE("writes vectors.json", "[.write]") { std::ofstream(beside_wire_md("vectors.json")) << vectors_json(); }
+TEST_CASE("the generator refuses to change a released vector, and drops an unreleased one") {
+  const Vector intact = stored_vectors().front();
+  Vector stale = intact;
+  stale.bytes.pop_back();
+  const auto failure = [](const Vector& stored, const Vector& released) {
+    const auto kept = released_among({stored}, {fingerprint_of(released)});
+    return kept ? std::string() : kept.error().message;
+  };
+  CHECK(failure(intact, intact) == "");
+  CHECK_THAT(failure(stale, stale), Catch::Contains("would change"));
+  CHECK_THAT(failure(stale, intact), Catch::Contains("was edited or removed"));
+  CHECK(released_among({stale, intact}, {fingerprint_of(intact)}).value().size() == 1);
+}
+
+TEST_CASE("the example exchange of WIRE.md lists the first vectors") {
+  const auto lines = lines_of_wire_md();
+  const auto vectors = stored_vectors();
+  auto line = std::ranges::find(lines, vectors.front().heading());
+  REQUIRE(line != lines.end());
+  for (std::size_t i = 0; line != lines.end() && *line != "```"; ++line, ++i) CHECK(*line == vectors.at(i).heading());
+}
+
+TEST_CASE("writes vectors.json", "[.write]") {
+  const std::string json = vectors_json(current_vectors());  // A failure must leave the file as it is.
+  std::ofstream stream(vectors_file());
+  REQUIRE((stream << json << std::flush).good());
+}
 
 TEST_CASE("each message has a number of its own") {
   std::map<std::uint64_t, std::string_view> names;
@@ -246,25 +304,12 @@ TEST_CASE("each message has a number in the range of its service, and no two ran
             (kind < kKindLimit ? 1 : 0));
 }
 
-TEST_CASE("the tables of WIRE.md have the layout of each message and of each type") {
+TEST_CASE("the tables of WIRE.md have the layout of each message and of each type", "[tables]") {
   const auto lines = lines_of_wire_md();
-  for (const auto& row : rows()) {
-    INFO(row);
-    CHECK(std::any_of(lines.begin(), lines.end(), [&](const auto& line) { return line.rfind(row, 0) == 0; }));
-  }
-}
-
-TEST_CASE("prints the rows of all tables, and a vector of each message", "[.print]") {
-  for (const auto& row : rows()) std::cout << row << '\n';
-  std::cout << '\n';
-  std::set<std::uint64_t> printed;
-  for (const auto& message : all_messages()) {
-    if (message.kind != 0 && !printed.insert(message.kind).second) continue;
-    CountingSource source;
-    const auto specimen = message.make(source);
-    std::cout << message.family << ' ' << kind_of(message) << ' ' << specimen.text << '\n'
-              << hex_lines(specimen.bytes) << '\n';
-  }
+  for (const auto& row : rows())
+    if (std::ranges::none_of(lines, [&](const auto& line) { return line.starts_with(row); }))
+      FAIL_CHECK("Add or update this row in WIRE.md, with a description:\n" << row);
+  SUCCEED();
 }
 
 }  // namespace gavel::wire

@@ -8,6 +8,7 @@ import argparse
 import datetime
 import email
 import email.policy
+import hashlib
 import json
 import lzma
 import os
@@ -271,6 +272,15 @@ def pack(archive: pathlib.Path, directory: pathlib.Path, names: list[str]) -> No
     subprocess.run(["tar", "-I", "xz -9", "-cf", archive, "--sparse", "--exclude=payment.json", "-C", directory, *names], check=True)
 
 
+def vector_fingerprints() -> str:
+    """Lists the wire vectors of this checkout, as fingerprint_of() in wire_vectors_test.cpp identifies them."""
+    lines = []
+    for vector in json.loads((ROOT / "common/wire/vectors.json").read_text())["vectors"]:
+        text = f"{vector['family']} {vector['kind'] or '-'} {vector['message']} {vector['hex']}"
+        lines.append(f"{hashlib.sha256(text.encode()).hexdigest()[:16]} {vector['message'].partition('{')[0]}\n")
+    return "".join(lines)
+
+
 def write_samples(directory: pathlib.Path, samples: pathlib.Path) -> None:
     house = House(directory)
     try:
@@ -286,6 +296,7 @@ def write_samples(directory: pathlib.Path, samples: pathlib.Path) -> None:
         house.gavel("cluster backup --to house.gavel")
     finally:
         house.stop()
+    (samples / "vectors.txt").write_text(vector_fingerprints())
     (samples / "house.gavel.xz").write_bytes(lzma.compress((directory / "house.gavel").read_bytes()))
     pack(samples / "data.tar.xz", directory, [*DATA, *(store.name for store in directory.glob("n?-files"))])
 

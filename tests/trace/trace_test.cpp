@@ -1,5 +1,5 @@
 // The scenarios beside this file: each must be told exactly as it is written there. After a wanted change of the
-// protocol, `gavel-sim --trace FILE --update` writes the new narration, and the difference is reviewed.
+// protocol, `make generate` writes the new narration, and the difference is reviewed.
 #include <catch2/catch.hpp>
 #include <filesystem>
 #include <fstream>
@@ -14,14 +14,28 @@ std::string contents(const std::filesystem::path& path) {
   std::ifstream in(path);
   return {std::istreambuf_iterator<char>(in), {}};
 }
-}  // namespace
 
-TEST_CASE("each scenario is told as it is written") {
+std::set<std::filesystem::path> scenario_files() {
   std::set<std::filesystem::path> files;
   for (const auto& entry : std::filesystem::directory_iterator(GAVEL_TRACES))
     if (entry.path().extension() == ".trace") files.insert(entry.path());
   REQUIRE(files.size() >= 5);
-  for (const auto& file : files) {
+  return files;
+}
+}  // namespace
+
+TEST_CASE("writes the narration of each scenario", "[.write]") {
+  for (const auto& file : scenario_files()) {
+    INFO(file.filename().string());
+    const auto scenario = parse_scenario(contents(file));
+    const auto narration = play_scenario(scenario.script);
+    REQUIRE(narration);
+    if (*narration != scenario.expected) std::ofstream(file) << with_narration(scenario, *narration);
+  }
+}
+
+TEST_CASE("each scenario is told as it is written") {
+  for (const auto& file : scenario_files()) {
     INFO(file.filename().string());
     const auto scenario = parse_scenario(contents(file));
     REQUIRE_FALSE(scenario.expected.empty());

@@ -20,4 +20,4 @@ try {
   rmSync(directory, { recursive: true });
 }
 
-await types((path, text) => assert.ok(String(readFileSync(path)) === text, `${path} is old: npm run types`));
+await types((path, text) => assert.ok(String(readFileSync(path)) === text, `${path} is out of date: run make generate`));

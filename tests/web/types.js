@@ -1,4 +1,4 @@
-// What belongs into client/js/types, from the OpenAPI document and the client's sources. `npm run types` writes it there.
+// What belongs into client/js/types, from the OpenAPI document and the client's sources. `make generate` writes it there.
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -10,7 +10,7 @@ import { programs, root } from './house.js';
 /** @param {(path: string, text: string) => void} take */
 export async function types(take) {
   const document = JSON.parse(execFileSync(`${programs}/gavel-web`, ['--openapi']));
-  const add = (name, text) => take(`${root}client/js/types/${basename(name)}`, `// Written by \`npm run types\` in tests/web.\n${text}`);
+  const add = (name, text) => take(`${root}client/js/types/${basename(name)}`, `// Written by \`make generate\`.\n${text}`);
   add('api.d.ts', astToString(await openapiTS({ ...document, paths: {} })));
   ts.createProgram([`${root}client/js/src/gavel.js`], {
     allowJs: true, strict: true, declaration: true, emitDeclarationOnly: true, target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.NodeNext, types: [],

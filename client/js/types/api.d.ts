@@ -1,4 +1,4 @@
-// Written by `npm run types` in tests/web.
+// Written by `make generate`.
 export type paths = Record<string, never>;
 export type webhooks = Record<string, never>;
 export interface components {

@@ -1,4 +1,4 @@
-// Written by `npm run types` in tests/web.
+// Written by `make generate`.
 export { Watch };
 /** @typedef {import('../types/api.js').components['schemas']} Api */
 /** Something was not done; with the verdict `unknown`, that is not known. */

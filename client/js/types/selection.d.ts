@@ -1,4 +1,4 @@
-// Written by `npm run types` in tests/web.
+// Written by `make generate`.
 /** The server's limit for one selection. */
 export const maxLots: 1000;
 /** @typedef {{lots: string[], open: string}} Wanted */

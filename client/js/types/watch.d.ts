@@ -1,4 +1,4 @@
-// Written by `npm run types` in tests/web.
+// Written by `make generate`.
 /** @template {{place: string, now: number}} Board */
 export class Watch<Board extends {
     place: string;

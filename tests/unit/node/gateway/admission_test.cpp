@@ -18,7 +18,7 @@ namespace gavel::gateway::verdicts {
 namespace {
 
 constexpr std::string_view kLegend =
-    R"(# What the gateway decides. To rewrite this file, run: GAVEL_REWRITE_VERDICTS=1 build/quick/tests/unit_admission
+    R"(# What the gateway decides. To rewrite this file, run: make generate
 #
 # The letters show a request with default fields, at the latest feature level, with a key and required accounts:
 #   p passes   r passes rewritten   P, R the same, with an actor for the staff log
@@ -353,7 +353,7 @@ TEST_CASE("the gateway decides every request as verdicts.txt records") {
   }
   if (std::getenv("GAVEL_REWRITE_VERDICTS") != nullptr) std::ofstream(GAVEL_VERDICTS) << file_of(lines);
 
-  INFO("If you intend this change, run again with GAVEL_REWRITE_VERDICTS=1 and review the diff of " GAVEL_VERDICTS);
+  INFO("If you intend this change, run `make generate` and review the diff of " GAVEL_VERDICTS);
   std::istringstream actual(file_of(lines));
   std::ifstream expected(GAVEL_VERDICTS);
   while (actual || expected) {
