@@ -187,8 +187,8 @@ sim-tests: deps build
 	@$(call ctest,build/release) -L '^(sim|toolchain)$$'
 
 release-check: ## run or resume the checks for a release: packages, lintian, large trials, fuzzing and sanitizers (hours; needs root)
-	@tools/make-parts build/release-check lintian check-package serve-trials 'house-trials SEEDS=$(SEEDS)' \
-	  'fuzz SECONDS=$(or $(SECONDS),120)' asan tsan
+	@tools/make-parts build/release-check lintian check-package serve-trials \
+	  --ignore-manual 'house-trials SEEDS=$(SEEDS)' 'fuzz SECONDS=$(or $(SECONDS),120)' asan tsan
 
 trials: serve-trials house-trials ## run serve-trials, and the model test of the whole house over SEEDS (default 1..2000: about ten minutes)
 
@@ -226,11 +226,15 @@ fuzz: fuzz-programs ## fuzz each parser for MINUTES (default 10) or SECONDS
 	@$(call ctest,build/fuzz)
 
 asan: export LSAN_OPTIONS = suppressions=$(CURDIR)/tests/leaks.supp:print_suppressions=0
-tsan: export TSAN_OPTIONS = ignore_noninstrumented_modules=1:halt_on_error=1:atexit_sleep_ms=0
-asan tsan: deps modules ## run the quick tests, a few seeds and the services' cluster tests under AddressSanitizer and UBSan, or ThreadSanitizer
+asan: deps modules ## run the quick tests, a few seeds and the services' cluster tests under AddressSanitizer and UBSan
 	@$(call compile,$@)
 	@$(call ctest,build/$@) -LE '^(cluster|fuzz|lint|toolchain)$$'
 	@tests/sanitized build/$@/reports ctest --test-dir build/$@ --output-on-failure --no-tests=error -L '^services$$'
+
+tsan: export TSAN_OPTIONS = ignore_noninstrumented_modules=1:halt_on_error=1:atexit_sleep_ms=0
+tsan: deps modules ## run the tests of code with threads, including gavel serve and the screens, under ThreadSanitizer
+	@$(call compile,$@) --target threads-tests
+	@tests/sanitized build/$@/reports $(call ctest,build/$@) -L '^threads$$'
 
 lint: tidy ## check formatting, architecture and new files (LINT_TIDY=1 runs clang-tidy on all files)
 	@clang-format --dry-run -Werror $(sources)

@@ -15,6 +15,24 @@ add_custom_target(sim-tests)
 add_custom_target(quick-tests)
 add_dependencies(quick-tests gavel gavel-node gavel-web gavel-payment gavel-mail gavel-sniff gavel_group)
 
+# `make tsan` builds and runs only the tests of code with threads. In that build, they have the label threads.
+# These are regular expressions for Catch2 programs, for MODULE[.CLASS[.METHOD]] in cluster/, and for files in web/.
+set(threaded_programs "unit_(base|bus|database|documents|files|group|integrity|payment|program|store|web)")
+set(threaded_cluster_tests
+    # The node: log writer, scrubbers, database workers, password hashing, metrics, file store and archives
+    corruption_test databases_test death_test.Death.test_auctioneer passing_faults_test.LoneNode people_test.Erasure
+    sign_in_test metrics_http_test file_store_test archived_sales_test
+    # The adapters, and the command line's workers
+    cards_test stripe_test mail_test mail_backlog_test documents_test photographs_test
+    # gavel serve and the screens
+    serve_test alerts_test bid_screen_test sniffer_screen_test sales_test.Terminals)
+list(JOIN threaded_cluster_tests "|" threaded_cluster_tests)
+set(threaded_web_tests "cluster|invoice_document|office_import|search|site_api")
+if(GAVEL_SANITIZE STREQUAL "tsan")
+  add_custom_target(threads-tests)
+  add_dependencies(threads-tests gavel gavel-node gavel-web gavel-payment gavel-mail gavel-pdf gavel-sniff)
+endif()
+
 # Headers that most tests include are parsed once. With CATCH_CONFIG_FAST_COMPILE, an assertion has no try block of its own:
 # an exception fails the whole test case.
 gavel_add_precompiled(gavel_test_headers <filesystem> <fstream> <thread> <catch2/catch.hpp> <common/wire/envelope.hpp>
@@ -56,6 +74,9 @@ function(gavel_add_test name)
   if(merged_tests MATCHES " ${name}( |;|$)")
     set_target_properties(${name} PROPERTIES EXCLUDE_FROM_ALL ON)
     return()
+  endif()
+  if(TARGET threads-tests AND name MATCHES "^${threaded_programs}$")
+    set(test_LABEL threads)
   endif()
   if(TARGET ${test_LABEL}-tests)
     add_dependencies(${test_LABEL}-tests ${name})

@@ -16,8 +16,11 @@ if(TARGET gavel-node AND TARGET gavel)
       # One of a lane at a time: they have deadlines, and each keeps several processes busy.
       set_tests_properties(${name} PROPERTIES LABELS cluster TIMEOUT 240 RESOURCE_LOCK "${locks}" SKIP_RETURN_CODE 77
                            ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-      # The sanitizers also run the tests of mail, payment and files.
-      if(GAVEL_SANITIZE AND line MATCHES "^(mail|payment|cards|stripe|file_store|photographs|documents|archive[a-z_]*)_test\\.")
+      if(TARGET threads-tests AND line MATCHES "^(${threaded_cluster_tests})[.\t]")
+        set_tests_properties(${name} PROPERTIES LABELS "cluster;threads" TIMEOUT 900)
+      endif()
+      # AddressSanitizer also runs the tests of mail, payment and files.
+      if(GAVEL_SANITIZE STREQUAL "asan" AND line MATCHES "^(mail|payment|cards|stripe|file_store|photographs|documents|archive[a-z_]*)_test\\.")
         set_tests_properties(${name} PROPERTIES LABELS "cluster;services" TIMEOUT 900)
       endif()
     endif()

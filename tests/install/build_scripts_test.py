@@ -40,6 +40,17 @@ class BuildScripts(unittest.TestCase):
         self.write("source.cpp")
         self.assertIn("ran two", self.output(*command))
 
+    def test_an_edit_to_the_manual_repeats_only_the_parts_that_use_it(self) -> None:
+        self.output("git", "init")
+        self.write(".gitignore", "build\n")
+        self.write("Makefile", "package tsan:\n\t@echo ran $@\n")
+        command = (ROOT / "tools/make-parts", "build/parts", "package", "--ignore-manual", "tsan")
+        for name, repeated in (("a.cpp", True), ("README.md", False), ("tools/docs/how-to/a.png", False),
+                               ("tools/docs/sample/lots.csv", True)):
+            self.write(name)
+            shown = self.output(*command)
+            self.assertEqual(("ran package" in shown, "ran tsan" in shown), (True, repeated), name)
+
     def test_the_estimate_follows_the_speed_of_the_machine(self) -> None:
         self.assertEqual(progress.estimate(40, 25, 100), "about 2 min left")
         self.assertEqual(progress.estimate(120, 25, 100), "about 6 min left")
