@@ -2,11 +2,28 @@
 
 #include <algorithm>
 
+#include "common/wire/family.hpp"
+
 namespace gavel::house {
 
-Cluster::Cluster(Random random, Level level)
+namespace {
+
+bool is_refused_archive_request(BytesView step, BytesView reply) {
+  if (wire::claimed_kind(step) != ledger::RunSaleRequest::kKind) return false;
+  const wire::Decoded<ledger::Command> command(step, kLevel);
+  const wire::Decoded<ledger::Reply> response(reply, kLevel);
+  const auto* request = command.get_if<ledger::RunSaleRequest>();
+  const auto* outcome = response.get_if<ledger::Finished>();
+  return request != nullptr && wire::claimed_kind(request->command) == sale::Archive::kKind && outcome != nullptr &&
+         !outcome->refusal.empty();
+}
+
+}  // namespace
+
+Cluster::Cluster(Random random, Level level, Narrator narrate)
     : random_(random),
       level_(level),
+      narrate_(std::move(narrate)),
       journal_(payment::Journal::open(journal_folder_.path() + "/payments.db").value()),
       cashier_(*journal_, {}) {
   directory_.rules.accounts_required = true;
@@ -86,6 +103,9 @@ void Cluster::send(Group& from, const outbox::Turn::Proposal& step) {
     const auto to = std::ranges::find(groups_, address, &Group::id);
     if (to == groups_.end()) return;  // A restored sale is a new group.
     const Bytes reply = step.question ? to->machine->query(step.body) : apply(*to, step.body, {});
+    if (from.kind == ServiceKind::sale && from.book().record().archived != WallTime{} &&
+        is_refused_archive_request(step.body, reply))
+      narrate_("the ledger refuses a late duplicate of the request to archive " + from.name);
     const Work receive = [reply, ticket = step.ticket](outbox::Outbox& box, outbox::Turn& next) {
       box.on_reply(next, ticket, reply);
     };

@@ -32,7 +32,9 @@ struct Group {
 
 class Cluster {
  public:
-  Cluster(Random random, Level level);
+  using Narrator = std::function<void(const std::string&)>;
+
+  Cluster(Random random, Level level, Narrator narrate);
 
   Level level() const { return level_; }
   WallTime time() const { return time_; }
@@ -76,6 +78,7 @@ class Cluster {
 
   Random random_;
   Level level_;
+  Narrator narrate_;
   WallTime time_{1'700'000'000'000'000};
   TimePoint now_{};
   DirectoryState directory_;

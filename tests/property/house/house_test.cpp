@@ -55,6 +55,36 @@ void check_catches(Rule rule, Mistake bug, const std::string& symptom, std::uint
   CHECK(run(failing).failure == "");
 }
 
+/// Replays a seed that once found a fault, and returns its story. The story must contain `steps` in order, which
+/// proves that the seed still reaches its case. The steps are checked at a released level, because a new rule at the
+/// current level can send a seed another way. The seed must pass at both levels.
+std::string replay_case(Options options, std::initializer_list<std::string_view> steps) {
+  constexpr Level kLevelOfCases = 5;
+  CHECK(run(options).failure == "");
+  options.level = kLevelOfCases;
+  options.prints_ledger = true;
+  const Report report = run(options);
+  CHECK(report.failure == "");
+  std::size_t position = 0;
+  for (const std::string_view step : steps) {
+    position = report.story.find(step, position);
+    if (position == std::string::npos)
+      FAIL("seed " << options.seed << " no longer reaches '" << step << "'. Find a seed that does. Its story is:\n"
+                   << report.story);
+    position += step.size();
+  }
+  return report.story;
+}
+
+/// The text of one document in the ledger that ends a story. Its lines are indented.
+std::string document_in(const std::string& story, const std::string& heading) {
+  std::istringstream lines(story.substr(story.find('\n' + heading) + 1));
+  std::string text;
+  std::getline(lines, text);
+  for (std::string line; std::getline(lines, line) && line.starts_with(' ');) text += '\n' + line;
+  return text;
+}
+
 }  // namespace
 
 TEST_CASE("every cent reaches the right person, whatever staff, visitors and jobs do", "[seeds]") {
@@ -79,13 +109,27 @@ TEST_CASE("every cent reaches the right person, whatever staff, visitors and job
 }
 
 TEST_CASE("the consignors of an archived sale are paid after an account is unlinked") {
-  for (const std::uint64_t seed : {442U, 795U, 1527U}) CHECK(run({seed}).failure == "");
+  replay_case({442}, {"\nBob (account smith) consigns vase 4 to winter", "\nstaff archive, with open balances, winter",
+                      "\nBob (account smith) enters details", "\nstaff unlink Bob (account smith)",
+                      "\nBob receives 80.03 EUR for winter-S0001"});
 }
 
-TEST_CASE("a settlement does not list a recalled lot under its former seller") { CHECK(run({560}).failure == ""); }
+TEST_CASE("a settlement does not list a recalled lot under its former seller") {
+  const std::string story =
+      replay_case({212}, {"(account miller) consigns vase 4 to spring", "\nstaff move vase 4 (spring/4) to winter",
+                          "\nstaff recall vase 4 (spring/4)", "\nsettlement winter-S0001 to miller (account:miller"});
+  const std::string settlement = document_in(story, "settlement winter-S0001");
+  CHECK_THAT(settlement, Catch::Contains("unsold 2 vase 2:"));
+  CHECK_THAT(settlement, !Catch::Contains("vase 4:"));
+}
 
 TEST_CASE("a confirmed name stays with its person through a restore and an unlink") {
-  CHECK(run({1959}).failure == "");
+  const std::string story = replay_case(
+      {1959},
+      {"\nstaff confirm the bidder Bob (name miller) of spring as Bob (account jones)", "\nan operator restores spring",
+       "\nstaff link Bob (account jones) to person:4", "\nstaff unlink Bob (account jones)",
+       "\nstaff charge fee 17 to the buyer Bob (name miller) in spring", "\ninvoice spring-0005 to miller (person:4,"});
+  CHECK_THAT(document_in(story, "invoice spring-0005"), Catch::Contains("fee 17:"));
 }
 
 TEST_CASE("a merged buyer's fee stays on its invoice when a restore leaves the sale without parties") {
@@ -95,11 +139,18 @@ TEST_CASE("a merged buyer's fee stays on its invoice when a restore leaves the s
 }
 
 TEST_CASE("a late duplicate of an archive request does not let staff cancel the archived sale's settlement") {
-  CHECK(run({.seed = 1105, .draws_bookkeeping = true}).failure == "");
+  replay_case({.seed = 1105, .draws_bookkeeping = true},
+              {"\nstaff archive spring", "\nthe ledger refuses a late duplicate of the request to archive spring",
+               "refused: staff credit all of spring-S0005: cannot cancel lines of an archived sale"});
 }
 
 TEST_CASE("the cashier deducts a discount that is on another paddle of the buyer") {
-  CHECK(run({.seed = 1266, .draws_bookkeeping = true}).failure == "");
+  const std::string story = replay_case({.seed = 1266, .draws_bookkeeping = true},
+                                        {"\nCleo (account weber) registers for spring at the desk, and has paddle 1",
+                                         "\nstaff give a discount to the buyer Cleo (account weber) in spring",
+                                         "\nthe cashier bills person:4 (2) in spring",
+                                         "\ninvoice spring-0004 to person:4 (2) (person:4, 'Cleo Miller', paddle 3)"});
+  CHECK_THAT(document_in(story, "invoice spring-0004"), Catch::Contains("discount for Cleo"));
 }
 
 TEST_CASE("a run ends the same whether or not new leaders start from snapshots") {

@@ -164,8 +164,8 @@ Report run(const Options& options) {
   } catch (const std::exception& error) {
     if (const auto* violation = dynamic_cast<const Violation*>(&error)) world.report.broken = violation->rule;
     world.report.failure = error.what();
-    world.narrate("-- the ledger\n" + print_ledger(world));
   }
+  if (options.prints_ledger || !world.report.failure.empty()) world.narrate("-- the ledger\n" + print_ledger(world));
   for (const Group& group : world.cluster.groups()) world.report.digests.push_back(group.machine->digest());
   return std::move(world.report);
 }

@@ -29,6 +29,7 @@ struct Options {
   /// Adds the actions of bookkeeping, such as changed terms. Without them, a seed that found a fault stays the same.
   bool draws_bookkeeping = false;
   bool draws_payout_risks = false;  ///< In the same way, adds bank fees, large credits and changes to open runs.
+  bool prints_ledger = false;       ///< The story ends with the ledger even if the run passes.
 };
 
 struct Report {

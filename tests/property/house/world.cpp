@@ -34,7 +34,10 @@ ledger::Settings house_settings() {
 
 }  // namespace
 
-World::World(const Options& chosen) : options(chosen), random(chosen.seed), cluster(random.fork(), chosen.level) {
+World::World(const Options& chosen)
+    : options(chosen),
+      random(chosen.seed),
+      cluster(random.fork(), chosen.level, [this](const std::string& text) { narrate(text); }) {
   for (const char* name : {"Ann", "Bob", "Cleo", "Dan"})
     if (humans.size() < 3 || random.chance(0.5))
       humans.push_back({name, static_cast<sale::Rate>(5 + humans.size()) * 1'000});
