@@ -1,5 +1,6 @@
 #include "node/people/invitations.hpp"
 
+#include <algorithm>
 #include <variant>
 
 #include "common/text/link_keys.hpp"
@@ -7,9 +8,11 @@
 #include "common/text/text.hpp"
 #include "common/wire/people/invitations.hpp"
 #include "common/wire/people/notices.hpp"
+#include "node/people/invited_sales.hpp"
 
 namespace gavel::people {
 
+/// A guest's latest invitation.
 struct InvitationRow {
   static constexpr std::string_view kTable = "invitations";
   static constexpr std::size_t kKeys = 1;
@@ -32,7 +35,7 @@ struct InvitationLinkRow {
 
 namespace {
 
-class GuestInvitations final : public Part {
+class GuestInvitations final : public Part, public OpenInvitations {
  public:
   GuestInvitations(SQLite::Database& database, shop::RowSum& sum, Records& records, mail::Queue& queue, Links& links)
       : records_(records),
@@ -42,17 +45,29 @@ class GuestInvitations final : public Part {
         links_(database, sum,
                "CREATE INDEX IF NOT EXISTS invitation_links_by_person ON invitation_links (person);"
                "CREATE INDEX IF NOT EXISTS invitation_links_by_end ON invitation_links (until);"),
+        sales_(database, sum),
+        all_invitations_(database, "ORDER BY person"),
         first_invitations_(database, "ORDER BY until, person LIMIT ?"),
         first_links_(database, "ORDER BY until, hash LIMIT ?"),
         links_of_(database, "WHERE person = ? ORDER BY until, hash"),
         with_address_(database, "SELECT count(*) FROM people WHERE email_key = ?"),
-        bank_accounts_(database, "SELECT count(*) FROM bank_accounts WHERE person = ?") {}
+        unverified_entries_(database,
+                            "SELECT count(*) FROM people JOIN login_addresses USING (account) "
+                            "WHERE email_key = ? AND NOT verified"),
+        signed_up_(database,
+                   "SELECT id FROM people JOIN login_addresses USING (account) WHERE email_key = ? "
+                   "ORDER BY verified DESC, id DESC LIMIT 1"),
+        bank_accounts_(database, "SELECT count(*) FROM bank_accounts WHERE person = ?") {
+    links.consult(*this);
+  }
 
   std::optional<Bytes> apply(const Context& context, BytesView command) override {
+    forgives_ = has(context.level, Feature::forgiving_guests);
     cancel_if_approval_withdrawn(context, command);
     if (!wire::claims_to_be<InvitationCommand>(command)) return {};
     const auto decoded = wire::decode_any<InvitationCommand>(command, context.level);
     if (!decoded) return {};
+    if (forgives_) list_earlier_invitations();
     if (const auto* invite = std::get_if<InviteGuests>(&*decoded)) {
       if (invite->people.size() > kPage || !is_item_id(invite->sale)) return {};
       return wire::encode_any(InvitationAnswer(on(context, *invite)));
@@ -75,6 +90,26 @@ class GuestInvitations final : public Part {
     return wire::encode_any(InvitationAnswer(std::move(found)));
   }
 
+  bool resend(const Context& context, const SignInAddress& address) override {
+    if (!has(context.level, Feature::forgiving_guests)) return false;
+    list_earlier_invitations();
+    const auto open = sales_.latest_at(address);
+    if (!open || open->until <= context.time || has_bank_account(open->person)) return false;
+    const Person guest = person_with(open->person);
+    if (addresses_.allows_link_to(context.time, guest.details.email))
+      mail_.resend_invitation(context.time, guest, open->sale);
+    return true;
+  }
+
+  /// The link only names the account. Its reader must still enter that account's password.
+  LinkOwner signed_up_account(const LinkToken& token) const override {
+    const auto link = links_.find(token);
+    if (!link || !sales_.of_link(token)) return {};
+    const PersonId visitor = signed_up_.value_or(PersonId{0}, email_key(guest_with(token).email));
+    // The gateway adds the lifetime of a verification link again.
+    return {person_with(visitor).account, link->until + -kVerifyLinkLifetime};
+  }
+
   void on_change(const Context& /*context*/, const Person& before, const Person& after) override {
     if (after.state != State::active || !after.account.empty() || (before.approved && !after.approved) ||
         email_key(before.details.email) != email_key(after.details.email))
@@ -90,18 +125,21 @@ class GuestInvitations final : public Part {
   std::optional<WallTime> next_deadline() const override {
     const auto invitation = first_invitations_.first(1);
     if (!invitation) return {};
-    const auto link = first_links_.first(1);
-    return link ? std::min(link->until, invitation->until) : invitation->until;
+    WallTime next = invitation->until;
+    if (const auto link = first_links_.first(1)) next = std::min(next, link->until);
+    if (const auto sale = sales_.first_to_end()) next = std::min(next, sale->until);
+    return next;
   }
 
   void sweep(const Context& context) override {
     for (const InvitationRow& row : first_invitations_.all(kPage))
       if (row.until <= context.time) cancel(row.person);
     for (const InvitationLinkRow& row : first_links_.all(kPage))
-      if (row.until <= context.time) links_.remove(row);
+      if (row.until <= context.time) remove_link(row);
+    sales_.remove_expired(context.time, kPage);
   }
 
-  std::uint64_t count() const override { return invitations_.count() + links_.count(); }
+  std::uint64_t count() const override { return invitations_.count() + links_.count() + sales_.count(); }
 
  private:
   /// Each attempt to send makes a link, and an attempt that seems to fail may have arrived.
@@ -111,15 +149,35 @@ class GuestInvitations final : public Part {
 
   bool has_bank_account(PersonId person) const { return bank_accounts_.value_or(std::uint64_t{0}, person) > 0; }
 
+  /// Anyone can type a guest's address, so a visitor's unverified entry must not stop the invitation.
+  bool is_shared(const std::string& email) const {
+    const std::uint64_t ignored = forgives_ ? unverified_entries_.value_or(std::uint64_t{0}, email_key(email)) : 0;
+    return with_address_.value_or(std::uint64_t{0}, email_key(email)) > 1 + ignored;
+  }
+
+  /// Lists the invitations from before feature level 6 in `sales_`. From then on, every invitation is listed there.
+  void list_earlier_invitations() {
+    if (sales_.first_to_end()) return;
+    for (const InvitationRow& row : all_invitations_.all()) {
+      list_sale(row);
+      for (const InvitationLinkRow& link : links_of_.all(row.person)) sales_.add_link({link.hash, row.sale});
+    }
+  }
+
+  void list_sale(const InvitationRow& row) {
+    sales_.put({row.person, row.sale, {address_hash(person_with(row.person).details.email)}, row.until});
+  }
+
   Invitee invitee(const Person& person, const std::string& sale) const {
-    const InvitationRow open = invitations_.find(person.id).value_or(InvitationRow{});
+    const auto to_sale = sales_.find(person.id, sale);
+    const InvitationRow open = to_sale ? InvitationRow{person.id, sale, to_sale->until}
+                                       : invitations_.find(person.id).value_or(InvitationRow{});
     const auto status = [&] {
       if (person.state != State::active) return InviteeStatus::deleted;
       if (!person.account.empty()) return InviteeStatus::has_login;
       if (person.details.email.empty()) return InviteeStatus::no_address;
       if (has_bank_account(person.id)) return InviteeStatus::consignor;
-      if (with_address_.value_or(std::uint64_t{0}, email_key(person.details.email)) > 1)
-        return InviteeStatus::shared_address;
+      if (is_shared(person.details.email)) return InviteeStatus::shared_address;
       return open.person != 0 && open.sale == sale ? InviteeStatus::pending : InviteeStatus::ready;
     };
     return {status(), open.sale, open.until};
@@ -130,9 +188,13 @@ class GuestInvitations final : public Part {
     const auto invitation = link ? invitations_.find(link->person) : std::nullopt;
     if (!invitation) return {};
     const Details details = person_with(invitation->person).details;
-    // Since the invitation, the guest may have become a consignor, or signed up without it.
-    if (has_bank_account(invitation->person) || addresses_.is_verified(details.email)) return {};
-    return {invitation->sale, details.name.empty() ? details.company : details.name, details.email};
+    // Since the invitation, the guest may have become a consignor.
+    if (has_bank_account(invitation->person)) return {};
+    const auto listed = sales_.of_link(token);
+    // Below feature level 6, an account that has verified the address cannot accept, and no other account may.
+    if (!listed && !addresses_.owner_of(details.email).empty()) return {};
+    return {listed ? listed->sale : invitation->sale, details.name.empty() ? details.company : details.name,
+            details.email};
   }
 
   Invitees on(const Context& context, const InviteGuests& invite) {
@@ -147,13 +209,18 @@ class GuestInvitations final : public Part {
   }
 
   Invitee send(WallTime now, PersonId person, const std::string& sale) {
-    mail_.drop_invitation(person);
+    mail_.drop_invitation(person, forgives_ ? sale : std::string());
     if (!mail_.add(now,
                    {.kind = mail::Kind::reset, .person = person, .document = std::string(mail::kInvitationTo) + sale}))
       return {InviteeStatus::queue_full};
-    if (const auto earlier = invitations_.find(person)) invitations_.remove(*earlier);
-    invitations_.insert({person, sale, now + kInvitationLifetime});
+    renew({person, sale, now + kInvitationLifetime});
     return {InviteeStatus::invited, sale, now + kInvitationLifetime};
+  }
+
+  void renew(const InvitationRow& row) {
+    if (const auto earlier = invitations_.find(row.person)) invitations_.remove(*earlier);
+    invitations_.insert(row);
+    if (forgives_) list_sale(row);
   }
 
   LinkOutcome on(const Context& context, const IssueInvitation& issue) {
@@ -161,21 +228,54 @@ class GuestInvitations final : public Part {
     if (!invitation || address_hash(person_with(issue.person).details.email) != issue.email.bytes)
       return {LinkVerdict::no_address, "the invitation was cancelled"};
     if (links_.find(issue.token)) return {};
-    if (const auto earlier = links_of_.all(issue.person); earlier.size() >= kMostLinks) links_.remove(earlier.back());
-    const WallTime until = context.time + kInvitationLifetime;
-    links_.insert({issue.token, issue.person, until});
-    invitations_.update(*invitation, {issue.person, invitation->sale, until});
+    if (forgives_) return issue_for_sale(context.time, issue, invitation->sale);
+    add_link({issue.token, issue.person, context.time + kInvitationLifetime});
+    renew({issue.person, invitation->sale, context.time + kInvitationLifetime});
     return {};
+  }
+
+  /// The message in the queue shows which sale the link is for. Only a message from staff moves the expiry.
+  LinkOutcome issue_for_sale(WallTime now, const IssueInvitation& issue, const std::string& latest_sale) {
+    const auto job = mail_.invitation_being_sent(issue.person);
+    const std::string sale = job ? job->document.substr(mail::kInvitationTo.size()) : latest_sale;
+    const bool is_from_staff = job && mail::fixed_address_in(*job).empty();
+    if (is_from_staff) renew({issue.person, sale, now + kInvitationLifetime});
+    const auto open = sales_.find(issue.person, sale);
+    if (!open || open->until <= now) return {LinkVerdict::no_address, "the invitation has expired"};
+    add_link({issue.token, issue.person, open->until});
+    sales_.add_link({issue.token, sale, !is_from_staff});
+    return {};
+  }
+
+  /// Resent links make room first, so that a visitor cannot displace the link that staff have sent.
+  void add_link(const InvitationLinkRow& link) {
+    if (const auto earlier = links_of_.all(link.person); earlier.size() >= kMostLinks) {
+      const auto resent = std::ranges::find_if(earlier, [this](const InvitationLinkRow& one) {
+        return sales_.of_link(one.hash).value_or(LinkSaleRow{}).resent;
+      });
+      remove_link(resent != earlier.end() ? *resent : earlier.back());
+    }
+    links_.insert(link);
+  }
+
+  void remove_link(const InvitationLinkRow& link) {
+    links_.remove(link);
+    sales_.remove_link(link.hash);
   }
 
   LinkOutcome on(const Context& context, const AcceptInvitation& accept) {
     const auto link = links_.find(accept.token);
     if (!link || link->until <= context.time || guest_with(accept.token).sale.empty())
       return {LinkVerdict::link_invalid, "this invitation has expired or was already used. Ask for a new one"};
-    if (accept.account.empty() || records_.of_account(accept.account) || records_.is_being_removed(accept.account))
+    const auto own = records_.of_account(accept.account);
+    if (accept.account.empty() || (own && !forgives_) || records_.is_being_removed(accept.account))
       return {LinkVerdict::no_address,
               "this account already has personal details. Use a new account, or ask staff to merge the two records"};
     Person person = person_with(link->person);
+    if (const std::string owner = addresses_.owner_of(person.details.email); !owner.empty() && owner != accept.account)
+      return {LinkVerdict::address_taken,
+              "another account has verified the invited address. Accept the invitation with that account"};
+    if (own) return merge_account(context, *own, std::move(person));
     addresses_.add_verified(accept.account, person.details.email);
     // A person without an account gets no e-mail about the approval.
     person.approved = true;
@@ -183,6 +283,22 @@ class GuestInvitations final : public Part {
     person.account = accept.account;
     person.email_verified = true;
     records_.save(context, std::move(person));
+    return {};
+  }
+
+  /// The details that staff have entered come first, but an account keeps an address that it has verified.
+  LinkOutcome merge_account(const Context& context, const Person& own, Person guest) {
+    guest.approved = true;
+    Person merged = merged_person(guest, own);
+    if (own.state != State::active)
+      return {LinkVerdict::no_address, "this account is being deleted. Cancel the deletion, or use another account"};
+    if (own.merged_ids.size() + guest.merged_ids.size() >= kMaxMergedIds || check(merged.staff))
+      return {LinkVerdict::no_address, "this account's record is too large to merge. Ask the auction house for help"};
+    merged.details.email = own.email_verified ? own.details.email : guest.details.email;
+    merged.email_verified = true;
+    if (!own.email_verified) addresses_.add_verified(own.account, guest.details.email);
+    records_.save(context, std::move(guest));  // Without an account, the guest gets no e-mail about the approval.
+    records_.merge(context, own, std::move(merged));
     return {};
   }
 
@@ -199,7 +315,8 @@ class GuestInvitations final : public Part {
     const auto invitation = invitations_.find(person);
     if (!invitation) return;
     invitations_.remove(*invitation);
-    for (const InvitationLinkRow& link : links_of_.all(person)) links_.remove(link);
+    for (const InvitationLinkRow& link : links_of_.all(person)) remove_link(link);
+    sales_.remove_person(person);
     mail_.drop_invitation(person);
   }
 
@@ -208,11 +325,16 @@ class GuestInvitations final : public Part {
   Links& addresses_;
   shop::Table<InvitationRow> invitations_;
   shop::Table<InvitationLinkRow> links_;
+  InvitedSales sales_;
+  shop::Selection<InvitationRow> all_invitations_;
   shop::Selection<InvitationRow> first_invitations_;
   shop::Selection<InvitationLinkRow> first_links_;
   shop::Selection<InvitationLinkRow> links_of_;
   shop::Statement with_address_;
+  shop::Statement unverified_entries_;
+  shop::Statement signed_up_;
   shop::Statement bank_accounts_;
+  bool forgives_ = true;  ///< Whether the latest command that reached this part had Feature::forgiving_guests.
 };
 
 }  // namespace

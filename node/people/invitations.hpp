@@ -1,4 +1,5 @@
-// The open invitations, and the hashes of their links. A person has at most one invitation.
+// The open invitations, and the hashes of their links. Any of a guest's links sets up their login, which ends all their
+// invitations.
 #pragma once
 
 #include <memory>
@@ -7,7 +8,7 @@
 
 namespace gavel::people {
 
-/// It reads the table of bank accounts, which must exist already.
+/// It reads the tables of bank accounts and login addresses, which must exist already.
 std::unique_ptr<Part> guest_invitations(SQLite::Database& database, shop::RowSum& sum, Records& records,
                                         mail::Queue& queue, Links& links);
 

@@ -66,6 +66,8 @@ LinkOutcome Links::on(const Context& context, const RequestVerification& request
     forget(request.account);
     addresses_.insert({request.account, address, false});
   }
+  // An invitation verifies the address too. A verification link would lead the guest to a second paddle.
+  if (!change && invitations_->resend(context, address)) return {};
   if (has(context.level, Feature::account_safeguards))
     send_verification(context.time, person->id, change ? change->email : person->details.email);
   else if (allows(context.time, "verify " + address.bytes) || !is_known)
@@ -78,10 +80,16 @@ void Links::add_verified(const std::string& account, const std::string& email) {
   addresses_.insert({account, {address_hash(email)}, true});
 }
 
-bool Links::is_verified(const std::string& email) const { return verified_owner({address_hash(email)}).has_value(); }
+std::string Links::owner_of(const std::string& email) const {
+  return on(AskAddressOwner{{address_hash(email)}}).account;
+}
+
+bool Links::allows_link_to(WallTime now, const std::string& email) {
+  return allows(now, "verify " + mailbox_hash(email));
+}
 
 void Links::send_verification(WallTime now, PersonId person, const std::string& email) {
-  if (allows(now, "verify " + mailbox_hash(email))) mail_.add_for_address(now, person, email);
+  if (allows_link_to(now, email)) mail_.add_for_address(now, person, email);
 }
 
 std::string Links::address_to_verify(const std::string& account) const {
@@ -112,6 +120,7 @@ LinkOutcome Links::on(const Context& context, const VerifyAddress& verify) {
   person->email_verified = true;
   records_.save(context, *person);
   addresses_.insert({verify.account, address, true});
+  invitations_->resend(context, address);  // Only the invitation's own link gives the paddle.
   return {};
 }
 
@@ -128,6 +137,7 @@ LinkOutcome Links::on(const Context& context, const RequestReset& request) {
   const auto owner = verified_owner(request.email);
   if (owner && allows(context.time, "reset " + request.email.bytes))
     mail_.add(context.time, {.kind = mail::Kind::reset, .person = owner->id});
+  if (invitations_->resend(context, request.email)) return {};
   if (owner || !has(context.level, Feature::account_safeguards)) return {};
   // The address may be a typing error, so its reader gets only a link that needs the password.
   for (const AddressRow& row : unverified_.all(request.email, kMaxRequests))
@@ -167,7 +177,8 @@ LinkOwner Links::on(const AskResetLink& ask) const {
 /// The gateway decides whether the link has expired.
 LinkOwner Links::on(const AskVerifyLink& ask) const {
   const auto link = links_.find(ask.token);
-  if (!link || link->purpose != LinkPurpose::verify) return {};
+  if (!link) return invitations_->signed_up_account(ask.token);
+  if (link->purpose != LinkPurpose::verify) return {};
   return {link->account, link->issued};
 }
 

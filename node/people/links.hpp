@@ -17,6 +17,17 @@
 
 namespace gavel::people {
 
+/// What the links need to know of the invitations. It has nothing to report below feature level 6.
+class OpenInvitations {
+ public:
+  virtual ~OpenInvitations() = default;
+
+  /// Resends the valid invitation of this address, if the limit on links allows it. Returns false if there is none.
+  virtual bool resend(const Context& context, const SignInAddress& address) = 0;
+  /// If the token is an invitation's: the account that has signed up with the invited address.
+  virtual LinkOwner signed_up_account(const LinkToken& token) const = 0;
+};
+
 class Links final : public Part {
  public:
   /// The most requests for links in an hour, for one address and for one account.
@@ -24,9 +35,13 @@ class Links final : public Part {
 
   Links(SQLite::Database& database, shop::RowSum& sum, Records& records, mail::Queue& mail);
 
+  void consult(OpenInvitations& invitations) { invitations_ = &invitations; }
   /// For an invited guest, who has shown that they read the mailbox.
   void add_verified(const std::string& account, const std::string& email);
-  bool is_verified(const std::string& email) const;
+  /// The account that has verified the address, or an empty name.
+  std::string owner_of(const std::string& email) const;
+  /// Counts a link to this address, and returns false if its mailbox has had too many.
+  bool allows_link_to(WallTime now, const std::string& email);
 
   std::optional<Bytes> apply(const Context& context, BytesView command) override;
   std::optional<Bytes> query(BytesView question) const override;
@@ -104,6 +119,7 @@ class Links final : public Part {
 
   Records& records_;
   mail::Queue& mail_;
+  OpenInvitations* invitations_ = nullptr;
   shop::Table<AddressRow> addresses_;
   shop::Table<LinkRow> links_;
   shop::Table<RequestsRow> requests_;

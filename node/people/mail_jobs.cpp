@@ -23,7 +23,8 @@ struct StoredLots {
 std::uint8_t priority_of(const JobRow& row) {
   if (row.state == State::failed) return kPriorities;
   if (row.priority == kHeld) return kHeld;
-  if (is_invitation(row)) return kPriorities - 1;  // They come in hundreds.
+  // Invitations come in hundreds, but a visitor waits for one that is resent.
+  if (is_invitation(row) && fixed_address_in(row).empty()) return kPriorities - 1;
   if (row.kind == Kind::verify || row.kind == Kind::reset || row.kind == Kind::outbid) return 0;
   return row.document.empty() ? 1 : 2;
 }

@@ -129,18 +129,41 @@ bool Queue::add_for_address(WallTime now, people::PersonId person, const std::st
              .queued = now,
              .started = now,
              .due = now};
+  return add_fixed(std::move(row), address, held);
+}
+
+bool Queue::add_fixed(JobRow row, const std::string& address, bool held) {
   fix_address(row, address);
   // A repeat replaces the waiting message, so that the last notice to arrive describes the current state.
-  for (const JobRow& other : jobs_.of_person(person))
-    if (other.attempts == 0 && other.document == notice && fixed_address_in(other) == address) jobs_.remove(other);
+  for (const JobRow& other : jobs_.of_person(row.person))
+    if (other.attempts == 0 && other.document == row.document && fixed_address_in(other) == address)
+      jobs_.remove(other);
   if (jobs_.totals().waiting >= kMaxWaiting) return false;
   jobs_.add(held ? on_hold(std::move(row)) : std::move(row));
   return true;
 }
 
-void Queue::drop_invitation(people::PersonId person) {
+void Queue::resend_invitation(WallTime now, const people::Person& guest, const std::string& sale) {
+  JobRow row{.kind = Kind::reset,
+             .person = guest.id,
+             .document = std::string(kInvitationTo) + sale,
+             .queued = now,
+             .started = now,
+             .due = now};
+  add_fixed(std::move(row), guest.details.email, false);
+}
+
+void Queue::drop_invitation(people::PersonId person, const std::string& sale) {
   for (const JobRow& row : jobs_.of_person(person))
-    if (is_invitation(row)) jobs_.remove(row);
+    if (is_invitation(row) && (sale.empty() || row.document.substr(kInvitationTo.size()) == sale)) jobs_.remove(row);
+}
+
+std::optional<JobRow> Queue::invitation_being_sent(people::PersonId person) const {
+  std::optional<JobRow> latest;
+  for (JobRow& row : jobs_.of_person(person))
+    if (is_invitation(row) && row.state == State::sending && (!latest || row.due >= latest->due))
+      latest = std::move(row);
+  return latest;
 }
 
 std::optional<Bytes> Queue::apply(const Context& context, BytesView command) {

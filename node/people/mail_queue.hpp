@@ -41,7 +41,12 @@ class Queue final : public people::Part {
   /// Adds a verification link, or the security notice of that name, for an address that need not be the person's own.
   bool add_for_address(WallTime now, people::PersonId person, const std::string& address, std::string_view notice = {},
                        bool held = false);
-  void drop_invitation(people::PersonId person);
+  /// Adds an invitation that a visitor has caused. Only such an invitation has a fixed address.
+  void resend_invitation(WallTime now, const people::Person& guest, const std::string& sale);
+  /// Removes the person's invitations to this sale, or to all sales.
+  void drop_invitation(people::PersonId person, const std::string& sale = {});
+  /// The person's invitation that an adapter has taken last, if it is still being sent.
+  std::optional<JobRow> invitation_being_sent(people::PersonId person) const;
   MailPreferences preferences_of(people::PersonId person) const { return choices_.preferences_of(person); }
 
   std::optional<Bytes> apply(const Context& context, BytesView command) override;
@@ -71,6 +76,8 @@ class Queue final : public people::Part {
 
   /// Adds the bidder's notices after the number `accepted`. Returns false if there is nothing to send.
   bool add_outbid(WallTime now, const std::string& sale_id, const OutbidBidder& bidder, std::uint64_t accepted);
+  /// Adds a job for a fixed address, which replaces an equal one that has not been attempted.
+  bool add_fixed(JobRow row, const std::string& address, bool held);
   bool receives(const std::optional<people::Person>& person, Kind kind) const;
   void record_failure(WallTime now, const JobRow& row, Outcome outcome, const std::string& reason);
   std::string checked_reason(const std::string& reason) const;

@@ -15,8 +15,6 @@
 namespace gavel::people {
 namespace {
 
-constexpr std::size_t kMaxMergedIds = 100;
-
 Refused no_such_person(const PersonRef& ref) {
   const PersonId id = ref.id != 0 ? ref.id : id_in(ref.name);
   return {Refusal::unknown_person, id != 0 ? "there is no person " + std::to_string(id)

@@ -14,6 +14,8 @@
 
 namespace gavel::people {
 
+inline constexpr std::size_t kMaxMergedIds = 100;
+
 class Records {
  public:
   Records(SQLite::Database& database, shop::RowSum& sum);

@@ -175,27 +175,45 @@ ClusterResult<void> add_account_link(const Gathering& from, Content& content) {
   return {};
 }
 
+ClusterResult<sale::Paddle> paddle_of_recipient(const Gathering& from, const cli::RemoteSale& remote) {
+  if (remote.listed().archived) return sale::Paddle{0};
+  const auto mine =
+      Pending(from.cluster, remote.listed().group, sale::AskMailLots{people::name_for(from.recipient.person)}).wait();
+  if (!mine) return cli::fail(mine.error());
+  return mine->paddle;
+}
+
 ClusterResult<void> add_invitation(const Gathering& from, Content& content) {
   const std::string id = from.job.document.substr(kInvitationTo.size());
-  if (auto read = share_sale(from.cluster, id, from.shared); !read) return read;
-  const auto known = from.shared.sales.find(id);
-  content.obsolete = known == from.shared.sales.end();
+  // An archived sale counts too, because a guest who signs up gets this message instead of a verification link.
+  auto remote = cli::RemoteSale::open(from.cluster, id);
+  content.obsolete = !remote && remote.error().kind == cli::ErrorKind::not_found;
   if (content.obsolete) return {};
+  if (!remote) return cli::fail(remote.error());
+  const auto view = remote->view();
+  if (!view) return cli::fail(view.error());
+  const auto paddle = paddle_of_recipient(from, *remote);
+  if (!paddle) return cli::fail(paddle.error());
   const std::string token = new_token();
-  const Pending paddle(from.cluster, known->second.group, sale::AskMailLots{people::name_for(from.recipient.person)});
   const auto issued =
       Pending(from.cluster, from.queue, people::IssueInvitation{from.recipient.person, {from.recipient.email}, {token}})
           .wait();
   content.obsolete = !issued && issued.error().kind == cli::ErrorKind::rejected;
   if (content.obsolete) return {};
   if (!issued) return cli::fail(issued.error());
-  const auto mine = paddle.wait();
-  if (!mine) return cli::fail(mine.error());
+  const auto open = Pending(from.cluster, from.queue, people::AskInvitees{id, {from.recipient.person}}).wait();
+  if (!open) return cli::fail(open.error());
+  const WallTime until = open->people.at(0).until;
+  content.obsolete = until == WallTime{};
+  const std::string zone =
+      view->terms.zone.empty() ? from.cluster.house_rules_near().value_or({}).zone : view->terms.zone;
   Fields& fields = content.values.fields;
-  fields["sale_title"] = known->second.title;
-  fields["paddle"] = mine->paddle == 0 ? "" : std::to_string(mine->paddle);
+  fields["sale_title"] = view->terms.title;
+  fields["paddle"] = *paddle == 0 ? "" : std::to_string(*paddle);
   fields["link_url"] = from.site + "/account/invitation?token=" + token;
-  fields["link_days"] = std::to_string(people::kInvitationLifetime / std::chrono::hours(24));
+  const Duration left = std::clamp<Duration>(until - from.job.queued, {}, people::kInvitationLifetime);
+  fields["link_days"] = std::to_string(left / std::chrono::hours(24));
+  fields["link_end"] = time_text(until, zone, from.language, view->terms.limit.currency);
   return {};
 }
 

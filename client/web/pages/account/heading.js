@@ -4,6 +4,7 @@ import { setTitle } from '../all/frame.js';
 import { logIn, logOut } from '../all/login.js';
 import { readPerson } from '../all/person.js';
 import { account } from '../all/site.js';
+import { isGenerated } from '../all/user_names.js';
 import { t } from '../all/words.js';
 
 function markTab() {
@@ -21,7 +22,7 @@ async function drawName() {
   const name = account.me?.account;
   fill($('who'));
   if (!name) return;
-  const person = /^bidder-\d{9}$/.test(name) ? await readPerson().catch(() => undefined) : undefined;
+  const person = isGenerated(name) ? await readPerson().catch(() => undefined) : undefined;
   if (account.me?.account === name)
     fill($('who'), t('Logged in as {0}', person?.details.name || person?.details.email || name));
 }

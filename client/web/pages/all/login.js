@@ -3,6 +3,7 @@ import { Refusal } from '../../../../client/js/src/gavel.js';
 import { button, checkbox, el, field, fill, set } from './dom.js';
 import { tellLinkSent } from './person.js';
 import { account, ask, become, complain, gavel, hasLogin, inform, verdictOf } from './site.js';
+import { isGenerated } from './user_names.js';
 import { language, t } from './words.js';
 
 /** @typedef {'login' | 'create' | 'forgot'} Step */
@@ -133,7 +134,16 @@ export function logInAgain(name) {
   const secondFactor = set(el('div'), { hidden: '' });
   return ask(
     t('Your login has ended.'),
-    [el('p', t('To keep what you typed, log in again as {0}.', name)), passwordField(), secondFactor],
+    [
+      el(
+        'p',
+        isGenerated(name)
+          ? t('To keep what you typed, log in again.')
+          : t('To keep what you typed, log in again as {0}.', name),
+      ),
+      passwordField(),
+      secondFactor,
+    ],
     t('Log in'),
     async ({ password, code = '' }) => {
       try {
@@ -148,8 +158,11 @@ export function logInAgain(name) {
   );
 }
 
-/** @param {(label: string, step: Step) => HTMLElement} goTo @param {string} name */
-function askForLogin(goTo, name) {
+/**
+ * Asks for a name and a password, even if this browser is logged in.
+ * @param {HTMLElement} note ends the dialog @returns {Promise<boolean>} false if the visitor cancels
+ */
+export function askForLogin(note, name = '') {
   const nameField = field(t('E-mail address or user name'), {
     name: 'name',
     value: name,
@@ -159,13 +172,7 @@ function askForLogin(goTo, name) {
   const secondFactor = set(el('div'), { hidden: '' });
   return ask(
     t('Log in'),
-    [
-      nameField,
-      passwordField(),
-      secondFactor,
-      rememberBox(),
-      el('p.spread', goTo(t('Create an account'), 'create'), goTo(t('Forgot your password?'), 'forgot')),
-    ],
+    [nameField, passwordField(), secondFactor, rememberBox(), note],
     t('Log in'),
     async ({ name, password, code = '', remember }) => {
       try {
@@ -324,7 +331,8 @@ export async function logIn(creates = false, name = '') {
     });
     return control;
   };
-  await (creates ? askForAccount(goTo) : askForLogin(goTo, name));
+  const otherSteps = el('p.spread', goTo(t('Create an account'), 'create'), goTo(t('Forgot your password?'), 'forgot'));
+  await (creates ? askForAccount(goTo) : askForLogin(otherSteps, name));
   if (next === 'forgot') await askForReset();
   else if (next) return logIn(next === 'create');
   return Boolean(account.me);

@@ -1,7 +1,8 @@
 // Turns an invitation into a login that has the guest's paddle.
 import { Refusal } from '../../../../client/js/src/gavel.js';
-import { device } from '../all/login.js';
-import { become, gavel } from '../all/site.js';
+import { el } from '../all/dom.js';
+import { askForLogin, device, logInByLink } from '../all/login.js';
+import { become, confirmed, gavel, verdictOf } from '../all/site.js';
 import { t } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -31,16 +32,53 @@ async function acceptTerms(api, revision) {
   throw new Error(t('Your login is ready, but your paddle is not. Try again in a moment.'));
 }
 
-/** A second attempt continues where the first one failed. */
+/** Whether the reader has set or entered a password on this page. A login that the browser already had never counts. */
 let hasAccount = false;
+/** A second attempt continues where the first one failed. */
+let isAccepted = false;
+
+/** @param {string} guest the name in the invitation @returns {Promise<boolean>} false if the visitor cancels */
+export async function useOtherAccount(guest) {
+  const note = el('p.small', t('This account gets the paddle and the invoices of {0}. That cannot be undone.', guest));
+  return (hasAccount = await askForLogin(note));
+}
+
+/**
+ * Logs in to the account that has signed up with the invited address. A stranger may have created that account, so the
+ * reader can always create another one.
+ * @param {string} token @param {string} password @returns {Promise<boolean>} false if a new account is needed
+ */
+async function enterSignedUpAccount(token, password) {
+  try {
+    await become(await gavel.signInByLink({ token, password, remember: true, device: device() }));
+    return true;
+  } catch (error) {
+    const verdict = verdictOf(error);
+    if (['link_invalid', 'needs_upgrade'].includes(verdict)) return false;
+    if (verdict === 'code_needed' && (await logInByLink(token))) return true;
+    if (!['wrong_password', 'wait'].includes(verdict)) throw error;
+    const question = t(
+      'An account with this address has another password. If you know it, cancel and enter it. Otherwise, create a new account with the password that you just typed.',
+    );
+    if (await confirmed(t('Have you signed up before?'), [el('p', question)], t('Create a new account'))) return false;
+    throw new Error(t('Enter the password that you chose when you signed up.'), { cause: error });
+  }
+}
 
 /** @param {string} token @param {string} password @param {Api['SaleView']} sale */
 export async function acceptInvitation(token, password, { terms, revision }) {
   if (!hasAccount) {
     await readInvitation(token);
-    await become(await gavel.signUp({ name: '', password, remember: true, device: device() }));
+    if (!(await enterSignedUpAccount(token, password)))
+      await become(await gavel.signUp({ name: '', password, remember: true, device: device() }));
     hasAccount = true;
   }
-  if (!(await gavel.get('/api/person')).people[0].id) await gavel.command('/api/person/invitation', { token });
+  if (!isAccepted)
+    await gavel.command('/api/person/invitation', { token }).catch(error => {
+      // The next attempt needs another account.
+      if (['address_taken', 'no_address'].includes(verdictOf(error))) hasAccount = false;
+      throw error;
+    });
+  isAccepted = true;
   await acceptTerms(`/api/sales/${terms.sale}`, revision);
 }

@@ -7,7 +7,7 @@ import { askForReset, logIn, logInByLink, newPasswordField } from '../all/login.
 import { keptBid } from '../all/resume.js';
 import { account, become, explain, gavel, hasLogin, verdictOf } from '../all/site.js';
 import { rate, t } from '../all/words.js';
-import { acceptInvitation, readInvitation } from './invitation.js';
+import { acceptInvitation, readInvitation, useOtherAccount } from './invitation.js';
 
 /** @import { Child } from '../all/dom.js' */
 
@@ -126,12 +126,16 @@ async function offerInvitation() {
     const sale = (await gavel.get(`/api/sales/${guest.sale}`)).sale;
     const { title, premium, conditions } = sale.terms;
     const progress = set(el('p.small'), { role: 'status' });
+    const withOtherAccount = async () => {
+      if (await useOtherAccount(guest.name)) form.dispatchEvent(new SubmitEvent('submit', { cancelable: true }));
+    };
     offer(
       title,
       t('Welcome, {0}. Choose a password, and you are ready to bid.', guest.name),
       [
         field(t('E-mail address'), { value: guest.email, readonly: '', autocomplete: 'username' }),
         newPasswordField(t('Password'), 'password'),
+        el('p.small', t('If you have already signed up with this address, enter that password.')),
         el(
           'p.small',
           t('Every bid is binding. Other bidders see only your paddle number. The auction house sees your name.'),
@@ -139,6 +143,7 @@ async function offerInvitation() {
         premium.length > 0 &&
           el('p.small', t('Buyer’s premium: {0}.', premium.map(band => rate(band.rate)).join(', '))),
         conditions && el('details', el('summary', t('Conditions of sale')), el('p.serif.lines', conditions)),
+        el('p', button('button.link', t('Accept with an account that has another address'), withOtherAccount)),
         progress,
       ],
       t('Accept the terms and start bidding'),

@@ -74,6 +74,20 @@ async function waitForRequirements() {
   return hasWaited;
 }
 
+/**
+ * Every visitor with an unverified address sees this, so it does not show who is invited.
+ * @param {Api['Person']} [person]
+ */
+const invitationHint = person =>
+  Boolean(person?.details.email && !person.email_verified) &&
+  el(
+    'p.small',
+    t(
+      'Were you invited? First open the link that we sent to {0}, so that you keep your paddle.',
+      person?.details.email ?? '',
+    ),
+  );
+
 /** If the requirements cannot be read, the cluster checks them when the visitor accepts the terms. */
 export async function obtainPaddle() {
   /** @type {[Api['RegistrationRules']?, Api['Person']?]} */
@@ -104,7 +118,7 @@ export async function obtainPaddle() {
   const { terms, revision } = board.sale;
   const isAccepted = await ask(
     t('Register for {0}', terms.title),
-    [...saleTerms(), voluntary],
+    [invitationHint(person), ...saleTerms(), voluntary],
     t('Accept'),
     async values => {
       if (isEdited) await saveDetails(values);

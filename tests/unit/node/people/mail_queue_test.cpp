@@ -75,14 +75,14 @@ struct PostOffice {
 
 /// Gus is person 3, and has an invitation whose link has the token "first". Person 4 is his duplicate.
 struct InvitingOffice : PostOffice {
-  InvitingOffice() {
+  explicit InvitingOffice(Level first = kLevel) : PostOffice(first) {
     change(people::PutPeople{{{.details = {.name = "Gus", .email = "gus@example.org"}}, {.details = {.name = "G."}}}});
     invite({3});
     REQUIRE(issue("first") == people::LinkVerdict::ok);
   }
 
-  void invite(std::vector<people::PersonId> guests, bool again = false) {
-    apply(wire::encode_as<people::InvitationCommand>(people::InviteGuests{"winter", std::move(guests), again}));
+  void invite(std::vector<people::PersonId> guests, bool again = false, const std::string& sale = "winter") {
+    apply(wire::encode_as<people::InvitationCommand>(people::InviteGuests{sale, std::move(guests), again}));
   }
   people::LinkVerdict verdict_on(wire::MessageRef<people::InvitationCommand> command) {
     return std::get<0>(wire::decode_any<people::LinkReply>(apply(wire::encode_as(command))).value()).verdict;
@@ -92,6 +92,61 @@ struct InvitingOffice : PostOffice {
   }
   people::LinkVerdict accept(const std::string& account, const Bytes& token = "first") {
     return verdict_on(people::AcceptInvitation{account, {token}});
+  }
+};
+
+constexpr Level kBeforeForgiving = level_of(Feature::forgiving_guests) - 1;
+
+/// Gus's invitation has gone out, and visitors now use his address.
+struct ForgivingOffice : InvitingOffice {
+  explicit ForgivingOffice(Level first = kLevel) : InvitingOffice(first) {
+    report(take_after(0s).value(), Outcome::sent);
+  }
+
+  void sign_up(const std::string& account, const std::string& email = "gus@example.org") {
+    change(people::PutOwnDetails{account, {.name = "Typed", .email = email, .phone = "555 0100"}});
+  }
+  Bytes reset(const std::string& email = "gus@example.org") {
+    return apply(wire::encode_as<people::LinkCommand>(people::RequestReset{{people::address_hash(email)}}));
+  }
+  /// Sends the next message as the adapter does, and returns the name of its template.
+  std::string send(const Bytes& token, const std::string& email = "gus@example.org") {
+    const auto job = take_after(0s);
+    if (!job) return {};
+    if (is_invitation(*job)) issue(token);
+    if (template_of(*job) == "verify")
+      apply(wire::encode_as<people::LinkCommand>(
+          people::IssueLink{people::LinkPurpose::verify, job->person, {people::address_hash(email)}, {token}}));
+    report(*job, Outcome::sent);
+    return std::string(template_of(*job));
+  }
+  void verify(const std::string& account, const Bytes& token) {
+    apply(wire::encode_as<people::LinkCommand>(people::VerifyAddress{account, {token}}));
+    REQUIRE(record_of(account).email_verified);
+  }
+
+  template <class Wanted, class Family>
+  Wanted read(const Bytes& question) const {
+    return std::get<Wanted>(wire::decode_any<Family>(service.query(question)).value());
+  }
+  people::Person record_of(const std::string& account) const {
+    return read<people::People, people::Answer>(wire::encode_as<people::Question>(people::AskOwnPerson{account}))
+        .people.at(0);
+  }
+  std::string sale_of(const Bytes& token) const {
+    return read<people::InvitedGuest, people::InvitationAnswer>(
+               wire::encode_as<people::InvitationQuestion>(people::AskInvitation{{token}}))
+        .sale;
+  }
+  people::Invitee invitation_to(const std::string& sale) const {
+    return read<people::Invitees, people::InvitationAnswer>(
+               wire::encode_as<people::InvitationQuestion>(people::AskInvitees{sale, {3}}))
+        .people.at(0);
+  }
+  std::string account_named_by(const Bytes& token) const {
+    return read<people::LinkOwner, people::LinkAnswer>(
+               wire::encode_as<people::LinkQuestion>(people::AskVerifyLink{{token}}))
+        .account;
   }
 };
 
@@ -140,7 +195,6 @@ struct MailingSale : sale::Saleroom {
 TEST_CASE("an invitation gives one new account a verified address, whichever of its links is used") {
   InvitingOffice office;
   office.issue("second");
-  CHECK(office.accept("ann") == people::LinkVerdict::no_address);
   CHECK(office.accept("gus", "guessed") == people::LinkVerdict::link_invalid);
   CHECK(office.accept("gus") == people::LinkVerdict::ok);
   for (const char* token : {"first", "second"}) CHECK(office.accept("eve", token) == people::LinkVerdict::link_invalid);
@@ -170,6 +224,113 @@ TEST_CASE("a changed address, a merge, a deletion and time each cancel an invita
   CHECK(office.accept("gus") == people::LinkVerdict::link_invalid);
   CHECK(office.issue("late") == people::LinkVerdict::no_address);
   CHECK(office.status().waiting == 0);
+  CHECK_FALSE(office.service.next_deadline());
+}
+
+TEST_CASE("a sign-up with an invited address resends the invitation, and only its link merges the records") {
+  ForgivingOffice office(GENERATE(as<Level>(), kBeforeForgiving, kLevel));
+  office.level = kLevel;
+  office.sign_up("gus", "GUS@example.org");
+  CHECK(office.send("again") == "invitation");
+  CHECK(office.send("more").empty());
+  CHECK(office.record_of("gus").id == 5);
+  CHECK(office.invitation_to("winter").status == people::InviteeStatus::pending);
+  CHECK(office.account_named_by("guessed").empty());
+
+  const Bytes token = GENERATE("first", "again");
+  CHECK(office.account_named_by(token) == "gus");
+  CHECK(office.accept("gus", token) == people::LinkVerdict::ok);
+  const people::Person gus = office.record_of("gus");
+  CHECK(gus.id == 3);
+  CHECK(gus.merged_ids == std::vector<people::PersonId>{5});
+  CHECK(gus.details == people::Details{.name = "Gus", .email = "gus@example.org", .phone = "555 0100"});
+  CHECK((gus.email_verified && gus.approved));
+  CHECK(office.account_named_by(token).empty());
+  office.reset();
+  CHECK(office.send("reset") == "reset");
+  CHECK(office.status().waiting == 0);
+  CHECK(office.service.digest() == office.service.count_digest());
+}
+
+TEST_CASE("a stranger who signs up with an invited address gets nothing when the guest accepts") {
+  ForgivingOffice office;
+  office.sign_up("eve");
+  CHECK(office.accept("gus") == people::LinkVerdict::ok);
+  CHECK(office.record_of("gus").details.phone.empty());
+  CHECK(office.record_of("eve").id == 5);
+  CHECK_FALSE(office.record_of("eve").email_verified);
+}
+
+TEST_CASE("a resent invitation obeys the limit on links, and changes neither the expiry nor the response") {
+  ForgivingOffice office;
+  const WallTime until = office.invitation_to("winter").until;
+  for (int hour = 0; hour < 6; ++hour) {
+    office.now = office.now + 1h;
+    int sent = 0;
+    for (int i = 0; i < 8; ++i) {
+      CHECK(office.reset() == office.reset("stranger@example.org"));
+      sent += office.send(std::to_string(10 * hour + i)) == "invitation" ? 1 : 0;
+    }
+    CHECK(sent == 5);
+  }
+  CHECK(office.invitation_to("winter").until == until);
+  CHECK(office.sale_of("first") == "winter");
+  CHECK(office.sale_of("54") == "winter");
+
+  office.now = until;
+  CHECK(office.accept("gus", "54") == people::LinkVerdict::link_invalid);
+  office.sign_up("gus");
+  CHECK(office.send("late") == "verify");
+}
+
+TEST_CASE("an account keeps its verified address when it accepts an invitation") {
+  ForgivingOffice office;
+  office.sign_up("gus", "home@example.org");
+  office.send("home", "home@example.org");
+  office.verify("gus", "home");
+  SECTION("it gets the guest's record") {
+    CHECK(office.accept("gus") == people::LinkVerdict::ok);
+    CHECK(office.record_of("gus").id == 3);
+    office.reset("home@example.org");
+    CHECK(office.send("reset") == "reset");
+  }
+  SECTION("unless it is being deleted") {
+    office.change(people::DeleteOwnAccount{"gus"});
+    CHECK(office.accept("gus") == people::LinkVerdict::no_address);
+    CHECK(office.sale_of("first") == "winter");
+  }
+}
+
+TEST_CASE("verifying an invited address gives no paddle, and reserves the invitation for that account") {
+  ForgivingOffice office(kBeforeForgiving);
+  office.sign_up("gus");
+  CHECK(office.send("old") == "verify");
+  CHECK(office.account_named_by("first").empty());
+  CHECK(office.accept("gus") == people::LinkVerdict::no_address);
+
+  office.level = kLevel;
+  office.verify("gus", "old");
+  CHECK(office.record_of("gus").id == 5);
+  CHECK(office.send("again") == "invitation");
+  CHECK(office.accept("other", "again") == people::LinkVerdict::address_taken);
+  CHECK(office.accept("gus", "again") == people::LinkVerdict::ok);
+}
+
+TEST_CASE("an invitation to a second sale leaves the first one as it was") {
+  ForgivingOffice office(GENERATE(as<Level>(), kBeforeForgiving, kLevel));
+  office.level = kLevel;
+  office.now = office.now + 24h;
+  office.invite({3}, false, "spring");
+  office.send("second");
+  CHECK(office.sale_of("first") == "winter");
+  CHECK(office.sale_of("second") == "spring");
+  CHECK(office.invitation_to("winter").status == people::InviteeStatus::pending);
+
+  office.now = office.invitation_to("winter").until;
+  office.change(people::Sweep{});
+  CHECK(office.invitation_to("winter").status == people::InviteeStatus::ready);
+  CHECK(office.sale_of("first").empty());
+  CHECK(office.accept("gus", "second") == people::LinkVerdict::ok);
   CHECK_FALSE(office.service.next_deadline());
 }
 
