@@ -103,6 +103,40 @@ Result<void> confirm_paddle(SaleBook& book, Paddle paddle, const PartyKey& key, 
   return {};
 }
 
+/// A guest who has a paddle from staff may also have registered online before their two records became one. If they
+/// have not used the second paddle, they keep only the first.
+void drop_spare_paddle(SaleBook& book, const PersonLinks& links) {
+  const Paddle spare = book.paddle_of(links.account);
+  if (spare == 0 || book.is_in_use(spare)) return;
+  const Bidder online = book.bidder(spare);
+  if (online.accepted == WallTime{} || online.limit != 0 || person_behind(book, online) != links.person) return;
+  for (Paddle paddle = 1; paddle <= book.bidders(); ++paddle) {
+    if (book.bidder(paddle).accepted != WallTime{} || person_behind(book, book.bidder(paddle)) != links.person)
+      continue;
+    Bidder kept = book.bidder(paddle);
+    kept.key = stored_key(kept);
+    kept.accepted = online.accepted;
+    kept.cover = online.cover;
+    // An extra line in the ledger may name the account as it was before it had details.
+    if (const PartyKey account = PartyKey::of_account(links.account); std::ranges::count(online.former, account) > 0)
+      replace_key(kept, account);
+    book.set_bidder(spare, {});
+    book.set_bidder(paddle, std::move(kept));
+    assign_paddle(book, paddle, PartyKey::of_person(links.person));
+    return rename_paddle(book, paddle, links.account, true);
+  }
+}
+
+/// A deleted person has no name for an invoice, so their paddle must not buy or pledge any more.
+void block_deleted_person(SaleBook& book, std::uint64_t person) {
+  for (Paddle paddle = 1; paddle <= book.bidders(); ++paddle) {
+    if (person_behind(book, book.bidder(paddle)) != person) continue;
+    Bidder bidder = book.bidder(paddle);
+    bidder.blocked = true;
+    book.set_bidder(paddle, std::move(bidder));
+  }
+}
+
 }  // namespace
 
 void follow_person(SaleBook& book, const PersonLinks& links) {
@@ -149,10 +183,17 @@ Reply SaleService::on(const Context& /*context*/, const ConfirmParty& confirm, E
   return Done{.message = {}, .lot = {}, .paddle = confirm.paddle};
 }
 
-Reply SaleService::on(const Context& /*context*/, const FollowPeople& follow, Events& /*events*/) {
+Reply SaleService::on(const Context& context, const FollowPeople& follow, Events& /*events*/) {
   PartyRecord& record = book_->record().parties;
   if (follow.changes.continues(record.version)) {
-    for (const PersonLinks& links : follow.changes.people) follow_person(*book_, links);
+    for (const PersonLinks& links : follow.changes.people) {
+      follow_person(*book_, links);
+      if (links.person == 0 || !has(context.level, Feature::forgiving_guests)) continue;
+      if (links.deleted)
+        block_deleted_person(*book_, links.person);
+      else if (!links.account.empty())
+        drop_spare_paddle(*book_, links);
+    }
     record.version = follow.changes.through;
   }
   return PeopleFollowed{record.version};

@@ -46,6 +46,29 @@ TEST_CASE("an account takes over its person's paddle, and the person's name stil
   CHECK(room.done(Enrol{.bidder = "ann", .vouched = true, .person = 1}).paddle == 1);
 }
 
+TEST_CASE("a guest who also registered online keeps only the paddle from staff, unless they have bid") {
+  Saleroom room;
+  room.put_up(lot_from("1", 10));
+  room.done(person_with(1, 101));
+  const Paddle online =
+      room.done(Enrol{.bidder = "joy", .vouched = true, .person = 2, .identified = {PartyKey::of_person(2)}}).paddle;
+  const bool has_bid = GENERATE(false, true);
+  if (has_bid) room.bid("1", "joy", 10);
+  room.apply(FollowPeople{{0, 1, {{1, "joy", {2}}}}});
+  CHECK(room.answer<Mine>(AskMine{"joy", 0, true}).paddle == (has_bid ? online : 101));
+  CHECK(room.sale.book().has_paddle(online) == has_bid);
+  CHECK(room.sale.book().paddle_of("person:1") == 101);
+}
+
+TEST_CASE("a deleted person's paddle cannot buy") {
+  Saleroom room;
+  room.put_up(lot_from("1", 10));
+  room.done(person_with(1, 101));
+  room.apply(FollowPeople{{0, 1, {{.person = 1, .deleted = true}}}});
+  CHECK(room.bid("1", "person:1", 10).code == "bidder_blocked");
+  CHECK(room.bid("1", "ann", 10).verdict == Verdict::accepted);
+}
+
 TEST_CASE("the clerk cannot sell a lot to an unused paddle") {
   Saleroom room;
   room.done(person_with(1, 101));
