@@ -26,8 +26,12 @@ cli::ClusterResult<std::vector<Buyer>> with_records(cli::Cluster& cluster,
 }
 
 const std::string& Buyer::name() const {
+  static const std::string kDeleted = "(deleted person)";
+  if (person.state == people::State::deleted) return kDeleted;
   const people::Details& details = person.details;
-  return !details.name.empty() ? details.name : !details.company.empty() ? details.company : entry.name;
+  if (!details.name.empty()) return details.name;
+  if (!details.company.empty()) return details.company;
+  return entry.name.starts_with("bidder-") && !details.email.empty() ? details.email : entry.name;
 }
 
 cli::ClusterResult<std::vector<Buyer>> list_buyers(cli::Cluster& cluster, cli::RemoteSale& sale) {

@@ -13,7 +13,7 @@ struct Buyer {
   sale::BidderEntry entry = {};
   people::Person person = {};  ///< Its ID is 0 if the bidder has no record.
 
-  /// The real name or the company, or else the name in the sale.
+  /// The real name or the company, or else the name in the sale. An e-mail address replaces a generated account name.
   const std::string& name() const;
 };
 

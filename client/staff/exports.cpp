@@ -96,12 +96,15 @@ class SaleExporter {
   ClusterResult<void> make_sale_book() {
     const office::BookType& type = office::book_type(request_.name);
     if (auto read = fetch(type.needs); !read) return read;
-    if (type.name == "bids") return make_bids();
+    const auto names = read_names();
+    if (!names) return fail(names.error());
+    if (type.name == "bids") return make_bids(*names);
     if (!request_.printed) office::name_photos(records_);
     if (type.name == "bidders" && source_.cluster() != nullptr)
       if (auto found = identify_bidders(*source_.cluster(), records_.bidders); !found) return found;
     office::Book book = type.make(records_);
     if (type.name == "bidders") book.columns += " person";
+    names->add_column(book);
     if (cli::Cluster* cluster = source_.cluster()) name_people(*cluster, book, request_.printed);
     if (book.rows.empty() && !records_.seller.empty())
       return fail(ErrorKind::not_found, "no lot has the seller " + cli::harmless(records_.seller));
@@ -111,9 +114,25 @@ class SaleExporter {
     return {};
   }
 
-  ClusterResult<void> make_bids() {
-    if (cli::Cluster* cluster = source_.cluster()) name_bidders(*cluster, records_.bidders);
-    made_.book = office::bids_in_parts(records_);
+  /// A backup of a sale has no people, and a buyer who exports their own invoices may not list the bidders.
+  ClusterResult<BidderNames> read_names() {
+    cli::Cluster* cluster = source_.cluster();
+    if (cluster == nullptr) return BidderNames();
+    if (!sheet::is_among(request_.name, "invoices payments")) return BidderNames(*cluster, records_.bidders);
+    std::vector<sale::BidderEntry> bidders;
+    const auto read = sale_.more_bidders(bidders);
+    if (!read && read.error().kind != ErrorKind::not_allowed) return fail(read.error());
+    return BidderNames(*cluster, bidders);
+  }
+
+  ClusterResult<void> make_bids(const BidderNames& names) {
+    if (cli::Cluster* cluster = source_.cluster()) name_bidders(*cluster, records_.bidders, request_.printed);
+    const office::Parts<office::Book> bids = office::bids_in_parts(records_);
+    made_.book = {bids.count, [bids, names](std::size_t index) {
+                    office::Book part = bids.make(index);
+                    names.add_column(part);
+                    return part;
+                  }};
     if (!request_.printed) return {};
     return print_lists(source_, office::printed_bids(records_, now_), made_);
   }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "client/remote/people_queries.hpp"
+#include "client/sheet/text_file.hpp"
 #include "client/staff/buyers.hpp"
 
 namespace gavel::staff {
@@ -64,7 +65,7 @@ void name_people(cli::Cluster& cluster, office::Book& book, bool for_print) {
   if (book.name == "catalogue" || book.name == "settlements" || !book.headers.empty()) return;
   std::map<std::string, std::vector<cli::Row*>> cells;
   for (cli::Row& row : book.rows)
-    for (const char* key : {"bidder", "buyer", "seller"})
+    for (const char* key : {"bidder", "buyer", "seller", "real_name"})
       if (const std::string name = row.contains(key) ? cli::cell(row[key]) : "";
           people::id_in(name) != 0 || (for_print && name.starts_with("bidder-")))
         cells[name].push_back(&row[key]);
@@ -91,11 +92,35 @@ cli::ClusterResult<void> identify_bidders(cli::Cluster& cluster, std::vector<sal
   return {};
 }
 
-void name_bidders(cli::Cluster& cluster, std::vector<sale::BidderEntry>& bidders) {
+void name_bidders(cli::Cluster& cluster, std::vector<sale::BidderEntry>& bidders, bool for_print) {
   office::Book names{"bidders", "bidder"};
   for (const sale::BidderEntry& bidder : bidders) names.rows.emplace_back()["bidder"] = bidder.name;
-  name_people(cluster, names, false);
+  name_people(cluster, names, for_print);
   for (std::size_t i = 0; i < bidders.size(); ++i) bidders[i].name = names.rows[i]["bidder"].get<std::string>();
+}
+
+BidderNames::BidderNames(cli::Cluster& cluster, const std::vector<sale::BidderEntry>& bidders) {
+  if (bidders.empty()) return;
+  for (const Buyer& buyer : with_records(cluster, bidders).value_or(std::vector<Buyer>())) {
+    by_paddle_[std::to_string(buyer.entry.paddle)] = buyer.name();
+    by_name_in_sale_[buyer.entry.name] = buyer.name();
+  }
+}
+
+void BidderNames::add_column(office::Book& book) const {
+  const bool lists_bidders = sheet::is_among(book.name, "bidders bids");
+  // A document keeps the paddle that it was issued for, which may have another holder now.
+  const bool lists_documents = sheet::is_among(book.name, "invoices payments");
+  if (!lists_bidders && !lists_documents && book.name != "results") return;
+  const std::string key = lists_bidders ? "bidder" : "buyer";
+  const auto& names = lists_documents ? by_name_in_sale_ : by_paddle_;
+  // An import would not know whether to read `bidder` or a column called `name` or `bidder_name`.
+  book.columns += " real_name";
+  for (cli::Row& row : book.rows) {
+    const auto found = names.find(cli::cell(row.value(lists_documents ? key : "paddle", cli::Row())));
+    cli::Row name = found != names.end() ? cli::Row(found->second) : row.value(key, cli::Row());
+    if (row.contains(key)) row["real_name"] = std::move(name);
+  }
 }
 
 }  // namespace gavel::staff

@@ -1,6 +1,9 @@
 // Fetches what a sale's books are made from.
 #pragma once
 
+#include <map>
+#include <string>
+
 #include "client/files/file_client.hpp"
 #include "client/office/books/books.hpp"
 #include "client/remote/remote_sale.hpp"
@@ -21,7 +24,24 @@ cli::ClusterResult<void> fetch_pictures(cli::RemoteSale& sale, cli::FileClient* 
 /// A book `for_print` also gets the real names behind the account names that a sign-up generates.
 void name_people(cli::Cluster& cluster, office::Book& book, bool for_print);
 /// The same for the bidders from which a book is going to be made.
-void name_bidders(cli::Cluster& cluster, std::vector<sale::BidderEntry>& bidders);
+void name_bidders(cli::Cluster& cluster, std::vector<sale::BidderEntry>& bidders, bool for_print);
+
+/// The names in the records of a sale's bidders. A book's column `bidder` or `buyer` has the name of the account
+/// instead.
+class BidderNames {
+ public:
+  BidderNames() = default;
+  /// Has no names if the caller cannot read people's records, so that a list does not depend on that group.
+  BidderNames(cli::Cluster& cluster, const std::vector<sale::BidderEntry>& bidders);
+
+  /// Appends the column `real_name` to a book that lists bidders or buyers. Where no name is known, the cell repeats
+  /// the name in the sale.
+  void add_column(office::Book& book) const;
+
+ private:
+  std::map<std::string, std::string> by_paddle_;
+  std::map<std::string, std::string> by_name_in_sale_;
+};
 
 /// Sets each bidder's `person` to the ID of their current record, if the caller may read it.
 cli::ClusterResult<void> identify_bidders(cli::Cluster& cluster, std::vector<sale::BidderEntry>& bidders);

@@ -1,5 +1,6 @@
 """A charity sale at the terminal: invitations, pledges and their e-mail."""
 
+import csv
 import re
 import shlex
 import subprocess
@@ -84,6 +85,21 @@ class Gala(mail_test.MailTest):
         self.office("sale paid gala-0001 --by cash")
         self.office("ledger send gala-0001")
         self.assertIn("receipt-gala-0001.pdf", str(self.inbox.wait_for(mail_test.ANN, "gala-0001")["attachments"]))
+        self.check_names_in_exports(login)
+
+    def check_names_in_exports(self, login: str) -> None:
+        self.typed("ann", "bid", "gala/1", 50)
+        self.office("lot end gala/1 --reason over --yes")
+        self.assertEqual(self.office("sale bidders gala")[0]["real_name"], "Ann Ash")
+        for book, key in (("bidders", "bidder"), ("bids", "bidder"), ("results", "buyer"), ("invoices", "buyer"), ("payments", "buyer")):
+            self.office(f"sale export gala {book} {book}.csv")
+            row = next(csv.DictReader((self.directory / f"{book}.csv").read_text("utf-8-sig").splitlines()))
+            self.assertEqual((row[key], list(row.items())[-1]), (login, ("real_name", "Ann Ash")), book)
+        people = self.office("person list")
+        self.office("person import bidders.csv --sale gala --yes")
+        self.assertEqual(self.office("person list"), people)
+        planned = self.office("sale import-results gala results.csv --reason check --dry-run")
+        self.assertEqual([(one["paddle"], one["status"]) for one in planned], [(101, "unchanged")])
 
     def test_pledges(self) -> None:
         """a wrong paddle records no pledge, a repeat doubles none, and only a draft can be deleted or change its currency"""

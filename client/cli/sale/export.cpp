@@ -6,6 +6,7 @@
 #include "client/cli/sale/step_line.hpp"
 #include "client/files/file_client.hpp"
 #include "client/sheet/text_file.hpp"
+#include "client/staff/sale_records.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -30,11 +31,17 @@ void export_book(Context& context, const TypedWords& typed) {
     store_issued_files(context, opened.id());
 }
 
+void list_with_names(Context& context, const char* name, const office::SaleRecords& records) {
+  office::Book book = office::book_type(name).make(records);
+  staff::BidderNames(context.cluster(), records.bidders).add_column(book);
+  list_book(context.output(), std::move(book));
+}
+
 void list_bidders(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   office::SaleRecords records{opened.view};
   need(opened.sale.more_bidders(records.bidders));
-  list_book(context.output(), office::book_type("bidders").make(records));
+  list_with_names(context, "bidders", records);
 }
 
 void list_bids_of_lot(Context& context, const TypedWords& typed) {
@@ -43,7 +50,7 @@ void list_bids_of_lot(Context& context, const TypedWords& typed) {
   office::SaleRecords records{opened.view};
   records.bids.push_back({address.lot, need(opened.sale.bids(address.lot, true))});
   need(opened.sale.more_bidders(records.bidders));
-  list_book(context.output(), office::book_type("bids").make(records));
+  list_with_names(context, "bids", records);
 }
 
 }  // namespace
