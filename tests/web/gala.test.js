@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { browserFor, fillIn, follow, logIn, look, phone, placeBid, press, read, shows, submit } from './browser.js';
-import { inHouse, password, root } from './house.js';
+import { inHouse, password, root, until } from './house.js';
 import { linkIn, mailboxFor } from './mailbox.js';
 import { screenshot } from './screenshots.js';
 
@@ -80,6 +80,79 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.deepEqual((await admin.get('/api/people')).people.filter(one => one.account).map(one => one.details.name), ['Ann Ash']);
     assert.deepEqual((await admin.get(`${api}/bidders`)).bidders.filter(one => one.accepted).map(one => one.paddle), [101]);
     await Promise.all([ann.close(), late.close()]);
+  });
+
+  /** @param {string} name @param {string} email @param {number} paddle */
+  async function invite(name, email, paddle) {
+    const [person] = (await admin.command('/api/people', { people: [{ details: { name, email } }] })).ids;
+    await admin.post(`${api}/paddles`, { person, paddle });
+    await admin.post(`${api}/invitations`, { paddles: [paddle] });
+    const link = linkIn(await nextMail(email, /invitation/), '/account/invitation');
+    return { person, token: new URL(link).searchParams.get('token') };
+  }
+
+  await claim('an invited guest who signs up and registers instead keeps one record and one paddle', async () => {
+    await invite('Joy Young', 'joy@example.org', 140);
+    const joy = await open(`${url}/account`, { ...phone, locale: 'en-US' });
+    await fillIn(joy, 'Create an account', { 'E-mail address': 'joy@example.org', Password: password });
+    const link = linkIn(await nextMail('joy@example.org', /invitation/), '/account/invitation');
+    await joy.goto(`${url}/sales/spring-gala/lots/1#register`);
+    await shows(joy, 'dialog', 'Were you invited?');
+    await submit(joy);
+    await shows(joy, 'body', 'Paddle 1');
+    const { account } = (await admin.get('/api/people')).people.at(-1);
+
+    const elsewhere = await open(link, { ...phone, locale: 'en-US' });
+    await elsewhere.fill('[name=password]', `not ${password}`);
+    await press(elsewhere, 'Accept the terms and start bidding');
+    await shows(elsewhere, 'dialog', 'has another password');
+    await look(elsewhere, 'gala-link-password');
+    await press(elsewhere, 'Cancel');
+    await shows(elsewhere, '.wrong', 'Enter the password that you chose');
+    await elsewhere.fill('[name=password]', password);
+    await press(elsewhere, 'Accept the terms and start bidding');
+    await shows(elsewhere, '.card', 'Live auction');
+    const records = (await admin.get('/api/people/search', { q: 'joy@example.org' })).people;
+    assert.deepEqual(records.map(one => [one.details.name, one.account, one.email_verified]), [['Joy Young', account, true]]);
+    const paddles = async () => (await admin.get(`${api}/paddles`)).names.filter(one => one.name === 'Joy Young').map(one => one.paddle);
+    await until(async () => String(await paddles()) === '140');
+    await Promise.all([joy.close(), elsewhere.close()]);
+  });
+
+  await claim('staff are offered a walk-in’s record, but not a visitor’s unverified entry', async () => {
+    const visitor = await open(`${url}/account`);
+    await fillIn(visitor, 'Create an account', { 'E-mail address': 'max@example.org', Password: password });
+    await visitor.close();
+    await follow(page, 'Bidders');
+    await press(page, 'Register a walk-in');
+    assert.deepEqual(await page.locator('dialog label:visible .small').allTextContents(), ['Name', 'E-mail address', 'Phone', 'Paddle (empty: the next free one)']);
+    await look(page, 'gala-walk-in');
+    await submit(page, { Name: 'Max Mohr', 'E-mail': 'max@example.org', Paddle: '141' });
+    assert.equal((await admin.get(`${api}/bidders/search`, { q: 'Mohr' })).bidders[0].person.account, '');
+
+    await press(page, 'Register a walk-in');
+    await page.getByLabel('Name').first().fill('young, joy');
+    await press(page, 'Save');
+    await page.getByLabel('Joy Young, joy@example.org, Paddle 140').check();
+    await look(page, 'gala-walk-in-record');
+    await submit(page);
+    await shows(page, '#notice', 'Paddle 140');
+    assert.equal((await admin.get('/api/people/search', { q: 'young' })).people.length, 1);
+  });
+
+  await claim('a guest who becomes a consignor loses the invitation, and a deleted guest cannot pledge', async () => {
+    const { person, token } = await invite('Sue Seller', 'sue@example.org', 142);
+    const invitedTo = async () => (await admin.get('/api/person/invitation', { token })).sale;
+    assert.equal(await invitedTo(), 'spring-gala');
+    for (const line of ['login office', 'sale add stock Stock --draft', `lot add stock/1 --title Vase --start 5 --seller person:${person}`]) await house.gavel(line);
+    await until(async () => (await invitedTo()) === '');
+
+    const holder = async () => (await admin.get(`${api}/bidders/search`, { q: '141' })).bidders.find(one => one.bidder.paddle === 141);
+    await admin.command('/api/people/delete', { person: { id: (await holder()).person.id } });
+    await until(async () => (await holder()).bidder.blocked);
+    await assert.rejects(admin.post(`${api}/pledges`, { amount: 100, paddles: [141] }), { code: 'bidder_blocked' });
+    await page.reload();
+    await shows(page, 'tbody', /141Deleted person/);
   });
 
   await claim('blocking a guest cancels their invitation', async () => {

@@ -233,7 +233,7 @@ void add_link_commands(args::Command& account, Context& context) {
       [&context, link, cancel] { *cancel ? cancel_address_change(context) : verify_address(context, *link); }));
 
   auto* accept = account.add_subcommand("accept",
-                                        "Accept an invitation with the new account that you are logged in to\n\n"
+                                        "Accept an invitation, and merge the guest's record with your account's\n\n"
                                         "Examples:\n"
                                         "  gavel account accept 'https://example.org/account/invitation?token=9f2c'");
   auto* invitation = accept->keep<std::string>();

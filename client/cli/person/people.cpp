@@ -11,6 +11,7 @@
 #include "client/remote/account_queries.hpp"
 #include "client/remote/people_queries.hpp"
 #include "client/sheet/text_file.hpp"
+#include "client/staff/person_lots.hpp"
 #include "common/text/bank_details.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/ledger/person_ref.hpp"
@@ -30,16 +31,42 @@ people::Person change_person(Context& context, RequestFor<people::Saved> command
   return person;
 }
 
-void warn_of_duplicates(const people::Person& added, const std::vector<people::Person>& others) {
+/// Any visitor can type a guest's name and address into an account.
+bool is_unverified_visitor(const people::Person& person) { return !person.account.empty() && !person.email_verified; }
+
+std::vector<office::Resemblance> resembling(const people::Details& details, const std::vector<people::Person>& others) {
   constexpr std::size_t kMostShown = 3;
   office::DuplicateIndex index;
   for (const people::Person& other : others) index.add(other.details);
-  auto similar = index.similar_to(added.details);
+  auto similar = index.similar_to(details);
+  std::stable_partition(similar.begin(), similar.end(),
+                        [&others](const auto& one) { return !is_unverified_visitor(others[one.index]); });
   similar.resize(std::min(similar.size(), kMostShown));
-  for (const office::Resemblance& one : similar)
-    std::cerr << "gavel: " << describe_person(others[one.index]) << " has the " << one.reason
-              << ". If they are one person, run: gavel person merge " << added.id << ' ' << others[one.index].id
-              << '\n';
+  return similar;
+}
+
+void warn_of_duplicates(const people::Person& added, const std::vector<people::Person>& others) {
+  for (const office::Resemblance& one : resembling(added.details, others)) {
+    const people::Person& other = others[one.index];
+    std::cerr << "gavel: " << describe_person(other) << " has the " << one.reason
+              << (is_unverified_visitor(other) ? ", but anyone may have typed that: the account is not verified" : "")
+              << ". If they are one person, run: gavel person merge " << added.id << ' ' << other.id << '\n';
+  }
+}
+
+/// At a terminal, asks whether a walk-in already has a record.
+std::optional<people::Person> existing_record(Context& context, const people::Details& walk_in,
+                                              const std::vector<people::Person>& others) {
+  if (!needs_confirmation(context)) return {};
+  for (const office::Resemblance& one : resembling(walk_in, others)) {
+    const people::Person& other = others[one.index];
+    if (is_unverified_visitor(other) || other.state != people::State::active) continue;
+    const std::string address = other.details.email.empty() ? "" : ", " + harmless(other.details.email) + ",";
+    if (agrees(context,
+               describe_person(other) + address + " has the " + one.reason + ". Register that record instead?"))
+      return other;
+  }
+  return {};
 }
 
 void add_person(Context& context, const TypedWords& typed) {
@@ -54,11 +81,13 @@ void add_person(Context& context, const TypedWords& typed) {
     need(registrar.emplace(registrar_for(context, opened.emplace(open_sale(context, typed["--sale"]))))
              .check_free(paddle));
   const auto others = need(all_people(context.cluster()));
+  const auto known = registrar ? existing_record(context, put.details, others) : std::nullopt;
   const people::Person person =
-      need(find_person(context.cluster(), {need(context.cluster().call(people::PutPeople{{put}})).ids.at(0)}));
-  warn_of_duplicates(person, others);
+      known ? *known
+            : need(find_person(context.cluster(), {need(context.cluster().call(people::PutPeople{{put}})).ids.at(0)}));
+  if (!known) warn_of_duplicates(person, others);
   Row row = office::person_json(person);
-  std::string sentence = "added " + describe_person(person);
+  std::string sentence = (known ? "registered " : "added ") + describe_person(person);
   if (registrar) {
     const sale::Paddle given = need(registrar->add(person, paddle)).paddle;
     row.update(SaleRow().text("sale", typed["--sale"]).number("paddle", given).row);
@@ -155,6 +184,26 @@ void warn_of_two_bank_accounts(Context& context, people::PersonId duplicate, peo
             << ". Ask the consignor which is right, and set it with gavel person bank " << into << '\n';
 }
 
+void warn_of_two_guests(Context& context, const people::Person& duplicate, const people::Person& into) {
+  const std::string& lost = duplicate.details.name;
+  const std::string& kept = into.details.name;
+  if (!lost.empty() && !kept.empty() && lost != kept)
+    std::cerr << "gavel: warning: the merge keeps the name " << harmless(kept) << " and deletes " << harmless(lost)
+              << '\n';
+  // The merge itself reports a missing role, and needs no sale.
+  const auto paddles_of = [&context](const people::Person& person) {
+    return staff::person_lots(context.cluster(), person, {}).value_or(staff::PersonLots()).registrations;
+  };
+  const std::vector<staff::PersonPaddle> of_duplicate = paddles_of(duplicate);
+  if (of_duplicate.empty() || duplicate.id == into.id) return;
+  for (const staff::PersonPaddle& other : paddles_of(into))
+    for (const staff::PersonPaddle& one : of_duplicate)
+      if (one.sale == other.sale)
+        std::cerr << "gavel: warning: they have paddles " << one.bidder.paddle << " and " << other.bidder.paddle
+                  << " in the sale " << harmless(one.sale)
+                  << ". If both pledge the same amount after the merge, it counts only once\n";
+}
+
 void merge_people(Context& context, const TypedWords& typed) {
   const people::Person duplicate = typed_person(context, typed, "DUPLICATE");
   const people::Person into = typed_person(context, typed, "INTO");
@@ -164,6 +213,7 @@ void merge_people(Context& context, const TypedWords& typed) {
     return update_paddles(context, into);
   }
   warn_of_two_bank_accounts(context, duplicate.id, into.id);
+  warn_of_two_guests(context, duplicate, into);
   confirm(context, "merge " + describe_person(duplicate) + " into " + describe_person(into) + " permanently?");
   update_paddles(context, change_person(context, people::MergePeople{duplicate.id, into.id},
                                         "merged person " + std::to_string(duplicate.id) + " into {}"));

@@ -27,6 +27,7 @@ import { accountButton, loggedIn } from '../all/login.js';
 import { account, ask, complain, explain, gavel, isStaff, notice, recognise, verdictOf } from '../all/site.js';
 import { checkBid } from '../all/slips.js';
 import { renewEndedLogin } from '../all/unsaved.js';
+import { existingRecord } from '../all/walk_ins.js';
 import { priceIn, t, time, translatePage } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -207,7 +208,9 @@ function askForBuyer(view) {
       if (!name && !paddle) throw new Error(t('Enter a paddle number or a name.'));
       if (name && name !== walkIn.name) {
         if (paddles.names.has(paddle)) throw new Error(t('Paddle {0} is taken. Clear the name or the number.', paddle));
-        walkIn = { name, person: (await gavel.command('/api/people', { people: [{ details: { name } }] })).ids[0] };
+        const known = await existingRecord(api, name);
+        const person = known || (await gavel.command('/api/people', { people: [{ details: { name } }] })).ids[0];
+        walkIn = { name, person };
       }
       if (name) ({ paddle } = await gavel.post(`${api}/paddles`, { person: walkIn.person, paddle }));
       await callAt('hammer', view, paddle);

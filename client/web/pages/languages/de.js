@@ -1078,6 +1078,28 @@ export default {
   'Refunded or reversed': 'Erstattet oder storniert',
   'Register a returning bidder': 'Bekannten Bieter registrieren',
   'Register a walk-in': 'Neuen Bieter registrieren',
+  'Is this the same person?': 'Ist das dieselbe Person?',
+  'Ask the bidder. An existing record keeps its details, and they get one bill.':
+    'Fragen Sie nach. Ein vorhandener Eintrag behält seine Angaben, und die Person erhält eine Rechnung.',
+  'No, add a new record': 'Nein, neuen Eintrag anlegen',
+  'Deleted person': 'Gelöschte Person',
+  'They have paddles {0} and {1} in the sale {2}. If both pledge the same amount after the merge, it counts only once.':
+    'Sie haben die Bieternummern {0} und {1} in der Auktion {2}. Sagen beide nach dem Zusammenführen denselben Betrag zu, zählt er nur einmal.',
+  'The merge keeps the name {0} and deletes {1}.': 'Der Name {0} bleibt, und {1} wird gelöscht.',
+  'To keep what you typed, log in again.': 'Melden Sie sich erneut an, damit Ihre Eingaben erhalten bleiben.',
+  'This account gets the paddle and the invoices of {0}. That cannot be undone.':
+    'Dieses Konto erhält die Bieternummer und die Rechnungen von {0}. Das lässt sich nicht rückgängig machen.',
+  'An account with this address has another password. If you know it, cancel and enter it. Otherwise, create a new account with the password that you just typed.':
+    'Ein Konto mit dieser Adresse hat ein anderes Passwort. Wenn Sie es kennen, brechen Sie ab und geben Sie es ein. Andernfalls legen Sie mit dem eben eingegebenen Passwort ein neues Konto an.',
+  'Have you signed up before?': 'Haben Sie schon ein Konto angelegt?',
+  'Create a new account': 'Neues Konto anlegen',
+  'Enter the password that you chose when you signed up.':
+    'Geben Sie das Passwort ein, das Sie beim Anlegen des Kontos gewählt haben.',
+  'If you have already signed up with this address, enter that password.':
+    'Wenn Sie mit dieser Adresse schon ein Konto angelegt haben, geben Sie dessen Passwort ein.',
+  'Accept with an account that has another address': 'Mit einem Konto annehmen, das eine andere Adresse hat',
+  'Were you invited? First open the link that we sent to {0}, so that you keep your paddle.':
+    'Sind Sie eingeladen? Öffnen Sie zuerst den Link, den wir an {0} gesendet haben, damit Sie Ihre Bieternummer behalten.',
   'Register for {0}': 'Für {0} registrieren',
   'Register to bid': 'Zum Bieten registrieren',
   'Registered': 'Registriert',

@@ -1,13 +1,15 @@
 // The bidders of one sale: approvals, paddles, limits and absentee bids.
+import { addressParts } from '../all/address.js';
 import { changeWarning } from '../all/changes.js';
 import { gavel, isStaff, notice } from '../all/site.js';
 import { checkBid } from '../all/slips.js';
+import { existingRecord } from '../all/walk_ins.js';
 import { t } from '../all/words.js';
 import { condition } from './conflicts.js';
 import { isSameLot } from './data.js';
-import { amount, count, edit, editRecord, onlyChanged, required } from './forms.js';
+import { amount, count, edit, editRecord, onlyChanged, rare, required } from './forms.js';
 import { doubts, identify, personChoice, reviewParties } from './parties.js';
-import { approvals, editPerson, personLink } from './people.js';
+import { approvals, personFields, personLink, recordIn } from './people.js';
 import { RemoteList } from './remote.js';
 import { setBlocked } from './rights.js';
 import { action, h, rowAction, section, status, table } from './view.js';
@@ -40,15 +42,25 @@ async function register(sale, request) {
 }
 
 /** @param {Sale} sale */
-function registerWalkIn(sale) {
+async function registerWalkIn(sale) {
+  /** @type {Api['RegistrationRules']} */
+  const rules = await gavel.get('/api/registration');
+  const { name, email, phone, ...others } = personFields();
+  const isRequired = (/** @type {string} */ key) => rules.address && addressParts.some(part => part === key);
+  rare(Object.fromEntries(Object.entries(others).filter(([key]) => !isRequired(key))));
   const paddle = count(t('Paddle (empty: the next free one)'), 0);
-  return editPerson(
-    t('Register a walk-in'),
-    undefined,
-    person => register(sale, { person, paddle: paddle.read() }),
-    paddle,
-  );
+  // If the registration fails, the next attempt must not add a second record.
+  let added = 0;
+  return edit(t('Register a walk-in'), { name, email, phone, paddle, ...others }, async values => {
+    let person = added ? 0 : await existingRecord(sale.api, values.name, values.email);
+    if (!person)
+      person = added = (await gavel.command('/api/people', { people: [{ id: added, ...recordIn(values) }] })).ids[0];
+    await register(sale, { person, paddle: values.paddle });
+  });
 }
+
+/** A deleted person's paddle stays, because bids and documents refer to it. @param {Api['FoundBidder']} row */
+const isDeleted = ({ bidder, person }) => !person && bidder.party.kind === 'person';
 
 /** @param {Sale} sale */
 const registerKnown = async sale =>
@@ -139,7 +151,10 @@ export async function biddersTab(sale) {
           some,
           [
             [t('Paddle'), row => h('span.paddle', null, row.bidder.paddle)],
-            [t('Bidder'), row => personLink(row.person ?? undefined, row.bidder.name)],
+            [
+              t('Bidder'),
+              row => (isDeleted(row) ? t('Deleted person') : personLink(row.person ?? undefined, row.bidder.name)),
+            ],
             [
               t('Registered'),
               row =>
@@ -149,6 +164,7 @@ export async function biddersTab(sale) {
             [
               '',
               ({ bidder, person }) =>
+                !isDeleted({ bidder, person }) &&
                 h(
                   'div.line',
                   null,

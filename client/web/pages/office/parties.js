@@ -2,10 +2,12 @@
 import { stateCheck } from '../all/changes.js';
 import { el } from '../all/dom.js';
 import { confirmed, gavel, isStaff, whole } from '../all/site.js';
+import { isGenerated } from '../all/user_names.js';
 import { t } from '../all/words.js';
 import { needsUpgrade } from './balances.js';
 import { currentPerson, existing, nameOf, personFinder, readPeople, searchPeople } from './data.js';
 import { edit, requireUnchanged } from './forms.js';
+import { twoGuestsNotes } from './merge_notes.js';
 import { remoteChoice } from './remote.js';
 import { h, rowAction, section, table } from './view.js';
 
@@ -19,7 +21,8 @@ const describe = (/** @type {Api['Person']} */ person) =>
     person.details.billing.city,
     person.details.email || person.details.phone,
     person.staff.reference || t('Person {0}', person.id),
-    person.account && `${t('Account')} ${person.account}`,
+    person.account && (isGenerated(person.account) ? t('Has a login') : `${t('Account')} ${person.account}`),
+    person.account && !person.email_verified && t('Not verified'),
   ]
     .filter(Boolean)
     .join(', ');
@@ -162,12 +165,14 @@ export async function merge(duplicate, into) {
         el('p', describe(into)),
         el('p', warning),
         await twoAccountsNote([duplicate, into]),
+        ...(await twoGuestsNotes(duplicate, into)),
       ],
       t('Merge'),
     ))
   )
     return false;
-  for (const person of [duplicate, into]) requireUnchanged(describe(person), describe(await currentPerson(person)));
+  const identityOf = (/** @type {Api['Person']} */ person) => [describe(person), person.account];
+  for (const person of [duplicate, into]) requireUnchanged(identityOf(person), identityOf(await currentPerson(person)));
   return gavel.command('/api/people/merge', { duplicate: duplicate.id, into: into.id });
 }
 
@@ -183,7 +188,7 @@ export async function duplicates() {
   });
   const link = (/** @type {Api['Person']} */ person) => [
     h('a', { href: `#/people/${person.id}` }, describe(person)),
-    person.account && h('span.cap', null, person.email_verified ? t('Verified') : t('Not verified')),
+    person.account && person.email_verified && h('span.cap', null, t('Verified')),
   ];
   const title = t('Possible duplicates: {0}', pairs.length);
   return () =>

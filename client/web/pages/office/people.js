@@ -1,6 +1,7 @@
 // Bidders and consignors: the list, and one person's record and history.
 import { addressParts } from '../all/address.js';
 import { gavel, isStaff, notice } from '../all/site.js';
+import { isGenerated } from '../all/user_names.js';
 import { day, t } from '../all/words.js';
 import { balanceFigures, readBalance } from './balances.js';
 import { currentPerson, listAccounts, nameOf, personFinder, readPeople, saleNameOf, searchPeople } from './data.js';
@@ -21,12 +22,11 @@ const list = new RemoteList(async (q, after) => {
 });
 const taxList = new ListState();
 
-/** @param {Api['Person']} [person] @param {import('./forms.js').Field<unknown>} [further] */
-function personFields(person, further) {
+/** @param {Api['Person']} [person] */
+export function personFields(person) {
   const details = person?.details;
   return {
     name: (details?.company ? text : required)(t('Name'), details?.name),
-    ...(further && { further: { ...further, read: () => undefined } }),
     company: text(t('Company'), details?.company),
     email: text(t('E-mail address'), details?.email, { inputmode: 'email' }),
     phone: text(t('Phone'), details?.phone, { type: 'tel' }),
@@ -51,7 +51,7 @@ function personFields(person, further) {
 }
 
 /** @param {Record<string, unknown>} values */
-function recordIn(values) {
+export function recordIn(values) {
   const address = (/** @type {string} */ prefix) => ({
     ...Object.fromEntries(addressParts.map(part => [part, values[prefix + part]])),
     country: String(values[`${prefix}country`]).toUpperCase().replace('UK', 'GB'),
@@ -64,26 +64,18 @@ function recordIn(values) {
   };
 }
 
-/**
- * @param {string} title @param {Api['Person']} [person] absent for a new one
- * @param {(id: number) => unknown} [then] runs in the same dialog, after the record is saved
- * @param {import('./forms.js').Field<unknown>} [further] a field of a new record's form that `then` reads
- */
-export function editPerson(title, person, then, further) {
-  let id = person?.id ?? 0;
+/** @param {string} title @param {Api['Person']} [person] absent for a new one */
+function editPerson(title, person) {
   /** @param {Record<string, unknown>} values @param {Api['Person']} [current] */
-  const save = async (values, current) => {
-    // If `then` fails, the next attempt must not add a second record.
-    [id] = (
-      await gavel.command('/api/people', { people: [{ id, revision: current?.revision, ...recordIn(values) }] })
-    ).ids;
-    await then?.(id);
-  };
+  const save = (values, current) =>
+    gavel.command('/api/people', {
+      people: [{ id: person?.id ?? 0, revision: current?.revision, ...recordIn(values) }],
+    });
   return person
     ? editRecord(title, person, () => currentPerson(person), personFields, save, {
         together: [RegExp(`^(${addressParts.join('|')})$`), /^delivery_/],
       })
-    : edit(title, personFields(undefined, further), save);
+    : edit(title, personFields(), save);
 }
 
 /** An account that has entered no details has no record yet. @param {string} name @param {boolean} approved */
@@ -113,11 +105,15 @@ export async function approvals() {
     );
 }
 
+/** A visitor who has entered no name appears by their address. @param {Api['Person']} person */
+const titleOf = person => (isGenerated(nameOf(person)) && person.details.email) || nameOf(person);
+
 /** @param {Api['Person'] | undefined} person @param {string} otherwise */
-export const personLink = (person, otherwise = '') =>
-  person
-    ? [h('a', { href: `#/people/${person.id}` }, nameOf(person)), h('span.cap', null, person.details.email)]
-    : otherwise;
+export function personLink(person, otherwise = '') {
+  if (!person) return otherwise;
+  const [title, { email }] = [titleOf(person), person.details];
+  return [h('a', { href: `#/people/${person.id}` }, title), title !== email && h('span.cap', null, email)];
+}
 
 /**
  * Lists the people whose VAT number or tax exemption is a word such as "no".
@@ -174,7 +170,7 @@ export async function peopleScreen() {
         [t('Company'), person => person.details.company],
         [t('City'), person => person.details.billing.city],
         [t('Phone'), person => person.details.phone],
-        [t('Account'), person => person.account],
+        [t('Account'), person => (isGenerated(person.account) ? t('Has a login') : person.account)],
         [t('Customer number'), person => person.staff.reference],
       ]),
     ),
@@ -201,7 +197,7 @@ export async function personScreen(id) {
   const { street, postcode, city, country } = details.billing;
   return () => [
     heading(
-      nameOf(person),
+      titleOf(person),
       h('a', { href: '#/people' }, t('People')),
       action(person.approved ? t('Withdraw approval') : t('Approve'), toggleApproval),
       action(t('Edit'), () => editPerson(nameOf(person), person), 'button.main'),
