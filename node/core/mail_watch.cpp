@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "common/wire/family.hpp"
@@ -40,6 +41,27 @@ Duration longest_mail_wait(const mail::MailStatus& status, WallTime now) {
   return status.waiting == 0 ? Duration{} : std::max(Duration{}, now - status.oldest);
 }
 
+/// Tells a late queue from a message that waits for its own recipient. A status of the class 4.2 or 5.2 blames the
+/// mailbox (RFC 3463). Any other deferral may concern all messages, once a second person has it too.
+bool is_mail_late(const order::Replica& replica, const mail::MailStatus& status, bool paused, WallTime now) {
+  if (longest_mail_wait(status, now) <= kMailLate) return false;
+  if (paused || now - status.next_due > kMailLate) return true;
+  const auto page = ask_mail_queue<mail::MailJobs>(replica, mail::AskMailJobs{});
+  if (!page) return true;
+  std::set<std::uint64_t> people;
+  std::uint64_t unlisted = status.waiting;
+  for (const mail::ListedJob& one : page->jobs) {
+    if (one.job.state == mail::State::failed) continue;
+    if (unlisted > 0) --unlisted;
+    const bool blames_mailbox =
+        one.reason.find(" 4.2.") != std::string::npos || one.reason.find(" 5.2.") != std::string::npos;
+    if (!blames_mailbox && now - one.job.queued > kMailLate) people.insert(one.job.person);
+  }
+  // The page ends before the late messages do, so the others are unknown.
+  const bool is_incomplete = page->more && unlisted > 1 && now - page->jobs.back().job.queued > kMailLate;
+  return people.size() > 1 || is_incomplete;
+}
+
 }  // namespace
 
 // The texts contain no counts, because a node logs each alarm whose text is new.
@@ -59,7 +81,7 @@ void add_mail_alarms(const order::Replica& replica, Now now, std::vector<wire::A
                       "e-mail about sales and documents is held after a restore, because it may be outdated or sent "
                       "already. Check gavel mail list, then run: gavel mail release",
                       "house/people"});
-  if (longest_mail_wait(*status, time) > kMailLate || status->waiting >= kMailMany) {
+  if (is_mail_late(replica, *status, pause.paused, time) || status->waiting >= kMailMany) {
     const bool has_adapter = time - status->last_taken < kMailLate;
     alarms.push_back({wire::finding::kMailBacklog,
                       has_adapter ? "e-mail is delayed: gavel-mail cannot deliver it, or cannot keep up. For the "

@@ -216,6 +216,30 @@ class Failures(MailTest):
         self.assertNotIn(ANN, (self.directory / "mail.log").read_text())
         self.check_watched_lot()
         self.check_quota()
+        self.check_deferrals()
+
+    def check_deferrals(self) -> None:
+        """Full mailboxes or one deferred recipient are no backlog, but a server that defers everyone's mail is one."""
+        addresses = {name: f"{name}@example.org" for name in ("cat", "dan")}
+
+        def defer(response: str) -> None:
+            self.inbox.respond(dict.fromkeys(addresses.values(), response))
+            self.staff("mail", "retry", "all")
+            wait_until("both messages are deferred",
+                       lambda: sum(response in (job["reason"] or "") for job in self.staff("mail", "list")) == 2, PATIENCE, interval=0.3)
+        self.inbox.respond(dict.fromkeys(addresses.values(), "451 Try again later"))
+        for name, address in addresses.items():
+            self.typed(name, "account", "create", name)
+            self.typed(name, "login", name)
+            self.typed(name, "account", "details", "--email", address)
+        self.wait_for_status(waiting=2)
+        self.skip(400)
+        defer("452 4.2.2 The mailbox is full")
+        self.assert_healthy()
+        defer("451 4.3.0 Local error")
+        self.wait_for("mail_backlog")
+        self.staff("mail", "discard", self.staff("mail", "list")[0]["id"])
+        self.assert_healthy()
 
     def check_quota(self) -> None:
         address = "info@xn--mller-kva.example"
