@@ -85,6 +85,7 @@ void check_alert_settings(const House& house) {
 
 void request_monitor_url(const House& house) {
   Program curl{"curl", {find_program("curl", "curl"), "--disable", "--silent", "--show-error", "--fail", "--globoff"}};
+  curl.add({"--location", "--max-redirs", "5", "--proto-redir", "=http,https"});
   curl.add({"--max-time", "10", "--output", "/dev/null", "--config", "-"});
   // The address usually contains a token, and every user can read a command line.
   std::ostringstream options;

@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "client/serve/alert_delivery.hpp"
+#include "client/serve/alert_state.hpp"
 #include "client/serve/findings.hpp"
 #include "client/serve/machine_checks.hpp"
 #include "client/serve/peer_calls.hpp"
@@ -14,14 +15,6 @@
 #include "common/bus/clock.hpp"
 
 namespace gavel::serve {
-
-/// What a machine keeps on its disk, so that it can send alerts after a restart without a quorum.
-struct AlertState {
-  Words recipients = {};
-  Words other_nodes = {};  ///< Their client addresses.
-  SentAlerts sent = {};
-  GAVEL_FIELDS(recipients, other_nodes, sent);
-};
 
 struct AlertReport {
   std::string name = {};
@@ -49,18 +42,21 @@ constexpr Duration kWebServerAbsence = 30s;
 constexpr Duration kLongestBackup = 6h;
 constexpr const char* kNoWebServer =
     "the web server does not start, so this machine serves no visitors. Read the log lines that start with web";
-constexpr const char* kNoAlertRecipient =
+constexpr const char* kNoVerifiedAdmin =
     "no admin has a verified e-mail address. Log in as an admin, enter an address on the account page, and open the "
     "link that you receive";
 
-fs::path alert_state_file(const House& house) { return house.data() / "alerts"; }
+/// The responses of another machine's agent.
+struct PeerReport {
+  AlertReport alerts;
+  std::optional<bool> accepts_bids;  ///< Version 1.3.0 does not say.
+};
 
-/// The cluster and the other machines replace a file that is missing or corrupt.
-AlertState read_alert_state(const House& house) {
-  AlertState state;
-  failure_of([&] { state = or_fail(wire::decode<AlertState>(read_file(alert_state_file(house)))); });
-  return state;
-}
+/// The findings of the whole cluster, as this machine sees it.
+struct ClusterCheck {
+  Problems problems;
+  std::size_t nodes_up = 0;
+};
 
 cli::Cluster connect_for_alerts(const House& house, const AlertState& state) {
   cli::Settings settings = house.operator_settings();
@@ -87,6 +83,11 @@ class Alerts::Watch {
     AlertReport current = own_;
     current.can_send = own_.can_send && bus::steady_now() < published_ + kStuckCheck;
     return current;
+  }
+
+  bool accepts_bids() const {
+    const std::lock_guard lock(mutex_);
+    return accepts_bids_ && bus::steady_now() < published_ + kStuckCheck;
   }
 
   void note_current_backup() { backup_current_at_ = bus::steady_now(); }
@@ -123,9 +124,8 @@ class Alerts::Watch {
     } else if (bus::steady_now() > web_seen_ + kWebServerAbsence) {
       raise_finding(house_, wire::finding::kCannotStart, kNoWebServer, "site");
     }
-    const SiteCertificates certificates = check_certificates(house_, domain_elsewhere_);
-    domain_here_ = certificates.domain;
-    site_is_up_ = certificates.are_sufficient && listens;
+    certificates_ = check_certificates(house_, domain_elsewhere_);
+    site_is_up_ = certificates_.are_sufficient && listens;
   }
 
   /// It must not touch the backup disk.
@@ -143,43 +143,78 @@ class Alerts::Watch {
 
   void check_house() {
     cli::Cluster cluster = connect_for_alerts(house_, state_);
-    const Problems present = find_problems(cluster);
-    const bool is_serving = std::ranges::none_of(present, &Problem::stops_bidding);
+    const ClusterCheck found = check_cluster(cluster);
+    const bool is_serving = !has_bidding_stopped(found.problems);
+    check_bidding(is_serving);
     // If these fail, the stored lists remain, and a finding has the reason.
     failure_of([&] { find_other_nodes(cluster); });
     if (bus::steady_now() >= find_admins_at_ && (is_serving || state_.recipients.empty()))
       failure_of([&] { find_admins(cluster); });
     publish();
-    const bool is_first = consult_other_machines();
+    const std::vector<PeerReport> others = consult_other_machines();
     if (cli::interrupted()) return;
+    const Problems present = with_outcome(found.problems, outlook_from(others, found));
     const Problems lasting = history_.update(present, state_.sent.problems, bus::steady_now());
+    // A machine that accepts bids knows more than one that is cut off from the quorum.
+    defers_ = !is_serving && std::ranges::any_of(others, [this](const PeerReport& other) {
+      return other.accepts_bids == true && other.alerts.can_send && (other.alerts.has_smtp || !own_.has_smtp);
+    });
+    const bool is_first = !defers_ && std::ranges::none_of(others, [this](const PeerReport& other) {
+      return other.alerts.sends_before(own_);
+    });
     if (bus::steady_now() >= retry_at_) {
       if (const auto alert = alert_due(state_.sent, lasting, bus::wall_now()); alert && is_first) {
         if (is_serving) failure_of([&] { find_admins(cluster); });
         latest_ = *alert;
         unreached_ = state_.recipients;
-        if (unreached_.empty()) attempt("alert anyone", [] { fail_with(Exit::not_found, kNoAlertRecipient); });
+        if (unreached_.empty()) attempt("alert anyone", [] { fail_with(Exit::not_found, kNoVerifiedAdmin); });
       }
       deliver();
     }
     publish();
-    if (is_serving && site_is_up_ && lasting.empty()) notify_monitor();
+    notify_monitor(has_undelivered_alert(state_.sent, lasting, bus::wall_now(), sender_among(others, is_first)));
   }
 
-  Problems find_problems(cli::Cluster& cluster) const {
+  ClusterCheck check_cluster(cli::Cluster& cluster) const {
     auto health = cli::check_health(cluster, {.production = true});
     // The checks for production fail while a cluster is being upgraded, or if it has just lost its quorum.
     if (!health) health = cli::check_health(cluster, {});
     auto findings = health ? health->findings : std::vector{cli::no_sight(health.error())};
-    for (cli::Finding& one : findings) {
+    for (cli::Finding& one : findings)
       if (wire::finding::is_for_production(one.code)) one.health = cli::Health::degraded;
-      const bool closes_site =
-          (one.code == wire::finding::kCertificateMissing && domain_here_ == CertificateState::missing) ||
-          (one.code == wire::finding::kCannotStart && one.what == kNoWebServer);
-      if (closes_site && state_.other_nodes.empty()) one.health = cli::Health::broken;
-    }
     const Duration backups = house_.config.duration("backups.every");
-    return problems_in(findings, backups > Duration{} && backups <= 24h);
+    return {problems_in(findings, backups > Duration{} && backups <= 24h),
+            health ? health->summary.value("nodes_up", std::size_t{0}) : 0};
+  }
+
+  /// The site gets a finding of its own only if neither the cluster nor a certificate explains its failure.
+  void check_bidding(bool is_serving) {
+    const bool should_work = is_serving && certificates_.admit_visitors;
+    const std::string failure = should_work ? probe_bidding(house_, certificates_) : "";
+    accepts_bids_ = should_work && failure.empty();
+    if (failure.empty()) return clear_finding(house_, wire::finding::kSiteDown, "site");
+    raise_finding(house_, wire::finding::kSiteDown,
+                  "bidders cannot bid through this machine, because " + failure +
+                      ". Read the log lines that start with web or caddy",
+                  "site");
+  }
+
+  Outlook outlook_from(const std::vector<PeerReport>& others, const ClusterCheck& found) const {
+    Outlook outlook{own_.name, accepts_bids_, state_.other_nodes.size(), others.size()};
+    if (found.nodes_up > 1 + others.size()) outlook.unknown = found.nodes_up - 1 - others.size();
+    outlook.reached += outlook.unknown;
+    const bool is_serving = !has_bidding_stopped(found.problems);
+    for (const PeerReport& other : others)
+      if (other.accepts_bids.value_or(is_serving &&
+                                      CertificateState{other.alerts.domain_certificate} != CertificateState::missing))
+        outlook.accepting.push_back(other.alerts.name);
+    return outlook;
+  }
+
+  AlertSender sender_among(const std::vector<PeerReport>& others, bool is_first) const {
+    const auto sends_mail = [](const PeerReport& other) { return other.alerts.has_smtp && other.alerts.can_send; };
+    if (!own_.has_smtp && std::ranges::none_of(others, sends_mail)) return AlertSender::folder;
+    return is_first ? AlertSender::this_machine : AlertSender::another_machine;
   }
 
   void find_other_nodes(cli::Cluster& cluster) {
@@ -195,20 +230,32 @@ class Alerts::Watch {
     AlertRecipients found = read_alert_recipients(cluster);
     state_.recipients = std::move(found.addresses);
     find_admins_at_ = bus::steady_now() + interval_ * static_cast<int>(found.accounts_read / kAccountsPerCheck);
+    if (state_.recipients.empty())
+      raise_finding(house_, wire::finding::kNoAlertRecipient, kNoVerifiedAdmin, "alerts");
+    else
+      clear_finding(house_, wire::finding::kNoAlertRecipient, "alerts");
   }
 
-  /// Adopts what the others have sent, and compares the settings. Returns whether this machine is the one to send.
-  bool consult_other_machines() {
-    std::vector<AlertReport> others(state_.other_nodes.size());
+  std::vector<PeerReport> ask_other_machines() const {
+    std::vector<PeerReport> others(state_.other_nodes.size());
     cli::at_once(others.size(), [&](std::size_t i) {
       failure_of([&] {
         const bus::Address agent = agent_beside(or_fail(bus::parse_address(state_.other_nodes[i])), Port::node);
-        others[i] = or_fail(wire::decode<AlertReport>(or_fail(ask_agent(agent, key_, {"alerts"}))));
+        others[i].alerts = or_fail(wire::decode<AlertReport>(or_fail(ask_agent(agent, key_, {"alerts"}))));
+        others[i].accepts_bids = or_fail(ask_agent(agent, key_, {"bidding"})) == "yes";
       });
     });
+    std::erase_if(others, [](const PeerReport& other) { return other.alerts.name.empty(); });
+    return others;
+  }
+
+  /// Adopts what the others have sent, and compares the settings. Returns the machines that respond.
+  std::vector<PeerReport> consult_other_machines() {
+    std::vector<PeerReport> others = ask_other_machines();
     Words differences;
     domain_elsewhere_ = CertificateState::missing;
-    for (const AlertReport& other : others) {
+    for (const PeerReport& peer : others) {
+      const AlertReport& other = peer.alerts;
       domain_elsewhere_ = std::max(domain_elsewhere_, CertificateState{other.domain_certificate});
       // An alert in another machine's folder has reached no one.
       if ((other.has_smtp || !own_.has_smtp) && state_.sent.is_older_than(other.sent)) {
@@ -225,7 +272,7 @@ class Alerts::Watch {
                     "its settings differ from those of " + cli::joined(differences) +
                         ". Give every machine the same values in house.toml, and restart those that you change",
                     "shared");
-    return std::ranges::none_of(others, [this](const AlertReport& other) { return other.sends_before(own_); });
+    return others;
   }
 
   /// An alert counts as sent once one admin has it. The others are retried until the next alert replaces it.
@@ -248,9 +295,9 @@ class Alerts::Watch {
     {
       const std::lock_guard lock(mutex_);
       published_ = bus::steady_now();
-      own_.can_send = !state_.recipients.empty() && published_ >= retry_at_;
+      own_.can_send = !state_.recipients.empty() && published_ >= retry_at_ && !defers_;
       own_.sent = state_.sent;
-      own_.domain_certificate = static_cast<std::uint8_t>(domain_here_);
+      own_.domain_certificate = static_cast<std::uint8_t>(certificates_.domain);
     }
     const Bytes bytes = wire::encode(state_);
     if (bytes != saved_ &&
@@ -258,10 +305,14 @@ class Alerts::Watch {
       saved_ = bytes;
   }
 
-  void notify_monitor() {
-    if (!house_.config.has("machine.monitor-url") || bus::steady_now() < std::max(monitor_at_, retry_at_)) return;
-    if (!attempt("send alerts, so machine.monitor-url gets no requests", [this] { check_alert_settings(house_); }))
-      return;
+  void notify_monitor(bool has_undelivered) {
+    if (!house_.config.has("machine.monitor-url") || bus::steady_now() < monitor_at_) return;
+    const bool is_well = attempt("report that all is well, so machine.monitor-url gets no requests", [&] {
+      if (!accepts_bids_) fail_with(Exit::no_quorum, "bidders cannot bid through this machine");
+      check_alert_settings(house_);
+      if (has_undelivered) fail_with(Exit::no_quorum, "an alert has reached no admin");
+    });
+    if (!is_well) return;
     if (attempt("reach machine.monitor-url", [this] { request_monitor_url(house_); }))
       monitor_at_ = bus::steady_now() + kChecksPerMonitorRequest * interval_;
   }
@@ -280,7 +331,9 @@ class Alerts::Watch {
   TimePoint monitor_at_ = kLongAgo;
   TimePoint web_seen_ = bus::steady_now();
   bool site_is_up_ = false;
-  CertificateState domain_here_ = CertificateState::missing;
+  bool defers_ = false;  ///< This machine leaves the sending to one that accepts bids.
+  std::atomic<bool> accepts_bids_ = false;
+  SiteCertificates certificates_{CertificateState::missing, false, false};
   CertificateState domain_elsewhere_ = CertificateState::missing;
   std::atomic<TimePoint> backup_current_at_{bus::steady_now()};
   std::map<std::string, std::string> failures_;
@@ -293,6 +346,7 @@ class Alerts::Watch {
 Alerts::Alerts(const House& house) : watch_(std::make_unique<Watch>(house)) {}
 Alerts::~Alerts() = default;
 Bytes Alerts::report() const { return wire::encode(watch_->report()); }
+bool Alerts::accepts_bids() const { return watch_->accepts_bids(); }
 void Alerts::note_current_backup() { watch_->note_current_backup(); }
 
 TestAlert send_test_alert(const House& house) {
@@ -301,7 +355,7 @@ TestAlert send_test_alert(const House& house) {
   const std::string outage = failure_of([&] { state.recipients = read_alert_recipients(cluster).addresses; });
   if (state.recipients.empty())
     fail_with(outage.empty() ? Exit::not_found : Exit::no_quorum,
-              "cannot send a test alert: " + (outage.empty() ? kNoAlertRecipient : outage));
+              "cannot send a test alert: " + (outage.empty() ? kNoVerifiedAdmin : outage));
   const Alert alert{"Test alert", "This is a test. Alerts about your auction house reach you at this address.\n\n"};
   Words failures;
   for (const std::string& address : state.recipients)

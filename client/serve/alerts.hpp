@@ -16,6 +16,8 @@ class Alerts {
 
   /// The response to another agent's "alerts" request. Any thread may call it.
   Bytes report() const;
+  /// Whether bidders could bid through this machine at the latest check. Any thread may call it.
+  bool accepts_bids() const;
   /// Call it whenever no backup is due. If the calls stop, as they do when the backup disk hangs, that is a finding.
   void note_current_backup();
 

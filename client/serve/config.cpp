@@ -81,7 +81,7 @@ constexpr auto kSettings = std::to_array<Setting>({
     {"machine.bind", Type::ip, "Let Caddy listen on this address only.", "192.0.2.5"},
     {"machine.options", Type::list, "More options for gavel-node.", "--metrics 127.0.0.1:9420"},
     {"machine.monitor-url", Type::url,
-     "Request this address every few minutes while all is well, so that an outside monitor notices an outage.",
+     "Request this address every few minutes while bidding works, so that an outside monitor notices an outage.",
      "https://monitor.example.org/ping/north"},
     {"machine.backup-command", Type::text,
      "Run this shell command as the node's user after each backup, and stop it after this time.",
@@ -178,6 +178,47 @@ Words words_of(const std::string& place, const Setting& setting, const toml::nod
 
 std::string heading_of(std::string_view name) { return "[" + std::string(name.substr(0, name.find('.'))) + "]"; }
 
+bool is_optional_section(std::string_view section) {
+  return section == "mail" || section == "payment" || section == "backups";
+}
+
+/// Whether the key is meant for alerts or the monitor, even if it is misspelled or in the wrong section of `file`.
+bool is_alert_setting(const std::string& file, const std::string& section, const std::string& key) {
+  const auto is_known = [](std::string_view name) { return name == "alerts.after" || name == "machine.monitor-url"; };
+  for (const Setting& setting : kSettings) {
+    const std::string_view home = setting.name.substr(0, setting.name.find('.'));
+    if (setting.name.substr(home.size() + 1) != key) continue;
+    if (is_known(setting.name) || home == section) return is_known(setting.name);
+    // Without the heading [machine], its settings would be taken for slips in the section above it.
+    const bool has_heading = ("\n" + file).find("\n" + heading_of(setting.name)) != std::string::npos;
+    if (!has_heading && !is_optional_section(home) && key != "url") return false;
+  }
+  const std::string name = section + "." + key;
+  return name.find("alert") != std::string::npos || name.find("monitor") != std::string::npos ||
+         is_known(nearest(name, Config::names()));
+}
+
+/// The first word of a line of TOML, which is a key or the name of a section.
+std::string leading_toml_word(const std::string& line) {
+  const std::size_t begin = std::min(line.find_first_not_of(" \t["), line.size());
+  return line.substr(begin, line.find_first_of(" \t\r]=:", begin) - begin);
+}
+
+bool is_toml_heading(const std::string& line) {
+  const std::size_t begin = line.find_first_not_of(" \t");
+  return begin != std::string::npos && line[begin] == '[';
+}
+
+/// 0 if the text is valid.
+std::size_t first_invalid_toml_line(const std::string& text) {
+  try {
+    static_cast<void>(toml::parse(text));
+    return 0;
+  } catch (const toml::parse_error& error) {
+    return error.source().begin.line;
+  }
+}
+
 }  // namespace
 
 Config::Config()
@@ -201,10 +242,14 @@ Config::Config(std::string text, std::string source) : text_(std::move(text)), s
     return source_ + ":" + std::to_string(at.begin.line) + ": ";
   };
   try {
-    const toml::table file = toml::parse(text_);
+    const toml::table file = toml::parse(without_broken_alert_lines());
     for (const auto& [section, table] : file) {
-      if (!table.is_table())
-        fail_with(Exit::usage, place_of(table.source()) + "put this setting below its section, such as [site]");
+      if (!table.is_table()) {
+        const std::string error = place_of(table.source()) + "put this setting below its section, such as [site]";
+        if (!is_alert_setting(text_, "", std::string(section.str()))) fail_with(Exit::usage, error);
+        errors_.emplace("alerts", error);
+        continue;
+      }
       for (const auto& [key, node] : *table.as_table()) {
         const std::string name = std::string(section.str()).append(".").append(key.str());
         const std::string place = place_of(node.source());
@@ -215,13 +260,35 @@ Config::Config(std::string text, std::string source) : text_(std::move(text)), s
           for (const std::string& word : words) check_value(place, setting, word);
           values_[name] = words;
         } catch (const cli::Failure& failure) {
-          if (section.str() != "mail" && section.str() != "payment" && section.str() != "backups") throw;
-          errors_.emplace(section.str(), failure.message);
+          const bool is_for_alerts = is_alert_setting(text_, std::string(section.str()), std::string(key.str()));
+          if (!is_for_alerts && !is_optional_section(section.str())) throw;
+          errors_.emplace(is_for_alerts ? "alerts" : section.str(), failure.message);
         }
       }
     }
   } catch (const toml::parse_error& error) {
     fail_with(Exit::usage, place_of(error.source()) + "invalid TOML: " + std::string(error.description()));
+  }
+}
+
+std::string Config::without_broken_alert_lines() {
+  Words lines;
+  std::istringstream in(text_);
+  for (std::string line; std::getline(in, line);) lines.push_back(line);
+  for (std::string text = text_;;) {
+    const std::size_t number = first_invalid_toml_line(text);
+    if (number == 0 || number > lines.size() || is_toml_heading(lines[number - 1])) return text;
+    std::string section;
+    for (std::size_t i = 0; i < number; ++i)
+      if (is_toml_heading(lines[i])) section = leading_toml_word(lines[i]);
+    const std::string key = leading_toml_word(lines[number - 1]);
+    if (key.empty() || key.starts_with('#') || !is_alert_setting(text_, section, key)) return text;
+    errors_.emplace("alerts", source_ + ":" + std::to_string(number) +
+                                  ": invalid TOML; write the setting once, with its value in quotes");
+    lines_[section.append(".").append(key)] = {number, number};
+    lines[number - 1] = "#";
+    text.clear();
+    for (const std::string& line : lines) text.append(line).append("\n");
   }
 }
 
@@ -335,6 +402,8 @@ Words Config::machine_settings() const {
   Words names;
   for (const auto& [name, words] : values_)
     if (name.starts_with("machine.") && name != "machine.port" && !words.empty()) names.push_back(name);
+  // An invalid address may still contain this machine's token.
+  if (const char* url = "machine.monitor-url"; lines_.contains(url) && !values_.contains(url)) names.emplace_back(url);
   return names;
 }
 

@@ -14,8 +14,8 @@ class Config {
  public:
   /// A file that explains every setting, and sets none.
   Config();
-  /// Checks each value. `source` names the file in errors. An error in [mail], [payment] or [backups] waits for
-  /// validate(section), because bidding continues without those parts.
+  /// Checks each value. `source` names the file in errors. An error in [mail], [payment] or [backups], or in a
+  /// setting for alerts or the monitor, waits for validate(section), because bidding continues without those parts.
   Config(std::string text, std::string source);
 
   const std::string& text() const { return text_; }
@@ -33,7 +33,7 @@ class Config {
   /// Checks that the settings that bidding needs fit together.
   void validate() const;
   /// Checks "mail", "payment" or "backups". Call it before you use that part, which must never run with a default in
-  /// place of a mistyped setting.
+  /// place of a mistyped setting. "alerts" includes machine.monitor-url. Alerts do run with their defaults.
   void validate(const std::string& section) const;
   /// Without the settings that describe only this machine.
   Config for_another_machine() const;
@@ -50,6 +50,8 @@ class Config {
   std::string payment_mode() const;
 
  private:
+  /// Returns the text without the lines for alerts or the monitor that are not valid TOML.
+  std::string without_broken_alert_lines();
   void write_line(const std::string& name, const std::string& line);
   void require(bool holds, const std::string& rule) const;
   void require_with(const std::string& one, const std::string& other) const;

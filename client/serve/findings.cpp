@@ -49,6 +49,10 @@ void raise_finding(const House& house, const char* code, const std::string& text
   if (out) ::unlink(draft.c_str());
 }
 
+bool has_finding(const House& house, const char* code, const std::string& subject) {
+  return ::access(finding_file(house, code, subject).c_str(), F_OK) == 0;
+}
+
 void clear_finding(const House& house, const char* code, const std::string& subject) {
   ::unlink(finding_file(house, code, subject).c_str());
 }

@@ -13,8 +13,9 @@ void prepare_findings(const House& house);
 
 /// The finding lasts until it is cleared. With a `subject`, which is one word such as "mail", it also ends when the
 /// house restarts. `text` says what failed, why, and what to do. Clients can read it, so it must contain no secret.
-/// Both functions are cheap if nothing changes, and never throw.
+/// These functions are cheap if nothing changes, and never throw.
 void raise_finding(const House& house, const char* code, const std::string& text, const std::string& subject = {});
+bool has_finding(const House& house, const char* code, const std::string& subject = {});
 void clear_finding(const House& house, const char* code, const std::string& subject = {});
 
 }  // namespace gavel::serve

@@ -1,10 +1,12 @@
 #include "client/serve/liveness.hpp"
 
 #include <poll.h>
+#include <sys/fsuid.h>
 #include <sys/socket.h>
 
 #include <algorithm>
 #include <fstream>
+#include <thread>
 
 #include "common/bus/watchdog.hpp"
 
@@ -21,14 +23,29 @@ std::string first_line_of(const fs::path& file) {
 
 }  // namespace
 
-DiskWait disk_wait_of(pid_t pid) {
+std::string wait_channel_of(const fs::path& task, const std::optional<User>& user) {
+  if (!user) return first_line_of(task / "wchan");
+  // Without CAP_SYS_PTRACE, only the process's own user sees the name. The change of user ends with the thread.
+  std::string channel;
+  try {
+    std::thread([&] {
+      ::setfsgid(user->gid);
+      ::setfsuid(user->uid);
+      channel = first_line_of(task / "wchan");
+    }).join();
+  } catch (const std::system_error&) {  // No thread is available, so the channel is unknown.
+  }
+  return channel;
+}
+
+DiskWait disk_wait_of(pid_t pid, const std::optional<User>& user) {
   DiskWait wait = DiskWait::none;
   std::error_code gone;
   for (fs::directory_iterator task("/proc/" + std::to_string(pid) + "/task", gone), end; !gone && task != end;
        task.increment(gone)) {
     // A thread that waits for a FUSE file system is not in state D.
     if (first_line_of(task->path() / "stat").find(") D ") == std::string::npos &&
-        first_line_of(task->path() / "wchan") != "request_wait_answer")
+        wait_channel_of(task->path(), user) != "request_wait_answer")
       continue;
     if (task->path().filename() == std::to_string(pid)) return DiskWait::main_thread;
     wait = DiskWait::other_thread;

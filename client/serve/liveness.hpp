@@ -1,4 +1,4 @@
-// Measures how long a child's own loop has been silent.
+// Measures how long a child's own loop has been silent, and how often the child crashes.
 #pragma once
 
 #include "client/serve/system.hpp"
@@ -7,7 +7,24 @@ namespace gavel::serve {
 
 /// Which of a process's threads wait for a disk.
 enum class DiskWait : std::uint8_t { none, other_thread, main_thread };
-DiskWait disk_wait_of(pid_t pid);
+/// `user` is the process's user, if that is not the caller's.
+DiskWait disk_wait_of(pid_t pid, const std::optional<User>& user);
+/// The kernel function in which a thread sleeps. `task` is its folder in /proc.
+std::string wait_channel_of(const fs::path& task, const std::optional<User>& user);
+
+/// Three crashes are a pattern, unless the program has run for ten minutes in between.
+class CrashHistory {
+ public:
+  void add(TimePoint now) {
+    count_ = now < forgotten_at_ ? count_ + 1 : 1;
+    forgotten_at_ = now + 10min;
+  }
+  bool is_repeating(TimePoint now) const { return count_ >= 3 && now < forgotten_at_; }
+
+ private:
+  std::uint64_t count_ = 0;
+  TimePoint forgotten_at_ = kLongAgo;
+};
 
 class Liveness {
  public:

@@ -1,9 +1,11 @@
 #include "client/serve/machine_checks.hpp"
 
 #include <openssl/ssl.h>
+#include <sys/socket.h>
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <ctime>
 #include <memory>
 
@@ -25,15 +27,43 @@ WallTime certificate_time(const ASN1_TIME* time) {
   return WallTime{} + std::chrono::seconds(::timegm(&parts));
 }
 
-std::optional<CertificateLife> served_certificate(const bus::Address& server, std::string name) {
-  const Descriptor socket = connect_to(server);
+using TlsSession = std::unique_ptr<SSL, void (*)(SSL*)>;
+
+/// Null if the handshake fails. It does not verify the certificate.
+TlsSession start_tls(const Descriptor& socket, std::string name) {
   const std::unique_ptr<SSL_CTX, void (*)(SSL_CTX*)> context(SSL_CTX_new(TLS_client_method()), SSL_CTX_free);
-  const std::unique_ptr<SSL, void (*)(SSL*)> tls(SSL_new(context.get()), SSL_free);
-  if (!socket || !tls) return {};
-  limit_waiting(socket);
+  TlsSession tls(SSL_new(context.get()), SSL_free);
+  if (!socket || !tls) return {nullptr, SSL_free};
   SSL_set_fd(tls.get(), socket.get());
   if (!name.empty()) SSL_ctrl(tls.get(), SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name, name.data());
-  const X509* certificate = SSL_connect(tls.get()) == 1 ? SSL_get0_peer_certificate(tls.get()) : nullptr;
+  if (SSL_connect(tls.get()) != 1) tls.reset();
+  return tls;
+}
+
+/// 0 if there is no response.
+int bidding_status(const bus::Address& server, const std::string& name, bool uses_tls) {
+  const std::string request =
+      "GET /api/health?bidding HTTP/1.1\r\nHost: " + (name.empty() ? bus::to_text(server) : name) +
+      "\r\nConnection: close\r\n\r\n";
+  const Descriptor socket = connect_to(server);
+  std::string response(std::string_view("HTTP/1.1 200").size(), '\0');
+  if (uses_tls) {
+    const TlsSession tls = start_tls(socket, name);
+    if (tls && SSL_write(tls.get(), request.data(), static_cast<int>(request.size())) > 0)
+      SSL_read(tls.get(), response.data(), static_cast<int>(response.size()));
+  } else if (socket && ::send(socket.get(), request.data(), request.size(), MSG_NOSIGNAL) > 0) {
+    ::recv(socket.get(), response.data(), response.size(), MSG_WAITALL);
+  }
+  int status = 0;
+  if (response.starts_with("HTTP/1."))
+    std::from_chars(&response[response.size() - 3], response.data() + response.size(), status);
+  return status;
+}
+
+std::optional<CertificateLife> served_certificate(const bus::Address& server, const std::string& name) {
+  const Descriptor socket = connect_to(server);
+  const TlsSession tls = start_tls(socket, name);
+  const X509* certificate = tls ? SSL_get0_peer_certificate(tls.get()) : nullptr;
   if (certificate == nullptr) return {};
   return CertificateLife{certificate_time(X509_get0_notBefore(certificate)),
                          certificate_time(X509_get0_notAfter(certificate))};
@@ -78,7 +108,7 @@ SiteCertificates check_certificates(const House& house, CertificateState elsewhe
   const Config& config = house.config;
   if (config.has("site.certificate")) {
     const CertificateState own = check_certificate(house, config.web_address(), "", "site");
-    return {own, own != kAbsent};
+    return {own, own != kAbsent, own != kAbsent};
   }
   if (!config.has("site.domain")) return {};
   const bus::Address caddy = config.caddy_address("site.https-port");
@@ -87,7 +117,25 @@ SiteCertificates check_certificates(const House& house, CertificateState elsewhe
   // If visitors reach this machine by its alias, the main domain may point to another one.
   if (!has_alias) elsewhere = kAbsent;
   const CertificateState domain = check_certificate(house, caddy, config["site.domain"], "site", elsewhere);
-  return {domain, std::max(domain, elsewhere) != kAbsent && (has_alias || !config.has("machine.alias"))};
+  const bool has_domain = std::max(domain, elsewhere) != kAbsent;
+  return {domain, has_domain && (has_alias || !config.has("machine.alias")), has_domain};
+}
+
+std::string probe_bidding(const House& house, const SiteCertificates& certificates) {
+  const Config& config = house.config;
+  int status = 0;
+  if (config.has("site.domain")) {
+    const char* name = certificates.domain == CertificateState::missing ? "machine.alias" : "site.domain";
+    status = bidding_status(config.caddy_address("site.https-port"), config[name], true);
+  } else {
+    const auto is_certificate = [](const std::string& option) { return option.starts_with("--certificate"); };
+    status = bidding_status(
+        config.web_address(), "",
+        config.has("site.certificate") || std::ranges::any_of(config.list("site.options"), is_certificate));
+  }
+  if (status == 0) return "its site does not respond";
+  // A rate limit for this one address says nothing about other visitors.
+  return status == 200 || status == 429 ? "" : "its site responds with status " + std::to_string(status);
 }
 
 Words shared_settings(const House& house) {

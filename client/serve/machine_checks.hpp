@@ -11,11 +11,16 @@ enum class CertificateState : std::uint8_t { missing, expiring, good };
 struct SiteCertificates {
   CertificateState domain = CertificateState::good;
   bool are_sufficient = true;  ///< None is missing that this machine needs.
+  bool admit_visitors = true;  ///< The site has a name at which browsers can connect to this machine.
 };
 
 /// Connects as a visitor would, and raises or clears the findings about certificates. `elsewhere` is the best
 /// certificate that another machine has for the main domain.
 SiteCertificates check_certificates(const House& house, CertificateState elsewhere);
+
+/// Requests /api/health?bidding as a visitor would, through Caddy if there is a domain. Returns why bidders cannot bid,
+/// or an empty string.
+std::string probe_bidding(const House& house, const SiteCertificates& certificates);
 
 /// NAME=HASH for each setting that all machines must share. The cluster key salts the hashes, because some are secrets.
 Words shared_settings(const House& house);

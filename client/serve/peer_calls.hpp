@@ -9,7 +9,7 @@
 namespace gavel::serve {
 
 struct AgentRequest {
-  std::string action = {};  ///< "alerts", "mode", "journal" or "webhook".
+  std::string action = {};  ///< "alerts", "bidding", "mode", "journal" or "webhook".
   Bytes argument = {};      ///< The journal's name, or the HTTP request.
   /// For a journal that is handed over: the revision of the PaymentHost for which the service must have stopped.
   std::uint64_t stopped_for = 0;

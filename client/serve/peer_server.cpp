@@ -69,6 +69,7 @@ directory::PaymentHost PeerServer::payment_host() {
 
 Bytes PeerServer::respond_to(const AgentRequest& request) {
   if (request.action == "alerts") return alerts_.report();
+  if (request.action == "bidding") return alerts_.accepts_bids() ? "yes" : "no";
   if (request.action == "mode") return house_.config.payment_mode();
   if (request.action == "webhook") {
     const Descriptor service = connect_to(house_.config.address(Port::payment_http));

@@ -10,6 +10,7 @@
 #include "client/serve/journals.hpp"
 #include "client/serve/programs.hpp"
 #include "client/serve/service_manager.hpp"
+#include "client/serve/start_alert.hpp"
 #include "common/bus/clock.hpp"
 #include "common/store/file.hpp"
 
@@ -63,6 +64,15 @@ void bootstrap(const House& house) {
   or_fail(store::sync_directory(house.root));
 }
 
+void report_alert_settings(const House& house) {
+  const std::string error = failure_of([&house] { house.config.validate("alerts"); });
+  if (error.empty()) return;
+  const std::string text =
+      "a setting for alerts or the monitor is ignored, but bidding continues. Correct it and restart: " + error;
+  log("serve", text);
+  raise_finding(house, wire::finding::kSettingInvalid, text, "alerts");
+}
+
 bool accepts_visitors(const Config& config) {
   return connect_to(config.web_address()) &&
          (!config.has("site.domain") || connect_to(config.caddy_address("site.http-port")));
@@ -84,6 +94,7 @@ void run_house(const House& house, const std::function<void(const std::string&)>
   if (house.config.has("site.domain")) programs.push_back(caddy_program(house));
   check_ports(house.config);
   prepare_findings(house);
+  report_alert_settings(house);
   prepare_programs(house);
   fs::current_path(house.root);
   if (fs::exists(house.bootstrap_file())) {
@@ -111,6 +122,7 @@ void run_house(const House& house, const std::function<void(const std::string&)>
     supervisor.turn(is_ready ? 250ms : 50ms);
     if (is_ready || agent_state.empty() || !accepts_visitors(house.config)) continue;
     is_ready = true;
+    reset_start_alert(house);
     // A browser sends the fragment to no server, so the token stays out of access logs.
     const bool has_link = agent_state == kAgentReadyForSetup && house.has_secret("setup-token");
     on_ready(has_link ? house.config.site_url() + "/office#/setup/" + read_file(house.keys() / "setup-token") : "");

@@ -136,6 +136,39 @@ void warn_of_hidden_paths(const House& house, const std::string& name, bool is_w
   }
 }
 
+/// A start creates the folder, so a typing error or a disk that is not mounted would go unnoticed.
+void warn_of_missing_folder(const House& house, const std::string& name, Words& warnings) {
+  const std::string value = house.config[name];
+  if (value == Config()[name] || (name == "files.store" && !value.starts_with('/'))) return;
+  const fs::path folder = house.root / value;
+  if (std::error_code error; !fs::exists(folder, error) && !error)
+    warnings.push_back(name + ": " + folder.string() +
+                       " does not exist, so Gavel will create it; check its spelling, and that its disk is mounted");
+}
+
+std::optional<bus::Address> metrics_address(const Config& config) {
+  constexpr std::string_view kOption = "--metrics=";
+  const Words options = config.list("machine.options");
+  std::string value;
+  for (std::size_t i = 0; i < options.size(); ++i) {
+    if (options[i] == "--metrics" && i + 1 < options.size()) value = options[i + 1];
+    if (options[i].starts_with(kOption)) value = options[i].substr(kOption.size());
+  }
+  const auto address = bus::parse_address(value);
+  if (!address || address->port == 0 || !is_own_address(address->host)) return {};
+  return *address;
+}
+
+/// Every address on which the house listens, with the name of its setting.
+std::vector<std::pair<std::string, bus::Address>> listening_addresses(const Config& config) {
+  const auto site = site_addresses(config);
+  std::vector<std::pair<std::string, bus::Address>> addresses(site.begin(), site.end());
+  for (int offset = 0; offset <= static_cast<int>(Port::payment_http); ++offset)
+    addresses.emplace_back("machine.port", config.address(static_cast<Port>(offset)));
+  if (const auto metrics = metrics_address(config)) addresses.emplace_back("machine.options", *metrics);
+  return addresses;
+}
+
 }  // namespace
 
 std::vector<SettingsProblem> check_settings(const House& house) {
@@ -164,6 +197,7 @@ std::vector<SettingsProblem> check_settings(const House& house) {
     payment.user = house.user("node");
     validate_program(payment);
   });
+  check("alerts", [&] { config.validate("alerts"); });
   check("backups", [&] {
     config.validate("backups");
     check_folder_setting(house, "backups.folder", "node");
@@ -175,17 +209,19 @@ std::vector<SettingsProblem> check_settings(const House& house) {
 
 Words settings_warnings(const House& house, bool is_running) {
   Words warnings;
-  for (const char* name : {"backups.folder", "files.store", "site.certificates"})
+  for (const char* name : {"backups.folder", "files.store", "site.certificates"}) {
     warn_of_hidden_paths(house, name, true, warnings);
+    warn_of_missing_folder(house, name, warnings);
+  }
   for (const char* name : {"site.certificate", "site.certificate-key", "site.options", "mail.options",
                            "payment.options", "machine.options", "machine.backup-command"})
     warn_of_hidden_paths(house, name, false, warnings);
   std::set<std::uint16_t> own_ports;
   const auto read_own_ports = [&] {
-    for (const auto& entry : site_addresses(started_house(house.root).config)) own_ports.insert(entry.second.port);
+    for (const auto& entry : listening_addresses(started_house(house.root).config)) own_ports.insert(entry.second.port);
   };
   if (is_running && !failure_of(read_own_ports).empty()) return warnings;
-  for (const auto& [name, address] : site_addresses(house.config))
+  for (const auto& [name, address] : listening_addresses(house.config))
     if (!own_ports.contains(address.port) && connect_to(address))
       warnings.push_back(name + ": another program listens on " + bus::to_text(address) +
                          "; stop it before you start the house, or choose another port");

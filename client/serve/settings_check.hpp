@@ -13,7 +13,8 @@ struct SettingsProblem {
 
 /// Runs each program's own validation, and checks each folder, as the user who will use it.
 std::vector<SettingsProblem> check_settings(const House& house);
-/// Names the paths that the packaged service cannot use, and the ports that another program uses.
+/// Names the paths that the packaged service cannot use, the folders that do not exist, and the ports that another
+/// program uses.
 Words settings_warnings(const House& house, bool is_running);
 
 /// Begins the name of the check's temporary folder in the house.

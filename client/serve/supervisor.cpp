@@ -16,6 +16,7 @@
 
 #include "client/print/times.hpp"
 #include "client/serve/findings.hpp"
+#include "client/serve/run_once.hpp"
 #include "common/bus/clock.hpp"
 #include "common/bus/watchdog.hpp"
 
@@ -92,7 +93,9 @@ void Supervisor::stop(const std::string& name) {
   const auto child = std::ranges::find_if(children_, [&](const Child& one) { return one.program.name == name; });
   if (child == children_.end()) return;
   terminate(*child);
-  if (house_ != nullptr) clear_finding(*house_, wire::finding::kChildHung, name);
+  if (house_ != nullptr)
+    for (const char* code : {wire::finding::kChildHung, wire::finding::kChildCrashing})
+      clear_finding(*house_, code, name);
   children_.erase(child);
 }
 
@@ -164,25 +167,41 @@ void Supervisor::turn(Duration wait) {
   copy_output(wait);
   const TimePoint now = bus::steady_now();
   for (Child& child : children_) watch(child, now);
-  children_.remove_if([now](Child& child) {
+  children_.remove_if([this, now](Child& child) {
     if (child.pid == 0 && now >= child.restart_at) spawn(child);
     const auto code = reap(child);
     if (!code) return false;
+    // A program that hangs or cannot start has a finding already.
+    const bool is_crash = !std::exchange(child.was_killed, false) && house_ != nullptr &&
+                          !has_finding(*house_, wire::finding::kCannotStart, child.program.name);
     if (child.program.on_exit && !child.program.on_exit(*code)) return true;
+    if (is_crash) count_crash(child, *code, now);
     if (child.hangs == 0 && now >= child.started + kStableRun) child.delay = {};
     child.delay = std::clamp(2 * child.delay, kFirstRestartDelay, kLongestRestartDelay);
     child.restart_at = now + child.delay;
-    log("serve", child.program.name + (*code < 0 ? " was killed by signal " : " exited with code ") +
-                     std::to_string(std::abs(*code)) + "; restarting it in " + cli::print(child.delay));
+    log("serve", child.program.name + " " + describe_exit(*code) + "; restarting it in " + cli::print(child.delay));
     return false;
   });
+}
+
+void Supervisor::count_crash(Child& child, int code, TimePoint now) const {
+  child.crashes.add(now);
+  if (!child.crashes.is_repeating(now)) return;
+  const std::string& name = child.program.name;
+  child.may_have_crash_finding = true;
+  raise_finding(*house_, wire::finding::kChildCrashing,
+                "the " + name + " process keeps crashing, and is restarted each time. Its last run " +
+                    describe_exit(code) + ". Check the machine's memory, and read the log",
+                name);
 }
 
 void Supervisor::watch(Child& child, TimePoint now) const {
   if (house_ == nullptr || child.pid == 0) return;
   const std::string& name = child.program.name;
+  if (!child.crashes.is_repeating(now) && std::exchange(child.may_have_crash_finding, false))
+    clear_finding(*house_, wire::finding::kChildCrashing, name);
   if (child.program.http_probe) child.liveness.probe(*child.program.http_probe, now);
-  child.liveness.advance(now, [&child] { return disk_wait_of(child.pid); });
+  child.liveness.advance(now, [&child] { return disk_wait_of(child.pid, child.program.user); });
   if (!child.liveness.is_watched()) return;
   if (now >= child.started + kRunWithoutHang && std::exchange(child.hangs, 0) > 0) child.delay = {};
   if (child.liveness.silence() < kSilenceToReport) {
@@ -201,6 +220,7 @@ void Supervisor::watch(Child& child, TimePoint now) const {
   log("serve", name + " has not responded for " + cli::print(kSilenceToRestart) + "; killing it");
   ::kill(child.pid, SIGKILL);
   child.liveness = {};
+  child.was_killed = true;
   ++child.hangs;
 }
 

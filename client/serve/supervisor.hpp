@@ -34,7 +34,7 @@ struct Program {
 class Supervisor {
  public:
   Supervisor() = default;
-  /// Also restarts children that hang, and raises a finding for each.
+  /// Also restarts children that hang, and raises findings about those that hang or keep crashing.
   explicit Supervisor(const House& house) : house_(&house) {}
   Supervisor(const Supervisor&) = delete;
   Supervisor& operator=(const Supervisor&) = delete;
@@ -61,6 +61,9 @@ class Supervisor {
     Liveness liveness = {};
     int hangs = 0;                 ///< How often it has hung without a long run in between.
     bool may_have_finding = true;  ///< An earlier supervisor may have left one.
+    CrashHistory crashes = {};
+    bool may_have_crash_finding = true;
+    bool was_killed = false;  ///< This run has ended because it hung.
   };
   static void spawn(Child& child);
   static void read_output(Child& child);
@@ -68,6 +71,7 @@ class Supervisor {
   void copy_output(Duration wait);
   void terminate(Child& child);
   void watch(Child& child, TimePoint now) const;
+  void count_crash(Child& child, int code, TimePoint now) const;
 
   const House* house_ = nullptr;
   std::list<Child> children_;

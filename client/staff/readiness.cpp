@@ -5,6 +5,7 @@
 #include "common/requests/directory.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "common/wire/key_messages.hpp"
+#include "common/wire/machine_findings.hpp"
 
 namespace gavel::staff {
 namespace {
@@ -70,6 +71,10 @@ cli::ClusterResult<std::vector<ProductionGap>> production_gaps(cli::Cluster& clu
         {finding::kPaymentsSimulated,
          "card payments mark invoices as paid, but move no money. Use a live Stripe key, or the provider none"});
   add_machine_gaps(setup->deployment.machines, gaps);
+  if (any_node_reports(nodes, finding::kNoAlertRecipient))
+    gaps.push_back({finding::kNoAlertRecipient,
+                    "alerts reach no one, because no admin has a verified e-mail address. Log in as an admin, enter an "
+                    "address on the account page, and open the link that you receive"});
   if (*now - setup->last_backup > kRecentBackup)
     gaps.push_back({finding::kBackupOld,
                     "there is no complete backup from the last 26 hours. Schedule backups, or check their log"});

@@ -49,6 +49,7 @@ inline constexpr const char* kStaleData = "stale_data";
 inline constexpr const char* kHistoryConflict = "history_conflict";
 inline constexpr const char* kDuplicateNode = "duplicate_node";
 inline constexpr const char* kFileStoreUnreadable = "file_store_unreadable";
+inline constexpr const char* kFileStoreUnwritable = "file_store_unwritable";
 inline constexpr const char* kFileStoreLocal = "file_store_local";
 
 // Network

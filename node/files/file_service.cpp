@@ -22,6 +22,7 @@ constexpr std::size_t kWorkerThreads = 4;
 constexpr int kWorkerNiceness = 5;
 constexpr Duration kDirectoryCheckInterval = 2s;
 constexpr Duration kS3CheckInterval = 5s;
+constexpr Duration kTestWriteInterval = 10s;
 constexpr Duration kCheckTimeout = 15s;
 constexpr Duration kStopTimeout = 1500ms;
 /// A task that has waited longer fails without being tried, so that a store that hangs builds up no backlog.
@@ -62,6 +63,22 @@ struct FileService::Shared {
     checked.emplace(*location, std::move(result));
   }
 
+  void run(const host::FileTask& task) {
+    host::FileResult result = runner().result_of(task);
+    if (auto write = runner().take_failed_write()) {
+      const std::lock_guard lock(mutex);
+      failed_write = std::move(write);
+    }
+    deliver(std::move(result));
+  }
+
+  void test_write(const FailedWrite& write) {
+    const bool succeeded = runner().can_repeat(write);
+    const std::lock_guard lock(mutex);
+    is_testing_write = false;
+    if (succeeded && failed_write && failed_write->hash == write.hash) failed_write.reset();
+  }
+
   void deliver(host::FileResult result) {
     const std::lock_guard lock(mutex);
     results.push_back(std::move(result));
@@ -78,6 +95,8 @@ struct FileService::Shared {
   std::vector<host::FileResult> results;
   std::optional<Location> to_check;
   std::optional<std::pair<Location, Result<void>>> checked;
+  std::optional<FailedWrite> failed_write;
+  bool is_testing_write = false;
 };
 
 FileService::FileService(std::string data_directory, std::string s3_credentials)
@@ -94,7 +113,7 @@ void FileService::give(host::FileTask task) {
   const TimePoint deadline = bus::steady_now() + kQueueTimeout;
   try {
     workers_.give([shared = shared_, queued = std::move(task), deadline](const std::stop_token& /*stop*/) {
-      if (bus::steady_now() < deadline) return shared->deliver(shared->runner().result_of(queued));
+      if (bus::steady_now() < deadline) return shared->run(queued);
       shared->deliver({queued.id, failure_response("the file store is too slow, or does not respond")});
     });
   } catch (const std::system_error& error) {
@@ -124,6 +143,7 @@ std::optional<std::string> FileService::watch(TimePoint now, const Setting& sett
     problem_.clear();
   }
   const std::lock_guard lock(shared_->mutex);
+  watch_writes(now, location);
   std::optional<Result<void>> result;
   if (auto checked = std::exchange(shared_->checked, std::nullopt); checked && checked->first == location) {
     checking_ = false;
@@ -153,6 +173,24 @@ std::optional<std::string> FileService::watch(TimePoint now, const Setting& sett
   }
   if (had_problem == !problem_.empty()) return {};
   return had_problem ? "the problem with the file store has ended" : problem_;
+}
+
+void FileService::watch_writes(TimePoint now, const Location& location) {
+  std::optional<FailedWrite>& write = shared_->failed_write;
+  if (write && write->location != location) write.reset();
+  if (!write) return write_problem_.clear();
+  if (write_problem_.empty()) {
+    write_problem_ = "cannot write to the file store, so uploads and new documents fail: " + write->reason +
+                     ". Bids are not affected. Check the store's free space and permissions";
+    test_write_at_ = now + kTestWriteInterval;
+  }
+  if (shared_->is_testing_write || now < test_write_at_) return;
+  test_write_at_ = now + kTestWriteInterval;
+  try {
+    workers_.give([shared = shared_, tested = *write](const std::stop_token& /*stop*/) { shared->test_write(tested); });
+    shared_->is_testing_write = true;
+  } catch (const std::system_error&) {  // No thread is available, so a later call tries again.
+  }
 }
 
 void FileService::add_counters(std::vector<wire::Counter>& counters) const {

@@ -35,10 +35,15 @@ class FileService {
   std::optional<std::string> watch(TimePoint now, const Setting& setting);
   /// Why this node cannot read a store that it should be able to read. Empty if there is no such problem.
   const std::string& problem() const { return problem_; }
+  /// Why a write has failed. It lasts until a test write succeeds, so it needs no further upload to end.
+  const std::string& write_problem() const { return write_problem_; }
   void add_counters(std::vector<wire::Counter>& counters) const;
 
  private:
   struct Shared;
+
+  /// Call it with the shared mutex locked.
+  void watch_writes(TimePoint now, const Location& location);
 
   std::shared_ptr<Shared> shared_;
   WorkerPool workers_;
@@ -49,6 +54,8 @@ class FileService {
   std::optional<bool> readable_;  ///< Nothing before the first check has ended.
   bool was_readable_ = false;
   std::string problem_;
+  std::string write_problem_;
+  TimePoint test_write_at_ = kLongAgo;
 };
 
 }  // namespace gavel::files

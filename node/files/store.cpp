@@ -1,6 +1,8 @@
 #include "node/files/store.hpp"
 
+#include <algorithm>
 #include <sstream>
+#include <tuple>
 
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
@@ -11,6 +13,7 @@ namespace {
 constexpr const char* kLabelKey = "gavel-store";
 constexpr const char* kTakenOverKey = "taken-over";
 constexpr const char* kLabelFormat = "gavel-store-1";
+constexpr std::uint64_t kLargestTestWrite = std::uint64_t{8} << 20U;
 
 std::string random_name() { return to_hex(bus::random_bytes(kUploadIdBytes)); }
 std::string kept_key(const Hash& hash) { return "kept/" + key_of(hash); }
@@ -78,7 +81,12 @@ Result<void> Store::close() {
 
 Result<bool> Store::put(const Contents& contents) {
   const std::string key = key_of(contents.sha256);
-  if (auto written = backend_.write(key, contents); !written) return failed(written.error());
+  if (auto written = backend_.write(key, contents); !written) {
+    // A store that this node does not find has its own finding, or is on another machine.
+    if (failed_write_ != nullptr && written.error().code != ErrorCode::not_found)
+      *failed_write_ = FailedWrite{location_, contents.sha256, contents.size, written.error().message};
+    return failed(written.error());
+  }
 
   const auto markers = backend_.list(marker_prefix(contents.sha256), "", kListPage);
   if (!markers) return failed(markers.error());
@@ -94,6 +102,15 @@ Result<bool> Store::put(const Contents& contents) {
   if (!label) return failed(label.error());
   if (!label->open) return fail(ErrorCode::not_found, "the files have moved away from " + location_.address);
   return !stored->objects.empty() && stored->objects.front().size == contents.size;
+}
+
+bool Store::accepts(const FailedWrite& write) {
+  const std::string file = key_of(write.hash);
+  const std::string key = file.substr(0, file.rfind('/')) + "/write-test";
+  const Bytes zeros(std::min(write.size, kLargestTestWrite), '\0');
+  if (!check() || !backend_.write(key, Contents::of(zeros))) return false;
+  std::ignore = backend_.remove(key);  // Listings skip it, and the next test replaces it.
+  return true;
 }
 
 Result<FilePiece> Store::read(const Hash& hash, std::uint64_t offset) {

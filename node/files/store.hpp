@@ -11,6 +11,7 @@
 // marker and that the file still exists. At least one of the two sees the other.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "node/files/backend.hpp"
@@ -20,9 +21,19 @@ namespace gavel::files {
 /// A marker that is older belongs to a node that died. A removal gives up long before that.
 inline constexpr Duration kMarkerLifetime = std::chrono::minutes(10);
 
+/// A file that could not be written to a store.
+struct FailedWrite {
+  Location location;
+  Hash hash;
+  std::uint64_t size = 0;
+  std::string reason;
+};
+
 class Store {
  public:
-  Store(Backend& backend, Location location) : backend_(backend), location_(std::move(location)) {}
+  /// put() records its failure in `failed_write`.
+  Store(Backend& backend, Location location, std::optional<FailedWrite>* failed_write = nullptr)
+      : backend_(backend), location_(std::move(location)), failed_write_(failed_write) {}
 
   /// Sets the store up for this cluster, tests that it can be written, and returns the location with its ID.
   Result<Location> prepare(ClusterId cluster, bool take_over);
@@ -32,6 +43,8 @@ class Store {
 
   /// True: the file is durable, and stays for at least kMinAgeToRemove. False: a removal interfered, so try again.
   Result<bool> put(const Contents& contents);
+  /// Whether that write would now succeed. It writes and removes an object beside the file.
+  bool accepts(const FailedWrite& write);
   Result<FilePiece> read(const Hash& hash, std::uint64_t offset);
   Result<FileList> list(const Hash& after);
   /// Whether the file must stay although no group refers to it. A restored cluster has forgotten the later documents
@@ -56,6 +69,7 @@ class Store {
 
   Backend& backend_;
   Location location_;
+  std::optional<FailedWrite>* failed_write_;
 };
 
 }  // namespace gavel::files

@@ -44,7 +44,7 @@ Store TaskRunner::store_at(const Location& location) {
   if (!backend)
     backend =
         location.is_s3() ? s3_backend(location, paths_.s3_credentials, stop_) : directory_backend(location.address);
-  return {*backend, location};
+  return {*backend, location, &failed_write_};
 }
 
 Result<void> TaskRunner::check(const Location& location) {

@@ -4,7 +4,9 @@
 #include <atomic>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
+#include <utility>
 
 #include "node/files/sale_archives.hpp"
 #include "node/files/store.hpp"
@@ -27,6 +29,9 @@ class TaskRunner {
   /// For tasks other than those for archives. Returns an encoded Response.
   Bytes run(const host::FileTask& task);
   Result<void> check(const Location& location);
+  /// The latest write that has failed since the previous call.
+  std::optional<FailedWrite> take_failed_write() { return std::exchange(failed_write_, std::nullopt); }
+  bool can_repeat(const FailedWrite& write) { return store_at(write.location).accepts(write); }
 
  private:
   Store store_at(const Location& location);
@@ -44,6 +49,7 @@ class TaskRunner {
   const std::atomic<bool>& stop_;
   std::map<std::string, std::unique_ptr<Backend>> backends_;
   ArchivedFiles archived_;
+  std::optional<FailedWrite> failed_write_;
 };
 
 }  // namespace gavel::files

@@ -63,6 +63,7 @@ class Lookout {
     conditions_.add_to(alarms);
     machine_findings_.add_alarms(alarms);
   }
+  void add_counters(std::vector<wire::Counter>& counters) const { machine_findings_.add_counters(counters); }
   /// Of the data directory's disk, as it was last said.
   Space space() const { return space_; }
 

@@ -6,6 +6,7 @@
 #include <fstream>
 #include <thread>
 
+#include "common/wire/client_messages.hpp"
 #include "common/wire/machine_findings.hpp"
 
 namespace gavel::node {
@@ -44,6 +45,16 @@ void MachineFindings::refresh() {
     reading_ = std::move(result);
   } catch (const std::system_error&) {  // No thread is available, so the next call tries again.
   }
+}
+
+void MachineFindings::add_alarms(std::vector<wire::Alarm>& alarms) const {
+  for (const wire::Alarm& one : found_)
+    if (one.code != wire::finding::kNoAlertRecipient) alarms.push_back(one);
+}
+
+void MachineFindings::add_counters(std::vector<wire::Counter>& counters) const {
+  for (const wire::Alarm& one : found_)
+    if (one.code == wire::finding::kNoAlertRecipient) counters.push_back({one.code, 1});
 }
 
 }  // namespace gavel::node

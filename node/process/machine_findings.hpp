@@ -6,13 +6,18 @@
 
 #include "common/wire/alarm.hpp"
 
+namespace gavel::wire {
+struct Counter;
+}
+
 namespace gavel::node {
 
 class MachineFindings {
  public:
   /// Takes the result of the previous read, and starts the next. It never waits for the disk.
   void refresh();
-  void add_alarms(std::vector<wire::Alarm>& alarms) const { alarms.insert(alarms.end(), found_.begin(), found_.end()); }
+  void add_alarms(std::vector<wire::Alarm>& alarms) const;
+  void add_counters(std::vector<wire::Counter>& counters) const;
 
  private:
   std::future<std::vector<wire::Alarm>> reading_;

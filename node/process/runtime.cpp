@@ -222,6 +222,7 @@ host::NodeSetup Runtime::setup() const {
     counters.push_back({"disk_syncs_direct", direct_syncs_});
     counters.push_back({std::string(wire::kOpenCounter), is_open_to_all() ? 1U : 0U});
     counters.push_back({"log_lines_dropped", log_.dropped_lines()});
+    lookout_.add_counters(counters);
     files_.add_counters(counters);
     payments_.add_counters(counters);
   };
@@ -245,6 +246,8 @@ host::NodeSetup Runtime::setup() const {
     lookout_.add_alarms(alarms);
     if (disk_watch_) disk_watch_->add_alarms(alarms);
     if (!files_.problem().empty()) alarms.push_back({wire::finding::kFileStoreUnreadable, files_.problem()});
+    if (!files_.write_problem().empty())
+      alarms.push_back({wire::finding::kFileStoreUnwritable, files_.write_problem()});
     if (node_) payments_.add_alarms(alarms, *node_);
   };
   return out;

@@ -9,6 +9,7 @@ from advice_test import FAKETIME, PATIENCE
 from local_cluster import LocalCluster, Node
 from payment_test import Service
 from processes import Process, plain_environment, wait_until
+from served import PHOTO
 from upgrade_test import MixedCluster
 from zmtp import Peer
 
@@ -142,7 +143,7 @@ class Services(NodeAdviceTest):
         self.assertEqual(list(service.journal().values()), ["approved"])
 
     def test_unmounted_file_store(self) -> None:
-        """the advice for file_store_unreadable leads to a healthy cluster"""
+        """the advice for file_store_unreadable and file_store_unwritable leads to a healthy cluster"""
         store = self.directory / "photos"
         self.client.ask("--timeout", 20, "files", "move", store)
         self.assert_healthy()
@@ -152,3 +153,11 @@ class Services(NodeAdviceTest):
         self.assertEqual([node["readable"] for node in status["nodes"]], [False])
         unmounted.rename(store)
         self.assert_healthy()
+
+        (store / "files").touch()  # Not even root can create a file below it.
+        self.client.ask("sale", "add", "spring", "Spring")
+        self.assertNotEqual(self.client.run("lot", "add", "spring/1", "--title", "Clock", "--start", 5, "--picture", PHOTO)[0], 0)
+        self.wait_for("file_store_unwritable")
+        (store / "files").unlink()
+        self.assert_healthy()
+        self.assertEqual(list(store.glob("files/*/*")), [])

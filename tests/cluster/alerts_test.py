@@ -4,6 +4,7 @@ import os
 import pathlib
 import shutil
 import signal
+import socket
 import subprocess
 import time
 
@@ -26,7 +27,7 @@ class Alerts(AlertTest):
         return (self.directory / "both").replace(self.directory / "site.pem")
 
     def test_one_machine(self) -> None:
-        """a bad certificate and a hung child reach health, the office and the admin"""
+        """a bad certificate and a hung child reach health, the office and the admin, and a failed start alerts once"""
         house = self.with_smtp("north")
         house.authority = self.certificate(-80, 10)
         house.start(f"--set alerts.after=3s --set backups.every=0 --set site.certificate={house.authority}"
@@ -49,12 +50,19 @@ class Alerts(AlertTest):
         self.assertIn("the mail process", wait_for_finding(house, "child_hung")["what"])
         os.kill(mail, signal.SIGCONT)
         wait_for_finding(house, "certificate_missing")
-        self.inbox.wait_for(ADMIN, "Bidding has stopped")
+        self.wait_for_alert("bidding_stopped", "Bidding has stopped")
         self.certificate(-1, 89)
         os.kill(house.children()["gavel-web"], signal.SIGHUP)
         self.inbox.wait_for(ADMIN, "All problems are resolved")
         self.inbox.respond({ADMIN: "550 5.1.1 no such user"})
         house.refuses(f"serve {house.folder} --test-alert", 5, "no such user")
+
+        self.inbox.respond({})
+        house.stop()
+        with socket.create_server(("127.0.0.1", house.port + 13)):
+            for _ in range(2):
+                house.refuses(house.arguments(""), 1, "cannot listen")
+        self.assertEqual(len(self.alerts("cannot_start", "north cannot start")), 1)
 
     def test_two_machines(self) -> None:
         """health explains differing settings and keys, and a machine that restarts without a quorum sends an alert"""
@@ -75,7 +83,7 @@ class Alerts(AlertTest):
         (south.folder / "keys/cluster.key").rename(south.folder / "keys/former.key")
         shutil.copy(self.directory / "new.key", south.folder / "keys/cluster.key")
         south.process = Process.start(south.command(south.arguments("")), south.log, tied=True)
-        self.inbox.wait_for(ADMIN, "Bidding has stopped")
+        self.assertIn("reaches no other machine", self.wait_for_alert("isolated", "Bidding may have stopped"))
         until("health mentions changed addresses", lambda: "DIR/peers" in south.run("health").stdout)
 
         north.start()

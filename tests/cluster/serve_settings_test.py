@@ -48,8 +48,16 @@ class Settings(ServeTest):
             house.refuses(f"{check} --set {wrong}", 2, words)
         house.refuses(f"serve {house.folder} --set mail.options=--langage", 2, "nothing was saved")
         self.assertEqual(file.read_text(), saved)
-        with socket.create_server(("127.0.0.1", house.port + 13)):
-            hidden, busy = house.ask(f"{check} --domain {DOMAIN} --set backups.folder=/var/tmp/{self.directory.name}/b")["warnings"]
+        metrics = house.port + 16
+        with contextlib.ExitStack() as others:
+            for port in (house.port + 13, house.port + 3, metrics):
+                others.enter_context(socket.create_server(("127.0.0.1", port)))
+            hidden, missing, busy, node, metered = house.ask(
+                f"{check} --domain {DOMAIN} --set backups.folder=/var/tmp/{self.directory.name}/b"
+                f" --set machine.options=--metrics=127.0.0.1:{metrics}")["warnings"]
+        self.assertIn("/b does not exist", missing)
+        self.assertIn(f"machine.port: another program listens on 127.0.0.1:{house.port + 3}", node)
+        self.assertIn(f"machine.options: another program listens on 127.0.0.1:{metrics}", metered)
         self.assertIn("backups.folder: the service gavel-serve cannot see /var/tmp", hidden)
         self.assertIn("site.listen: another program", busy)
         self.assertEqual(sorted(house.folder.iterdir()), entries)
@@ -72,28 +80,40 @@ class Settings(ServeTest):
         house.ask(f"serve {house.folder} --back-up")
 
     def test_bidding_continues(self) -> None:
-        """mistakes in mail, payment and backups become findings, and nothing runs with a default instead"""
+        """mistakes in mail, payment, backups and alerts become findings, and nothing runs with a default instead"""
         house = Served(self, "north")
         house.ask(house.arguments("--check"))
         file = house.folder / "house.toml"
         valid = file.read_text()
         file.write_text(valid.replace("[mail]", '[mail]\nsmtp = "smpt://127.0.0.1"\nfrom = "bids@example.org"')
-                        .replace("[payment]", '[payment]\nstripe_key = "sk_test_1"').replace("#keep = 14", 'keep = "90"'))
+                        .replace("[payment]", '[payment]\nstripe_key = "sk_test_1"').replace("#keep = 14", 'keep = "90"')
+                        .replace('#after = "5m"', "after = 5m"))
+        house.refuses(f"serve {house.folder} --check", 2, "[alerts]")
         house.start().open_sale()
         house.new_bidder("ann", 100)
         until("health names both services", lambda: failed_services(house) == {"mail", "payment"})
-        self.assertIn("backup_failed", house.gaps())
+        self.assertLessEqual({"backup_failed", "setting_invalid"}, house.gaps())
         house.refuses(f"serve {house.folder} --back-up", 2, "backups.keep must be")
         self.assertNotIn("gavel-payment", house.children())
         self.assertFalse(house.has_mail_for("ann"))
         house.stop()
 
         file.write_text(valid)
+        house.ask(house.arguments(f"--check --set alerts.after=5s --set 'machine.options=--metrics 127.0.0.1:{house.port + 14}'"))
         with socket.create_server(("127.0.0.1", house.port + 10)):
             house.start()
             until("only the payment service lacks its port", lambda: failed_services(house) == {"payment"})
-        until("the findings end", lambda: not house.gaps() & {"cannot_start", "backup_failed"})
+        until("the findings end", lambda: not house.gaps() & {"cannot_start", "backup_failed", "setting_invalid", "child_crashing"})
         until("the waiting link is mailed", lambda: house.has_mail_for("ann"))
+        self.assertEqual(house.ask(f"serve {house.folder} --check")["warnings"], [])
+
+        for count in (1, 2, 3):
+            os.kill(until("the web server runs", lambda: house.children().get("gavel-web")), signal.SIGKILL)
+            until("the crash is logged", lambda: house.log.read_text().count("web was killed") == count)
+        until("health reports the crashes", lambda: "child_crashing" in house.gaps())
+        until("the web server is back", lambda: house.http("/api/health")[0] == 200)
+        with paused(house.children()["gavel-web"]):
+            until("health reports the site", lambda: "site_down" in house.gaps())
 
     def test_systemd(self) -> None:
         """systemd learns when the house serves, or its status after a minute; machine settings stay on their machine"""

@@ -35,7 +35,7 @@ class OneMachine(ServeTest):
         invoice = house.bill("ann")
         house.ask(f"sale pay {invoice}", "ann")
 
-        gaps = {"payments_simulated", "mail_not_sent", "backup_old", "file_store_local", "one_user"}
+        gaps = {"payments_simulated", "mail_not_sent", "backup_old", "file_store_local", "one_user", "no_alert_recipient"}
         until("health lists the gaps", lambda: house.gaps() == gaps)
         self.assertEqual({gap["code"] for gap in house.api("settings/readiness", token=admin)["gaps"]}, gaps)
         self.assertEqual([house.run("health --production", user).returncode for user in ("", "ann")], [1, 7])

@@ -105,7 +105,8 @@ secret-key = "secret"
 keep = 2
 """)
         north.start("--address 127.0.0.1")
-        until("only the test key and the user are left", lambda: north.gaps() == {"payments_simulated", "one_user"})
+        until("only the test key, the user and the admin's address are left",
+              lambda: north.gaps() == {"payments_simulated", "one_user", "no_alert_recipient"})
         north.open_sale()
         ann = north.new_bidder("ann", 100)
         self.assertIn(north.ready["url"], inbox.wait_for("ann@example.org")["text"])

@@ -47,10 +47,15 @@ class Served:
                 f" --set site.https-port={self.https_port}")
 
     def start(self, options: str = "") -> "Served":
+        self.launch(options)
+        return self.wait_until_ready()
+
+    def launch(self, options: str = "") -> None:
         self.test.corruption.check()
         self.log.unlink(missing_ok=True)
         self.process = Process.start(self.command(self.arguments(options) + " -o jsonl"), self.log, tied=True)
 
+    def wait_until_ready(self) -> "Served":
         def announcement() -> Any:
             self.test.assertTrue(self.process.alive(), self.log.read_text())
             return re.search(r"(?m)^\{.*\}$", self.log.read_text())

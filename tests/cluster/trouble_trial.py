@@ -197,7 +197,7 @@ class Trouble(AlertTest, OffSiteTest):
 
         for machine in (north, west):
             machine.stop()
-        digest = self.wait_for_alert("no_quorum", "Bidding has stopped")
+        digest = self.wait_for_alert("isolated", "Bidding may have stopped")
         print(digest)
         for words in ("[backup_failed]", "[file_store_unreadable]", "[certificate_missing]", "machine south"):
             self.assertIn(words, digest)

@@ -14,6 +14,7 @@
 #include "client/serve/payment_role.hpp"
 #include "client/serve/running.hpp"
 #include "client/serve/settings_check.hpp"
+#include "client/serve/start_alert.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -95,6 +96,33 @@ void report_valid_settings(const Context& context, const serve::OpenHouse& open)
                           file + " is valid" + (open.lock ? "" : "; restart gavel serve to apply changes"));
 }
 
+/// It uses the settings of the latest start, because the current ones may be the cause.
+void alert_of_failed_start(const std::string& folder, const Failure& failure) {
+  if (failure.code == Exit::rejected || failure.code == Exit::interrupted) return;
+  // This fails for a house that has never started, which has no one to alert.
+  serve::failure_of([&] {
+    const serve::House house = serve::started_house(folder);
+    // The house may be running, and only this command may be wrong.
+    struct stat owner {};
+    if (::stat(house.root.c_str(), &owner) != 0 || owner.st_uid != ::geteuid() || !serve::try_lock(house.root)) return;
+    become_node_user(house);
+    serve::send_start_alert(house, failure.message);
+  });
+}
+
+void start_house(const Context& context, const serve::Opening& opening) {
+  const std::string folder = std::filesystem::absolute(opening.folder);  // The start changes the working directory.
+  try {
+    explain_file_errors([&] {
+      const serve::OpenHouse open = serve::open_house(opening);
+      serve::run_house(open.house, [&](const std::string& link) { announce_house(context, open.house, link); });
+    });
+  } catch (const Failure& failure) {
+    alert_of_failed_start(folder, failure);
+    throw;
+  }
+}
+
 void serve_house(const Context& context, ServeOptions options) {
   ::umask(077);
   static_cast<void>(std::signal(SIGPIPE, SIG_IGN));
@@ -107,9 +135,8 @@ void serve_house(const Context& context, ServeOptions options) {
   if (options.test_alert) return test_alerts(context, serve::started_house(opening.folder));
   if (options.agent) return serve::run_agent(serve::started_house(opening.folder));
   if (options.back_up) return back_up_house(context, serve::started_house(opening.folder));
-  const serve::OpenHouse open = serve::open_house(opening);
-  if (opening.check) return report_valid_settings(context, open);
-  serve::run_house(open.house, [&](const std::string& link) { announce_house(context, open.house, link); });
+  if (opening.check) return report_valid_settings(context, serve::open_house(opening));
+  start_house(context, opening);
 }
 
 void invite_machine(const Context& context, const std::string& folder, const std::string& file) {

@@ -1726,6 +1726,8 @@ export default {
   'Card payments mark invoices as paid, but move no money.':
     'Kartenzahlungen markieren Rechnungen als bezahlt, ohne dass Geld fließt.',
   'E-mail does not reach your customers.': 'E-Mails erreichen Ihre Kunden nicht.',
+  'Alerts reach no one, because no admin has a verified e-mail address.':
+    'Warnungen erreichen niemanden, weil kein Admin eine bestätigte E-Mail-Adresse hat.',
   'The web server can read the cluster key.': 'Der Webserver kann den Cluster-Schlüssel lesen.',
   'There is no backup from the last 26 hours.': 'Es gibt keine Sicherung aus den letzten 26 Stunden.',
   'Photographs and documents are kept on only one machine.': 'Fotos und Dokumente liegen nur auf einem Rechner.',

@@ -11,6 +11,7 @@ const explanations = () => ({
   accounts_optional: t('Bidders do not need an account.'),
   payments_simulated: t('Card payments mark invoices as paid, but move no money.'),
   mail_not_sent: t('E-mail does not reach your customers.'),
+  no_alert_recipient: t('Alerts reach no one, because no admin has a verified e-mail address.'),
   one_user: t('The web server can read the cluster key.'),
   backup_old: t('There is no backup from the last 26 hours.'),
   file_store_local: t('Photographs and documents are kept on only one machine.'),
