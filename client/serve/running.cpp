@@ -110,7 +110,7 @@ void run_house(const House& house, const std::function<void(const std::string&)>
       if (is_ready || code <= 0) return true;
       fail_with(code == static_cast<int>(Exit::usage) ? Exit::usage : Exit::internal,
                 "cannot start the house: " + name + " exited with code " + std::to_string(code) +
-                    ". See its error above, and check " + house.settings_file().string());
+                    ". See its error in the log, and check " + house.settings_file().string());
     };
     supervisor.start(std::move(program));
   }
