@@ -202,7 +202,7 @@ sniffer-trials: build ## check the sniffer's diagnosis in 20 rounds with random 
 
 serve-trials: deps modules ## test gavel serve on three machines, in an upgrade, with separate users and with mocks of outside services (needs root)
 	@$(call targets,release,$(served))
-	@GAVEL_BIN=$(CURDIR)/build/release/bin python3 tests/cluster/run.py serve_trial trouble_trial upgrade_trial
+	@GAVEL_BIN=$(CURDIR)/build/release/bin python3 tests/cluster/run.py serve_trial trouble_trial alerts_trial upgrade_trial
 	@GAVEL_BIN=$(CURDIR)/build/release/bin node tests/web/serve.trial.js
 
 screenshots: deps modules ## take the screenshots of the README and the manual again
