@@ -1490,6 +1490,10 @@ export default {
   'Invited guests': 'Gäste eingeladen',
   'Recorded a pledge': 'Zusage erfasst',
   'Removed a pledge': 'Zusage entfernt',
+  'Open on invoices': 'Offen auf Rechnungen',
+  'Timed': 'Mit Endzeit',
+  'Total fair market value: {0}. Select a cell to edit it.':
+    'Marktwert insgesamt: {0}. Wählen Sie eine Zelle, um sie zu bearbeiten.',
   'Short name for links and invoice numbers (empty: from the title)':
     'Kurzname für Links und Rechnungsnummern (leer: aus dem Titel)',
   'Tax ID': 'Steuernummer',

@@ -305,13 +305,15 @@ class CashiersDesk {
   drawBuyer(buyer) {
     const steps = this.steps(buyer);
     const next = steps.find(one => one.possible && 'iph'.includes(one.key));
+    const owed = buyer.uninvoiced + buyer.balance;
     return [
       figures([
         [t('Not invoiced'), this.money(buyer.uninvoiced)],
+        [t('Open on invoices'), this.money(buyer.balance)],
         [
-          buyer.balance < 0 ? t('Refund due') : t('To pay'),
-          this.money(Math.abs(buyer.balance)),
-          buyer.balance < 0 && t('An admin records refunds under Invoices.'),
+          owed < 0 ? t('Refund due') : t('To pay'),
+          this.money(Math.abs(owed)),
+          owed < 0 && t('An admin records refunds under Invoices.'),
         ],
         [t('Lots to hand over'), buyer.lines.filter(isReady).length],
       ]),

@@ -74,6 +74,8 @@ function cell(element, sale, lot, column) {
   };
   /** @typedef {KeyboardEvent & {currentTarget: HTMLInputElement}} CellEvent */
   return h(element, {
+    // The table's columns depend on the lots, so another column can take this place.
+    key: column.label,
     'aria-label': `${column.label}, ${t('Lot {0}', lot.terms.number)}`,
     ref: showUnlessEdited(column.show(lot.terms)),
     onInput(/** @type {CellEvent} */ { currentTarget: input }) {
@@ -105,7 +107,7 @@ export const titleCell = (sale, lot) =>
   );
 
 /**
- * @param {Sale} sale @param {string} label @param {'estimate_low' | 'estimate_high' | 'reserve' | 'start_price'} key
+ * @param {Sale} sale @param {string} label @param {'estimate_low' | 'estimate_high' | 'reserve' | 'start_price' | 'fair_value'} key
  * @returns {[string, (lot: Lot) => View, string]}
  */
 export function amountColumn(sale, label, key) {

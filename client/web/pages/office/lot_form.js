@@ -78,7 +78,11 @@ async function consignorChoice(sale, people, value = '') {
   );
 }
 
-/** @param {Api['TaxTable']} tax @param {string} currency @param {Api['LotBilling']} [billing] */
+/** @param {Sale} sale */
+export const hasOnlyGifts = ({ lots }) =>
+  lots.length > 0 && lots.every(lot => lot.terms.billing.ownership === 'donated');
+
+/** @param {Api['TaxTable']} tax @param {string} currency @param {Partial<Api['LotBilling']>} [billing] */
 const billingFields = (tax, currency, billing) => ({
   ownership: choice(
     t('Ownership'),
@@ -156,7 +160,7 @@ async function lotFields(sale, people, tax, lot) {
     maker: text(t('Maker'), terms?.maker),
     category: text(t('Category'), terms?.category),
     quantity: count(t('Quantity'), terms?.quantity ?? 1),
-    ...billingFields(tax, sale.currency, terms?.billing),
+    ...billingFields(tax, sale.currency, terms?.billing ?? { ownership: hasOnlyGifts(sale) ? 'donated' : 'consigned' }),
     ...rare(rareFields(sale.currency, terms)),
     // The lot may open while the form is on the screen.
     ...(lot && {

@@ -6,12 +6,12 @@ import { linkConsignors, unknownConsignors } from './consignors.js';
 import { corrections, stateOf } from './corrections.js';
 import { nameOf, personFinder, readPeople, sum } from './data.js';
 import { amountColumn, titleCell } from './lot_cells.js';
-import { addLot, editLot } from './lot_form.js';
+import { addLot, editLot, hasOnlyGifts } from './lot_form.js';
 import { lotsAway, moveActions, movedLot } from './moves.js';
 import { arrangePhotos, dropTarget, pickFiles, upload, uploadByName } from './photos.js';
 import { ListState, action, h, rowAction, section, table } from './view.js';
 
-/** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+/** @import { Lot, Sale } from './data.js' @import { Draw, View } from './view.js' @import { Api } from '../all/words.js' */
 
 const list = new ListState();
 
@@ -31,6 +31,39 @@ function pictures(sale, lot) {
   );
 }
 
+/**
+ * A charity's sale shows each lot's value, and omits the prices that none of its lots has.
+ * @param {Sale} sale @returns {[string, (lot: Lot) => View, string][]}
+ */
+function termColumns(sale) {
+  const isCharity = hasOnlyGifts(sale) || sale.lots.some(lot => lot.terms.fair_value);
+  /** @type {[string, 'estimate_low' | 'estimate_high' | 'reserve'][]} */
+  const prices = [
+    [t('Low estimate'), 'estimate_low'],
+    [t('High estimate'), 'estimate_high'],
+    [t('Reserve'), 'reserve'],
+  ];
+  /** @type {ReturnType<typeof termColumns>} */
+  const columns = [];
+  if (sale.lots.some(lot => lot.terms.live))
+    columns.push([t('Kind'), lot => (lot.terms.live ? t('Live') : t('Timed')), 'small']);
+  columns.push(amountColumn(sale, t('Start price'), 'start_price'));
+  if (isCharity) columns.push(amountColumn(sale, t('Fair market value'), 'fair_value'));
+  for (const [label, key] of prices)
+    if (!isCharity || sale.lots.some(lot => lot.terms[key])) columns.push(amountColumn(sale, label, key));
+  return columns;
+}
+
+/** @param {Sale} sale */
+function totalWorth(sale) {
+  const total = (/** @type {'estimate_low' | 'estimate_high' | 'fair_value'} */ key) =>
+    sum(sale.lots, lot => lot.terms[key]);
+  const [low, high, value] = [total('estimate_low'), total('estimate_high'), total('fair_value')];
+  return value && !low && !high
+    ? t('Total fair market value: {0}. Select a cell to edit it.', sale.money(value))
+    : t('Total estimate: {0} to {1}. Select a cell to edit it.', sale.money(low), sale.money(high));
+}
+
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function lotsTab(sale) {
   const [people, unknown, away] = await Promise.all([
@@ -44,6 +77,7 @@ export async function lotsTab(sale) {
     return person ? nameOf(person) : terms.seller;
   };
   const chooser = lotChooser(sale);
+  const columns = termColumns(sale);
   const found = () => sale.lots.filter(lot => list.matches(lot.terms.number, lot.terms.title, sellerOf(lot)));
   const addFiles = (/** @type {File[]} */ files) => uploadByName(sale, files);
   return () =>
@@ -63,15 +97,7 @@ export async function lotsTab(sale) {
         ),
       sale.lots.length > 0 &&
         !sale.view.archived && [
-          h(
-            'p.quiet',
-            null,
-            t(
-              'Total estimate: {0} to {1}. Select a cell to edit it.',
-              sale.money(sum(sale.lots, lot => lot.terms.estimate_low)),
-              sale.money(sum(sale.lots, lot => lot.terms.estimate_high)),
-            ),
-          ),
+          h('p.quiet', null, totalWorth(sale)),
           h(
             'div.drop',
             dropTarget(addFiles),
@@ -92,11 +118,8 @@ export async function lotsTab(sale) {
             [t('Lot'), chooser.box, 'fig'],
             [t('Pictures'), lot => pictures(sale, lot)],
             [t('Title'), lot => titleCell(sale, lot), 'grow'],
-            [t('Consignor'), sellerOf, 'small'],
-            amountColumn(sale, t('Start price'), 'start_price'),
-            amountColumn(sale, t('Low estimate'), 'estimate_low'),
-            amountColumn(sale, t('High estimate'), 'estimate_high'),
-            amountColumn(sale, t('Reserve'), 'reserve'),
+            [hasOnlyGifts(sale) ? t('Donor') : t('Consignor'), sellerOf, 'small'],
+            ...columns,
             [
               '',
               lot =>
