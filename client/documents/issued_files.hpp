@@ -39,7 +39,7 @@ class IssuedFiles {
   /// file unless the access is `recipient`. Of two callers that do so at once, both return the file of the first.
   /// A lost file is rendered but not recorded, because a backup may still bring back the original.
   cli::ClusterResult<Bytes> pdf_of(const ledger::DocumentView& view);
-  /// Reminders and payment receipts have no numbers of their own, and are not stored.
+  /// Reminders and payment receipts have no numbers of their own, and are not stored. A receipt needs the operator key.
   cli::ClusterResult<Bytes> receipt_for(const ledger::Statement& invoice, WallTime now);
   cli::ClusterResult<Bytes> reminder_for(const ledger::Statement& invoice, WallTime now);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdlib>
+#include <optional>
 #include <sstream>
 #include <utility>
 
@@ -23,6 +24,22 @@ using ledger::LineKind;
 
 void add_part(std::string& text, std::string_view separator, std::string_view part) {
   if (!part.empty()) text.append(text.empty() ? "" : separator).append(part);
+}
+
+/// Nothing if a credit note is missing, because it may have cancelled a donation.
+std::optional<ledger::CharityReceipt> charity_part_of(std::span<const ledger::Statement> invoices,
+                                                      const std::vector<ledger::Statement>& corrections) {
+  ledger::CharityReceipt sum;
+  for (const ledger::Statement& invoice : invoices) {
+    const ledger::Document& document = invoice.document;
+    if (document.kind != DocumentKind::invoice || !document.issuer.charity) continue;
+    Amount credited = 0;
+    for (const ledger::Statement& one : corrections)
+      if (one.document.corrects_number == document.number) credited -= ledger::total_of(one.document);
+    if (credited != invoice.credited) return {};
+    sum += ledger::charity_receipt_of(after_corrections(invoice, corrections).document);
+  }
+  return sum;
 }
 
 class Layout {
@@ -57,7 +74,9 @@ class Layout {
     if (!is_correction_) add_balance();
     if (is_invoice) add_payment_panels();
     if (is_for_consignor_ && balance_ < 0) add_bank_panel();
-    if (source_.issuer.charity && !is_for_consignor_) add_charity_panel();
+    if (source_.issuer.charity && !is_for_consignor_)
+      add_charity_panel(ledger::charity_receipt_of(source_),
+                        statement_.credited != 0 && !options_.as_issued ? say("charity_before_credits") : "");
     if (is_invoice && source_.party.delivery_address != source_.party.address)
       add_panel("deliver_to", unicode::with_country_in(words_.code(), source_.party.delivery_address));
     return std::move(out_);
@@ -101,19 +120,24 @@ class Layout {
     for (const ledger::Line& line : source_.lines) {
       one.lines = {line};
       if (const auto part = ledger::charity_receipt_of(one); part.paid != 0)
-        out_.table.rows.push_back({{{line.lot}, {title_of(line)}, amount(part.fair_value), amount(part.paid)}});
+        out_.table.rows.push_back(
+            {{{line.lot},
+              {title_of(line)},
+              part.has_unvalued_lots ? TableCell{say("charity_not_stated")} : amount(part.fair_value),
+              amount(part.paid)}});
     }
     out_.table.drop_empty_columns();
     const ledger::CharityReceipt receipt = ledger::charity_receipt_of(source_);
     out_.totals = charity_facts(receipt);
     out_.result = out_.totals.back();
     out_.totals.pop_back();
-    out_.notes.push_back(say(receipt.fair_value == 0 ? "charity_no_goods" : "charity_limit"));
+    out_.notes.push_back(charity_text(receipt));
     return std::move(out_);
   }
 
   /// The statement of this layout only provides the addresses.
-  Document payments(std::span<const ledger::Statement> invoices, WallTime now) && {
+  Document payments(std::span<const ledger::Statement> invoices, WallTime now,
+                    const std::vector<ledger::Statement>& corrections) && {
     add_head("payment_receipt", "payer", now);
     out_.number.clear();
     out_.page_label = say("page");
@@ -134,6 +158,8 @@ class Layout {
     out_.result = {say("amount_received"), money(received)};
     if (balance_ == 0 && received > 0) out_.result_note = say("paid_in_full");
     out_.notes = {say("not_an_invoice")};
+    if (const auto charity = charity_part_of(invoices, corrections))
+      add_charity_panel(*charity, balance_ > 0 ? say("charity_partly_paid") : "");
     return std::move(out_);
   }
 
@@ -400,17 +426,40 @@ class Layout {
     add_panel("please_note", source_.issuer.note);
   }
 
-  std::vector<Fact> charity_facts(const ledger::CharityReceipt& receipt) const {
-    return {{say("charity_paid"), money(receipt.paid)},
-            {say("charity_value"), money(receipt.fair_value)},
-            {say("charity_deductible"), money(receipt.deductible), true}};
+  /// False if a lot has no value, or less than its value was paid.
+  static bool is_plain_difference(const ledger::CharityReceipt& receipt) {
+    return !receipt.has_unvalued_lots && receipt.paid - receipt.fair_value == receipt.deductible;
   }
 
-  void add_charity_panel() {
-    const ledger::CharityReceipt receipt = ledger::charity_receipt_of(source_);
+  /// The last fact is always the difference of the two before it.
+  std::vector<Fact> charity_facts(const ledger::CharityReceipt& receipt) const {
+    const Fact paid{say("charity_paid"), money(receipt.paid)};
+    Fact value{say("charity_value"), money(receipt.fair_value)};
+    if (is_plain_difference(receipt))
+      return {paid, value, {say("charity_deductible"), money(receipt.deductible), true}};
+    if (receipt.has_unvalued_lots && receipt.fair_value == 0)
+      value.value = say("charity_not_stated");
+    else if (receipt.has_unvalued_lots)
+      value.label = say("charity_stated_value");
+    return {value,
+            paid,
+            {say("charity_for_goods"), money(receipt.paid - receipt.deductible)},
+            {say("charity_rest"), money(receipt.deductible), true}};
+  }
+
+  std::string charity_text(const ledger::CharityReceipt& receipt) const {
+    std::string text =
+        say(receipt.fair_value == 0 && !receipt.has_unvalued_lots ? "charity_no_goods" : "charity_limit");
+    if (!is_plain_difference(receipt) && receipt.fair_value != 0) add_part(text, " ", say("charity_each_lot"));
+    if (receipt.has_unvalued_lots) add_part(text, " ", say("charity_unvalued"));
+    return text;
+  }
+
+  void add_charity_panel(const ledger::CharityReceipt& receipt, const std::string& remark) {
     if (receipt.paid == 0) return;
-    out_.panels.push_back(
-        {say("charity"), charity_facts(receipt), say(receipt.fair_value == 0 ? "charity_no_goods" : "charity_limit")});
+    std::string text = charity_text(receipt);
+    add_part(text, " ", remark);
+    out_.panels.push_back({say("charity"), charity_facts(receipt), std::move(text)});
   }
 
   const ledger::Statement& statement_;
@@ -452,8 +501,31 @@ Document reminder_document(const ledger::Statement& invoice, WallTime now, const
   return Layout(invoice, options).reminder(now);
 }
 
-Document payment_receipt(std::span<const ledger::Statement> invoices, WallTime now, const PrintOptions& options) {
-  return Layout(invoices.back(), options).payments(invoices, now);
+Document payment_receipt(std::span<const ledger::Statement> invoices, WallTime now, const PrintOptions& options,
+                         const std::vector<ledger::Statement>& corrections) {
+  return Layout(invoices.back(), options).payments(invoices, now, corrections);
+}
+
+ledger::Statement after_corrections(ledger::Statement invoice, const std::vector<ledger::Statement>& all) {
+  const Amount missing = ledger::total_of(invoice.document) - invoice.credited - ledger::paid_of(invoice);
+  std::vector<ledger::Line>& lines = invoice.document.lines;
+  for (const ledger::Statement& one : all) {
+    if (one.document.corrects_number != invoice.document.number) continue;
+    for (const ledger::Line& credit : one.document.lines) {
+      const auto cancelled = std::ranges::find_if(lines, [&](const ledger::Line& line) {
+        // A credit note can round a lot's tax differently from the invoice.
+        return line.kind == credit.kind && line.lot == credit.lot &&
+               (line.kind == LineKind::lot || line.total() == -credit.total());
+      });
+      if (cancelled != lines.end())
+        lines.erase(cancelled);
+      else
+        lines.push_back(credit);
+    }
+  }
+  if (missing > 0) lines.push_back({.kind = LineKind::allowance, .amount = -missing});
+  invoice.credited = 0;
+  return invoice;
 }
 
 Document receipt_document(const ledger::Statement& invoice, const PrintOptions& options) {

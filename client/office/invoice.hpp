@@ -21,10 +21,15 @@ struct PrintOptions {
 /// Lays out an invoice, a credit note, a settlement or its correction.
 Document ledger_document(const ledger::Statement& statement, const PrintOptions& options = {});
 Document reminder_document(const ledger::Statement& invoice, WallTime now, const PrintOptions& options = {});
+/// Removes the lines that the invoice's credit notes cancel, and adds their other lines. What was written off or is
+/// still open becomes an allowance, so that a receipt states only money that arrived.
+ledger::Statement after_corrections(ledger::Statement invoice, const std::vector<ledger::Statement>& all);
 /// A charity's acknowledgment of a paid invoice.
 Document receipt_document(const ledger::Statement& invoice, const PrintOptions& options = {});
-/// Confirms the payments on one buyer's invoices in one sale. There must be at least one.
-Document payment_receipt(std::span<const ledger::Statement> invoices, WallTime now, const PrintOptions& options = {});
+/// Confirms the payments on one buyer's invoices in one sale. There must be at least one. A charity's receipt also
+/// states the deductible part, but only if `corrections` contains all credit notes of these invoices.
+Document payment_receipt(std::span<const ledger::Statement> invoices, WallTime now, const PrintOptions& options = {},
+                         const std::vector<ledger::Statement>& corrections = {});
 /// `caption` is a key of the language files.
 AddressBlock address_block(const Language& words, std::string_view caption, const ledger::Party& party,
                            bool with_contacts);

@@ -224,13 +224,27 @@ cli::ClusterResult<Bytes> print_invoices(DocumentSource& source, const CashierAc
 }
 
 cli::ClusterResult<Bytes> print_receipt(DocumentSource& source, const CashierAccount& account) {
-  const std::vector<ledger::Statement> paid = account.paid_invoices();
-  if (paid.empty()) return cli::fail(cli::ErrorKind::not_found, "this buyer has not paid; record the payment first");
+  if (account.paid_invoices().empty())
+    return cli::fail(cli::ErrorKind::not_found, "this buyer has not paid; record the payment first");
   const auto brand = source.brand();
   if (!brand) return cli::fail(brand.error());
   const auto now = source.cluster()->now();
   if (!now) return cli::fail(now.error());
-  return render_for_cashier({office::payment_receipt(paid, *now, {*brand})});
+  // The money of a reissued invoice was received on the one that it replaces.
+  const auto is_money = [](const ledger::Payment& payment) {
+    return payment.state == ledger::PaymentState::made && payment.method != ledger::Method::offset;
+  };
+  std::vector<ledger::Statement> paid = account.documents();
+  std::erase_if(paid, [&](const ledger::Statement& one) {
+    const bool was_replaced =
+        one.credited == ledger::total_of(one.document) && std::ranges::any_of(one.payments, is_money);
+    return ledger::paid_of(one) <= 0 && !was_replaced;
+  });
+  std::vector<ledger::Statement> corrections;
+  for (const ledger::BuyerSale& books : account.sales)
+    for (const ledger::Statement& one : books.documents)
+      if (one.document.corrects != 0) corrections.push_back(one);
+  return render_for_cashier({office::payment_receipt(paid, *now, {*brand}, corrections)});
 }
 
 }  // namespace gavel::staff

@@ -63,6 +63,14 @@ Amount total_of(const Document& document) {
   return total;
 }
 
+CharityReceipt& CharityReceipt::operator+=(const CharityReceipt& other) {
+  paid += other.paid;
+  fair_value += other.fair_value;
+  deductible += other.deductible;
+  has_unvalued_lots = has_unvalued_lots || other.has_unvalued_lots;
+  return *this;
+}
+
 CharityReceipt charity_receipt_of(const Document& document) {
   CharityReceipt receipt;
   Amount reductions = 0;
@@ -70,12 +78,16 @@ CharityReceipt charity_receipt_of(const Document& document) {
     const Amount paid = line.amount + line.premium;
     if (line.kind == LineKind::discount || line.kind == LineKind::allowance) reductions -= paid;
     if (line.kind != LineKind::lot && line.kind != LineKind::donation) continue;
-    const Amount value = line.kind == LineKind::lot && line.fair_value == 0 ? paid : line.fair_value;
+    const Amount above = paid - line.fair_value;
     receipt.paid += paid;
-    receipt.fair_value += value;
-    receipt.deductible += paid < 0 ? std::min<Amount>(paid - value, 0) : std::max<Amount>(paid - value, 0);
+    receipt.fair_value += line.fair_value;
+    if (line.kind == LineKind::lot && line.fair_value == 0)
+      receipt.has_unvalued_lots = true;
+    else
+      receipt.deductible += paid < 0 ? std::min<Amount>(above, 0) : std::max<Amount>(above, 0);
   }
   receipt.paid -= reductions;
+  if (document.kind == DocumentKind::invoice) receipt.paid = std::max<Amount>(receipt.paid, 0);
   receipt.deductible -= reductions;
   receipt.deductible = document.kind == DocumentKind::invoice ? std::max<Amount>(receipt.deductible, 0)
                                                               : std::min<Amount>(receipt.deductible, 0);

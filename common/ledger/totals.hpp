@@ -32,11 +32,15 @@ struct Totals {
 Totals totals_of(const Document& document);
 Amount total_of(const Document& document);
 
-/// What a charity states on its receipt. A lot without a fair market value counts as worth what was paid for it.
+/// What a charity states on its receipt. Each lot counts separately, and one without a fair market value is not
+/// deductible.
 struct CharityReceipt {
-  Amount paid = 0;  ///< For lots, with premium but without tax, and for donations.
-  Amount fair_value = 0;
+  Amount paid = 0;        ///< For lots, with premium but without tax, and for donations.
+  Amount fair_value = 0;  ///< Of the lots that have one.
   Amount deductible = 0;
+  bool has_unvalued_lots = false;
+
+  CharityReceipt& operator+=(const CharityReceipt& other);
 };
 CharityReceipt charity_receipt_of(const Document& document);
 

@@ -39,6 +39,9 @@ GAVEL_REQUEST(ledger::AddPledge, ledger::OfficeDone, Group::ledger, needs(Role::
 GAVEL_REQUEST(ledger::RemovePledge, ledger::OfficeDone, Group::ledger, needs(Role::clerk, "a paddle raise"), kNoSubject,
               log_as("remove_pledge", {}, request.sale), secret_except("sale id"),
               post("/api/ledger/pledges/remove", "Remove a pledge that is not invoiced"));
+GAVEL_REQUEST(ledger::CancelPledge, ledger::OfficeDone, Group::ledger, needs(Role::house, "cancelling a pledge"),
+              kNoSubject, log_as("cancel_pledge", {}, request.sale), secret_except("sale id"),
+              post("/api/ledger/pledges/cancel", "Cancel a pledge or a donation, and credit it if it is invoiced"));
 GAVEL_REQUEST(ledger::PutAgreement, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, log_as("change_agreement", {}, request.agreement.sale), kAllSecret,
               post("/api/ledger/agreements", "Set a buyer's tax status or a consignor's commission"));

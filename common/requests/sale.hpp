@@ -35,7 +35,7 @@ GAVEL_REQUEST(sale::Intervene, sale::Done, Group::sale, needs(Role::clerk, "runn
               log_as(std::array{"pause", "resume", "end", "withdraw", "reopen", "offer_lot"}.at(
                          static_cast<std::size_t>(request.action)),
                      request.lot),
-              secret_except("lot action until"),
+              secret_except("lot action until timed_only"),
               post("/api/sales/{sale}/intervene", "Pause, resume, end, withdraw, reopen or offer"));
 GAVEL_REQUEST(sale::VoidBid, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               log_as("void_bid", request.lot), secret_except("lot ordinal"),

@@ -81,8 +81,9 @@ filing::FilingRefused no_such_document(const std::string& number) {
 
 class DocumentFiles::State {
  public:
-  State(SQLite::Database& database, shop::RowSum& sum, Lookup lookup)
+  State(SQLite::Database& database, shop::RowSum& sum, Lookup lookup, SaleLookup of_sale)
       : lookup_(std::move(lookup)),
+        of_sale_(std::move(of_sale)),
         files_(database, sum, "CREATE INDEX IF NOT EXISTS document_files_by_hash ON document_files (hash, id)"),
         unfiled_(database, "WHERE hash = x'' AND id > ? AND (? OR sale = ?) ORDER BY id LIMIT ?"),
         with_hash_(database, "WHERE hash = ? ORDER BY id LIMIT 1"),
@@ -209,11 +210,16 @@ class DocumentFiles::State {
     return filing_answer(page);
   }
 
-  Bytes find(const std::string& number) const {
-    auto statement = lookup_(number);
-    if (!statement) return filing_answer(no_such_document(number));
-    auto file = file_of(statement->document.number);
-    return filing_answer(filing::FoundDocument{*std::move(statement), std::move(file)});
+  Bytes find(const filing::AskDocumentAsOperator& ask) const {
+    auto statement = lookup_(ask.number);
+    if (!statement) return filing_answer(no_such_document(ask.number));
+    const Document& document = statement->document;
+    auto file = file_of(document.number);
+    std::vector<Statement> corrections;
+    if (ask.with_corrections && !document.sale.empty())
+      for (Statement& one : of_sale_(document.sale))
+        if (one.document.corrects == document.id) corrections.push_back(std::move(one));
+    return filing_answer(filing::FoundDocument{*std::move(statement), std::move(file), std::move(corrections)});
   }
 
   std::optional<DocumentFile> file_of(const std::string& number) const {
@@ -291,6 +297,7 @@ class DocumentFiles::State {
   }
 
   Lookup lookup_;
+  SaleLookup of_sale_;
   shop::Table<DocumentFileRow> files_;
   shop::Selection<DocumentFileRow> unfiled_;
   shop::Selection<DocumentFileRow> with_hash_;
@@ -303,8 +310,8 @@ class DocumentFiles::State {
   shop::Selection<DeferredMailRow> oldest_deferred_;
 };
 
-DocumentFiles::DocumentFiles(SQLite::Database& database, shop::RowSum& sum, Lookup lookup)
-    : state_(std::make_unique<State>(database, sum, std::move(lookup))) {}
+DocumentFiles::DocumentFiles(SQLite::Database& database, shop::RowSum& sum, Lookup lookup, SaleLookup of_sale)
+    : state_(std::make_unique<State>(database, sum, std::move(lookup), std::move(of_sale))) {}
 DocumentFiles::~DocumentFiles() = default;
 
 Bytes DocumentFiles::apply(const Context& context, BytesView command) {
@@ -327,7 +334,7 @@ Bytes DocumentFiles::query(BytesView question) const {
   const wire::Decoded<filing::Question> decoded(question);
   if (const auto* ask = decoded.get_if<filing::AskUnfiled>()) return state_->unfiled(*ask);
   if (const auto* ask = decoded.get_if<filing::AskUnfiledAsOperator>()) return state_->unfiled(*ask);
-  if (const auto* ask = decoded.get_if<filing::AskDocumentAsOperator>()) return state_->find(ask->number);
+  if (const auto* ask = decoded.get_if<filing::AskDocumentAsOperator>()) return state_->find(*ask);
   if (decoded.get_if<filing::AskUnqueuedMail>()) return state_->unqueued_mail();
   return filing_answer(
       with_code("malformed"_code, filing::FilingRefused{"malformed query: " + decoded.error().message}));

@@ -24,9 +24,10 @@ namespace gavel::ledger {
 class DocumentFiles {
  public:
   using Lookup = std::function<std::optional<Statement>(const std::string& number)>;
+  using SaleLookup = std::function<std::vector<Statement>(const std::string& sale)>;
 
   /// Creates its tables if they do not exist.
-  DocumentFiles(SQLite::Database& database, shop::RowSum& sum, Lookup lookup);
+  DocumentFiles(SQLite::Database& database, shop::RowSum& sum, Lookup lookup, SaleLookup of_sale);
   ~DocumentFiles();
 
   /// For messages whose number satisfies filing::is_filing_kind. They return an encoded Reply or Answer.

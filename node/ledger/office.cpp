@@ -293,8 +293,39 @@ OfficeReply Office::on(const Context& context, const RemovePledge& remove) {
   if (!may_cashier_remove(store_, *pledge))
     return with_code(
         "admin_required"_code,
-        OfficeRefused{"this pledge is invoiced. An admin can remove it from the sale's charges, and then bill again"});
+        OfficeRefused{
+            has(context.level, Feature::gala_corrections)
+                ? "this pledge is invoiced, or was before. An admin can cancel it"
+                : "this pledge is invoiced. An admin can remove it from the sale's charges, and then bill again"});
   return on(context, RemoveExtra{remove.sale, remove.id});
+}
+
+OfficeReply Office::on(const Context& context, const CancelPledge& cancel) {
+  if (!is_plain_text(cancel.reason, 1, kMaxLabel))
+    return with_code("reason_required"_code,
+                     OfficeRefused{"cancelling a pledge needs a reason in plain text of at most " +
+                                   std::to_string(kMaxLabel) + " bytes"});
+  const std::string id = std::to_string(cancel.id);
+  const auto extra = tables_->find<Extra>("extra", cancel.sale, id);
+  const Books books = store_.books_of(cancel.sale, context.level).value_or(Books());
+  const StandingLines standing = standing_lines(books.statements, DocumentKind::invoice);
+  // A donation that staff have removed from the sale's charges stays on its invoice until the next billing.
+  const auto billed = standing.find({LineKind::donation, "", cancel.id});
+  if (billed == standing.end() && (!extra || extra->kind != LineKind::donation || extra->paddle == 0))
+    return with_code("unknown_line"_code,
+                     OfficeRefused{"the sale has no pledge " + id + ". Check whether it is already cancelled", true});
+  OfficeDone done;
+  if (billed != standing.end()) {
+    const auto& [invoice, line] = billed->second;
+    const auto issued = store_.issue(context, cancelling(books, *invoice, {line}, cancel.reason, context.time));
+    if (!issued) return refusal(issued.error());
+    done.document = issued->number;
+  }
+  tables_->remove("pledge", cancel.sale, id);
+  tables_->remove("extra", cancel.sale, id);
+  // Money that waited for the pledge's next invoice is free now too.
+  store_.offset(context, cancel.sale);
+  return done;
 }
 
 OfficeAnswer Office::on(const AskPledges& ask) const {

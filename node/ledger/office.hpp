@@ -43,6 +43,7 @@ class Office {
   OfficeReply on(const Context& context, const RemoveExtra& remove);
   OfficeReply on(const Context& context, const AddPledge& add);
   OfficeReply on(const Context& context, const RemovePledge& remove);
+  OfficeReply on(const Context& context, const CancelPledge& cancel);
   OfficeReply on(const Context& context, const PutAgreement& put);
   OfficeReply on(const Context& context, const CorrectDocument& correct);
   OfficeReply on(const Context& context, const MarkLots& mark);

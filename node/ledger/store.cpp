@@ -71,7 +71,9 @@ Store::Store(SQLite::Database& database, shop::RowSum& sum)
       reservations_(database, sum, documents_),
       results_(database, sum),
       cards_(database, sum, *this),
-      files_(database, sum, [this](const std::string& number) { return find(number); }) {}
+      files_(
+          database, sum, [this](const std::string& number) { return find(number); },
+          [this](const std::string& sale) { return documents_.of_sale(sale); }) {}
 
 std::uint64_t Store::count() const {
   return numbering_.count() + documents_.count() + balance_guard_.count() + results_.count() + cards_.count() +

@@ -27,7 +27,42 @@ std::string too_many_lots() {
 /// Somebody may rely on its terms.
 bool is_on_offer(const Lot& lot) { return lot.state() != State::planned || lot.size() > 0; }
 
-Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::string& reason, bool imported) {
+/// Whether the paddle has a valid bid on the lot, or has bought it from the floor or by an entered result.
+bool has_bid_or_bought(const Lot& lot, Paddle paddle) {
+  const LotRecord& record = lot.record();
+  return paddle == record.buyer || lot.highest_of(paddle) != 0 ||
+         (paddle == record.floor && !lot.is_voided(record.floor_bid));
+}
+
+/// A change must not give the proceeds to a party that has raised the price.
+Result<void> check_seller_has_not_bid(const SaleBook& book, const Lot& lot, const LotTerms& after, Level level) {
+  const bool donors_bid = has(level, Feature::gala_corrections);
+  if (donors_bid && after.billing.ownership == Ownership::donated) return {};
+  if (donors_bid && lot.terms().billing.ownership == Ownership::donated) {
+    std::vector<Paddle> paddles = lot.paddles();
+    paddles.insert(paddles.end(), {lot.record().buyer, lot.record().floor});
+    for (const Paddle paddle : paddles)
+      if (paddle != 0 && book.has_paddle(paddle) && has_bid_or_bought(lot, paddle) &&
+          is_own_lot(book, paddle, after, level))
+        return fail("seller_has_bid"_code,
+                    "lot " + after.number + " must stay donated: its seller, paddle " + std::to_string(paddle) +
+                        ", has bid on it or bought it. Void those bids or correct the result first");
+  }
+  // A merge can make a bidder the seller, which must not block other corrections.
+  const auto becomes_seller = [&](Paddle paddle) {
+    if (!book.record().parties.keyed) return is_seller(book.bidder(paddle).name, after);
+    return after.seller != lot.terms().seller && is_own_lot(book, paddle, after, level);
+  };
+  for (const Paddle paddle : lot.paddles())
+    if (becomes_seller(paddle) && lot.highest_of(paddle) != 0)
+      return fail("seller_has_bid"_code,
+                  worded(released::kSellerHasBid, "lot {0}: the new seller has bid on this lot; void those bids first",
+                         {after.number}));
+  return {};
+}
+
+Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::string& reason, bool imported,
+                       Level level) {
   if (auto sound = check_lot(after, book.terms()); !sound) return sound;
   if (!after.picture_hash.empty() && book.pictures().find(after.picture_hash).empty())
     return fail(
@@ -48,16 +83,7 @@ Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::s
   if (lot.size() > 0 && is_dearer(after.billing.premium.value_or(usual), lot.terms().billing.premium.value_or(usual)))
     return fail("lot_has_bids"_code, "cannot raise the buyer's premium of lot " + after.number +
                                          ": it already has bids; you can only lower it");
-  // A merge can make a bidder the seller, which must not block other corrections.
-  const auto becomes_seller = [&](Paddle paddle) {
-    if (!book.record().parties.keyed) return is_seller(book.bidder(paddle).name, after);
-    return after.seller != lot.terms().seller && is_own_lot(book, paddle, after);
-  };
-  for (const Paddle paddle : lot.paddles())
-    if (becomes_seller(paddle) && lot.highest_of(paddle) != 0)
-      return fail("seller_has_bid"_code,
-                  worded(released::kSellerHasBid, "lot {0}: the new seller has bid on this lot; void those bids first",
-                         {after.number}));
+  if (auto fair = check_seller_has_not_bid(book, lot, after, level); !fair) return fair;
   if (is_on_offer(lot) && !is_reason(reason)) return fail("reason_required"_code, reason_required());
   if (lot.record().notes.size() >= kMaxNotes)
     return fail("audit_trail_full"_code, worded(released::kTooManyCorrections,
@@ -214,7 +240,7 @@ Reply SaleService::put_lots(const Context& context, std::vector<LotTerms> lots, 
       ++added;
     if (const auto known = book_->find(lot.number); known && !lot.live) lot.live = book_->lot(*known).terms().live;
     if (!lot.is_live()) lot.live.reset();
-    if (auto fits = check_put(*book_, lot, reason, imported); !fits) return done_if(fits);
+    if (auto fits = check_put(*book_, lot, reason, imported, context.level); !fits) return done_if(fits);
     if (const auto known = book_->find(lot.number); known && has(context.level, Feature::lot_handover))
       if (auto reaches = check_consignment_change(*book_, book_->lot(*known).terms(), lot); !reaches)
         return done_if(reaches);

@@ -173,7 +173,7 @@ Result<void> SaleService::call(const Context& context, LotIndex index, const Des
         return fail("no_bids"_code, worded(released::kNoBids, "the lot has no bids; pass it instead"));
       if (!standing.met)
         return fail("reserve_not_met"_code, "the reserve is not met: pass the lot, or lower its reserve");
-      if (auto checked = check_floor(lot, standing, desk); !checked) return checked;
+      if (auto checked = check_floor(lot, standing, desk, context.level); !checked) return checked;
       book_->change(index, [&](Lot& one) { one.close(context.time, desk.paddle); });
       break;
     }
@@ -190,7 +190,7 @@ Result<void> SaleService::call(const Context& context, LotIndex index, const Des
 }
 
 /// Whether this is the paddle of who leads, if that is somebody on the floor.
-Result<void> SaleService::check_floor(const Lot& lot, const Standing& standing, const Desk& desk) const {
+Result<void> SaleService::check_floor(const Lot& lot, const Standing& standing, const Desk& desk, Level level) const {
   const Paddle paddle = desk.paddle;
   if (standing.leader != 0) {
     if (paddle == 0 || paddle == standing.leader) return {};
@@ -207,7 +207,7 @@ Result<void> SaleService::check_floor(const Lot& lot, const Standing& standing, 
   if (book_->bidder(paddle).blocked)
     return fail("bidder_blocked"_code,
                 "paddle " + std::to_string(paddle) + " is blocked; check the number, or ask an admin to unblock it");
-  if (is_own_lot(*book_, paddle, lot.terms())) return fail("own_item"_code, "the seller cannot buy the lot");
+  if (is_own_lot(*book_, paddle, lot.terms(), level)) return fail("own_item"_code, "the seller cannot buy the lot");
   const Amount limit = book_->limit(paddle);
   const Amount others = desk.by_clerk ? committed_for_clerk(*book_, paddle, lot) : book_->committed(paddle);
   if (limit != 0 && others + standing.price > limit)

@@ -45,7 +45,8 @@ class ResultChecks {
                                              " is not registered; check the number or register the bidder");
     if (book_.bidder(result.paddle).blocked && result.paddle != lot.record().buyer)
       return fail("bidder_blocked"_code, "the buyer is blocked; check the paddle, or ask an admin to unblock it");
-    if (is_own_lot(book_, result.paddle, lot.terms())) return fail("own_item"_code, "the seller cannot buy the lot");
+    if (is_own_lot(book_, result.paddle, lot.terms(), level_))
+      return fail("own_item"_code, "the seller cannot buy the lot");
     return command_.force ? Result<void>() : check_price(lot, result);
   }
 

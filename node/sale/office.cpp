@@ -154,6 +154,7 @@ Reply SaleService::on(const Context& context, const Schedule& schedule, Events& 
 
 Reply SaleService::on(const Context& context, const Intervene& intervene, Events& events) {
   if (!is_reason(intervene.reason)) return refused("reason_required"_code, reason_required());
+  if (intervene.timed_only) return end_timed_lots(context, intervene, events);
   if (intervene.lot.empty()) return intervene_in_sale(context, intervene, events);
   const auto index = book_->find(intervene.lot);
   if (!index) return refused(unknown(intervene.lot), Verdict::unknown_lot);
@@ -195,12 +196,8 @@ Reply SaleService::intervene_in_sale(const Context& context, const Intervene& in
           worded(released::kLiveLotInSale,
                  "cannot end sale {0}: lot {1} is still open; sell or pass it at the clerk's desk, then try again",
                  {book_->terms().sale, book_->lot(*record.live).terms().number}));
-    for (LotIndex i = 0; i < book_->size(); ++i) {
-      if (has_ended(book_->lot(i).state())) continue;
-      book_->change(
-          i, [&](Lot& lot) { lot.state() == State::planned ? lot.pass(context.time) : lot.close(context.time); });
-      tell(context, i, events, Note{context.slot, context.time, what_happens(Action::end), intervene.reason});
-    }
+    for (LotIndex i = 0; i < book_->size(); ++i)
+      if (!has_ended(book_->lot(i).state())) end_by_house(context, i, intervene.reason, events);
     record.paused = {};
   } else {
     return refused("lot_required"_code,
@@ -209,6 +206,30 @@ Reply SaleService::intervene_in_sale(const Context& context, const Intervene& in
   }
   push_note(context, what_happens(intervene.action), intervene.reason, events);
   return Done{};
+}
+
+/// The clerk's desk is not affected, and a paused sale stays paused.
+Reply SaleService::end_timed_lots(const Context& context, const Intervene& intervene, Events& events) {
+  if (intervene.action != Action::end || !intervene.lot.empty())
+    return refused("malformed"_code, "timed_only applies only when you end a whole sale; omit it");
+  bool has_timed_lots = false;
+  for (LotIndex i = 0; i < book_->size(); ++i) {
+    if (has_ended(book_->lot(i).state()) || book_->lot(i).record().end == WallTime{}) continue;
+    end_by_house(context, i, intervene.reason, events);
+    has_timed_lots = true;
+  }
+  if (!has_timed_lots)
+    return refused("no_lots_left"_code,
+                   "cannot end the timed lots: no remaining lot has a closing time. Sell the live lots at the clerk's "
+                   "desk, or end the whole sale");
+  push_note(context, "timed lots ended by the house", intervene.reason, events);
+  return Done{};
+}
+
+void SaleService::end_by_house(const Context& context, LotIndex index, const std::string& reason, Events& events) {
+  book_->change(index,
+                [&](Lot& lot) { lot.state() == State::planned ? lot.pass(context.time) : lot.close(context.time); });
+  tell(context, index, events, Note{context.slot, context.time, what_happens(Action::end), reason});
 }
 
 Result<void> SaleService::act(const Context& context, LotIndex index, const Intervene& intervene) {
@@ -315,7 +336,7 @@ Reply SaleService::on(const Context& context, const Respond& response, Events& e
     return refused("sale_paused"_code, "the sale is paused; respond when the auction house resumes it");
   if (response.takes && book_->bidder(paddle).blocked)
     return refused("bidder_blocked"_code, "this paddle is blocked; contact the auction house");
-  if (response.takes && has(context.level, Feature::party_ids) && is_own_lot(*book_, paddle, lot.terms))
+  if (response.takes && has(context.level, Feature::party_ids) && is_own_lot(*book_, paddle, lot.terms, context.level))
     return refused("the seller cannot buy the lot", Verdict::own_item);
   const Amount limit = book_->limit(paddle);
   if (response.takes && limit != 0 && book_->committed(paddle) + lot.price > limit)

@@ -109,7 +109,8 @@ Parties page_of_parties(const SaleBook& book, const AskParties& ask) {
   return page;
 }
 
-bool is_own_lot(const SaleBook& book, Paddle paddle, const LotTerms& lot) {
+bool is_own_lot(const SaleBook& book, Paddle paddle, const LotTerms& lot, Level level) {
+  if (lot.billing.ownership == Ownership::donated && has(level, Feature::gala_corrections)) return false;
   const Bidder& bidder = book.bidder(paddle);
   if (is_seller(bidder, lot)) return true;
   if (lot.seller.empty() || !book.record().parties.keyed || bidder.key.kind == PartyKind::name) return false;

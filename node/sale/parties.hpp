@@ -19,8 +19,8 @@ PartyKey seller_key(const SaleBook& book, const std::string& seller);
 /// The paddles in their order, and then the sellers.
 std::vector<SaleParty> parties_of(const SaleBook& book);
 Parties page_of_parties(const SaleBook& book, const AskParties& ask);
-/// Whether the bidder is the seller's person, or has the seller's name.
-bool is_own_lot(const SaleBook& book, Paddle paddle, const LotTerms& lot);
+/// Whether the bidder is the seller's person, or has the seller's name. A gift is no longer its donor's own.
+bool is_own_lot(const SaleBook& book, Paddle paddle, const LotTerms& lot, Level level);
 
 /// Gives a key to each seller that is new to the sale. Call it before storing the lots.
 void enter_sellers(SaleBook& book, const std::vector<LotTerms>& lots, const SellerAccounts& accounts);

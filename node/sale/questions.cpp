@@ -72,6 +72,9 @@ LotEntry whole_entry(const SaleBook& book, const Query& reader, LotIndex index) 
 void add_to_catalogue(Catalogue& page, const SaleBook& book, const Query& reader, LotIndex index) {
   page.lots.push_back(whole_entry(book, reader, index));
   if (has(reader.level, Feature::checked_edits)) page.ids.push_back(std::to_string(lasting_identity(book.lot(index))));
+  if (!has(reader.level, Feature::gala_corrections)) return;
+  std::vector<std::string>& timed = page.timed ? *page.timed : page.timed.emplace();
+  if (const LotRecord& lot = book.lot(index).record(); lot.end != WallTime{}) timed.push_back(lot.terms.number);
 }
 
 /// An upper bound on the bytes of an entry's long texts and photographs.

@@ -67,7 +67,7 @@ struct Judged {
   RefusalCode code = {};
 };
 
-Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& offer) {
+Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& offer, Level level) {
   const auto money = [&](Amount amount) { return format({amount, book.terms().limit.currency}); };
   if (const Verdict verdict = check_state(book, lot, bid); verdict != Verdict::accepted) return {verdict, {}};
   if (bid.bidder.empty() && (!lot.record().live || bid.maximum))
@@ -80,7 +80,7 @@ Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& 
             worded(released::kNotRegistered, "you must register for the sale before you can bid")};
   if (offer.paddle != 0 && book.bidder(offer.paddle).blocked)
     return {Verdict::refused, "this paddle is blocked; contact the auction house", "bidder_blocked"_code};
-  if (!bid.bidder.empty() && is_own_lot(book, offer.paddle, lot.terms())) return {Verdict::own_item, {}};
+  if (!bid.bidder.empty() && is_own_lot(book, offer.paddle, lot.terms(), level)) return {Verdict::own_item, {}};
   if (bid.amount.currency != book.terms().limit.currency)
     return {Verdict::wrong_currency, "the sale is in " + std::string(book.terms().limit.currency.code())};
   if (offer.amount > kMaxAmount)
@@ -285,7 +285,7 @@ bool SaleService::place_bid(const Context& context, const Bid& bid, Events& even
     bidder.cover = book_->cover_of(bid.cover);
     book_->put_bidder(std::move(bidder));
   }
-  auto judged = judge(*book_, lot, bid, offer);
+  auto judged = judge(*book_, lot, bid, offer, context.level);
   // An ordinary pause still accepts maximum bids for lots that have not opened.
   if (book_->is_held() && lot.state() == State::planned) judged = {Verdict::paused, {}};
   reply.verdict = judged.verdict;

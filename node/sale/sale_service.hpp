@@ -113,6 +113,8 @@ class SaleService {
   Reply on(const Context& context, const VoidBid& voided, Events& events);
   Reply on(const Context& context, const Respond& response, Events& events);
   Reply intervene_in_sale(const Context& context, const Intervene& intervene, Events& events);
+  Reply end_timed_lots(const Context& context, const Intervene& intervene, Events& events);
+  void end_by_house(const Context& context, LotIndex index, const std::string& reason, Events& events);
   Result<void> act(const Context& context, LotIndex index, const Intervene& intervene);
 
   // Who the bidders and sellers are (parties.cpp).
@@ -138,7 +140,7 @@ class SaleService {
   Reply on(const Context& context, const KnockDown& knock, Events& events);
   Reply on(const Context& context, const Desk& desk, Events& events);
   Result<void> call(const Context& context, LotIndex index, const Desk& desk);
-  Result<void> check_floor(const Lot& lot, const Standing& standing, const Desk& desk) const;
+  Result<void> check_floor(const Lot& lot, const Standing& standing, const Desk& desk, Level level) const;
   Result<LotIndex> open_next(const Context& context, const Desk& desk);
   Result<void> undo(const Context& context, const DeskStep& step);
   void put_on_desk(WallTime now, LotIndex index);

@@ -1,6 +1,7 @@
 """A charity sale at the terminal: invitations, pledges and their e-mail."""
 
 import csv
+import base64
 import re
 import shlex
 import subprocess
@@ -13,6 +14,10 @@ from processes import wait_until
 
 GUIDE = (ROOT / "tools/docs/how-to/run-a-charity-sale.md").read_text()
 USAGE, REJECTED, NOT_FOUND = 2, 3, 4
+
+
+def text_of(pdf: bytes) -> str:
+    return subprocess.check_output(["pdftotext", "-layout", "-", "-"], input=pdf).decode()
 
 
 class Gala(mail_test.MailTest):
@@ -70,7 +75,7 @@ class Gala(mail_test.MailTest):
         self.assertEqual(self.inbox.messages(mail_test.ANN, "not sold"), [])
 
     def test_checkout(self) -> None:
-        """the printed list names a guest with a generated login, and a guest who has paid gets a receipt with the invoice"""
+        """the printed list names a guest with a generated login, and receipts state the deductible part without a cancelled pledge"""
         self.start_adapter()
         self.follow_guide()
         login, link = "bidder-123456789", self.inbox.wait_for(mail_test.ANN, "invitation")["links"][0]
@@ -100,6 +105,27 @@ class Gala(mail_test.MailTest):
         self.assertEqual(self.office("person list"), people)
         planned = self.office("sale import-results gala results.csv --reason check --dry-run")
         self.assertEqual([(one["paddle"], one["status"]) for one in planned], [(101, "unchanged")])
+
+        self.office("sale end gala --timed --reason dinner --yes")
+        self.assertEqual([self.office(f"lot show gala/{lot}")["state"] for lot in "12"], ["passed", "planned"])
+        self.office("lot sell gala/2 --paddle 101 --price 1000 --reason sheet --yes")
+        self.office("sale raise gala 70 101 --yes")
+        self.assertEqual([(one["buyers_owe_minor"], one["uninvoiced_minor"]) for one in self.office("ledger summary")], [(0, 107000)])
+        self.office("sale cashier gala 101 --bill --yes")
+        self.office("sale pledges gala --cancel 3 --yes", USAGE)
+        self.assertEqual(len(self.office("sale pledges gala --cancel 3 --reason misheard --yes")), 2)
+        self.office("sale pledges gala --cancel 3 --reason misheard --yes", NOT_FOUND)
+        self.office(f"sale cashier gala 101 --pay cash --receipt {printed} --mail --yes")
+        self.assertRegex(text_of(printed.read_bytes()), r"above fair market value +\$350.00")
+        mailed = wait_until("the receipt arrives", lambda: [
+            file for mail in self.inbox.messages(mail_test.ANN) for file in mail["attachments"] if file["name"] == "receipt-gala-0002.pdf"
+        ], mail_test.PATIENCE)
+        self.assertRegex(text_of(base64.b64decode(mailed[0]["base64"])), r"above fair market value +\$100.00")
+
+        self.office("lot withdraw gala/4 --reason mistake --yes")
+        self.office("lot reopen gala/1 --reason mistake", USAGE)
+        self.office("lot reopen gala/4 --reason mistake")
+        self.assertIn("lot 4 is still open", self.office("sale end gala --reason over --yes", REJECTED))
 
     def test_pledges(self) -> None:
         """a wrong paddle records no pledge, a repeat doubles none, and only a draft can be deleted or change its currency"""

@@ -46,6 +46,11 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
       await fillIn(page, 'Edit: Lot 3', { 'Live lot': live });
       assert.equal(Boolean((await admin.get(`${api}/catalogue`)).lots[2].terms.live), live);
     }
+    await shows(page, '.lot-table thead', /TitleDonorKindStart priceFair market valueActions$/);
+    await look(page, 'gala-lots');
+    await press(page, 'Add a lot');
+    assert.equal(await page.getByLabel('Ownership').inputValue(), 'donated');
+    await press(page, 'Cancel');
     await follow(page, 'Overview');
     await fillIn(page, 'Schedule', { 'Close the first lot': inDays(2) });
     await shows(page, '.stages [aria-current]', 'Not published');
@@ -164,6 +169,19 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, 'tbody', /Bo Berg.*Not invited/);
   });
 
+  await claim('the silent lots end alone, and a silent lot is reopened with a closing time', async () => {
+    const lotsNow = async () => (await admin.get(`${api}/catalogue`)).lots.map(lot => lot.view);
+    await follow(page, 'Sale day');
+    await press(page, 'End all lots');
+    await shows(page, 'dialog', 'leaves them unsold: 1');
+    await press(page, 'Cancel');
+    await fillIn(page, 'End the timed lots', { Reason: 'Dinner is served' });
+    await shows(page, 'tbody', /Wine basketSold.*Mountain cabinPlanned.*Piano lessonsUnsold/);
+    await fillIn(page, 'Correct: Lot 3', { Correction: 'reopen', Reason: 'A late bidder' });
+    assert.ok((await lotsNow())[2].end > Date.now());
+    await look(page, 'gala-day');
+  });
+
   await claim('a clerk sells the live lot and records the paddle raise', async () => {
     await house.gavel('account add cleo --role clerk');
     const clerk = await open(`${url}/sales/spring-gala/desk`, { locale: 'en-US' });
@@ -189,13 +207,41 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   });
 
   await claim('one invoice has a guest’s silent lot, live lot and pledge', async () => {
-    await follow(page, 'Sale day');
+    await fillIn(page, 'Correct: Lot 2', { Correction: 'reopen', Reason: 'A dispute' });
+    assert.equal((await admin.get(`${api}/catalogue`)).lots[1].view.end, 0);
+    await admin.command(`${api}/desk`, { call: 'hammer', paddle: 101 });
     await fillIn(page, 'End all lots', { Reason: 'Time is up' });
-    await follow(page, 'Invoices');
+    await follow(page, 'Cashier');
+    await page.getByLabel('Paddle number').pressSequentially('101\n');
+    await shows(page, '.figures', 'Not invoiced$700.00Open on invoices$0.00To pay$700.00');
+    await look(page, 'gala-cashier');
+    await page.goto(`${url}/office#/books`);
+    await shows(page, 'tr', 'spring-gala$950.00');
+    await look(page, 'gala-books');
+    await page.goto(`${url}/office#/sales/spring-gala/invoices`);
+    await shows(page, '.figures', /Still to collect\$950.*Not invoiced\$950/);
+    await look(page, 'gala-results');
     await press(page, 'Issue invoices');
     await shows(page, '.preview', 'Cy Cole');
     await submit(page);
     const { documents } = await admin.get(`${api}/documents`);
     assert.deepEqual(documents.map(one => [one.paddle, one.balance.minor]), [[101, 70000], [103, 25000]]);
+  });
+
+  await claim('a reissue keeps a pledge, and a cancelled pledge is not invoiced again', async () => {
+    await fillIn(page, 'Credit: spring-gala-0002', { 'What happens': 'reissue', Reason: 'Wrong address' });
+    await shows(page, '.preview', /Cy Cole.*\$250/);
+    await submit(page);
+    await press(page, 'Credit: spring-gala-0004');
+    await look(page, 'gala-credit');
+    await submit(page, { Reason: 'Wrong paddle' });
+    await follow(page, 'Sale day');
+    await follow(page, 'Paddle raise');
+    await shows(page, 'tbody', /^101Ann AshOn invoice spring-gala-0001\$250Cancel the pledge$/);
+    await look(page, 'gala-invoiced-pledges');
+    await fillIn(page, /^Cancel the pledge: Paddle 101/, { Reason: 'Misheard' });
+    await shows(page, '.figures', 'Pledged$0');
+    assert.deepEqual(await admin.post(`${api}/bill`, {}), { issued: false });
+    assert.equal((await admin.get('/api/ledger/summary')).totals[0].buyers_owe, 45000);
   });
 });

@@ -4,6 +4,7 @@
 #include "client/cli/sale/export.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/office/books/ledger_rows.hpp"
+#include "client/staff/uninvoiced.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::cli {
@@ -76,6 +77,12 @@ void credit_document(Context& context, const TypedWords& typed) {
     std::cerr << "gavel: the next " << (is_for_consignor(original.kind) ? "gavel ledger settle " : "gavel sale bill ")
               << original.sale
               << " issues the cancelled lines again. If a lot was returned or not paid for, run gavel lot cancel\n";
+  if (correct.amount == 0 && correct.lots.empty() && original.kind == ledger::DocumentKind::invoice)
+    for (const ledger::Line& line : original.lines)
+      if (line.kind == ledger::LineKind::donation)
+        std::cerr << "gavel: to keep the donation of " << format({line.total(), original.currency})
+                  << " off the next invoice, run gavel sale pledges " << original.sale << " --cancel " << line.extra
+                  << " --reason TEXT\n";
 }
 
 void write_off_balance(Context& context, const TypedWords& typed) {
@@ -92,13 +99,26 @@ void write_off_balance(Context& context, const TypedWords& typed) {
 }
 
 void show_summary(Context& context, const TypedWords& typed) {
-  Section section = sale_section(
-      "summary",
-      "invoiced settled unsettled income tax royalties buyers_owe to_pay_out written_off to_refund to_reclaim",
-      "there are no documents yet");
-  const auto statements = need(read_statements(context.cluster(), typed_scope(context, typed)));
-  for (const ledger::Summary& summary : ledger::summaries_of(statements))
+  Section section = sale_section("summary",
+                                 "invoiced settled unsettled income tax royalties buyers_owe to_pay_out written_off "
+                                 "to_refund to_reclaim uninvoiced",
+                                 "there are no documents yet");
+  const ledger::AskDocuments scope = typed_scope(context, typed);
+  std::vector<ledger::Summary> summaries = ledger::summaries_of(need(read_statements(context.cluster(), scope)));
+  std::map<Currency, sale::Amount> uninvoiced;
+  for (const staff::UninvoicedSale& one : need(staff::uninvoiced_sales(context.cluster(), scope.sale))) {
+    if (!one.problem.empty()) {
+      std::cerr << "gavel: warning: UNINVOICED omits the sale " << one.sale << ": " << harmless(one.problem) << '\n';
+      continue;
+    }
+    uninvoiced[one.amount.currency] += one.amount.minor;
+    if (std::ranges::count(summaries, one.amount.currency, &ledger::Summary::currency) == 0)
+      summaries.emplace_back().currency = one.amount.currency;
+  }
+  for (const ledger::Summary& summary : summaries) {
     section.rows.push_back(office::summary_row(summary));
+    section.rows.back().update(SaleRow(summary.currency).money("uninvoiced", uninvoiced[summary.currency]).row);
+  }
   context.output().list(section);
 }
 

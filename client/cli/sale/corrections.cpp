@@ -24,11 +24,18 @@ void tell_of_lot(Context& context, OpenedSale& opened, RequestFor<sale::Done> co
 
 void intervene_in_lot(Context& context, const TypedWords& typed, sale::Action action) {
   const LotAddress address = lot_named(typed["LOT"]);
-  if (action == sale::Action::reopen && typed.has("--for") == typed.has("--live"))
-    fail_with(Exit::usage, "give either --duration or --live to set how the lot ends");
+  constexpr const char* kHowItEnds = "give either --duration or --live to set how the lot ends";
+  const bool reopens = action == sale::Action::reopen;
+  if (reopens && typed.has("--for") && typed.has("--live")) fail_with(Exit::usage, kHowItEnds);
   const bool is_timed = action >= sale::Action::reopen && typed.has("--for");
   const Duration length = is_timed ? typed.duration("--for") : Duration{};
   auto opened = open_sale(context, address.sale);
+  if (reopens && !typed.has("--live")) {
+    const bool is_live = need(opened.sale.call(sale::AskStory{address.lot})).lot.terms.is_live();
+    if (!is_live && !is_timed) fail_with(Exit::usage, kHowItEnds);
+    if (is_live && is_timed)
+      std::cerr << "gavel: warning: this is a live lot, but with --duration it closes by the clock\n";
+  }
   const WallTime end = is_timed ? need(context.cluster().now()) + length : WallTime{};
   tell_of_lot(context, opened, sale::Intervene{address.lot, action, end, typed["--reason"]});
 }
@@ -38,12 +45,24 @@ void with_lot(Context& context, const TypedWords& typed) {
   intervene_in_lot(context, typed, Action);
 }
 
+void intervene_in_whole_sale(Context& context, OpenedSale& opened, const sale::Intervene& command) {
+  need(opened.sale.call(command));
+  const Row all = sale_row(need(opened.sale.view())).row;
+  context.output().record(all, opened.id() + ": " + cell(all["state"]));
+}
+
 template <sale::Action Action>
 void with_sale(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
-  need(opened.sale.call(sale::Intervene{{}, Action, {}, typed["--reason"]}));
-  const Row all = sale_row(need(opened.sale.view())).row;
-  context.output().record(all, opened.id() + ": " + cell(all["state"]));
+  intervene_in_whole_sale(context, opened, {{}, Action, {}, typed["--reason"]});
+}
+
+void end_sale_lots(Context& context, const TypedWords& typed) {
+  auto opened = open_sale(context, typed["SALE"]);
+  const bool timed_only = typed.has("--timed");
+  confirm(context, timed_only ? "end the timed lots of " + opened.id() + " now, and leave the live lots?"
+                              : "end every lot of " + opened.id() + " now, and pass the lots that have not opened?");
+  intervene_in_whole_sale(context, opened, {{}, sale::Action::end, {}, typed["--reason"], {}, timed_only});
 }
 
 void void_bid(Context& context, const TypedWords& typed) {
@@ -78,10 +97,12 @@ void add_sale_corrections(const SaleGroups& under, Context& context) {
               "Resume a sale where it paused (clerk or admin)", "sale resume winter --reason \"the power is back\"")
       .of_sale()
       .with_reason();
-  SaleCommand(under.sale, context, with_sale<Action::end>, "end",
-              "Close all lots now; unopened lots stay unsold (admin)", "sale end winter --reason \"the hall closes\"")
+  SaleCommand(under.sale, context, end_sale_lots, "end", "Close all lots now; unopened lots stay unsold (admin)",
+              "sale end winter --reason \"the hall closes\"\n"
+              "sale end gala --timed --reason \"dinner is served\"")
       .of_sale()
-      .with_reason();
+      .with_reason()
+      .flag("--timed", "End only the timed (silent) lots, and leave the live lots to the clerk");
   const auto of_house = [&](SaleCommand::Run run, const char* name, const char* about, const char* example) {
     return SaleCommand(under.lot, context, run, name, about, example).of_lot().with_reason();
   };
@@ -99,7 +120,7 @@ void add_sale_corrections(const SaleGroups& under, Context& context) {
   of_house(with_lot<Action::reopen>, "reopen", "Reopen a lot with its valid bids (admin)",
            "lot reopen winter/12A --duration 10m --reason \"a bidder was cut off\"")
       .takes("--for TIME", "Keep the lot open for this long")
-      .flag("--live", "Keep the lot open until the clerk sells it");
+      .flag("--live", "Keep the lot open until the clerk sells it (default for a live lot)");
   of_house(with_lot<Action::offer_next>, "offer",
            "Offer a lot to the next bidder at their highest bid, in place of its buyer (admin)",
            "lot offer winter/12A --duration 2d --reason \"the buyer does not pay\"")

@@ -1,7 +1,9 @@
 // sale invite, raise and pledges.
 #include <algorithm>
+#include <iostream>
 
 #include "client/cli/ledger/commands.hpp"
+#include "client/cli/sale/export.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
 #include "client/remote/pages.hpp"
@@ -9,6 +11,7 @@
 #include "client/staff/buyers.hpp"
 #include "client/staff/invitations.hpp"
 #include "client/staff/paddle_raise.hpp"
+#include "common/ledger/totals.hpp"
 #include "common/requests/ledger.hpp"
 
 namespace gavel::cli {
@@ -66,8 +69,23 @@ void raise_guest_paddles(Context& context, const TypedWords& typed) {
   context.output().list(section);
 }
 
+void cancel_guest_pledge(Context& context, const OpenedSale& opened, const TypedWords& typed) {
+  const ledger::CancelPledge cancel{opened.id(), typed.number("--cancel"), typed["--reason"]};
+  confirm(context, "cancel pledge " + std::to_string(cancel.id) + ", and credit it if it is invoiced?");
+  const std::string note = need(context.cluster().call(cancel)).document;
+  if (note.empty()) return;
+  store_issued_files(context, opened.id());
+  const ledger::Document credit = need(find_statement(context.cluster(), note)).document;
+  std::cerr << "gavel: issued the credit note " << note << " for " << credit.corrects_number << '\n';
+  if (const auto open = ledger::balance_of(need(find_statement(context.cluster(), credit.corrects_number))); open < 0)
+    std::cerr << "gavel: the guest has paid, so a refund of " << opened.money(-open) << " is due\n";
+}
+
 void list_guest_pledges(Context& context, const TypedWords& typed) {
+  if (typed.has("--cancel") != typed.has("--reason")) fail_with(Exit::usage, "give --cancel and --reason together");
+  if (typed.has("--cancel") && typed.has("--remove")) fail_with(Exit::usage, "give either --cancel or --remove");
   OpenedSale opened = open_sale(context, typed["SALE"]);
+  if (typed.has("--cancel")) cancel_guest_pledge(context, opened, typed);
   if (typed.has("--remove")) need(context.cluster().call(ledger::RemovePledge{opened.id(), typed.number("--remove")}));
   std::map<sale::Paddle, std::string> names;
   for (const staff::Buyer& buyer : need(staff::list_buyers(context.cluster(), opened.sale)))
@@ -107,10 +125,13 @@ void add_sale_guests(const SaleGroups& under, Context& context) {
       .needs("AMOUNT", "The amount that each guest pledges")
       .takes_many("PADDLE", "The paddles that were raised");
   SaleCommand(under.sale, context, list_guest_pledges, "pledges",
-              "List or remove the pledges of a paddle raise (clerk or admin)",
-              "sale pledges winter\nsale pledges winter --remove 3")
+              "List, remove or cancel the pledges of a paddle raise (clerk or admin)",
+              "sale pledges winter\nsale pledges winter --remove 3\n"
+              "sale pledges winter --cancel 4 --reason \"Wrong paddle\"")
       .of_sale()
-      .takes("--remove ID", "Remove a pledge that is not invoiced");
+      .takes("--remove ID", "Remove a pledge that is not invoiced")
+      .takes("--cancel ID", "Cancel a pledge or a donation, with a credit note if it is invoiced (admin)")
+      .takes("--reason TEXT", "Give the reason for --cancel, which the credit note prints");
 }
 
 }  // namespace gavel::cli

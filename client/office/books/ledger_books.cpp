@@ -5,6 +5,7 @@
 
 #include "client/office/books/ledger_rows.hpp"
 #include "client/office/books/printed_books.hpp"
+#include "client/office/invoice.hpp"
 #include "client/office/language.hpp"
 #include "client/print/zones.hpp"
 #include "common/ledger/account_numbers.hpp"
@@ -142,28 +143,6 @@ bool has_receipt(const ledger::Statement& statement, const ledger::Disputes& dis
   const ledger::Document& invoice = statement.document;
   return invoice.kind == ledger::DocumentKind::invoice && invoice.issuer.charity && money.is_paid() &&
          statement.credited < ledger::total_of(invoice);
-}
-
-ledger::Statement after_corrections(ledger::Statement invoice, const Statements& all) {
-  std::vector<ledger::Line>& lines = invoice.document.lines;
-  for (const ledger::Statement& one : all) {
-    if (one.document.corrects_number != invoice.document.number) continue;
-    for (const ledger::Line& credit : one.document.lines) {
-      const auto cancelled = std::ranges::find_if(lines, [&](const ledger::Line& line) {
-        // A credit note can round a lot's tax differently from the invoice.
-        return line.kind == credit.kind && line.lot == credit.lot &&
-               (line.kind == ledger::LineKind::lot || line.total() == -credit.total());
-      });
-      if (cancelled != lines.end())
-        lines.erase(cancelled);
-      else
-        lines.push_back(credit);
-    }
-  }
-  if (const sale::Amount lost = ledger::written_off_of(invoice); lost > 0)
-    lines.push_back({.kind = ledger::LineKind::allowance, .amount = -lost});
-  invoice.credited = 0;
-  return invoice;
 }
 
 Book reminders_book(const Statements& statements, WallTime now) {

@@ -38,9 +38,6 @@ Document printed_pickup_list(const std::vector<ledger::PickupRow>& rows, const S
 bool is_overdue(const ledger::Statement& statement, WallTime now);
 /// Whether a charity has issued the invoice, and the buyer has paid it.
 bool has_receipt(const ledger::Statement& statement, const ledger::Disputes& disputes = {});
-/// Removes the lines that the invoice's credit notes cancel, and adds their other lines. What was written off
-/// becomes an allowance, so that a receipt states only money that arrived.
-ledger::Statement after_corrections(ledger::Statement invoice, const Statements& all);
 /// One row for each invoice that is overdue, or that has a receipt.
 Book reminders_book(const Statements& statements, WallTime now);
 Book receipts_book(const Statements& statements, const ledger::Disputes& disputes);

@@ -1,9 +1,12 @@
 // Issues and lists invoices and settlements, and offers the example tax tables.
+#include <set>
+
 #include "client/office/books/tax_tables.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/staff/billing.hpp"
 #include "client/staff/lot_owners.hpp"
 #include "client/staff/shop_settlements.hpp"
+#include "client/staff/uninvoiced.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/ledger/totals.hpp"
 
@@ -52,6 +55,24 @@ consigned::ProceedsPage open_shop_proceeds(TaskCall& call, const NoFields& /*non
   return {std::move(proceeds)};
 }
 
+struct UninvoicedScope {
+  std::optional<std::string> sale = {};
+  GAVEL_FIELDS(sale);
+};
+struct UninvoicedSales {
+  std::vector<staff::UninvoicedSale> sales = {};
+  GAVEL_FIELDS(sales);
+};
+
+UninvoicedSales list_uninvoiced_sales(TaskCall& call, const UninvoicedScope& scope) {
+  return {must(staff::uninvoiced_sales(call.cluster, scope.sale))};
+}
+
+struct InvoicedDonation {
+  std::uint64_t id = 0;
+  sale::Amount amount = 0;
+  GAVEL_FIELDS(id, amount);
+};
 /// A document without its lines.
 struct DocumentSummary {
   std::string number = {};
@@ -65,7 +86,9 @@ struct DocumentSummary {
   Money balance = {};
   std::vector<ledger::Payment> payments = {};
   std::vector<std::string> lots = {};  ///< The lots that it bills, settles or cancels.
-  GAVEL_FIELDS(number, kind, sale, recipient, paddle, issued, due, total, balance, payments, lots);
+  std::vector<InvoicedDonation> donations = {};
+  GAVEL_FIELDS(number, kind, sale, recipient, paddle, issued, due, total, balance, payments, lots, donations);
+  static constexpr FieldNote kNotes[]{{"donations", "The pledges and donations of an invoice that are not credited"}};
 };
 struct DocumentSummaries {
   std::vector<DocumentSummary> documents = {};
@@ -73,6 +96,10 @@ struct DocumentSummaries {
 };
 
 DocumentSummaries without_lines(const std::vector<ledger::Statement>& statements) {
+  std::set<std::pair<ledger::DocumentId, std::uint64_t>> credited;
+  for (const ledger::Statement& one : statements)
+    for (const ledger::Line& line : one.document.lines)
+      if (line.kind == ledger::LineKind::donation) credited.emplace(one.document.corrects, line.extra);
   DocumentSummaries all;
   for (const ledger::Statement& one : statements) {
     const ledger::Document& document = one.document;
@@ -80,8 +107,12 @@ DocumentSummaries without_lines(const std::vector<ledger::Statement>& statements
                              document.paddle, document.issued, document.due,
                              Money{ledger::total_of(document), document.currency},
                              Money{ledger::balance_of(one), document.currency}, one.payments});
-    for (const ledger::Line& line : document.lines)
+    for (const ledger::Line& line : document.lines) {
       if (line.kind == ledger::LineKind::lot) all.documents.back().lots.push_back(line.lot);
+      if (line.kind == ledger::LineKind::donation && document.kind == ledger::DocumentKind::invoice &&
+          !credited.contains({document.id, line.extra}))
+        all.documents.back().donations.push_back({line.extra, line.total()});
+    }
   }
   return all;
 }
@@ -134,6 +165,9 @@ void add_ledger_tasks(Routes& routes) {
                                            "List the shop's invoices, credit notes and settlements"));
   routes.push_back(task<open_documents>("GET", "/api/ledger/open-documents", Access::admin,
                                         "List all invoices and settlements that have a balance"));
+  routes.push_back(
+      task<list_uninvoiced_sales>("GET", "/api/ledger/uninvoiced", Access::admin,
+                                  "Add up what is sold or pledged but not invoiced, in all sales or one `sale`"));
   routes.push_back(task<documents_of_person>("GET", "/api/people/{person}/documents", Access::admin,
                                              "List a person's invoices and settlements"));
   routes.push_back(task<tax_example>("GET", "/api/ledger/tax-examples/{country}", Access::admin,

@@ -184,7 +184,9 @@ struct AskDocumentAsOperator {
   static constexpr std::uint64_t kKind = 7322;
   static constexpr Level kSince = 3;
   std::string number = {};
-  GAVEL_FIELDS(number);
+  bool with_corrections = false;
+  GAVEL_FIELDS(number, with_corrections);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::gala_corrections) ? 2 : 1; }
 };
 /// From the outbox. The response is UnqueuedMail.
 struct AskUnqueuedMail {
@@ -214,7 +216,9 @@ struct FoundDocument {
   static constexpr Level kSince = 3;
   ledger::Statement statement = {};
   std::optional<ledger::DocumentFile> file = {};
-  GAVEL_FIELDS(statement, file);
+  std::vector<ledger::Statement> corrections = {};  ///< Only if the query asks for them, and not for the shop.
+  GAVEL_FIELDS(statement, file, corrections);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::gala_corrections) ? 3 : 2; }
 };
 /// The oldest messages that the people group's mail queue has not accepted yet, at most mail::kMaxBatch.
 struct UnqueuedMail {

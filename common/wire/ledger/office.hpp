@@ -105,8 +105,9 @@ struct SetAccountNumbers {
   std::vector<AccountNumber> numbers = {};
   GAVEL_FIELDS(numbers);
 };
-using OfficeCommand = std::variant<PutSettings, AddExtra, RemoveExtra, PutAgreement, CorrectDocument, MarkLots,
-                                   SetAccountNumbers, SetDefaultTerms, SetStandingTerms, AddPledge, RemovePledge>;
+using OfficeCommand =
+    std::variant<PutSettings, AddExtra, RemoveExtra, PutAgreement, CorrectDocument, MarkLots, SetAccountNumbers,
+                 SetDefaultTerms, SetStandingTerms, AddPledge, RemovePledge, CancelPledge>;
 
 // Replies.
 

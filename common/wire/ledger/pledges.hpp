@@ -30,6 +30,16 @@ struct RemovePledge {
   std::uint64_t id = 0;
   GAVEL_FIELDS(sale, id);
 };
+/// Removes a pledge or another donation, so that no later invoice has it. If it is invoiced, the same step issues its
+/// credit note. The reply is OfficeDone, whose `document` is that note.
+struct CancelPledge {
+  static constexpr std::uint64_t kKind = 7489;
+  static constexpr Level kSince = level_of(Feature::gala_corrections);
+  std::string sale = {};
+  std::uint64_t id = 0;
+  std::string reason = {};
+  GAVEL_FIELDS(sale, id, reason);
+};
 struct AskPledges {
   static constexpr std::uint64_t kKind = 7482;
   static constexpr Level kSince = level_of(Feature::charity_sales);

@@ -173,8 +173,12 @@ struct Intervene {
   WallTime until;
   std::string reason;
   std::string lot_id = {};  ///< If set, the command fails unless `lot` has this ID (see Catalogue).
-  GAVEL_FIELDS(lot, action, until, reason, lot_id);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 5 : 4; }
+  bool timed_only = false;  ///< Ending the sale then ends only the lots that have a closing time.
+  GAVEL_FIELDS(lot, action, until, reason, lot_id, timed_only);
+  static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::gala_corrections)) return 6;
+    return has(level, Feature::checked_edits) ? 5 : 4;
+  }
 };
 /// The lot is reckoned anew as if the bid had never been.
 struct VoidBid {
@@ -685,8 +689,13 @@ struct Catalogue {
   std::vector<LotEntry> lots;
   /// One for each lot. A lot keeps its ID when it is edited or renumbered, and no other lot of the sale gets it.
   std::vector<std::string> ids = {};
-  GAVEL_FIELDS(lots, ids);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::checked_edits) ? 2 : 1; }
+  /// The numbers of those lots that have a closing time, or had one when they ended. An older node omits the list.
+  std::optional<std::vector<std::string>> timed = {};
+  GAVEL_FIELDS(lots, ids, timed);
+  static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::gala_corrections)) return 3;
+    return has(level, Feature::checked_edits) ? 2 : 1;
+  }
 };
 struct Picture {
   static constexpr std::uint64_t kKind = 562;

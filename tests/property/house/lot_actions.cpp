@@ -51,7 +51,8 @@ bool place_bid(World& world, const ListedLot& listed) {
   if (bidder->human != holder->human) world.violated(Rule::person, "the bid counts for " + bidder->text());
   Identity& owner = *listed.object->owner;
   const bool sale_knows = in.restored_in_round != world.round && !listed.object->needs_new_match;
-  if (sale_knows && bidder->root_before(world.round) == owner.root_before(world.round))
+  const bool is_gift = listed.object->donated && has(world.options.level, Feature::gala_corrections);
+  if (sale_knows && !is_gift && bidder->root_before(world.round) == owner.root_before(world.round))
     world.violated(Rule::object, owner.text() + " bid on their own lot");
   return true;
 }

@@ -675,7 +675,6 @@ export default {
   'Number': 'Nummer',
   'Number (empty: remove it)': 'Nummer (leer: entfernen)',
   'Number the lots, starting at': 'Lose nummerieren ab',
-  'Of {0} invoiced': 'Von {0} berechnet',
   'Offer to the next bidder': 'Dem nächsten Bieter anbieten',
   'Offered': 'Angeboten',
   'Offered to you': 'Ihnen angeboten',
@@ -1490,10 +1489,37 @@ export default {
   'Invited guests': 'Gäste eingeladen',
   'Recorded a pledge': 'Zusage erfasst',
   'Removed a pledge': 'Zusage entfernt',
+  'Cancel the pledge of {0}': 'Zusage über {0} stornieren',
+  'Cancel the sale of the lots: the pledges stay due': 'Verkauf der Lose stornieren: die Zusagen bleiben fällig',
+  'Cancel all lots and pledges': 'Alle Lose und Zusagen stornieren',
+  'Cancel all pledges': 'Alle Zusagen stornieren',
+  'What happens': 'Was geschieht',
+  'Reissue the invoice: everything stays due': 'Rechnung neu ausstellen: alles bleibt fällig',
+  'A cancelled pledge is on no later invoice. An amount only reduces this invoice.':
+    'Eine stornierte Zusage steht auf keiner späteren Rechnung. Ein Betrag mindert nur diese Rechnung.',
+  'Without an amount, this cancels the whole invoice. Its charges are invoiced again unless you remove them.':
+    'Ohne Betrag wird die ganze Rechnung storniert. Ihre Posten werden erneut berechnet, wenn Sie sie nicht entfernen.',
+  'These amounts are sold or pledged, and come on top of the open balances.':
+    'Diese Beträge sind verkauft oder zugesagt und kommen zu den offenen Salden hinzu.',
   'Open on invoices': 'Offen auf Rechnungen',
+  'Reopen at the clerk’s desk': 'Am Pult wieder öffnen',
+  'Reopen with a closing time instead': 'Stattdessen mit Endzeit wieder öffnen',
+  'End the timed lots': 'Lose mit Endzeit beenden',
+  'Timed (silent) lots that end now: {0}. Live lots that stay for the auctioneer: {1}.':
+    'Lose mit Endzeit, die jetzt enden: {0}. Live-Lose, die für den Saal bleiben: {1}.',
+  'This also ends the live lots that are still to come, and leaves them unsold: {0}':
+    'Dies beendet auch die ausstehenden Live-Lose, die dann unverkauft bleiben: {0}',
+  'Cancelled a pledge': 'Zusage storniert',
   'Timed': 'Mit Endzeit',
   'Total fair market value: {0}. Select a cell to edit it.':
     'Marktwert insgesamt: {0}. Wählen Sie eine Zelle, um sie zu bearbeiten.',
+  'Cancel the pledge': 'Zusage stornieren',
+  'If the pledge is on an invoice, this issues a credit note. If it is paid, a refund becomes due.':
+    'Steht die Zusage auf einer Rechnung, entsteht eine Gutschrift. Ist sie bezahlt, wird eine Erstattung fällig.',
+  'On invoice {0}': 'Auf Rechnung {0}',
+  'At least {0}': 'Mindestens {0}',
+  '{0} open of {1} invoiced': '{0} offen von {1} berechnet',
+  'Unknown': 'Unbekannt',
   'Short name for links and invoice numbers (empty: from the title)':
     'Kurzname für Links und Rechnungsnummern (leer: aus dem Titel)',
   'Tax ID': 'Steuernummer',

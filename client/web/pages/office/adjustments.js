@@ -19,25 +19,64 @@ async function cancelLots({ sale, lots, paddle }, chosen, reason) {
     await gavel.command(`/api/sales/${sale}/lots/${encodeURIComponent(lot)}/cancel`, { reason, paddle });
 }
 
+/** @param {string} sale @param {number} id @param {string} reason */
+export const cancelPledge = (sale, id, reason) =>
+  gavel
+    .command('/api/ledger/pledges/cancel', { sale, id, reason })
+    // A colleague or an earlier attempt has already cancelled it.
+    .catch(error => (error.code === 'unknown_line' ? undefined : Promise.reject(error)));
+
+/** The key of a pledge is its ID. @param {Issued} invoice @param {boolean} hasLots */
+function outcomeChoice({ donations, total: { currency } }, hasLots) {
+  if (!donations.length)
+    return choice(t('What happens to the lots'), [
+      ['cancel', t('Cancel their sale: returned or not paid')],
+      ['reissue', t('Reissue the invoice: they stay sold')],
+    ]);
+  /** @type {[string, string][]} */
+  const options = donations.map(({ id, amount: minor }) => [
+    String(id),
+    t('Cancel the pledge of {0}', money({ minor, currency }, true)),
+  ]);
+  if (hasLots) options.unshift(['cancel', t('Cancel the sale of the lots: the pledges stay due')]);
+  if (options.length > 1) options.push(['all', hasLots ? t('Cancel all lots and pledges') : t('Cancel all pledges')]);
+  return choice(t('What happens'), [...options, ['reissue', t('Reissue the invoice: everything stays due')]]);
+}
+
+/** @param {Issued} invoice @param {boolean} hasLots */
+function aboutCredit({ sale, donations }, hasLots) {
+  if (hasLots)
+    return t(
+      'Without lots, this applies to all lots of the invoice. An amount only reduces the price. Bidders can see why a sale was cancelled.',
+    );
+  if (donations.length) return t('A cancelled pledge is on no later invoice. An amount only reduces this invoice.');
+  return sale
+    ? t('Without an amount, this cancels the whole invoice. Its charges are invoiced again unless you remove them.')
+    : t('Without lots or an amount, this cancels the whole invoice.');
+}
+
 /** @param {Issued} invoice @param {() => unknown} reissue shows the dialog that bills the sale again */
 export async function credit(invoice, reissue) {
-  const outcome = choice(t('What happens to the lots'), [
-    ['cancel', t('Cancel their sale: returned or not paid')],
-    ['reissue', t('Reissue the invoice: they stay sold')],
-  ]);
-  const part = amount(t('Only this amount, including tax'), 0, invoice.total.currency);
   const hasLots = Boolean(invoice.sale) && invoice.lots.length > 0;
-  outcome.element.hidden = !hasLots;
-  part.element.oninput = () =>
-    (outcome.element.hidden = !hasLots || Boolean(part.element.querySelector('input')?.value));
+  const hasChoice = hasLots || invoice.donations.length > 0;
+  const outcome = outcomeChoice(invoice, hasLots);
+  const only = text(
+    invoice.sale ? t('Only these lots, separated by spaces') : t('Only these line numbers, separated by spaces'),
+  );
+  const part = amount(t('Only this amount, including tax'), 0, invoice.total.currency);
+  const showFields = () => {
+    outcome.element.hidden = !hasChoice || Boolean(part.element.querySelector('input')?.value);
+    const concernsLots = outcome.element.hidden || ['cancel', 'reissue'].includes(outcome.read());
+    only.element.hidden = Boolean(invoice.sale) && !(hasLots && concernsLots);
+  };
+  part.element.oninput = outcome.element.onchange = showFields;
+  showFields();
   let reissues = false;
   const done = await edit(
     `${t('Credit note')}: ${invoice.number}`,
     {
       outcome,
-      lots: text(
-        invoice.sale ? t('Only these lots, separated by spaces') : t('Only these line numbers, separated by spaces'),
-      ),
+      lots: { ...only, read: () => (only.element.hidden ? [] : lotsIn(only.read())) },
       amount: part,
       reason: required(
         hasLots
@@ -47,20 +86,17 @@ export async function credit(invoice, reissue) {
     },
     async ({ outcome: chosen, lots, ...rest }) => {
       const decides = !outcome.element.hidden;
-      if (hasLots && !decides && !rest.amount) throw new Error(t('Enter an amount above zero.'));
-      if (decides && chosen === 'cancel') return cancelLots(invoice, lotsIn(lots), rest.reason);
-      await gavel.command('/api/ledger/corrections', { document: invoice.number, lots: lotsIn(lots), ...rest });
-      reissues = decides;
+      if (hasChoice && !decides && !rest.amount) throw new Error(t('Enter an amount above zero.'));
+      if (!decides || chosen === 'reissue') {
+        await gavel.command('/api/ledger/corrections', { document: invoice.number, lots, ...rest });
+        reissues = decides;
+        return;
+      }
+      for (const { id } of invoice.donations)
+        if (chosen === 'all' || chosen === String(id)) await cancelPledge(invoice.sale, id, rest.reason);
+      if (chosen === 'all' || chosen === 'cancel') await cancelLots(invoice, lots, rest.reason);
     },
-    {
-      action: t('Issue'),
-      check: balanceCheck(invoice),
-      about: hasLots
-        ? t(
-            'Without lots, this applies to all lots of the invoice. An amount only reduces the price. Bidders can see why a sale was cancelled.',
-          )
-        : t('Without lots or an amount, this cancels the whole invoice.'),
-    },
+    { action: t('Issue'), check: balanceCheck(invoice), about: aboutCredit(invoice, hasLots) },
   );
   if (reissues) await reissue();
   return done;

@@ -7,7 +7,21 @@ import { askAboutEarlierRefunds } from './card_refunds.js';
 import { amount, choice, edit, required, text } from './forms.js';
 import { documentTable } from './money.js';
 import { RemoteList } from './remote.js';
-import { ListState, action, facts, h, heading, orEmpty, rowAction, section, status, table } from './view.js';
+import { readUninvoiced } from './results.js';
+import {
+  ListState,
+  action,
+  facts,
+  h,
+  heading,
+  orEmpty,
+  report,
+  rowAction,
+  screen,
+  section,
+  status,
+  table,
+} from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
@@ -36,6 +50,19 @@ function totalsOf(totals) {
     ]),
   );
 }
+
+/** @param {Api['UninvoicedSale'][]} sales */
+const uninvoicedSection = sales =>
+  sales.length > 0 &&
+  section(
+    t('Not invoiced'),
+    null,
+    h('p.quiet', null, t('These amounts are sold or pledged, and come on top of the open balances.')),
+    table(t('Not invoiced'), sales, [
+      [t('Sale'), one => h('a', { href: `#/sales/${one.sale}/invoices` }, one.sale)],
+      [t('Amount'), one => (one.problem ? status('out', one.problem) : money(one.amount, true)), 'num fig'],
+    ]),
+  );
 
 /** @param {Api['CardPayment']} card */
 function cardState({ flag, state }) {
@@ -172,6 +199,13 @@ export async function booksScreen() {
     orEmpty(gavel.get('/api/ledger/accounts'), { numbers: [] }),
     cardList.reload(),
   ]);
+  /** @type {Api['UninvoicedSale'][]} */
+  let uninvoiced = [];
+  // A sale that does not respond must not hold up the books.
+  void readUninvoiced().then(sales => {
+    uninvoiced = sales;
+    screen.draw();
+  }, report);
   return () => [
     heading(
       t('Books'),
@@ -181,6 +215,7 @@ export async function booksScreen() {
       action(t('Export the journal'), exportJournal, 'button.main'),
     ),
     totals.map(totalsOf),
+    uninvoicedSection(uninvoiced),
     section(
       t('Open balances'),
       [openList.search(t('Search')), h('a.button', { href: '#/books/payouts' }, t('Payout runs'))],

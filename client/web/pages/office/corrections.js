@@ -1,11 +1,11 @@
 // Corrections of a lot or a sale: pause, resume, end, withdraw, reopen, offer and void. Each needs a reason.
 import { stateCheck } from '../all/changes.js';
-import { isKnockedDown } from '../all/lots.js';
+import { hasEnded, isKnockedDown } from '../all/lots.js';
 import { correctResult, outcomeOf } from '../all/result_dialog.js';
 import { gavel, isStaff, whole } from '../all/site.js';
 import { t, time } from '../all/words.js';
 import { choice, edit, moment, reason } from './forms.js';
-import { rowAction, status } from './view.js';
+import { action, rowAction, status } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Api } from '../all/words.js' */
 
@@ -24,7 +24,7 @@ export const stateOf = view =>
 
 /** A clerk can only pause and resume. @param {Api['LotView']} view @returns {[string, string][]} */
 function possibleFor({ state, bids, offered_to }) {
-  const hasEnded = state === 'sold' || state === 'passed';
+  const hasResult = state === 'sold' || state === 'passed';
   /** @type {[string, string, unknown][]} */
   const all = [
     ['accept', t('Accept the offer for the bidder'), isStaff() && offered_to],
@@ -32,11 +32,22 @@ function possibleFor({ state, bids, offered_to }) {
     ['pause', t('Pause'), state === 'open'],
     ['resume', t('Resume'), state === 'paused'],
     ['end', t('End now'), isStaff() && (state === 'open' || state === 'paused')],
-    ['reopen', t('Reopen'), isStaff() && (hasEnded || state === 'withdrawn')],
-    ['offer_next', t('Offer to the next bidder'), isStaff() && hasEnded && bids],
+    ['reopen', t('Reopen'), isStaff() && (hasResult || state === 'withdrawn')],
+    ['offer_next', t('Offer to the next bidder'), isStaff() && hasResult && bids],
     ['withdraw', t('Withdraw'), isStaff() && state !== 'withdrawn'],
   ];
   return all.filter(([, , isPossible]) => isPossible).map(([name, label]) => [name, label]);
+}
+
+/** Whether the lot closes by the clock when it is reopened. @param {Sale} sale @param {Api['LotEntry']} lot */
+async function isTimedLot(sale, lot) {
+  const { terms } = await sale.current(lot);
+  if (terms.live) return false;
+  if (terms.kind !== 'english') return true;
+  /** @type {Api['Catalogue']} */
+  const { timed } = await gavel.get(`${sale.api}/catalogue`, { lot: terms.number, alone: true });
+  // A node that is not upgraded sends no list.
+  return timed ? timed.length > 0 : sale.view.last_end > 0 || sale.lots.some(one => one.terms.live);
 }
 
 /** @param {Sale} sale @param {Api['LotEntry']} lot */
@@ -56,7 +67,19 @@ async function correct(sale, lot) {
         : t('Void bid {0}: {1} from the floor at {2}', bid.ordinal, sale.money(bid.amount), time(bid.time)),
     ]);
   const actions = possibleFor(view);
-  const [isTimed, tomorrow] = [sale.view.last_end > 0, 60000 * Math.ceil(Date.now() / 60000) + 86400000];
+  const reopening = actions.find(([name]) => name === 'reopen');
+  const isTimed = Boolean(reopening) && (await isTimedLot(sale, lot));
+  if (reopening && !isTimed) {
+    reopening[1] = t('Reopen at the clerk’s desk');
+    actions.push(['reopen_timed', t('Reopen with a closing time instead')]);
+  }
+  const needsTime = (/** @type {string} */ action) =>
+    action === 'offer_next' || action === 'reopen_timed' || (action === 'reopen' && isTimed);
+  const chosen = choice(t('Correction'), [...actions, ...voidable]);
+  const until = moment(t('Reopen or offer until'), 60000 * Math.ceil(Date.now() / 60000) + 86400000);
+  const showTime = () => void (until.element.hidden = !needsTime(chosen.read()));
+  chosen.element.onchange = showTime;
+  showTime();
   const respond = async (/** @type {boolean} */ takes) =>
     gavel.command(`${sale.lotApi(view.number)}/respond`, {
       bidder: (await sale.bidders()).find(one => one.paddle === view.offered_to)?.name,
@@ -64,27 +87,20 @@ async function correct(sale, lot) {
     });
   return edit(
     t('Correct lot {0}', lot.terms.number),
-    {
-      action: choice(t('Correction'), [...actions, ...voidable]),
-      ...(actions.some(([name]) => name === 'reopen') && {
-        until: moment(t('Reopen or offer until'), isTimed ? tomorrow : 0),
-      }),
-      reason: reason(),
-    },
+    { action: chosen, until, reason: reason() },
     ({ action, until, reason }) =>
       sale.changeLot(lot, async (current, lot_id) => {
         const { number } = current.terms;
         checkState(current.view);
         if (Number(action)) return gavel.command(`${sale.lotApi(number)}/void`, { ordinal: Number(action), reason });
         if (action === 'accept' || action === 'decline') return respond(action === 'accept');
-        // A lot that is reopened without a closing time goes to the clerk's desk.
-        const needsTime = action === 'offer_next' || (action === 'reopen' && isTimed);
-        if (needsTime && !until) throw new Error(t('Enter until when the lot is open or on offer.'));
+        if (needsTime(action) && !until) throw new Error(t('Enter until when the lot is open or on offer.'));
         return gavel.command(`${sale.api}/intervene`, {
           lot: number,
           lot_id,
-          action,
-          until: needsTime || action === 'reopen' ? until : 0,
+          action: action === 'reopen_timed' ? 'reopen' : action,
+          // A lot that is reopened without a closing time goes to the clerk's desk.
+          until: needsTime(action) ? until : 0,
           reason,
         });
       }),
@@ -96,11 +112,37 @@ async function correct(sale, lot) {
 export const corrections = (sale, lot) =>
   possibleFor(lot.view).length > 0 && rowAction(t('Correct'), t('Lot {0}', lot.terms.number), () => correct(sale, lot));
 
-/** @param {Sale} sale @param {'pause' | 'resume' | 'end'} action @param {string} title */
-export const correctSale = (sale, action, title) =>
-  edit(title, { reason: reason() }, ({ reason }) => gavel.command(`${sale.api}/intervene`, { action, reason }), {
-    action: t('Confirm'),
-  });
+/**
+ * @param {Sale} sale @param {'pause' | 'resume' | 'end'} action @param {string} title
+ * @param {{about?: string, timed_only?: boolean}} [options]
+ */
+export const correctSale = (sale, action, title, { about, timed_only } = {}) =>
+  edit(
+    title,
+    { reason: reason() },
+    ({ reason }) => gavel.command(`${sale.api}/intervene`, { action, reason, timed_only }),
+    { action: t('Confirm'), about },
+  );
+
+/** The buttons that end a sale's lots early. @param {Sale} sale @param {Api['LotEntry'][]} lots as they are now */
+export function endActions(sale, lots) {
+  const remaining = lots.filter(lot => !hasEnded(lot.view));
+  const live = remaining.filter(lot => !lot.view.end).length;
+  const timed = remaining.length - live;
+  const endTimed = () =>
+    correctSale(sale, 'end', t('End the timed lots'), {
+      timed_only: true,
+      about: t('Timed (silent) lots that end now: {0}. Live lots that stay for the auctioneer: {1}.', timed, live),
+    });
+  const endAll = () =>
+    correctSale(sale, 'end', t('End all lots'), {
+      about: live ? t('This also ends the live lots that are still to come, and leaves them unsold: {0}', live) : '',
+    });
+  return [
+    timed > 0 && live > 0 && action(t('End the timed lots'), endTimed),
+    remaining.length > 0 && action(t('End all lots'), endAll),
+  ];
+}
 
 /** @param {Sale} sale @param {Api['LotView']} view */
 export const resultChange = (sale, view) =>

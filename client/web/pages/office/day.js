@@ -4,7 +4,7 @@ import { hasEnded } from '../all/lots.js';
 import { gavel, isStaff, tellConnection } from '../all/site.js';
 import { moment, t } from '../all/words.js';
 import { chatSection } from './chat.js';
-import { correctSale, corrections, resultChange, stateOf } from './corrections.js';
+import { correctSale, corrections, endActions, resultChange, stateOf } from './corrections.js';
 import { sum } from './data.js';
 import { ListState, action, figures, h, screen, section, table } from './view.js';
 
@@ -49,10 +49,7 @@ export async function dayTab(sale) {
           paused
             ? action(t('Resume the sale'), () => correctSale(sale, 'resume', t('Resume the sale')), 'button.main')
             : isRunning && action(t('Pause the sale'), () => correctSale(sale, 'pause', t('Pause the sale'))),
-          sale.view.start > 0 &&
-            lots.some(lot => !hasEnded(lot.view)) &&
-            isStaff() &&
-            action(t('End all lots'), () => correctSale(sale, 'end', t('End all lots'))),
+          sale.view.start > 0 && isStaff() && endActions(sale, lots),
         ],
         tabs,
         list.paged(

@@ -86,6 +86,7 @@ const actionNames = () => ({
   invite_guests: t('Invited guests'),
   add_pledge: t('Recorded a pledge'),
   remove_pledge: t('Removed a pledge'),
+  cancel_pledge: t('Cancelled a pledge'),
   reschedule: t('Rescheduled the sale'),
   change_default_terms: t('Changed the default terms'),
   change_standing_terms: t('Changed standing terms'),

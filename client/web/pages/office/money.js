@@ -22,7 +22,7 @@ import { payoutNotes, refundNotes } from './payout_warnings.js';
 import { restoreNote } from './payouts.js';
 import { sellerlessLots } from './lot_owners.js';
 import { billWithPreview, issueWithPreview, settleWithPreview } from './previews.js';
-import { results } from './results.js';
+import { readUninvoiced, results } from './results.js';
 import { ListState, action, h, heading, orEmpty, rowAction, runTask, section, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -340,9 +340,13 @@ function filteredTable(list, label, documents) {
 export async function invoicesTab(sale) {
   const invoices = (await sale.documents()).filter(one => !isSettlement(one));
   const unpaid = invoices.filter(one => one.kind === 'invoice' && one.balance.minor > 0);
-  const [extras, agreements] = await Promise.all([readExtras(sale), readAgreements(sale)]);
+  const [extras, agreements, [uninvoiced]] = await Promise.all([
+    readExtras(sale),
+    readAgreements(sale),
+    readUninvoiced(sale.id),
+  ]);
   return () => [
-    results(sale, invoices),
+    results(sale, invoices, uninvoiced),
     section(
       t('Invoices'),
       [

@@ -1,10 +1,11 @@
 // A paddle raise: the auctioneer names an amount, and a clerk records the paddles of the guests who give it.
 import { el, fill } from '../all/dom.js';
 import { PaddleNames } from '../all/paddles.js';
-import { confirmed, gavel, notice, whole } from '../all/site.js';
+import { confirmed, gavel, isStaff, notice, whole } from '../all/site.js';
 import { t } from '../all/words.js';
+import { cancelPledge } from './adjustments.js';
 import { sum } from './data.js';
-import { amount, doubleCheck, edit, text } from './forms.js';
+import { amount, doubleCheck, edit, required, text } from './forms.js';
 import { ListState, action, figures, h, orEmpty, rowAction, runTask, section, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -53,19 +54,36 @@ function recordPledges(sale, paddles, earlier) {
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function pledgesTab(sale) {
   const paddles = new PaddleNames(sale.api);
-  /** @type {[Pick<Api['Pledges'], 'pledges'>, void]} */
-  const [{ pledges }] = await Promise.all([
+  /** @type {[Pick<Api['Pledges'], 'pledges'>, Api['DocumentSummary'][], void]} */
+  const [{ pledges }, documents] = await Promise.all([
     orEmpty(whole('/api/ledger/pledges', 'pledges', 'from', { sale: sale.id }), { pledges: [] }),
+    sale.documents(),
     paddles.refresh(),
   ]);
   pledges.reverse();
+  const invoices = new Map(documents.flatMap(one => one.donations.map(({ id }) => [id, one.number])));
   /** @param {Api['Pledge']} pledge */
   const removal = pledge => {
     const name = `${t('Paddle {0}', pledge.paddle)}, ${sale.money(pledge.amount)}`;
+    const cancel = () =>
+      edit(
+        `${name}: ${paddles.names.get(pledge.paddle) ?? ''}`,
+        { reason: required(t('Reason (the credit note prints it)')) },
+        ({ reason }) => cancelPledge(sale.id, pledge.id, reason),
+        {
+          action: t('Cancel the pledge'),
+          about: t('If the pledge is on an invoice, this issues a credit note. If it is paid, a refund becomes due.'),
+        },
+      );
     const remove = async () =>
       (await confirmed(name, [el('p', paddles.names.get(pledge.paddle))], t('Remove'))) &&
-      gavel.command('/api/ledger/pledges/remove', { sale: sale.id, id: pledge.id });
-    return rowAction(t('Remove'), name, remove);
+      gavel
+        .command('/api/ledger/pledges/remove', { sale: sale.id, id: pledge.id })
+        // A cashier has invoiced it since the list was read, or its invoice waits for a reissue.
+        .catch(error => (error.code === 'admin_required' && isStaff() ? cancel() : Promise.reject(error)));
+    return invoices.has(pledge.id)
+      ? rowAction(t('Cancel the pledge'), name, cancel)
+      : rowAction(t('Remove'), name, remove);
   };
   return () => [
     figures([
@@ -86,7 +104,13 @@ export async function pledgesTab(sale) {
             some,
             [
               [t('Paddle'), one => h('span.paddle', null, one.paddle)],
-              [t('Bidder'), one => paddles.names.get(one.paddle)],
+              [
+                t('Bidder'),
+                one => [
+                  paddles.names.get(one.paddle),
+                  invoices.has(one.id) && h('span.cap', null, t('On invoice {0}', invoices.get(one.id) ?? '')),
+                ],
+              ],
               [t('Amount'), one => sale.money(one.amount), 'num fig'],
               ['', removal, 'num'],
             ],

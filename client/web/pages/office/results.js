@@ -1,5 +1,6 @@
 // A sale's results: its totals, the share sold, and a chart against the estimates.
 import { percent } from '../all/dom.js';
+import { gavel } from '../all/site.js';
 import { t } from '../all/words.js';
 import { sum } from './data.js';
 import { figures, h, section } from './view.js';
@@ -44,8 +45,13 @@ function chart(sale, sold) {
   );
 }
 
-/** @param {Sale} sale @param {Issued[]} invoices */
-export function results(sale, invoices) {
+/** Reads all sales if none is given. @param {string} [sale] @returns {Promise<Api['UninvoicedSale'][]>} */
+export const readUninvoiced = async sale => (await gavel.get('/api/ledger/uninvoiced', { sale })).sales;
+
+/** @param {Sale} sale @param {Issued[]} invoices @param {Api['UninvoicedSale']} [uninvoiced] */
+export function results(sale, invoices, uninvoiced) {
+  const open = sum(invoices, one => (one.kind === 'invoice' ? Math.max(0, one.balance.minor) : 0));
+  const unbilled = uninvoiced?.amount.minor ?? 0;
   const sold = sale.lots.filter(lot => lot.view.state === 'sold');
   const offered = sale.lots.filter(lot => lot.view.state === 'sold' || lot.view.state === 'passed').length;
   const hasEstimates = sold.some(({ terms }) => terms.estimate_low || terms.estimate_high);
@@ -68,9 +74,10 @@ export function results(sale, invoices) {
         ],
         [
           t('Still to collect'),
-          sale.money(sum(invoices, one => (one.kind === 'invoice' ? Math.max(0, one.balance.minor) : 0))),
-          t('Of {0} invoiced', sale.money(sum(invoices, one => one.total.minor))),
+          uninvoiced?.problem ? t('At least {0}', sale.money(open)) : sale.money(open + unbilled),
+          t('{0} open of {1} invoiced', sale.money(open), sale.money(sum(invoices, one => one.total.minor))),
         ],
+        [t('Not invoiced'), uninvoiced?.problem ? t('Unknown') : sale.money(unbilled), uninvoiced?.problem],
         [
           t('Share sold'),
           `${Math.round(100 * share)}%`,

@@ -238,6 +238,50 @@ TEST_CASE("a charity's receipt states the amount above fair market value, withou
   }
 }
 
+TEST_CASE("a charity's payment receipt states the deductible part of the money that has arrived") {
+  std::vector invoices{invoice_with({lot_line("1", 15'000, 0, 0), {.kind = LineKind::donation, .amount = 50'000}})};
+  ledger::Statement& invoice = invoices.front();
+  invoice.document.lines[0].fair_value = 4'000;
+  const auto deductible_of = [&](sale::Amount paid, const std::vector<ledger::Statement>& corrections = {}) {
+    invoice.payments = {{.amount = paid}};
+    const Document receipt = payment_receipt(invoices, kIssued, {}, corrections);
+    return receipt.panels.empty() ? "" : receipt.panels.front().facts.back().value;
+  };
+  CHECK(deductible_of(65'000).empty());
+  invoice.document.issuer.charity = true;
+  CHECK(deductible_of(65'000) == "€610.00");
+  CHECK(deductible_of(70'000) == "€610.00");
+  CHECK(deductible_of(10'000) == "€60.00");
+  CHECK(deductible_of(3'000) == "€0.00");
+
+  ledger::Statement credit = invoice_with({lot_line("1", -15'000, 0, 0)});
+  credit.document.corrects_number = invoice.document.number;
+  invoice.credited = 15'000;
+  CHECK(deductible_of(50'000, {credit}) == "€500.00");
+  CHECK(deductible_of(50'000).empty());
+}
+
+TEST_CASE("a charity's amounts add up, and a lot without a value is not given one") {
+  ledger::Statement invoice = invoice_with({lot_line("1", 40'000, 0, 0), lot_line("2", 40'000, 0, 0)});
+  invoice.document.issuer.charity = true;
+  invoice.payments = {{.amount = 80'000}};
+  const auto amounts_with = [&invoice](sale::Amount first, sale::Amount second) {
+    invoice.document.lines[0].fair_value = first;
+    invoice.document.lines[1].fair_value = second;
+    const Document printed = ledger_document(invoice);
+    std::string text;
+    for (const Fact& fact : printed.panels.back().facts) text += fact.value + ' ';
+    return text;
+  };
+  CHECK(amounts_with(30'000, 10'000) == "€800.00 €400.00 €400.00 ");
+  CHECK(amounts_with(30'000, 90'000) == "€1,200.00 €800.00 €700.00 €100.00 ");
+  CHECK(amounts_with(30'000, 0) == "€300.00 €800.00 €700.00 €100.00 ");
+  CHECK(amounts_with(0, 0) == "Not stated €800.00 €800.00 €0.00 ");
+  const Document receipt = receipt_document(invoice);
+  CHECK(receipt.table.rows.front().cells.at(2).text == "Not stated");
+  CHECK_THAT(html_of(receipt), !Contains("No goods or services"));
+}
+
 TEST_CASE("an earlier run keeps its SEPA file despite an IBAN of the wrong length") {
   CHECK(is_sepa_account({"Mei", "PT5000201231234567890154"}));
   CHECK_FALSE(is_sepa_account({"Mei", "PT5100201231234567890154"}));
