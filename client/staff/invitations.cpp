@@ -118,7 +118,7 @@ cli::ClusterResult<std::vector<ListedGuest>> invite_guests(cli::Cluster& cluster
 cli::ClusterResult<void> cancel_invitation(cli::Cluster& cluster, cli::RemoteSale& remote, sale::Paddle paddle) {
   const auto level = cluster.level();
   if (!level) return cli::fail(level.error());
-  if (!has(*level, Feature::guest_invitations)) return {};
+  if (!has(*level, Feature::guest_invitations) || has(*level, Feature::cluster_rules)) return {};
   const auto buyer = find_buyer(cluster, remote, paddle);
   if (!buyer) return cli::fail(buyer.error());
   if (buyer->person.id == 0) return {};

@@ -31,7 +31,8 @@ cli::ClusterResult<std::vector<ListedGuest>> invite_guests(cli::Cluster& cluster
                                                            const GuestSelection& selection,
                                                            const Progress& progress = {});
 
-/// If the paddle's holder has an open invitation to this sale, cancels it by withdrawing their approval.
+/// If the paddle's holder has an open invitation to this sale, cancels it by withdrawing their approval. With
+/// Feature::cluster_rules the sale does that, and this does nothing.
 cli::ClusterResult<void> cancel_invitation(cli::Cluster& cluster, cli::RemoteSale& remote, sale::Paddle paddle);
 
 }  // namespace gavel::staff

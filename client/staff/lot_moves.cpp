@@ -20,6 +20,17 @@ void LotMover::expect(const std::vector<std::string>& numbers, const std::vector
     if (!ids[i].empty()) expected_ids_[sale::lot_key(numbers[i])] = ids[i];
 }
 
+cli::ClusterResult<sale::LotEntry> LotMover::read_lot(const std::string& number) {
+  const auto level = cluster_.level();
+  if (!level) return cli::fail(level.error());
+  auto found = sale_.call(sale::AskCatalogue{number, true});
+  if (!found) return cli::fail(found.error());
+  if (found->lots.empty()) return cli::fail(cli::ErrorKind::not_found, "there is no such lot in sale " + sale_.id());
+  if (has(*level, Feature::checked_edits) && !found->ids.empty())
+    expected_ids_.try_emplace(sale::lot_key(number), found->ids.front());
+  return std::move(found->lots.front());
+}
+
 cli::ClusterResult<LotMoves> LotMover::list() {
   return cli::empty_before_upgrade(
       cli::read_pages(sale_, handover::AskMoves{}, &handover::AskMoves::from, &handover::LotMoves::moves));
@@ -115,9 +126,9 @@ cli::ClusterResult<LotMoves> LotMover::append_to(const std::string& target, cons
   std::vector<sale::LotEntry> chosen;
   std::set<std::string> seen;
   for (const std::string& number : numbers) {
-    auto found = sale_.call(sale::AskCatalogue{number, true});
+    auto found = read_lot(number);
     if (!found) return cli::fail(found.error());
-    if (seen.insert(sale::lot_key(number)).second) chosen.push_back(std::move(found->lots.at(0)));
+    if (seen.insert(sale::lot_key(number)).second) chosen.push_back(*std::move(found));
   }
   auto receiver = cli::RemoteSale::open(cluster_, target);
   if (!receiver) return cli::fail(receiver.error());
@@ -148,7 +159,11 @@ cli::ClusterResult<LotMoves> LotMover::append_to(const std::string& target, cons
 }
 
 cli::ClusterResult<handover::LotMove> LotMover::recall(const std::string& lot) {
-  if (const auto told = tell(handover::RecallLot{lot}); !told) return cli::fail(told.error());
+  const auto level = cluster_.level();
+  if (!level) return cli::fail(level.error());
+  handover::RecallLot command{lot};
+  if (has(*level, Feature::cluster_rules)) command.lot_id = expected_ids_[sale::lot_key(lot)];
+  if (const auto told = tell(command); !told) return cli::fail(told.error());
   const auto finished = await({lot});
   if (!finished) return cli::fail(finished.error());
   const handover::LotMove& now = finished->front();

@@ -18,8 +18,11 @@ class LotMover {
  public:
   LotMover(cli::Cluster& cluster, cli::RemoteSale& sale) : cluster_(cluster), sale_(sale) {}
 
-  /// The sale will move each of these lots only if it still has the ID in the same position. An empty ID matches any.
+  /// The sale will move or recall each of these lots only if it still has the ID in the same position. An empty ID
+  /// matches any.
   void expect(const std::vector<std::string>& numbers, const std::vector<std::string>& ids);
+  /// Reads a lot, and expects its ID unless another one is expected already.
+  cli::ClusterResult<sale::LotEntry> read_lot(const std::string& number);
 
   /// All moves out of the sale, oldest first.
   cli::ClusterResult<LotMoves> list();

@@ -12,9 +12,13 @@ using cli::fail;
 
 ClusterResult<Registrar> Registrar::open(cli::Cluster& cluster, cli::RemoteSale& sale) {
   Registrar registrar(cluster, sale);
-  const auto rules = cluster.house_rules();
-  if (!rules) return fail(rules.error());
-  registrar.rules_ = *rules;
+  const auto level = cluster.level();
+  if (!level) return fail(level.error());
+  if (!has(*level, Feature::cluster_rules)) {
+    const auto rules = cluster.house_rules();
+    if (!rules) return fail(rules.error());
+    registrar.rules_ = *rules;
+  }
   if (const auto read = sale.more_bidders(registrar.bidders_); !read) return fail(read.error());
   return registrar;
 }
@@ -24,13 +28,15 @@ ClusterResult<void> Registrar::check_free(sale::Paddle paddle) const {
   return fail(ErrorKind::rejected, "paddle " + std::to_string(paddle) + " is taken; choose another number");
 }
 
-/// A clerk cannot list accounts. The account's own limit then applies from its first bid on.
+/// Only a cluster without Feature::cluster_rules needs this. A clerk cannot list accounts, so there the account's own
+/// limit applies from its first bid on.
 Money Registrar::account_limit(const std::string& account) {
-  if (!rules_.accounts_required) return {};
-  if (account.empty()) return rules_.limit;
+  if (!rules_ || !rules_->accounts_required) return {};
+  const directory::HouseRules& rules = *rules_;
+  if (account.empty()) return rules.limit;
   if (!accounts_) accounts_ = cli::all_accounts(*cluster_).value_or(std::vector<customers::Account>());
   const auto found = std::ranges::find(*accounts_, account, &customers::Account::name);
-  return found == accounts_->end() ? rules_.limit : shop::in_effect(found->profile, rules_).limit;
+  return found == accounts_->end() ? rules.limit : shop::in_effect(found->profile, rules).limit;
 }
 
 ClusterResult<sale::BidderEntry> Registrar::add(const people::Person& person, sale::Paddle paddle,

@@ -35,7 +35,7 @@ class Registrar {
 
   cli::Cluster* cluster_;
   cli::RemoteSale* sale_;
-  directory::HouseRules rules_;
+  std::optional<directory::HouseRules> rules_;  ///< Absent if the gateway looks up the bidding limits.
   std::vector<sale::BidderEntry> bidders_;
   std::optional<std::vector<customers::Account>> accounts_;
 };

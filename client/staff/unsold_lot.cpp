@@ -48,11 +48,13 @@ cli::ClusterResult<std::vector<files::Receipt>> receipts_for(cli::FileClient& fi
 
 cli::ClusterResult<products::ShopItem> list_in_shop(cli::Cluster& cluster, cli::RemoteSale& sale,
                                                     cli::FileClient& files, const shop::Caller& seller,
-                                                    const std::string& lot, sale::Amount price) {
-  const auto found = sale.call(sale::AskCatalogue{lot, true});
+                                                    const std::string& lot, sale::Amount price,
+                                                    const std::string& lot_id) {
+  LotMover mover(cluster, sale);
+  mover.expect({lot}, {lot_id});
+  const auto found = mover.read_lot(lot);
   if (!found) return cli::fail(found.error());
-  if (found->lots.empty()) return cli::fail(cli::ErrorKind::not_found, "there is no such lot in sale " + sale.id());
-  const sale::LotEntry& entry = found->lots.front();
+  const sale::LotEntry& entry = *found;
   const sale::LotTerms& terms = entry.terms;
   if (entry.view.state != sale::State::passed || entry.view.offered_to != 0)
     return cli::fail(cli::ErrorKind::rejected, "cannot list lot " + terms.number +
@@ -67,7 +69,6 @@ cli::ClusterResult<products::ShopItem> list_in_shop(cli::Cluster& cluster, cli::
     return cli::fail(cli::ErrorKind::misused, "cannot list lot " + terms.number + ": specify a price above 0");
   const auto login = cluster.call(customers::Stay{seller}, {cli::Remedy::see_cart});
   if (!login) return cli::fail(login.error());
-  LotMover mover(cluster, sale);
   const auto moved = mover.move({entry},
                                 {.price = amount.minor,
                                  .lister = seller.account,

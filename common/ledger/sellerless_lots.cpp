@@ -1,5 +1,6 @@
 #include "common/ledger/sellerless_lots.hpp"
 
+#include <algorithm>
 #include <map>
 
 #include "common/ledger/journal.hpp"
@@ -10,6 +11,16 @@ namespace gavel::ledger {
 bool needs_seller(const LotResult& lot) {
   return lot.state == sale::State::sold && lot.consignor.account.empty() &&
          lot.billing.ownership == Ownership::consigned;
+}
+
+bool has_no_consignors(const Books& books) {
+  const auto is_free = [](const Bands& commission) {
+    return std::ranges::all_of(commission, [](const sale::Band& band) { return band.rate == 0; });
+  };
+  return std::ranges::all_of(books.results, [&](const LotResult& lot) {
+    return belongs_to_house(lot) ||
+           (lot.consignor.account.empty() && is_free(lot.billing.commission.value_or(books.terms.commission)));
+  });
 }
 
 bool belongs_to_house(const LotResult& lot) { return lot.billing.ownership != Ownership::consigned; }

@@ -9,6 +9,8 @@ namespace gavel::ledger {
 
 /// The lot is sold and counts as consigned, but has no seller.
 bool needs_seller(const LotResult& lot);
+/// No consigned lot names a seller or has a commission, so the house evidently settles with no consignor.
+bool has_no_consignors(const Books& books);
 /// The lot is marked as own or donated.
 bool belongs_to_house(const LotResult& lot);
 

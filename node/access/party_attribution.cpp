@@ -116,11 +116,7 @@ class PartyFinder {
 
   template <class Expected, class Family>
   Expected read(const std::optional<Bytes>& response) {
-    if (response && response->empty()) return {};
-    const wire::Decoded<Family> answer(response ? BytesView(*response) : BytesView());
-    auto* expected = answer.template get_if<Expected>();
-    pending_ = pending_ || expected == nullptr;
-    return expected != nullptr ? std::move(*expected) : Expected();
+    return read_response<Expected, Family>(response, pending_);
   }
 
   std::vector<NamedAccount> accounts(std::vector<std::string> names) {

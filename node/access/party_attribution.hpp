@@ -6,7 +6,9 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 
+#include "common/wire/family.hpp"
 #include "common/wire/party.hpp"
 #include "common/wire/services/kinds.hpp"
 #include "common/wire/shop/customers.hpp"
@@ -24,7 +26,18 @@ struct Identification {
   bool pending = false;        ///< A response is missing. The command is unchanged, and must be tried again.
   std::string objection = {};  ///< Why the command is refused. Empty if it is not.
   bool is_forbidden = false;   ///< The objection is about the sender's role.
+  Bytes reply = {};            ///< If set, the gateway refuses as the service would, with this encoded reply.
 };
+
+/// Decodes the result of a lookup. Sets `pending` if the response is missing or is not the expected one.
+template <class Expected, class Family>
+Expected read_response(const std::optional<Bytes>& response, bool& pending) {
+  if (response && response->empty()) return {};
+  const wire::Decoded<Family> answer(response ? BytesView(*response) : BytesView());
+  auto* expected = answer.template get_if<Expected>();
+  pending = pending || expected == nullptr;
+  return expected != nullptr ? std::move(*expected) : Expected();
+}
 
 /// Whether commands of this kind enter a party.
 bool names_party(std::uint64_t kind);

@@ -17,8 +17,11 @@ std::string attribute_to_bidder(Message& message, const std::string& bidder, con
   const bool own = log_in && bidder == log_in->account;
   if constexpr (requires { message.vouched; }) message.vouched = own;
   if (!log_in) return {};
+  // Before Feature::cluster_rules, an admin's client looks up the limit of the bidder whom it registers.
   if constexpr (requires { message.cover.minor; })
-    message.cover = own ? shop::in_effect(log_in->profile, rules).limit : Money{};
+    if (own || !std::same_as<Message, sale::Register> || !is_admin(*log_in))
+      message.cover = own ? shop::in_effect(log_in->profile, rules).limit : Money{};
+  if constexpr (requires { message.cover_known; }) message.cover_known = false;
   if constexpr (requires { message.via; })
     message.via = own ? sale::Via::online : std::max(message.via, sale::Via::absentee);
   if (own) return {};

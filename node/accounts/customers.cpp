@@ -328,6 +328,11 @@ Answer CustomersService::on(const AskNamedAccounts& ask) const {
     else if (known.leaving)
       found.accounts.push_back({.name = name, .deleted = true});
   }
+  if (ask.with_limits)
+    for (const NamedAccount& one : found.accounts) {
+      const auto account = sessions_.account(one.name);
+      found.limits.push_back(account ? told(*account).profile.limit : Money());
+    }
   return found;
 }
 

@@ -3,6 +3,7 @@
 
 #include "common/wire/file_messages.hpp"
 #include "common/wire/sale/messages.hpp"
+#include "node/access/cross_group_rules.hpp"
 #include "node/access/people_rules.hpp"
 #include "node/access/rules.hpp"
 #include "node/gateway/calls.hpp"
@@ -31,7 +32,7 @@ class Guard::Admission final : public access::NodeFacts {
     if (auto response = authenticate()) return response;
     if (auto response = authorize()) return response;
     if (auto response = apply_service_rules()) return response;
-    if (auto response = identify_parties()) return response;
+    if (auto response = consult_other_groups()) return response;
     return wrap_sale_query();
   }
 
@@ -122,11 +123,19 @@ class Guard::Admission final : public access::NodeFacts {
     return {};
   }
 
-  Response identify_parties() {
-    if (!depends_on_settings_ || !access::names_party(kind_)) return {};
-    auto found = guard_.parties_.identify(now_, call_, sender_.log_in, effects_);
+  /// Identifies the parties that a command names, and applies the rules that span two groups.
+  Response consult_other_groups() {
+    if (!depends_on_settings_) return {};
+    const bool names_party = access::names_party(kind_);
+    const bool has_rule = access::has_cross_group_rule(kind_, call_.body, sender_.log_in, metadata().rules) &&
+                          target_has(Feature::cluster_rules);
+    if (!names_party && !has_rule) return {};
+    auto found = guard_.parties_.identify(now_, call_, sender_.log_in, has_rule ? &metadata() : nullptr, effects_);
     if (found.pending)
-      return guard_.wait(call_, "this node is still looking up the accounts and people that you named");
+      return guard_.wait(call_, names_party || kind_ == sale::Bid::kKind
+                                    ? "this node is still looking up the accounts and people that you named"
+                                    : "this node is still looking up the sale's charges in the ledger");
+    if (!found.reply.empty()) return respond_with({access::Denial::Type::reply, {}, std::move(found.reply)});
     if (found.objection.empty()) return {};
     if (found.is_forbidden) return guard_.forbid(client_, call_, "admin_required"_code, std::move(found.objection));
     return declined(call_, wire::AnswerStatus::malformed, std::move(found.objection));

@@ -8,15 +8,15 @@
 namespace gavel::gateway {
 
 access::Identification PartyLookups::identify(Now now, wire::Call& call, const customers::SessionNow* log_in,
-                                              host::NodeEffects& effects) {
+                                              const DirectoryState* metadata, host::NodeEffects& effects) {
   const bool is_here = placement_.reach(now, call.group, effects) == host::Placement::Reach::here;
   const auto* target = replicas_.find(is_here ? call.group : kDirectoryGroup);
   if (target == nullptr || !target->serves()) return {true};
   if (!has(target->replica->level(), Feature::party_ids)) {
     access::clear_parties(call.body);
     // Every group soon reaches the level of the metadata group.
-    const auto* metadata = replicas_.find(kDirectoryGroup);
-    return {metadata != nullptr && has(metadata->replica->level(), Feature::party_ids)};
+    const auto* first = replicas_.find(kDirectoryGroup);
+    return {first != nullptr && has(first->replica->level(), Feature::party_ids)};
   }
   std::erase_if(waiting_, [&now](const auto& entry) { return now.at >= entry.second.since + kKept; });
   const auto entry = waiting_.try_emplace({call.group, call.session, call.number}, Waiting{now.at}).first;
@@ -24,6 +24,12 @@ access::Identification PartyLookups::identify(Now now, wire::Call& call, const c
     return read(now, where, question, entry->second, effects);
   };
   auto result = access::identify_parties(call.body, log_in, look_up, look_up);
+  if (metadata != nullptr && !result.pending && result.objection.empty()) {
+    const auto read_latest = [&](ServiceKind service, const Bytes& question) {
+      return read(now, service, question, entry->second, effects, Freshness::latest);
+    };
+    result = access::apply_cross_group_rules(call.body, call.group, {*metadata, look_up, read_latest, look_up});
+  }
   if (!result.pending || entry->second.queries.empty()) waiting_.erase(entry);
   return result;
 }
@@ -44,13 +50,13 @@ std::optional<AccountLinks> PartyLookups::links_of(Now now, GroupId group, const
 }
 
 std::optional<Bytes> PartyLookups::read(Now now, ServiceKind service, const Bytes& question, Waiting& waiting,
-                                        host::NodeEffects& effects) {
+                                        host::NodeEffects& effects, Freshness freshness) {
   const auto* directory = placement_.directory();
   if (directory == nullptr) return {};
   const auto& standing = directory->state().standing;
   const auto listed = std::ranges::find(standing, service, [](const auto& entry) { return entry.second.service; });
   if (listed == standing.end()) return placement_.current() ? std::optional(Bytes()) : std::nullopt;
-  return read(now, listed->second.group, question, waiting, effects);
+  return read(now, listed->second.group, question, waiting, effects, freshness);
 }
 
 std::optional<Bytes> PartyLookups::read(Now now, const std::string& sale, const Bytes& question, Waiting& waiting,
@@ -63,11 +69,11 @@ std::optional<Bytes> PartyLookups::read(Now now, const std::string& sale, const 
 }
 
 std::optional<Bytes> PartyLookups::read(Now now, GroupId group, const Bytes& question, Waiting& waiting,
-                                        host::NodeEffects& effects) {
+                                        host::NodeEffects& effects, Freshness freshness) {
   if (const auto asked = waiting.queries.find(question); asked != waiting.queries.end()) return asked->second.response;
   const auto reach = placement_.reach(now, group, effects);
   const auto* hosted = reach == host::Placement::Reach::here ? replicas_.find(group) : nullptr;
-  if (hosted != nullptr && hosted->serves() && hosted->replica->leader(now.at) &&
+  if (freshness == Freshness::recent && hosted != nullptr && hosted->serves() && hosted->replica->leader(now.at) &&
       hosted->replica->commit() >= hosted->replica->heard_of()) {
     Bytes response = hosted->machine().query(question);
     return response.empty() ? std::nullopt : std::optional(std::move(response));

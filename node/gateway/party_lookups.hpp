@@ -1,12 +1,12 @@
-// Reads the accounts, the people and sales for the gateway's decision on a party. If this node has no current replica,
-// it queries the group, and keeps the response until the client repeats its command.
+// Reads other groups for the gateway's decision on a command. If this node has no current replica, it queries the
+// group, and keeps the response until the client repeats its command.
 #pragma once
 
 #include <map>
 #include <optional>
 #include <utility>
 
-#include "node/access/party_attribution.hpp"
+#include "node/access/cross_group_rules.hpp"
 #include "node/gateway/gathered.hpp"
 #include "node/gateway/passing.hpp"
 #include "node/gateway/request_ids.hpp"
@@ -18,9 +18,10 @@ class PartyLookups {
   PartyLookups(const host::Replicas& replicas, host::Placement& placement, Passing& passing, Gathered& gathered)
       : replicas_(replicas), placement_(placement), passing_(passing), gathered_(gathered) {}
 
-  /// Completes a command for which access::names_party() is true.
+  /// Completes a command for which access::names_party() is true. With `metadata`, it also applies the rules of
+  /// cross_group_rules.hpp.
   access::Identification identify(Now now, wire::Call& call, const customers::SessionNow* log_in,
-                                  host::NodeEffects& effects);
+                                  const DirectoryState* metadata, host::NodeEffects& effects);
   /// For a query to `group`. Returns nothing while a response is missing.
   std::optional<AccountLinks> links_of(Now now, GroupId group, const std::string& account, host::NodeEffects& effects);
   /// Returns false if this is not the response to one of this object's queries.
@@ -39,12 +40,15 @@ class PartyLookups {
     std::map<Bytes, Query> queries = {};
   };
 
+  /// Whether this node's replica may respond. It can lack a command that another node has just acknowledged.
+  enum class Freshness : std::uint8_t { recent, latest };
+
   std::optional<Bytes> read(Now now, ServiceKind service, const Bytes& question, Waiting& waiting,
-                            host::NodeEffects& effects);
+                            host::NodeEffects& effects, Freshness freshness = Freshness::recent);
   std::optional<Bytes> read(Now now, const std::string& sale, const Bytes& question, Waiting& waiting,
                             host::NodeEffects& effects);
-  std::optional<Bytes> read(Now now, GroupId group, const Bytes& question, Waiting& waiting,
-                            host::NodeEffects& effects);
+  std::optional<Bytes> read(Now now, GroupId group, const Bytes& question, Waiting& waiting, host::NodeEffects& effects,
+                            Freshness freshness = Freshness::recent);
 
   const host::Replicas& replicas_;
   host::Placement& placement_;

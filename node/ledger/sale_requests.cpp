@@ -195,8 +195,10 @@ Result<void> SaleRequests::check_archive(const Context& context, const SaleState
       return fail("sale_not_settled"_code, "cannot archive the sale: " + std::string(words_for(one.document.kind)) +
                                                " " + one.document.number + " is not settled");
   }
+  const bool may_lack_sellers =
+      has(context.level, Feature::cluster_rules) && !archive.is_automatic && has_no_consignors(books);
   if (const auto lot = std::ranges::find_if(books.results, needs_seller);
-      lot != books.results.end() && has(context.level, Feature::fixed_terms))
+      lot != books.results.end() && has(context.level, Feature::fixed_terms) && !may_lack_sellers)
     return fail("seller_missing"_code,
                 "cannot archive the sale: sold lots without a seller, such as lot " + lot->lot +
                     ", are not settled. Name their seller, or mark them as own or donated. Use gavel ledger owner");

@@ -202,6 +202,8 @@ Reply PeopleService::request_deletion(const Context& context, const Person& pers
 Reply PeopleService::on(const Context& context, const PutOwnDetails& put) {
   const auto before = for_account(put.account);
   if (!before) return unusable_account(put.account);
+  if (put.seen && *put.seen != before->details)
+    return with_code("edit_conflict"_code, Refused{Refusal::conflict, kEditConflict});
   Details details = put.details;
   details.tax_exemption = before->details.tax_exemption;
   const bool is_new_email = email_key(details.email) != email_key(before->details.email);

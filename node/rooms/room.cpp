@@ -7,6 +7,7 @@
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "node/rooms/legacy/released_words.hpp"
+#include "node/services/edit_conflict.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel {
@@ -181,6 +182,7 @@ MaybeRefused check(const RoomBook& room, const Context& context, const chat::App
 
 MaybeRefused check(const RoomBook& room, const Context& context, const chat::SetRules& set) {
   if (auto objection = check_may_appoint(room, context, set.who)) return objection;
+  if (set.seen && *set.seen != room.rules) return RoomObjection{chat::Verdict::edit_conflict, kEditConflict};
   if (are_within_bounds(set.rules)) return {};
   return RoomObjection{chat::Verdict::bad_rules, worded(released::kInvalidRoomRules,
                                                         "invalid room rules; keep must be 0 to {0} lines, bytes 1 to "

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/wire/family.hpp"
+#include "common/wire/ledger/office.hpp"
 #include "node/directory/archives.hpp"
 #include "node/outbox/sequence.hpp"
 #include "node/sale/parties.hpp"
@@ -47,9 +48,20 @@ class ArchiveJobs final : public outbox::Sequence {
     checked_ = view.time;
     const SaleBook& book = sale_.book();
     if (book.record().archived != WallTime{} || !book.billing().link().requests.empty()) return;
-    if (const auto finished = finished_at(book); finished && *finished + after <= view.time)
-      send(ServiceKind::sale, wire::encode_as<Command>(Archive{}),
-           [](const outbox::View& /*view*/, BytesView /*reply*/) {});
+    if (const auto finished = finished_at(book); !finished || view.time < *finished + after) return;
+    if (!has(view.level, Feature::cluster_rules)) return request({});
+    if (!view.is_open(ServiceKind::ledger)) return request({.is_automatic = true});
+    ask(ServiceKind::ledger, wire::encode_as<ledger::OfficeQuestion>(ledger::AskSaleEntries{book.terms().sale}),
+        [this](const outbox::View& /*view*/, BytesView bytes) {
+          const wire::Decoded<ledger::OfficeAnswer> answer(bytes);
+          if (const auto* entries = answer.get_if<ledger::SaleEntries>())
+            request({.has_charges = !entries->extras.empty(), .is_automatic = true});
+        });
+  }
+
+  void request(const Archive& archive) {
+    send(ServiceKind::sale, wire::encode_as<Command>(archive),
+         [](const outbox::View& /*view*/, BytesView /*reply*/) {});
   }
 
   const SaleService& sale_;

@@ -5,6 +5,7 @@
 #include "node/outbox/payment_calls.hpp"
 #include "node/sale/archive.hpp"
 #include "node/sale/consignor_jobs.hpp"
+#include "node/sale/block_jobs.hpp"
 #include "node/sale/import_jobs.hpp"
 #include "node/sale/ledger_jobs.hpp"
 #include "node/sale/move_jobs.hpp"
@@ -66,6 +67,7 @@ outbox::Sources job_sources(const SaleService& sale) {
   sources.push_back(consignor_jobs(sale));
   sources.push_back(import_jobs(sale));
   sources.push_back(archive_jobs(sale));
+  sources.push_back(block_jobs(sale));
   return sources;
 }
 

@@ -110,7 +110,8 @@ void LedgerLink::abandon() {
 // Commands.
 
 Reply SaleService::on_billing(const Context& context, const Command& command, Events& events) {
-  // Below level 3 the sale does its own billing. Later, a sale without invoices is archived without the ledger.
+  // Below level 3 the sale does its own billing. Later, only a sale with invoices or charges needs the ledger to be
+  // archived.
   const bool is_own = context.level < 3 || !uses_ledger(*book_);
   if (const auto* payment = std::get_if<EnterPayment>(&command))
     return is_own ? on(context, *payment, events) : enqueue(*book_, command, 0);
@@ -118,9 +119,9 @@ Reply SaleService::on_billing(const Context& context, const Command& command, Ev
     return is_own ? on(context, *pay, events) : enqueue(*book_, command, book_->paddle_of(pay->bidder));
   if (const auto* archive = std::get_if<Archive>(&command)) {
     if (auto why = why_still_moving(*book_); !why.empty()) return refused("move_pending"_code, std::move(why));
-    if (is_own) return on(context, *archive, events);
+    if (is_own && !archive->has_charges) return on(context, *archive, events);
     if (auto why = why_not_ended(*book_); !why.empty()) return refused("lot_not_ended"_code, std::move(why));
-    return enqueue(*book_, command, 0);
+    return enqueue(*book_, Archive{.unsettled = archive->unsettled, .is_automatic = archive->is_automatic}, 0);
   }
   if (const auto* issue = std::get_if<IssueInvoices>(&command)) {
     const Paddle only = book_->paddle_of(issue->bidder);

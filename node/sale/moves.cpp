@@ -83,6 +83,8 @@ class SaleService::Mover {
   }
 
   Bytes on(const handover::RecallLot& recall) {
+    if (const auto same = check_identity(book_, recall.lot, recall.lot_id); !same)
+      return to_staff(refused(same.error()));
     Departure* departure = is_lot_number(recall.lot) ? departure_of(moves_.departures, recall.lot) : nullptr;
     if (departure == nullptr)
       return to_staff(refused("lot_not_moved"_code,

@@ -61,6 +61,11 @@ bool is_far_above(const SaleBook& book, const Lot& lot, const Offer& offer) {
   return usual > 0 && offer.amount > usual * book.terms().factor;
 }
 
+/// The gateway looks up an account by the bidder's name. A paddle without an account may have the same name.
+bool has_current_cover(const Bid& bid, const Bidder& bidder) {
+  return bid.via == Via::online || (bid.cover_known && !bidder.without_account);
+}
+
 struct Judged {
   Verdict verdict = Verdict::accepted;
   std::string message;
@@ -280,7 +285,8 @@ bool SaleService::place_bid(const Context& context, const Bid& bid, Events& even
                     context.session,
                     context.number,
                     bid.bidder.empty() && bid.via != Via::telephone ? Via::floor : bid.via};
-  if (offer.paddle != 0 && bid.via == Via::online && book_->bidder(offer.paddle).cover != book_->cover_of(bid.cover)) {
+  if (offer.paddle != 0 && has_current_cover(bid, book_->bidder(offer.paddle)) &&
+      book_->bidder(offer.paddle).cover != book_->cover_of(bid.cover)) {
     Bidder bidder = book_->bidder(offer.paddle);
     bidder.cover = book_->cover_of(bid.cover);
     book_->put_bidder(std::move(bidder));

@@ -11,6 +11,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/services/refusals.hpp"
+#include "node/services/edit_conflict.hpp"
 #include "node/shop/legacy/released_words.hpp"
 #include "node/shop/text.hpp"
 
@@ -239,6 +240,8 @@ Reply ProductsService::on(const Context& context, const SetItemPhotos& set, Even
   const auto [item, refusal] = owned(context, shelf_, owners_, set.by, set.item);
   if (!item) return refusal;
   const Photos before = galleries_.of(set.item);
+  if (set.seen && !std::ranges::equal(*set.seen, before, {}, &PhotoRef::hash, &Photo::hash))
+    return with_code("edit_conflict"_code, Refused{Refusal::conflict, kEditConflict});
   const auto after = changed_photos(before, set.photos, set.append, context.level, set.order);
   if (!after) return with_code(after.error().refusal, Refused{Refusal::bad_field, after.error().message});
   // Knowing the hash of another file, such as a photograph of a draft sale, must not be enough to publish it.

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { browserFor, fillIn, follow, logIn, look, phone, placeBid, press, read, shows, submit } from './browser.js';
 import { inHouse, password, root, until } from './house.js';
-import { linkIn, mailboxFor } from './mailbox.js';
+import { invitedWith, linkIn, mailboxFor } from './mailbox.js';
 import { screenshot } from './screenshots.js';
 
 const guide = String(readFileSync(`${root}tools/docs/how-to/run-a-charity-sale.md`));
@@ -162,7 +162,9 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
 
   await claim('blocking a guest cancels their invitation', async () => {
     await follow(page, 'Bidders');
+    const link = linkIn(await nextMail('bo@example.org', /invitation to Spring Gala/), '/account/invitation');
     await fillIn(page, 'Block: Paddle 102');
+    await until(async () => !(await invitedWith(admin, link)));
     await fillIn(page, 'Unblock: Paddle 102');
     await page.getByRole('button', { name: 'Block: Paddle 102', exact: true }).waitFor();
     await follow(page, 'Invite guests');

@@ -1,8 +1,8 @@
 // A colleague's change that arrives between a page's read and its write is not lost.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { browserFor, follow, logIn, look, press, read, shows, submit } from './browser.js';
-import { eur, inHouse, password, root } from './house.js';
+import { browserFor, fillIn, follow, logIn, look, press, read, shows, submit } from './browser.js';
+import { eur, inHouse, password, root, until } from './house.js';
 
 await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   const { url } = await house.web();
@@ -155,6 +155,31 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
       ['people/link', { id: 1, name: '', seen: 'sue' }],
       ['people/bank-account', { person: 4, bank_account: { holder: 'Thomas', number: 'GB82WEST12345698765432' }, seen: {} }],
     ]) await assert.rejects(colleague.command(`/api/${path}`, fields), { code: 'edit_conflict' });
+  });
+
+  await claim('a block that fails leaves the account’s role unchanged', async () => {
+    await house.gavel('account add bea --role bidder');
+    const bea = await house.client(url, 'bea', 'winter');
+    const { ids: [id] } = await bea.command('/api/person', { details: { name: 'Bea' } });
+    await until(async () => (await colleague.get('/api/sales/winter/bidders')).bidders.some(one => one.party.person === id));
+    await load(`people/${id}`);
+    await page.route('**/block', route => route.fulfill({ status: 409, json: { verdict: 'refused', message: 'the paddle has changed' } }), { times: 1 });
+    await fillIn(page, 'Block');
+    await shows(page, 'body', /paddle has changed/);
+    assert.equal((await colleague.get('/api/accounts')).accounts.find(one => one.name === 'bea').profile.role, 'bidder');
+    await fillIn(page, 'Block');
+    await until(async () => (await colleague.get('/api/accounts')).accounts.find(one => one.name === 'bea').profile.role === 'guest');
+  });
+
+  await claim('a visitor’s details keep a change from another device', async () => {
+    await colleague.command('/api/person', { details: { name: 'Olive' } });
+    await page.goto(`${url}/account/settings`);
+    await page.getByLabel('Full name').fill('Olga');
+    beforeWrite('/api/person', () => house.gavel('account details --phone 555'));
+    await press(page, 'Save details');
+    await shows(page, '[role=status]', 'Saved');
+    const { name, phone } = (await colleague.get('/api/person')).people[0].details;
+    assert.deepEqual([name, phone], ['Olga', '555']);
   });
 
   await claim('an identical second transfer is explained, and can be booked once', async () => {

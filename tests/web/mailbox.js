@@ -22,3 +22,10 @@ export async function mailboxFor(house, site) {
 
 /** @param {{links: string[]}} message @param {string} path */
 export const linkIn = (message, path) => message.links.find(link => link.includes(path));
+
+/**
+ * Returns the name of the guest whom this link invites, or '' if the link does not work.
+ * @param {import('../../client/js/src/gavel.js').Gavel} client @param {string} link
+ */
+export const invitedWith = async (client, link) =>
+  (await client.get('/api/person/invitation', { token: new URL(link).searchParams.get('token') })).name;

@@ -21,7 +21,9 @@ void own_details(Context& context, const TypedWords& typed) {
   people::Person person = need(own_person(cluster));
   people::Put put{.details = person.details};
   if (read_details(typed, false, put)) {
-    need(cluster.call(people::PutOwnDetails{{}, put.details}));
+    people::PutOwnDetails change{{}, put.details};
+    if (has(need(cluster.level()), Feature::cluster_rules)) change.seen = person.details;
+    need(cluster.call(change));
     if (!put.details.email.empty() && people::email_key(put.details.email) != people::email_key(person.details.email))
       std::cerr << "gavel: to verify the address, follow the link that is being sent to it\n";
     person = need(own_person(cluster));

@@ -54,8 +54,9 @@ void rules(Context& context, const RoomOptions& options) {
     changed.keep = options.keep.value_or(now.keep);
     changed.bytes = options.bytes.value_or(now.bytes);
     changed.burst = options.burst.value_or(now.burst);
-    const auto reply =
-        need(do_within_room(context.cluster(), place, who, chat::SetRules{place.room, who, changed})).value;
+    chat::SetRules set{place.room, who, changed};
+    if (has(need(context.cluster().level()), Feature::cluster_rules)) set.seen = now;
+    const auto reply = need(do_within_room(context.cluster(), place, who, set)).value;
     if (reply.verdict != chat::Verdict::done) fail_with(refusal_of(reply.verdict, reply.message));
     now = changed;
   }

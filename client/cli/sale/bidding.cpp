@@ -55,7 +55,8 @@ void register_by_house(Context& context, OpenedSale& opened, const TypedWords& t
       std::cerr << "gavel: " << harmless(registration.bidder)
                 << " has no account: only an admin can bid with this paddle\n";
     if (has_none) registration.without_account = true;
-    registration.cover = has_none ? rules.limit : shop::in_effect(account->profile, rules).limit;
+    if (!has(need(context.cluster().level()), Feature::cluster_rules))
+      registration.cover = has_none ? rules.limit : shop::in_effect(account->profile, rules).limit;
   }
   need(opened.sale.call(registration));
 }
@@ -263,7 +264,7 @@ void bid_for_lot(Context& context, const BidOptions& options) {
     context.output().record(all.text("message", why).row, {});
     fail_with(Exit::rejected, why, wire::refusal_code_in(wire::encode_as<sale::Reply>(reply)));
   }
-  const std::string receipt = keep_receipt(opened.sale, {bid.lot, reply.ordinal, bid.bidder, reply.chain});
+  const std::string receipt = keep_receipt(opened.sale, {bid.lot, reply.ordinal, bid.bidder, reply.chain}, is_own);
   context.output().record(all.text("receipt", receipt).row,
                           what_bid_did(opened, bid, reply) + " (bid " + std::to_string(reply.ordinal) + ")");
 }

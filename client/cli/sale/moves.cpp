@@ -36,8 +36,7 @@ void move_typed_lots(Context& context, const TypedWords& typed) {
     fail_with(Exit::usage, "--number applies to one lot, so omit --unsold");
   OpenedSale opened = open_sale(context, address.sale);
   staff::LotMover mover(context.cluster(), opened.sale);
-  const auto lots = typed.has("--unsold") ? need(mover.unsold(false))
-                                          : need(opened.sale.call(sale::AskCatalogue{address.lot, true})).lots;
+  const auto lots = typed.has("--unsold") ? need(mover.unsold(false)) : std::vector{need(mover.read_lot(address.lot))};
   FileClient files(context.cluster().settings());
   staff::LotMoves moved;
   {
@@ -65,7 +64,10 @@ void append_typed_lots(Context& context, const TypedWords& typed) {
 void recall_typed_lot(Context& context, const TypedWords& typed) {
   const LotAddress address = lot_named(typed["LOT"]);
   OpenedSale opened = open_sale(context, address.sale);
-  const handover::LotMove move = need(staff::LotMover(context.cluster(), opened.sale).recall(address.lot));
+  staff::LotMover mover(context.cluster(), opened.sale);
+  // A lot that has left a draft may no longer be in its catalogue. The recall reports that.
+  if (const auto lot = mover.read_lot(address.lot); !lot && lot.error().kind != ErrorKind::not_found) need(lot);
+  const handover::LotMove move = need(mover.recall(address.lot));
   context.output().record(lot_move_row(move), "lot " + move.lot + " is back in sale " + opened.id());
 }
 

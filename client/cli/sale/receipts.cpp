@@ -78,8 +78,10 @@ void verify_receipt(Context& context, const TypedWords& typed) {
 
 }  // namespace
 
-std::string keep_receipt(RemoteSale& remote, const sale::AskReceipt& ask) {
+std::string keep_receipt(RemoteSale& remote, const sale::AskReceipt& ask, bool is_own) {
   const auto receipt = remote.call(ask);
+  // A clerk may enter a bid, but only the bidder and admins may read its receipt.
+  if (!receipt && receipt.error().kind == ErrorKind::not_allowed) return {};
   if (const std::filesystem::path folder = state_file("receipts"); receipt && !folder.empty()) {
     std::error_code shows_next;
     std::filesystem::create_directory(folder, shows_next);
@@ -88,7 +90,8 @@ std::string keep_receipt(RemoteSale& remote, const sale::AskReceipt& ask) {
     if (const auto file = folder / name.filename(); write_private(file, receipt_text(*receipt))) return file;
   }
   std::cerr << "gavel: the bid is recorded, but its receipt could not be saved. Print it with: gavel lot receipt get "
-            << remote.id() << '/' << ask.lot << ' ' << ask.ordinal << "\n";
+            << remote.id() << '/' << ask.lot << ' ' << ask.ordinal
+            << (is_own ? "" : " --bidder " + gavel::quoted(ask.bidder)) << "\n";
   return {};
 }
 

@@ -7,9 +7,9 @@
 
 namespace gavel::cli {
 
-/// Asks for it, and keeps it with what else is remembered of the user. Returns the file; empty, and a word on stderr,
-/// if that fails: the bid counts all the same.
-std::string keep_receipt(RemoteSale& remote, const sale::AskReceipt& ask);
+/// Saves a bid's receipt in the user's state directory, and returns the file. If that fails, it prints a warning and
+/// returns an empty string. There is no warning for a clerk, who may not read the receipt.
+std::string keep_receipt(RemoteSale& remote, const sale::AskReceipt& ask, bool is_own);
 /// Throws Failure unless it is a receipt that its signer has signed.
 sale::Receipt read_receipt(const std::string& file);
 

@@ -1,4 +1,8 @@
 // Results that staff enter: lot sell, lot change-result and sale import-results.
+#include <algorithm>
+#include <iostream>
+#include <map>
+
 #include "client/cli/ledger/commands.hpp"
 #include "client/cli/sale/import_preview.hpp"
 #include "client/cli/sale/rows.hpp"
@@ -6,11 +10,26 @@
 #include "client/print/list_writer.hpp"
 #include "client/staff/buyers.hpp"
 #include "client/staff/result_import.hpp"
+#include "common/sale/lot_number.hpp"
 
 namespace gavel::cli {
 namespace {
 
 constexpr std::size_t kMostResultFileBytes = std::size_t{24} << 20U;
+
+/// The back office asks in the same cases (slips.js). The sale's factor applies, and 0 turns the check off.
+void warn_of_mistyped_price(const OpenedSale& opened, const sale::LotEntry& lot, sale::Amount price) {
+  const sale::Amount factor = opened.view.terms.factor;
+  const bool corrects = lot.view.state == sale::State::sold;
+  const sale::Amount usual =
+      corrects ? lot.view.price.minor : std::max({lot.terms.start_price.minor, lot.view.price.minor, lot.view.enough});
+  if (factor == 0 || usual <= 0 || price <= 0) return;
+  const std::string subject = "gavel: warning: lot " + lot.view.number + ": " + opened.money(price) + " is ";
+  if (corrects ? price >= factor * usual : price > std::max(factor * usual, lot.terms.estimate_high))
+    std::cerr << subject << price / usual << " times as much as " << opened.money(usual) << ". Check the price\n";
+  else if (corrects && price <= usual / factor)
+    std::cerr << subject << "far below " << opened.money(usual) << ". Check the price\n";
+}
 
 template <bool Corrects>
 void enter_lot_result(Context& context, const TypedWords& typed) {
@@ -19,7 +38,8 @@ void enter_lot_result(Context& context, const TypedWords& typed) {
     fail_with(Exit::usage, "give --paddle, --price or both, or else --unsold");
   const LotAddress address = lot_named(typed["LOT"]);
   auto opened = open_sale(context, address.sale);
-  const sale::LotView before = need(opened.sale.call(sale::AskStory{address.lot})).lot.view;
+  const sale::LotEntry entry = need(opened.sale.call(sale::AskStory{address.lot})).lot;
+  const sale::LotView& before = entry.view;
   if (Corrects && !unsold && before.state != sale::State::sold)
     fail_with(Exit::rejected, "lot " + before.number + " is not sold. To enter its result, use gavel lot sell");
 
@@ -33,6 +53,7 @@ void enter_lot_result(Context& context, const TypedWords& typed) {
     result.paddle = typed.has("--paddle") ? typed_paddle(typed, "--paddle") : before.leader;
     result.price = typed.has("--price") ? typed.amount("--price", opened.currency()) : before.price.minor;
     buyer = harmless(need(staff::find_buyer(context.cluster(), opened.sale, result.paddle)).name());
+    warn_of_mistyped_price(opened, entry, result.price);
   }
   confirm(context,
           "record lot " + before.number +
@@ -63,6 +84,16 @@ office::ResultSheet read_typed_results(Context& context, const TypedWords& typed
   if (!results.plan.needs_answers()) return results;
   print_remarks(results.plan);
   fail_with(Exit::usage, "nothing was imported: " + harmless(results.problem));
+}
+
+void warn_of_mistyped_prices(OpenedSale& opened, const staff::PlannedResults& plan) {
+  std::map<std::string, sale::Amount> prices;
+  for (const staff::PlannedResult& one : plan)
+    if (one.is_new()) prices[sale::lot_key(one.lot)] = one.price;
+  if (prices.empty()) return;
+  for (const sale::LotEntry& lot : need(opened.sale.lots()))
+    if (const auto found = prices.find(sale::lot_key(lot.terms.number)); found != prices.end())
+      warn_of_mistyped_price(opened, lot, found->second);
 }
 
 void import_sale_results(Context& context, const TypedWords& typed) {
@@ -97,6 +128,7 @@ void import_sale_results(Context& context, const TypedWords& typed) {
     fail_with(Exit::rejected, "nothing was imported; correct " + plural(problems, "line") + " and try again" +
                                   (problems < plan.size() ? ". To import the other lines, add: --skip-bad-rows" : ""));
   if (problems > 0) std::cerr << "gavel: skipping " << plural(problems, "line") << " with errors\n";
+  warn_of_mistyped_prices(opened, plan);
   if (typed.has("--dry-run") || changes == 0) return;
   confirm(context, "record " + plural(changes, "result") + "?");
   {

@@ -10,10 +10,10 @@
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/placement.hpp"
 #include "client/sheet/text_file.hpp"
+#include "client/staff/archiving.hpp"
 #include "client/staff/drafts.hpp"
 #include "client/staff/lot_moves.hpp"
 #include "client/staff/new_sale.hpp"
-#include "client/staff/paddle_raise.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/lines.hpp"
 #include "common/requests/directory.hpp"
@@ -372,15 +372,15 @@ void start_sale(Context& context, const TypedWords& typed) {
 void archive_sale(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   store_issued_files(context, opened.id());  // The archive names the files that exist now.
-  if (!typed.has("--unsettled")) need(staff::let_ledger_check_pledges(context.cluster(), opened.sale));
-  auto done = opened.sale.call(sale::Archive{typed.has("--unsettled")});
+  auto done = staff::archive_sale(context.cluster(), opened.sale, typed.has("--unsettled"));
   if (!done && done.error().code == "sale_archived"_code)
     done.error().message = "sale " + opened.id() + " is already archived";
   const auto unended = std::span(opened.view.lots).first(static_cast<std::size_t>(sale::State::sold));
   if (!done && done.error().kind == ErrorKind::rejected && !typed.has("--unsettled") &&
       opened.view.archived == WallTime{} && std::ranges::all_of(unended, [](auto lots) { return lots == 0; }))
     done.error().message += ". To archive a sale that is not fully billed and paid, add --unsettled";
-  need(done);
+  if (const std::string warning = need(done).message; !warning.empty())
+    std::cerr << "gavel: warning: " << harmless(warning) << '\n';
   context.output().record(SaleRow().text("sale", opened.id()).text("state", "archived").row,
                           opened.id() + " is archived, and is now read-only");
 }

@@ -108,8 +108,15 @@ void change_item_photos(Context& context, const TypedWords& typed) {
   const auto read = [&] { return need(photos_of(shopping.cluster(), item.id)); };
   const auto send = [&](const products::SetItemPhotos& set) { shopping.call(set, {Remedy::see_own_items}); };
   const Photos before = read();
+  const bool is_checked = has(need(shopping.cluster().level()), Feature::cluster_rules);
   for (const PhotoChange& change : photo_changes(before, rearranged(before, typed), {}))
-    send({shopping.by(), item.id, change.photos, change.append, {}, change.order});
+    send({shopping.by(),
+          item.id,
+          change.photos,
+          change.append,
+          {},
+          change.order,
+          is_checked ? change.seen : std::nullopt});
   PhotoCounts counts;
   for (const std::string& file : sheet::split_at(typed["FILE"], "\n")) {
     products::SetItemPhotos set{shopping.by(), item.id, {}, true};

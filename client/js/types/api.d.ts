@@ -1646,7 +1646,7 @@ export interface components {
         };
         RoomReply: {
             /** @enum {string} */
-            verdict: "done" | "unknown_room" | "bad_room" | "room_taken" | "bad_name" | "name_taken" | "not_present" | "bad_text" | "too_long" | "too_fast" | "muted" | "not_invited" | "not_moderator" | "room_full" | "limit_exceeded" | "bad_rules" | "bad_secret";
+            verdict: "done" | "unknown_room" | "bad_room" | "room_taken" | "bad_name" | "name_taken" | "not_present" | "bad_text" | "too_long" | "too_fast" | "muted" | "not_invited" | "not_moderator" | "room_full" | "limit_exceeded" | "bad_rules" | "bad_secret" | "edit_conflict";
             room: string;
             number: number;
             topic: components["schemas"]["Bytes"];

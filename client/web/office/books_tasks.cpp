@@ -2,7 +2,7 @@
 #include "client/documents/issued_files.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/people_queries.hpp"
-#include "client/staff/paddle_raise.hpp"
+#include "client/staff/archiving.hpp"
 #include "client/staff/person_data.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/ledger/journal.hpp"
@@ -51,12 +51,16 @@ BookTotals book_totals(TaskCall& call, const TotalsRequest& request) {
   return all;
 }
 
-sale::Done archive_with_files(TaskCall& call, const sale::Archive& archive) {
+struct ArchiveRequest {
+  bool unsettled = false;  ///< As in sale::Archive.
+  GAVEL_FIELDS(unsettled);
+};
+
+sale::Done archive_with_files(TaskCall& call, const ArchiveRequest& request) {
   cli::RemoteSale sale = call.open_sale();
   // The archive names the files that exist now. A file that cannot be stored is rendered when it is read.
   documents::store_missing_files(call.settings, documents::Access::staff, {.sale = sale.id(), .visitor = call.visitor});
-  if (!archive.unsettled) must(staff::let_ledger_check_pledges(call.cluster, sale));
-  return must(sale.call(archive));
+  return must(staff::archive_sale(call.cluster, sale, request.unsettled));
 }
 
 Response download_person(TaskCall& call, const NoFields& /*none*/) {

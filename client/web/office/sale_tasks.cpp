@@ -10,13 +10,15 @@ namespace gavel::web {
 namespace {
 
 struct ShopRequest {
-  sale::Amount price = 0;  ///< 0 means the start price. A lot with a reserve needs a price.
-  GAVEL_FIELDS(price);
+  sale::Amount price = 0;   ///< 0 means the start price. A lot with a reserve needs a price.
+  std::string lot_id = {};  ///< If set, the listing fails unless the lot has this ID.
+  GAVEL_FIELDS(price, lot_id);
 };
 
 products::ItemNow move_to_shop(TaskCall& call, const ShopRequest& request) {
   cli::RemoteSale sale = call.open_sale();
-  return {must(staff::list_in_shop(call.cluster, sale, call.files, call.caller, call.named.at("lot"), request.price))};
+  return {must(staff::list_in_shop(call.cluster, sale, call.files, call.caller, call.named.at("lot"), request.price,
+                                   request.lot_id))};
 }
 
 struct MoveRequest {
@@ -51,9 +53,16 @@ handover::LotMoves move_chosen_lots(TaskCall& call, const ChosenLots& request) {
   return {must(mover.append_to(request.to, request.lots, request.keep_numbers, call.files))};
 }
 
-handover::LotMove recall_moved_lot(TaskCall& call, const NoFields& /*none*/) {
+struct RecallRequest {
+  std::string lot_id = {};  ///< If set, the recall fails unless the lot has this ID.
+  GAVEL_FIELDS(lot_id);
+};
+
+handover::LotMove recall_moved_lot(TaskCall& call, const RecallRequest& request) {
   cli::RemoteSale sale = call.open_sale();
-  return must(staff::LotMover(call.cluster, sale).recall(call.named.at("lot")));
+  staff::LotMover mover(call.cluster, sale);
+  mover.expect({call.named.at("lot")}, {request.lot_id});
+  return must(mover.recall(call.named.at("lot")));
 }
 
 handover::LotMoves moves_of_sale(TaskCall& call, const NoFields& /*none*/) {

@@ -90,7 +90,9 @@ struct RecallLot {
   static constexpr std::uint64_t kKind = 6361;
   static constexpr Level kSince = kHandoverLevel;
   std::string lot = {};
-  GAVEL_FIELDS(lot);
+  std::string lot_id = {};  ///< If set, the command fails unless `lot` has this ID.
+  GAVEL_FIELDS(lot, lot_id);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::cluster_rules) ? 2 : 1; }
 };
 
 // Commands of nodes. The reply is MoveReply. The first three go to the target, which is a sale or the shop.

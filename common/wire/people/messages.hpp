@@ -83,7 +83,9 @@ struct PutOwnDetails {
   Details details = {};
   /// Refuses a new e-mail address (bad_field "login"). The gateway sets this if the login is not recent.
   bool keeps_email = false;
-  GAVEL_FIELDS(account, details, keeps_email);
+  std::optional<Details> seen = {};  ///< If set, the command fails unless the person still has these details.
+  GAVEL_FIELDS(account, details, keeps_email, seen);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::cluster_rules) ? 4 : 3; }
 };
 struct DeleteOwnAccount {
   static constexpr std::uint64_t kKind = 6511;

@@ -147,10 +147,12 @@ struct Bid {
   Via via = Via::online;
   Money cover = {};  ///< the limit of the bidder's account, as the gateway says; 0: none
   bool vouched = false;
-  bool by_clerk = false;    ///< The gateway sets it, so that the bidding limit reveals no sealed bid to a clerk.
-  std::string lot_id = {};  ///< If set, the command fails unless `lot` has this ID (see Catalogue).
-  GAVEL_FIELDS(lot, bidder, amount, maximum, meant, via, cover, vouched, by_clerk, lot_id);
+  bool by_clerk = false;     ///< The gateway sets it, so that the bidding limit reveals no sealed bid to a clerk.
+  std::string lot_id = {};   ///< If set, the command fails unless `lot` has this ID (see Catalogue).
+  bool cover_known = false;  ///< The gateway has looked up `cover` for a bid that staff enter.
+  GAVEL_FIELDS(lot, bidder, amount, maximum, meant, via, cover, vouched, by_clerk, lot_id, cover_known);
   static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::cluster_rules)) return 11;
     if (has(level, Feature::checked_edits)) return 10;
     return has(level, Feature::party_ids) ? 9 : 8;
   }
@@ -337,7 +339,11 @@ struct Archive {
   static constexpr std::uint64_t kKind = 517;
   static constexpr Level kSince = 2;
   bool unsettled = false;  ///< even if not all is billed and paid
-  GAVEL_FIELDS(unsettled);
+  /// The ledger has charges or pledges for the sale, so it decides even if the sale has no invoices. Nodes set this.
+  bool has_charges = false;
+  bool is_automatic = false;  ///< No user reads a warning, so sold lots without a seller keep the sale open.
+  GAVEL_FIELDS(unsettled, has_charges, is_automatic);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::cluster_rules) ? 3 : 1; }
 };
 /// Replaces a lot's photographs, or adds to them.
 struct SetPhotos {

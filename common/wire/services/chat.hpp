@@ -99,15 +99,16 @@ enum class Verdict : std::uint8_t {
   limit_exceeded = 14,
   bad_rules = 15,
   bad_secret = 16,
+  edit_conflict = 17,  ///< Only for SetRules with `seen`, so no older client receives it.
 };
-inline constexpr std::size_t kVerdicts = 17;
+inline constexpr std::size_t kVerdicts = 18;
 constexpr bool is_known(Verdict verdict) { return static_cast<std::size_t>(verdict) < kVerdicts; }
 /// For a person to read.
 constexpr std::string_view words_for(Verdict verdict) {
   constexpr std::array<std::string_view, kVerdicts> kWords{
-      "done",          "unknown room", "bad room",       "room taken", "bad name",  "name taken",
-      "not present",   "bad text",     "too long",       "too fast",   "muted",     "not invited",
-      "not moderator", "room full",    "limit exceeded", "bad rules",  "bad secret"};
+      "done",          "unknown room", "bad room",       "room taken", "bad name",   "name taken",
+      "not present",   "bad text",     "too long",       "too fast",   "muted",      "not invited",
+      "not moderator", "room full",    "limit exceeded", "bad rules",  "bad secret", "edit conflict"};
   return kWords[static_cast<std::size_t>(verdict)];
 }
 
@@ -211,7 +212,9 @@ struct SetRules {
   std::string room;
   Speaker who;
   RoomRules rules;
-  GAVEL_FIELDS(room, who, rules);
+  std::optional<RoomRules> seen = {};  ///< If set, the command fails unless the room still has these rules.
+  GAVEL_FIELDS(room, who, rules, seen);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::cluster_rules) ? 4 : 3; }
 };
 /// Proposed by the leader when somebody's lease is over; without effect in an entry that is earlier.
 struct Sweep {

@@ -103,8 +103,12 @@ struct SetItemPhotos {
   std::vector<files::Receipt> receipts = {};  ///< For each file that is new here.
   /// If not empty, only these photographs remain afterwards, in this order. Use it with `append`.
   std::vector<PhotoRef> order = {};
-  GAVEL_FIELDS(by, item, photos, append, receipts, order);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::large_catalogues) ? 6 : 5; }
+  std::optional<std::vector<PhotoRef>> seen = {};  ///< If set, the command fails unless the item still has these.
+  GAVEL_FIELDS(by, item, photos, append, receipts, order, seen);
+  static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::cluster_rules)) return 7;
+    return has(level, Feature::large_catalogues) ? 6 : 5;
+  }
 };
 /// `price`: what the buyer takes it to cost; nobody pays another one.
 struct Wanted {

@@ -5,10 +5,12 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "common/base/features.hpp"
 #include "common/base/level.hpp"
 #include "common/wire/fields.hpp"
+#include "common/wire/money_field.hpp"
 #include "common/wire/party.hpp"
 
 namespace gavel::customers {
@@ -65,13 +67,17 @@ struct AskNamedAccounts {
   static constexpr std::uint64_t kKind = 4300;
   static constexpr Level kSince = level_of(Feature::party_ids);
   std::vector<std::string> names = {};
-  GAVEL_FIELDS(names);
+  bool with_limits = false;
+  GAVEL_FIELDS(names, with_limits);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::cluster_rules) ? 2 : 1; }
 };
 struct NamedAccounts {
   static constexpr std::uint64_t kKind = 4301;
   static constexpr Level kSince = level_of(Feature::party_ids);
   std::vector<NamedAccount> accounts = {};
-  GAVEL_FIELDS(accounts);
+  std::vector<Money> limits = {};  ///< If requested, the bidding limit of each account. 0: the cluster's default.
+  GAVEL_FIELDS(accounts, limits);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::cluster_rules) ? 2 : 1; }
 };
 
 }  // namespace gavel::customers

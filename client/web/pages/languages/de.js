@@ -77,6 +77,8 @@ export default {
   'After {0} days': 'Nach {0} Tagen',
   'Days until a settled sale is archived (empty: never)':
     'Tage bis zur Archivierung einer abgerechneten Auktion (leer: nie)',
+  '{0} of hammer prices stays unsettled, because no settlement pays it to a seller.':
+    'Zuschläge über {0} bleiben offen, weil keine Abrechnung sie an einen Einlieferer auszahlt.',
   'This sale is archived.': 'Diese Auktion ist archiviert.',
   'This sale is archived and read-only. You can still record payments, payouts and pickups.':
     'Diese Auktion ist archiviert und schreibgeschützt. Zahlungen, Auszahlungen und Abholungen können Sie weiter erfassen.',
@@ -389,6 +391,7 @@ export default {
   'Hammer total': 'Summe der Zuschläge',
   'Hand over lots': 'Lose ausgeben',
   'Has a reserve': 'Mit Mindestpreis',
+  'Only these paddles were changed: {0}.': 'Nur diese Bieter wurden geändert: {0}.',
   'Has the highest bid on: {0}': 'Hat das Höchstgebot bei: {0}',
   'Hide video': 'Video ausblenden',
   'High estimate': 'Obere Schätzung',

@@ -249,6 +249,18 @@ const readExtras = async sale =>
   (await orEmpty(whole('/api/ledger/entries', 'extras', 'from', { sale: sale.id }), { extras: [] })).extras;
 
 /** @param {Sale} sale */
+async function tellUnsettled(sale) {
+  /** @type {Api['BookTotals']} */
+  const { totals } = await gavel.get('/api/ledger/summary', { sale: sale.id });
+  for (const { unsettled } of totals.filter(one => one.unsettled))
+    notice(
+      'watch',
+      t('Archived'),
+      t('{0} of hammer prices stays unsettled, because no settlement pays it to a seller.', sale.money(unsettled)),
+    );
+}
+
+/** @param {Sale} sale */
 async function archive(sale) {
   const unsettled = tick(t('Even if not everything is billed, paid and settled'));
   const warning = el(
@@ -258,7 +270,8 @@ async function archive(sale) {
     ),
   );
   if (!(await confirmed(t('Archive the sale'), [warning, unsettled.element], t('Archive the sale')))) return false;
-  await runTask(`${sale.api}/archive`, { unsettled: unsettled.read() });
+  const { message } = await runTask(`${sale.api}/archive`, { unsettled: unsettled.read() });
+  if (message) await tellUnsettled(sale);
   return true;
 }
 

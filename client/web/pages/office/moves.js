@@ -29,7 +29,9 @@ const listInShop = (sale, lot) =>
       ),
     },
     async ({ price }) => {
-      const { item } = await runTask(`${await sale.currentApi(lot)}/shop`, { price });
+      const { item } = await sale.changeLot(lot, (now, lot_id) =>
+        runTask(`${sale.lotApi(now.terms.number)}/shop`, { price, lot_id }),
+      );
       notice('lead', t('Listed in the shop'), `${item.name}, ${sale.money(item.price.minor)}`);
     },
     {
@@ -74,5 +76,7 @@ export const movedLot = (sale, lot, move) =>
       ? status('watch', t('In transit'))
       : status('done', move.to.sale ? t('Moved to {0}', move.to.sale) : t('In the shop')),
     !sale.view.archived &&
-      rowAction(t('Recall'), t('Lot {0}', move.lot), async () => runTask(`${await sale.currentApi(lot)}/recall`, {})),
+      rowAction(t('Recall'), t('Lot {0}', move.lot), () =>
+        sale.changeLot(lot, (now, lot_id) => runTask(`${sale.lotApi(now.terms.number)}/recall`, { lot_id })),
+      ),
   ];

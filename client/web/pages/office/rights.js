@@ -1,8 +1,8 @@
 // What a bidder may do: blocked paddles, and an account's role and limit.
 import { el } from '../all/dom.js';
-import { confirmed, gavel } from '../all/site.js';
+import { confirmed, explain, gavel } from '../all/site.js';
 import { t } from '../all/words.js';
-import { condition } from './conflicts.js';
+import { condition, hasClusterRules } from './conflicts.js';
 import { Sale, currentAccount } from './data.js';
 import { amount, choice, editRecord, onlyChanged } from './forms.js';
 import { runTask } from './view.js';
@@ -23,6 +23,17 @@ async function invitedPerson(sale, paddle) {
   return found?.guests.find(one => one.status === 'pending')?.person;
 }
 
+/** @param {{sale: Sale, bidder: Api['BidderEntry']}} registration @param {boolean} blocked */
+async function blockPaddle({ sale, bidder: { paddle, person } }, blocked) {
+  const invited = blocked && person > 0 && !(await hasClusterRules()) && (await invitedPerson(sale, paddle));
+  await gavel.command(`${sale.api}/block`, { paddle, blocked });
+  // An older cluster does not cancel the invitation, whose link would approve the guest.
+  if (invited) await gavel.command('/api/people/approve', { person: { id: invited }, approved: false });
+}
+
+/** @param {{sale: Sale, bidder: Api['BidderEntry']}} registration */
+const paddleName = ({ sale, bidder }) => `${sale.view.terms.title}, ${t('Paddle {0}', bidder.paddle)}`;
+
 /**
  * @param {Registration[]} registrations @param {boolean} blocked
  * @param {{name: string, role: string}} [rights] also changes this account, which decides about future sales
@@ -33,7 +44,7 @@ export async function setBlocked(registrations, blocked, rights) {
   for (const { sale, bidder } of registrations) paddles.push({ sale: await Sale.load(sale), bidder });
   const leading = paddles.flatMap(leadingLots);
   const content = [
-    ...paddles.map(({ sale, bidder }) => el('p', `${sale.view.terms.title}, ${t('Paddle {0}', bidder.paddle)}`)),
+    ...paddles.map(one => el('p', paddleName(one))),
     rights && el('p', t('The account {0}, also in future sales', rights.name)),
     blocked &&
       el(
@@ -43,13 +54,20 @@ export async function setBlocked(registrations, blocked, rights) {
     blocked && leading.length > 0 && el('p.wrong', t('Has the highest bid on: {0}', leading.join(', '))),
   ];
   if (!(await confirmed(title, content, title))) return false;
-  if (rights) await gavel.command('/api/accounts/rights', rights);
-  for (const { sale, bidder } of paddles) {
-    const { paddle, person } = await sale.currentBidder(bidder);
-    const invited = blocked && person > 0 && (await invitedPerson(sale, paddle));
-    await gavel.command(`${sale.api}/block`, { paddle, blocked });
-    // This cancels the invitation, whose link would approve the guest.
-    if (invited) await gavel.command('/api/people/approve', { person: { id: invited }, approved: false });
+  // Every paddle is found before anything changes, and the account changes last.
+  const current = await Promise.all(
+    paddles.map(async ({ sale, bidder }) => ({ sale, bidder: await sale.currentBidder(bidder) })),
+  );
+  const changed = [];
+  try {
+    for (const one of current) {
+      await blockPaddle(one, blocked);
+      changed.push(paddleName(one));
+    }
+    if (rights) await gavel.command('/api/accounts/rights', rights);
+  } catch (cause) {
+    if (!changed.length) throw cause;
+    throw new Error(`${t('Only these paddles were changed: {0}.', changed.join('; '))} ${explain(cause)}`, { cause });
   }
   return true;
 }

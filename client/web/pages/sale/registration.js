@@ -1,6 +1,7 @@
 // The steps between a visitor's login and their paddle: name and address, anything that the auction house requires, and
 // the terms. Each is a dialog, so the lot and the typed amount stay on the page.
 import { addressFields, addressIn, optional } from '../all/address.js';
+import { retryOnConflict, sendIfUnchanged } from '../all/conflicts.js';
 import { el, fill, set } from '../all/dom.js';
 import { commandWithRecentLogin } from '../all/login.js';
 import { missingFor, readPerson } from '../all/person.js';
@@ -44,16 +45,21 @@ function invoiceFields(details, isRequired) {
 }
 
 /** The request replaces all details, so those that the dialog lacks are read again first. @param {Record<string, string>} values */
-async function saveDetails(values) {
+async function replaceDetails(values) {
   const text = (/** @type {string} */ name) => values[name].replaceAll('\r', '').trim();
+  const stored = (await readPerson())?.details ?? {};
   const details = {
     language,
-    ...(await readPerson())?.details,
+    ...stored,
     ...('email' in values && { email: text('email') }),
     ...('full_name' in values && { name: text('full_name'), billing: addressIn('billing', text) }),
   };
-  if (!(await commandWithRecentLogin('/api/person', { details }))) throw new Error(t('Not saved'));
+  if (!(await sendIfUnchanged(stored, seen => commandWithRecentLogin('/api/person', { details, seen }))))
+    throw new Error(t('Not saved'));
 }
+
+/** @param {Record<string, string>} values */
+const saveDetails = values => retryOnConflict(() => replaceDetails(values), ['edit_conflict']);
 
 /** Lists what is still missing until nothing is. Returns false if the visitor closes the list. */
 async function waitForRequirements() {

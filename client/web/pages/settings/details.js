@@ -2,6 +2,7 @@
 import { addressFields, addressIn, addressParts, optional, select } from '../all/address.js';
 import { fieldMerger, same, wordsIn } from '../all/changes.js';
 import { config } from '../all/config.js';
+import { retryOnConflict, sendIfUnchanged } from '../all/conflicts.js';
 import { button, checkbox, el, fill, labelled, set } from '../all/dom.js';
 import { commandWithRecentLogin } from '../all/login.js';
 import { readPerson, resendButton, tellLinkSent } from '../all/person.js';
@@ -108,6 +109,18 @@ export function detailsForm(person, onsaved, isSaved = false) {
   const addresses = [/^billing_/, /^deliver/];
   let seen = read();
   let merge = fieldMerger(seen, addresses);
+  /** Returns the saved values, or null if the visitor does not log in again. @param {ReturnType<typeof read>} typed */
+  const save = async typed => {
+    const current = await readPerson();
+    const stored = fieldsFor(current);
+    const values = merge(typed, read(stored), name =>
+      wordsIn(stored.querySelector(`label:has([name=${name}])`) ?? stored),
+    );
+    const details = detailsIn({ ...values, email: values.email ?? savedEmail });
+    const send = (/** @type {object | undefined} */ before) =>
+      commandWithRecentLogin('/api/person', { details, seen: before });
+    return (await sendIfUnchanged(current?.details ?? {}, send)) ? values : null;
+  };
   form.oninput = () => {
     fill(outcome);
     set(form, { 'data-unsaved': !same(read(), seen) });
@@ -118,16 +131,8 @@ export function detailsForm(person, onsaved, isSaved = false) {
     markField(form, null);
     try {
       const typed = read();
-      const stored = fieldsFor(await readPerson());
-      const values = merge(typed, read(stored), name =>
-        wordsIn(stored.querySelector(`label:has([name=${name}])`) ?? stored),
-      );
-      if (
-        !(await commandWithRecentLogin('/api/person', {
-          details: detailsIn({ ...values, email: values.email ?? savedEmail }),
-        }))
-      )
-        return void fill(outcome, el('span.error', t('Not saved')));
+      const values = await retryOnConflict(() => save(typed), ['edit_conflict']);
+      if (!values) return void fill(outcome, el('span.error', t('Not saved')));
       if (typed.email) tellLinkSent(typed.email);
       const hasTypedOn = !same(read(), typed);
       set(form, { 'data-unsaved': hasTypedOn });

@@ -1,5 +1,6 @@
 // A seller's own items, and the orders for them.
 import { fieldMerger } from '../all/changes.js';
+import { retryOnConflict, sendIfUnchanged } from '../all/conflicts.js';
 import { $, button, checkbox, el, field, fill, labelled, set } from '../all/dom.js';
 import { account, ask, explain, gavel, notice } from '../all/site.js';
 import { checkPrice } from '../all/slips.js';
@@ -144,9 +145,14 @@ async function change(item, listing) {
       }
       if (price) await gavel.command(`/api/shop/items/${item.id}/price`, { price: wanted });
       if (Number(more)) await gavel.command(`/api/shop/items/${item.id}/units`, { difference: Number(more) });
-      const order = (await readPhotos()).filter(({ hash }) => !texts[hash]).map(({ hash }) => ({ hash }));
       if (photos.some(({ hash }) => texts[hash]))
-        await gavel.command(`/api/shop/items/${item.id}/photo-order`, { append: order.length > 0, order });
+        await retryOnConflict(async () => {
+          const present = (await readPhotos()).map(({ hash }) => ({ hash }));
+          const order = present.filter(({ hash }) => !texts[hash]);
+          await sendIfUnchanged(present, seen =>
+            gavel.command(`/api/shop/items/${item.id}/photo-order`, { append: order.length > 0, order, seen }),
+          );
+        });
       await upload(item.id, chooser);
     },
   );

@@ -1,0 +1,30 @@
+// A change from elsewhere can arrive between a page's read and its write. The cluster then refuses a write that names
+// what was read.
+import { verdictOf } from './site.js';
+
+const MAX_ATTEMPTS = 5;
+
+/**
+ * Sends a command with its condition. Visitors cannot read the cluster's feature level, so this repeats the command
+ * without the condition if a cluster that is not upgraded cannot decode it.
+ * @template T, Seen @param {Seen} seen @param {(seen?: Seen) => Promise<T>} send
+ */
+export const sendIfUnchanged = (seen, send) =>
+  send(seen).catch(error => (verdictOf(error) === 'malformed' ? send() : Promise.reject(error)));
+
+/**
+ * Starts again after a conflict, so that an unrelated change does not stop the user.
+ * @template T @param {() => Promise<T>} readAndWrite must itself fail if it reads a change that the user has to see
+ * @param {string[]} [codes] the cluster settings are refused with the general code `conflict`
+ */
+export async function retryOnConflict(readAndWrite, codes = ['edit_conflict', 'conflict']) {
+  for (let attempt = 1; ; ++attempt) {
+    try {
+      return await readAndWrite();
+    } catch (error) {
+      if (attempt === MAX_ATTEMPTS || !codes.includes(/** @type {{code: string}} */ (error).code)) throw error;
+    }
+    // The web server caches public responses for a quarter of a second.
+    await new Promise(resolve => setTimeout(resolve, 100 * attempt));
+  }
+}
