@@ -369,6 +369,23 @@ TEST_CASE("settling only paid lots never asks a consignor for money while their 
   CHECK(house.open_balances() == Amounts{82'15});
 }
 
+TEST_CASE("from level 6, staff can archive a paid sale without sellers and commission") {
+  Bookkeeper house(GENERATE(Level{5}, kLevel));
+  house.change_terms([](sale::Terms& terms) { terms.commission.clear(); });
+  house.sell("1", "ann");
+  house.change_lot("1", [](sale::LotTerms& lot) { lot.seller.clear(); });
+  house.issue();
+  CHECK(house.ask(sale::Archive{}).code == "sale_not_settled");
+  house.accept(RecordPayment{"winter-0001"});
+  if (house.level == 5) {
+    CHECK(house.ask(sale::Archive{}).code == "seller_missing");
+    return;
+  }
+  CHECK(house.ask(sale::Archive{.is_automatic = true}).code == "seller_missing");
+  house.done(sale::Archive{});
+  CHECK(house.booked_to(Account::unsettled) == -100'00);
+}
+
 TEST_CASE("a sold lot without a seller blocks the archive, and becomes income without a new invoice") {
   Bookkeeper house;
   house.sell("1", "ann");

@@ -347,6 +347,10 @@ TEST_CASE("rules are set within their bounds, hold at once, and everybody begins
         Lines{"7 notice ada: sets the rules: messages of at most 10 bytes, 1 in a row and then one every 5 s; the "
               "history keeps 2 lines; a disconnected member is removed after 30 s"});
   CHECK(lobby.set_rules("ada", good).number == 0);
+  const auto outdated = lobby.reply(SetRules{"lobby", speaker("ada"), RoomRules{}, RoomRules{}});
+  CHECK(outdated.verdict == Verdict::edit_conflict);
+  CHECK(outdated.rules == good);
+  CHECK(lobby.reply(SetRules{"lobby", speaker("ada"), good, good}).verdict == Verdict::done);
   CHECK(lobby.machine.next_deadline() == at_seconds(180));
   CHECK(lobby.say("ada", "hello, all").verdict == Verdict::done);
   CHECK(lobby.say("ada", "again").wait == 5s);

@@ -1,4 +1,6 @@
 // Staff block a paddle.
+#include "common/wire/ledger/office.hpp"
+#include "node/access/cross_group_rules.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::sale {
@@ -24,6 +26,36 @@ TEST_CASE("a blocked bidder stays blocked after registering again or changing th
   room.done(Register{.bidder = "ann", .paddle = 50});
   CHECK(room.bid("1", "ann", 100).code == "bidder_blocked");
   CHECK(room.ask(BlockBidder{1}).code == "unknown_paddle");
+}
+
+TEST_CASE("the gateway refuses the pledge of a blocked paddle, and waits for a sale that does not respond") {
+  Saleroom room;
+  room.done(BlockBidder{1});
+  const DirectoryState metadata;
+  const auto pledge = [&](Paddle paddle, bool responds) {
+    Bytes body = wire::encode_as<ledger::OfficeCommand>(ledger::AddPledge{"winter", paddle, {}, 50'00});
+    const auto in_sale = [&](const std::string& /*sale*/, const Bytes& question) {
+      return responds ? std::optional(room.sale.query(question)) : std::nullopt;
+    };
+    return access::apply_cross_group_rules(body, {}, {metadata, {}, {}, in_sale});
+  };
+  CHECK(pledge(1, true).reply.find("bidder_blocked") != Bytes::npos);
+  CHECK(pledge(2, true).reply.empty());
+  CHECK(pledge(2, false).pending);
+}
+
+TEST_CASE("the gateway refuses another currency for a draft with charges") {
+  DirectoryState metadata;
+  metadata.sales["winter"].id = "winter";
+  metadata.sale_by_group[GroupId{7}] = "winter";
+  const std::size_t extras = GENERATE(0U, 1U);
+  const auto in_ledger = [extras](ServiceKind /*service*/, const Bytes& /*question*/) {
+    return std::optional(
+        wire::encode_as<ledger::OfficeAnswer>(ledger::SaleEntries{std::vector<ledger::Extra>(extras)}));
+  };
+  Bytes body = wire::encode_as<Command>(SetCurrency{"USD"});
+  const auto outcome = access::apply_cross_group_rules(body, GroupId{7}, {metadata, {}, in_ledger, {}});
+  CHECK((outcome.reply.find("sale_has_charges") != Bytes::npos) == (extras > 0));
 }
 
 TEST_CASE("a blocked paddle cannot buy from the floor") {
