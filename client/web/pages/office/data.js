@@ -90,8 +90,9 @@ export class Sale {
   }
 
   /** Reads a bidder again, whose paddle a colleague may have changed. @param {Api['BidderEntry']} seen */
-  async currentBidder({ name, person }) {
-    const bidders = await this.bidders();
+  async currentBidder({ name, person, paddle }) {
+    const nearby = await this.biddersFrom(paddle);
+    const bidders = nearby.some(one => one.name === name) ? nearby : await this.bidders();
     return existing(bidders.find(one => one.name === name) ?? bidders.find(one => person && one.person === person));
   }
 
@@ -105,13 +106,17 @@ export class Sale {
     return `${this.api}/lots/${encodeURIComponent(lot)}`;
   }
 
-  /** @returns {Promise<Api['BidderEntry'][]>} */
+  /** A page also lists the unused numbers, without a name. @param {number} from @returns {Promise<Api['BidderEntry'][]>} */
+  async biddersFrom(from) {
+    return (await gavel.get(`${this.api}/bidders`, { from })).bidders;
+  }
+
   async bidders() {
     const all = [];
     for (let more = true; more;) {
-      const page = await gavel.get(`${this.api}/bidders`, { from: all.length + 1 });
-      all.push(...page.bidders);
-      more = page.bidders.length > 0 && all.length < page.total;
+      const page = await this.biddersFrom(all.length + 1);
+      all.push(...page);
+      more = page.length > 0;
     }
     return all.filter(bidder => bidder.name);
   }
