@@ -114,6 +114,12 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await press(page, 'Picture 2');
     await showsPicture(page, '#picture', `${photos[1].hash}/\\w+`);
     await look(page, 'lot');
+    const size = page.viewportSize();
+    await page.setViewportSize(phone.viewport);
+    await page.evaluate(() => scrollTo(0, 0));
+    const [title, bar] = [await page.locator('#name').boundingBox(), await page.locator('#bid').boundingBox()];
+    assert.ok(title.y + title.height <= bar.y, 'on a phone, the bid bar does not cover the title');
+    await page.setViewportSize(size);
     await page.click('#stage');
     await page.keyboard.press('ArrowRight');
     await showsPicture(page, '.zoom img', `${photos[0].hash}/large`);
