@@ -1858,6 +1858,19 @@ export default {
   'Amount received': 'Erhaltener Betrag',
   'Take payment': 'Kassieren',
   'Only {0} is due.': 'Es sind nur {0} offen.',
+  'Booked': 'Gebucht',
+  'Nothing was booked.': 'Es wurde nichts gebucht.',
+  'Nothing was sent.': 'Es wurde nichts gesendet.',
+  'The server did not respond.': 'Der Server hat nicht geantwortet.',
+  'This may have been booked. Check the balance before you enter it again.':
+    'Möglicherweise wurde gebucht. Prüfen Sie den Saldo, bevor Sie den Betrag erneut erfassen.',
+  'This may have been booked. Submit it again to find out. It is never booked twice.':
+    'Möglicherweise wurde gebucht. Senden Sie das Formular erneut, um es zu erfahren. Es wird nie doppelt gebucht.',
+  'Only a part was booked. Submit it again to book the rest.':
+    'Nur ein Teil wurde gebucht. Senden Sie das Formular erneut, um den Rest zu buchen.',
+  'Refund requested': 'Erstattung beauftragt',
+  '{0} is booked when the payment service accepts it.':
+    '{0} wird gebucht, sobald der Zahlungsdienst den Auftrag annimmt.',
   'Give change: {0}': 'Rückgeld: {0}',
   'The receipt is queued for {0}.': 'Die Quittung wird an {0} gesendet.',
   'Select at least one lot.': 'Wählen Sie mindestens ein Los.',

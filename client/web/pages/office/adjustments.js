@@ -2,8 +2,9 @@
 import { gavel } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { needsUpgrade } from './balances.js';
+import { showBooked } from './booking.js';
 import { balanceCheck } from './data.js';
-import { amount, calendarDay, choice, doubleCheck, edit, required, text } from './forms.js';
+import { amount, calendarDay, choice, doubleCheck, edit, editMoney, required, text } from './forms.js';
 
 /** @import { Api } from '../all/words.js' */
 /** @typedef {Api['DocumentSummary']} Issued */
@@ -122,6 +123,8 @@ export const paymentMethods = () => [
   ['cheque', t('Cheque')],
 ];
 
+export const methodName = (/** @type {string} */ method) => new Map(paymentMethods()).get(method);
+
 /** The reference of a reversal in a cluster that has not been upgraded, which books it as a refund. */
 const reversalOf = (/** @type {{id: number}} */ payment) => `reversal-${payment.id}`;
 /** @param {Issued['payments'][number]} one @param {{id: number}} earlier */
@@ -161,37 +164,37 @@ export function reversible({ payments, total: { currency } }) {
   return entries.reverse();
 }
 
+/** @param {Issued} one @param {string} entry @param {number} date @param {import('./booking.js').Book} book */
+async function bookReversal({ number: document, payments }, entry, date, book) {
+  const payment = payments.find(({ id }) => String(id) === entry);
+  if (!payment) return book('/api/ledger/write-offs', { document, undo: true, date, reason: t('Recorded by mistake') });
+  try {
+    return await book('/api/ledger/reversals', { document, payment: payment.id, date });
+  } catch (error) {
+    if (!needsUpgrade(error)) throw error;
+  }
+  return book('/api/ledger/payments', {
+    date,
+    document,
+    amount: Math.abs(payment.amount),
+    refund: payment.amount > 0,
+    allow_excess: payment.amount < 0,
+    method: payment.method,
+    reference: reversalOf(payment),
+  });
+}
+
 /** @param {Issued} one */
 export const reverse = one =>
-  edit(
+  editMoney(
     `${t('Reverse')}: ${one.number}`,
     {
       entry: choice(t('Entry that bounced or was recorded by mistake'), reversible(one)),
       date: calendarDay(t('Date, if not today')),
     },
-    async ({ entry, date }) => {
-      const payment = one.payments.find(({ id }) => String(id) === entry);
-      if (!payment)
-        return gavel.command('/api/ledger/write-offs', {
-          document: one.number,
-          undo: true,
-          date,
-          reason: t('Recorded by mistake'),
-        });
-      try {
-        return await gavel.command('/api/ledger/reversals', { document: one.number, payment: payment.id, date });
-      } catch (error) {
-        if (!needsUpgrade(error)) throw error;
-      }
-      return gavel.command('/api/ledger/payments', {
-        date,
-        document: one.number,
-        amount: Math.abs(payment.amount),
-        refund: payment.amount > 0,
-        allow_excess: payment.amount < 0,
-        method: payment.method,
-        reference: reversalOf(payment),
-      });
+    async ({ entry, date }, book) => {
+      await bookReversal(one, entry, date, book);
+      showBooked(`${t('Reverse')}: ${one.number}`, new Map(reversible(one)).get(entry));
     },
     {
       action: t('Reverse'),

@@ -1,9 +1,10 @@
 // One customer's balance across sales, and offsets between their documents.
 import { el } from '../all/dom.js';
-import { confirmed, gavel, verdictOf, whole } from '../all/site.js';
+import { confirmed, verdictOf, whole } from '../all/site.js';
 import { money, t } from '../all/words.js';
+import { showBooked } from './booking.js';
 import { refundCheck } from './card_refunds.js';
-import { edit, tick } from './forms.js';
+import { editMoney, tick } from './forms.js';
 import { payoutNotes } from './payout_warnings.js';
 import { figures } from './view.js';
 
@@ -54,13 +55,17 @@ export function offsetParts(one, others) {
   });
 }
 
-/** @param {Issued} one @param {Open[]} others */
-export const bookOffset = (one, others) =>
-  gavel
-    .command('/api/ledger/offsets', { document: one.number, against: offsetParts(one, others) })
-    .catch(error =>
-      Promise.reject(needsUpgrade(error) ? new Error(t('Offsets work once every node is upgraded.')) : error),
-    );
+/** @param {Issued} one @param {Open[]} others @param {import('./booking.js').Book} book */
+export async function bookOffset(one, others, book) {
+  const against = offsetParts(one, others);
+  await book('/api/ledger/offsets', { document: one.number, against }).catch(error =>
+    Promise.reject(needsUpgrade(error) ? new Error(t('Offsets work once every node is upgraded.')) : error),
+  );
+  showBooked(
+    `${t('Offset')}: ${one.number}`,
+    ...against.map(part => `${part.document}: ${money({ ...one.balance, minor: part.amount }, true)}`),
+  );
+}
 
 /** Lists the customer's other open documents in a dialog. @param {Issued} one @param {Open[]} open */
 export function otherBalances({ number }, open) {
@@ -86,10 +91,15 @@ export async function showBalance(one) {
       t('Done'),
     );
   if (one.kind === 'settlement' && one.balance.minor > 0) summary.push(...(await payoutNotes(one.number)));
-  const book = () => {
+  /** @param {unknown} _ @param {import('./booking.js').Book} book */
+  const save = (_, book) => {
     const chosen = choices.filter(choice => choice.box.read()).map(choice => choice.other);
     if (!chosen.length) throw new Error(t('Select at least one document.'));
-    return bookOffset(one, chosen);
+    return bookOffset(one, chosen, book);
   };
-  return edit(title, {}, book, { action: t('Offset'), about: el('div.stack', ...summary), check: refundCheck(one) });
+  return editMoney(title, {}, save, {
+    action: t('Offset'),
+    about: el('div.stack', ...summary),
+    check: refundCheck(one),
+  });
 }

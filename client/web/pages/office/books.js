@@ -3,8 +3,9 @@ import { changeWarning } from '../all/changes.js';
 import { url } from '../all/config.js';
 import { gavel } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
-import { askAboutEarlierRefunds } from './card_refunds.js';
-import { amount, choice, edit, required, text } from './forms.js';
+import { showBooked } from './booking.js';
+import { askAboutEarlierRefunds, refundToCard } from './card_refunds.js';
+import { amount, choice, edit, editMoney, required, text } from './forms.js';
 import { documentTable } from './money.js';
 import { RemoteList } from './remote.js';
 import { readUninvoiced } from './results.js';
@@ -87,16 +88,19 @@ function cardActions(card) {
     edit(
       t('Assign to an invoice'),
       { document: required(t('Invoice')) },
-      values => gavel.command('/api/ledger/assignments', { payment, ...values }),
+      async values => {
+        await gavel.command('/api/ledger/assignments', { payment, ...values });
+        showBooked(money(card.amount, true), values.document);
+      },
       { about: `${money(card.amount, true)}, ${card.description || payment}` },
     );
   const refund = () =>
-    edit(
+    editMoney(
       `${t('Refund to the card')}: ${name}`,
       { amount: amount(t('Amount'), 0, card.amount.currency) },
-      values => {
+      (values, book) => {
         if (!values.amount) throw new Error(t('Enter an amount above zero.'));
-        return gavel.command('/api/ledger/refunds', { payment, ...values });
+        return refundToCard(payment, values.amount, money({ ...card.amount, minor: values.amount }, true), book);
       },
       {
         action: t('Refund'),

@@ -1,5 +1,5 @@
 // A card refund changes the invoice's balance only when the payment service accepts it. Until then, it still looks due.
-import { gavel } from '../all/site.js';
+import { gavel, notice } from '../all/site.js';
 import { money, t } from '../all/words.js';
 import { balanceCheck, sum } from './data.js';
 import { doubleCheck } from './forms.js';
@@ -16,6 +16,15 @@ const readCardPayments = payment =>
     found => found.payments,
     error => (error.code === 'unknown_payment' ? [] : Promise.reject(error)),
   );
+
+/**
+ * @param {string} payment a key or an invoice number @param {number} amount @param {string} shown the amount as text
+ * @param {import('./booking.js').Book} book
+ */
+export async function refundToCard(payment, amount, shown, book) {
+  await book('/api/ledger/refunds', { payment, amount });
+  notice('lead', t('Refund requested'), t('{0} is booked when the payment service accepts it.', shown));
+}
 
 /** As balanceCheck, and it also asks about card refunds that are not booked yet. @param {Api['DocumentSummary']} seen */
 export function refundCheck(seen) {

@@ -1,12 +1,14 @@
 // The cashier's desk: one buyer at a time, by keyboard, also while the sale runs.
 import { url } from '../all/config.js';
 import { $, el, fill } from '../all/dom.js';
-import { ask, gavel, notice } from '../all/site.js';
+import { ask, explain, gavel, notice } from '../all/site.js';
 import { money, t } from '../all/words.js';
-import { checkNotImported } from './adjustments.js';
+import { checkNotImported, methodName } from './adjustments.js';
 import { titleOf } from './agreements.js';
+import { showBooked } from './booking.js';
 import { BuyerSearch } from './buyer_search.js';
-import { amount, choice, edit, text, tick } from './forms.js';
+import { sum } from './data.js';
+import { amount, choice, edit, editMoney, text, tick } from './forms.js';
 import { figures, h, report, rowAction, screen, status, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -64,7 +66,11 @@ class CashiersDesk {
   /** @param {number} paddle */
   async load(paddle) {
     const request = ++this.requests;
-    const buyer = await gavel.get(this.api(paddle), { all_sales: this.allSales }).catch(report);
+    const buyer = await gavel.get(this.api(paddle), { all_sales: this.allSales }).catch(error => {
+      // The outcome of the step before, such as the change to give, must stay on the screen.
+      const outcome = this.isBusy && $('notice').textContent;
+      notice('out', t('Error'), outcome ? `${explain(error)}\n${outcome}` : explain(error));
+    });
     if (request === this.requests) this.buyer = buyer;
   }
 
@@ -153,7 +159,7 @@ class CashiersDesk {
     );
   }
 
-  /** Pays this sale's invoices first, starting with the oldest. @param {Buyer} buyer */
+  /** @param {Buyer} buyer */
   async pay({ name, balance, invoices, has_transfers }) {
     const fields = {
       received: amount(t('Amount received'), balance, this.sale.currency),
@@ -169,34 +175,41 @@ class CashiersDesk {
       ),
       reference: text(t('Reference')),
     };
-    const answer = edit(
+    const answer = editMoney(
       `${t('Take payment')}: ${name}`,
       fields,
-      ({ received, method }) => {
+      async ({ received, ...how }, book) => {
+        const { method } = how;
         if (!received) throw new Error(t('Enter an amount above zero.'));
         if (received > balance && method !== 'cash') throw new Error(t('Only {0} is due.', this.money(balance)));
         const imported = invoices.flatMap(one => (one.balance > 0 ? one.imported : []));
-        return checkNotImported(imported, { minor: received, currency: this.sale.currency }, method);
+        await checkNotImported(imported, { minor: received, currency: this.sale.currency }, method);
+        const parts = this.spread(received, invoices);
+        if (has_transfers) await book('/api/ledger/transfers', { ...how, parts });
+        else for (const part of parts) await book('/api/ledger/payments', { ...how, ...part });
+        this.method = method;
+        const paid = sum(parts, part => part.amount);
+        const booked = [this.money(paid), methodName(method), name];
+        if (paid === received) showBooked(...booked);
+        else
+          notice('watch', t('Give change: {0}', this.money(received - paid)), `${t('Booked')}: ${booked.join(', ')}`);
       },
       { action: t('Record payment') },
     );
     fields.received.element.querySelector('input')?.select();
-    // The dialog closes first, so that after a failure the cashier sees what was booked before trying again.
-    if (!(await answer)) return;
-    this.method = fields.method.read();
-    let left = fields.received.read();
+    await answer;
+  }
+
+  /** Pays this sale's invoices first, starting with the oldest. @param {number} left @param {Buyer['invoices']} invoices */
+  spread(left, invoices) {
     const isOfOtherSale = (/** @type {{sale: string}} */ one) => Number(one.sale !== this.sale.id);
-    const parts = [...invoices]
+    return [...invoices]
       .sort((a, b) => isOfOtherSale(a) - isOfOtherSale(b))
       .flatMap(invoice => {
         const part = Math.max(Math.min(left, invoice.balance), 0);
         left -= part;
         return part ? [{ document: invoice.number, amount: part }] : [];
       });
-    const how = { method: this.method, reference: fields.reference.read() };
-    if (has_transfers) await gavel.command('/api/ledger/transfers', { ...how, parts });
-    else for (const part of parts) await gavel.command('/api/ledger/payments', { ...how, ...part });
-    if (left) notice('watch', t('Give change: {0}', this.money(left)));
   }
 
   /** @param {Buyer} buyer */

@@ -4,6 +4,7 @@ import { button, checkbox, el, labelled, set } from '../all/dom.js';
 import { ask, explain, notice, verdictOf } from '../all/site.js';
 import { checkAmount, doubleCheck } from '../all/slips.js';
 import { bareAmount, readAmount, t } from '../all/words.js';
+import { Booking } from './booking.js';
 import { retryOnConflict } from './conflicts.js';
 import { hasWords } from './view.js';
 
@@ -217,37 +218,68 @@ const valuesOf = fields =>
  * Shows a dialog, and passes its values to `save`. Returns false if the user cancels.
  * @template {Record<string, Field<unknown>>} Fields
  * @param {string} title @param {Fields} fields @param {(values: Values<Fields>) => unknown} save
- * @param {Wording & {repeatable?: boolean, check?: () => Promise<void>}} [options] `repeatable` means that saving twice
- *   does no harm. `check` runs just before `save`.
+ * @param {Wording & {repeatable?: boolean, check?: () => Promise<void>, booking?: Booking}} [options] `repeatable` means
+ *   that saving twice does no harm. `check` runs just before `save`.
  */
-export function edit(title, fields, save, { action = t('Save'), about, repeatable = false, check } = {}) {
+export async function edit(
+  title,
+  fields,
+  save,
+  { action = t('Save'), about, repeatable = false, check, booking = new Booking() } = {},
+) {
   const [usual, more] = [false, true].map(isRare =>
     Object.entries(fields)
       .filter(([, field]) => Boolean(field.isRare) === isRare)
       .map(([name, field]) => set(field.element, { 'data-field': name })),
   );
-  return ask(
-    title,
-    [
-      about && el('div.small', about),
-      ...usual,
-      more.length > 0 && el('details', el('summary', t('More fields')), el('div.stack', ...more)),
-    ],
-    action,
-    async () => {
-      try {
-        const values = valuesOf(fields);
+  const content = [
+    about && el('div.small', about),
+    ...usual,
+    more.length > 0 && el('details', el('summary', t('More fields')), el('div.stack', ...more)),
+  ];
+  const submit = async () => {
+    try {
+      const values = valuesOf(fields);
+      // The checks would mistake this form's own booking for a colleague's.
+      if (!booking.isFixed) {
         for (const field of Object.values(fields)) await field.check?.();
         await check?.();
-        await save(values);
-      } catch (error) {
-        // The change may have been made. The dialog closes and the screen reloads, so that the user sees the result
-        // before retrying.
-        if (verdictOf(error) !== 'unknown' || repeatable) throw error;
-        notice('out', t('Error'), explain(error));
       }
-    },
-  );
+      await save(values);
+    } catch (error) {
+      if (booking.wasUsed) for (const part of content) if (part) lock(part, booking.isFixed);
+      if (verdictOf(error) !== 'unknown' || repeatable || booking.wasUsed) throw booking.explain(error);
+      // The change may have been made. The dialog closes and the screen reloads, so that the user sees the result
+      // before retrying.
+      notice('out', t('Error'), explain(error));
+    }
+  };
+  let attempt = Promise.resolve();
+  if (await ask(title, content, action, () => (attempt = submit()))) return true;
+  booking.isClosed = true;
+  if (!booking.wasUsed) return false;
+  // Closing the dialog does not stop a command that is in flight.
+  await attempt.catch(() => notice('out', title, booking.outcome()));
+  return true;
+}
+
+/**
+ * As `edit`, for a form whose `save` moves money through `book`. The form stays open until the outcome is known.
+ * @template {Record<string, Field<unknown>>} Fields @param {string} title @param {Fields} fields
+ * @param {(values: Values<Fields>, book: import('./booking.js').Book) => unknown} save
+ * @param {Wording & {check?: () => Promise<void>}} [options]
+ */
+export function editMoney(title, fields, save, options) {
+  const booking = new Booking();
+  return edit(title, fields, values => save(values, booking.begin()), { ...options, booking });
+}
+
+/** Disables or enables the controls in a part of a form. @param {HTMLElement} part @param {boolean} isLocked */
+function lock(part, isLocked) {
+  for (const control of part.querySelectorAll('input, select, textarea')) control.toggleAttribute('disabled', isLocked);
+  // Enter must still submit the form.
+  if (isLocked)
+    /** @type {HTMLElement | null | undefined} */ (part.closest('form')?.querySelector('button.main'))?.focus();
 }
 
 /**

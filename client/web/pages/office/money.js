@@ -15,9 +15,10 @@ import {
 } from './adjustments.js';
 import { addExtra, consignorsSection, readAgreements, setTaxStatus, taxStatuses, titleOf } from './agreements.js';
 import { bookOffset, offsetParts, opposites, otherBalances, readBalance, showBalance } from './balances.js';
-import { refundCheck } from './card_refunds.js';
+import { showBooked } from './booking.js';
+import { refundCheck, refundToCard } from './card_refunds.js';
 import { Sale, balanceCheck, nameOf, personFinder, readPeople } from './data.js';
-import { amount, calendarDay, choice, count, edit, reason, required, text, tick } from './forms.js';
+import { amount, calendarDay, choice, count, edit, editMoney, reason, required, text, tick } from './forms.js';
 import { payoutNotes, refundNotes } from './payout_warnings.js';
 import { restoreNote } from './payouts.js';
 import { sellerlessLots } from './lot_owners.js';
@@ -68,13 +69,14 @@ async function recordPayout(one, title) {
   );
   /** It stays unset if the outcome of the deduction is unknown. @type {Issued | undefined} */
   let payable;
-  const save = async () => {
-    if (deduct.read()) await bookOffset(one, debts);
+  /** @param {unknown} _ @param {import('./booking.js').Book} book */
+  const save = async (_, book) => {
+    if (deduct.read()) await bookOffset(one, debts, book);
     payable = deduct.read() ? { ...one, balance: rest } : one;
   };
   const restored = await restoreNote();
   const about = otherBalances(one, open);
-  const saved = await edit(`${title}: ${one.number}`, { deduct }, save, {
+  const saved = await editMoney(`${title}: ${one.number}`, { deduct }, save, {
     action: t('Confirm'),
     about: el('div', restored, ...(await payoutNotes(one.number)), about),
   });
@@ -95,7 +97,7 @@ async function recordPayment(one, title, refund) {
   if (!refund && isSettlement(one)) exceptions.force = tick(t('Even if it is out of date or a payment is disputed'));
   if (!refund && !isSettlement(one))
     exceptions.allow_excess = tick(t('Accept an overpayment. It pays other invoices, or is due as a refund'));
-  return edit(
+  return editMoney(
     `${title}: ${one.number}`,
     {
       amount: amount(t('Amount'), Math.abs(one.balance.minor), one.total.currency),
@@ -104,15 +106,16 @@ async function recordPayment(one, title, refund) {
       date: calendarDay(t('Date, if not today')),
       ...exceptions,
     },
-    async ({ amount, method, reference, ...rest }) => {
+    async ({ amount, method, reference, ...rest }, book) => {
       if (!amount) throw new Error(t('Enter an amount above zero.'));
       if (!refund && !isSettlement(one))
         await checkNotImported(importedAmounts(one), { ...one.total, minor: amount }, method);
+      const shown = money({ ...one.total, minor: amount }, true);
       // To the ledger, 0 means what is owed. It refuses that if a colleague has just refunded it.
       if (refund && amount === -one.balance.minor) amount = 0;
-      return method === 'service'
-        ? gavel.command('/api/ledger/refunds', { payment: one.number, amount })
-        : gavel.command('/api/ledger/payments', { document: one.number, amount, method, reference, refund, ...rest });
+      if (method === 'service') return refundToCard(one.number, amount, shown, book);
+      await book('/api/ledger/payments', { document: one.number, amount, method, reference, refund, ...rest });
+      showBooked(shown, new Map(methods).get(method), one.number, one.recipient);
     },
     {
       about: restored || notes.length ? el('div', restored, ...notes, about) : about,
@@ -123,13 +126,19 @@ async function recordPayment(one, title, refund) {
 
 /** @param {Issued} one */
 const writeOff = one =>
-  edit(
+  editMoney(
     `${t('Write off')}: ${one.number}`,
     {
       amount: amount(t('Amount'), Math.abs(one.balance.minor), one.total.currency),
       reason: required(t('Reason (the recipient can see it)')),
     },
-    values => gavel.command('/api/ledger/write-offs', { document: one.number, ...values }),
+    async (values, book) => {
+      await book('/api/ledger/write-offs', { document: one.number, ...values });
+      showBooked(
+        `${t('Write off')}: ${one.number}`,
+        money({ ...one.total, minor: values.amount || Math.abs(one.balance.minor) }, true),
+      );
+    },
     {
       action: t('Write off'),
       about: t('This clears the balance without a payment. The tax stays the same.'),
