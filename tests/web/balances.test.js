@@ -19,6 +19,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   for (const [lot, paddle, price] of [['day/1', 11, 10], ['day/2', 77, 20], ['night/1', 5, 40], ['abroad/1', 5, 15]])
     await run(`lot sell ${lot} --paddle ${paddle} --price ${price} --reason Sheet`);
   await run('person merge 2 1', 'account add cleo --role cashier');
+  await house.registerGuests('day');
   await until(async () => (await house.gavel('sale cashier day 11')).lines.length === 2);
   const { url } = await house.web();
   const open = await browserFor(house);
@@ -39,6 +40,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await fillIn(desk, /^Issue invoice/);
     await shows(desk, '.figures', 'To pay€70.00');
     await fillIn(desk, /^Take payment/, { Method: 'cheque', Reference: '77' });
+    await shows(desk, '#notice', 'Booked €70.00, Cheque, Joy Young');
     await shows(desk, '.figures', 'To pay€0.00Lots to hand over3');
     await fillIn(desk, /^Hand over lots/, { '1 Vase .Evening': true });
     await shows(desk, 'tbody', /Collected.*Paddle 77Collected.*EveningCollected/);

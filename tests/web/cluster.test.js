@@ -6,7 +6,7 @@ import { browserFor, logIn, look, press, shows } from './browser.js';
 import { eur, inHouse, until } from './house.js';
 
 await inHouse({ nodes: 5 }, async (house, claim) => {
-  await house.sale('winter', 1);
+  await house.saleWithoutGuests('winter', 1);
   await house.gavel('sale start winter --for 1h');
   const recorder = house.start('gavel-sniff', '--key', 'ops.key', '--record', 'bus.gsniff');
   const { url } = await house.web('--house', 'staff', '--allow-faults');

@@ -10,7 +10,7 @@ const address = { 'Full name': 'Ines Moor', Street: '4 Quay Street', City: 'Bris
 
 await inHouse({ nodes: 1, paymentOptions }, async (house, claim) => {
   const picture = `${root}tests/unit/client/office/catalogues/1_1.jpg`;
-  await house.sale('winter', 3, '--collection', 'Fridays at the side door');
+  await house.saleWithoutGuests('winter', 3, '--collection', 'Fridays at the side door');
   await house.gavel('lot correct winter/2 --picture', picture);
   await house.gavel('cluster profile --name', 'Lindqvist & Moor Fine Art Auctioneers', '--logo', picture);
   await house.gavel('ledger house --name Moor --address Bristol --bank', 'IBAN GB00 TEST');

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { inHouse, until } from './house.js';
 
 await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
-  await house.sale('winter', 1);
+  await house.saleWithoutGuests('winter', 1);
   const server = await house.web();
   const board = async () => (await fetch(`${server.url}/api/sales/winter`)).json();
   await until(async () => (await board()).available);

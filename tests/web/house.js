@@ -16,6 +16,16 @@ export const programs = process.env.GAVEL_BIN ?? `${root}build/bin`;
 export const patience = Number(process.env.PATIENCE ?? 30000);
 export const password = 'correct horse battery';
 export const eur = (/** @type {number} */ euros) => ({ minor: 100 * euros, currency: 'EUR' });
+
+const firstNames = ['Zoë', 'Seán', 'José', 'Renée', 'Jürgen', 'Åsa', 'Mei', 'Łucja', 'Noor', 'Chloé'];
+const lastNames = ['O’Brien', 'Müller', 'García', "D'Arcy", 'Nguyễn', 'Smith-Jones', 'Søndergaard', 'Weiß', 'Okafor', 'Dvořák', 'van der Meer'];
+/**
+ * A guest list as houses have them. It is longer than a page of the back office, and its last ten guests are namesakes of the first ten.
+ * The paddles start above the cluster's first page of numbers, and have gaps, the last of which spans several pages.
+ */
+export const guests = Array.from({ length: 120 }, (_, i) =>
+  ({ name: `${firstNames[i % 10]} ${lastNames[i % 11]}`, email: `guest${i + 1}@guests.example`, paddle: i < 119 ? 301 + 3 * i : 1501 }));
+
 // tools/cluster/corruption_reports.py has the same pattern.
 const corruptionReport = /: diverged: |"kind":"diverged"|\[(replica_corrupt|corruption_repaired)\]|corrupt at offset|was corrupt and/;
 
@@ -118,8 +128,20 @@ export class House {
     return server;
   }
 
-  /** Its lots start at 100 euros, and rise by 10. @param {string} id @param {number} lots @param {string[]} terms */
+  /** Adds a sale in which the `guests` have their paddles. @param {string} id @param {number} lots @param {string[]} terms */
   async sale(id, lots, ...terms) {
+    await this.saleWithoutGuests(id, lots, ...terms);
+    await this.registerGuests(id);
+  }
+
+  /** In a further sale, the guests keep their records. @param {string} sale */
+  registerGuests(sale) {
+    writeFileSync(`${this.directory}/guest-list.csv`, ['name,email,paddle', ...guests.map(one => `${one.name},${one.email},${one.paddle}`)].join('\n'));
+    return this.gavel(`person import guest-list.csv --sale ${sale} --yes`);
+  }
+
+  /** Its lots start at 100 euros, and rise by 10. @param {string} id @param {number} lots @param {string[]} terms */
+  async saleWithoutGuests(id, lots, ...terms) {
     const things = ['marine chronometer', 'compass in gimbals', 'banjo barometer', 'sextant with vernier', 'telescope', 'terrestrial globe', 'assay balance'];
     const kinds = ['Two-day', 'Brass', 'Mahogany', 'Victorian', 'Small'];
     writeFileSync(`${this.directory}/lots.csv`, ['lot;title;start;estimate;description', ...Array.from({ length: lots }, (_, i) =>

@@ -9,7 +9,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   const colleague = await house.client(url, 'office');
   const picture = `${root}tools/docs/sample/clock.jpg`;
   await house.gavel('login office');
-  await house.sale('winter', 1);
+  await house.saleWithoutGuests('winter', 1);
   for (const line of ['person add --name Sue --sale winter --paddle 12', 'lot correct winter/1 --seller person:1',
     'account add cleo --role clerk', 'sale add draft Draft --draft', 'lot add draft/1 --start 5 --title Teapot',
     'lot add draft/2 --start 5 --title Plates']) await house.gavel(line);
@@ -184,7 +184,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
 
   await claim('an identical second transfer is explained, and can be booked once', async () => {
     await colleague.command('/api/settings', { limit: eur(0) });
-    await house.sale('spring', 1, '--premium', '0');
+    await house.saleWithoutGuests('spring', 1, '--premium', '0');
     await house.gavel('sale start spring --duration 1h');
     await (await house.client(url, 'ann', 'spring')).command('/api/sales/spring/lots/1/bids', { amount: eur(100) });
     const file = `${house.directory}/bank.csv`;

@@ -82,9 +82,9 @@ try {
   let [loaded, scrolled] = [process.argv[2], process.argv[2]];
   if (!loaded) {
     await house.open({ nodes: 1, keyed: false });
-    await house.sale('winter', 600);
+    await house.saleWithoutGuests('winter', 600);
     await addPhotographs(house, 'winter', 600);
-    await house.sale('large', 5000);
+    await house.saleWithoutGuests('large', 5000);
     for (const sale of ['winter', 'large']) await house.gavel(`sale start ${sale} --for 3h --every 10s`);
     const { url } = await house.web();
     [loaded, scrolled] = [`${url}/sales/winter`, `${url}/sales/large`];

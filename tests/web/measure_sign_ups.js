@@ -39,7 +39,7 @@ async function during(crowd, pause, work) {
 const house = new House();
 try {
   await house.open();
-  await house.sale('winter', 100);
+  await house.saleWithoutGuests('winter', 100);
   await house.gavel('sale start winter --for 1h');
   const { url } = await house.web('--proxy', '127.0.0.1');
   const { revision } = JSON.parse(await request(`${url}/api/sales/winter`)).sale;

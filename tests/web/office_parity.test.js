@@ -119,7 +119,7 @@ const records = [
 ];
 
 await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
-  await house.sale('winter', 1);
+  await house.saleWithoutGuests('winter', 1);
   await house.gavel('person add --name Sue');
   await house.gavel('sale add draft Draft --draft');
   const { url } = await house.web();

@@ -14,7 +14,7 @@ const ofClerks = ['GET /api/accounts', 'GET /api/people', 'POST /api/people', 'P
 const examples = { sale: 'winter', lot: '1', file: 'results.csv', country: 'de' };
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
-  await house.sale('winter', 2);
+  await house.saleWithoutGuests('winter', 2);
   await house.gavel('account add cleo --role clerk');
   await house.gavel('person add --name Zed');
   const { url } = await house.web('--house', 'staff', '--allow-faults');

@@ -31,7 +31,7 @@ await test('gavel serve prints a link that sets up the house, and a visitor bids
 
     Object.assign(house.env, { GAVEL_CLUSTER: 'gavel', GAVEL_NODE: `127.0.0.1:${port}`, GAVEL_KEY: 'house/keys/cluster.pub' });
     await house.gavel('login office');
-    await house.sale('winter', 1);
+    await house.saleWithoutGuests('winter', 1);
     await house.gavel('sale start winter --duration 1h');
     const ann = await visit(origin, { ignoreHTTPSErrors: true });
     await ann.request.post(`${origin}/api/account/sign-up`, { data: { name: 'ann', password } });

@@ -7,12 +7,14 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   const { url } = await house.web();
   const [colleague, open] = [await house.client(url, 'office'), await browserFor(house)];
   await house.gavel('login office');
-  await house.sale('winter', 3);
+  await house.saleWithoutGuests('winter', 3);
   await house.gavel('lot correct winter/1 --reserve 500 --picture', `${root}tools/docs/sample/clock.jpg`);
   await house.gavel('sale start winter --duration 50m');
   await house.gavel('sale add draft Draft --draft');
   for (const lot of [1, 2, 3, 201]) await house.gavel(`lot add draft/${lot} --start 100 --maker m${lot} --title`, 'A box of Victorian and later plates, some with chips');
   await house.gavel('person add --name Sue --sale winter --paddle 12');
+  await house.gavel('person add --name Susan');
+  await house.registerGuests('winter');
   const lotsOf = async (/** @type {string} */ sale) => (await colleague.get(`/api/sales/${sale}/catalogue`)).lots;
   const termsOf = async (/** @type {string} */ maker) => (await lotsOf('draft')).find(lot => lot.terms.maker === maker).terms;
 
@@ -56,7 +58,6 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   });
 
   await claim('a form does not reach the record that has replaced its own', async () => {
-    await house.gavel('person add --name Susan');
     for (const [screen, button, label, commands] of [
       ['sales/draft/lots', 'Edit: Lot 1', 'Category', ['lot delete draft/1 --yes', 'lot add draft/1 --title Rug --start 5']],
       ['people/2', 'Edit', 'City', ['person merge 2 1 --yes']],

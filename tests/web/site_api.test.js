@@ -24,7 +24,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await house.gavel('sale add winter --steps 10 --premium 25 --tax 19', 'Winter sale');
   await house.gavel('sale import winter winter.csv');
   await house.gavel('sale start winter --for 1h');
-  await house.sale('spring', 2, '--draft');
+  await house.saleWithoutGuests('spring', 2, '--draft');
   mkdirSync(house.env.TMPDIR = inDirectory('uploads'));
   const server = await house.web('--base-path', '/bid/', '--proxy', '127.0.0.0/8', '--proxy', '10.0.0.0/9', '--photo-cache', '1');
   const site = `${server.url}/bid`;
