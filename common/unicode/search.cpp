@@ -18,6 +18,39 @@
 namespace gavel::unicode {
 namespace {
 
+constexpr std::array<std::string_view, 7> kApostrophes{"'", "`", "´", "‘", "’", "ʻ", "ʼ"};
+/// Each umlaut, composed and decomposed, with its spelling on a keyboard that lacks it.
+constexpr std::array<std::pair<std::string_view, std::string_view>, 12> kUmlauts{{{"ä", "ae"},
+                                                                                  {"Ä", "ae"},
+                                                                                  {"a\u0308", "ae"},
+                                                                                  {"A\u0308", "ae"},
+                                                                                  {"ö", "oe"},
+                                                                                  {"Ö", "oe"},
+                                                                                  {"o\u0308", "oe"},
+                                                                                  {"O\u0308", "oe"},
+                                                                                  {"ü", "ue"},
+                                                                                  {"Ü", "ue"},
+                                                                                  {"u\u0308", "ue"},
+                                                                                  {"U\u0308", "ue"}}};
+
+void respell(std::string& word, std::string_view from, std::string_view to) {
+  for (auto at = word.find(from); at != std::string::npos; at = word.find(from, at + to.size()))
+    word.replace(at, from.size(), to);
+}
+
+/// The distinct spellings of a word that differ from it.
+std::set<std::string> keyboard_spellings(std::string_view word) {
+  std::string joined(word);
+  for (const std::string_view apostrophe : kApostrophes) respell(joined, apostrophe, "");
+  std::set<std::string> all{joined};
+  for (std::string spelled : {std::string(word), joined}) {
+    for (const auto& [umlaut, letters] : kUmlauts) respell(spelled, umlaut, letters);
+    all.insert(std::move(spelled));
+  }
+  all.erase(std::string(word));
+  return all;
+}
+
 void end_word(std::string& words) {
   if (words.back() != ' ') words += ' ';
 }
@@ -82,7 +115,8 @@ std::string encoded_letter(UChar32 letter) {
 
 using LettersByFolding = std::map<std::string, std::vector<std::string>>;
 
-/// Covers the Latin, Greek and Cyrillic alphabets and the Latin ligatures. Accents fold to an empty text.
+/// Covers the Latin, Greek and Cyrillic alphabets and the Latin ligatures. Accents and apostrophes fold to an empty
+/// text.
 LettersByFolding letters_by_folding() {
   constexpr std::array<std::pair<UChar32, UChar32>, 5> kBlocks{
       {{0xc0, 0x24f}, {0x300, 0x328}, {0x386, 0x52f}, {0x1e00, 0x1ffc}, {0xfb00, 0xfb06}}};
@@ -91,6 +125,8 @@ LettersByFolding letters_by_folding() {
     for (UChar32 letter = first; letter <= last; ++letter)
       if ((U_GET_GC_MASK(letter) & (U_GC_L_MASK | U_GC_MN_MASK)) != 0)
         table[search_phrase(encoded_letter(letter))].push_back(encoded_letter(letter));
+  for (const std::string_view apostrophe : kApostrophes) table[""].emplace_back(apostrophe);
+  for (const auto& [umlaut, letters] : kUmlauts) table[std::string(letters)].emplace_back(umlaut);
   return table;
 }
 
@@ -116,13 +152,24 @@ std::string search_words(std::string_view text) {
   return words;
 }
 
+std::string findable_words(std::string_view text) {
+  std::string words = search_words(text);
+  for (std::size_t from = 0; from < text.size();) {
+    const std::string_view word = text.substr(from, text.find(' ', from) - from);
+    from += word.size() + 1;
+    if (is_ascii(word) && word.find_first_of("'`") == std::string_view::npos) continue;
+    for (const std::string& spelling : keyboard_spellings(word)) words.append(search_words(spelling), 1);
+  }
+  return words;
+}
+
 bool is_only_punctuation(std::string_view search) {
   return search.find_first_not_of(" \t\r\n") != std::string_view::npos && search_phrase(search).empty();
 }
 
 bool contains_words(std::string_view text, std::string_view search) {
   if (search.empty()) return true;
-  const std::string words = search_words(text);
+  const std::string words = findable_words(text);
   for (std::size_t from = 0; from < search.size();) {
     const std::size_t end = std::min(search.find_first_of(" ,", from), search.size());
     if (words.find(search_phrase(search.substr(from, end - from))) == std::string::npos) return false;

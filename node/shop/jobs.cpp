@@ -263,7 +263,7 @@ class SettlementJobs final : public outbox::Source {
   std::set<GroupId> settled_;
 };
 
-/// Adds the items from before feature level 3 to the text index.
+/// Adds older items to the text index, and then their words without apostrophes.
 class IndexJobs final : public outbox::Sequence {
  public:
   IndexJobs() : Sequence({1s}) {}
@@ -272,7 +272,9 @@ class IndexJobs final : public outbox::Sequence {
   void begin(const View& view) override {
     if (view.level < products::IndexItems::kSince) return;
     const auto unindexed = ask_products<products::Items>(view, products::AskUnindexed{});
-    if (!unindexed || !unindexed->next) return;
+    if (!unindexed) return;
+    const bool joins = has(view.level, Feature::gala_corrections) && !unindexed->items.empty();
+    if (!unindexed->next && !joins) return;
     send(ServiceKind::products, wire::encode_as<products::Command>(products::IndexItems{}),
          [this](const View& now, BytesView reply) {
            if (wire::claimed_kind(reply) == products::Done::kKind) begin(now);

@@ -157,6 +157,7 @@ Reply ProductsService::add_item(const Context& context, const RegisterItem& add,
   ShopItem item{0, add.by.account, add.name, add.category, add.keywords, add.condition, add.price, add.units, 0, 0};
   shelf_.add(item, {0, add.description, lot});
   if (context.level >= 3) shelf_.index_more(1);
+  if (has(context.level, Feature::gala_corrections)) shelf_.join_more(1);
   if (has(context.level, Feature::lot_handover)) owners_.add(item.id, is_admin(add.by), lot);
   return ItemNow{std::move(item)};
 }
@@ -189,9 +190,10 @@ Reply ProductsService::on(const Context& context, const EditItem& edit, Events& 
   return ItemNow{shelf_.edit(*item, edit)};
 }
 
-Reply ProductsService::on(const Context& /*context*/, const IndexItems& /*index*/, Events& /*events*/) {
+Reply ProductsService::on(const Context& context, const IndexItems& /*index*/, Events& /*events*/) {
   constexpr std::size_t kAtOnce = 50;  // Bids on this node wait while an entry is applied.
-  return Done{shelf_.index_more(kAtOnce)};
+  if (shelf_.index_more(kAtOnce)) return Done{true};
+  return Done{has(context.level, Feature::gala_corrections) && shelf_.join_more(kAtOnce)};
 }
 
 Reply ProductsService::on(const Context& context, const MarkShipped& mark, Events& /*events*/) {
@@ -376,7 +378,11 @@ Answer ProductsService::on(const FindItems& find) const {
   return shelf_.find_text(find, words);
 }
 
-Answer ProductsService::on(const AskUnindexed& /*ask*/) const { return Items{{}, shelf_.first_unindexed()}; }
+Answer ProductsService::on(const AskUnindexed& /*ask*/) const {
+  Items unindexed{{}, shelf_.first_unindexed()};
+  if (auto item = shelf_.first_unjoined()) unindexed.items.push_back(*std::move(item));
+  return unindexed;
+}
 
 Answer ProductsService::on(const AskListings& ask) const {
   if (const auto wrong = check_number("items", ask.items.size(), 0, kPage)) return refused(wrong);

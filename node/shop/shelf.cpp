@@ -1,5 +1,8 @@
 #include "node/shop/shelf.hpp"
 
+#include <algorithm>
+#include <iterator>
+
 #include "node/shop/purchase_book.hpp"
 #include "node/shop/text.hpp"
 
@@ -52,10 +55,27 @@ ShopItem item_of(const ItemRow& row) {
 }
 
 /// Each word costs a write, so their number is bounded. No description in a real language has this many.
-std::vector<std::string> searchable_words(const ShopItem& item, const ListingRow& listing) {
-  constexpr std::size_t kMostWords = 1'000;
-  return words_in(item.name + ' ' + item.category + ' ' + joined(item.keywords) + ' ' + listing.description,
-                  kMostWords);
+constexpr std::size_t kMostWordsOfItem = 1'000;
+
+std::string searchable_text(const ShopItem& item, const ListingRow& listing) {
+  return item.name + ' ' + item.category + ' ' + joined(item.keywords) + ' ' + listing.description;
+}
+
+/// The further words that a text has without its apostrophes.
+std::vector<std::string> joined_words_in(const std::string& text) {
+  const std::string plain = without_apostrophes(text);
+  std::vector<std::string> further;
+  if (plain != text)
+    std::ranges::set_difference(words_in(plain, kMostWordsOfItem), words_in(text, kMostWordsOfItem),
+                                std::back_inserter(further));
+  return further;
+}
+
+std::vector<std::string> searchable_words(const ShopItem& item, const ListingRow& listing, bool is_joined) {
+  const std::string text = searchable_text(item, listing);
+  std::vector<std::string> words = words_in(text, kMostWordsOfItem);
+  if (is_joined) std::ranges::copy(joined_words_in(text), std::back_inserter(words));
+  return words;
 }
 
 }  // namespace
@@ -128,7 +148,8 @@ void Shelf::update(const ShopItem& before, const ShopItem& now) {
 
 ShopItem Shelf::edit(const ShopItem& before, const products::EditItem& edit) {
   ListingRow listing = listing_of(before.id);
-  const auto former_words = searchable_words(before, listing);
+  const bool is_joined = before.id <= last_joined();
+  const auto former_words = searchable_words(before, listing, is_joined);
   ShopItem now = before;
   now.name = edit.name.value_or(now.name);
   now.category = edit.category.value_or(now.category);
@@ -145,7 +166,7 @@ ShopItem Shelf::edit(const ShopItem& before, const products::EditItem& edit) {
   unwritten_.erase(now.id);
   save(listing);
   if (now.units > 0) set_in_stock(now, true);
-  if (const auto words = searchable_words(now, listing); now.id <= indexed() && words != former_words) {
+  if (const auto words = searchable_words(now, listing, is_joined); now.id <= indexed() && words != former_words) {
     words_.set_text(former_words, now.id, false);
     words_.set_text(words, now.id, true);
   }
@@ -164,10 +185,24 @@ bool Shelf::index_more(std::size_t most) {
   for (; id < *first + most; ++id) {
     const auto item = find(id);
     if (!item) break;
-    words_.set_text(searchable_words(*item, listing_of(id)), id, true);
+    words_.set_text(searchable_words(*item, listing_of(id), false), id, true);
     if (item->units > 0) words_.set_text({""}, id, true);
   }
   counters_.set("indexed_items", id - 1);
+  return true;
+}
+
+std::optional<ShopItem> Shelf::first_unjoined() const {
+  return last_joined() < indexed() ? find(last_joined() + 1) : std::nullopt;
+}
+
+bool Shelf::join_more(std::size_t most) {
+  const std::uint64_t first = last_joined() + 1;
+  const std::uint64_t last = std::min<std::uint64_t>(indexed(), first + most - 1);
+  if (last < first) return false;
+  for (std::uint64_t id = first; id <= last; ++id)
+    if (const auto item = find(id)) words_.set_text(joined_words_in(searchable_text(*item, listing_of(id))), id, true);
+  counters_.set("joined_items", last);
   return true;
 }
 

@@ -84,6 +84,10 @@ class Shelf {
   std::optional<std::uint64_t> first_unindexed() const;
   /// Adds up to `most` further items to the text index. Returns false if it was complete.
   bool index_more(std::size_t most);
+  /// A second pass adds each item's words without their apostrophes. This is the next indexed item that lacks them.
+  std::optional<products::ShopItem> first_unjoined() const;
+  /// Continues that pass for up to `most` items. Returns false if it was complete.
+  bool join_more(std::size_t most);
   products::Categories categories(const std::string& after) const;
 
   std::uint64_t count() const {
@@ -93,6 +97,7 @@ class Shelf {
 
  private:
   std::uint64_t indexed() const { return counters_.get("indexed_items"); }
+  std::uint64_t last_joined() const { return counters_.get("joined_items"); }
   void set_in_stock(const products::ShopItem& item, bool in_stock);
   void save(const ListingRow& listing);
 

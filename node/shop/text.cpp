@@ -125,6 +125,13 @@ std::vector<std::string> words_in(std::string_view text, std::size_t most) {
   return {words.begin(), words.end()};
 }
 
+std::string without_apostrophes(std::string text) {
+  for (const std::string_view apostrophe : {"'", "`", "´", "‘", "’", "ʻ", "ʼ"})
+    for (auto at = text.find(apostrophe); at != std::string::npos; at = text.find(apostrophe, at))
+      text.erase(at, apostrophe.size());
+  return text;
+}
+
 std::vector<std::string> folded_words(const std::vector<std::string>& words) {
   std::vector<std::string> out;
   out.reserve(words.size());

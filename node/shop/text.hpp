@@ -43,6 +43,9 @@ std::vector<std::string> folded_words(const std::vector<std::string>& words);
 /// have no spaces, so each of their characters is a word. This uses no Unicode tables, which could differ by replica.
 std::vector<std::string> words_in(std::string_view text, std::size_t most);
 
+/// Joins "O'Brien" into one word. Stored rows depend on which characters this removes.
+std::string without_apostrophes(std::string text);
+
 /// Rounded up, such as "30 s".
 std::string seconds_until(WallTime then, WallTime now);
 

@@ -15,12 +15,21 @@ const searchPhrase = text =>
     .replace(/[^\p{L}\p{N}\p{Mc}]+/gu, ' ')
     .trim();
 
+/** The text, followed by its spellings that find O'Brien by obrien and Müller by mueller. @param {string} text */
+const findablePhrase = text => {
+  const spellings = [text, text.replace(/['`´‘’ʻʼ]/g, '')].flatMap(one => [
+    one,
+    one.normalize('NFD').replace(/([aou])\u0308/gi, '$1e'),
+  ]);
+  return [...new Set(spellings)].map(searchPhrase).join(' ');
+};
+
 /**
  * Whether every term of the search occurs in the text. Punctuation alone matches nothing.
  * @param {string} text @param {string} search
  */
 export function containsWords(text, search) {
   if (!search.trim()) return true;
-  const [words, terms] = [searchPhrase(text), search.split(/[ ,]/).map(searchPhrase)];
+  const [words, terms] = [findablePhrase(text), search.split(/[ ,]/).map(searchPhrase)];
   return terms.some(Boolean) && terms.every(term => words.includes(term));
 }

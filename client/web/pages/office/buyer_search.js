@@ -7,13 +7,6 @@ import { h, hasWords, report, screen } from './view.js';
 
 const mostShown = 12;
 
-/** A cashier who hears a name may type obrien for O’Brien, or mueller for Müller. @param {string} name */
-const plainSpelling = name =>
-  name
-    .normalize('NFD')
-    .replace(/['’]/g, '')
-    .replace(/([aou])\u0308/gi, '$1e');
-
 export class BuyerSearch {
   typed = '';
   /** @type {Api['PaddleName'][] | undefined} */
@@ -41,9 +34,7 @@ export class BuyerSearch {
   }
 
   matches() {
-    return this.typed.trim()
-      ? this.names?.filter(one => hasWords(this.typed, one.name, plainSpelling(one.name)))
-      : undefined;
+    return this.typed.trim() ? this.names?.filter(one => hasWords(this.typed, one.name)) : undefined;
   }
 
   /** @param {SubmitEvent} event */
