@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/print/output.hpp"
+#include "client/print/zones.hpp"
 #include "client/web/api/latest_results.hpp"
 #include "client/web/api/log_in.hpp"
 #include "client/web/door.hpp"
@@ -61,9 +62,20 @@ Json own_value(const Route& route, std::string_view field, const Fields& named, 
   return {};
 }
 
+/// A state machine cannot check a time zone, because the zone database differs between machines.
+Result<void> check_given_zone(const Json& fields) {
+  const auto terms = fields.find("terms");
+  const Json& holder = terms == fields.end() ? fields : *terms;
+  const auto zone = holder.find("zone");
+  if (zone == holder.end() || !zone->is_string()) return {};
+  const auto& name = zone->get_ref<const std::string&>();
+  return name.empty() ? Result<void>() : cli::check_zone(name);
+}
+
 Result<Bytes> message_for(const Route& route, const Fields& named, const Request& request, const LogIn& log_in) {
   auto json = fields_given(route, request);
   if (!json) return tl::unexpected(json.error());
+  if (auto known = check_given_zone(*json); !known) return tl::unexpected(known.error());
   // An object copies all its values when it grows.
   json->get_ref<Json::object_t&>().reserve(route.request.shape->parts.size());
   for (const Shape& part : route.request.shape->parts) {
