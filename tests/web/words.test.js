@@ -37,6 +37,11 @@ for (const [preferred, words, amount, range] of [
   const { money, moneyRange, t } = await wordsIn(...preferred);
   assert.deepEqual([t('Log in'), money({ minor: 123450, currency: 'EUR' }), moneyRange(80000, { minor: 120000, currency: 'EUR' })].map(spaced), [words, amount, range]);
 }
+const { config } = await import(`${pages}/all/config.js`);
+for (const [currency, locale, words] of [['USD', 'en-GB', 'ZIP code'], ['USD', 'de', 'Postleitzahl'], ['EUR', 'en-US', 'Postcode']]) {
+  config.currency = currency;
+  assert.equal((await wordsIn(locale)).t('Postcode'), words);
+}
 const { countdown } = await wordsIn('en-GB');
 assert.deepEqual([-5, 59000, 60000, 8040000, 180000000].map(countdown), ['0 s', '59 s', '1 min 0 s', '2 h 14 min', '2 d 2 h']);
 

@@ -215,6 +215,7 @@ std::string Pages::data_of(const Page& page, const Request& request) {
   append_json_string(data, request.base);
   data.append(R"(,"house":)").append(profile_.json());
   add("shop", profile_.shop());
+  add("currency", profile_.currency());
   data.append(R"(,"languages":)").append(languages_);
   add("sale", page.sale);
   add("lot", page.lot);

@@ -1,5 +1,7 @@
 #include "client/web/storefront/profile.hpp"
 
+#include <algorithm>
+
 #include "client/web/api/json.hpp"
 #include "client/web/files.hpp"
 #include "common/bus/clock.hpp"
@@ -32,6 +34,7 @@ void ProfileCache::when_read(Task task) {
   patience_.within(500ms);
   if (std::exchange(reading_, true)) return;
   read_shop();
+  read_currency();
   link_->look(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskHouseProfile{}), {},
               [this, now](const client::Outcome& outcome) {
                 // A node of release 1.0.0 refuses the query, and the profile stays empty.
@@ -61,8 +64,34 @@ void ProfileCache::read_shop() {
   });
 }
 
+void ProfileCache::read_currency() {
+  if (std::exchange(reading_currency_, true)) return;
+  if (!link_->has_level(directory::AskSaleSummaries::kSince)) return read_usual_currency();
+  link_->look(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskSaleSummaries{}), {},
+              [this](const client::Outcome& outcome) {
+                const auto found = answer_in<directory::SaleSummaries, directory::Answer>(outcome);
+                if (!found || found->sales.empty()) return read_usual_currency();
+                const Currency first = found->sales.front().hammer.currency;
+                const auto differs = [first](const auto& sale) { return sale.hammer.currency != first; };
+                if (std::ranges::any_of(found->sales, differs)) return read_usual_currency();
+                currency_ = first;
+                reading_currency_ = false;
+                finish_read();
+              });
+}
+
+void ProfileCache::read_usual_currency() {
+  link_->look(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskHouseRules{}), {},
+              [this](const client::Outcome& outcome) {
+                if (const auto settings = answer_in<directory::HouseRulesNow, directory::Answer>(outcome))
+                  currency_ = settings->rules.limit.currency;
+                reading_currency_ = false;
+                finish_read();
+              });
+}
+
 void ProfileCache::finish_read() {
-  if (!reading_ && !reading_shop_) release();
+  if (!reading_ && !reading_shop_ && !reading_currency_) release();
 }
 
 void ProfileCache::release() {

@@ -22,11 +22,16 @@ class ProfileCache {
   std::string logo_address(std::string_view size) const;
   /// "none" if the shop has never been used, "empty" if it has nothing for sale, and otherwise "open".
   std::string_view shop() const { return shop_; }
+  /// The currency that all published sales share, or else the one in the settings. The pages choose regional words by
+  /// it.
+  std::string currency() const { return std::string(currency_.code()); }
 
   static void add_routes(Routes& routes);
 
  private:
   void read_shop();
+  void read_currency();
+  void read_usual_currency();
   /// Releases the waiting tasks if no read is outstanding.
   void finish_read();
   void release();
@@ -36,7 +41,9 @@ class ProfileCache {
   std::string json_;  ///< Empty until json() is called for the current profile.
   TimePoint fresh_until_ = kLongAgo;
   std::string_view shop_ = "none";
+  Currency currency_;
   bool reading_ = false;
+  bool reading_currency_ = false;
   bool reading_shop_ = false;
   std::vector<Task> waiting_;
   Timer patience_;

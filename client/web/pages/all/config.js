@@ -3,7 +3,7 @@
 /**
  * @type {{base: string, house: import('./words.js').Api['HouseProfile'], languages: string[], shop: 'none' | 'empty' |
  * 'open',
- *   sale?: string, page?: string, missing?: string}}
+ *   currency?: string, sale?: string, page?: string, missing?: string}}
  */
 export const config = JSON.parse(document.getElementById('data')?.textContent ?? '');
 

@@ -20,9 +20,26 @@ const translations = new Map(
       ),
 );
 
+/** As in e-mail, the currency decides, because visitors and cashiers cannot read the invoice details. */
+export const isUsHouse = () => config.currency === 'USD';
+const usWords = new Map([
+  ['BIC or bank code', 'Routing number'],
+  ['Cheque', 'Check'],
+  ['Country code, such as DE', 'Country code, such as US'],
+  ['Delivery: postcode', 'Delivery: ZIP code'],
+  ['IBAN or account number', 'Account number'],
+  ['Postcode', 'ZIP code'],
+  ['Tax on payouts to consignors with a VAT number', 'Tax on payouts to consignors with a tax ID'],
+  ['VAT number', 'Tax ID'],
+  ['VAT number (optional)', 'Tax ID (optional)'],
+]);
+
 /** @param {string} english with `{0}` and so on @param {unknown[]} values */
 export const t = (english, ...values) =>
-  (translations.get(english) ?? english).replace(/\{(\d)\}/g, (_, i) => String(values[i]));
+  (translations.get(english) ?? (isUsHouse() ? usWords.get(english) : undefined) ?? english).replace(
+    /\{(\d)\}/g,
+    (_, i) => String(values[i]),
+  );
 
 /** What stands in the HTML. To be called before anything is filled in. */
 export function translatePage() {

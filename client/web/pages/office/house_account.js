@@ -1,6 +1,6 @@
 // The bank account from which payout runs pay.
 import { gavel } from '../all/site.js';
-import { t } from '../all/words.js';
+import { isUsHouse, t } from '../all/words.js';
 import { editRecord, text } from './forms.js';
 import { action, facts, h, runTask, section } from './view.js';
 
@@ -10,6 +10,8 @@ const read = async () => (await gavel.get('/api/ledger/house-account')).house;
 
 /** A cluster that is not upgraded yet has none. @returns {Promise<Api['HouseAccount'] | null>} */
 export const readHouseAccount = () => read().catch(() => null);
+
+export const usesSepa = (/** @type {Api['HouseAccount']} */ house) => Boolean(house.iban) || !isUsHouse();
 
 /** @param {Api['HouseAccount']} house */
 export const editHouseAccount = house =>
@@ -48,6 +50,7 @@ export const editPayerAddress = async () =>
 /** @param {Api['HouseAccount'] | null} house */
 export const houseAccountSection = house =>
   house &&
+  usesSepa(house) &&
   section(
     t('Your bank account'),
     action(t('Edit your bank account'), () => editHouseAccount(house)),

@@ -3,8 +3,9 @@ import { url } from '../all/config.js';
 import { el } from '../all/dom.js';
 import { confirmed, gavel, verdictOf } from '../all/site.js';
 import { day, money, t, wordsFor } from '../all/words.js';
+import { showBooked } from './booking.js';
 import { calendarDay, choice, edit, text } from './forms.js';
-import { editHouseAccount, editPayerAddress, readHouseAccount } from './house_account.js';
+import { editHouseAccount, editPayerAddress, readHouseAccount, usesSepa } from './house_account.js';
 import { describeFinding, describeLots } from './payout_warnings.js';
 import {
   ListState,
@@ -252,7 +253,9 @@ export async function payoutsScreen() {
     heading(
       t('Payout runs'),
       h('a', { href: '#/books' }, t('Books')),
-      house && action(house.iban ? t('Edit your bank account') : t('Add your IBAN'), () => editHouseAccount(house)),
+      house &&
+        (usesSepa(house) || currencies.includes('EUR')) &&
+        action(house.iban ? t('Edit your bank account') : t('Add your IBAN'), () => editHouseAccount(house)),
       house?.iban && action(t('Your address for SEPA'), editPayerAddress),
     ),
     restored && restoreWarning(),
@@ -286,8 +289,15 @@ function runActions({ run, sepa, total, state }) {
     edit(
       t('Confirm the run'),
       { date: calendarDay(t('Day of payment (empty: the run’s day, at the latest today)')) },
-      values => gavel.command(`/api/ledger/payout-runs/${run}/confirm`, values),
-      { action: t('Confirm'), about: t('Confirm only after your bank has paid {0}.', money(total, true)) },
+      async values => {
+        await gavel.command(`/api/ledger/payout-runs/${run}/confirm`, values);
+        showBooked(money(total, true), t('Payout run {0}', run));
+      },
+      {
+        action: t('Confirm'),
+        about: t('Confirm only after your bank has paid {0}.', money(total, true)),
+        repeatable: true,
+      },
     );
   if (state === 'cancelled') return action(t('The bank paid it anyway'), confirm);
   const cancel = () =>

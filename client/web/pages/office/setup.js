@@ -1,5 +1,5 @@
 // The first run: the setup token creates the first admin, who then sets up the house.
-import { url } from '../all/config.js';
+import { config, url } from '../all/config.js';
 import { field } from '../all/dom.js';
 import { logIn, newPasswordField } from '../all/login.js';
 import { ask, become, gavel } from '../all/site.js';
@@ -151,6 +151,7 @@ async function setUpHouse() {
       if (sample) await addSampleSale(currency);
       // The name comes last, because the set-up is offered until the house has one.
       await gavel.command('/api/settings/profile', { name });
+      config.currency = currency;
       location.hash = '#/sales';
     },
     {
