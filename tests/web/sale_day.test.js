@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { browserFor, fillIn, follow, logIn, look, press, read, shows, submit } from './browser.js';
-import { eur, inHouse } from './house.js';
+import { eur, guests, inHouse, password } from './house.js';
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
   const api = '/api/sales/live';
@@ -171,5 +171,73 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await page.locator('dialog [name=name]').pressSequentially('Eve Ek\n');
     await shows(page, '#who', 'Paddle 9, Eve Ek');
     assert.equal((await admin.get('/api/people')).people.filter(one => one.details.name === 'Eve Ek').length, 1);
+  });
+
+  await claim('staff find guests by a plain spelling, and edit and block the highest paddle', async () => {
+    const paddlesOf = (/** @type {string} */ name) => guests.filter(one => one.name === name).map(one => one.paddle);
+    assert.deepEqual((await house.gavel('sale cashier live --find', 'sean mueller')).map(one => one.paddle), paddlesOf('Seán Müller'));
+    await follow(office, 'Cashier');
+    await office.getByLabel('Or find by name').fill('zoe obrien');
+    await shows(office, '.cashier', paddlesOf('Zoë O’Brien').map(paddle => `Zoë O’Brien (${paddle})`).join(''));
+    await follow(office, 'Bidders');
+    const fonts = await office.locator('.section :is(button, .button)').evaluateAll(all => all.map(one => getComputedStyle(one).font));
+    assert.equal(new Set(fonts).size, 1, 'neighbouring buttons have one font');
+    await office.getByLabel('Search people').fill('chloe dvorak');
+    await fillIn(office, 'Edit: Paddle 1501', { 'Bidding limit': '500' });
+    await fillIn(office, 'Block: Paddle 1501');
+    await shows(office, 'tr', /1501.*Blocked/);
+    const [last] = (await admin.get(`${api}/bidders`, { from: 1501 })).bidders;
+    assert.deepEqual([last.limit, last.blocked], [50000, true]);
+  });
+
+  await claim('a payment’s form stays open until the outcome is known, and a retry books once', async () => {
+    await house.gavel('lot sell live/7 --paddle 304 --price 100 --force --reason Sheet');
+    await house.gavel('sale cashier live 304 --bill');
+    const payments = async () => (await admin.get(`${api}/documents`)).documents.find(one => one.paddle === 304).payments.map(one => one.amount);
+    /** Books the next payment, but loses its response and expires the session in which the client repeats it. @param {string} path */
+    async function loseResponse(path) {
+      await office.route(`**${path}`, route => route.fulfill({ status: 410, json: { verdict: 'expired', message: '' } }), { times: 1 });
+      await office.route(`**${path}`, route => route.fetch().then(() => route.abort()), { times: 1 });
+    }
+    await follow(office, 'Cashier');
+    await office.getByLabel('Paddle number').pressSequentially('304\n');
+    await office.getByRole('button', { name: 'Take payment' }).click();
+    await office.getByLabel('Amount received').fill('30');
+    await office.context().clearCookies();
+    await press(office, 'Record payment');
+    await shows(office, 'dialog', 'log in again as office');
+    await submit(office, { Password: password });
+    assert.deepEqual(await payments(), []);
+    await loseResponse('/api/ledger/transfers');
+    await press(office, 'Record payment');
+    await shows(office, 'dialog .wrong', 'may have been booked. Submit it again');
+    assert.ok(await office.getByLabel('Amount received').isDisabled());
+    await look(office, 'office-payment-unknown');
+    await submit(office);
+    await shows(office, '#notice', 'Booked €30.00, Cash, Seán Müller');
+    assert.deepEqual(await payments(), [3000]);
+
+    await follow(office, 'Invoices');
+    await office.getByRole('row', { name: /Seán Müller/ }).getByRole('button', { name: /^Record payment/ }).click();
+    await office.getByLabel('Amount').fill('1000');
+    await press(office, 'Save');
+    await read(office, 'dialog h2', 'Is this correct?');
+    await press(office, 'Confirm');
+    await shows(office, 'dialog .wrong', 'Nothing was booked.');
+    await office.getByLabel('Amount').fill('20');
+    await loseResponse('/api/ledger/payments');
+    await press(office, 'Save');
+    await shows(office, 'dialog .wrong', 'may have been booked');
+    await press(office, 'Cancel');
+    await shows(office, '#notice', 'Check the balance before you enter it again.');
+    await shows(office, 'tr', /Seán Müller.*€70.00/);
+    assert.deepEqual(await payments(), [3000, 2000]);
+  });
+
+  await claim('the server refuses a time zone that it cannot use', async () => {
+    const { terms, revision } = await admin.get(`${api}/terms`);
+    for (const [path, fields] of [['/api/settings', { zone: 'Etc/Unknown' }], [`${api}/terms`, { terms: { ...terms, zone: 'Mars/Gale' }, revision }]])
+      await assert.rejects(admin.command(path, fields), { status: 400, message: /unknown time zone/ });
+    await admin.command('/api/settings', { zone: 'Asia/Calcutta' });
   });
 });

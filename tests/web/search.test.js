@@ -20,7 +20,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await house.gavel('sale end may --reason Over --yes');
   await house.gavel('sale bill may');
   await house.gavel('sale archive may --unsettled --yes');
-  await house.sale('winter', 60);
+  await house.saleWithoutGuests('winter', 60);
   await house.gavel('sale start winter --duration 1h');
   await house.gavel('sale add next Next --draft');
   await house.gavel('lot add next/1 --title Lantern --start 100');
@@ -155,10 +155,10 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
       (await admin.get('/api/lots', { q })).lots.length,
       (await admin.get('/api/sales/next/search', { q })).lots.length,
       (await admin.get('/api/people/search', { q })).people.length,
-      (await admin.get('/api/shop/find', { text: q, category: 'glaser' })).items.length,
+      (await admin.get('/api/shop/find', { text: q, category: q.includes('mueller') ? 'glaeser' : 'glaser' })).items.length,
       Number(containsWords(text, q)),
     ];
-    for (const q of [typed.slice(0, 5).join(' '), typed.slice(5).join(' ')]) assert.deepEqual(await counts(q), [1, 1, 1, 1, 1], q);
+    for (const q of [typed.slice(0, 5).join(' '), typed.slice(5).join(' '), 'oneill mueller']) assert.deepEqual(await counts(q), [1, 1, 1, 1, 1], q);
     for (const q of ['miller', '?!', '’']) assert.deepEqual(await counts(q), [0, 0, 0, 0, 0], q);
   });
 

@@ -209,9 +209,10 @@ void put_indexed_sale(SQLite::Database& database, const SaleToIndex& sale) {
     const sale::LotTerms& terms = lot.terms;
     const auto old = before.find(id);
     IndexRow& row = after[id] = index_row(sale, lot, id);
-    row.words = sale.keeps_texts && old != before.end()
-                    ? old->second.words
-                    : search_words(terms.title + ' ' + terms.maker + ' ' + terms.category + ' ' + terms.description);
+    row.words =
+        sale.keeps_texts && old != before.end()
+            ? old->second.words
+            : unicode::findable_words(terms.title + ' ' + terms.maker + ' ' + terms.category + ' ' + terms.description);
   }
   replace_rows(database, before, after);
 }

@@ -5,8 +5,8 @@
 
 namespace gavel::web {
 
-/// Raise this when the tables, FoundLot or search_words() change. An index of another format is built again.
-inline constexpr int kIndexFormat = 2;
+/// Raise this when the tables, FoundLot or findable_words() change. An index of another format is built again.
+inline constexpr int kIndexFormat = 3;
 
 void create_index_tables(SQLite::Database& database);
 std::map<std::string, std::string> indexed_versions(SQLite::Database& database);

@@ -43,7 +43,7 @@ std::optional<ListQuery> ListQuery::of(const Call& call, bool archived_by_defaul
 }
 
 bool ListQuery::matches(std::string_view text) const {
-  const std::string folded = search_words(text);
+  const std::string folded = unicode::findable_words(text);
   return std::ranges::all_of(words,
                              [&folded](const std::string& word) { return folded.find(word) != std::string::npos; });
 }

@@ -51,7 +51,8 @@ std::vector<std::string> singulars_and_plurals(std::string_view word) {
 }
 
 void SearchIndex::add(const std::string& number, std::string_view heading, std::string_view description) {
-  entries_.push_back({number, search_words(number), search_words(heading), search_words(description)});
+  entries_.push_back(
+      {number, search_words(number), unicode::findable_words(heading), unicode::findable_words(description)});
 }
 
 std::vector<std::string> SearchIndex::find(std::string_view query) const {
