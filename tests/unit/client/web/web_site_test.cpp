@@ -51,6 +51,10 @@ TEST_CASE("search ignores case, accents and plurals, and ranks the number and th
   CHECK(index.find("iolin").empty());
   CHECK(index.find("\xFF bow") == Lots{"2"});
   CHECK(index.find("").size() == 4);
+  index.add("8", "O’Brien's harp", "Ex d'Öttingen and Mu\xCC\x88ller.");
+  CHECK(index.find("duerer") == Lots{"1"});
+  for (const char* typed : {"obrien", "o'brien", "brien", "doettingen", "dottingen", "oettingen", "mueller", "muller"})
+    CHECK(index.find(typed) == Lots{"8"});
 }
 
 TEST_CASE("a page's placeholders are filled once, and an excerpt ends between characters") {

@@ -120,6 +120,25 @@ TEST_CASE("below level 3 the released limits hold, and older items enter the tex
   CHECK(shop.machine.digest() == shop.machine.count_digest());
 }
 
+TEST_CASE("from level 6 a word is also found without its apostrophes, in older and edited items too") {
+  ListingShop shop;
+  shop.level = 5;
+  for (int i = 0; i < 60; ++i) shop.add("O'Brien lamp", "Grandma’s old one");
+  CHECK_FALSE(shop.expect<products::Done>(products::IndexItems{}).changed);
+  CHECK(shop.find("obrien").empty());
+  shop.level = 6;
+  while (!shop.ask<products::Items>(products::AskUnindexed{}).items.empty())
+    REQUIRE(shop.expect<products::Done>(products::IndexItems{}).changed);
+  CHECK(shop.find("obrien grandmas").size() == 60);
+  CHECK(shop.find("o'brien").size() == 60);
+  CHECK(shop.find("sold").empty());
+  shop.add("D’Arcy vase");
+  shop.apply(products::EditItem{as("selma"), 1, "D'Arcy lamp"});
+  CHECK(shop.find("darcy") == Ids{61, 1});
+  CHECK(shop.find("obrien").size() == 59);
+  CHECK(shop.machine.digest() == shop.machine.count_digest());
+}
+
 TEST_CASE("a delisted item cannot be found or bought, and keeps its stock even if a purchase fails meanwhile") {
   ListingShop shop;
   shop.add("A lamp");
