@@ -4,8 +4,8 @@
 
 #include "node/outbox/payment_calls.hpp"
 #include "node/sale/archive.hpp"
-#include "node/sale/consignor_jobs.hpp"
 #include "node/sale/block_jobs.hpp"
+#include "node/sale/consignor_jobs.hpp"
 #include "node/sale/import_jobs.hpp"
 #include "node/sale/ledger_jobs.hpp"
 #include "node/sale/move_jobs.hpp"
