@@ -124,7 +124,7 @@ class Alerts::Watch {
     } else if (bus::steady_now() > web_seen_ + kWebServerAbsence) {
       raise_finding(house_, wire::finding::kCannotStart, kNoWebServer, "site");
     }
-    certificates_ = check_certificates(house_, domain_elsewhere_);
+    certificates_ = check_certificates(house_, domain_elsewhere_, !state_.other_nodes.empty());
     site_is_up_ = certificates_.are_sufficient && listens;
   }
 

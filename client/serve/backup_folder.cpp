@@ -178,7 +178,10 @@ void require_backup_disk(const House& house) {
 
 bool is_backup_disk_marked(const House& house) {
   bool is_marked = false;
-  failure_of([&] { is_marked = fs::exists(backup_disk_marker(house)) && !is_backup_disk_missing(house); });
+  failure_of([&] {
+    is_marked =
+        fs::exists(backup_disk_marker(house)) && was_backup_folder_used(house) && !is_backup_disk_missing(house);
+  });
   return is_marked;
 }
 

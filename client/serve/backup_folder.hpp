@@ -22,7 +22,7 @@ fs::path publish_backup(const fs::path& work, const std::string& prefix);
 
 /// Fails if the folder is only the mount point of a missing disk.
 void require_backup_disk(const House& house);
-/// Whether the disk is there, and has a marker. It never throws.
+/// Whether the disk is there, and this machine has recorded its marker. It never throws.
 bool is_backup_disk_marked(const House& house);
 /// Lets require_backup_disk() tell this disk from the folder that it covers.
 void mark_backup_disk(const House& house);

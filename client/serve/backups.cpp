@@ -81,7 +81,8 @@ std::string fill_backup(const House& house, const fs::path& work) {
   return trouble.empty() ? journal_trouble : trouble;
 }
 
-/// Exists from a restore until the next backup. Until then, the latest backup may have a state that was abandoned.
+/// Exists from a restore until the next complete backup. Until then, the latest backup may have a state that was
+/// abandoned.
 fs::path restored_house_marker(const House& house) { return house.data() / "restored"; }
 
 fs::path failed_backup_finding(const House& house) { return findings_folder(house) / wire::finding::kBackupFailed; }
@@ -128,7 +129,7 @@ NewBackup attempt_backup(const House& house) {
     // Both make a backup due. If one stayed, backups would follow each other without end.
     if (backup.partial.empty()) fs::remove(failed_backup_finding(house));
     backup.path = publish_backup(work, backup.partial.empty() ? kCompletePrefix : kPartialPrefix);
-    if (fs::exists(restored_house_marker(house))) fs::remove(restored_house_marker(house));
+    if (backup.partial.empty() && fs::exists(restored_house_marker(house))) fs::remove(restored_house_marker(house));
   });
   std::error_code ignored;
   fs::remove_all(work, ignored);
@@ -157,7 +158,8 @@ NewBackup add_backup(const House& house) {
   if (is_lack_of_space(backup.failure))
     backup.failure += may_delete ? ". To make room, lower backups.keep and restart, or delete old backups"
                                  : ". To make room, delete old backups";
-  if (may_delete && backup.failure.empty()) expire_and_report(house, backup.path);
+  // A partial backup expires only other partial ones.
+  if ((may_delete || !backup.partial.empty()) && backup.failure.empty()) expire_and_report(house, backup.path);
   return backup;
 }
 
@@ -185,8 +187,9 @@ fs::path back_up_and_copy(const House& house, bool only_if_due) {
   if (!failure.empty()) fail_with(Exit::no_quorum, "the backup failed: " + failure);
   if (!backup.partial.empty())
     fail_with(Exit::no_quorum, "the backup " + backup.path.string() + " is partial: " + backup.partial);
-  // After a success, the agent would repeat the copy without a pause.
-  if (only_if_due && !is_copy_recorded) fail_with(Exit::internal, "check that the disk of the node is writable");
+  // After a success, the agent would repeat what is still due without a pause.
+  const bool is_recorded = is_copy_recorded && (!backup.path.empty() || is_backup_disk_marked(house));
+  if (only_if_due && !is_recorded) fail_with(Exit::internal, "check that the disk of the node is writable");
   return backup.path;
 }
 

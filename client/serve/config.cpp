@@ -277,15 +277,25 @@ std::string Config::without_broken_alert_lines() {
   for (std::string line; std::getline(in, line);) lines.push_back(line);
   for (std::string text = text_;;) {
     const std::size_t number = first_invalid_toml_line(text);
-    if (number == 0 || number > lines.size() || is_toml_heading(lines[number - 1])) return text;
+    if (number == 0 || number > lines.size()) return text;
     std::string section;
     for (std::size_t i = 0; i < number; ++i)
       if (is_toml_heading(lines[i])) section = leading_toml_word(lines[i]);
     const std::string key = leading_toml_word(lines[number - 1]);
-    if (key.empty() || key.starts_with('#') || !is_alert_setting(text_, section, key)) return text;
-    errors_.emplace("alerts", source_ + ":" + std::to_string(number) +
-                                  ": invalid TOML; write the setting once, with its value in quotes");
-    lines_[section.append(".").append(key)] = {number, number};
+    const std::string place = source_ + ":" + std::to_string(number) + ": invalid TOML; ";
+    if (is_toml_heading(lines[number - 1])) {
+      if (section != "alerts") return text;
+      errors_.emplace("alerts", place + "write the heading [alerts] once, with both brackets");
+      for (std::size_t i = number; i < lines.size() && !is_toml_heading(lines[i]); ++i) {
+        const std::string below = leading_toml_word(lines[i]);
+        if (!below.empty() && !below.starts_with('#') && !is_alert_setting(text_, section, below)) return text;
+        lines[i] = "#";
+      }
+    } else {
+      if (key.empty() || key.starts_with('#') || !is_alert_setting(text_, section, key)) return text;
+      errors_.emplace("alerts", place + "write the setting once, with its value in quotes");
+      lines_[section.append(".").append(key)] = {number, number};
+    }
     lines[number - 1] = "#";
     text.clear();
     for (const std::string& line : lines) text.append(line).append("\n");

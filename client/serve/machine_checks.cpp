@@ -103,7 +103,7 @@ bool is_shared_setting(const std::string& name) {
 
 }  // namespace
 
-SiteCertificates check_certificates(const House& house, CertificateState elsewhere) {
+SiteCertificates check_certificates(const House& house, CertificateState elsewhere, bool has_other_machines) {
   constexpr auto kAbsent = CertificateState::missing;
   const Config& config = house.config;
   if (config.has("site.certificate")) {
@@ -118,7 +118,9 @@ SiteCertificates check_certificates(const House& house, CertificateState elsewhe
   if (!has_alias) elsewhere = kAbsent;
   const CertificateState domain = check_certificate(house, caddy, config["site.domain"], "site", elsewhere);
   const bool has_domain = std::max(domain, elsewhere) != kAbsent;
-  return {domain, has_domain && (has_alias || !config.has("machine.alias")), has_domain};
+  // If the main domain's machine is lost, bidders continue through the aliases of the others.
+  return {domain, has_domain && (has_alias || !config.has("machine.alias")),
+          has_domain || (has_alias && has_other_machines)};
 }
 
 std::string probe_bidding(const House& house, const SiteCertificates& certificates) {

@@ -16,7 +16,7 @@ struct SiteCertificates {
 
 /// Connects as a visitor would, and raises or clears the findings about certificates. `elsewhere` is the best
 /// certificate that another machine has for the main domain.
-SiteCertificates check_certificates(const House& house, CertificateState elsewhere);
+SiteCertificates check_certificates(const House& house, CertificateState elsewhere, bool has_other_machines);
 
 /// Requests /api/health?bidding as a visitor would, through Caddy if there is a domain. Returns why bidders cannot bid,
 /// or an empty string.

@@ -74,8 +74,8 @@ bool copy_off_site(const House& house) {
     clear_finding(house, wire::finding::kBackupCommandFailed);
   } else {
     const std::string text = "the command after the backup failed: " + why +
-                             ". Read its output in the log, and correct the cause. Gavel retries it within an hour, "
-                             "and after a restart";
+                             ". Read its output in the log, and correct the cause. Gavel retries it after a restart, "
+                             "and within an hour unless the backups fail too";
     log("backup", text);
     raise_finding(house, wire::finding::kBackupCommandFailed, text);
   }
