@@ -158,7 +158,8 @@ class Layout {
     out_.result = {say("amount_received"), money(received)};
     if (balance_ == 0 && received > 0) out_.result_note = say("paid_in_full");
     out_.notes = {say("not_an_invoice")};
-    if (const auto charity = charity_part_of(invoices, corrections))
+    // Money that was offset from another invoice is on that invoice's receipt.
+    if (const auto charity = charity_part_of(invoices, corrections); charity && received > 0)
       add_charity_panel(*charity, balance_ > 0 ? say("charity_partly_paid") : "");
     return std::move(out_);
   }

@@ -4,23 +4,34 @@
 #include <map>
 #include <utility>
 
-#include "client/staff/billing.hpp"
+#include "client/remote/ledger_queries.hpp"
+#include "common/ledger/books.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::staff {
 namespace {
 
-cli::ClusterResult<Money> uninvoiced_amount_in(cli::Cluster& cluster, const directory::Sale& listed) {
+cli::ClusterResult<UninvoicedSale> uninvoiced_amount_in(cli::Cluster& cluster, const directory::Sale& listed) {
   cli::RemoteSale remote(cluster, listed);
   const auto view = remote.view();
   if (!view) return cli::fail(view.error());
-  Money sum{0, view->terms.limit.currency};
+  UninvoicedSale sum{listed.id, {0, view->terms.limit.currency}};
   if (view->bidders == 0 || view->archived != WallTime{}) return sum;
-  const auto drafts = bill_sale(cluster, remote, {.preview = true});
-  if (!drafts) return cli::fail(drafts.error());
+  const auto books = cli::read_books(cluster, remote);
+  if (!books) return cli::fail(books.error());
+  const auto drafts = ledger::invoices_due(*books, 0, {});
+  if (!drafts) return cli::fail(drafts.error().refusal, cli::ErrorKind::rejected, drafts.error().message);
   std::map<sale::Paddle, sale::Amount> by_paddle;
-  for (const ledger::Statement& draft : *drafts) by_paddle[draft.document.paddle] += ledger::total_of(draft.document);
-  for (const auto& [paddle, amount] : by_paddle) sum.minor += std::max<sale::Amount>(amount, 0);
+  for (const ledger::Document& draft : *drafts) by_paddle[draft.paddle] += ledger::total_of(draft);
+  std::map<sale::Paddle, sale::Amount> overpaid;
+  for (const ledger::Statement& one : books->statements)
+    if (one.document.kind == ledger::DocumentKind::invoice)
+      overpaid[one.document.paddle] += std::max<sale::Amount>(-ledger::balance_of(one), 0);
+  for (const auto& [paddle, amount] : by_paddle) {
+    if (amount <= 0) continue;
+    sum.amount.minor += amount;
+    sum.prepaid += std::min(amount, overpaid[paddle]);
+  }
   return sum;
 }
 
@@ -34,7 +45,7 @@ cli::ClusterResult<std::vector<UninvoicedSale>> uninvoiced_sales(cli::Cluster& c
   for (const directory::Sale& listed : *current) {
     if (listed.archived || (only && *only != listed.id)) continue;
     const auto amount = uninvoiced_amount_in(cluster, listed);
-    if (amount && amount->minor != 0) all.push_back({listed.id, *amount});
+    if (amount && amount->amount.minor != 0) all.push_back(*amount);
     if (amount || amount.error().kind == cli::ErrorKind::not_found) continue;
     if (amount.error().kind == cli::ErrorKind::not_allowed) return cli::fail(amount.error());
     all.push_back({.sale = listed.id, .problem = amount.error().message});

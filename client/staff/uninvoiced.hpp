@@ -13,7 +13,9 @@ struct UninvoicedSale {
   std::string sale = {};
   Money amount = {};         ///< With premium and tax. One buyer's pending credit does not lower what another owes.
   std::string problem = {};  ///< Why the amount is unknown.
-  GAVEL_FIELDS(sale, amount, problem);
+  /// The part of `amount` that its buyers have already paid, as on an invoice that was credited for a reissue.
+  std::int64_t prepaid = 0;
+  GAVEL_FIELDS(sale, amount, problem, prepaid);
 };
 
 /// Lists the sales in which the next billing charges something, and those that cannot be read. `only` selects one sale.

@@ -1,7 +1,7 @@
 """A charity sale at the terminal: invitations, pledges and their e-mail."""
 
-import csv
 import base64
+import csv
 import re
 import shlex
 import subprocess
@@ -75,7 +75,7 @@ class Gala(mail_test.MailTest):
         self.assertEqual(self.inbox.messages(mail_test.ANN, "not sold"), [])
 
     def test_checkout(self) -> None:
-        """the printed list names a guest with a generated login, and receipts state the deductible part without a cancelled pledge"""
+        """the printed list names a guest with a generated login, and a guest who has paid gets a receipt with the invoice"""
         self.start_adapter()
         self.follow_guide()
         login, link = "bidder-123456789", self.inbox.wait_for(mail_test.ANN, "invitation")["links"][0]
@@ -105,6 +105,14 @@ class Gala(mail_test.MailTest):
         self.assertEqual(self.office("person list"), people)
         planned = self.office("sale import-results gala results.csv --reason check --dry-run")
         self.assertEqual([(one["paddle"], one["status"]) for one in planned], [(101, "unchanged")])
+
+    def test_corrections(self) -> None:
+        """the timed lots end alone, and receipts state the deductible part without a cancelled pledge"""
+        self.start_adapter()
+        self.follow_guide()
+        printed = self.directory / "receipt.pdf"
+        self.office("sale cashier gala 101 --bill --yes")
+        self.office("sale paid gala-0001 --by cash")
 
         self.office("sale end gala --timed --reason dinner --yes")
         self.assertEqual([self.office(f"lot show gala/{lot}")["state"] for lot in "12"], ["passed", "planned"])

@@ -199,7 +199,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await page.goto(`${url}/sales/spring`);
     await press(page, 'Log in');
     await logIn(page, 'office');
-    await shows(page, '#draft', 'Only staff can see this sale');
+    await shows(page, '#draft', 'Only admins can see this sale');
     await showsPicture(page, '.card img', '/small');
     await page.click('.card a');
     await shows(page, '#name', 'Sundial');

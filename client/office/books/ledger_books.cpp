@@ -161,7 +161,11 @@ Book receipts_book(const Statements& statements, const ledger::Disputes& dispute
             "there are no receipts. Only a paid invoice that a charity has issued has one"};
   for (const ledger::Statement& one : statements) {
     if (!has_receipt(one, disputes)) continue;
-    const auto receipt = ledger::charity_receipt_of(after_corrections(one, statements).document);
+    const ledger::Document invoice = after_corrections(one, statements).document;
+    auto receipt = ledger::charity_receipt_of(invoice);
+    // Scripts subtract this column from `paid`, so a lot without a value counts as worth its price.
+    for (const ledger::Line& line : invoice.lines)
+      if (line.kind == ledger::LineKind::lot && line.fair_value == 0) receipt.fair_value += line.amount + line.premium;
     book.rows.push_back(invoice_summary_row(one.document)
                             .money("paid", receipt.paid)
                             .money("fair_value", receipt.fair_value)

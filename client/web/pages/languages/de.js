@@ -704,8 +704,8 @@ export default {
   'Donated to the house': 'Dem Haus gespendet',
   'Choose the lots and their owner.': 'Wählen Sie die Lose und ihren Eigentümer.',
   'Only lots that their buyers have paid for': 'Nur Lose, die ihre Käufer bezahlt haben',
-  'Only staff can see this sale until it is published.':
-    'Bis zur Veröffentlichung sehen nur Mitarbeiter diese Auktion.',
+  'Only admins can see this sale until it is published.':
+    'Bis zur Veröffentlichung sehen nur Administratoren diese Auktion.',
   'Only test cards work. No money is charged.': 'Nur Testkarten funktionieren. Es wird kein Geld abgebucht.',
   'Only these line numbers, separated by spaces': 'Nur diese Positionen, durch Leerzeichen getrennt',
   'Only these lots, separated by spaces': 'Nur diese Lose, durch Leerzeichen getrennt',

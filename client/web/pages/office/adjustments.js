@@ -73,7 +73,7 @@ export async function credit(invoice, reissue) {
   part.element.oninput = outcome.element.onchange = showFields;
   showFields();
   let reissues = false;
-  const done = await edit(
+  const done = await editMoney(
     `${t('Credit note')}: ${invoice.number}`,
     {
       outcome,
@@ -85,11 +85,11 @@ export async function credit(invoice, reissue) {
           : t('Reason (the credit note prints it)'),
       ),
     },
-    async ({ outcome: chosen, lots, ...rest }) => {
+    async ({ outcome: chosen, lots, ...rest }, book) => {
       const decides = !outcome.element.hidden;
       if (hasChoice && !decides && !rest.amount) throw new Error(t('Enter an amount above zero.'));
       if (!decides || chosen === 'reissue') {
-        await gavel.command('/api/ledger/corrections', { document: invoice.number, lots, ...rest });
+        await book('/api/ledger/corrections', { document: invoice.number, lots, ...rest });
         reissues = decides;
         return;
       }

@@ -5,7 +5,7 @@ import { checkAmount } from '../all/slips.js';
 import { rate, t } from '../all/words.js';
 import { retryOnConflict } from './conflicts.js';
 import { nameOf, personFinder, readPeople, sum } from './data.js';
-import { amount, choice, count, doubleCheck, edit, editRecord, required, tick, tiers } from './forms.js';
+import { amount, choice, count, doubleCheck, edit, editMoney, editRecord, required, tick, tiers } from './forms.js';
 import { readLedgerSettings, termsVersion, treatmentOptions } from './tax.js';
 import { h, orEmpty, rowAction, section, table } from './view.js';
 
@@ -35,7 +35,7 @@ const consignorOf = ({ name, key }) => ({ person: Number(name.match(/^person:(\d
 /** @param {Sale} sale @param {Api['SaleParty']} [seller] absent for a buyer's charge */
 export async function addExtra(sale, seller) {
   const { tax } = await readLedgerSettings();
-  return edit(
+  return editMoney(
     t('Add a charge'),
     {
       ...(!seller && { paddle: count(t('Paddle'), 0) }),
@@ -54,7 +54,7 @@ export async function addExtra(sale, seller) {
       amount: amount(t('Amount before tax'), 0, sale.currency),
       treatment: choice(t('Tax treatment'), treatmentOptions(tax, t('The usual one'))),
     },
-    async extra => {
+    async (extra, book) => {
       const party = seller ? consignorOf(seller) : await buyerWith(sale, Number(extra.paddle));
       const sold = sale.lots.filter(
         ({ terms, view }) =>
@@ -71,7 +71,7 @@ export async function addExtra(sale, seller) {
           { minor: extra.amount, currency: sale.currency },
           hammer || sale.view.hammer,
         );
-      await gavel.command('/api/ledger/extras', { extra: { ...extra, sale: sale.id, party } });
+      await book('/api/ledger/extras', { extra: { ...extra, sale: sale.id, party } });
     },
     {
       about: seller

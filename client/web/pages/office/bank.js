@@ -1,7 +1,7 @@
 // Imports a bank statement. The server matches the lines again after each change to a column or an assignment.
 import { gavel, notice } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
-import { choice, edit, required, text } from './forms.js';
+import { choice, edit, editMoney, required, text } from './forms.js';
 import { base64Of } from './import.js';
 import { invoicePicker } from './invoice_picker.js';
 import { dropTarget, pickFiles } from './photos.js';
@@ -138,7 +138,7 @@ const needsCheck = (/** @type {Line} */ line) =>
 /** Records a second transfer that no field distinguishes from an imported one. @param {Line} line */
 async function bookAgain({ amount, date, invoices }) {
   const noon = new Date(`${date}T12:00`).getTime();
-  await edit(
+  await editMoney(
     `${t('Book again')}: ${money(amount, true)}`,
     {
       document: choice(
@@ -148,8 +148,8 @@ async function bookAgain({ amount, date, invoices }) {
       // An invoice accepts each reference once, so two users cannot both book the transfer.
       reference: required(t('Reference'), `${date}/${amount.minor}/2`),
     },
-    async values => {
-      await gavel.command('/api/ledger/payments', {
+    async (values, book) => {
+      await book('/api/ledger/payments', {
         ...values,
         amount: amount.minor,
         method: 'bank',

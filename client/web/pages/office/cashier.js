@@ -133,13 +133,11 @@ class CashiersDesk {
     const label = kind === 'donation' ? t('Amount') : t('Amount before tax');
     const party = { person: bidder.person, account: bidder.name, key: bidder.party };
     const highestPrice = Math.max(0, ...this.sale.lots.map(lot => lot.view.price.minor));
-    return edit(
+    return editMoney(
       title,
       { amount: amount(label, 0, this.sale.currency, highestPrice), description: text(t('Description')) },
-      line =>
-        gavel.command('/api/ledger/extras', {
-          extra: { ...line, kind, sale: this.sale.id, paddle: bidder.paddle, party },
-        }),
+      (line, book) =>
+        book('/api/ledger/extras', { extra: { ...line, kind, sale: this.sale.id, paddle: bidder.paddle, party } }),
     );
   }
 

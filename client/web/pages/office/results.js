@@ -74,7 +74,9 @@ export function results(sale, invoices, uninvoiced) {
         ],
         [
           t('Still to collect'),
-          uninvoiced?.problem ? t('At least {0}', sale.money(open)) : sale.money(open + unbilled),
+          uninvoiced?.problem
+            ? t('At least {0}', sale.money(open))
+            : sale.money(open + unbilled - (uninvoiced?.prepaid ?? 0)),
           t('{0} open of {1} invoiced', sale.money(open), sale.money(sum(invoices, one => one.total.minor))),
         ],
         [t('Not invoiced'), uninvoiced?.problem ? t('Unknown') : sale.money(unbilled), uninvoiced?.problem],
