@@ -302,6 +302,7 @@ export interface components {
         Catalogue: {
             lots: components["schemas"]["LotEntry"][];
             ids: string[];
+            timed: string[] | null;
         };
         Categories: {
             categories: string[];
@@ -463,6 +464,8 @@ export interface components {
             balance: components["schemas"]["Money"];
             payments: components["schemas"]["SalesPayment"][];
             lots: string[];
+            /** @description The pledges and donations of an invoice that are not credited */
+            donations: components["schemas"]["InvoicedDonation"][];
         };
         DocumentsIssued: {
             issued: boolean;
@@ -777,6 +780,10 @@ export interface components {
             tax_rate: number;
             tax_tenths: number;
         };
+        InvoicedDonation: {
+            id: number;
+            amount: number;
+        };
         Invoices: {
             invoices: components["schemas"]["Invoice"][];
             next: number;
@@ -842,6 +849,8 @@ export interface components {
             balance: components["schemas"]["Money"];
             payments: components["schemas"]["LedgerPayment"][];
             lots: string[];
+            /** @description The pledges and donations of an invoice that are not credited */
+            donations: components["schemas"]["InvoicedDonation"][];
         };
         LedgerDone: Record<string, never>;
         LedgerLine: {
@@ -1394,6 +1403,8 @@ export interface components {
             balance: components["schemas"]["Money"];
             payments: components["schemas"]["PeoplePayment"][];
             lots: string[];
+            /** @description The pledges and donations of an invoice that are not credited */
+            donations: components["schemas"]["InvoicedDonation"][];
         };
         PeoplePayment: {
             id: number;
@@ -2045,6 +2056,15 @@ export interface components {
             premium_tenths: number;
             commission_tenths: number;
             payout_tenths: number;
+        };
+        UninvoicedSale: {
+            sale: string;
+            amount: components["schemas"]["Money"];
+            problem: string;
+            prepaid: number;
+        };
+        UninvoicedSales: {
+            sales: components["schemas"]["UninvoicedSale"][];
         };
         UploadedPhoto: {
             photo: components["schemas"]["Photo"];

@@ -1,5 +1,5 @@
 // Imports a bank statement. The server matches the lines again after each change to a column or an assignment.
-import { gavel, notice } from '../all/site.js';
+import { notice } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { choice, edit, editMoney, required, text } from './forms.js';
 import { base64Of } from './import.js';

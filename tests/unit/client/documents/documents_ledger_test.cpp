@@ -18,8 +18,15 @@ struct Filing {
   SQLite::Database database{":memory:", SQLite::OPEN_READWRITE | SQLite::OPEN_CREATE};
   shop::RowSum sum{database};
   std::map<std::string, Statement> statements;
-  DocumentFiles files{database, sum, [this](const std::string& number) {
+  DocumentFiles files{database, sum,
+                      [this](const std::string& number) {
                         return statements.contains(number) ? std::optional(statements.at(number)) : std::nullopt;
+                      },
+                      [this](const std::string& sale) {
+                        std::vector<Statement> of_sale;
+                        for (const auto& [number, statement] : statements)
+                          if (statement.document.sale == sale) of_sale.push_back(statement);
+                        return of_sale;
                       }};
   Context context{{}, WallTime{1'800'000'000'000'000}, {}, {}};
 
