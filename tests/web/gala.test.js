@@ -130,13 +130,14 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await visitor.close();
     await follow(page, 'Bidders');
     await press(page, 'Register a walk-in');
+    await shows(page, 'dialog', 'Phone');
     assert.deepEqual(await page.locator('dialog label:visible .small').allTextContents(), ['Name', 'E-mail address', 'Phone', 'Paddle (empty: the next free one)']);
     await look(page, 'gala-walk-in');
     await submit(page, { Name: 'Max Mohr', 'E-mail': 'max@example.org', Paddle: '141' });
     assert.equal((await admin.get(`${api}/bidders/search`, { q: 'Mohr' })).bidders[0].person.account, '');
 
     await press(page, 'Register a walk-in');
-    await page.getByLabel('Name').first().fill('young, joy');
+    await page.locator('dialog').getByLabel('Name').first().fill('young, joy');
     await press(page, 'Save');
     await page.getByLabel('Joy Young, joy@example.org, Paddle 140').check();
     await look(page, 'gala-walk-in-record');

@@ -28,7 +28,7 @@ DeskPaddle charge_for_ticket(World& world, Sale& in, Identity& guest) {
   const Response response = world.client.to_sale(in.group, registration);
   if (!world.did(guest.text() + " registers for " + in.id() + " to buy a ticket", response)) throw NoCandidate();
   const sale::Paddle paddle = response.as<sale::Done, sale::Reply>().paddle;
-  Identity* holder = in.facts.paddles.try_emplace(paddle, &guest).first->second;
+  Identity* holder = in.facts.register_paddle(paddle, guest, world.options.level);
   const ledger::Party party{.person = in.book().bidder(paddle).person,
                             .account = in.book().bidder(paddle).name,
                             .key = holder_of(in.book(), paddle).key};

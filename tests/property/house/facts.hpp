@@ -2,6 +2,7 @@
 // own title. So the lines of a document reveal whom it concerns, whatever party the ledger has written on it.
 #pragma once
 
+#include <algorithm>
 #include <deque>
 #include <map>
 #include <set>
@@ -121,6 +122,20 @@ struct SaleFacts {
   std::set<Amount> cancelled_bids = {};
   std::set<Identity*> confirmed = {};
   std::set<Object*> donated = {};
+
+  /// Whether a merge may free this paddle: it belongs to an account whose person has another one.
+  bool is_spare(sale::Paddle paddle) const {
+    Identity* holder = paddles.at(paddle);
+    return holder->kind == PartyKind::account && std::ranges::any_of(paddles, [&](const auto& other) {
+             return other.first != paddle && other.second->root() == holder->root();
+           });
+  }
+  /// Records a registration, and returns who holds its paddle.
+  Identity* register_paddle(sale::Paddle paddle, Identity& to, Level level) {
+    Identity*& holder = paddles.try_emplace(paddle, &to).first->second;
+    if (has(level, Feature::forgiving_guests) && holder->root() != to.root() && is_spare(paddle)) holder = &to;
+    return holder;
+  }
 };
 
 struct Facts {

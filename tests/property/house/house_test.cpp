@@ -133,9 +133,7 @@ TEST_CASE("a confirmed name stays with its person through a restore and an unlin
 }
 
 TEST_CASE("a merged buyer's fee stays on its invoice when a restore leaves the sale without parties") {
-  const Report report = run({1401});
-  CHECK(report.failure == "");
-  CHECK_THAT(report.story, Catch::Contains("\nDan (account weber) pays winter-R0Z7-0001 by card\n"));
+  replay_case({1401}, {"\nDan (account weber) pays winter-R0Z7-0001 by card\n"});
 }
 
 TEST_CASE("a late duplicate of an archive request does not let staff cancel the archived sale's settlement") {

@@ -97,7 +97,7 @@ bool hand_out_paddle(World& world, Sale& in, Identity& to, const std::string& ho
   if (!response.refusal.empty()) return world.did(text, response);
   const sale::Paddle paddle = response.as<sale::Done, sale::Reply>().paddle;
   world.narrate(text + ", and has paddle " + std::to_string(paddle));
-  const Identity* holder = in.facts.paddles.try_emplace(paddle, &to).first->second;
+  const Identity* holder = in.facts.register_paddle(paddle, to, world.options.level);
   if (holder->human != to.human) world.violated(Rule::person, to.text() + " got the paddle of " + holder->text());
   return true;
 }

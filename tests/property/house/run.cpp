@@ -97,12 +97,27 @@ class Director {
  private:
   /// Returns false if there was nothing to act on.
   bool perform(const Action& action) {
+    forget_spare_paddles();
     try {
       world_.saw(action.name, action.perform(world_));
       return true;
     } catch (const NoCandidate&) {
       return false;
     }
+  }
+
+  /// A merge frees an online paddle in the background, but only if its holder has another paddle in that sale.
+  void forget_spare_paddles() {
+    if (!has(world_.options.level, Feature::forgiving_guests)) return;
+    for (Sale& in : world_.sales)
+      for (const auto& [paddle, holder] : std::map(in.facts.paddles)) {
+        if (in.book().has_paddle(paddle)) continue;
+        in.facts.paddles.erase(paddle);
+        const auto is_same_person = [root = holder->root()](const auto& other) { return other.second->root() == root; };
+        if (std::ranges::none_of(in.facts.paddles, is_same_person))
+          world_.violated(Rule::person, holder->text() + " lost their only paddle in " + in.id());
+        holder->changed_paddle = true;
+      }
   }
 
   Papers close_round() {

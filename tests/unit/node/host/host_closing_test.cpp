@@ -81,7 +81,8 @@ TEST_CASE("where accounts are required, an auction stays open while its leader c
   REQUIRE(world.node(1).directory()->state().rules.accounts_required == required);
   world.run(500ms);
   REQUIRE(world.node(nodes).replica(auction.group)->leads());
-  for (int step = 0; step < (closes ? 100 : 300); ++step) {
+  // Failed replicas repair themselves on real threads, which can cause a short outage and extend the auction.
+  for (int step = 0; step < 300 && !book_of(world, auction).outcome(); ++step) {
     for (std::uint64_t uid = nodes; uid > nodes - failed; --uid)
       const_cast<order::Replica*>(world.node(uid).replica(market.people))->file()->discard();
     world.run(50ms);
