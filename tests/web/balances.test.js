@@ -38,7 +38,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(desk, '.cashier', 'Also to pay in London: £15.00');
     await look(desk, 'office-cashier-sales');
     await fillIn(desk, /^Issue invoice/);
-    await shows(desk, '.figures', 'To pay€70.00');
+    await shows(desk, '.figures', 'Open on invoices€70.00To pay€70.00');
     await fillIn(desk, /^Take payment/, { Method: 'cheque', Reference: '77' });
     await shows(desk, '#notice', 'Booked €70.00, Cheque, Joy Young');
     await shows(desk, '.figures', 'To pay€0.00Lots to hand over3');

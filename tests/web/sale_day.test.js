@@ -97,7 +97,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await inDialog('d', '20\n');
     await shows(page, '.figures', 'Not invoiced€500.00');
     await inDialog('i', '\n');
-    await shows(page, '.figures', 'To pay€500.00');
+    await shows(page, '.figures', 'Open on invoices€500.00To pay€500.00');
     await look(page, 'office-cashier');
     await inDialog('p', '550\n');
     await shows(page, '#notice', 'Give change: €50.00');

@@ -133,7 +133,7 @@ const steps = {
     await typeAfter('s', '10\n');
     await shows(page, '.figures', 'Not invoiced€321.40');
     await typeAfter('i', '\n');
-    await shows(page, '.figures', `To pay${quoted('€321.40')}`);
+    await shows(page, '.figures', `Open on invoices€321.40To pay${quoted('€321.40')}`);
     await screenshot(page, 'tutorials/cashier');
     await typeAfter('p', '350\n');
     await shows(page, '#notice', quoted('Give change: €28.60'));
