@@ -53,6 +53,13 @@ bool is_label(std::string_view text) {
   return text.size() <= kMaxLabelBytes && std::ranges::count_if(text, is_digit) <= 2;
 }
 
+/// A status can end with a code or a date, as in "Rejected (051)". A serial number does not begin with a word.
+bool begins_with_label(std::string_view text) {
+  constexpr std::size_t kShortestWord = 3;
+  const std::string_view start = text.substr(0, text.find_first_of("0123456789"));
+  return is_label(text) || (start.find(' ') != std::string_view::npos && start.find(' ') >= kShortestWord);
+}
+
 /// "Credit transfer" is the name of a method, also for money that leaves.
 bool is_method_label(const std::string& text) {
   return consists_of(text, kMethodWords, {}) || letters_in(text).ends_with("credittransfer");
@@ -137,10 +144,19 @@ class LabelCheck {
             text, (header.empty() ? std::to_string(column.index + 1) : header) + ": " + (label.empty() ? "-" : label));
       }
     }
+    // Without signs, only the header says which way the money went.
+    if (const std::string header = unknown_amount_header(); !header.empty())
+      for (std::size_t row = 0; row < values_.size(); ++row)
+        if (values_[row] > 0 && !is_in_balance_[row]) words.try_emplace(table_.rows[row]->number, header);
     return words;
   }
 
  private:
+  std::string unknown_amount_header() const {
+    if (has_signs_ || reading_.balance != nullptr || !reading_.amounts.front()->is_unknown()) return {};
+    return layout_.columns[reading_.amounts.front()->index].header;
+  }
+
   /// The labels of the credits in one column, and whether the balance includes a credit with that label.
   using CreditLabels = std::map<std::string, bool>;
 
@@ -157,10 +173,10 @@ class LabelCheck {
     std::set<std::string> unknown;
     for (const auto& [label, is_in_balance] : labels) {
       const bool is_doubtful = field == Field::status ? booking_status(label) == BookingStatus::unknown
-                               : field == Field::sign
-                                   ? !is_in_balance && is_unknown_sign(column, label, labels)
-                                   : is_label(label) && ((!is_in_balance && may_mark_debit(column, label)) ||
-                                                         may_mark_unbooked(column, label, labels));
+                               : field == Field::sign ? !is_in_balance && is_unknown_sign(column, label, labels)
+                                                      : (column.may_be_status || is_label(label)) &&
+                                                            ((!is_in_balance && may_mark_debit(column, label)) ||
+                                                             may_mark_unbooked(column, label, labels));
       if (is_doubtful) unknown.insert(label);
     }
     return unknown;
@@ -210,7 +226,7 @@ void judge_labels(ColumnEvidence& column, const CsvColumn& given, std::span<cons
   const Field field = column.meaning.field;
   const bool is_filler = column.values == std::set<std::string>{"*"};
   if (column.is_mapped || column.is_empty || is_filler || column.has_dates || column.has_currencies ||
-      (field != Field::none && field != Field::text) || std::ranges::none_of(column.values, is_label) ||
+      (field != Field::none && field != Field::text) || std::ranges::none_of(column.values, begins_with_label) ||
       (!column.numbers.empty() && !has_digit_codes(column)))
     return;
   const bool mentions_status = header_mentions_status(given.header);

@@ -313,6 +313,15 @@ TEST_CASE("bank: a status is found under a longer or unknown header") {
   CHECK(outline("Date,Amount,X\n1.12.26,5,\n1.12.26,7,Declined\n") == "12-01 5.00, ?");
 }
 
+TEST_CASE("bank: unsigned amounts under an unknown header may be debits") {
+  const auto doubt = [](const std::string& file) {
+    return read_statement_file(file, {"EUR"}).lines.at(0).unknown_words;
+  };
+  CHECK(doubt("Date,Izmaksa,Name\n2025-12-01,5.00,Ann\n") == "Izmaksa");
+  CHECK(doubt("Date,Amount,Name\n2025-12-01,5.00,Ann\n").empty());
+  CHECK(doubt("Date,Izmaksa,Name\n2025-12-01,5.00,Ann\n2025-12-02,-3.00,Bo\n").empty());
+}
+
 TEST_CASE_METHOD(BankDesk, "bank: unsigned amounts beside unknown words do not match") {
   CHECK(with_column("Type", {"Příjem", "Výdaj"}) == Texts{"asks"});
   CHECK(with_column("Směr", {"Příchozí platba", "Odchozí platba", "Příchozí platba"}) == Texts{"asks"});
@@ -341,6 +350,9 @@ TEST_CASE_METHOD(BankDesk, "bank: an answer about the signs explains no other wo
 TEST_CASE_METHOD(BankDesk, "bank: a word that may be a status does not match") {
   CHECK(with_column("Helyzet", {"Kész", "Függő", "", "Kész"}) ==
         Texts{"suggestion Helyzet: Kész", "suggestion Helyzet: Függő", "match", "debit"});
+  CHECK(with_column("Holat", {"Rad etildi (051)", "Bajarildi"}) ==
+        Texts{"suggestion Holat: Rad etildi (051)", "suggestion Holat: Bajarildi"});
+  CHECK(with_column("Holat", {"Rad etildi 31.12.2026"}) == Texts{"suggestion Holat: Rad etildi 31.12.2026"});
   CHECK(with_column("Status text", {"Held"}) == Texts{"suggestion Status text: Held"});
   CHECK(with_column("Result code", {"P"}) == Texts{"suggestion Result code: P"});
   CHECK(with_column("Type", {"Vklad", "Cancelled", "Vklad", "Poplatek"}) ==
