@@ -171,7 +171,8 @@ fs::path publish_backup(const fs::path& work, const std::string& prefix) {
 void require_backup_disk(const House& house) {
   if (is_backup_disk_missing(house))
     fail_with(Exit::no_quorum, "the latest backups in " + house.backups().string() +
-                                   " are gone, so their disk is probably not mounted. Mount it. To continue on another "
+                                   " are gone, so their disk is probably not mounted. Mount it, and then run gavel "
+                                   "serve with --back-up. To continue on another "
                                    "disk, run: truncate -s 0 " +
                                    backup_disk_marker(house).string());
 }

@@ -219,6 +219,25 @@ std::size_t first_invalid_toml_line(const std::string& text) {
   }
 }
 
+bool is_bare_toml_value(const std::string& line) {
+  const std::string word = leading_toml_word(line);
+  return word == "http" || word == "https" || (!word.empty() && (word.front() == '"' || word.front() == '\''));
+}
+
+/// After an unclosed bracket or quote, the parser blames a later line. This finds such a setting for alerts.
+std::optional<std::size_t> unfinished_alert_line(const std::string& file, const Words& lines, std::size_t blamed) {
+  std::string section;
+  for (std::size_t i = 0; i < lines.size() && i + 1 < blamed; ++i) {
+    const std::string word = leading_toml_word(lines[i]);
+    if (is_toml_heading(lines[i]))
+      section = word;
+    else if (first_invalid_toml_line(lines[i]) != 0 && !word.empty() && !is_bare_toml_value(lines[i]) &&
+             is_alert_setting(file, section, word))
+      return i + 1;
+  }
+  return {};
+}
+
 }  // namespace
 
 Config::Config()
@@ -276,7 +295,8 @@ std::string Config::without_broken_alert_lines() {
   std::istringstream in(text_);
   for (std::string line; std::getline(in, line);) lines.push_back(line);
   for (std::string text = text_;;) {
-    const std::size_t number = first_invalid_toml_line(text);
+    const std::size_t blamed = first_invalid_toml_line(text);
+    const std::size_t number = blamed == 0 ? 0 : unfinished_alert_line(text_, lines, blamed).value_or(blamed);
     if (number == 0 || number > lines.size()) return text;
     std::string section;
     for (std::size_t i = 0; i < number; ++i)
@@ -294,7 +314,10 @@ std::string Config::without_broken_alert_lines() {
     } else {
       if (key.empty() || key.starts_with('#') || !is_alert_setting(text_, section, key)) return text;
       errors_.emplace("alerts", place + "write the setting once, with its value in quotes");
-      lines_[section.append(".").append(key)] = {number, number};
+      // The value may have slipped to the next line.
+      const bool continues = number < lines.size() && is_bare_toml_value(lines[number]);
+      lines_[section.append(".").append(key)] = {number, continues ? number + 1 : number};
+      if (continues) lines[number] = "#";
     }
     lines[number - 1] = "#";
     text.clear();

@@ -193,7 +193,8 @@ TEST_CASE("settings: a slip in a setting for alerts or the monitor is ignored an
       "monitor-url = https://example.org/secret", "monitor_url = \"https://example.org/secret\"",
       "montor-url = \"https://example.org/secret\"", "[users]\nmonitor-url = \"https://example.org/secret\"",
       "[monitor]\nurl = \"https://example.org/secret\"", "[alerts]\n[alerts]\nafter = \"1m\"",
-      "[alerts\nafter = \"1m\"");
+      "[alerts\nafter = \"1m\"", "[alerts]\nafter = [\"5m\"", "[alerts]\nafter = \"\"\"5m\"",
+      "monitor-url =\n\"https://example.org/secret\"");
   CAPTURE(slip);
   const Config config("\n[machine]\nname = \"north\"\n" + slip + "\n[backups]\nkeep = 3\n", "house.toml");
   CHECK(config["machine.name"] == "north");
