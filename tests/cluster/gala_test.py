@@ -118,7 +118,8 @@ class Gala(mail_test.MailTest):
         self.assertEqual([self.office(f"lot show gala/{lot}")["state"] for lot in "12"], ["passed", "planned"])
         self.office("lot sell gala/2 --paddle 101 --price 1000 --reason sheet --yes")
         self.office("sale raise gala 70 101 --yes")
-        self.assertEqual([(one["buyers_owe_minor"], one["uninvoiced_minor"]) for one in self.office("ledger summary")], [(0, 107000)])
+        # The lot and the new pledge add to another guest's pledge of 250.
+        self.assertEqual([(one["buyers_owe_minor"], one["uninvoiced_minor"]) for one in self.office("ledger summary")], [(0, 132000)])
         self.office("sale cashier gala 101 --bill --yes")
         self.office("sale pledges gala --cancel 3 --yes", USAGE)
         self.assertEqual(len(self.office("sale pledges gala --cancel 3 --reason misheard --yes")), 2)
