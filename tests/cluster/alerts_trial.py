@@ -349,7 +349,7 @@ class Faults(AlertTest):
         expected = set() if outcome.warns_by_monitor else bidding
         self.requests.clear()
         time.sleep(1.5 * AFTER)
-        until(f"the monitor hears from {expected}", lambda: expected <= self.requests.keys())
+        until(f"the monitor gets requests from {expected}", lambda: expected <= self.requests.keys())
         self.assertEqual(set(self.requests), expected)
 
     def begin_afresh(self, is_urgent: bool) -> None:
@@ -360,7 +360,7 @@ class Faults(AlertTest):
                 self.restart(forget_alerts=True)
             self.north.ask(f"health --wait {PATIENCE - 20}s --expect {len(self.houses)}")
             self.requests.clear()
-            until("the monitor hears from every machine", lambda: len(self.requests) == len(self.houses))
+            until("the monitor gets requests from every machine", lambda: len(self.requests) == len(self.houses))
             if not self.new_alerts():  # A slow restart can cause one.
                 return
         self.fail(f"the healthy house sends alerts: {self.new_alerts()}")

@@ -13,7 +13,7 @@ struct LedgerView {
   std::vector<ledger::Statement> documents = {};
   std::vector<ledger::TransferredPayment> transfers = {};
   std::vector<ledger::KnownBankLine> known = {};
-  /// Stands in for the currency of the documents while there are none. Empty if the house has several.
+  /// The currency to use until the ledger has documents. Empty if the house has several.
   std::optional<Currency> usual_currency = {};
 };
 
