@@ -4,7 +4,10 @@
 #include <string>
 
 #include "common/wire/family.hpp"
+#include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
+#include "common/wire/ledger/transfers.hpp"
+#include "common/wire/people/messages.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/access/rules.hpp"
 
@@ -53,21 +56,71 @@ class CrossGroupRules {
 
   void apply(const ledger::AddExtra& add) {
     if (is_archived(add.extra.sale))
-      refuse_entry("sale_archived"_code,
-                   "cannot add the line: the sale is archived, so nothing would bill it. Restore the sale first");
+      return refuse_entry(
+          "sale_archived"_code,
+          "cannot add the line: the sale is archived, so nothing would bill it. Restore the sale first");
+    if (add.extra.paddle == 0 || add.extra.kind == ledger::LineKind::discount) return;
+    if (const auto buyer = bidder_with(add.extra.sale, add.extra.paddle);
+        buyer.blocked && is_deleted(buyer.party.person))
+      refuse_entry("bidder_blocked"_code, "cannot add the line: the holder of paddle " + std::to_string(buyer.paddle) +
+                                              " was deleted, so the invoice would have no recipient. Check the number");
   }
 
   void apply(const ledger::AddPledge& pledge) {
     if (is_archived(pledge.sale))
       return refuse_entry("sale_archived"_code, "cannot record pledges: the sale is archived");
-    const Bytes question = wire::encode_as<sale::Question>(sale::AskBidders{pledge.paddle});
-    const auto page = read<sale::Bidders, sale::Answer>(
-        others_.in_sale(pledge.sale, wire::encode_as<sale::Question>(sale::Query{question, kLevel, true})));
-    if (!page.bidders.empty() && page.bidders.front().paddle == pledge.paddle && page.bidders.front().blocked)
+    if (bidder_with(pledge.sale, pledge.paddle).blocked)
       refuse_entry("bidder_blocked"_code, "paddle " + std::to_string(pledge.paddle) + " is blocked; check the number");
   }
 
+  // The ledger decides holds from its copy of a sale's results, which can be a moment behind.
+
+  void apply(const ledger::RecordPayment& payment) {
+    if (!payment.refund && !payment.force) prepare_payout(payment.document);
+  }
+
+  void apply(const ledger::OffsetBalances& offset) {
+    prepare_payout(offset.document);
+    for (const ledger::TransferPart& part : offset.against) prepare_payout(part.document);
+  }
+
+  /// A buyer is waiting, so a sale that does not respond stops no release.
+  void apply(const ledger::MarkLots& mark) {
+    if (mark.state != ledger::Handover::waiting && !mark.force) await_results(mark.sale, IfSaleIsSilent::proceed);
+  }
+
  private:
+  void prepare_payout(const std::string& number) {
+    if (number.empty() || pending_) return;
+    const Bytes question = wire::encode_as<ledger::Question>(ledger::AskDocuments{.number = number});
+    auto found = read<ledger::Documents, ledger::Answer>(others_.recent(ServiceKind::ledger, question)).documents;
+    if (found.empty())
+      found = read<ledger::Documents, ledger::Answer>(others_.latest(ServiceKind::ledger, question)).documents;
+    for (const ledger::DocumentView& one : found)
+      if (is_for_consignor(one.statement.document.kind))
+        await_results(one.statement.document.sale, IfSaleIsSilent::wait);
+  }
+
+  void await_results(const std::string& id, IfSaleIsSilent if_silent) {
+    const auto listed = others_.metadata.sales.find(id);
+    if (listed == others_.metadata.sales.end() || listed->second.archived) return;
+    if (!others_.pass_results(listed->second.group, if_silent)) pending_ = true;
+  }
+
+  sale::BidderEntry bidder_with(const std::string& id, sale::Paddle paddle) {
+    const Bytes question = wire::encode_as<sale::Question>(sale::AskBidders{paddle});
+    const auto page = read<sale::Bidders, sale::Answer>(
+        others_.in_sale(id, wire::encode_as<sale::Question>(sale::Query{question, kLevel, true})));
+    return !page.bidders.empty() && page.bidders.front().paddle == paddle ? page.bidders.front() : sale::BidderEntry();
+  }
+
+  bool is_deleted(people::PersonId person) {
+    if (person == 0) return false;
+    const auto found = read<people::People, people::Answer>(others_.recent(
+        ServiceKind::people, wire::encode_as<people::Question>(people::AskListedPeople{{people::PersonRef{person}}})));
+    return !found.people.empty() && found.people.front().state == people::State::deleted;
+  }
+
   template <class Expected, class Family>
   Expected read(const std::optional<Bytes>& response) {
     return read_response<Expected, Family>(response, pending_);
@@ -112,7 +165,9 @@ bool has_cross_group_rule(std::uint64_t kind, BytesView body, const customers::S
                           const directory::HouseRules& rules) {
   if (kind != sale::Bid::kKind)
     return kind == sale::Register::kKind || kind == sale::Archive::kKind || kind == sale::SetCurrency::kKind ||
-           kind == ledger::AddExtra::kKind || kind == ledger::AddPledge::kKind;
+           kind == ledger::AddExtra::kKind || kind == ledger::AddPledge::kKind ||
+           kind == ledger::RecordPayment::kKind || kind == ledger::OffsetBalances::kKind ||
+           kind == ledger::MarkLots::kKind;
   const bool is_staff = log_in != nullptr ? is_admin(*log_in) || log_in->profile.clerk : rules.accounts_required;
   if (!is_staff) return false;
   const wire::Decoded<sale::Command> command(body);
@@ -126,6 +181,14 @@ Identification apply_cross_group_rules(Bytes& body, GroupId group, const OtherGr
     const wire::Decoded<ledger::OfficeCommand> entry(body);
     if (const auto* add = entry.get_if<ledger::AddExtra>()) rules.apply(*add);
     if (const auto* pledge = entry.get_if<ledger::AddPledge>()) rules.apply(*pledge);
+    if (const auto* mark = entry.get_if<ledger::MarkLots>()) rules.apply(*mark);
+    return rules.result();
+  }
+  if (!wire::claims_to_be<sale::Command>(body)) {
+    const wire::Decoded<ledger::Command> entry(body);
+    const wire::Decoded<ledger::TransferCommand> transfer(body);
+    if (const auto* payment = entry.get_if<ledger::RecordPayment>()) rules.apply(*payment);
+    if (const auto* offset = transfer.get_if<ledger::OffsetBalances>()) rules.apply(*offset);
     return rules.result();
   }
   const wire::Decoded<sale::Command> command(body);

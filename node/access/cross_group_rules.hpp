@@ -14,11 +14,15 @@ namespace gavel::access {
 bool has_cross_group_rule(std::uint64_t kind, BytesView body, const customers::SessionNow* log_in,
                           const directory::HouseRules& rules);
 
+enum class IfSaleIsSilent : std::uint8_t { wait, proceed };
+
 struct OtherGroups {
   const DirectoryState& metadata;
   PartyLookup recent;  ///< May read this node's replica.
   PartyLookup latest;  ///< A linearizable read.
   SaleLookup in_sale;
+  /// Has an open sale pass its latest results to the ledger. Returns false while the command must wait for that.
+  std::function<bool(GroupId sale, IfSaleIsSilent)> pass_results;
 };
 
 /// For a command to `group`, which has Feature::cluster_rules. Call it after identify_parties().

@@ -134,7 +134,7 @@ class Guard::Admission final : public access::NodeFacts {
     if (found.pending)
       return guard_.wait(call_, names_party || kind_ == sale::Bid::kKind
                                     ? "this node is still looking up the accounts and people that you named"
-                                    : "this node is still looking up the sale's charges in the ledger");
+                                    : "this node is still comparing the sale with the ledger. Both need a quorum");
     if (!found.reply.empty()) return respond_with({access::Denial::Type::reply, {}, std::move(found.reply)});
     if (found.objection.empty()) return {};
     if (found.is_forbidden) return guard_.forbid(client_, call_, "admin_required"_code, std::move(found.objection));

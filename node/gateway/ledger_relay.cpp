@@ -53,9 +53,13 @@ std::vector<wire::Answer> LedgerRelay::run(Now now, host::NodeEffects& effects) 
 std::optional<Bytes> LedgerRelay::outcome(const Waiting& waiting) const {
   const auto* hosted = replicas_.find(waiting.sale);
   if (hosted == nullptr || !hosted->serves()) return {};
-  const Bytes question = wire::encode_as<sale::Question>(sale::AskOutcome{waiting.ticket});
+  return ledger_outcome(*hosted, waiting.ticket);
+}
+
+std::optional<Bytes> ledger_outcome(const host::Hosted& hosted, std::uint64_t ticket) {
+  const Bytes question = wire::encode_as<sale::Question>(sale::AskOutcome{ticket});
   const wire::Decoded<sale::Answer> answer(
-      hosted->machine().query(wire::encode_as<sale::Question>(sale::Query{question})));
+      hosted.machine().query(wire::encode_as<sale::Question>(sale::Query{question})));
   auto* found = answer.get_if<sale::RequestOutcome>();
   if (found == nullptr || found->reply.empty()) return {};
   return std::move(found->reply);

@@ -12,6 +12,9 @@
 
 namespace gavel::gateway {
 
+/// The reply to a command that the sale has deferred. Returns nothing until the ledger has finished it.
+std::optional<Bytes> ledger_outcome(const host::Hosted& hosted, std::uint64_t ticket);
+
 class LedgerRelay {
  public:
   LedgerRelay(const host::Replicas& replicas, host::Placement& placement, Passing& passing, Gathered& gathered)

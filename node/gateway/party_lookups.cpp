@@ -4,6 +4,8 @@
 
 #include "common/base/digest.hpp"
 #include "common/base/features.hpp"
+#include "common/wire/sale/messages.hpp"
+#include "node/gateway/ledger_relay.hpp"
 
 namespace gavel::gateway {
 
@@ -18,7 +20,7 @@ access::Identification PartyLookups::identify(Now now, wire::Call& call, const c
     const auto* first = replicas_.find(kDirectoryGroup);
     return {first != nullptr && has(first->replica->level(), Feature::party_ids)};
   }
-  std::erase_if(waiting_, [&now](const auto& entry) { return now.at >= entry.second.since + kKept; });
+  std::erase_if(waiting_, [&now](const auto& entry) { return now.at >= entry.second.since + entry.second.kept; });
   const auto entry = waiting_.try_emplace({call.group, call.session, call.number}, Waiting{now.at}).first;
   const auto look_up = [&](const auto& where, const Bytes& question) {
     return read(now, where, question, entry->second, effects);
@@ -28,7 +30,11 @@ access::Identification PartyLookups::identify(Now now, wire::Call& call, const c
     const auto read_latest = [&](ServiceKind service, const Bytes& question) {
       return read(now, service, question, entry->second, effects, Freshness::latest);
     };
-    result = access::apply_cross_group_rules(call.body, call.group, {*metadata, look_up, read_latest, look_up});
+    const auto pass = [&](GroupId sale, access::IfSaleIsSilent if_silent) {
+      return pass_results(now, sale, entry->second, effects) ||
+             (if_silent == access::IfSaleIsSilent::proceed && now.at >= entry->second.since + kSilentAfter);
+    };
+    result = access::apply_cross_group_rules(call.body, call.group, {*metadata, look_up, read_latest, look_up, pass});
   }
   if (!result.pending || entry->second.queries.empty()) waiting_.erase(entry);
   return result;
@@ -36,7 +42,7 @@ access::Identification PartyLookups::identify(Now now, wire::Call& call, const c
 
 std::optional<AccountLinks> PartyLookups::links_of(Now now, GroupId group, const std::string& account,
                                                    host::NodeEffects& effects) {
-  std::erase_if(waiting_, [&now](const auto& entry) { return now.at >= entry.second.since + kKept; });
+  std::erase_if(waiting_, [&now](const auto& entry) { return now.at >= entry.second.since + entry.second.kept; });
   // A query has no session or request number, so the account takes their place.
   const auto entry =
       waiting_.try_emplace({group, SessionId(), RequestNumber{digest_of(account).value}}, Waiting{now.at}).first;
@@ -88,6 +94,27 @@ std::optional<Bytes> PartyLookups::read(Now now, GroupId group, const Bytes& que
     return {};
   waiting.queries[question] = {id};
   return {};
+}
+
+bool PartyLookups::pass_results(Now now, GroupId sale, Waiting& waiting, host::NodeEffects& effects) {
+  if (waiting_.size() > kMostCommands) return false;
+  Query& passing = waiting.queries["results of " + std::to_string(sale.value)];
+  const auto* hosted =
+      placement_.reach(now, sale, effects) == host::Placement::Reach::here ? replicas_.find(sale) : nullptr;
+  if (hosted == nullptr || !hosted->serves()) return false;
+  if (passing.id == order::SubmitId() && hosted->replica->accepts_requests()) {
+    passing.id = ids_.next();
+    gathered_.add(
+        sale, {passing.id, {wire::RequestKind::proposal, {}, {}, wire::encode_as<sale::Command>(sale::PassResults{})}});
+  }
+  if (!passing.response) return false;
+  const wire::Decoded<sale::Reply> reply(*passing.response);
+  if (const auto* deferred = reply.get_if<sale::Deferred>()) {
+    waiting.kept = kKeptForResults;
+    return ledger_outcome(*hosted, deferred->ticket).has_value();
+  }
+  const auto* done = reply.get_if<sale::Done>();
+  return done != nullptr && done->verdict != sale::Verdict::busy;
 }
 
 bool PartyLookups::on_answer(order::SubmitId id, const wire::Answer& answer) {

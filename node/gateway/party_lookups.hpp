@@ -30,6 +30,8 @@ class PartyLookups {
  private:
   static constexpr std::size_t kMostCommands = 1'024;
   static constexpr Duration kKept = 5s;
+  static constexpr Duration kKeptForResults = 30s;  ///< Passing results needs several syncs in each of two groups.
+  static constexpr Duration kSilentAfter = 2s;
 
   struct Query {
     order::SubmitId id = {};
@@ -38,6 +40,7 @@ class PartyLookups {
   struct Waiting {
     TimePoint since = {};
     std::map<Bytes, Query> queries = {};
+    Duration kept = kKept;
   };
 
   /// Whether this node's replica may respond. It can lack a command that another node has just acknowledged.
@@ -49,6 +52,8 @@ class PartyLookups {
                             host::NodeEffects& effects);
   std::optional<Bytes> read(Now now, GroupId group, const Bytes& question, Waiting& waiting, host::NodeEffects& effects,
                             Freshness freshness = Freshness::recent);
+  /// Sends PassResults to the sale once, and returns whether that command has finished.
+  bool pass_results(Now now, GroupId sale, Waiting& waiting, host::NodeEffects& effects);
 
   const host::Replicas& replicas_;
   host::Placement& placement_;

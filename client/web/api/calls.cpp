@@ -4,7 +4,6 @@
 
 #include "client/print/output.hpp"
 #include "client/print/zones.hpp"
-#include "client/web/api/latest_results.hpp"
 #include "client/web/api/log_in.hpp"
 #include "client/web/door.hpp"
 #include "client/web/reader.hpp"
@@ -388,11 +387,6 @@ void carry_out(Link& link, const Route& route, const Fields& named, const Visit&
     made.group = reader.group;
     if (route.row->kind == sale::Bid::kKind && !made.session)
       return send_unnumbered_bid(link, {log_in.visitor(visit->request), std::move(made)}, std::move(done));
-    if (route.row->group == requests::Group::ledger && made.kind == wire::CallKind::command)
-      return with_latest_results(link, visit, made.group, made.body,
-                                 [&link, visitor = log_in.visitor(visit->request), made, done] {
-                                   call_for(link, {visitor, made}, done);
-                                 });
     call_for(link, {log_in.visitor(visit->request), std::move(made)}, done);
   };
   in_group(link, route.row->group, named, visit, std::move(send));
