@@ -63,7 +63,7 @@ struct CashierAccount {
 /// Includes every lot of `sale` that was sold before this call, on any of the buyer's paddles.
 cli::ClusterResult<CashierAccount> read_cashier_account(cli::Cluster& cluster, cli::RemoteSale& sale,
                                                         sale::Paddle paddle, bool all_sales);
-/// Issues an invoice for each of this buyer's paddles, and the credit notes for corrected lots.
+/// Issues this buyer's invoice in each sale, and the credit notes for corrected lots.
 cli::ClusterResult<void> bill_buyer(cli::Cluster& cluster, const CashierAccount& account);
 /// A cluster without transfers books each part as a payment of its own.
 cli::ClusterResult<void> record_desk_payment(cli::Cluster& cluster, const CashierAccount& account,

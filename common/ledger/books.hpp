@@ -25,8 +25,12 @@ struct Books {
   std::vector<Agreement> standing = {};    ///< Today's standing commissions of the sale's consignors.
   /// The tax tables that the documents were priced with, by LineTerms::tax_revision.
   std::map<std::uint32_t, TaxTable> tax_tables = {};
-  Disputes disputes = {};  ///< Only `paid_only` and the checks of payouts need them.
+  Disputes disputes = {};                       ///< Only `paid_only` and the checks of payouts need them.
+  std::map<Paddle, std::uint64_t> people = {};  ///< The person who holds each paddle. identify() fills it in.
 };
+
+/// Whether the paddles are equal, or share their invoices because one person holds both.
+bool share_invoices(const Books& books, Paddle one, Paddle other);
 
 /// Compares IDs if both parties have one, and names otherwise.
 bool is_same_party(const Party& one, const Party& other);

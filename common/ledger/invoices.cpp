@@ -154,21 +154,50 @@ Result<Differences> differences_of(const Books& books, bool reissue = false) {
   return differences;
 }
 
+/// Gives all new charges of a person the same paddle, so that they get one invoice. A lot that is issued again keeps
+/// the paddle of its earlier invoice, because its handover is recorded under that paddle.
+void join_paddles(const Books& books, std::vector<Charge>& charges) {
+  std::map<std::string_view, Paddle> billed_under;
+  for (const Statement& one : books.statements)
+    for (const Line& line : one.document.lines)
+      if (one.document.kind == DocumentKind::invoice && line.kind == LineKind::lot)
+        billed_under[line.lot] = one.document.paddle;
+  std::map<std::uint64_t, Paddle> chosen;
+  for (Charge& charge : charges) {
+    const auto holder = books.people.find(charge.paddle);
+    if (holder == books.people.end() || holder->second != charge.buyer->key.person) continue;
+    const auto earlier = billed_under.find(charge.line.lot);
+    const bool is_reissue = earlier != billed_under.end() && share_invoices(books, earlier->second, charge.paddle);
+    if (is_reissue) charge.paddle = earlier->second;
+    const Paddle common = chosen.try_emplace(holder->second, charge.paddle).first->second;
+    if (!is_reissue) charge.paddle = common;
+  }
+}
+
 }  // namespace
+
+bool share_invoices(const Books& books, Paddle one, Paddle other) {
+  const auto first = books.people.find(one);
+  const auto second = books.people.find(other);
+  return one == other ||
+         (first != books.people.end() && second != books.people.end() && first->second == second->second);
+}
 
 Result<std::vector<Document>> invoices_due(const Books& books, Paddle only, WallTime now, bool reissue) {
   auto differences = differences_of(books, reissue);
   if (!differences) return fail(differences.error().refusal, differences.error().message);
+  join_paddles(books, differences->unbilled);
+  const auto is_selected = [&](Paddle paddle) { return only == 0 || share_invoices(books, only, paddle); };
   std::map<Paddle, std::vector<const Charge*>> to_bill;
   std::set<Item> rebilled;
   for (const Charge& charge : differences->unbilled) {
-    if (only != 0 && only != charge.paddle) continue;
+    if (!is_selected(charge.paddle)) continue;
     to_bill[charge.paddle].push_back(&charge);
     rebilled.insert(item_of(charge.line));
   }
   std::map<const Statement*, std::vector<const Line*>> to_credit;  // The keys point into one vector, in order of issue.
   for (const auto& [statement, line] : differences->outdated)
-    if (only == 0 || only == statement->document.paddle || rebilled.contains({LineKind::lot, line->lot, 0}) ||
+    if (is_selected(statement->document.paddle) || rebilled.contains({LineKind::lot, line->lot, 0}) ||
         (statement->document.party.key.is_set() && rebilled.contains(item_of(*line))))
       to_credit[statement].push_back(line);
   if (sale::broken(sale::Mistake::never_credits)) to_credit.clear();

@@ -34,7 +34,7 @@ class ReductionPlanner {
     if (!sale::broken(sale::Mistake::drops_reductions)) carry_over();
     take_back_removed_discounts();
     for (const Extra& discount : waiting_discounts(books_.extras, statements_))
-      if (only_ == 0 || only_ == discount.paddle || bills_buyer_of(discount)) grant(discount);
+      if (only_ == 0 || share_invoices(books_, only_, discount.paddle) || bills_buyer_of(discount)) grant(discount);
 
     drafts.clear();
     for (std::size_t i = books_.statements.size(); i < statements_.size(); ++i)
@@ -86,7 +86,7 @@ class ReductionPlanner {
         affected.insert({one.document.id, one.document.corrects});
     for (const Statement& one : books_.statements) {
       const Document& invoice = one.document;
-      if (!affected.contains(invoice.id) || (only_ != 0 && only_ != invoice.paddle)) continue;
+      if (!affected.contains(invoice.id) || (only_ != 0 && !share_invoices(books_, only_, invoice.paddle))) continue;
       const Reductions granted(invoice, statements_);
       std::vector<Line> reversed;
       for (const Line* lot : lots_on(invoice, {}))

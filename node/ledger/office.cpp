@@ -416,7 +416,12 @@ OfficeReply Office::on(const Context& context, const MarkLots& mark) {
   const std::vector<PickupRow> rows =
       books ? pickup_list(books->statements, tables_->all<Delivery>("delivery", mark.sale), {}, context.level)
             : std::vector<PickupRow>();
-  const auto selected = lots_to_mark(rows, mark.lots, mark.paddle, mark.state, mark.allow_unpaid);
+  if (books) complete(*books);
+  Paddle paddle = mark.paddle;
+  for (const PickupRow& row : rows)
+    if (share_invoices(*books, paddle, row.paddle) && std::ranges::count(rows, paddle, &PickupRow::paddle) == 0)
+      paddle = row.paddle;
+  const auto selected = lots_to_mark(rows, mark.lots, paddle, mark.state, mark.allow_unpaid);
   if (!selected) return refusal(selected.error());
   if (auto valid = check_delivery({.lot = selected->front().lot, .note = mark.note}); !valid)
     return refusal(valid.error());
@@ -427,7 +432,6 @@ OfficeReply Office::on(const Context& context, const MarkLots& mark) {
           OfficeRefused{"lot " + row.lot + " is on invoice " + row.invoice +
                         ", which was written off and not paid. Cancel its sale, or release it with --unpaid"});
   if (books && has(context.level, Feature::ledger_corrections) && mark.state != Handover::waiting && !mark.force) {
-    complete(*books);
     if (auto why = hold_on_lots(*books, store_, *selected); !why.empty())
       return with_code("lot_held"_code, OfficeRefused{std::move(why)});
   }

@@ -120,7 +120,7 @@ void drop_spare_paddle(SaleBook& book, const PersonLinks& links) {
     // An extra line in the ledger may name the account as it was before it had details.
     if (const PartyKey account = PartyKey::of_account(links.account); std::ranges::count(online.former, account) > 0)
       replace_key(kept, account);
-    book.set_bidder(spare, {});
+    book.set_bidder(spare, {.name = {}, .blocked = true});  // The guest may still quote this number.
     book.set_bidder(paddle, std::move(kept));
     assign_paddle(book, paddle, PartyKey::of_person(links.person));
     return rename_paddle(book, paddle, links.account, true);

@@ -154,7 +154,9 @@ void SaleBook::set_bidder(Paddle paddle, Bidder bidder) {
   if (!stored.name.empty()) paddles_[stored.name] = paddle;
   if (stored.person != 0) paddles_of_people_[stored.person] = paddle;
   lowest_free_ = std::min(lowest_free_, paddle);
-  while (has_paddle(lowest_free_)) ++lowest_free_;
+  // A number that is blocked without a holder is retired. Only staff can assign it.
+  while (has_paddle(lowest_free_) || (lowest_free_ <= bidders_.size() && bidders_[lowest_free_ - 1].blocked))
+    ++lowest_free_;
 }
 
 // ---- snapshots --------------------------------------------------------------------------------------------------

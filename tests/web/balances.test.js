@@ -18,7 +18,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     'lot add night/2 --title Clock --start 10 --seller person:1');
   for (const [lot, paddle, price] of [['day/1', 11, 10], ['day/2', 77, 20], ['night/1', 5, 40], ['abroad/1', 5, 15]])
     await run(`lot sell ${lot} --paddle ${paddle} --price ${price} --reason Sheet`);
-  await run('person merge 2 1', 'account add cleo --role cashier');
+  await run('sale bill day', 'person merge 2 1', 'account add cleo --role cashier');
   await house.registerGuests('day');
   await until(async () => (await house.gavel('sale cashier day 11')).lines.length === 2);
   const { url } = await house.web();
@@ -34,7 +34,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     const desk = await visit('/office#/sales/day/cashier', 'cleo');
     await desk.getByLabel('Or find by name').pressSequentially('young');
     await press(desk, 'Joy Young (11)');
-    await shows(desk, '.figures', 'Not invoiced€70.00');
+    await shows(desk, '.figures', 'Not invoiced€40.00');
     await shows(desk, '.cashier', 'Also to pay in London: £15.00');
     await look(desk, 'office-cashier-sales');
     await fillIn(desk, /^Issue invoice/);

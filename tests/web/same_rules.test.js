@@ -73,6 +73,20 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     { name: 'a blocked paddle cannot pledge', before: sale => withGuest(sale).then(() => prepare(`sale block ${sale} 5`)),
       cli: 'sale raise SALE 50 5 --yes', http: ['/api/sales/SALE/pledges', { amount: 5000, paddles: [5] }], refusal: 'bidder_blocked',
       state: sale => house.gavel(`sale pledges ${sale}`), expected: [] },
+    { name: 'a deleted guest gets no extra line',
+      async before(sale) {
+        await withGuest(sale);
+        const guest = async () => (await office.get(`${api(sale)}/bidders`)).bidders.at(-1);
+        await prepare(`person delete ${(await guest()).person} --yes`);
+        await until(async () => (await guest()).blocked);
+      },
+      cli: 'ledger extra add SALE shipping 9 --paddle 5 --text Parcel',
+      http: ['/api/ledger/extras', { extra: { sale: 'SALE', paddle: 5, kind: 'shipping', description: 'Parcel', amount: 900 } }],
+      refusal: 'bidder_blocked', state: async sale => (await office.get('/api/ledger/entries', { sale })).extras, expected: [] },
+    { name: 'a voided bid holds the release of its lot immediately',
+      before: sale => withPaidLot(sale).then(() => office.command(`${api(sale)}/lots/1/void`, { ordinal: 1, reason: 'Mistake' })),
+      cli: 'ledger collected SALE 1', http: ['/api/ledger/deliveries', { sale: 'SALE', lots: ['1'], state: 'collected' }],
+      refusal: 'lot_held', state: async sale => (await office.get('/api/ledger/entries', { sale })).deliveries, expected: [] },
     { name: 'an unbilled pledge keeps the sale open', before: withPledge,
       cli: 'sale archive SALE --yes', http: ['/api/sales/SALE/archive', {}], refusal: 'sale_not_billed', state: isArchived, expected: false },
     { name: 'an unbilled extra line keeps the sale open',
@@ -131,6 +145,24 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await prepare(`sale register ${sale} --bidder Walker`);
     const { status, stderr } = terminal('cleo', `bid ${sale}/1 100 --bidder Walker`);
     assert.deepEqual([status, stderr], [0, '']);
+  });
+
+  await claim('a live lot stays live in the sale that it moves to', async () => {
+    const [first, second] = [await newSale(), await newSale()];
+    await prepare(`lot add ${first}/2 --title Cabin --start 100 --live yes`, `lot move ${first}/2 ${second}`);
+    assert.equal((await office.get(`${api(second)}/catalogue`)).lots.at(-1).terms.live, true);
+  });
+
+  await claim('either paddle of a merged guest finds their one invoice', async () => {
+    const sale = await newSale();
+    await withGuest(sale);
+    await prepare(`person add --name Guest --sale ${sale} --paddle 6`, `sale raise ${sale} 50 5 --yes`, `sale raise ${sale} 20 6 --yes`);
+    const people = (await office.get(`${api(sale)}/bidders`)).bidders.filter(one => one.name).map(one => one.person);
+    await prepare(`person merge ${people.join(' ')}`);
+    await until(async () => (await house.gavel(`sale bill ${sale} --preview`)).length === 1);
+    await prepare(`sale bill ${sale}`);
+    for (const paddle of [5, 6])
+      assert.deepEqual((await house.gavel(`ledger list ${sale} --paddle ${paddle}`)).map(one => one.document), [`${sale}-0001`]);
   });
 
   await claim('the CLI warns of a price that is probably mistyped, and records it', async () => {

@@ -29,6 +29,8 @@ std::vector<std::string> typed_list(const TypedWords& typed, const char* name);
 sale::Paddle typed_paddle(const TypedWords& typed, const char* name);
 /// The party for a paddle or a consignor of the sale, without details. Fails if the sale has none.
 ledger::Party buyer_with(OpenedSale& opened, sale::Paddle paddle);
+/// The value of --paddle. If only another paddle of the same person has invoices, returns that one.
+sale::Paddle typed_invoice_paddle(Context& context, const TypedWords& typed);
 ledger::Party consignor_named(Context& context, OpenedSale& opened, const std::string& name);
 
 /// Noon of the day in --date, in the document's time zone. 0 if the option was not given.

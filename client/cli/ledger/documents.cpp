@@ -23,7 +23,7 @@ void list_documents(Context& context, const TypedWords& typed) {
   if (typed.has("--paddle") && !typed.has("SALE"))
     fail_with(Exit::usage, "--paddle requires a sale, because each sale has its own paddles");
   ledger::AskDocuments filter = typed_scope(context, typed);
-  filter.paddle = typed_paddle(typed, "--paddle");
+  filter.paddle = typed_invoice_paddle(context, typed);
   filter.person = typed.number("--person");
   Section section = sale_section("documents", kDocumentColumns, "no documents match");
   for (const ledger::Statement& statement : need(read_statements(context.cluster(), filter)))

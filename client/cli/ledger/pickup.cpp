@@ -26,7 +26,7 @@ void print_pickups(Context& context, const std::string& sale, const char* if_emp
 }
 
 void list_pickups(Context& context, const TypedWords& typed) {
-  const sale::Paddle paddle = typed_paddle(typed, "--paddle");
+  const sale::Paddle paddle = typed_invoice_paddle(context, typed);
   print_pickups(context, typed["SALE"], "no invoiced lots are waiting", [&](const ledger::PickupRow& row) {
     return (paddle == 0 || row.paddle == paddle) &&
            (typed.has("--all") || row.delivery.state == ledger::Handover::waiting);
@@ -44,7 +44,8 @@ void mark_lots(Context& context, const TypedWords& typed) {
                               typed.has("--unpaid"),
                               typed.has("--force")};
   // A buyer is waiting, so a sale that does not respond stops no release.
-  if (!mark.force && !typed.has("--undo")) std::ignore = staff::pass_results(context.cluster(), {mark.sale});
+  if (!mark.force && !typed.has("--undo") && !has(need(context.cluster().level()), Feature::cluster_rules))
+    std::ignore = staff::pass_results(context.cluster(), {mark.sale});
   const auto marked = need(context.cluster().call(mark)).lots;
   print_pickups(context, mark.sale, "",
                 [&](const ledger::PickupRow& row) { return std::ranges::count(marked, row.lot) > 0; });

@@ -180,7 +180,7 @@ Book payments_book(const SaleRecords& records) {
 
 /// Each seller's lots are adjacent.
 Book settlements_book(const SaleRecords& records) {
-  std::map<std::string, std::size_t> paid_by;
+  std::map<std::string, sale::Paddle> paid_by;
   for (const auto& invoice : records.invoices) {
     const bool is_paid = invoice.corrects == 0 && sale::open_of(invoice) <= 0;
     for (const auto& line : invoice.lines) paid_by[line.lot] = is_paid ? invoice.paddle : 0;
@@ -212,7 +212,8 @@ Book settlements_book(const SaleRecords& records) {
         .text("title", lot.title)
         .text("state", words_for(view.state));
     if (view.state == sale::State::sold)
-      one.money("hammer", view.price.minor).flag("buyer_paid", paid_by[lot.number] == view.leader);
+      one.money("hammer", view.price.minor)
+          .flag("buyer_paid", ledger::share_invoices(records.ledger, paid_by[lot.number], view.leader));
     if (const auto line = proceeds.find(lot.number); line != proceeds.end())
       one.money("commission", -line->second.premium)
           .money("tax", -line->second.tax())

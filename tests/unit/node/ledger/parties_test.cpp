@@ -88,8 +88,24 @@ TEST_CASE("a tax status covers both paddles of a merged buyer, but reissues no i
   if (was_billed) CHECK(room.bill_and_settle() == Totals{100, 120});
   room.change(people::MergePeople{1, 2});
   room.catch_up();
-  if (!was_billed) CHECK(room.bill_and_settle() == Totals{100, 100});
+  if (!was_billed) CHECK(room.bill_and_settle() == Totals{200});
   CHECK(room.bill_and_settle().empty());
+}
+
+TEST_CASE("a person with two paddles gets one invoice, and either paddle bills and collects it") {
+  PartyRoom room;
+  for (const char* name : {"Mei", "Mei", "Mei"}) room.add_person(name);
+  room.trade("1", "", "person:1");
+  const Paddle second = room.trade("2", "", "person:2");
+  room.trade("3", "", "person:3");
+  room.in_office(fee_for(second, "person:2"));
+  room.change(people::MergePeople{1, 2});
+  room.catch_up();
+  room.done(IssueInvoices{.bidder = room.sale.book().bidder(second).name});
+  REQUIRE(room.statements().size() == 1);
+  CHECK(room.statements().front().document.lines.size() == 3);
+  CHECK(room.bill_and_settle() == Totals{100});
+  room.in_office(ledger::MarkLots{"winter", {"1", "2"}, second, ledger::Handover::collected, {}, true});
 }
 
 TEST_CASE("a consignor cannot bid on their own lot after a merge or a link") {

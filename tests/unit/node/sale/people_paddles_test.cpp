@@ -58,6 +58,7 @@ TEST_CASE("a guest who also registered online keeps only the paddle from staff, 
   CHECK(room.answer<Mine>(AskMine{"joy", 0, true}).paddle == (has_bid ? online : 101));
   CHECK(room.sale.book().has_paddle(online) == has_bid);
   CHECK(room.sale.book().paddle_of("person:1") == 101);
+  CHECK(room.done(Register{"newcomer"}).paddle == online + 1);
 }
 
 TEST_CASE("a deleted person's paddle cannot buy") {
