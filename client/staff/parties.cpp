@@ -8,6 +8,8 @@
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/people_queries.hpp"
 #include "client/remote/remote_sale.hpp"
+#include "common/ledger/line_paddles.hpp"
+#include "common/ledger/totals.hpp"
 #include "common/sale/parties.hpp"
 
 namespace gavel::staff {
@@ -49,6 +51,31 @@ cli::ClusterResult<void> follow_reassignments(cli::Cluster& cluster, cli::Remote
     if (entry != bidders.end() && (holder != archived->end() ? later.succeeds(*holder) : later.name == entry->name))
       entry->party = later.key;
   }
+  return {};
+}
+
+/// An invoice follows its paddle to a new holder, who must not get the money that was paid for another paddle.
+cli::ClusterResult<void> check_no_shared_payment(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                                 const sale::ConfirmParty& confirm) {
+  const auto level = cluster.level();
+  if (!level) return cli::fail(level.error());
+  if (confirm.paddle == 0 || !has(*level, Feature::forgiving_guests)) return {};
+  auto paid = cli::read_statements(cluster, {.sale = sale.id(), .paddle = confirm.paddle});
+  if (!paid) return cli::fail(paid.error());
+  std::erase_if(*paid, [&confirm](const ledger::Statement& one) {
+    const auto person = one.document.party.key.person;
+    return person == 0 || person == confirm.person || ledger::paid_of(one) <= 0;
+  });
+  if (paid->empty()) return {};
+  const auto books = cli::read_books(cluster, sale);
+  if (!books) return cli::fail(books.error());
+  for (const ledger::Statement& one : *paid)
+    for (const ledger::Line& line : one.document.lines)
+      if (const sale::Paddle other = ledger::paddle_of_line(*books, one.document, line); other != confirm.paddle)
+        return cli::fail("party_already_identified"_code, cli::ErrorKind::rejected,
+                         "cannot reassign paddle " + std::to_string(confirm.paddle) + ": the payment of invoice " +
+                             one.document.number + " also covers paddle " + std::to_string(other) +
+                             ". Reverse or refund it first, or change the buyer of each lot instead");
   return {};
 }
 
@@ -95,6 +122,7 @@ cli::ClusterResult<std::vector<sale::BidderEntry>> registrations_of(cli::Cluster
 
 cli::ClusterResult<void> confirm_party(cli::Cluster& cluster, cli::RemoteSale& sale,
                                        const sale::ConfirmParty& confirm) {
+  if (const auto checked = check_no_shared_payment(cluster, sale, confirm); !checked) return cli::fail(checked.error());
   if (sale.listed().archived)
     return cluster
         .call(ledger::ConfirmRecipient{sale.id(), confirm.paddle, confirm.seller, confirm.person, confirm.account})

@@ -157,17 +157,19 @@ Result<Differences> differences_of(const Books& books, bool reissue = false) {
 /// Gives all new charges of a person the same paddle, so that they get one invoice. A lot that is issued again keeps
 /// the paddle of its earlier invoice, because its handover is recorded under that paddle.
 void join_paddles(const Books& books, std::vector<Charge>& charges) {
-  std::map<std::string_view, Paddle> billed_under;
-  for (const Statement& one : books.statements)
+  std::map<std::pair<std::uint64_t, std::string_view>, Paddle> billed_under;  // By person and lot.
+  for (const Statement& one : books.statements) {
+    const auto holder = books.people.find(one.document.paddle);
+    if (one.document.kind != DocumentKind::invoice || holder == books.people.end()) continue;
     for (const Line& line : one.document.lines)
-      if (one.document.kind == DocumentKind::invoice && line.kind == LineKind::lot)
-        billed_under[line.lot] = one.document.paddle;
+      if (line.kind == LineKind::lot) billed_under[{holder->second, line.lot}] = one.document.paddle;
+  }
   std::map<std::uint64_t, Paddle> chosen;
   for (Charge& charge : charges) {
     const auto holder = books.people.find(charge.paddle);
     if (holder == books.people.end() || holder->second != charge.buyer->key.person) continue;
-    const auto earlier = billed_under.find(charge.line.lot);
-    const bool is_reissue = earlier != billed_under.end() && share_invoices(books, earlier->second, charge.paddle);
+    const auto earlier = billed_under.find({holder->second, charge.line.lot});
+    const bool is_reissue = earlier != billed_under.end();
     if (is_reissue) charge.paddle = earlier->second;
     const Paddle common = chosen.try_emplace(holder->second, charge.paddle).first->second;
     if (!is_reissue) charge.paddle = common;

@@ -4,6 +4,8 @@
 #include <map>
 #include <set>
 
+#include "common/ledger/line_paddles.hpp"
+
 namespace gavel::ledger {
 namespace {
 
@@ -25,8 +27,8 @@ const SaleParty* entered_consignor(const Party& party, const sale::Roster& roste
   return seller != nullptr && (!party.key.is_set() || sale::has_had(*seller, party.key)) ? seller : nullptr;
 }
 
-/// Whether the paddle's latest invoice has none of the treatments that this tax status selects. If the paddle has lots,
-/// only invoices with lots count.
+/// Whether the paddle's lines on its latest invoice have none of the treatments that this tax status selects. If the
+/// paddle has lots, only invoices with its lots count.
 bool was_billed_without(const Books& books, Paddle paddle, const std::string& status, bool has_lots) {
   const auto follows_status = [&](const Line& line) {
     return std::ranges::any_of(books.settings.tax.rules, [&](const TaxRule& rule) {
@@ -34,10 +36,18 @@ bool was_billed_without(const Books& books, Paddle paddle, const std::string& st
     });
   };
   bool without = false;
-  for (const Statement& one : books.statements)
-    if (one.document.paddle == paddle && one.document.kind == DocumentKind::invoice &&
-        (!has_lots || std::ranges::count(one.document.lines, LineKind::lot, &Line::kind) > 0))
-      without = std::ranges::none_of(one.document.lines, follows_status);
+  for (const Statement& one : books.statements) {
+    const Document& invoice = one.document;
+    if (invoice.kind != DocumentKind::invoice || !share_invoices(books, invoice.paddle, paddle)) continue;
+    bool counts = false;
+    bool follows = false;
+    for (const Line& line : invoice.lines) {
+      if (paddle_of_line(books, invoice, line) != paddle) continue;
+      counts = counts || !has_lots || line.kind == LineKind::lot;
+      follows = follows || follows_status(line);
+    }
+    if (counts) without = !follows;
+  }
   return without;
 }
 
@@ -79,6 +89,15 @@ void identify_extras(Books& books, const sale::Roster& roster, const ResolveKey&
 }
 
 }  // namespace
+
+Paddle paddle_of_line(const Books& books, const Document& invoice, const Line& line) {
+  Paddle paddle = 0;
+  if (const auto lot = std::ranges::find(books.results, line.lot, &LotResult::lot); lot != books.results.end())
+    paddle = lot->paddle;
+  else if (const auto extra = std::ranges::find(books.extras, line.extra, &Extra::id); extra != books.extras.end())
+    paddle = extra->paddle;
+  return share_invoices(books, invoice.paddle, paddle) ? paddle : invoice.paddle;
+}
 
 bool identify(Party& party, Paddle& paddle, const sale::Roster& roster, const ResolveKey& resolve) {
   const SaleParty* known =

@@ -413,15 +413,16 @@ OfficeReply Office::on(const Context& context, const CorrectDocument& correct) {
 
 OfficeReply Office::on(const Context& context, const MarkLots& mark) {
   auto books = store_.books_of(mark.sale, context.level);
-  const std::vector<PickupRow> rows =
+  std::vector<PickupRow> rows =
       books ? pickup_list(books->statements, tables_->all<Delivery>("delivery", mark.sale), {}, context.level)
             : std::vector<PickupRow>();
   if (books) complete(*books);
-  Paddle paddle = mark.paddle;
-  for (const PickupRow& row : rows)
-    if (share_invoices(*books, paddle, row.paddle) && std::ranges::count(rows, paddle, &PickupRow::paddle) == 0)
-      paddle = row.paddle;
-  const auto selected = lots_to_mark(rows, mark.lots, paddle, mark.state, mark.allow_unpaid);
+  // Any of a person's paddles selects all their lots, but a handover is recorded under the paddle of its invoice.
+  for (PickupRow& row : rows) {
+    row.delivery.paddle = row.paddle;
+    if (books && share_invoices(*books, mark.paddle, row.paddle)) row.paddle = mark.paddle;
+  }
+  const auto selected = lots_to_mark(rows, mark.lots, mark.paddle, mark.state, mark.allow_unpaid);
   if (!selected) return refusal(selected.error());
   if (auto valid = check_delivery({.lot = selected->front().lot, .note = mark.note}); !valid)
     return refusal(valid.error());
@@ -443,7 +444,7 @@ OfficeReply Office::on(const Context& context, const MarkLots& mark) {
       tables_->put({"delivery",
                     mark.sale,
                     row.lot,
-                    {wire::encode(Delivery{row.lot, row.paddle, mark.state, context.time, mark.note})}});
+                    {wire::encode(Delivery{row.lot, row.delivery.paddle, mark.state, context.time, mark.note})}});
     done.lots.push_back(row.lot);
   }
   return done;

@@ -163,6 +163,10 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await prepare(`sale bill ${sale}`);
     for (const paddle of [5, 6])
       assert.deepEqual((await house.gavel(`ledger list ${sale} --paddle ${paddle}`)).map(one => one.document), [`${sale}-0001`]);
+    await prepare(`sale paid ${sale}-0001 --by cash`, `sale raise ${sale} 30 6 --yes`, `sale bill ${sale}`);
+    for (const paddle of [5, 6]) assert.equal((await house.gavel(`ledger list ${sale} --paddle ${paddle}`)).length, 2);
+    const { id } = await house.gavel('person add --name Stranger');
+    assert.match(terminal('office', `person confirm ${sale} --paddle 5 --person ${id}`).stderr, /also covers paddle 6/);
   });
 
   await claim('the CLI warns of a price that is probably mistyped, and records it', async () => {

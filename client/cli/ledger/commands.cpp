@@ -1,6 +1,7 @@
 #include "client/cli/ledger/commands.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "client/cli/ledger/balances.hpp"
 #include "client/cli/ledger/repeats.hpp"
@@ -33,6 +34,36 @@ ledger::Party buyer_with(OpenedSale& opened, sale::Paddle paddle) {
     fail_with(Exit::not_found, opened.id() + " has no paddle " + std::to_string(paddle) +
                                    ". List the paddles with gavel sale bidders " + opened.id());
   return {.person = page.front().person, .account = page.front().name, .key = page.front().party};
+}
+
+std::vector<ledger::Statement> documents_of_buyer(Context& context, ledger::AskDocuments filter) {
+  Cluster& cluster = context.cluster();
+  auto found = need(read_statements(cluster, filter));
+  if (!filter.sale || filter.paddle == 0 || filter.person != 0 ||
+      !has(need(cluster.level()), Feature::forgiving_guests))
+    return found;
+  const sale::Paddle paddle = std::exchange(filter.paddle, 0);
+  if (!found.empty()) {
+    filter.person = found.back().document.party.key.person;
+  } else {
+    const auto page = need(need(RemoteSale::open(cluster, *filter.sale)).call(sale::AskBidders{paddle})).bidders;
+    if (!page.empty() && page.front().paddle == paddle) filter.person = page.front().party.person;
+  }
+  if (filter.person == 0) return found;
+  for (ledger::Statement& one : need(read_statements(cluster, filter)))
+    if (one.document.paddle != 0 && one.document.paddle != paddle) found.push_back(std::move(one));
+  std::ranges::sort(found, {}, [](const ledger::Statement& one) { return one.document.id; });
+  return found;
+}
+
+std::set<sale::Paddle> typed_invoice_paddles(Context& context, const TypedWords& typed) {
+  const ledger::AskDocuments filter{.sale = typed["SALE"], .paddle = typed_paddle(typed, "--paddle")};
+  if (filter.paddle == 0) return {};
+  std::set<sale::Paddle> paddles{filter.paddle};
+  // A bidder may list their own invoices, but may not read the ledger.
+  if (!read_statements(context.cluster(), filter)) return paddles;
+  for (const ledger::Statement& one : documents_of_buyer(context, filter)) paddles.insert(one.document.paddle);
+  return paddles;
 }
 
 sale::Paddle typed_invoice_paddle(Context& context, const TypedWords& typed) {

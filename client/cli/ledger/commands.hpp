@@ -1,6 +1,7 @@
 // The commands below `gavel ledger`, and what they share.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,10 @@ std::vector<std::string> typed_list(const TypedWords& typed, const char* name);
 sale::Paddle typed_paddle(const TypedWords& typed, const char* name);
 /// The party for a paddle or a consignor of the sale, without details. Fails if the sale has none.
 ledger::Party buyer_with(OpenedSale& opened, sale::Paddle paddle);
+/// The documents that match the filter. Its paddle stands for all the paddles that the same person has in the sale.
+std::vector<ledger::Statement> documents_of_buyer(Context& context, ledger::AskDocuments filter);
+/// The value of --paddle, and the other paddles on that person's invoices. Empty without the option.
+std::set<sale::Paddle> typed_invoice_paddles(Context& context, const TypedWords& typed);
 /// The value of --paddle. If only another paddle of the same person has invoices, returns that one.
 sale::Paddle typed_invoice_paddle(Context& context, const TypedWords& typed);
 ledger::Party consignor_named(Context& context, OpenedSale& opened, const std::string& name);

@@ -23,10 +23,10 @@ void list_documents(Context& context, const TypedWords& typed) {
   if (typed.has("--paddle") && !typed.has("SALE"))
     fail_with(Exit::usage, "--paddle requires a sale, because each sale has its own paddles");
   ledger::AskDocuments filter = typed_scope(context, typed);
-  filter.paddle = typed_invoice_paddle(context, typed);
+  filter.paddle = typed_paddle(typed, "--paddle");
   filter.person = typed.number("--person");
   Section section = sale_section("documents", kDocumentColumns, "no documents match");
-  for (const ledger::Statement& statement : need(read_statements(context.cluster(), filter)))
+  for (const ledger::Statement& statement : documents_of_buyer(context, filter))
     if (!typed.has("--open") || ledger::balance_of(statement) != 0)
       section.rows.push_back(office::document_row(statement));
   context.output().list(section);

@@ -26,9 +26,9 @@ void print_pickups(Context& context, const std::string& sale, const char* if_emp
 }
 
 void list_pickups(Context& context, const TypedWords& typed) {
-  const sale::Paddle paddle = typed_invoice_paddle(context, typed);
+  const auto paddles = typed_invoice_paddles(context, typed);
   print_pickups(context, typed["SALE"], "no invoiced lots are waiting", [&](const ledger::PickupRow& row) {
-    return (paddle == 0 || row.paddle == paddle) &&
+    return (paddles.empty() || paddles.contains(row.paddle)) &&
            (typed.has("--all") || row.delivery.state == ledger::Handover::waiting);
   });
 }

@@ -92,6 +92,24 @@ TEST_CASE("a tax status covers both paddles of a merged buyer, but reissues no i
   CHECK(room.bill_and_settle().empty());
 }
 
+TEST_CASE("an invoice for two paddles with different tax statuses outdates nothing, and either paddle collects all") {
+  TaxedRoom room;
+  room.add_person("Mei");
+  room.add_person("Mei");
+  const Paddle domestic = room.trade("1", "", "person:1");
+  const Paddle exporter = room.trade("2", "", "person:2");
+  room.in_office(export_status(exporter, "person:2"));
+  room.bill_and_settle();
+  room.trade("3", "", "person:1");
+  room.trade("4", "", "person:2");
+  room.change(people::MergePeople{1, 2});
+  room.catch_up();
+  CHECK(room.bill_and_settle() == Totals{220});
+  CHECK(room.bill_and_settle().empty());
+  room.in_office(ledger::MarkLots{"winter", {}, exporter, ledger::Handover::collected, {}, true});
+  room.in_office(ledger::MarkLots{"winter", {"1", "2", "3", "4"}, domestic, ledger::Handover::waiting});
+}
+
 TEST_CASE("a person with two paddles gets one invoice, and either paddle bills and collects it") {
   PartyRoom room;
   for (const char* name : {"Mei", "Mei", "Mei"}) room.add_person(name);
