@@ -73,6 +73,7 @@ struct Key {
   Code code = Code::text;
   std::string text = {};      ///< UTF-8: one character for Code::text, and one line for Code::paste.
   bool after_escape = false;  ///< It came together with Esc, which is how terminals send Alt and a key.
+  bool may_be_alt = false;    ///< This Esc came together with the next key.
 
   bool is(char letter) const { return code == Code::text && text.size() == 1 && text[0] == letter; }
 };

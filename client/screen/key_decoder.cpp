@@ -100,14 +100,14 @@ std::optional<Key> KeyDecoder::read_character(char first) {
 std::optional<Key> KeyDecoder::read_escape_sequence() {
   constexpr std::size_t kLongestSequence = 256;
   const auto introducer = source_(kEscapeDelay);
-  // These edit a line in a shell. Read as Esc, they would end a search, and the next number would be a bid.
+  // These edit a line in a shell. Read as Esc, they would clear it.
   if (introducer == '\x7f' || introducer == '\b') return Key{Key::Code::erase_word};
   if (introducer == 'b') return Key{Key::Code::word_left};
   if (introducer == 'f') return Key{Key::Code::word_right};
   if (!introducer || (*introducer != '[' && *introducer != 'O')) {
     unread_ = introducer;
     after_escape_ = introducer.has_value();
-    return Key{Key::Code::escape};
+    return Key{.code = Key::Code::escape, .may_be_alt = after_escape_};
   }
   std::string sequence(1, *introducer);
   // The Linux console sends "[[A" for F1, and rxvt ends some sequences with '$'.

@@ -30,6 +30,7 @@ Keyboard::Keyboard(CtrlZ ctrl_z) : decoder_([this](Duration wait) { return read_
   if (tcgetattr(STDIN_FILENO, &modes) != 0) return;
   previous_modes_ = modes;
   modes.c_lflag &= ~static_cast<tcflag_t>(ICANON | ECHO);
+  modes.c_iflag &= ~static_cast<tcflag_t>(IXON);  // Ctrl-S would freeze an old price on the screen.
   modes.c_cc[VMIN] = 1;
   modes.c_cc[VTIME] = 0;
   if (ctrl_z == CtrlZ::ignored) modes.c_cc[VSUSP] = _POSIX_VDISABLE;

@@ -123,7 +123,7 @@ class Slips(ClusterTest):
         self.log_in("ann")
         self.assertIn("added 2 units of item 1 (Lamp) at 25.00 EUR each", self.script("shop cart add 1 2"))
         self.answer("buyer purchase 1 2", "1 unit of item 2 (Vase) at 10.00 EUR\r\npay 60.00 EUR as ann?", "n")
-        self.answer("shop buy", "pay 50.00 EUR as ann?", "n")
+        self.answer("shop buy", "pay 50.00 EUR as ann?", "yesterday's price")
         self.assertEqual((self.data("shop purchases"), self.data("shop show 1")["units"]), ([], 3))
         agreed = self.terminal("shop buy")
         agreed.wait_for("[y/N] ")
@@ -133,7 +133,7 @@ class Slips(ClusterTest):
         agreed.wait_for_end()
 
     def test_clerk(self) -> None:
-        """a key at the clerk's desk never records an amount that has only just appeared"""
+        """a key at the clerk's desk never records a mistyped number, or an amount that has only just appeared"""
         self.sale("--live")
         clerk = self.screen("sale clerk winter")
         clerk.wait_for("no lot is open")
@@ -155,7 +155,17 @@ class Slips(ClusterTest):
         self.assertEqual(online.wait_for_end(), 0)
         self.assertEqual([(lot["state"], lot["price"]) for lot in self.data("lot list winter")], [("open", "220.00 EUR")])
         time.sleep(LOOK)
-        clerk.type("300af1h")
+        clerk.press("C-s")
+        for keys, refused in (("250df", "250d"), ("25pf", "25p"), ("1\x1bd250f", "d250"), ("2w1h", "2w1")):
+            time.sleep(LOOK)
+            clerk.type(keys)
+            clerk.wait_for(f"'{refused}'")
+        time.sleep(LOOK)
+        clerk.type("300af")
+        clerk.wait_for("high bid 300.00")
+        clerk.type("h99\r")
+        clerk.wait_for(r"^[^>\n].*\b99\b")
+        clerk.type("1\r")
         clerk.wait_for("sold to paddle 1 for 300.00")
         clerk.type("q")
         self.assertEqual(clerk.wait_for_exit(), 0)

@@ -187,6 +187,23 @@ TEST_CASE_METHOD(Keyboard, "a search selects one of 2,000 lots, and its Enter ne
   CHECK_THAT(shown(), Contains("1199 of 2000") && Contains("Bid on winter/1199: \n"));
 }
 
+TEST_CASE_METHOD(Keyboard, "a search for a number asks before it selects another number or another sale") {
+  state.update(snapshot_listing({"autumn/12", "autumn/13", "winter/12", "winter/145", "winter/450"}));
+  CHECK(send("/12\r200\r\033").empty());
+  CHECK(send("/145\r/12\r200\r") == "winter/12 200");
+  for (const std::string closed : {"/45", "/winter/45", "/13"}) CHECK(send(closed + "\r200\r\033").empty());
+  send("/45\r");
+  CHECK_THAT(shown(), Contains("Did you mean winter/145?"));
+  CHECK(send("\r200\r") == "winter/145 200");
+  CHECK(send("/autumn/12\r200\r") == "autumn/12 200");
+}
+
+TEST_CASE_METHOD(Keyboard, "neither Alt nor the help turns a search into a bid on the previous lot") {
+  list_sale();
+  for (const std::string alt : {"\033\033[D", "\0331", "\033d\177"}) CHECK(send("/9" + alt + "300\r\033").empty());
+  CHECK(send("?/77\r200\r") == "winter/77 200");
+}
+
 TEST_CASE_METHOD(Keyboard, "being outbid on another lot is reported, and moves neither the selection nor the line") {
   list_sale({{7, "outbid"}, {900, "leads"}, {1500, "leads"}});
   send("/5\r20");

@@ -33,6 +33,9 @@ std::optional<std::size_t> place_of(const State& state, const std::string& id) {
   return {};
 }
 
+/// "winter/" for a lot, and empty for a single auction.
+std::string sale_prefix_of(const std::string& id) { return id.substr(0, id.find('/') + 1); }
+
 void apply_filters(State& state) {
   state.visible.clear();
   if (!state.snapshot.listings) return;
@@ -44,10 +47,28 @@ void apply_filters(State& state) {
       state.visible.push_back(index);
   }
   if (state.search.empty()) return;
-  // A search for 12 puts lot 12 before lot 3, "12 spoons".
+  // A search for 12 puts lot 12 before lot 3, "12 spoons". The selected sale's lot 12 comes first.
   const std::string words = unicode::search_words(state.search);
-  std::stable_partition(state.visible.begin(), state.visible.end(),
-                        [&](std::size_t index) { return unicode::search_words(all[index].id).ends_with(words); });
+  const auto inexact = std::stable_partition(state.visible.begin(), state.visible.end(), [&](std::size_t index) {
+    return unicode::search_words(all[index].id).ends_with(words);
+  });
+  std::stable_partition(state.visible.begin(), inexact, [&](std::size_t index) {
+    return sale_prefix_of(all[index].id) == sale_prefix_of(state.selected);
+  });
+}
+
+/// Whether a search for a number may mean another lot than its first match. If lot 45 has closed, that is lot 145.
+bool is_doubtful_match(const State& state) {
+  const std::string words = unicode::search_words(state.search);
+  if (state.match > 0 || words.find_first_of("0123456789") == std::string::npos) return false;
+  const auto has_number = [&](std::size_t place) {
+    return place < state.visible.size() && unicode::search_words(visible_listing(state, place).id).ends_with(words);
+  };
+  if (!has_number(0)) return true;
+  const std::string& id = visible_listing(state, 0).id;
+  if (unicode::search_words(id) == words) return false;
+  const std::string selected_sale = sale_prefix_of(state.selected);
+  return selected_sale.empty() ? has_number(1) : sale_prefix_of(id) != selected_sale;
 }
 
 /// A lot is also included if it was sold to another bidder while the user led, as at its buy-now price.
@@ -82,8 +103,9 @@ void set_filters(State& state, std::string search, bool only_own) {
   apply_filters(state);
 }
 
-/// Without a match, Enter stays in the search. Otherwise an amount that was typed ahead would go to the previous lot.
-void edit_search(State& state, const screen::Key& key) {
+/// In doubt, the search stays open. Otherwise the next number would be a bid on the wrong lot.
+void edit_search(State& state, const screen::Key& key, const std::string& previous_hint) {
+  if (key.may_be_alt) return;
   if (state.input.edit(key)) return set_filters(state, state.input.text(), false);
   state.match = std::min(moved(state.match, distance_of(key.code)), std::max<std::size_t>(state.visible.size(), 1) - 1);
   if (key.code != Code::enter && key.code != Code::escape) return;
@@ -93,7 +115,13 @@ void edit_search(State& state, const screen::Key& key) {
     state.hint = "Nothing matches. Change the search, or press Esc.";
     return;
   } else {
-    state.selected = visible_listing(state, state.match).id;
+    const std::string& id = visible_listing(state, state.match).id;
+    const std::string question = "Did you mean " + id + "? Press Enter again to select it.";
+    if (is_doubtful_match(state) && previous_hint != question) {
+      state.hint = question;
+      return;
+    }
+    state.selected = id;
   }
   state.input.clear();
   state.mode = Mode::bid;
@@ -181,14 +209,12 @@ Effect State::press(const screen::Key& key) {
   if (key.code == Code::quit) return {.quit = true};
   if (key.code == Code::resize) return {};
   if (hidden) return {.quit = key.is('q')};
-  hint.clear();
+  const std::string previous_hint = std::exchange(hint, {});
   if (!progress.question.empty()) return answer_question(*this, key);
-  if (shows_help) {
-    shows_help = !key.is('?') && key.code != Code::escape && key.code != Code::enter;
-    return {.quit = key.is('q')};
-  }
+  // Any key closes the help, and most also act. If "/77" were dropped, the next amount would go to the previous lot.
+  if (std::exchange(shows_help, false) && (key.is('?') || key.code == Code::escape)) return {};
   if (mode == Mode::search) {
-    edit_search(*this, key);
+    edit_search(*this, key, previous_hint);
     return {};
   }
   const bool chatting = mode == Mode::chat;

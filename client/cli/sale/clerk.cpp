@@ -164,8 +164,13 @@ class ClerksDesk {
 
   static bool is_quit(const screen::Key& key) { return key.is('q') || key.code == KeyCode::quit; }
 
+  /// A lot stays knocked down after a wrong paddle has been refused.
+  bool awaits_paddle() const { return hammer_ || (lot_ && lot_->view.calls == sale::kKnockedDown); }
+
   void on_key(const screen::Key& key) {
-    if (key.code == KeyCode::enter && hammer_ && !entry_.empty()) return run_command('h');
+    const bool is_inside_number =
+        std::exchange(alt_cleared_entry_, key.may_be_alt && !entry_.empty()) || !entry_.empty();
+    if (key.code == KeyCode::enter && awaits_paddle() && !entry_.empty()) return run_command('h');
     if (key.code == KeyCode::escape) return run_command('\x1b');
     if (key.code == KeyCode::tab) return run_command('\t');
     if (key.code == KeyCode::paste && !is_desk_entry(key.text)) {
@@ -174,10 +179,14 @@ class ClerksDesk {
     }
     if (key.code == KeyCode::text && !is_desk_entry(key.text)) {
       const char letter = key.text.front();
-      if (letter == ' ' || key.after_escape) return;  // Alt with a letter is not a command.
+      if (letter == ' ') return;
+      // A slip stays in the number and makes it invalid. Otherwise "1w2h" would sell to paddle 2, and "25p" would pass.
+      const bool accepts_number = !key.after_escape && std::string_view("nftah").find(letter) != std::string_view::npos;
+      const bool is_slip = is_inside_number && !accepts_number && ::isatty(STDIN_FILENO) != 0;
+      if (key.after_escape && !is_slip) return;  // Alt with a letter is not a command.
       // Between two lots, what follows a number is part of it: 12a.
       const bool is_suffix = opened_.view.live.empty() && !entry_.empty() && letter >= 'a' && letter < 'n';
-      if (!is_suffix) return run_command(letter);
+      if (!is_suffix && !is_slip) return run_command(letter);
     }
     entry_.edit(key, sale::kMaxLotNumber);
   }
@@ -286,7 +295,7 @@ class ClerksDesk {
   }
 
   std::string typed_buyer() const {
-    if (!hammer_ || entry_.empty()) return {};
+    if (!awaits_paddle() || entry_.empty()) return {};
     for (const staff::Buyer& buyer : buyers_)
       if (std::to_string(buyer.entry.paddle) == entry_.text()) return "  " + buyer.name();
     return {};
@@ -368,6 +377,7 @@ class ClerksDesk {
   std::vector<staff::Buyer> buyers_;
   std::string message_;
   TimePoint discard_until_ = kLongAgo;
+  bool alt_cleared_entry_ = false;
   bool quitting_ = false;
   bool refused_ = false;
   bool login_refused_ = false;

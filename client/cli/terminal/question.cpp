@@ -1,8 +1,10 @@
 #include "client/cli/terminal/question.hpp"
 
+#include <strings.h>
 #include <unistd.h>
 
 #include <iostream>
+#include <sstream>
 
 namespace gavel::cli {
 
@@ -27,8 +29,12 @@ std::string read_answer(Context& context, const std::string& prompt) {
 
 bool agrees(Context& context, const std::string& question) {
   if (context.ask) return context.ask(question);
-  const std::string answer = read_answer(context, question + " [y/N]");
-  return answer.starts_with('y') || answer.starts_with('Y');
+  // The whole line must say yes, because it may have been pasted or typed before the question appeared.
+  std::istringstream answer(read_answer(context, question + " [y/N]"));
+  std::string word;
+  std::string rest;
+  answer >> word >> rest;
+  return rest.empty() && (strcasecmp(word.c_str(), "y") == 0 || strcasecmp(word.c_str(), "yes") == 0);
 }
 
 bool needs_confirmation(const Context& context) { return !context.assume_yes && somebody_is_there(context); }
