@@ -257,6 +257,12 @@ class Slips(ClusterTest):
         screen.wait_for(r"(?s)Outbid on lot-7 \(now 40.00 EUR\) and 1 more.*Bid on winter/2: 9$")
         screen.press("BSpace", "*")
         screen.wait_for(r"Your lots \(2\).*\n.*\n +lot-7 .* 40.00 EUR .*outbid\n +winter/1 .* 240.00 EUR .*outbid")
+        self.script("auction item add Rug --start 20 --id rug --seller sue")
+        self.script("auction start rug --duration 6s")
+        self.script("bid rug 20 --as ann")
+        screen.wait_for("rug .* won")
+        time.sleep(1.5)  # The screen reads the running auctions again within a second.
+        self.assertRegex(screen.text(), "rug .* won")
 
     def test_login(self) -> None:
         """after a login, commands act as that account unless --as names another, also in the shell"""

@@ -23,7 +23,7 @@ void AuctionPrices::poll(const std::vector<directory::Auction>& auctions, const 
   const directory::Auction* oldest = nullptr;
   for (const directory::Auction& one : auctions) {
     const Known& known = known_[one.group];
-    if (one.id == selected || bus::steady_now() < known.read_at) continue;
+    if (one.id == selected || bus::steady_now() < known.read_at || (known.summary && known.summary->outcome)) continue;
     if (known.has_bid)
       due.push_back(&one);
     else if (oldest == nullptr || known.read_at < known_[oldest->group].read_at)
@@ -56,6 +56,11 @@ void AuctionPrices::record(GroupId group, const auction::Summary& summary, bool 
   known.has_bid = known.has_bid || has_bid || is_high_bidder(summary);
   if (has_bid && known.read_at != kNever) known.read_at = kLongAgo;
   ++changes_;
+}
+
+bool AuctionPrices::knows_standing(GroupId group) const {
+  const auto found = known_.find(group);
+  return found != known_.end() && found->second.has_bid && found->second.summary.has_value();
 }
 
 Listing AuctionPrices::listing_of(const directory::Auction& listed) const {

@@ -20,6 +20,8 @@ class AuctionPrices {
   void poll(const std::vector<directory::Auction>& auctions, const std::string& selected, const std::string& bidder);
   void record(GroupId group, const auction::Summary& summary, bool has_bid);
   Listing listing_of(const directory::Auction& listed) const;
+  /// Whether the user has bid in the auction, and its latest read succeeded.
+  bool knows_standing(GroupId group) const;
   /// Grows with every change.
   std::uint64_t changes() const { return changes_; }
 

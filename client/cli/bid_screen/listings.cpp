@@ -119,8 +119,10 @@ ClusterResult<void> ListingWatch::read_auctions(const std::string& selected) {
     found.insert(found.end(), page->auctions.begin(), page->auctions.end());
     from = page->next;
   }
-  const auto* kept = find_auction(selected);
-  if (kept != nullptr && std::ranges::count(found, selected, &directory::Auction::id) == 0) found.push_back(*kept);
+  for (const directory::Auction& known : auctions_) {
+    const bool stays_when_closed = known.id == selected || prices_.knows_standing(known.group);
+    if (stays_when_closed && std::ranges::count(found, known.id, &directory::Auction::id) == 0) found.push_back(known);
+  }
   std::ranges::sort(found, counts_before, &directory::Auction::id);
   auctions_ = std::move(found);
   return {};
