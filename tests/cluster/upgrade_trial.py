@@ -1,18 +1,23 @@
-"""A house of three machines is upgraded from 1.2.0 as upgrade.md describes. `make serve-trials` runs this test.
+"""A house of three machines is upgraded as upgrade.md describes. `make serve-trials` runs these tests.
 
-The repository has only `gavel` and `gavel-node` of 1.2.0, so by default they run with today's other programs. To use the
-whole release, set GAVEL_RELEASED_BIN to a folder with its programs.
+For the upgrade from 1.3.0, set GAVEL_RELEASED_BIN to a folder with all programs of that release. The repository has only
+`gavel` and `gavel-node` of 1.2.0, which run with today's other programs.
 """
 
 import concurrent.futures
+import json
 import os
 import pathlib
 import shlex
 import shutil
+import subprocess
 import threading
+import time
 from typing import Any
 
-from served import DOMAIN, PHOTO, Served, ServeTest, until
+from harness import ROOT
+from payout_runs_test import HOUSE, iban
+from served import DOMAIN, PASSWORD, PATIENCE, PHOTO, Served, ServeTest, until
 from upgrade_test import released
 
 SALE = """
@@ -28,6 +33,20 @@ sale end {sale} --reason over
 sale bill {sale}
 sale paid {sale}-0002 50 --by cash --reference deposit
 ledger settle {sale}
+"""
+PAYOUT_SALE = """
+sale add june June --premium 20 --commission 10
+lot add june/1 --title Vase --start 1000 --seller person:{seller}
+sale start june --duration 1h
+sale register june --bidder ben
+bid june/1 1000 --bidder ben
+sale end june --reason over
+sale bill june
+ledger settle june
+ledger bank import statement.csv --yes
+ledger payouts create --new-accounts
+ledger payouts export 1 --to sent.xml
+ledger pdf --store-missing
 """
 READS = ("ledger list", "ledger journal", "lot list march", "lot photos march/1", "sale audit march", "sale export march bids",
          "sale export march results", "sale invoices march")
@@ -50,6 +69,9 @@ class Machine(Served):
     def levels(self) -> set[int]:
         return {group["level"] for group in self.ask("status")["groups"]}
 
+    def wait_for_new_level(self) -> None:
+        until("all groups are at level 6", lambda: self.levels() == {6})
+
     def books(self) -> dict[str, Any]:
         """The documents with their PDFs, and the archived sale."""
         books = {line: self.ask(line, "office") for line in READS}
@@ -61,19 +83,30 @@ class Machine(Served):
         return books
 
 
-class Upgrade(ServeTest):
-    def released_programs(self) -> pathlib.Path:
-        if folder := os.environ.get("GAVEL_RELEASED_BIN"):
-            return pathlib.Path(folder).resolve()
-        programs = released.programs(self.directory / "released", released.FORMAT_4)
-        for name in ("gavel-web", "gavel-mail", "gavel-payment", "gavel-pdf"):
-            shutil.copy(self.programs / name, programs)
-        return programs
+class OpenPages:
+    """A browser whose pages stay open. open_pages.js has the steps, each of which has a time limit."""
+
+    def __init__(self, test: ServeTest) -> None:
+        self.test = test
+        self.process: Any = test.enterContext(subprocess.Popen(
+            ["node", ROOT / "tests/web/open_pages.js"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
+            env={**os.environ, "PATIENCE": str(1000 * PATIENCE), "no_proxy": "127.0.0.1"}))
+
+    def do(self, *step: object) -> None:
+        print(json.dumps(step), file=self.process.stdin, flush=True)
+        self.test.assertEqual(self.process.stdout.readline(), "done\n", step)
+
+    def close(self) -> None:
+        self.process.communicate(timeout=PATIENCE)
+
+
+class UpgradeTest(ServeTest):
+    domain = DOMAIN
 
     def open_house(self, first: Machine, *others: Machine) -> None:
         """The sale of March is archived, that of April is billed, and that of May is open."""
         retire = "--set 'machine.options=--retain-closed 1'"
-        first.start(f"--domain {DOMAIN} --address 127.0.0.1 --set payment.provider=simulator --set files.store={self.directory}/shared"
+        first.start(f"--domain {self.domain} --address 127.0.0.1 --set payment.provider=simulator --set files.store={self.directory}/shared"
                     f" --set backups.every=0 {retire}").open_sale()
         first.ask(f"cluster invite {first.folder}")
         for machine in others:
@@ -92,6 +125,7 @@ class Upgrade(ServeTest):
         first.ask("sale archive march --unsettled", "office")
         for machine in (first, *others):
             until("the archived sale's replica has retired", (machine.folder / "data/node/archive/march.gavel").exists)
+        self.assertEqual([row["open_minor"] > 0 for row in first.ask("ledger list", "office")], [True] * 6)
 
     def bid_until(self, done: threading.Event, site: Machine) -> None:
         """Every bid must be accepted at the first attempt."""
@@ -119,7 +153,7 @@ class Upgrade(ServeTest):
         self.assertEqual((machine.folder / "house.toml").read_text(), settings)
 
     def check_upgraded(self, machine: Machine, books: dict[str, Any], amounts: list[int]) -> None:
-        until("all groups are at level 6", lambda: machine.levels() == {6})
+        machine.wait_for_new_level()
         self.assertEqual(released.lost(books, machine.books()), [])
         self.assertEqual([bid["amount_minor"] // 100 for bid in machine.ask("sale export may bids", "office")], amounts)
         self.assertGreater(machine.ask("files verify")["files"], 6)
@@ -137,13 +171,14 @@ class Upgrade(ServeTest):
         for group in machine.ask("status")["groups"]:
             machine.ask(f"cluster verify {group['group']}")
 
-    def test_three_machines(self) -> None:
-        """an upgrade, a downgrade and a restore of a backup of 1.2.0 keep all bids, documents and settings"""
-        old, new = self.released_programs(), self.programs
+    def use_upgraded_site(self, machine: Machine) -> None:
+        """Runs after the last machine's upgrade, before any change to the books."""
+
+    def upgrade_and_restore(self, old: pathlib.Path, old_level: int) -> None:
+        new = self.programs
         north, south, west = (Machine(self, name, old) for name in ("north", "south", "west"))
         self.open_house(north, south, west)
         books, first_bids = north.books(), list(self.amounts)
-        self.assertEqual([row["open_minor"] > 0 for row in books["ledger list"]], [True] * 6)
         shutil.copytree(north.ask(f"serve {north.folder} --back-up")["backup"], self.directory / "saved")
 
         self.install(new, north, site=south)
@@ -153,8 +188,9 @@ class Upgrade(ServeTest):
         north.ask(f"serve {north.folder} --back-up")
         self.assertEqual(north.books(), books)
         self.install(new, north, site=south)
-        self.assertEqual(north.levels(), {4})
+        self.assertEqual(north.levels(), {old_level})
         self.install(new, west, site=north)
+        self.use_upgraded_site(west)
         self.check_upgraded(west, books, self.amounts)
         west.ask("health --wait 60s --expect 3")
         north.ask(f"serve {north.folder} --back-up")
@@ -167,3 +203,73 @@ class Upgrade(ServeTest):
         spare = Machine(self, "spare", new).start(f"--restore {self.directory}/saved")
         spare.ask("login office", "office")
         self.check_upgraded(spare, books, first_bids)
+
+
+class FromLevel4(UpgradeTest):
+    def test_three_machines(self) -> None:
+        """an upgrade, a downgrade and a restore of a backup of 1.2.0 keep all bids, documents and settings"""
+        programs = released.programs(self.directory / "released", released.FORMAT_4)
+        for name in ("gavel-web", "gavel-mail", "gavel-payment", "gavel-pdf"):
+            shutil.copy(self.programs / name, programs)
+        self.upgrade_and_restore(programs, 4)
+
+
+class FromLevel5(UpgradeTest):
+    domain = "127.0.0.1"  # The browser resolves no names.
+
+    def open_house(self, first: Machine, *others: Machine) -> None:
+        """A bank statement has paid the sale of June, and its payout run is open. So are three pages of the first machine."""
+        super().open_house(first, *others)
+        first.ask(HOUSE, "office")
+        (self.directory / "people.csv").write_text(f"name,email,iban\nSue Brandt,sue@example.org,{iban(1)}\n")
+        first.ask("person import people.csv --yes", "office")
+        (seller,) = (row["id"] for row in first.ask("person list", "office") if row["name"] == "Sue Brandt")
+        today = time.strftime("%F", time.gmtime())
+        (self.directory / "statement.csv").write_text(f"Date,Amount,Currency,Name,Reference\n{today},1200.00,EUR,Ben,Invoice june-0001\n")
+        for line in PAYOUT_SALE.format(seller=seller).strip().splitlines():
+            first.ask(line, "office")
+
+        self.amounts.append(self.amounts[-1] + 100)
+        first.new_bidder("cleo", self.amounts[-1])
+        self.pages = OpenPages(self)
+        for page, path, user in (("lot", "sales/may/lots/1", "cleo"), ("catalogue", "sales/may", "ann"), ("office", "office", "office")):
+            self.pages.do("open", page, f"{first.ready['url']}/{path}", {"name": user, "password": PASSWORD})
+        self.pages.do("shows", "office", "#screen", "June")
+        self.check_prices()
+
+    def check_prices(self) -> None:
+        for page, selector in (("lot", "#price"), ("catalogue", ".card")):
+            self.pages.do("shows", page, selector, f"€{self.amounts[-1]:,}")
+
+    def install(self, programs: pathlib.Path, machine: Machine, site: Machine) -> None:
+        super().install(programs, machine, site)
+        self.check_prices()
+
+    def use_upgraded_site(self, machine: Machine) -> None:
+        machine.wait_for_new_level()
+        self.amounts.append(self.amounts[-1] + 100)
+        self.pages.do("bid", "lot", str(self.amounts[-1]))
+        self.check_prices()
+        for link in ("Books", "Payout runs"):
+            self.pages.do("follow", "office", link)
+        self.pages.do("shows", "office", "#screen", "€900")
+        self.pages.close()
+
+    def check_upgraded(self, machine: Machine, books: dict[str, Any], amounts: list[int]) -> None:
+        def balances() -> list[int]:
+            return [machine.ask(f"ledger show {number}", "office")["open_minor"] for number in ("june-0001", "june-S0001")]
+        super().check_upgraded(machine, books, amounts)
+        self.assertEqual([row["status"] for row in machine.ask("ledger bank import statement.csv --yes", "office")], ["imported"])
+        self.assertEqual(balances(), [0, 90000])
+        machine.ask(f"ledger payouts export 1 --to {machine.name}.xml", "office")
+        self.assertEqual((self.directory / f"{machine.name}.xml").read_bytes(), (self.directory / "sent.xml").read_bytes())
+        machine.ask("ledger payouts confirm 1", "office")
+        self.assertEqual(balances(), [0, 0])
+        machine.ask("cluster verify house/ledger")
+
+    def test_three_machines(self) -> None:
+        """from 1.3.0, an open payout run, an imported statement and open pages also survive"""
+        folder = os.environ.get("GAVEL_RELEASED_BIN")
+        if not folder:
+            self.skipTest("set GAVEL_RELEASED_BIN to a folder with the programs of 1.3.0")
+        self.upgrade_and_restore(pathlib.Path(folder).resolve(), 5)
