@@ -313,6 +313,17 @@ class Timer(ServeTest):
         self.assertEqual((done.returncode, done.stderr), (UNAVAILABLE, b"  may is missing: no replica\n"))
         self.assertEqual(sorted(self.directory.glob("*.gavel"))[:-1], [old[1], *old[3:]])
 
+    def test_wrong_clock(self) -> None:
+        """backups from a clock that was ahead push out neither the new backup nor the history"""
+        client = self.directory / "gavel"
+        client.write_text('#!/bin/sh\necho new > "$4"\n')
+        client.chmod(0o755)
+        for year, text in ((2020, "past"), (2998, "future"), (2999, "future")):
+            (self.directory / f"backup-{year}0101T030000Z.gavel").write_text(text)
+        environment = {"PATH": f"{self.directory}:{os.environ['PATH']}", "DIRECTORY": str(self.directory), "KEEP": "2"}
+        subprocess.run([ROOT / "tools/package/gavel-backup"], env=environment, capture_output=True, timeout=PATIENCE, check=True)
+        self.assertEqual([file.read_text() for file in sorted(self.directory.glob("*.gavel"))], ["past", "new\n"])
+
 
 class Buckets(HouseBackupTest):
     def test_providers(self) -> None:
