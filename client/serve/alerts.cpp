@@ -10,6 +10,7 @@
 #include "client/serve/findings.hpp"
 #include "client/serve/machine_checks.hpp"
 #include "client/serve/peer_calls.hpp"
+#include "client/serve/start_alert.hpp"
 #include "client/serve/supervisor.hpp"
 #include "client/staff/health_check.hpp"
 #include "common/bus/clock.hpp"
@@ -73,7 +74,7 @@ class Alerts::Watch {
         key_(house.cluster_key()),
         interval_(std::clamp<Duration>(house.config.duration("alerts.after") / 5, 1s, 30s)),
         history_(house.config.duration("alerts.after")),
-        state_(read_alert_state(house)),
+        state_(read_alert_state_at_start(house)),
         saved_(wire::encode(state_)),
         own_{house.config["machine.name"], false, house.config.has("mail.smtp"), state_.sent, shared_settings(house)},
         thread_([this](const std::stop_token& stop) { run(stop); }) {}

@@ -29,15 +29,20 @@ WallTime certificate_time(const ASN1_TIME* time) {
 
 using TlsSession = std::unique_ptr<SSL, void (*)(SSL*)>;
 
-/// Null if the handshake fails. It does not verify the certificate.
-TlsSession start_tls(const Descriptor& socket, std::string name) {
+struct TlsHandshake {
+  TlsSession session{nullptr, SSL_free};  ///< Null if the handshake has failed.
+  bool has_response = false;              ///< A refusal is a response too.
+};
+
+/// It does not verify the certificate.
+TlsHandshake start_tls(const Descriptor& socket, std::string name) {
   const std::unique_ptr<SSL_CTX, void (*)(SSL_CTX*)> context(SSL_CTX_new(TLS_client_method()), SSL_CTX_free);
   TlsSession tls(SSL_new(context.get()), SSL_free);
-  if (!socket || !tls) return {nullptr, SSL_free};
+  if (!socket || !tls) return {};
   SSL_set_fd(tls.get(), socket.get());
   if (!name.empty()) SSL_ctrl(tls.get(), SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name, name.data());
-  if (SSL_connect(tls.get()) != 1) tls.reset();
-  return tls;
+  if (SSL_connect(tls.get()) == 1) return {std::move(tls), true};
+  return {.has_response = BIO_number_read(SSL_get_rbio(tls.get())) > 0};
 }
 
 /// 0 if there is no response.
@@ -48,7 +53,7 @@ int bidding_status(const bus::Address& server, const std::string& name, bool use
   const Descriptor socket = connect_to(server);
   std::string response(std::string_view("HTTP/1.1 200").size(), '\0');
   if (uses_tls) {
-    const TlsSession tls = start_tls(socket, name);
+    const TlsSession tls = start_tls(socket, name).session;
     if (tls && SSL_write(tls.get(), request.data(), static_cast<int>(request.size())) > 0)
       SSL_read(tls.get(), response.data(), static_cast<int>(response.size()));
   } else if (socket && ::send(socket.get(), request.data(), request.size(), MSG_NOSIGNAL) > 0) {
@@ -60,9 +65,7 @@ int bidding_status(const bus::Address& server, const std::string& name, bool use
   return status;
 }
 
-std::optional<CertificateLife> served_certificate(const bus::Address& server, const std::string& name) {
-  const Descriptor socket = connect_to(server);
-  const TlsSession tls = start_tls(socket, name);
+std::optional<CertificateLife> served_certificate(const TlsSession& tls) {
   const X509* certificate = tls ? SSL_get0_peer_certificate(tls.get()) : nullptr;
   if (certificate == nullptr) return {};
   return CertificateLife{certificate_time(X509_get0_notBefore(certificate)),
@@ -70,9 +73,14 @@ std::optional<CertificateLife> served_certificate(const bus::Address& server, co
 }
 
 /// `name` is empty for the operator's own certificate. There is no finding if the one `elsewhere` is better.
-CertificateState check_certificate(const House& house, const bus::Address& server, const std::string& name,
-                                   const char* subject, CertificateState elsewhere = CertificateState::missing) {
-  const auto life = served_certificate(server, name);
+/// Returns nothing, and changes no finding, if the server does not respond.
+std::optional<CertificateState> check_certificate(const House& house, const bus::Address& server,
+                                                  const std::string& name, const char* subject,
+                                                  CertificateState elsewhere = CertificateState::missing) {
+  const Descriptor socket = connect_to(server);
+  const TlsHandshake handshake = start_tls(socket, name);
+  if (!handshake.has_response) return {};
+  const auto life = served_certificate(handshake.session);
   const WallTime now = bus::wall_now();
   const std::string site = name.empty() ? "the site" : name;
   const std::string advice = name.empty() ? "Renew the file that site.certificate names"
@@ -105,21 +113,26 @@ bool is_shared_setting(const std::string& name) {
 
 SiteCertificates check_certificates(const House& house, CertificateState elsewhere, bool has_other_machines) {
   constexpr auto kAbsent = CertificateState::missing;
+  // A silent server shows no fault of its certificates. The probe of the site then reports the outage.
+  constexpr SiteCertificates kUnchecked{kAbsent, false, true};
   const Config& config = house.config;
   if (config.has("site.certificate")) {
-    const CertificateState own = check_certificate(house, config.web_address(), "", "site");
-    return {own, own != kAbsent, own != kAbsent};
+    const auto own = check_certificate(house, config.web_address(), "", "site");
+    return own ? SiteCertificates{*own, *own != kAbsent, *own != kAbsent} : kUnchecked;
   }
   if (!config.has("site.domain")) return {};
   const bus::Address caddy = config.caddy_address("site.https-port");
-  const bool has_alias =
-      config.has("machine.alias") && check_certificate(house, caddy, config["machine.alias"], "alias") != kAbsent;
+  const auto alias = config.has("machine.alias") ? check_certificate(house, caddy, config["machine.alias"], "alias")
+                                                 : std::optional(kAbsent);
+  if (!alias) return kUnchecked;
+  const bool has_alias = *alias != kAbsent;
   // If visitors reach this machine by its alias, the main domain may point to another one.
   if (!has_alias) elsewhere = kAbsent;
-  const CertificateState domain = check_certificate(house, caddy, config["site.domain"], "site", elsewhere);
-  const bool has_domain = std::max(domain, elsewhere) != kAbsent;
+  const auto domain = check_certificate(house, caddy, config["site.domain"], "site", elsewhere);
+  if (!domain) return kUnchecked;
+  const bool has_domain = std::max(*domain, elsewhere) != kAbsent;
   // If the main domain's machine is lost, bidders continue through the aliases of the others.
-  return {domain, has_domain && (has_alias || !config.has("machine.alias")),
+  return {*domain, has_domain && (has_alias || !config.has("machine.alias")),
           has_domain || (has_alias && has_other_machines)};
 }
 
@@ -127,7 +140,8 @@ std::string probe_bidding(const House& house, const SiteCertificates& certificat
   const Config& config = house.config;
   int status = 0;
   if (config.has("site.domain")) {
-    const char* name = certificates.domain == CertificateState::missing ? "machine.alias" : "site.domain";
+    const bool needs_alias = certificates.domain == CertificateState::missing && config.has("machine.alias");
+    const char* name = needs_alias ? "machine.alias" : "site.domain";
     status = bidding_status(config.caddy_address("site.https-port"), config[name], true);
   } else {
     const auto is_certificate = [](const std::string& option) { return option.starts_with("--certificate"); };

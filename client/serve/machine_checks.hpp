@@ -11,7 +11,7 @@ enum class CertificateState : std::uint8_t { missing, expiring, good };
 struct SiteCertificates {
   CertificateState domain = CertificateState::good;
   bool are_sufficient = true;  ///< None is missing that this machine needs.
-  bool admit_visitors = true;  ///< The site has a name at which browsers can connect to this machine.
+  bool admit_visitors = true;  ///< False if missing certificates keep all browsers from this machine.
 };
 
 /// Connects as a visitor would, and raises or clears the findings about certificates. `elsewhere` is the best

@@ -4,10 +4,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
+
 #include "client/serve/alert_delivery.hpp"
-#include "client/serve/alert_state.hpp"
 #include "client/serve/supervisor.hpp"
 #include "common/bus/clock.hpp"
+#include "common/wire/machine_findings.hpp"
 
 namespace gavel::serve {
 namespace {
@@ -58,6 +60,17 @@ void deliver_start_alert(const House& house, const std::string& reason) {
 void send_start_alert(const House& house, const std::string& reason) {
   if (const std::string failure = failure_of([&] { deliver_start_alert(house, reason); }); !failure.empty())
     log("alerts", "cannot record the alert about the failed start: " + failure);
+}
+
+AlertState read_alert_state_at_start(const House& house) {
+  AlertState state = read_alert_state(house);
+  const FailedStart start{house.config["machine.name"], house.root, "Gavel could not start", state.other_nodes.size()};
+  const bool is_recorded = std::ranges::any_of(state.sent.problems, [&start](const Problem& one) {
+    return one.code == wire::finding::kCannotStart && one.node == start.machine;
+  });
+  if (!is_recorded && ::access(start_alert_sent(house).c_str(), F_OK) == 0)
+    state.sent = start_alert(state.sent, start, state.sent.last_digest).record;
+  return state;
 }
 
 void reset_start_alert(const House& house) {

@@ -4,6 +4,7 @@
 
 #include "client/remote/group_probes.hpp"
 #include "client/staff/readiness.hpp"
+#include "common/wire/finding_codes.hpp"
 #include "common/wire/machine_findings.hpp"
 
 namespace gavel::cli {
@@ -42,7 +43,9 @@ ClusterResult<void> add_production_findings(Cluster& cluster, const Sight& sight
   if (!gaps) return fail(gaps.error());
   for (const staff::ProductionGap& gap : *gaps) {
     std::erase_if(findings, [&gap](const Finding& one) { return one.code == gap.code; });
-    findings.push_back({Health::degraded, "production", "", "", gap.message, gap.code});
+    // The kind "production" is standing advice, which sends no alert.
+    const char* kind = gap.code == wire::finding::kNoPaymentService ? "alarm" : "production";
+    findings.push_back({Health::degraded, kind, "", "", gap.message, gap.code});
   }
   return {};
 }

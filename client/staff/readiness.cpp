@@ -48,6 +48,25 @@ void add_machine_gaps(std::vector<directory::MachineSetup> machines, std::vector
                         ", so the web server can read the cluster key. Use the packaged service gavel-serve"});
 }
 
+/// The payment service never moves by itself, not even when its node is removed.
+void add_payment_host_gap(cli::Cluster& cluster, const directory::PaymentHost& host, std::vector<ProductionGap>& gaps) {
+  if (host.node.empty()) return;
+  const auto nodes = cluster.nodes();
+  if (!nodes || nodes->empty()) return;
+  for (const std::string& name : {host.node, host.from}) {
+    const auto is_present = [&name](const directory::NodeRecord& node) {
+      return node.name == name && node.life != directory::Life::lost;
+    };
+    if (name.empty() || std::ranges::any_of(*nodes, is_present)) continue;
+    gaps.push_back({wire::finding::kNoPaymentService,
+                    "the payment service needs the machine " + name +
+                        ", whose node is lost or removed. While that machine is off, card payments wait and backups "
+                        "are partial. Start it, or make sure that it is off and name another node in: gavel cluster "
+                        "move-payment NODE --force"});
+    return;
+  }
+}
+
 }  // namespace
 
 cli::ClusterResult<std::vector<ProductionGap>> production_gaps(cli::Cluster& cluster,
@@ -70,6 +89,7 @@ cli::ClusterResult<std::vector<ProductionGap>> production_gaps(cli::Cluster& clu
     gaps.push_back(
         {finding::kPaymentsSimulated,
          "card payments mark invoices as paid, but move no money. Use a live Stripe key, or the provider none"});
+  add_payment_host_gap(cluster, setup->deployment.payment, gaps);
   add_machine_gaps(setup->deployment.machines, gaps);
   if (any_node_reports(nodes, finding::kNoAlertRecipient))
     gaps.push_back({finding::kNoAlertRecipient,

@@ -59,10 +59,15 @@ class Alerts(AlertTest):
 
         self.inbox.respond({})
         house.stop()
+        state = house.folder / "data/alerts"
+        before = state.read_bytes()
         with socket.create_server(("127.0.0.1", house.port + 13)):
             for _ in range(2):
                 house.refuses(house.arguments(""), 1, "cannot listen")
         self.assertEqual(len(self.alerts("cannot_start", "north cannot start")), 1)
+        state.write_bytes(before)  # A full disk leaves the file unchanged.
+        house.start()
+        self.wait_for_alert("cannot_start", "All problems are resolved")
 
     def test_two_machines(self) -> None:
         """health explains differing settings and keys, and a machine that restarts without a quorum sends an alert"""

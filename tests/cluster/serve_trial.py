@@ -56,7 +56,9 @@ class SeveralMachines(ServeTest):
 
         west.refuses(f"serve {west.folder} --back-up", 5, "is partial")
         west.refuses("cluster move-payment south", 5, "--force")
+        until("health says that the payment service must move", lambda: "no_payment_service" in west.gaps())
         west.ask("cluster move-payment south --force")
+        self.assertNotIn("no_payment_service", west.gaps())
         invoice = west.bill("ann")
         west.ask(f"sale pay {invoice}", "ann")
         subprocess.run([*north.prefix, "ip", "link", "set", "eth0", "up"], check=True)

@@ -103,6 +103,36 @@ class Trouble(AlertTest, OffSiteTest):
         self.assertIn("north.example", self.wait_for_alert("certificate_missing"))
         self.assertEqual(self.alerts("certificate_missing", "Bidding has stopped"), [])
 
+    def test_frozen_proxy(self) -> None:
+        """a Caddy that does not respond is an outage of the site, and not a missing certificate"""
+        house = self.with_smtp("north")
+        house.start(f"--domain {DOMAIN} --set alerts.after=3s --set backups.every=0").open_sale()
+        self.verify_admin(house)
+        caddy = house.children()["caddy"]
+        os.kill(caddy, signal.SIGSTOP)
+        alert = self.wait_for_alert("bidding_stopped")
+        os.kill(caddy, signal.SIGCONT)
+        self.assertIn("[site_down]", alert)
+        self.assertNotIn("certificate", alert)
+        self.inbox.wait_for(ADMIN, "All problems are resolved")
+
+    def test_removed_payment_machine(self) -> None:
+        """after the machine with the payment service is removed, the admin is told to move the service"""
+        north, south = self.with_smtp("north"), Served(self, "south")
+        north.start("--address 127.0.0.1 --set alerts.after=3s --set backups.every=0").open_sale()
+        north.ask(f"cluster invite {north.folder}")
+        for machine in (south, Served(self, "west")):
+            machine.start(f"--join {self.directory}/house.invite")
+        north.ask("health --wait 100s --expect 3")
+        north.stop()
+        wait_for_finding(south, "no_payment_service", "--production")
+        south.ask("cluster remove north --shrink --yes")
+        south.ask("login office", "office")
+        self.verify_admin(south)
+        self.assertIn("move-payment", self.wait_for_alert("no_payment_service"))
+        south.ask("cluster move-payment south --force")
+        self.wait_for_alert("no_payment_service", "All problems are resolved")
+
     def test_hung_backup(self) -> None:
         """a backup that never finishes is a finding"""
         house = Served(self, "north").start("--set alerts.after=3s --set backups.every=5s --set machine.backup-command-timeout=1s")

@@ -56,7 +56,15 @@ class Files(unittest.TestCase):
             firing = 'sum by (instance) (ALERTS{alertname="GavelLinkCut",alertstate="firing"})'
             return {"interval": "1m", "input_series": series,
                     "promql_expr_test": [{"expr": firing, "eval_time": "4m", "exp_samples": samples}]}
-        cases = [case({"a": 3, "b": 2, "c": 2}, "bc"), case({"a": 2, "b": 2}, "")]
+        self.check_rules([case({"a": 3, "b": 2, "c": 2}, "bc"), case({"a": 2, "b": 2}, "")])
+
+    def test_a_mail_backlog_is_an_alert_that_one_old_message_does_not_raise(self) -> None:
+        firing = 'count(ALERTS{alertname="GavelMailLate",alertstate="firing"}) or vector(0)'
+        self.check_rules([{"interval": "1m", "input_series": [{"series": series, "values": f"{value}x9"}],
+                           "promql_expr_test": [{"expr": firing, "eval_time": "8m", "exp_samples": [{"labels": "{}", "value": alerts}]}]}
+                          for series, value, alerts in (("gavel_mail_oldest_seconds", 900, 0), ('gavel_alarm{code="mail_backlog"}', 1, 1))])
+
+    def check_rules(self, cases: list[dict[str, object]]) -> None:
         (self.place / "cases.yml").write_text(json.dumps({"rule_files": [str(EXAMPLES / "prometheus-alerts.yml")], "tests": cases}))
         self.output("promtool", "test", "rules", "cases.yml")
 
