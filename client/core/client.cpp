@@ -838,10 +838,25 @@ void Client::on(TimePoint now, const wire::Pong& pong) {
   timed_ping_ = 0;
 }
 
+/// A web server's visitors cannot choose a timeout. On slow disks, each of their retries would time out before its
+/// session opens, and the lot would close without their bid. `moves` is the highest Call::slow_gateways.
+static void wait_for_slow_disks(Call& call, TimePoint now, std::uint32_t moves) {
+  constexpr Duration kExtraTime = 6s;
+  constexpr Duration kLongestWait = 11s;  // A browser gives up after 12 s.
+  // A gateway's refusal clears the message, so a refused request could otherwise get extra time repeatedly.
+  if (call.last_message.empty() && call.uncertain == call.sends)
+    call.deadline = std::max(call.deadline, std::min(call.deadline + kExtraTime, now + kLongestWait));
+  // Other gateways were slow too. If each new request tried them again, it would discard all pending responses.
+  if (moves >= 2) call.slow_gateways = std::max(moves, 3U);
+}
+
 /// The gateway explains a delay once for all requests to a group. They stay pending, and report it if they time out.
-static void note_delay(Calls& calls, GroupId group, const std::string& cause) {
+static void note_delay(Calls& calls, TimePoint now, GroupId group, const std::string& cause, bool for_visitors) {
+  std::uint32_t moves = 0;
+  for (auto& [id, call] : calls) moves = std::max(moves, call.slow_gateways);
   for (auto& [id, call] : calls) {
     if (call.group != group || call.operation || call.kind == wire::CallKind::local) continue;
+    if (for_visitors) wait_for_slow_disks(call, now, moves);
     call.was_busy = false;
     call.last_message = kTimedOutWithCause + cause;
   }
@@ -851,7 +866,8 @@ template <class... Operation, class Message>
 void Client::on_operated(const Message& message) {
   const Call* call = calls_.find_wire(message.id);
   if constexpr (std::same_as<Message, wire::Operated>)
-    if (call != nullptr && !call->operation) return note_delay(calls_, call->group, message.message);
+    if (call != nullptr && !call->operation)
+      return note_delay(calls_, now_, call->group, message.message, options_.for_visitors);
   if (call == nullptr || !call->operation || !(std::holds_alternative<Operation>(*call->operation) || ...)) return;
   time_response(now_, *call, message.id);
   Outcome outcome;

@@ -56,6 +56,23 @@ TEST_CASE("client: the outcome of a delayed command stays unknown, and its error
         "the request timed out: the disk is slow on n1 (800 ms per sync); it may or may not have been executed");
 }
 
+TEST_CASE("client: on slow disks, only a web server waits longer, and it stays with the third gateway") {
+  const bool web = GENERATE(false, true);
+  const auto as_web_server = +[](Options& options) { options.for_visitors = true; };
+  Script script({kA, kB}, web ? as_web_server : nullptr);
+  const TimePoint began = script.now;
+  const CallId read = script.client.query(script.now, kGroup, "price", 5s);
+  std::uint64_t id = 0;
+  while (!script.outcomes.contains(read) && script.now < began + 20s) {
+    if (script.sent_any<wire::Hello>()) script.welcome();
+    if (script.sent_any<wire::Call>()) id = script.expect<wire::Call>().id;
+    script.say(wire::Operated{id, false, "the disk is slow on n1 (1500 ms per sync)"});
+    script.pass(10ms);
+  }
+  CHECK(std::chrono::round<std::chrono::seconds>(script.now - began) == (web ? 11s : 5s));
+  CHECK(script.connects.size() == 3);
+}
+
 TEST_CASE("client: a gateway that sees no quorum is left for another, which may be on the majority's side") {
   Script script({kA, kB});
   const CallId read = script.client.query(script.now, kGroup, "price", 5s);
