@@ -49,15 +49,23 @@ Reply enqueue(SaleBook& book, const Command& command, Paddle paddle) {
 
 constexpr const char* kSaleCancelled = "sale cancelled";
 
+/// The back office sends the paddle of the invoice, which can be another paddle of the lot's buyer.
+bool is_paddle_of_buyer(const SaleBook& book, Paddle paddle, Paddle buyer, Level level) {
+  if (paddle == buyer) return true;
+  if (!has(level, Feature::forgiving_guests) || !book.has_paddle(paddle) || !book.has_paddle(buyer)) return false;
+  const auto person = holder_of(book, paddle).key.person;
+  return person != 0 && person == holder_of(book, buyer).key.person;
+}
+
 /// Succeeds if the lot's sale can be cancelled, or has been.
-Result<void> check_cancellable(const LotRecord& lot, const CancelSale& cancel) {
+Result<void> check_cancellable(const SaleBook& book, const LotRecord& lot, const CancelSale& cancel, Level level) {
   if (!is_reason(cancel.reason)) return fail("reason_required"_code, reason_required());
   const std::string subject = "cannot cancel the sale of lot " + lot.terms.number;
   if (lot.state != State::sold) {
     if (std::ranges::count(lot.notes, kSaleCancelled, &Note::what) > 0) return {};
     return fail("lot_not_sold"_code, subject + ": it is not sold");
   }
-  if (cancel.paddle != 0 && cancel.paddle != lot.buyer)
+  if (cancel.paddle != 0 && !is_paddle_of_buyer(book, cancel.paddle, lot.buyer, level))
     return fail("wrong_paddle"_code,
                 subject + ": it is sold to paddle " + std::to_string(lot.buyer) + "; check the lot number");
   if (lot.notes.size() >= kMaxNotes) return fail("audit_trail_full"_code, subject + ": its audit trail is full");
@@ -132,7 +140,8 @@ Reply SaleService::on_billing(const Context& context, const Command& command, Ev
     const auto index = book_->find(cancel->lot);
     if (!index) return refused("there is no lot " + gavel::quoted(cancel->lot), Verdict::unknown_lot);
     const Lot& lot = book_->lot(*index);
-    if (const auto checked = check_cancellable(lot.record(), *cancel); !checked) return refused(checked.error());
+    if (const auto checked = check_cancellable(*book_, lot.record(), *cancel, context.level); !checked)
+      return refused(checked.error());
     Reply reply = is_own ? Reply(Done{}) : enqueue(*book_, CancelSale{lot.terms().number, cancel->reason}, 0);
     if (lot.state() == State::sold && (is_own || std::holds_alternative<Deferred>(reply))) {
       if (!broken(Mistake::bills_cancelled_lot)) book_->change(*index, [](Lot& one) { one.cancel_sale(); });

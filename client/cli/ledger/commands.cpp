@@ -66,22 +66,6 @@ std::set<sale::Paddle> typed_invoice_paddles(Context& context, const TypedWords&
   return paddles;
 }
 
-sale::Paddle typed_invoice_paddle(Context& context, const TypedWords& typed) {
-  const sale::Paddle paddle = typed_paddle(typed, "--paddle");
-  if (paddle == 0) return 0;
-  const auto own = read_statements(context.cluster(), {.sale = typed["SALE"], .paddle = paddle});
-  if (!own || !own->empty()) return paddle;
-  const auto page = RemoteSale::open(context.cluster(), typed["SALE"]).and_then([paddle](RemoteSale&& remote) {
-    return remote.call(sale::AskBidders{paddle});
-  });
-  if (!page || page->bidders.empty() || page->bidders.front().paddle != paddle) return paddle;
-  if (const auto person = page->bidders.front().party.person; person != 0)
-    for (const ledger::Statement& one :
-         need(read_statements(context.cluster(), {.sale = typed["SALE"], .person = person})))
-      if (one.document.paddle != 0) return one.document.paddle;
-  return paddle;
-}
-
 ledger::Party consignor_named(Context& context, OpenedSale& opened, const std::string& name) {
   const auto lots = need(opened.sale.catalogue());
   for (const std::string& wanted : {name, std::string(people::kPersonPrefix) + name})

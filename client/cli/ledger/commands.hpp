@@ -34,8 +34,6 @@ ledger::Party buyer_with(OpenedSale& opened, sale::Paddle paddle);
 std::vector<ledger::Statement> documents_of_buyer(Context& context, ledger::AskDocuments filter);
 /// The value of --paddle, and the other paddles on that person's invoices. Empty without the option.
 std::set<sale::Paddle> typed_invoice_paddles(Context& context, const TypedWords& typed);
-/// The value of --paddle. If only another paddle of the same person has invoices, returns that one.
-sale::Paddle typed_invoice_paddle(Context& context, const TypedWords& typed);
 ledger::Party consignor_named(Context& context, OpenedSale& opened, const std::string& name);
 
 /// Noon of the day in --date, in the document's time zone. 0 if the option was not given.

@@ -70,10 +70,9 @@ void list_invoices(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"], typed["--file"]);
   const auto own_name = [&context] { return own_bidder(context); };
   Statements statements = statements_of(opened, need(staff::visible_invoices(opened.sale, typed["--for"], own_name)));
-  const sale::Paddle paddle =
-      typed.has("--file") ? typed_paddle(typed, "--paddle") : typed_invoice_paddle(context, typed);
-  if (paddle != 0) {
-    std::erase_if(statements, [paddle](const ledger::Statement& one) { return one.document.paddle != paddle; });
+  if (const sale::Paddle paddle = typed_paddle(typed, "--paddle"); paddle != 0) {
+    const auto paddles = typed.has("--file") ? std::set{paddle} : typed_invoice_paddles(context, typed);
+    std::erase_if(statements, [&](const ledger::Statement& one) { return !paddles.contains(one.document.paddle); });
     if (statements.empty())
       fail_with(Exit::not_found, "paddle " + std::to_string(paddle) + " has no invoice in " + opened.id());
   }

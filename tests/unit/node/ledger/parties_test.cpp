@@ -124,6 +124,8 @@ TEST_CASE("a person with two paddles gets one invoice, and either paddle bills a
   CHECK(room.statements().front().document.lines.size() == 3);
   CHECK(room.bill_and_settle() == Totals{100});
   room.in_office(ledger::MarkLots{"winter", {"1", "2"}, second, ledger::Handover::collected, {}, true});
+  CHECK(room.ask(CancelSale{"3", "Returned", second}).verdict == Verdict::refused);
+  room.done(CancelSale{"1", "Returned", second});
 }
 
 TEST_CASE("a consignor cannot bid on their own lot after a merge or a link") {
