@@ -66,8 +66,8 @@ export async function logIn(page, name, typed = password) {
   await reloaded(page);
 }
 
-/** Fills the open dialog by its labels, and submits it. */
-export async function submit(page, values = {}) {
+/** Fills the open dialog by its labels. @param {Page} page @param {Record<string, string | boolean>} values */
+async function fillDialog(page, values) {
   const dialog = page.locator('dialog[open]').last();
   for (const [label, value] of Object.entries(values)) {
     const control = dialog.getByLabel(RegExp(`^${label}`)).first();
@@ -75,12 +75,39 @@ export async function submit(page, values = {}) {
     else if (await control.evaluate(element => element.tagName === 'SELECT')) await control.selectOption(value);
     else await control.fill(value);
   }
+  return dialog;
+}
+
+/** Fills the open dialog by its labels, and submits it. */
+export async function submit(page, values = {}) {
+  const dialog = await fillDialog(page, values);
   const shown = await dialog.elementHandle();
   await dialog.locator('button.main').click();
   await until(() => shown.evaluate(element => !element.isConnected)).catch(async () => assert.fail(await dialog.locator('.wrong').last().textContent()));
   await reloaded(page);
 }
 export const fillIn = async (page, button, values) => press(page, button).then(() => submit(page, values));
+
+/** Lets the next request arrive, but loses its response. A command's session expires before the client repeats it. @param {Page} page @param {string} path */
+export function loseResponse(page, path) {
+  return page.route(`**${path}`, async route => {
+    await route.fetch();
+    if (route.request().headers()['gavel-request'])
+      await page.route(`**${path}`, again => again.fulfill({ status: 410, json: { verdict: 'expired', message: '' } }), { times: 1 });
+    await route.abort();
+  }, { times: 1 });
+}
+
+/**
+ * Submits the open dialog and loses the response. The dialog must stay open, and say that the outcome is unknown.
+ * @param {Page} page @param {string} path @param {Record<string, string | boolean>} [values]
+ */
+export async function submitWithoutResponse(page, path, values = {}) {
+  const dialog = await fillDialog(page, values);
+  await loseResponse(page, path);
+  await dialog.locator('button.main').click();
+  await shows(page, 'dialog .wrong', 'may have been booked. Submit it again');
+}
 
 /** Follows a link in the back office, and waits for its screen. @param {Page} page @param {string} name */
 export async function follow(page, name) {

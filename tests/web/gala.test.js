@@ -1,7 +1,7 @@
 // A US school runs a gala by the guide, and each guest has one paddle and one invoice.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { browserFor, fillIn, follow, logIn, look, phone, placeBid, press, read, shows, submit } from './browser.js';
+import { browserFor, fillIn, follow, logIn, look, phone, placeBid, press, read, shows, submit, submitWithoutResponse } from './browser.js';
 import { inHouse, password, root, until } from './house.js';
 import { invitedWith, linkIn, mailboxFor } from './mailbox.js';
 import { screenshot } from './screenshots.js';
@@ -197,7 +197,9 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(clerk, 'body:not(:has(dialog)) #who', 'Paddle 101');
     await clerk.goto(`${url}/office#/sales/spring-gala/day`);
     await follow(clerk, 'Paddle raise');
-    await fillIn(clerk, 'Record pledges', { Amount: '250', Paddles: '101, 102' });
+    await press(clerk, 'Record pledges');
+    await submitWithoutResponse(clerk, '/pledges', { Amount: '250', Paddles: '101, 102' });
+    await submit(clerk);
     await press(clerk, 'Record pledges');
     await clerk.getByLabel('Paddles').fill('101 130');
     await shows(clerk, 'dialog output', '101 Ann Ash130 Not registered');
@@ -242,7 +244,9 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await follow(page, 'Paddle raise');
     await shows(page, 'tbody', /^101Ann AshOn invoice spring-gala-0001\$250Cancel the pledge$/);
     await look(page, 'gala-invoiced-pledges');
-    await fillIn(page, /^Cancel the pledge: Paddle 101/, { Reason: 'Misheard' });
+    await press(page, /^Cancel the pledge: Paddle 101/);
+    await submitWithoutResponse(page, '/pledges/cancel', { Reason: 'Misheard' });
+    await submit(page);
     await shows(page, '.figures', 'Pledged$0');
     assert.deepEqual(await admin.post(`${api}/bill`, {}), { issued: false });
     assert.equal((await admin.get('/api/ledger/summary')).totals[0].buyers_owe, 45000);

@@ -1,7 +1,7 @@
 // Staff run a house's week in the back office, from a spreadsheet to the settlements.
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { browserFor, fillIn, follow, logIn, look, press, read, shows, submit } from './browser.js';
+import { browserFor, fillIn, follow, logIn, look, press, read, shows, submit, submitWithoutResponse } from './browser.js';
 import { eur, inHouse, root, until } from './house.js';
 
 const sample = `${root}tools/docs/sample`;
@@ -286,7 +286,9 @@ await inHouse({}, async (house, claim) => {
     await shows(page, 'dialog .wrong', `take them back first: ${lot}`);
     await look(page, 'office-credited-lot');
     await page.keyboard.press('Escape');
-    await fillIn(page, 'Take back a lot', { Lot: lot, Reason: 'Returned' });
+    await press(page, 'Take back a lot');
+    await submitWithoutResponse(page, '/cancel', { Lot: lot, Reason: 'Returned' });
+    await submit(page);
     assert.deepEqual(await admin.post(`${winter}/bill`, {}), { issued: false });
     await fillIn(page, `Refund: ${number}`, { Amount: '207', Date: new Date(Date.now() - 3 * 86400000).toLocaleDateString('sv') });
     await fillIn(page, `Write off: ${number}`, { Reason: 'Rounding' });

@@ -1,7 +1,7 @@
 // An admin pays consignors with a payout run.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { browserFor, fillIn, follow, logIn, look, press, shows, submit } from './browser.js';
+import { browserFor, fillIn, follow, logIn, look, press, shows, submit, submitWithoutResponse } from './browser.js';
 import { inHouse } from './house.js';
 import { screenshot } from './screenshots.js';
 
@@ -48,8 +48,9 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await house.gavel('person bank 1 --holder Σοφία --number GR1601101250000000012300695');
     await press(page, 'Create a payout run');
     await shows(page, 'dialog', 'Lot 1: Invoice may-0001 is unpaid.');
+    await submitWithoutResponse(page, '/payout-runs');
     await press(page, 'Create');
-    await shows(page, 'dialog', 'the bank account has changed');
+    await shows(page, 'dialog', /the bank account has changed.*Nothing was booked/);
     await press(page, 'Cancel');
     await shows(page, 'tr', 'GR16');
     assert.deepEqual([await page.getByLabel('may-S0001').isChecked(), await page.getByLabel('Deduct debt: Sue').isChecked()], [false, true]);
@@ -91,6 +92,29 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.equal(await page.locator('a[download]').count(), 0);
     await fillIn(page, 'The bank paid it anyway');
     await shows(page, 'dd', 'Paid out');
+  });
+
+  await claim('each form of a run stays open if its response is lost, and a retry books once', async () => {
+    /** @param {string} button @param {string} path */
+    async function submitTwice(button, path) {
+      await press(page, button);
+      await submitWithoutResponse(page, path);
+      assert.equal(await page.locator('dialog :is(input, select):enabled').count(), 0);
+      await submit(page);
+    }
+    await submitTwice('Mark as returned: Sue', '/return');
+    await shows(page, '#notice', 'Booked Returned by the bank, Sue, €250.00');
+    for (const [button, path, state] of [['Cancel the run', '/3/cancel', 'Cancelled'], ['Confirm the run', '/4/confirm', 'Paid out']]) {
+      await follow(page, 'Payout runs');
+      await page.getByLabel('may-S0001').check();
+      await submitTwice('Create a payout run', '/payout-runs');
+      await submitTwice(button, path);
+      await shows(page, 'dd', state);
+    }
+    await shows(page, '#notice', 'Booked €250.00, Payout run 4');
+    assert.equal((await house.gavel('ledger payouts list')).length, 4);
+    const { documents } = await (await page.request.get(`${url}/api/sales/may/documents`)).json();
+    assert.equal(documents.find(one => one.number === 'may-S0001').balance.minor, 0);
   });
 
   await claim('a payout over HTTP is on hold as soon as its price is corrected', async () => {

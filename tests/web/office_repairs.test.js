@@ -1,7 +1,7 @@
 // An admin repairs mistakes with people and money in the browser, and ends with every balance at zero.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { browserFor, fillIn, follow, logIn, look, press, shows, submit } from './browser.js';
+import { browserFor, fillIn, follow, logIn, look, press, shows, submit, submitWithoutResponse } from './browser.js';
 import { eur, inHouse, root, until } from './house.js';
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
@@ -88,7 +88,8 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await fillIn(page, 'Add a rule', { 'Tax status': 'export' });
     await go('/sales/winter/invoices');
     await press(page, 'Credit: winter-0002');
-    await submit(page, { Reason: 'Not paid' });
+    await submitWithoutResponse(page, '/cancel', { Reason: 'Not paid' });
+    await submit(page);
     assert.deepEqual(await admin.post(`${winter}/bill`, {}), { issued: false });
     await Promise.all([fillIn(page, 'Record payment: winter-0001', { Amount: '2000', 'Accept an overpayment': true }),
       shows(page, 'dialog', '10 times as much').then(() => press(page, 'Confirm'))]);
@@ -109,7 +110,9 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await claim('a settlement is cancelled, and issued again with another commission and a fee', async () => {
     await admin.post(`${winter}/settle`, {});
     await go('/sales/winter/settlements');
-    await fillIn(page, 'Cancel settlement: winter-S0001', { Reason: 'Wrong commission' });
+    await press(page, 'Cancel settlement: winter-S0001');
+    await submitWithoutResponse(page, '/corrections', { Reason: 'Wrong commission' });
+    await submit(page);
     await fillIn(page, 'Set commission: Sue', { Rate: '10' });
     await press(page, 'Add a charge: Sue');
     await page.getByLabel('Kind').selectOption('discount');
@@ -120,7 +123,12 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await page.getByRole('button', { name: 'Cancel', exact: true }).last().click();
     await submit(page, { Kind: 'fee', Amount: '5' });
     await shows(page, 'tr', /Sue.*10\s?%/);
-    await admin.post(`${winter}/settle`, {});
+    await press(page, 'Issue settlements');
+    await submitWithoutResponse(page, '/settle');
+    await press(page, 'Issue');
+    await shows(page, 'dialog .wrong', 'Your earlier attempt may have issued documents.');
+    await press(page, 'Cancel');
+    await shows(page, 'tr', 'winter-S0003');
     assert.equal(await balanceOf('winter-S0003'), 17500);
   });
 
@@ -202,9 +210,9 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await page.route(/\/api\/ledger\/cards\/search\?/, route => route.fulfill({ json: { payments: [{ payment: { ...paid, flag: 'unmatched' }, name: 'ann' }] } }));
     await page.goto(`${url}/office#/books`);
     await press(page, /^Assign to an invoice/);
-    await page.getByLabel('Invoice', { exact: true }).fill('winter-0005');
+    await submitWithoutResponse(page, '/assignments', { Invoice: 'winter-0005' });
     await press(page, 'Save');
-    await shows(page, 'dialog .wrong', RegExp(`Cannot assign ${paid.key}: .*belongs to`));
+    await shows(page, 'dialog .wrong', RegExp(`Cannot assign ${paid.key}: .*belongs to.*Nothing was booked`));
     await press(page, 'Cancel');
     await fillIn(page, /^Refund to the card/, { Amount: '5' });
     await until(async () => (await card()).refunds.length === 1);

@@ -1,7 +1,7 @@
 // A clerk knocks down, corrects and enters results, a cashier checks a buyer out, and an admin previews the rest.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { browserFor, fillIn, follow, logIn, look, press, read, shows, submit } from './browser.js';
+import { browserFor, fillIn, follow, logIn, look, loseResponse, press, read, shows, submit } from './browser.js';
 import { eur, guests, inHouse, password } from './house.js';
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
@@ -194,11 +194,6 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await house.gavel('lot sell live/7 --paddle 304 --price 100 --force --reason Sheet');
     await house.gavel('sale cashier live 304 --bill');
     const payments = async () => (await admin.get(`${api}/documents`)).documents.find(one => one.paddle === 304).payments.map(one => one.amount);
-    /** Books the next payment, but loses its response and expires the session in which the client repeats it. @param {string} path */
-    async function loseResponse(path) {
-      await office.route(`**${path}`, route => route.fulfill({ status: 410, json: { verdict: 'expired', message: '' } }), { times: 1 });
-      await office.route(`**${path}`, route => route.fetch().then(() => route.abort()), { times: 1 });
-    }
     await follow(office, 'Cashier');
     await office.getByLabel('Paddle number').pressSequentially('304\n');
     await office.getByRole('button', { name: 'Take payment' }).click();
@@ -208,7 +203,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(office, 'dialog', 'log in again as office');
     await submit(office, { Password: password });
     assert.deepEqual(await payments(), []);
-    await loseResponse('/api/ledger/transfers');
+    await loseResponse(office, '/api/ledger/transfers');
     await press(office, 'Record payment');
     await shows(office, 'dialog .wrong', 'may have been booked. Submit it again');
     assert.ok(await office.getByLabel('Amount received').isDisabled());
@@ -225,7 +220,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(office, 'Confirm');
     await shows(office, 'dialog .wrong', 'Nothing was booked.');
     await office.getByLabel('Amount').fill('20');
-    await loseResponse('/api/ledger/payments');
+    await loseResponse(office, '/api/ledger/payments');
     await press(office, 'Save');
     await shows(office, 'dialog .wrong', 'may have been booked');
     await press(office, 'Cancel');

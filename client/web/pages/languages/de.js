@@ -1868,6 +1868,8 @@ export default {
     'Möglicherweise wurde gebucht. Senden Sie das Formular erneut, um es zu erfahren. Es wird nie doppelt gebucht.',
   'Only a part was booked. Submit it again to book the rest.':
     'Nur ein Teil wurde gebucht. Senden Sie das Formular erneut, um den Rest zu buchen.',
+  'Your earlier attempt may have issued documents. The preview now shows what is left.':
+    'Ihr früherer Versuch hat möglicherweise Belege ausgestellt. Die Vorschau zeigt jetzt, was noch aussteht.',
   'Refund requested': 'Erstattung beauftragt',
   '{0} is booked when the payment service accepts it.':
     '{0} wird gebucht, sobald der Zahlungsdienst den Auftrag annimmt.',

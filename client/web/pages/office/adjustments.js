@@ -4,28 +4,32 @@ import { day, money, t } from '../all/words.js';
 import { needsUpgrade } from './balances.js';
 import { showBooked } from './booking.js';
 import { balanceCheck } from './data.js';
-import { amount, calendarDay, choice, doubleCheck, edit, editMoney, required, text } from './forms.js';
+import { amount, calendarDay, choice, doubleCheck, editMoney, required, text } from './forms.js';
 
-/** @import { Api } from '../all/words.js' */
+/** @import { Book } from './booking.js' @import { Api } from '../all/words.js' */
 /** @typedef {Api['DocumentSummary']} Issued */
 
 export const lotsIn = (/** @type {string} */ typed) => typed.split(/[\s,]+/).filter(Boolean);
 
-/** @param {Issued} invoice @param {string[]} chosen @param {string} reason */
-async function cancelLots({ sale, lots, paddle }, chosen, reason) {
+/** @param {Issued} invoice @param {string[]} chosen @param {string} reason @param {Book} book */
+async function cancelLots({ sale, lots, paddle }, chosen, reason, book) {
   const foreign = chosen.find(lot => !lots.some(one => one.toLowerCase() === lot.toLowerCase()));
   if (foreign) throw new Error(t('Lot {0} is not on this invoice.', foreign));
   // The paddle protects a lot that has been sold to another buyer since.
   for (const lot of chosen.length ? chosen : lots)
-    await gavel.command(`/api/sales/${sale}/lots/${encodeURIComponent(lot)}/cancel`, { reason, paddle });
+    await book.withoutKey(() =>
+      gavel.command(`/api/sales/${sale}/lots/${encodeURIComponent(lot)}/cancel`, { reason, paddle }),
+    );
 }
 
-/** @param {string} sale @param {number} id @param {string} reason */
-export const cancelPledge = (sale, id, reason) =>
-  gavel
-    .command('/api/ledger/pledges/cancel', { sale, id, reason })
-    // A colleague or an earlier attempt has already cancelled it.
-    .catch(error => (error.code === 'unknown_line' ? undefined : Promise.reject(error)));
+/** @param {string} sale @param {number} id @param {string} reason @param {Book} book */
+export const cancelPledge = (sale, id, reason, book) =>
+  book.withoutKey(() =>
+    gavel
+      .command('/api/ledger/pledges/cancel', { sale, id, reason })
+      // A colleague or an earlier attempt has already cancelled it.
+      .catch(error => (error.code === 'unknown_line' ? undefined : Promise.reject(error))),
+  );
 
 /** The key of a pledge is its ID. @param {Issued} invoice @param {boolean} hasLots */
 function outcomeChoice({ donations, total: { currency } }, hasLots) {
@@ -94,8 +98,8 @@ export async function credit(invoice, reissue) {
         return;
       }
       for (const { id } of invoice.donations)
-        if (chosen === 'all' || chosen === String(id)) await cancelPledge(invoice.sale, id, rest.reason);
-      if (chosen === 'all' || chosen === 'cancel') await cancelLots(invoice, lots, rest.reason);
+        if (chosen === 'all' || chosen === String(id)) await cancelPledge(invoice.sale, id, rest.reason, book);
+      if (chosen === 'all' || chosen === 'cancel') await cancelLots(invoice, lots, rest.reason, book);
     },
     { action: t('Issue'), check: balanceCheck(invoice), about: aboutCredit(invoice, hasLots) },
   );
@@ -105,10 +109,10 @@ export async function credit(invoice, reissue) {
 
 /** @param {Issued} settlement */
 export const cancelSettlement = ({ number }) =>
-  edit(
+  editMoney(
     `${t('Cancel settlement')}: ${number}`,
     { lots: text(t('Only these lots, separated by spaces')), reason: required(t('Reason (the recipient can see it)')) },
-    ({ lots, reason }) => gavel.command('/api/ledger/corrections', { document: number, lots: lotsIn(lots), reason }),
+    ({ lots, reason }, book) => book('/api/ledger/corrections', { document: number, lots: lotsIn(lots), reason }),
     {
       action: t('Issue'),
       about: t('This issues a correction. Change the commission or the fees, then issue settlements again.'),
@@ -164,7 +168,7 @@ export function reversible({ payments, total: { currency } }) {
   return entries.reverse();
 }
 
-/** @param {Issued} one @param {string} entry @param {number} date @param {import('./booking.js').Book} book */
+/** @param {Issued} one @param {string} entry @param {number} date @param {Book} book */
 async function bookReversal({ number: document, payments }, entry, date, book) {
   const payment = payments.find(({ id }) => String(id) === entry);
   if (!payment) return book('/api/ledger/write-offs', { document, undo: true, date, reason: t('Recorded by mistake') });

@@ -1,9 +1,18 @@
 // Sends the money commands of one form, so that submitting the form again never books them twice.
+import { Refusal } from '../../../../client/js/src/gavel.js';
 import { explain, gavel, notice, verdictOf } from '../all/site.js';
 import { t } from '../all/words.js';
 import { condition } from './conflicts.js';
 
-/** @typedef {(path: string, fields: object) => Promise<unknown>} Book The path must accept an idempotency key. */
+/** @typedef {Booking['withKey'] & Pick<Booking, 'withoutKey'>} Book */
+
+/** A task is sent once, so its lost response has the status 0. @param {unknown} error */
+export const mayHaveRun = error => verdictOf(error) === 'unknown' || (error instanceof Refusal && error.status === 0);
+
+const retryText = () => t('This may have been booked. Submit it again to find out. It is never booked twice.');
+
+/** For a task of several steps that does only what is still due. @param {unknown} cause */
+export const askForRetry = cause => new Error(`${t('The server did not respond.')} ${retryText()}`, { cause });
 
 /** Says what a form has booked. @param {unknown[]} details */
 export const showBooked = (...details) => notice('lead', t('Booked'), details.filter(Boolean).join(', '));
@@ -29,18 +38,40 @@ export class Booking {
   /** Starts an attempt. @returns {Book} */
   begin() {
     this.position = 0;
-    return (path, fields) => this.send(path, fields);
+    return Object.assign(this.withKey.bind(this), { withoutKey: this.withoutKey.bind(this) });
   }
 
-  /** @type {Book} */
-  async send(path, fields) {
+  /** @param {string} path must accept an idempotency key @param {object} fields @returns {Promise<unknown>} */
+  async withKey(path, fields) {
     this.wasUsed = true;
-    if (this.position < this.booked.length) return this.booked[this.position++];
     const key = await condition(`${this.key}-${this.position}`);
+    return this.send(() => gavel.command(path, { ...fields, idempotency_key: key }), Boolean(key));
+  }
+
+  /**
+   * Sends a request that needs no key, because the cluster ignores or refuses a repetition.
+   * @template T @param {() => Promise<T>} request
+   * @param {() => Promise<T | undefined>} [findResult] reads what an earlier attempt booked, if a repetition is refused
+   * @returns {Promise<T>}
+   */
+  withoutKey(request, findResult) {
+    this.wasUsed = true;
+    const recover = async (/** @type {unknown} */ refusal) => {
+      if (!findResult || !this.isUncertain || verdictOf(refusal) !== 'refused') throw refusal;
+      // A plain error leaves the outcome unknown.
+      const result = await findResult().catch(cause => Promise.reject(new Error(explain(cause), { cause })));
+      return result ?? Promise.reject(refusal);
+    };
+    return this.send(() => request().catch(recover), true);
+  }
+
+  /** @template T @param {() => Promise<T>} request @param {boolean} canRepeat @returns {Promise<T>} */
+  async send(request, canRepeat) {
+    if (this.position < this.booked.length) return /** @type {T} */ (this.booked[this.position++]);
     if (this.isClosed || (this.isUncertain && !this.canRepeat)) throw new Error(t('Nothing was sent.'));
-    this.canRepeat = Boolean(key);
+    this.canRepeat = canRepeat;
     try {
-      const reply = await gavel.command(path, { ...fields, idempotency_key: key });
+      const reply = await request();
       this.position = this.booked.push(reply);
       this.isUncertain = false;
       return reply;
@@ -48,7 +79,7 @@ export class Booking {
       // The ledger looks up the key before it refuses. Other failures, such as an ended login, say nothing about an
       // earlier attempt.
       const wasBooked = /** @type {{code?: string}} */ (error).code === 'idempotency_key_reused';
-      if (verdictOf(error) === 'unknown' || wasBooked) this.isUncertain = true;
+      if (mayHaveRun(error) || wasBooked) this.isUncertain = true;
       else if (verdictOf(error) === 'refused') this.isUncertain = false;
       throw error;
     }
@@ -59,16 +90,12 @@ export class Booking {
     if (!this.isFixed) return t('Nothing was booked.');
     if (this.isClosed || (this.isUncertain && !this.canRepeat))
       return t('This may have been booked. Check the balance before you enter it again.');
-    return this.isUncertain
-      ? t('This may have been booked. Submit it again to find out. It is never booked twice.')
-      : t('Only a part was booked. Submit it again to book the rest.');
+    return this.isUncertain ? retryText() : t('Only a part was booked. Submit it again to book the rest.');
   }
 
   /** @param {unknown} error */
   explain(error) {
     if (!this.wasUsed) return error;
-    return new Error(
-      `${verdictOf(error) === 'unknown' ? t('The server did not respond.') : explain(error)} ${this.outcome()}`,
-    );
+    return new Error(`${mayHaveRun(error) ? t('The server did not respond.') : explain(error)} ${this.outcome()}`);
   }
 }

@@ -85,11 +85,11 @@ function cardState({ flag, state }) {
 function cardActions(card) {
   const [payment, name] = [card.key, card.document || card.key];
   const assign = () =>
-    edit(
+    editMoney(
       t('Assign to an invoice'),
       { document: required(t('Invoice')) },
-      async values => {
-        await gavel.command('/api/ledger/assignments', { payment, ...values });
+      async (values, book) => {
+        await book.withoutKey(() => gavel.command('/api/ledger/assignments', { payment, ...values }));
         showBooked(money(card.amount, true), values.document);
       },
       { about: `${money(card.amount, true)}, ${card.description || payment}` },

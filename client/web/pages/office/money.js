@@ -148,13 +148,13 @@ const writeOff = one =>
 
 /** @param {Sale} sale */
 const takeBack = sale =>
-  edit(
+  editMoney(
     t('Take back a lot'),
     { lot: required(t('Lot')), reason: reason() },
-    ({ lot, ...rest }) => {
+    ({ lot, ...rest }, book) => {
       // The paddle protects a lot that has been sold to another buyer since.
       const paddle = sale.lots.find(one => one.terms.number.toLowerCase() === lot.toLowerCase())?.view.leader;
-      return gavel.command(`${sale.lotApi(lot)}/cancel`, { ...rest, paddle });
+      return book.withoutKey(() => gavel.command(`${sale.lotApi(lot)}/cancel`, { ...rest, paddle }));
     },
     {
       action: t('Take back'),

@@ -1,10 +1,10 @@
 // Payout runs: who is due, the file for the bank, and what the bank did with it.
 import { url } from '../all/config.js';
 import { el } from '../all/dom.js';
-import { confirmed, gavel, verdictOf } from '../all/site.js';
+import { confirmed, gavel } from '../all/site.js';
 import { day, money, t, wordsFor } from '../all/words.js';
 import { showBooked } from './booking.js';
-import { calendarDay, choice, edit, text } from './forms.js';
+import { calendarDay, choice, edit, editMoney, text } from './forms.js';
 import { editHouseAccount, editPayerAddress, readHouseAccount, usesSepa } from './house_account.js';
 import { describeFinding, describeLots } from './payout_warnings.js';
 import {
@@ -87,7 +87,7 @@ const isChosen = due => due.payable && (ticks.get(settlementKey(due)) ?? due.pro
 const deductionOf = due => (ticks.get(debtKey(due)) ? due.settlement.debt : 0);
 
 /** @param {Due[]} rows all in one currency */
-function summaryOf(rows) {
+function transfersOf(rows) {
   /** @type {Map<number, number>} */
   const byPerson = new Map();
   for (const one of rows.filter(isChosen)) {
@@ -95,8 +95,13 @@ function summaryOf(rows) {
     byPerson.set(person, (byPerson.get(person) ?? -deductionOf(one)) + balance.minor);
   }
   const amounts = [...byPerson.values()].filter(minor => minor > 0);
-  const minor = amounts.reduce((sum, one) => sum + one, 0);
-  return t('Transfers: {0}, total: {1}', amounts.length, money({ ...rows[0].settlement.balance, minor }, true));
+  return { count: amounts.length, minor: amounts.reduce((sum, one) => sum + one, 0) };
+}
+
+/** @param {Due[]} rows all in one currency */
+function summaryOf(rows) {
+  const { count, minor } = transfersOf(rows);
+  return t('Transfers: {0}, total: {1}', count, money({ ...rows[0].settlement.balance, minor }, true));
 }
 
 /** @param {string[]} keys @param {boolean} ticked */
@@ -148,8 +153,23 @@ const debtCell = due =>
     'aria-label': `${t('Deduct debt')}: ${due.settlement.name}`,
   });
 
-/** @param {Due[]} rows @param {string} currency */
-async function createRun(rows, currency) {
+/** @param {number} id @returns {Promise<Api['PayoutRun']>} */
+const readRun = id => gavel.get(`/api/ledger/payout-runs/${id}`);
+
+/** Finds a run after `lastRun` that pays the chosen rows. @param {Due[]} rows @param {number} lastRun */
+async function findCreatedRun(rows, lastRun) {
+  const chosen = new Set(rows.filter(isChosen).map(one => one.settlement.number));
+  const { minor } = transfersOf(rows);
+  for (const { run, state, total } of await readRuns()) {
+    if (run <= lastRun || state === 'cancelled' || total.minor !== minor) continue;
+    const found = await readRun(run);
+    if (found.transfers.every(one => one.parts.every(part => chosen.has(part.settlement)))) return found;
+  }
+  return undefined;
+}
+
+/** @param {Due[]} rows @param {string} currency @param {number} lastRun the newest run on the screen */
+async function createRun(rows, currency, lastRun) {
   const chosen = rows
     .filter(isChosen)
     .map(one => ({
@@ -163,21 +183,18 @@ async function createRun(rows, currency) {
   if (!chosen.length) throw new Error(t('Select at least one settlement.'));
   /** @type {[string, string][]} */
   const sepa = currency === 'EUR' ? [['xml', t('SEPA file')]] : [];
-  let outdated = false;
-  const created = await edit(
+  return editMoney(
     t('Create a payout run'),
     {
       day: text(t('Day of payment'), new Date().toLocaleDateString('sv'), { type: 'date', required: '' }),
       format: choice(t('Format'), [...sepa, ['csv', t('CSV file')]]),
     },
-    async ({ format, ...values }) => {
-      try {
-        const { run } = await runTask('/api/ledger/payout-runs', { ...values, chosen, csv: format === 'csv' });
-        location.hash = `#/books/payouts/${run}`;
-      } catch (error) {
-        outdated = verdictOf(error) === 'refused';
-        throw error;
-      }
+    async ({ format, ...values }, book) => {
+      const { run } = await book.withoutKey(
+        () => runTask('/api/ledger/payout-runs', { ...values, chosen, csv: format === 'csv' }),
+        () => findCreatedRun(rows, lastRun),
+      );
+      location.hash = `#/books/payouts/${run}`;
     },
     {
       action: t('Create'),
@@ -195,11 +212,10 @@ async function createRun(rows, currency) {
       ),
     },
   );
-  return created || outdated;
 }
 
-/** @param {Due[]} rows @param {string} currency */
-function dueSection(rows, currency) {
+/** @param {Due[]} rows @param {string} currency @param {number} lastRun */
+function dueSection(rows, currency, lastRun) {
   const title = t('Due in {0}', currency);
   return section(
     title,
@@ -210,7 +226,7 @@ function dueSection(rows, currency) {
       acceptAction(rows, 'account', t('Accept new bank accounts')),
       acceptAction(rows, 'unpaid', t('Accept unpaid lots')),
       action(t('Select none'), () => setTicks(rows.flatMap(allKeysOf), false)),
-      action(t('Create a payout run'), () => createRun(rows, currency), 'button.main'),
+      action(t('Create a payout run'), () => createRun(rows, currency, lastRun), 'button.main'),
     ],
     h('p', { role: 'status' }, summaryOf(rows)),
     table(
@@ -264,6 +280,7 @@ export async function payoutsScreen() {
           dueSection(
             due.filter(one => one.settlement.balance.currency === currency),
             currency,
+            runs[0]?.run ?? 0,
           ),
         )
       : h('p.quiet', null, t('Every settlement is paid out or in a run.')),
@@ -283,28 +300,39 @@ export async function payoutsScreen() {
   ];
 }
 
+/**
+ * @param {import('./booking.js').Book} book @param {number} run @param {string} change @param {object} fields
+ * @param {(run: Api['PayoutRun']) => boolean} isChanged
+ */
+const changeRun = (book, run, change, fields, isChanged) =>
+  book.withoutKey(
+    () => gavel.command(`/api/ledger/payout-runs/${run}/${change}`, fields),
+    () => readRun(run).then(now => (isChanged(now) ? now : undefined)),
+  );
+
 /** @param {Api['PayoutRun']} run */
 function runActions({ run, sepa, total, state }) {
   const confirm = () =>
-    edit(
+    editMoney(
       t('Confirm the run'),
       { date: calendarDay(t('Day of payment (empty: the run’s day, at the latest today)')) },
-      async values => {
-        await gavel.command(`/api/ledger/payout-runs/${run}/confirm`, values);
+      async (values, book) => {
+        await changeRun(book, run, 'confirm', values, now => now.state === 'confirmed');
         showBooked(money(total, true), t('Payout run {0}', run));
       },
-      {
-        action: t('Confirm'),
-        about: t('Confirm only after your bank has paid {0}.', money(total, true)),
-        repeatable: true,
-      },
+      { action: t('Confirm'), about: t('Confirm only after your bank has paid {0}.', money(total, true)) },
     );
   if (state === 'cancelled') return action(t('The bank paid it anyway'), confirm);
   const cancel = () =>
-    edit(t('Cancel the run'), {}, () => gavel.command(`/api/ledger/payout-runs/${run}/cancel`, {}), {
-      action: t('Cancel the run'),
-      about: t('The settlements become due again. This does not stop a file that your bank already has.'),
-    });
+    editMoney(
+      t('Cancel the run'),
+      {},
+      (_, book) => changeRun(book, run, 'cancel', {}, now => now.state === 'cancelled'),
+      {
+        action: t('Cancel the run'),
+        about: t('The settlements become due again. This does not stop a file that your bank already has.'),
+      },
+    );
   return [
     sepa && fileLink(run, 'xml', t('SEPA file')),
     action(t('Cancel the run'), cancel),
@@ -335,10 +363,13 @@ function fileLink(run, format, label) {
 
 /** @param {number} run @param {number} transfer @param {string} about */
 const markReturned = (run, transfer, about) =>
-  edit(
+  editMoney(
     t('Mark as returned'),
     { date: calendarDay(t('Day of the return (empty: today)')) },
-    values => gavel.command(`/api/ledger/payout-runs/${run}/return`, { transfer, ...values }),
+    async (values, book) => {
+      await changeRun(book, run, 'return', { transfer, ...values }, now => now.transfers[transfer - 1].returned);
+      showBooked(t('Returned by the bank'), about);
+    },
     { about },
   );
 
@@ -346,7 +377,7 @@ const markReturned = (run, transfer, about) =>
 export async function payoutRunScreen(id) {
   /** @type {[Api['PayoutRun'], Api['OutdatedPayouts'], boolean]} */
   const [run, outdated, restored] = await Promise.all([
-    gavel.get(`/api/ledger/payout-runs/${id}`),
+    readRun(id),
     gavel.get(`/api/ledger/payout-runs/${id}/outdated`),
     wasRestored(),
   ]);

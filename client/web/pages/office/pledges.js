@@ -4,8 +4,9 @@ import { PaddleNames } from '../all/paddles.js';
 import { confirmed, gavel, isStaff, notice, whole } from '../all/site.js';
 import { t } from '../all/words.js';
 import { cancelPledge } from './adjustments.js';
+import { askForRetry, mayHaveRun } from './booking.js';
 import { sum } from './data.js';
-import { amount, doubleCheck, edit, required, text } from './forms.js';
+import { amount, doubleCheck, edit, editMoney, required, text } from './forms.js';
 import { ListState, action, figures, h, orEmpty, rowAction, runTask, section, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -13,7 +14,7 @@ import { ListState, action, figures, h, orEmpty, rowAction, runTask, section, ta
 const list = new ListState();
 
 /** @param {Sale} sale @param {PaddleNames} paddles @param {Api['Pledge'][]} earlier */
-function recordPledges(sale, paddles, earlier) {
+async function recordPledges(sale, paddles, earlier) {
   const field = text(t('Paddles, separated by spaces'), '', { rows: 2, required: '' });
   const read = () => [...new Set(field.read().match(/[^\s,;]+/g))];
   const nameOf = (/** @type {string} */ word) => /^\d+$/.test(word) && paddles.names.get(Number(word));
@@ -26,7 +27,9 @@ function recordPledges(sale, paddles, earlier) {
     ...earlier.map(one => one.amount),
     ...sale.lots.map(({ terms, view }) => Math.max(view.price.minor, terms.fair_value)),
   );
-  return edit(
+  // The task can fail after some paddles, so the form cannot say that nothing was booked.
+  let wasSent = false;
+  await edit(
     t('Record pledges'),
     {
       minor: amount(t('Amount for each paddle'), 0, sale.currency),
@@ -39,8 +42,11 @@ function recordPledges(sale, paddles, earlier) {
         throw new Error(t('Not registered: {0}. Correct or remove these paddles.', unknown.join(', ')));
       if (highest > 0 && minor >= 10 * highest)
         await doubleCheck(t('{0} is far above every other amount in this sale.', sale.money(minor)));
+      wasSent = true;
       /** @type {Api['RaisedPaddles']} */
-      const done = await runTask(`${sale.api}/pledges`, { amount: minor, paddles: words.map(Number) });
+      const done = await runTask(`${sale.api}/pledges`, { amount: minor, paddles: words.map(Number) }).catch(error =>
+        Promise.reject(mayHaveRun(error) ? askForRetry(error) : error),
+      );
       const repeated = done.paddles.filter(one => one.repeated).map(one => one.paddle);
       notice(
         'lead',
@@ -49,6 +55,7 @@ function recordPledges(sale, paddles, earlier) {
       );
     },
   );
+  return wasSent;
 }
 
 /** @param {Sale} sale @returns {Promise<Draw>} */
@@ -66,10 +73,10 @@ export async function pledgesTab(sale) {
   const removal = pledge => {
     const name = `${t('Paddle {0}', pledge.paddle)}, ${sale.money(pledge.amount)}`;
     const cancel = () =>
-      edit(
+      editMoney(
         `${name}: ${paddles.names.get(pledge.paddle) ?? ''}`,
         { reason: required(t('Reason (the credit note prints it)')) },
-        ({ reason }) => cancelPledge(sale.id, pledge.id, reason),
+        ({ reason }, book) => cancelPledge(sale.id, pledge.id, reason, book),
         {
           action: t('Cancel the pledge'),
           about: t('If the pledge is on an invoice, this issues a credit note. If it is paid, a refund becomes due.'),

@@ -2,6 +2,7 @@
 import { el } from '../all/dom.js';
 import { ask, explain, notice } from '../all/site.js';
 import { money, t } from '../all/words.js';
+import { askForRetry, mayHaveRun } from './booking.js';
 import { personFinder, readPeople, sum } from './data.js';
 import { tick } from './forms.js';
 import { describeLots } from './payout_warnings.js';
@@ -87,12 +88,24 @@ export async function issueWithPreview(title, path, { selection = {}, warning = 
   await refresh(valuesOf(selection));
   // A double click starts this twice.
   if (document.querySelector('dialog .preview')) return false;
-  return ask(title, [...Object.values(selection).map(field => field.element), preview], t('Issue'), async () => {
+  let isUncertain = false;
+  const issue = async () => {
     const values = valuesOf(selection);
-    if (!(await refresh(values))) throw new Error(t('The preview has changed, so nothing was issued. Check it again.'));
-    const { issued } = await runTask(path, values);
+    if (!(await refresh(values)))
+      throw new Error(
+        isUncertain
+          ? t('Your earlier attempt may have issued documents. The preview now shows what is left.')
+          : t('The preview has changed, so nothing was issued. Check it again.'),
+      );
+    const { issued } = await runTask(path, values).catch(cause => {
+      if (!mayHaveRun(cause)) throw cause;
+      isUncertain = true;
+      throw askForRetry(cause);
+    });
     notice(issued ? 'lead' : 'watch', issued ? t('Done') : t('Nothing to issue'));
-  });
+  };
+  const content = [...Object.values(selection).map(field => field.element), preview];
+  return (await ask(title, content, t('Issue'), issue)) || isUncertain;
 }
 
 /** The kind of each lot's latest document, among these kinds. @param {Sale} sale @param {string[]} kinds */
