@@ -1,8 +1,9 @@
 // An admin repairs mistakes with people and money in the browser, and ends with every balance at zero.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { Gavel } from '../../client/js/src/gavel.js';
 import { browserFor, fillIn, follow, logIn, look, press, shows, submit, submitWithoutResponse } from './browser.js';
-import { eur, inHouse, root, until } from './house.js';
+import { eur, inHouse, password, root, until } from './house.js';
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
   await house.gavel('person add --name Sue');
@@ -245,5 +246,42 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await hasRows(50);
     await page.getByLabel('Search card payments').fill(`ANN ${old[0]}`);
     await hasRows(1);
+  });
+
+  await claim('staff see a visitor’s address or name in place of a generated user name', async () => {
+    const visitor = new Gavel(url);
+    const { account } = await visitor.signUp({ password });
+    const { ids: [id] } = await visitor.command('/api/person', { details: { email: 'zoe@example.org' } });
+    /** @param {string} selector @param {string} name */
+    async function showsName(selector, name) {
+      await shows(page, selector, name);
+      assert.doesNotMatch(await page.locator(selector).first().textContent(), /bidder-\d/);
+    }
+    /** @param {string | RegExp} button @param {string} name */
+    async function dialogShows(button, name) {
+      await press(page, button);
+      await showsName('dialog', name);
+      await press(page, 'Cancel');
+    }
+    await page.goto(`${url}/office#/people/${id}`);
+    await shows(page, 'h1', 'zoe@example.org');
+    for (const button of ['Block', 'Role and limit', 'Delete']) await dialogShows(button, 'zoe@example.org');
+
+    await house.gavel(`person set ${id} --name`, 'Zoë Quist');
+    const { item } = await admin.command('/api/shop/items', { name: 'Stool', category: 'Chairs', price: eur(5), units: 1 });
+    await visitor.command('/api/shop/purchases', { key: 'order-fedcba9876543210', wanted: [{ item: item.id, units: 1, price: item.price }] });
+    await admin.command('/api/accounts/rights', { name: account, role: 'house' });
+    await go('/settings');
+    await showsName('main', 'Zoë Quist');
+    await dialogShows('Edit: Zoë Quist', 'Zoë Quist');
+    await dialogShows('Change any account', `Zoë Quist, zoe@example.org, Person ${id}, Has a login, Not verified`);
+    await go('/log');
+    await showsName('main', 'Zoë Quist');
+    await press(page, 'Log out');
+    await press(page, 'Log in');
+    await logIn(page, account);
+    await showsName('#rail', 'Zoë Quist');
+    await page.goto(`${url}/shop`);
+    await showsName('#orders', 'Zoë Quist');
   });
 });

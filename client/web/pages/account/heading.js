@@ -2,9 +2,8 @@
 import { $, button, fill, set } from '../all/dom.js';
 import { setTitle } from '../all/frame.js';
 import { logIn, logOut } from '../all/login.js';
-import { readPerson } from '../all/person.js';
+import { readOwnName } from '../all/person.js';
 import { account } from '../all/site.js';
-import { isGenerated } from '../all/user_names.js';
 import { t } from '../all/words.js';
 
 function markTab() {
@@ -17,14 +16,12 @@ function markTab() {
   current.parentElement?.scrollTo({ left: current.offsetLeft - innerWidth / 3 });
 }
 
-/** A bidder who signed up with only an e-mail address would not recognize the user name that Gavel generated. */
 async function drawName() {
   const name = account.me?.account;
   fill($('who'));
   if (!name) return;
-  const person = isGenerated(name) ? await readPerson().catch(() => undefined) : undefined;
-  if (account.me?.account === name)
-    fill($('who'), t('Logged in as {0}', person?.details.name || person?.details.email || name));
+  const shown = await readOwnName(name);
+  if (account.me?.account === name) fill($('who'), t('Logged in as {0}', shown));
 }
 
 /** Hides the previous account's data. Call this after each login and logout. */

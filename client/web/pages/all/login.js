@@ -348,5 +348,6 @@ export const logOut = () =>
 
 export function accountButton() {
   if (!account.me) return button('button.link', t('Log in'), () => logIn());
-  return button('button.link', t('Log out ({0})', account.me.account), logOut);
+  const name = account.me.account;
+  return button('button.link', isGenerated(name) ? t('Log out') : t('Log out ({0})', name), logOut);
 }

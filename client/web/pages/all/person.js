@@ -2,6 +2,7 @@
 import { url } from './config.js';
 import { button, el, link } from './dom.js';
 import { complain, gavel, notice, verdictOf } from './site.js';
+import { isGenerated } from './user_names.js';
 import { t } from './words.js';
 
 /** @import { Api } from './words.js' */
@@ -19,6 +20,23 @@ export const ifThere = request =>
 export async function readPerson(query = {}) {
   const person = (await ifThere(gavel.get('/api/person', { ...query })))?.people[0];
   return person?.id ? person : undefined;
+}
+
+/** A visitor would not recognize a generated user name. @param {string} account the one that is logged in */
+export async function readOwnName(account) {
+  const person = isGenerated(account) ? await readPerson().catch(() => undefined) : undefined;
+  return person?.details.name || person?.details.email || account;
+}
+
+/**
+ * Reads the records of those of the people who exist. Only staff may do this.
+ * @param {(string | number)[]} wanted IDs, or names in a sale @returns {Promise<Api['Person'][]>}
+ */
+export async function readPeople(wanted) {
+  const names = [...new Set(wanted.filter(Boolean).map(one => (typeof one === 'number' ? `person:${one}` : one)))];
+  const people = [];
+  while (names.length) people.push(...(await gavel.post('/api/people/lookup', { names: names.splice(0, 500) })).people);
+  return people;
 }
 
 /** @returns {Promise<string>} the address that replaces the verified one once it is verified too, or '' */

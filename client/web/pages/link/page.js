@@ -6,6 +6,7 @@ import { setTitle, startPage } from '../all/frame.js';
 import { askForReset, logIn, logInByLink, newPasswordField } from '../all/login.js';
 import { keptBid } from '../all/resume.js';
 import { account, become, explain, gavel, hasLogin, verdictOf } from '../all/site.js';
+import { isGenerated } from '../all/user_names.js';
 import { rate, t } from '../all/words.js';
 import { acceptInvitation, readInvitation, useOtherAccount } from './invitation.js';
 
@@ -83,7 +84,8 @@ async function reset(values) {
     account: { name },
   } = await gavel.post('/api/account/password/reset', { token, password: values.get('password') });
   if (account.me?.account === name) await become(null);
-  const enter = async () => (await logIn(false, name)) && location.assign(url('/account'));
+  // A reset link goes to a verified address, which also works as the user name.
+  const enter = async () => (await logIn(false, isGenerated(name) ? '' : name)) && location.assign(url('/account'));
   show(
     t('Password changed'),
     t('All your devices are logged out. Log in with your new password.'),

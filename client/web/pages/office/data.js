@@ -1,8 +1,12 @@
 // Reads what several screens need, with all its pages.
 import { stateCheck } from '../all/changes.js';
+import { readPeople } from '../all/person.js';
 import { gavel, isStaff, whole } from '../all/site.js';
+import { isGenerated, nameOf } from '../all/user_names.js';
 import { money, t } from '../all/words.js';
 import { condition, retryOnConflict } from './conflicts.js';
+
+export { nameOf, readPeople };
 
 /** @import { Api } from '../all/words.js' */
 /** @typedef {Api['LotEntry'] & {id?: string}} Lot The ID stays the same when the lot is renumbered. */
@@ -136,17 +140,6 @@ export const listAccounts = async () => (await whole('/api/accounts', 'accounts'
 export const searchPeople = (q, after = 0, notInSale) =>
   gavel.get('/api/people/search', { q, after, not_in_sale: notInSale });
 
-/**
- * Reads the records of those of the people who exist.
- * @param {(string | number)[]} wanted IDs, or names in a sale @returns {Promise<Api['Person'][]>}
- */
-export async function readPeople(wanted) {
-  const names = [...new Set(wanted.filter(Boolean).map(one => (typeof one === 'number' ? `person:${one}` : one)))];
-  const people = [];
-  while (names.length) people.push(...(await gavel.post('/api/people/lookup', { names: names.splice(0, 500) })).people);
-  return people;
-}
-
 /** @template T @param {T | undefined} record that was read again */
 export function existing(record) {
   if (record) return record;
@@ -178,11 +171,23 @@ export function balanceCheck(seen) {
   };
 }
 
-export const nameOf = (/** @type {Api['Person']} */ person) =>
-  person.details.name || person.details.company || person.account || t('Person {0}', person.id);
-
 /** The name under which sales know a person. */
 export const saleNameOf = (/** @type {Api['Person']} */ person) => person.account || `person:${person.id}`;
+
+/** Whether screens replace this name with the one in its person's record. @param {string} name */
+export const isInternalName = name => name.startsWith('person:') || isGenerated(name);
+
+/** Keeps a name that a user chose. @param {string} name @param {ReturnType<typeof personFinder>} findPerson */
+export function shownName(name, findPerson) {
+  const person = isInternalName(name) && findPerson(name);
+  return person ? nameOf(person) : name;
+}
+
+/** Reads only the records that `shownName` needs. @param {string[]} names */
+export const readPersonFinder = async names => personFinder(await readPeople(names.filter(isInternalName)));
+
+/** @param {string} name */
+export const readShownName = async name => shownName(name, await readPersonFinder([name]));
 
 /** Finds the person behind a bidder's or a seller's name in a sale. @param {Api['Person'][]} people */
 export function personFinder(people) {

@@ -1,7 +1,7 @@
 // The log of changes by staff.
 import { gavel } from '../all/site.js';
 import { date, t } from '../all/words.js';
-import { listSales, nameOf, personFinder, readPeople } from './data.js';
+import { isInternalName, listSales, nameOf, readPersonFinder } from './data.js';
 import { action, h, heading, screen, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -117,17 +117,16 @@ export async function logScreen(sale = '') {
   /** @type {[Api['Changes'], Api['SaleList']['sales']]} */
   const [log, sales] = await Promise.all([gavel.get('/api/accounts/log', { sale }), listSales()]);
   const names = actionNames();
-  const readSubjects = async () =>
-    personFinder(await readPeople(log.changes.map(one => one.subject).filter(one => one.startsWith('person:'))));
-  let findPerson = await readSubjects();
-  const subjectOf = (/** @type {Api['Change']} */ { subject }) => {
-    const person = subject.startsWith('person:') && findPerson(subject);
-    return person ? h('a', { href: `#/people/${person.id}` }, nameOf(person)) : subject;
+  const readNames = () => readPersonFinder(log.changes.flatMap(one => [one.account, one.subject]));
+  let findPerson = await readNames();
+  const linked = (/** @type {string} */ name) => {
+    const person = isInternalName(name) && findPerson(name);
+    return person ? h('a', { href: `#/people/${person.id}` }, nameOf(person)) : name;
   };
   const readMore = async () => {
     const page = await gavel.get('/api/accounts/log', { sale, before: log.next });
     Object.assign(log, { changes: [...log.changes, ...page.changes], next: page.next });
-    findPerson = await readSubjects();
+    findPerson = await readNames();
     screen.draw();
     return false;
   };
@@ -149,10 +148,10 @@ export async function logScreen(sale = '') {
     ),
     table(t('Staff log'), log.changes, [
       [t('Time'), change => date(change.time)],
-      [t('Staff member'), change => change.account || t('Operator key')],
+      [t('Staff member'), change => linked(change.account) || t('Operator key')],
       [t('Change'), change => names[change.action] ?? inWords(change.action)],
       [t('Sale'), change => change.sale],
-      [t('Lot, document or person'), subjectOf],
+      [t('Lot, document or person'), change => linked(change.subject)],
     ]),
     log.next !== null && h('p', null, action(t('Show more'), readMore)),
   ];

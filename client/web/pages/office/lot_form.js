@@ -3,7 +3,7 @@ import { putLot } from '../all/put_lot.js';
 import { notice } from '../all/site.js';
 import { checkPrice } from '../all/slips.js';
 import { t } from '../all/words.js';
-import { nameOf, personFinder, readPeople, searchPeople } from './data.js';
+import { isInternalName, nameOf, personFinder, readPeople, searchPeople } from './data.js';
 import {
   amount,
   choice,
@@ -68,7 +68,7 @@ async function consignorChoice(sale, people, value = '') {
   const findPerson = personFinder(personFinder(people)(value) ? people : [...people, ...(await readPeople([value]))]);
   /** @type {[string, string][]} */
   const sellers = [...new Set([...sale.lots.map(one => one.terms.seller), value])].flatMap(name => {
-    const person = name.startsWith('person:') && findPerson(name);
+    const person = isInternalName(name) && findPerson(name);
     return person || (name && name === value) ? [[name, person ? nameOf(person) : name]] : [];
   });
   return remoteChoice(

@@ -3,6 +3,7 @@ import { config, houseName, url } from '../all/config.js';
 import { $, fill } from '../all/dom.js';
 import { applyColour, setTitle } from '../all/frame.js';
 import { logIn, logOut } from '../all/login.js';
+import { readOwnName } from '../all/person.js';
 import { account, explain, gavel, isStaff, recognise } from '../all/site.js';
 import { hasUnsavedWork, mayDiscard, openForms, protectTypedWork } from '../all/unsaved.js';
 import { t, translatePage } from '../all/words.js';
@@ -22,6 +23,8 @@ import { needsFirstAdmin, setupScreen, welcomeScreen } from './setup.js';
 import { action, h, heading, screen } from './view.js';
 
 /** @import { Draw } from './view.js' */
+
+let ownName = '';
 
 const pathNow = () => location.hash.slice(1).split('/').filter(Boolean).map(decodeURIComponent);
 
@@ -88,7 +91,7 @@ function rail() {
     h(
       'p.user',
       null,
-      account.me && h('b', null, account.me.account),
+      account.me && h('b', null, ownName),
       h('a', { href: url('/') }, t('View site')),
       account.me && action(t('Log out'), logOut, 'button.link'),
     ),
@@ -128,7 +131,9 @@ screen.reload = async () => {
       ),
     ];
   }
+  const name = await readOwnName(account.me?.account ?? '');
   if (own !== loads) return;
+  ownName = name;
   const isNew = address !== shownAddress;
   [draw, shownAddress] = [next, address];
   $('screen').inert = false;

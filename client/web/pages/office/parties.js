@@ -5,7 +5,16 @@ import { confirmed, gavel, isStaff, whole } from '../all/site.js';
 import { isGenerated } from '../all/user_names.js';
 import { t } from '../all/words.js';
 import { needsUpgrade } from './balances.js';
-import { currentPerson, existing, nameOf, personFinder, readPeople, searchPeople } from './data.js';
+import {
+  currentPerson,
+  existing,
+  nameOf,
+  personFinder,
+  readPeople,
+  readShownName,
+  searchPeople,
+  shownName,
+} from './data.js';
 import { edit, requireUnchanged } from './forms.js';
 import { twoGuestsNotes } from './merge_notes.js';
 import { remoteChoice } from './remote.js';
@@ -15,11 +24,11 @@ import { h, rowAction, section, table } from './view.js';
 
 const MOST_ROWS = 20;
 
-const describe = (/** @type {Api['Person']} */ person) =>
+export const describe = (/** @type {Api['Person']} */ person) =>
   [
     nameOf(person),
     person.details.billing.city,
-    person.details.email || person.details.phone,
+    (nameOf(person) !== person.details.email && person.details.email) || person.details.phone,
     person.staff.reference || t('Person {0}', person.id),
     person.account && (isGenerated(person.account) ? t('Has a login') : `${t('Account')} ${person.account}`),
     person.account && !person.email_verified && t('Not verified'),
@@ -67,7 +76,7 @@ export async function identify(sale, { paddle, name }, account) {
   const seen = await readIdentity();
   const checkIdentity = stateCheck(seen, String);
   return edit(
-    t('Who is {0}?', name),
+    t('Who is {0}?', await readShownName(name)),
     {
       who: await personChoice(
         t('Lots and documents belong to'),
@@ -95,10 +104,7 @@ export async function doubts(sale, { sellers, findings }) {
   const findPerson = personFinder(
     await readPeople([...findings.flatMap(one => [one.name, one.other]), ...sellers.map(one => one.candidates[0])]),
   );
-  const shown = (/** @type {string} */ name) => {
-    const person = /^(person:|bidder-)\d+$/.test(name) && findPerson(name);
-    return person ? nameOf(person) : name;
-  };
+  const shown = (/** @type {string} */ name) => shownName(name, findPerson);
   const rows = [
     ...findings,
     ...sellers
@@ -128,8 +134,11 @@ export async function doubts(sale, { sellers, findings }) {
           '',
           row =>
             ['name_only', 'ambiguous'].includes(row.finding) &&
-            rowAction(t('Identify'), row.name, () =>
-              identify(sale, row, row.finding === 'name_only' ? row.other : undefined),
+            rowAction(
+              t('Identify'),
+              shown(row.name),
+              () => identify(sale, row, row.finding === 'name_only' ? row.other : undefined),
+              `${row.paddle} ${row.name}`,
             ),
           'num',
         ],

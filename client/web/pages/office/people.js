@@ -4,7 +4,16 @@ import { gavel, isStaff, notice } from '../all/site.js';
 import { isGenerated } from '../all/user_names.js';
 import { day, t } from '../all/words.js';
 import { balanceFigures, readBalance } from './balances.js';
-import { currentPerson, listAccounts, nameOf, personFinder, readPeople, saleNameOf, searchPeople } from './data.js';
+import {
+  currentPerson,
+  listAccounts,
+  nameOf,
+  personFinder,
+  readPeople,
+  saleNameOf,
+  searchPeople,
+  shownName,
+} from './data.js';
 import { edit, editRecord, lines, rare, required, text } from './forms.js';
 import { documentTable } from './money.js';
 import { duplicates } from './parties.js';
@@ -100,18 +109,15 @@ export async function approvals() {
           name =>
             findPerson(name)?.email_verified ? status('lead', t('Verified')) : status('watch', t('Not verified')),
         ],
-        ['', name => rowAction(t('Approve'), name, () => approve(name)), 'num'],
+        ['', name => rowAction(t('Approve'), shownName(name, findPerson), () => approve(name), name), 'num'],
       ]),
     );
 }
 
-/** A visitor who has entered no name appears by their address. @param {Api['Person']} person */
-const titleOf = person => (isGenerated(nameOf(person)) && person.details.email) || nameOf(person);
-
 /** @param {Api['Person'] | undefined} person @param {string} otherwise */
 export function personLink(person, otherwise = '') {
   if (!person) return otherwise;
-  const [title, { email }] = [titleOf(person), person.details];
+  const [title, { email }] = [nameOf(person), person.details];
   return [h('a', { href: `#/people/${person.id}` }, title), title !== email && h('span.cap', null, email)];
 }
 
@@ -197,7 +203,7 @@ export async function personScreen(id) {
   const { street, postcode, city, country } = details.billing;
   return () => [
     heading(
-      titleOf(person),
+      nameOf(person),
       h('a', { href: '#/people' }, t('People')),
       action(person.approved ? t('Withdraw approval') : t('Approve'), toggleApproval),
       action(t('Edit'), () => editPerson(nameOf(person), person), 'button.main'),

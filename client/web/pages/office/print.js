@@ -1,7 +1,7 @@
 // A sale's printed lists, its exports and its consignors' receipts.
 import { url } from '../all/config.js';
 import { t } from '../all/words.js';
-import { nameOf, personFinder, readPeople } from './data.js';
+import { nameOf, personFinder, readPeople, shownName } from './data.js';
 import { choice, edit, text } from './forms.js';
 import { action, h, section, table } from './view.js';
 
@@ -17,7 +17,7 @@ async function printConsignorReceipt(sale) {
   } of sale.lots) {
     const person = seller.startsWith('person:') && personFor(seller);
     if (person) consignors.set(String(person.id), `${nameOf(person)} (${person.id})`);
-    else if (seller) consignors.set(seller, seller);
+    else if (seller) consignors.set(seller, shownName(seller, personFor));
   }
   await edit(
     t('Consignor’s receipt'),

@@ -3,7 +3,7 @@ import { el } from '../all/dom.js';
 import { confirmed, explain, gavel } from '../all/site.js';
 import { t } from '../all/words.js';
 import { condition, hasClusterRules } from './conflicts.js';
-import { Sale, currentAccount } from './data.js';
+import { Sale, currentAccount, readShownName } from './data.js';
 import { amount, choice, editRecord, onlyChanged } from './forms.js';
 import { runTask } from './view.js';
 
@@ -45,7 +45,7 @@ export async function setBlocked(registrations, blocked, rights) {
   const leading = paddles.flatMap(leadingLots);
   const content = [
     ...paddles.map(one => el('p', paddleName(one))),
-    rights && el('p', t('The account {0}, also in future sales', rights.name)),
+    rights && el('p', t('The account {0}, also in future sales', await readShownName(rights.name))),
     blocked &&
       el(
         'p',
@@ -82,7 +82,7 @@ export async function editRights(account) {
     profile,
   });
   return editRecord(
-    name,
+    await readShownName(name),
     rightsOf(account),
     () => currentAccount(account).then(rightsOf),
     rights => ({

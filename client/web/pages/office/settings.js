@@ -3,7 +3,7 @@ import { config } from '../all/config.js';
 import { account, gavel } from '../all/site.js';
 import { date, t } from '../all/words.js';
 import { condition, readVersion } from './conflicts.js';
-import { currentAccount, listAccounts } from './data.js';
+import { currentAccount, listAccounts, readPersonFinder, shownName } from './data.js';
 import {
   amount,
   choice,
@@ -25,6 +25,8 @@ import { editRights } from './rights.js';
 import { issuerSection, readLedgerSettings, taxSection } from './tax.js';
 import { taxRulesSection } from './tax_rules.js';
 import { defaultTermsSection } from './terms.js';
+import { describe } from './parties.js';
+import { personLink } from './people.js';
 import { action, facts, h, heading, orEmpty, rowAction, section, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -127,10 +129,10 @@ const addStaff = () =>
     },
   );
 
-/** @param {Api['Account']} member */
-const editStaff = member =>
+/** @param {Api['Account']} member @param {string} title */
+const editStaff = (member, title) =>
   editRecord(
-    member.name,
+    title,
     member,
     () => currentAccount(member),
     member => ({ role: choice(t('Role'), [...roles(), ['', t('No longer staff')]], roleOf(member)) }),
@@ -139,13 +141,19 @@ const editStaff = member =>
 
 /** @param {Api['Account'][]} accounts */
 async function chooseAccount(accounts) {
+  const findPerson = await readPersonFinder(accounts.map(one => one.name));
+  // Any visitor can enter a colleague's name, so the list also shows the address, and whether it is verified.
+  const labelOf = (/** @type {string} */ name) => {
+    const person = findPerson(name);
+    return person ? describe(person) : name;
+  };
   let chosen = '';
   await edit(
     t('Change any account'),
     {
       name: searchable(
         t('Account'),
-        accounts.map(({ name }) => [name, name]),
+        accounts.map(({ name }) => [name, labelOf(name)]),
       ),
     },
     ({ name }) => (chosen = name),
@@ -217,6 +225,12 @@ export async function settingsScreen() {
   const houseAccount = await readHouseAccount();
   config.house.name = profile.name;
   const defaultTerms = await defaultTermsSection(ledger.tax, rules.limit.currency);
+  const staff = accounts.filter(roleOf);
+  const findPerson = await readPersonFinder(staff.map(one => one.name));
+  const editAction = (/** @type {Api['Account']} */ member) => {
+    const name = shownName(member.name, findPerson);
+    return rowAction(t('Edit'), name, () => editStaff(member, name), member.name);
+  };
   const yesOrNo = (/** @type {boolean} */ value) => (value ? t('Yes') : t('No'));
   return () => [
     heading(t('Settings'), null, status(up === nodes ? 'lead' : 'out', t('{0} of {1} nodes are up', up, nodes))),
@@ -270,14 +284,10 @@ export async function settingsScreen() {
       section(
         t('Staff'),
         [action(t('Change any account'), () => chooseAccount(accounts)), action(t('Add a staff member'), addStaff)],
-        table(t('Staff'), accounts.filter(roleOf), [
-          [t('User name'), member => member.name],
+        table(t('Staff'), staff, [
+          [t('User name'), member => personLink(findPerson(member.name), member.name)],
           [t('Role'), member => new Map(roles()).get(roleOf(member))],
-          [
-            '',
-            member => member.name !== account.me?.account && rowAction(t('Edit'), member.name, () => editStaff(member)),
-            'num',
-          ],
+          ['', member => member.name !== account.me?.account && editAction(member), 'num'],
         ]),
       ),
       section(

@@ -2,9 +2,11 @@
 import { fieldMerger } from '../all/changes.js';
 import { retryOnConflict, sendIfUnchanged } from '../all/conflicts.js';
 import { $, button, checkbox, el, field, fill, labelled, set } from '../all/dom.js';
-import { account, ask, explain, gavel, notice } from '../all/site.js';
+import { readPeople } from '../all/person.js';
+import { account, ask, explain, gavel, isStaff, notice } from '../all/site.js';
 import { checkPrice } from '../all/slips.js';
 import { protectTypedWork } from '../all/unsaved.js';
+import { isGenerated, nameOf } from '../all/user_names.js';
 import { date, money, priceIn, t } from '../all/words.js';
 import { deliveriesOf, deliveryLines } from './delivery.js';
 import { listed, listingsOf, rowOf } from './items.js';
@@ -178,13 +180,21 @@ async function drawOrders() {
   const waitingFor = (/** @type {Api['Purchase']} */ order) =>
     sellersOf(order).filter(seller => deliveries.get(order.number)?.shipments.every(one => one.seller !== seller));
   const isOpen = (/** @type {Api['Purchase']} */ order) => waitingFor(order).length > 0;
+  // Only staff can read people's records. A seller knows such a buyer by the order's number and its delivery address.
+  const generated = orders.flatMap(order => [order.buyer, ...sellersOf(order)]).filter(isGenerated);
+  const people = isStaff() ? await readPeople(generated).catch(() => []) : [];
+  const names = new Map(people.map(one => [one.account, nameOf(one)]));
+  const shown = (/** @type {string} */ name) => (isGenerated(name) ? names.get(name) : name);
   $('ordered').hidden = !orders.length;
   fill(
     $('orders'),
     ...[...orders.filter(isOpen), ...orders.filter(order => !isOpen(order))].map(order =>
       el(
         'li.row',
-        el('span.small', `${t('Order {0}', order.number)}, ${order.buyer}, ${date(order.made)}`),
+        el(
+          'span.small',
+          [t('Order {0}', order.number), shown(order.buyer), date(order.made)].filter(Boolean).join(', '),
+        ),
         el('span.fig', money(order.total, true)),
         ...order.lines.map(({ units, name }) => el('span.line.serif', `${units} × ${name}`)),
         ...deliveryLines(deliveries.get(order.number)),
@@ -193,7 +203,9 @@ async function drawOrders() {
             'span.line',
             ...waitingFor(order).map(seller =>
               sellersOf(order).length > 1
-                ? button('button', `${t('Mark as shipped')}: ${seller}`, () => ship(order, seller).then(drawOrders))
+                ? button('button', `${t('Mark as shipped')}: ${shown(seller) ?? seller}`, () =>
+                    ship(order, seller).then(drawOrders),
+                  )
                 : button('button', t('Mark as shipped'), () => ship(order).then(drawOrders)),
             ),
           ),
