@@ -11,7 +11,7 @@ const email = 'lucja@example.org';
 const newPassword = 'seven green umbrellas';
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
-  await house.saleWithoutGuests('winter', 3);
+  await house.sale('winter', 3);
   await house.gavel('sale start winter --for 1h');
   const { url } = await house.web();
   const nextMail = await mailboxFor(house, url);
@@ -210,7 +210,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   });
 
   await claim('a clerk runs the desk, but cannot read other people’s invoices', async () => {
-    await house.saleWithoutGuests('live', 2);
+    await house.sale('live', 2);
     await house.gavel('sale start live --live');
     await house.gavel('account set ben --role clerk');
     await page.goto(`${url}/sales/live/desk`);

@@ -8,6 +8,7 @@ import { screenshot } from './screenshots.js';
 await inHouse({ nodes: 1 }, async (house, claim) => {
   writeFileSync(`${house.directory}/lots.csv`, 'lot,title,start,seller\n1,Clock,100,Sue\n2,Vase,200,Sue\n3,Rug,300,Tom\n');
   for (const line of ['sale add winter Winter --steps 10', 'sale import winter lots.csv', 'sale start winter --duration 1h']) await house.gavel(line);
+  await house.registerGuests('winter');
   const { url } = await house.web();
   for (const [i, name] of ['ann', 'ben', 'cyd'].entries())
     await (await house.client(url, name, 'winter')).command(`/api/sales/winter/lots/${i + 1}/bids`, { amount: eur(100 * (i + 1)) });

@@ -10,7 +10,7 @@ import { eur, inHouse, patience, until } from './house.js';
 const winter = '/api/sales/winter';
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
-  await house.saleWithoutGuests('winter', 40);
+  await house.sale('winter', 40);
   await house.gavel('sale start winter --for 1h');
   const { url } = await house.web();
   const [ann, ben] = [await house.client(url, 'ann', 'winter'), await house.client(url, 'ben', 'winter')];

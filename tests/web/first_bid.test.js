@@ -10,7 +10,7 @@ const address = { 'Full name': 'Ines Moor', Street: '4 Quay Street', City: 'Bris
 
 await inHouse({ nodes: 1, paymentOptions }, async (house, claim) => {
   const picture = `${root}tests/unit/client/office/catalogues/1_1.jpg`;
-  await house.saleWithoutGuests('winter', 3, '--collection', 'Fridays at the side door');
+  await house.sale('winter', 3, '--collection', 'Fridays at the side door');
   await house.gavel('lot correct winter/2 --picture', picture);
   await house.gavel('cluster profile --name', 'Lindqvist & Moor Fine Art Auctioneers', '--logo', picture);
   await house.gavel('ledger house --name Moor --address Bristol --bank', 'IBAN GB00 TEST');
@@ -77,8 +77,8 @@ await inHouse({ nodes: 1, paymentOptions }, async (house, claim) => {
   });
 
   await claim('a buyer without an account pays through the link, which shows nothing else and is no login', async () => {
-    await house.gavel('person add --sale winter --email walter@example.org --name', 'Walter Kin');
-    await house.gavel('bid winter/3 150 --bidder person:3');
+    const { id } = await house.gavel('person add --paddle 1207 --sale winter --email walter@example.org --name', 'Walter Kin');
+    await house.gavel(`bid winter/3 150 --bidder person:${id}`);
     await house.gavel('sale end winter --reason test');
     await house.gavel('sale bill winter');
     const mail = await nextMail('walter@example.org', /^Invoice/);

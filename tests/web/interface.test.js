@@ -28,7 +28,7 @@ async function refused(sent, status, words) {
 }
 
 await inHouse({}, async (house, claim) => {
-  await house.saleWithoutGuests('winter', 20);
+  await house.sale('winter', 20);
   await house.gavel('sale start winter --for 1h');
   const [one, other] = [await house.web(), await house.web('--proxy', '127.0.0.1', '--origin', 'https://shop.example', '--per-address', '1')];
   const [ann, ben] = [await house.client(one.url, 'ann', 'winter'), await house.client(one.url, 'ben', 'winter')];

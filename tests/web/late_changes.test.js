@@ -13,6 +13,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   for (const line of ['person add --name Sue --sale winter --paddle 12', 'lot correct winter/1 --seller person:1',
     'account add cleo --role clerk', 'sale add draft Draft --draft', 'lot add draft/1 --start 5 --title Teapot',
     'lot add draft/2 --start 5 --title Plates']) await house.gavel(line);
+  await house.registerGuests('winter');
 
   const page = await (await browserFor(house))(`${url}/office#/sales`);
   await press(page, 'Log in');
@@ -149,11 +150,12 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   });
 
   await claim('the cluster refuses outdated photographs and links, and a merged person', async () => {
-    for (const line of ['person add --name Tom', 'person add --name Thomas', 'person merge 4 3 --yes']) await house.gavel(line);
+    const [tom, thomas] = [await house.gavel('person add --name Tom'), await house.gavel('person add --name Thomas')];
+    await house.gavel(`person merge ${thomas.id} ${tom.id} --yes`);
     for (const [path, fields] of [
       ['sales/draft/lots/1/photo-order', { photos: [], seen: [], reason: 'Blurred' }],
       ['people/link', { id: 1, name: '', seen: 'sue' }],
-      ['people/bank-account', { person: 4, bank_account: { holder: 'Thomas', number: 'GB82WEST12345698765432' }, seen: {} }],
+      ['people/bank-account', { person: thomas.id, bank_account: { holder: 'Thomas', number: 'GB82WEST12345698765432' }, seen: {} }],
     ]) await assert.rejects(colleague.command(`/api/${path}`, fields), { code: 'edit_conflict' });
   });
 
@@ -184,7 +186,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
 
   await claim('an identical second transfer is explained, and can be booked once', async () => {
     await colleague.command('/api/settings', { limit: eur(0) });
-    await house.saleWithoutGuests('spring', 1, '--premium', '0');
+    await house.sale('spring', 1, '--premium', '0');
     await house.gavel('sale start spring --duration 1h');
     await (await house.client(url, 'ann', 'spring')).command('/api/sales/spring/lots/1/bids', { amount: eur(100) });
     const file = `${house.directory}/bank.csv`;

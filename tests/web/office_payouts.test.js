@@ -11,6 +11,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await house.gavel('sale add may May --commission 10');
   for (const lot of [1, 2]) await house.gavel(`lot add may/${lot} --title Vase --start 100 --seller person:${lot}`);
   for (const person of [3, 1]) await house.gavel(`sale register may --person ${person}`);
+  await house.registerGuests('may');
   writeFileSync(`${house.directory}/results.csv`, 'lot,price,paddle\n1,500,1\n2,200,2');
   await house.gavel('sale import-results may results.csv --reason Sheets --yes');
   await house.gavel('sale bill may');

@@ -17,6 +17,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await house.saleWithoutGuests('winter', 2);
   await house.gavel('account add cleo --role clerk');
   await house.gavel('person add --name Zed');
+  await house.registerGuests('winter');
   const { url } = await house.web('--house', 'staff', '--allow-faults');
   const [bidder, clerk, admin] = [await house.client(url, 'ann'), await house.client(url, 'cleo'), await house.client(url, 'office')];
   await admin.post('/api/ledger/sessions', {});

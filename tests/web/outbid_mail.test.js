@@ -9,7 +9,7 @@ const day = 24 * 3600000;
 const email = 'ines@example.org';
 
 await inHouse({}, async (house, claim) => {
-  await house.saleWithoutGuests('winter', 4);
+  await house.sale('winter', 4);
   await house.gavel('sale start winter --for 72h');
   let server = await house.web();
   const { url } = server;

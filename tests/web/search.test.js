@@ -20,7 +20,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await house.gavel('sale end may --reason Over --yes');
   await house.gavel('sale bill may');
   await house.gavel('sale archive may --unsettled --yes');
-  await house.saleWithoutGuests('winter', 60);
+  await house.sale('winter', 60);
   await house.gavel('sale start winter --duration 1h');
   await house.gavel('sale add next Next --draft');
   await house.gavel('lot add next/1 --title Lantern --start 100');
