@@ -1,7 +1,8 @@
 // Chromium for the tests: $CHROMIUM, or that on the PATH. With $PICTURES, a directory, each look leaves its pictures there.
 import assert from 'node:assert/strict';
 import { execSync } from 'node:child_process';
-import axe from 'axe-core';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { chromium } from 'playwright-core';
 import { password, patience, until } from './house.js';
 
@@ -10,9 +11,10 @@ import { password, patience, until } from './house.js';
 export const phone = { viewport: { width: 320, height: 640 } };
 const laptop = { viewport: { width: 1280, height: 720 } };
 
+// The headless shell has the same engine. It draws no browser window, which saves much of a test's CPU time.
 const launchOptions = () => ({
-  executablePath: process.env.CHROMIUM ?? String(execSync('command -v chromium')).trim(),
-  args: ['--disable-gpu', '--disable-quic', '--no-proxy-server', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'],
+  executablePath: process.env.CHROMIUM ?? String(execSync('command -v chromium-headless-shell || command -v chromium')).trim(),
+  args: ['--disable-gpu', '--disable-software-rasterizer', '--disable-quic', '--no-proxy-server', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'],
 });
 
 /** @param {Page} page @param {string} url */
@@ -137,6 +139,8 @@ export async function showsLots(page, lots) {
   await until(async () => String(await shown()) === String(lots)).catch(async () => assert.deepEqual(await shown(), lots));
 }
 
+const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+
 /** The sizes and themes of every check, and those that are added when screenshots are saved. */
 const settings = [['dark', phone.viewport], ['light', laptop.viewport]];
 const forScreenshots = [['light', { width: 390, height: 844 }], ['dark', { width: 390, height: 844 }], ['dark', laptop.viewport]];
@@ -147,7 +151,7 @@ const forScreenshots = [['light', { width: 390, height: 844 }], ['dark', { width
  */
 export async function look(page, name, axeOptions = {}) {
   const before = page.viewportSize();
-  await page.evaluate(axe.source);
+  if (!await page.evaluate(() => 'axe' in window)) await page.evaluate(axeSource);
   for (const [colorScheme, viewport] of process.env.PICTURES ? [...forScreenshots, ...settings] : settings) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize(viewport);
