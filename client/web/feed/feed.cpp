@@ -1,12 +1,22 @@
 #include "client/web/feed/feed.hpp"
 
 #include <algorithm>
+#include <ctime>
 #include <utility>
 
 #include "client/web/api/json.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::web {
+namespace {
+
+Duration cpu_time_of_thread() {
+  timespec used{};
+  ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
+  return std::chrono::seconds(used.tv_sec) + std::chrono::microseconds(used.tv_nsec / 1000);
+}
+
+}  // namespace
 
 Feed::Feed(Loop& loop, std::function<WallTime()> clock)
     : clock_(std::move(clock)), slice_(loop, [this] { send_slice(); }) {}
@@ -34,13 +44,16 @@ void Feed::join(const std::shared_ptr<Channel>& channel, Slot from) {
 const Content& Feed::whole(bool fresh) {
   const TimePoint begun = bus::steady_now();
   if (begun < whole_least_until_ || (begun < whole_until_ && (!fresh || begun < whole_fresh_until_))) return whole_;
+  const Duration used_before = cpu_time_of_thread();
   const Slot place = settle();
   if (begun < whole_until_ && board_.version() == whole_version_) return whole_;
   whole_ = compressed(kJson, message(place, board_.since(0)));
   whole_version_ = board_.version();
   const TimePoint done = bus::steady_now();
-  whole_until_ = begun + 20 * (done - begun);
-  whole_least_until_ = done - begun < kMostAge / 4 ? kLongAgo : begun + 4 * (done - begun);
+  // Only a costly copy may stay in use after a change. A pause of the process is not a cost.
+  const Duration cost = cpu_time_of_thread() - used_before;
+  whole_until_ = done + 19 * cost;
+  whole_least_until_ = cost < kMostAge / 4 ? kLongAgo : done + 3 * cost;
   whole_fresh_until_ = done + kMostAge;
   return whole_;
 }
