@@ -112,6 +112,11 @@ class AmountSearch {
       return fail(
           "only some amounts are marked CR, so the others may be debits. Give each amount its sign, or download the "
           "statement as CAMT.053");
+    if (!is_mapped_ && !readings_.empty() &&
+        std::ranges::all_of(readings_, [this](const AmountReading& one) { return opposes_balance(one); }))
+      return fail(
+          "the balance falls with the credits and rises with the debits, so the signs may be reversed. Map the columns "
+          "with the amounts, or download the statement as CAMT.053");
     return std::move(readings_);
   }
 
@@ -182,6 +187,16 @@ class AmountSearch {
     return std::ranges::all_of(column.values, sign_of_marker);
   }
 
+  /// The mark of the debits, if the column has known marks for both sides and others, such as "NEUTRAL". Those others
+  /// then count as unknown words.
+  static std::string debit_mark_among_others(const ColumnEvidence& column) {
+    const auto debit = std::ranges::find(column.values, -1, sign_of_marker);
+    if (debit == column.values.end() || has_only_marks(column) || column.values.contains("") ||
+        std::ranges::count(column.values, 1, sign_of_marker) == 0)
+      return {};
+    return *debit;
+  }
+
   /// The columns that have the header of a sign, or else only known marks.
   EvidenceColumns sign_columns() const {
     EvidenceColumns signs = table_.best_for(Field::sign);
@@ -204,7 +219,7 @@ class AmountSearch {
       }
       AmountReading marked = plain;
       marked.sign = sign;
-      marked.debit_word = layout_.debit_word;
+      marked.debit_word = layout_.debit_word.empty() ? debit_mark_among_others(*sign) : layout_.debit_word;
       add_fees(marked);
     }
     if (!signs.empty()) return;
@@ -271,6 +286,14 @@ class AmountSearch {
     return is_unsigned(reading) && std::ranges::any_of(balances_, [&](const ColumnEvidence* balance) {
              const BalanceFit fit = fit_balance(reading.values(table_), *balance, order_);
              return balance != reading.amounts[0] && fit.ignoring_signs == fit.steps && fit.exact < fit.steps;
+           });
+  }
+
+  /// A card's statement or a bookkeeper's export can have the opposite signs of a bank account.
+  bool opposes_balance(const AmountReading& reading) const {
+    return reading.confirmed_steps == 0 && std::ranges::any_of(balances_, [&](const ColumnEvidence* balance) {
+             const BalanceFit fit = fit_balance(reading.values(table_), *balance, order_);
+             return balance->meaning.field == Field::balance && fit.steps > 0 && fit.opposite == fit.steps;
            });
   }
 

@@ -207,6 +207,9 @@ class LabelCheck {
       return status == BookingStatus::not_booked;
     if (!column.may_be_status || is_credit_label(label) || is_method_label(label)) return false;
     if (column.values.size() > 1 && std::ranges::all_of(column.values, sign_of_marker)) return false;
+    // Beside "Credit" and "Debit", a third word such as "Memo" marks a row that moves no money.
+    const auto is_direction = [](const std::string& one) { return one.size() > 2 && sign_of_marker(one) != 0; };
+    if (std::ranges::any_of(column.values, is_direction)) return true;
     return !has_status_ || header_mentions_status(layout_.columns[column.index].header);
   }
 

@@ -5,6 +5,7 @@
 
 #include "client/office/bank/csv_choices.hpp"
 #include "client/office/bank/csv_evidence.hpp"
+#include "client/office/bank/csv_sections.hpp"
 #include "client/office/bank/readers.hpp"
 #include "client/office/bank/values.hpp"
 #include "client/print/output.hpp"
@@ -125,7 +126,8 @@ class CsvStatementReader {
         body_(std::span(rows).subspan(layout.first_row)),
         layout_(layout),
         key_layout_(key_layout),
-        file_(file) {
+        file_(file),
+        sections_(find_sections(rows, layout)) {
     for (const CsvColumn& column : key_layout.columns)
       key_fields_ += kFieldNames[static_cast<std::size_t>(column.field)];
     for (std::size_t i = 0; i < layout.columns.size(); ++i)
@@ -134,6 +136,13 @@ class CsvStatementReader {
   }
 
   Result<void> read(const ReadOptions& options, const HouseFacts& house) {
+    if (sections_.other_table != 0)
+      return fail(
+          "row " + std::to_string(sections_.other_table) +
+          " starts a table with other columns. Download each account separately, or save each table as its own file");
+    if (sections_.earlier_table != 0)
+      file_.warnings.push_back("skipped the table that starts in row " + std::to_string(sections_.earlier_table) +
+                               ". If it has booked transfers, save it as its own file");
     currency_ = currency_of_file();
     if (!currency_) currency_ = currency_in(options.currency);
     if (!currency_ && house.currency && may_be_in(*house.currency)) currency_ = house.currency;
@@ -149,6 +158,8 @@ class CsvStatementReader {
       if (lines_ > kMaxFileLines) return too_many_lines();
     }
     finish_line();
+    if (lines_ == 0 && unread_date_ != nullptr)
+      return fail("row " + std::to_string(unread_date_->number) + ": " + not_a_date(*unread_date_));
     if (continued_ > 0)
       file_.remarks.push_back("added the text of " + cli::plural(continued_, "row") +
                               " without an amount to the transfer above");
@@ -213,12 +224,16 @@ class CsvStatementReader {
     for (const Field field : {Field::amount, Field::credit, Field::balance})
       if (layout_.has(field))
         if (const auto currency = currency_of_header(layout_.columns[layout_.column_of(field)].header)) return currency;
+    // The title of a later table says nothing about the first one.
     for (const sheet::SheetRow& row : body_)
-      if (const auto currency = currency_of_row(row)) return currency;
+      if (const auto currency = currency_of_row(row);
+          currency && (sections_.currencies.empty() || looks_like_transfer(row)))
+        return currency;
     for (const sheet::SheetRow& row : titles_)
       for (const std::size_t column : row.cells.filled())
         if (const std::string_view text = row.cells.text(column); text.size() == 3 || parse_amount(text))
-          if (const auto currency = currency_in(text)) return currency;
+          // In a title, "ALL" is more often a filter than the Albanian lek.
+          if (const auto currency = currency_in(text); currency && text != "ALL") return currency;
     return {};
   }
 
@@ -303,10 +318,14 @@ class CsvStatementReader {
       return {};
     }
     if (day && !is_note(row)) return add_line(row, *day);
-    if (!day && has_amount && !date.empty() && is_digit(date[0]))
-      return fail(gavel::quoted(date) + " is not a date. Check the columns and the date order");
+    if (!day && has_amount && !date.empty() && is_digit(date[0])) return fail(not_a_date(row));
+    if (!day && has_amount && has_digit(date) && unread_date_ == nullptr) unread_date_ = &row;
     incomplete_.push_back(row.number);
     return {};
+  }
+
+  std::string not_a_date(const sheet::SheetRow& row) const {
+    return gavel::quoted(layout_.cell(row, Field::date)) + " is not a date. Check the columns and the date order";
   }
 
   /// Whether the row is complete, and its amounts are empty.
@@ -338,9 +357,22 @@ class CsvStatementReader {
     if (line.name.empty()) append_text(line.name, layout_.cell(row, Field::name));
     if (const auto words = layout_.unknown_words.find(row.number); words != layout_.unknown_words.end())
       line.unknown_words = words->second;
+    if (line.amount.minor > 0) note_if_pending(line, row);
     for (const std::size_t column : layout_.date_columns)
       if (const Day other = parse_day(row.cells.text(column), date_order_).value_or(line.day); other != line.day)
         line.other_days.push_back(other);
+  }
+
+  /// Without a column for the status, banks mark pending transfers with a heading or at the start of the text.
+  void note_if_pending(Line& line, const sheet::SheetRow& row) const {
+    std::string mark = line.text.substr(0, line.text.find_first_of(" :-"));
+    if (const auto heading = sections_.doubtful_headings.find(row.number); heading != sections_.doubtful_headings.end())
+      mark = heading->second;
+    else if (layout_.has(Field::status) || booking_status(mark) != BookingStatus::not_booked)
+      return;
+    if (line.unknown_words.find(mark) != std::string::npos) return;
+    if (!line.unknown_words.empty()) line.unknown_words += ',';
+    append_text(line.unknown_words, mark);
   }
 
   /// Unused columns come last, because an invoice number can break between a row and its continuation.
@@ -354,10 +386,17 @@ class CsvStatementReader {
 
   Result<void> add_line(const sheet::SheetRow& row, Day day) {
     if (has_shifted_cells(row))
-      return fail("there are more cells than columns. Download the statement again, and import it unchanged");
+      return fail(
+          "there are more cells than columns. Download the statement again, and import it unchanged. If the last "
+          "column has a text that contains the separator, map it as text");
     auto currency = currency_of_row(row);
     if (const std::string_view code = layout_.cell(row, Field::currency); !currency && !code.empty() && code != "$")
       return fail(gavel::quoted(code) + " is not a currency code. Check the columns");
+    if (!currency && currency_ &&
+        std::ranges::any_of(sections_.currencies, [this](Currency one) { return one != currency_; }))
+      return fail(
+          "the tables of this file may be in different currencies. Download each account separately, or save each "
+          "table as its own file");
     if (!currency) currency = currency_;
     if (!currency) return fail("the file names no currency. Enter it in the import options, or use --currency");
     const auto amount = amount_of(row, *currency);
@@ -382,6 +421,7 @@ class CsvStatementReader {
   const CsvLayout& layout_;
   const CsvLayout& key_layout_;
   StatementFile& file_;
+  CsvSections sections_;
   std::string key_fields_;
   std::map<std::size_t, std::optional<Currency>> money_columns_;  ///< With the currencies of their headers.
   Line* line_ = nullptr;                                          ///< The transfer that the next row may continue.
@@ -395,7 +435,8 @@ class CsvStatementReader {
   std::optional<std::int64_t> closing_;
   std::map<std::pair<std::string, Currency>, CsvAccount> accounts_;
   std::size_t lines_ = 0;
-  std::vector<std::size_t> incomplete_;  ///< The rows that lack a date or an amount, and continue no transfer.
+  const sheet::SheetRow* unread_date_ = nullptr;  ///< The first skipped row that may have a date in an unknown form.
+  std::vector<std::size_t> incomplete_;           ///< The rows that lack a date or an amount, and continue no transfer.
 };
 
 Result<void> check_read_options(const ReadOptions& options) {

@@ -75,6 +75,40 @@ HeaderRow judge_as_header(const Sheet& table, std::size_t line, const std::vecto
   return row;
 }
 
+/// Whether the row consists mostly of the header's names, and gives a known column another meaning.
+bool rearranges_header(const SheetRow& row, const std::vector<std::string>& header, const Vocabulary& vocabulary) {
+  const std::vector<std::size_t> filled = row.cells.filled();
+  std::set<std::string_view> repeated;
+  for (const std::size_t i : filled)
+    if (const std::string_view text = row.cells.text(i); !text.empty() && std::ranges::count(header, text) > 0)
+      repeated.insert(text);
+  if (repeated.size() < 2 || 2 * repeated.size() <= filled.size()) return false;
+  return std::ranges::any_of(filled, [&](std::size_t i) {
+    if (i >= header.size()) return false;
+    const ColumnName before = vocabulary.recognize(header[i]);
+    const ColumnName after = vocabulary.recognize(tidied(std::string(row.cells.text(i)), ' '));
+    const bool is_name = after.field != nullptr || repeated.contains(row.cells.text(i));
+    return is_name && before.field != nullptr && (before.field != after.field || before.unit != after.unit);
+  });
+}
+
+/// If only the second header were refused, skipping bad rows would read the rows below it into the wrong fields.
+void refuse_other_tables(Sheet& table, std::size_t header_line, const Vocabulary& vocabulary) {
+  const std::vector<std::string> header = texts_of_line(table.lines[header_line]);
+  std::string fault;
+  for (SheetRow& row : std::span(table.lines).subspan(header_line + 1)) {
+    if (rearranges_header(row, header, vocabulary)) {
+      row.fault = "this is a second header with different columns; import each part separately";
+      fault =
+          "the header in line " + std::to_string(row.number) + " has different columns; import each part separately";
+    } else if (!fault.empty() && texts_of_line(row) == header) {
+      fault.clear();
+    } else if (row.fault.empty()) {
+      row.fault = fault;
+    }
+  }
+}
+
 /// Some programs end every row but the header with further separators.
 std::size_t allowed_width(const ColumnPlan& plan) {
   const std::size_t wanted = plan.table->lines[plan.header_line].cells.size();
@@ -347,6 +381,7 @@ Result<ColumnPlan> plan_columns(Sheet table, const HeaderRow& header, const std:
   ColumnPlan plan;
   plan.audience = audience;
   plan.remarks = std::move(table.remarks);
+  refuse_other_tables(table, header.line, vocabulary);
   plan.table = std::make_shared<const Sheet>(std::move(table));
   plan.header_line = header.line;
   plan.width = allowed_width(plan);

@@ -23,7 +23,7 @@ constexpr std::array kResultFields{
     LotField{.key = "paddle",
              .names = "paddlenumber paddleno paddlenr winningpaddle buyerpaddle buyernumber buyerno biddernumber "
                       "bidderno biddernum winnerno winnernumber winningbidderno winningbiddernumber bidcard bidcardno "
-                      "bieternummer bieternr kaeufernr kaeufernummer"},
+                      "winnerbiddernumber bieternummer bieternr kaeufernr kaeufernummer"},
     LotField{
         .key = "email",
         .names =

@@ -185,6 +185,20 @@ class ResultRowReader {
   ResultRow row_;
 };
 
+/// The text of a row that has only words in its first cell. Empty for all other rows.
+std::string heading_of_results(const SheetRow& line) {
+  const std::string text = tidied(std::string(line.cells.text(0)), ' ');
+  const bool has_number = text.find_first_of("0123456789") < text.find('(');
+  return line.cells.filled().size() == 1 && !has_number ? text : "";
+}
+
+bool heads_unsold_lots(const std::string& heading) {
+  std::string status;
+  for (const std::string& word : plain_words(heading.substr(0, heading.find('('))))
+    if (!is_among(word, "lots items lose with")) status += word;
+  return means_not_sold(status) || is_among(status, "unverkaufte nichtverkaufte");
+}
+
 char decimal_mark_of_prices(const ColumnPlan& plan, Currency currency) {
   std::vector<std::string> prices;
   for (const SheetRow& line : plan.body())
@@ -208,8 +222,16 @@ Result<ResultSheet> read_results(const CatalogueFile& file, Currency currency) {
   }
   if (!results.problem.empty()) return results;
   Reading reading{currency, file.decimal_mark != 0 ? file.decimal_mark : decimal_mark_of_prices(plan, currency)};
+  std::string unsold_heading;
   for (const SheetRow& line : plan.body()) {
-    if (auto row = ResultRowReader(results, line, reading).read()) results.rows.push_back(*std::move(row));
+    if (const std::string heading = heading_of_results(line); !heading.empty())
+      unsold_heading = heads_unsold_lots(heading) ? heading : "";
+    if (auto row = ResultRowReader(results, line, reading).read()) {
+      if (row->problem.empty() && !unsold_heading.empty())
+        row->problem =
+            "the row is below " + gavel::quoted(unsold_heading) + ", so the lot may not be sold; move or skip the row";
+      results.rows.push_back(*std::move(row));
+    }
     if (results.rows.size() > sale::kMaxLots)
       return fail("the file has more results than a sale has lots; check that it is for this sale only");
   }

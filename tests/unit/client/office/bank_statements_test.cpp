@@ -163,6 +163,8 @@ TEST_CASE("bank: a file that cannot be read completely is refused") {
   CHECK_THAT(outline(sample("overlap.zip").substr(0, 900)), Catch::Contains("corrupt"));
   CHECK_THAT(outline("<!DOCTYPE a [<!ENTITY b 'c'>]><a>&b;</a>"), Catch::Contains("invalid XML"));
   CHECK_THAT(outline("<html/>"), Catch::Contains("no CAMT.053"));
+  CHECK_THAT(outline("Date,Amount\nMon 28 Dec 2026,5\n"), Catch::Contains("is not a date"));
+  CHECK_THAT(outline("Date,Amount,Balance\n1.12.26,-9,20\n2.12.26,5,15\n"), Catch::Contains("signs may be reversed"));
   CHECK_THAT(outline(""), Catch::Contains("no column"));
   for (const std::string row : {"2026-02-30,1,a", "2026-12-01,1e3,a", "2026-12-01,1.005,a", "2026-12-01,12,50,a",
                                 "2026-12-01", "2026-12-01,99999999999999999999,a"})
@@ -311,6 +313,36 @@ TEST_CASE("bank: a status is found under a longer or unknown header") {
   CHECK(read_statement_file("Data,Importo,Stato operazione\n1.12.26,5,In corso\n", {"EUR"}).lines.at(0).unknown_words ==
         "Stato operazione: In corso");
   CHECK(outline("Date,Amount,X\n1.12.26,5,\n1.12.26,7,Declined\n") == "12-01 5.00, ?");
+}
+
+TEST_CASE("bank: a heading, a text or a third direction can mark a credit as not booked") {
+  const auto doubts = [](const std::string& csv) {
+    Texts words;
+    for (const Line& line : read_statement_file(csv, {"EUR"}).lines) words.push_back(line.unknown_words);
+    return words;
+  };
+  const std::string header = "Date,Text,Amount\n";
+  const std::string row = "1.12.26,Vase,5\n";
+  CHECK(doubts(header + "Pending items\n" + row + "Posted items\n" + row) == Texts{"Pending items", ""});
+  CHECK(doubts(header + row + "Nicht gebuchte Posten\n" + row) == Texts{"", "Nicht gebuchte Posten"});
+  CHECK(doubts("Next week\n" + header + row + "Booked\n" + header + row) == Texts{"Next week", ""});
+  CHECK(doubts("Pending items are not in this list\n" + header + row + "Page 2\n" + row) == Texts{"", ""});
+  CHECK(doubts(header + "1.12.26,PENDING - winter-0001,5\n" + row) == Texts{"PENDING", ""});
+  CHECK(doubts("Date,Status,Amount,Impact\n1.12.26,Completed,-2,Debit\n1.12.26,Completed,5,Memo\n") ==
+        Texts{"", "Impact: Memo"});
+  CHECK(doubts("Date,Amount,Direction\n1.12.26,2,IN\n1.12.26,5,OUT\n1.12.26,7,NEUTRAL\n") ==
+        Texts{"", "", "Direction: NEUTRAL"});
+}
+
+TEST_CASE("bank: a second table is not read with the columns or the currency of the first") {
+  const std::string table = "Date,Debit,Credit\n1.12.26,,5\n";
+  CHECK(outline("Main,EUR\n" + table + "Savings,EUR\n" + table + "Date,Amount\n") == "12-01 5.00, 12-01 5.00, ?");
+  for (const char* header : {"Date,Credit,Debit", "Date,Debit (USD),Credit (USD)"})
+    CHECK_THAT(outline(table + header + "\n2.12.26,,7\n"), Catch::StartsWith("row 3 starts a table"));
+  CHECK_THAT(outline(table + "Savings,USD\n" + table), Catch::Contains("different currencies"));
+  CHECK_THAT(read_statement_file("Date,Amount\n1.12.26,9\n" + table, {"EUR"}).warnings.at(0),
+             Catch::Contains("skipped the table that starts in row 1"));
+  CHECK(read_statement_file("Type,ALL\n" + table, {"EUR"}).lines.at(0).amount.currency == Currency());
 }
 
 TEST_CASE("bank: unsigned amounts under an unknown header may be debits") {

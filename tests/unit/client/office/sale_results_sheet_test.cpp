@@ -64,6 +64,8 @@ TEST_CASE("sale day: a doubtful column or row of results stops, with advice that
        {"Lot,Hammer,Paddle,Contact\n1,400,7,a@example.org", "Contact=email"},
        {"Lot,Hammer,Paddle,Currency\n1,400,7,GBP", "the sale is in EUR"},
        {"Lot,Hammer,Paddle,Status\n1,400,7,Referred", "may not be sold"},
+       {"Lot,Hammer,Paddle\n1,400,7\nUnsold lots\n2,50,8", "1 400 7;the row is below 'Unsold lots'"},
+       {"Lot,Hammer,Paddle\n1,400,7\nLot,Paddle,Hammer\n2,8,50", "the header in line 3 has different columns"},
        {"Lot,Hammer,Paddle,Notes\n1,400,7,VOID", "may not be sold"},
        {"Lot,Hammer,Paddle,Status\n1,400,7,Sold\n1,400,7,Refunded", "line 3 marks"}}));
   CHECK_THAT(results_read_from(csv), Catch::Contains(advice));

@@ -94,7 +94,7 @@ TEST_CASE("each bad line of a catalogue is named, with why") {
                                   {"2,b,9999999999999999", "lot 2: amounts must be"}})
     CHECK_THAT(read_as(Bytes("lot,title,start\n1,\"a\nb\",5\n") + line), Contains(Bytes("4: ") + why));
   CHECK_THAT(read_as("lot,title,start,reserve\n1,a,5,9\nlot,title,reserve,start\n2,b,9,5"),
-             Contains("3: this is a second header"));
+             Contains("3: this is a second header") && Contains("4: the header in line 3"));
   CHECK_THAT(read_as("lot,title,start\n1.0,a,5\n2.0,b,5\n6A,c,5"), Contains("2: the lot numbers end in .0"));
   CHECK(read_as("lot,title,start\n1.0,a,5\n1.1,b,5") == "1.0|a|500\n1.1|b|500\n");
   CHECK_THAT(read_as("lot,title,start\n1,a,6.505E+02"), Contains("has an exponent"));
