@@ -205,6 +205,16 @@ void Links::on_change(const Context& context, const Person& before, const Person
   if (deleted || before.account != after.account || !same_address) forget(before.account);
   if (!deleted && !same_address && before.email_verified && has(context.level, Feature::account_safeguards))
     mail_.add_for_address(context.time, after.id, before.details.email, words_for(mail::Notice::address_changed));
+  // A merge can replace an account's unverified address. Its owner may not know the generated user name, and can then
+  // log in again only by requesting a link to the address that was kept.
+  const bool was_merged = after.merged_ids.size() > before.merged_ids.size();
+  if (was_merged && has(context.level, Feature::forgiving_guests) && !after.account.empty() && !after.email_verified &&
+      !after.details.email.empty()) {
+    const SignInAddress kept{address_hash(after.details.email)};
+    if (const auto row = addresses_.find(after.account); !row || row->address == kept) return;
+    forget(after.account);
+    addresses_.insert({after.account, kept, false});
+  }
 }
 
 std::optional<Person> Links::person_at(const AddressRow& row) const {

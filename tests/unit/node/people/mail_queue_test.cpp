@@ -203,6 +203,20 @@ TEST_CASE("an invitation gives one new account a verified address, whichever of 
   CHECK(office.take_after(0s).value().kind == Kind::reset);
 }
 
+TEST_CASE("after a merge replaces an unverified address, its account can verify the address that was kept") {
+  const Level level = GENERATE(as<Level>(), kBeforeForgiving, kLevel);
+  ForgivingOffice office(level);
+  office.sign_up("gus", "home@example.org");
+  REQUIRE(office.send("home", "home@example.org") == "verify");
+  office.change(people::MergePeople{5, 3});
+  office.verify("gus", "home");  // This link went to another mailbox, so it must prove nothing.
+  office.reset();
+  REQUIRE(office.send("kept") == (level == kLevel ? "verify" : ""));
+  office.verify("gus", "kept");
+  office.reset();
+  CHECK(office.send("reset") == (level == kLevel ? "reset" : ""));
+}
+
 TEST_CASE("a changed address, a merge, a deletion and time each cancel an invitation") {
   InvitingOffice office;
   CHECK(office.service.digest() == office.service.count_digest());
