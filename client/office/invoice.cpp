@@ -7,6 +7,7 @@
 #include <sstream>
 #include <utility>
 
+#include "client/office/recipient_name.hpp"
 #include "client/print/zones.hpp"
 #include "common/ledger/released.hpp"
 #include "common/ledger/reversals.hpp"
@@ -480,7 +481,7 @@ class Layout {
 
 AddressBlock address_block(const Language& words, std::string_view caption, const ledger::Party& party,
                            bool with_contacts) {
-  AddressBlock block{words.say(caption), ledger::display_name(party)};
+  AddressBlock block{words.say(caption), recipient_name(party)};
   if (party.name != block.name) block.lines = party.name;
   add_part(block.lines, "\n", unicode::with_country_in(words.code(), party.address));
   if (with_contacts) add_part(block.lines, "\n", party.email);

@@ -2,6 +2,7 @@
 #include <set>
 
 #include "client/office/books/tax_tables.hpp"
+#include "client/office/recipient_name.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/staff/billing.hpp"
 #include "client/staff/lot_owners.hpp"
@@ -103,7 +104,7 @@ DocumentSummaries without_lines(const std::vector<ledger::Statement>& statements
   DocumentSummaries all;
   for (const ledger::Statement& one : statements) {
     const ledger::Document& document = one.document;
-    all.documents.push_back({document.number, document.kind, document.sale, ledger::display_name(document.party),
+    all.documents.push_back({document.number, document.kind, document.sale, office::recipient_name(document.party),
                              document.paddle, document.issued, document.due,
                              Money{ledger::total_of(document), document.currency},
                              Money{ledger::balance_of(one), document.currency}, one.payments});

@@ -1,4 +1,5 @@
 // Shows which documents billing or settling would issue.
+#include "client/office/recipient_name.hpp"
 #include "client/staff/billing.hpp"
 #include "client/staff/shop_settlements.hpp"
 #include "client/web/office/tasks.hpp"
@@ -42,7 +43,7 @@ DraftSummaries summarize_drafts(const staff::Statements& statements) {
     const ledger::Document& draft = one.document;
     all.drafts.push_back({draft.kind,
                           draft.corrects_number,
-                          ledger::display_name(draft.party),
+                          office::recipient_name(draft.party),
                           draft.party.person,
                           draft.paddle,
                           {},

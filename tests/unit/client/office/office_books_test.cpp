@@ -218,6 +218,13 @@ TEST_CASE("a document names the country in its own language") {
   CHECK(address_block(Language("en"), "to", party, false).lines == party.address);
 }
 
+TEST_CASE("a document is addressed to an e-mail address instead of a generated user name") {
+  ledger::Party party{.account = "bidder-515380175", .email = "otto@example.org"};
+  CHECK(address_block(Language("en"), "to", party, false).name == "otto@example.org");
+  party.name = "Otto Other";
+  CHECK(address_block(Language("en"), "to", party, false).name == "Otto Other");
+}
+
 TEST_CASE("results name the buyer and the charges of sold lots only") {
   CHECK_THAT(exported(small_sale(), "results"),
              Contains(R"("2","Jug","sold",0,1,"ann",1000.00,250.00,19.25,1269.25,"EUR","Tom")") &&
