@@ -1,6 +1,6 @@
 // One customer's money across paddles and sales, in the back office and at a terminal.
 import assert from 'node:assert/strict';
-import { browserFor, fillIn, logIn, look, press, shows, submit } from './browser.js';
+import { browserFor, fillIn, follow, logIn, look, press, shows, submit } from './browser.js';
 import { inHouse, until } from './house.js';
 
 await inHouse({ nodes: 1 }, async (house, claim) => {
@@ -103,5 +103,28 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     const account = await visit('/account#invoices', 'ann');
     await fillIn(account, 'Pay €90.00');
     await shows(account, 'article.invoice', 'Paid in full');
+  });
+
+  await claim('staff are asked about a guest’s second record before they bill, and a merge gives one invoice', async () => {
+    await run('sale add party Party', ...[1, 2, 3].map(lot => `lot add party/${lot} --title Vase --start 10`));
+    await house.gavel('person add --sale party --paddle 307 --email nina@example.org --name', 'Nina Never');
+    // One account has only her address, and the other has only her name.
+    await (await house.client(url, 'nina', 'party')).command('/api/person', { details: { email: 'Nina@example.org' } });
+    await house.client(url, 'never');
+    const guest = await visit('/sales/party/lots/1', 'never');
+    await guest.locator('dialog').waitFor({ state: 'detached' });
+    await guest.click('#review');
+    await submit(guest, { 'Full name': 'Never, Nina' });
+    await guest.close();
+    for (const [lot, paddle] of [[1, 1], [2, 2], [3, 307]]) await run(`lot sell party/${lot} --paddle ${paddle} --price ${lot}0 --reason Sheet`);
+    await office.goto(`${url}/office#/sales/party/invoices`);
+    await shows(office, 'h2', 'Possible duplicates: 2');
+    await follow(office, 'Cashier');
+    await office.getByLabel('Paddle number').pressSequentially('307\n');
+    await shows(office, '.cashier', /same person\?Paddle 1, Nina@example.org, Not verified. To pay: €10.00.*Paddle 2, Never, Nina.*€20.00/);
+    await fillIn(office, 'Merge: Paddle 1');
+    await shows(office, '.figures', 'To pay€40.00');
+    await fillIn(office, /^Issue invoice/);
+    await shows(office, 'tbody', /party-0001.*party-0001/);
   });
 });

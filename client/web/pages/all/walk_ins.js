@@ -8,7 +8,7 @@ import { t } from './words.js';
 const MOST_OFFERS = 8;
 
 /** Case, accents, punctuation and the order of the words do not count. @param {string} name */
-const nameKey = name =>
+export const nameKey = name =>
   name
     .normalize('NFD')
     .toLowerCase()

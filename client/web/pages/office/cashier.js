@@ -1,13 +1,14 @@
 // The cashier's desk: one buyer at a time, by keyboard, also while the sale runs.
 import { url } from '../all/config.js';
 import { $, el, fill } from '../all/dom.js';
-import { ask, explain, gavel, notice } from '../all/site.js';
+import { ask, explain, gavel, isStaff, notice } from '../all/site.js';
 import { money, t } from '../all/words.js';
 import { checkNotImported, methodName } from './adjustments.js';
 import { titleOf } from './agreements.js';
 import { showBooked } from './booking.js';
 import { BuyerSearch } from './buyer_search.js';
 import { sum } from './data.js';
+import { describeHolder, duplicatesOfBuyer, mergeHolders } from './duplicate_bidders.js';
 import { amount, choice, edit, editMoney, text, tick } from './forms.js';
 import { figures, h, report, rowAction, screen, status, table } from './view.js';
 
@@ -36,6 +37,8 @@ function noteOn({ title, uninvoiced, balance, problem }) {
 class CashiersDesk {
   /** @type {Buyer | undefined} */
   buyer;
+  /** @type {Awaited<ReturnType<typeof duplicatesOfBuyer>>} */
+  duplicates = [];
   isBusy = false;
   /** Counts the requests for a buyer, so that a slow response cannot replace a later one. */
   requests = 0;
@@ -66,12 +69,16 @@ class CashiersDesk {
   /** @param {number} paddle */
   async load(paddle) {
     const request = ++this.requests;
-    const buyer = await gavel.get(this.api(paddle), { all_sales: this.allSales }).catch(error => {
+    const showError = (/** @type {unknown} */ error) => {
       // The outcome of the step before, such as the change to give, must stay on the screen.
       const outcome = this.isBusy && $('notice').textContent;
       notice('out', t('Error'), outcome ? `${explain(error)}\n${outcome}` : explain(error));
-    });
-    if (request === this.requests) this.buyer = buyer;
+    };
+    const buyer = await gavel.get(this.api(paddle), { all_sales: this.allSales }).catch(showError);
+    // A step does not repeat a search that found nothing.
+    const searches = buyer && (!this.isBusy || this.duplicates.length > 0);
+    const duplicates = searches && (await duplicatesOfBuyer(this.sale, buyer).catch(showError));
+    if (request === this.requests) [this.buyer, this.duplicates] = [buyer, duplicates || []];
   }
 
   /** @param {number} [paddle] by default, the one that is typed */
@@ -312,6 +319,30 @@ class CashiersDesk {
     ];
   }
 
+  /** The ledger learns of a merge a moment later. @param {Parameters<typeof mergeHolders>[0]} pair */
+  async merge(pair) {
+    if (!(await mergeHolders(pair))) return;
+    for (const until = Date.now() + 10000; Date.now() < until;) {
+      /** @type {Buyer[]} */
+      const [one, other] = await Promise.all(pair.map(holder => gavel.get(this.api(holder.paddle))));
+      if (JSON.stringify(one.lines) === JSON.stringify(other.lines)) return;
+      await new Promise(resolve => setTimeout(resolve, 250));
+    }
+    throw new Error(t('The amount due has changed. Check the invoice and try again.'));
+  }
+
+  drawDuplicates() {
+    return this.duplicates.map(({ pair, owed }) =>
+      h(
+        'p.line',
+        null,
+        status('out', t('Is this the same person?')),
+        `${describeHolder(pair[0])}. ${t('To pay')}: ${this.money(owed)}`,
+        isStaff() && rowAction(t('Merge'), t('Paddle {0}', pair[0].paddle), () => this.run(() => this.merge(pair))),
+      ),
+    );
+  }
+
   /** @param {Buyer} buyer */
   drawBuyer(buyer) {
     const steps = this.steps(buyer);
@@ -328,6 +359,7 @@ class CashiersDesk {
         ],
         [t('Lots to hand over'), buyer.lines.filter(isReady).length],
       ]),
+      this.drawDuplicates(),
       this.drawOtherSales(buyer),
       buyer.balance > 0 && next?.key === 'i' && h('p', null, t('Issue the invoice before you take the payment.')),
       !buyer.email && h('p.quiet', null, t('This buyer has no e-mail address, so print the receipt.')),

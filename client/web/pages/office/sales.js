@@ -7,6 +7,7 @@ import { biddersTab } from './bidders.js';
 import { cashierTab } from './cashier.js';
 import { Sale, listSales } from './data.js';
 import { dayTab } from './day.js';
+import { duplicateBuyers } from './duplicate_bidders.js';
 import { entryTab } from './entry.js';
 import { choice, edit, required, text, tick } from './forms.js';
 import { countHeldMail, heldMailSection, heldSaleSection } from './holds.js';
@@ -19,9 +20,16 @@ import { labelsTab } from './labels.js';
 import { pledgesTab } from './pledges.js';
 import { printTab } from './print.js';
 import { RemoteList } from './remote.js';
-import { action, h, heading, runTask, status, table } from './view.js';
+import { action, h, heading, report, runTask, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+
+/** @param {Sale} sale @returns {Promise<Draw>} */
+async function billingTab(sale) {
+  // Invoices and payments must stay usable while the records of people cannot be read.
+  const [duplicates, invoices] = await Promise.all([duplicateBuyers(sale).catch(report), invoicesTab(sale)]);
+  return () => [duplicates?.(), invoices()];
+}
 
 /** Turns "Frühlings Gala!" into "fruhlings-gala". @param {string} words */
 const shortNameFrom = words =>
@@ -136,7 +144,7 @@ export async function saleScreen(id, tab) {
     ['bidders', t('Bidders'), biddersTab],
     ['day', t('Sale day'), dayTab],
     ['cashier', t('Cashier'), cashierTab],
-    ['invoices', t('Invoices'), invoicesTab],
+    ['invoices', t('Invoices'), billingTab],
     ['settlements', t('Settlements'), settlementsTab],
     ['print', t('Print and export'), printTab],
     ['entry', '', entryTab],

@@ -30,18 +30,34 @@ const hasAddress = details =>
   );
 
 /** @param {Details} details @param {boolean} isRequired */
+const nameField = (details, isRequired) =>
+  optional(t('Full name'), 'full_name', details?.name, {
+    autocomplete: 'name',
+    required: isRequired && !details?.company && '',
+  });
+
+/** @param {Details} details @param {boolean} isRequired */
 function invoiceFields(details, isRequired) {
   const fields = el(
     'div.stack',
-    optional(t('Full name'), 'full_name', details?.name, {
-      autocomplete: 'name',
-      required: isRequired && !details?.company && '',
-    }),
+    nameField(details, isRequired),
     addressFields('billing', t('Billing address'), details?.billing),
   );
   for (const control of fields.querySelectorAll('textarea, select, [name=billing_city]'))
     control.toggleAttribute('required', isRequired);
   return fields;
+}
+
+/** A missing name is not hidden with the address, because the cashier finds a guest by name. @param {Details} details */
+function voluntaryFields(details) {
+  if (details?.name || details?.company)
+    return el('details', el('summary', t('Add your name and address for the invoice')), invoiceFields(details, false));
+  const address = addressFields('billing', t('Billing address'), details?.billing);
+  return el(
+    'div.stack',
+    nameField(details, false),
+    el('details', el('summary', t('Add your billing address')), address),
+  );
 }
 
 /** The request replaces all details, so those that the dialog lacks are read again first. @param {Record<string, string>} values */
@@ -118,9 +134,7 @@ export async function obtainPaddle() {
     rules &&
     !rules.address &&
     !hasAddress(details) &&
-    set(el('details', el('summary', t('Add your name and address for the invoice')), invoiceFields(details, false)), {
-      oninput: () => void (isEdited = true),
-    });
+    set(voluntaryFields(details), { oninput: () => void (isEdited = true) });
   const { terms, revision } = board.sale;
   const isAccepted = await ask(
     t('Register for {0}', terms.title),
