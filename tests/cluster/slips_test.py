@@ -156,7 +156,7 @@ class Slips(ClusterTest):
         self.assertEqual([(lot["state"], lot["price"]) for lot in self.data("lot list winter")], [("open", "220.00 EUR")])
         time.sleep(LOOK)
         clerk.press("C-s")
-        for keys, refused in (("250df", "250d"), ("25pf", "25p"), ("1\x1bd250f", "d250"), ("2w1h", "2w1")):
+        for keys, refused in (("250df", "d"), ("25pf", "p"), ("1\x1bx250f", "x"), ("2w1h", "2w1")):
             time.sleep(LOOK)
             clerk.type(keys)
             clerk.wait_for(f"'{refused}'")
