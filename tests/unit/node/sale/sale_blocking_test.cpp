@@ -1,4 +1,5 @@
 // Staff block a paddle.
+#include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
 #include "node/access/cross_group_rules.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
@@ -37,7 +38,7 @@ TEST_CASE("the gateway refuses the pledge of a blocked paddle, and waits for a s
     const auto in_sale = [&](const std::string& /*sale*/, const Bytes& question) {
       return responds ? std::optional(room.sale.query(question)) : std::nullopt;
     };
-    return access::apply_cross_group_rules(body, {}, {metadata, {}, {}, in_sale});
+    return access::apply_cross_group_rules(body, {}, {metadata, {}, {}, in_sale, {}});
   };
   CHECK(pledge(1, true).reply.find("bidder_blocked") != Bytes::npos);
   CHECK(pledge(2, true).reply.empty());
@@ -54,8 +55,29 @@ TEST_CASE("the gateway refuses another currency for a draft with charges") {
         wire::encode_as<ledger::OfficeAnswer>(ledger::SaleEntries{std::vector<ledger::Extra>(extras)}));
   };
   Bytes body = wire::encode_as<Command>(SetCurrency{"USD"});
-  const auto outcome = access::apply_cross_group_rules(body, GroupId{7}, {metadata, {}, in_ledger, {}});
+  const auto outcome = access::apply_cross_group_rules(body, GroupId{7}, {metadata, {}, in_ledger, {}, {}});
   CHECK((outcome.reply.find("sale_has_charges") != Bytes::npos) == (extras > 0));
+}
+
+TEST_CASE("only a payout without force waits until its sale has passed its results") {
+  DirectoryState metadata;
+  metadata.sales["winter"].id = "winter";
+  const auto waits = [&metadata](ledger::DocumentKind kind, bool force, bool has_passed) {
+    const auto in_ledger = [kind](ServiceKind /*service*/, const Bytes& /*question*/) {
+      ledger::Documents found;
+      found.documents.emplace_back().statement.document = {.kind = kind, .sale = "winter"};
+      return std::optional(wire::encode_as<ledger::Answer>(found));
+    };
+    const auto pass = [has_passed](GroupId /*sale*/, access::IfSaleIsSilent if_silent) {
+      return has_passed || if_silent == access::IfSaleIsSilent::proceed;
+    };
+    Bytes body = wire::encode_as<ledger::Command>(ledger::RecordPayment{.document = "winter-1", .force = force});
+    return access::apply_cross_group_rules(body, {}, {metadata, in_ledger, in_ledger, {}, pass}).pending;
+  };
+  CHECK(waits(ledger::DocumentKind::settlement, false, false));
+  CHECK_FALSE(waits(ledger::DocumentKind::settlement, false, true));
+  CHECK_FALSE(waits(ledger::DocumentKind::settlement, true, false));
+  CHECK_FALSE(waits(ledger::DocumentKind::invoice, false, false));
 }
 
 TEST_CASE("a blocked paddle cannot buy from the floor") {
