@@ -24,6 +24,7 @@ from advice_test import FAKETIME
 from alerted import ADMIN, AlertTest
 from machines import may_make_namespaces
 from served import DOMAIN, PATIENCE, PHOTO, Served, until
+from trouble_trial import withhold_certificate
 
 AFTER = 8  # alerts.after, in seconds. A machine requests its monitor a little more often than this.
 NORTH_GROUP = 54321  # North's programs have this group, so that a firewall can tell their packets from the others'.
@@ -114,6 +115,18 @@ def backup_disk_gone(house: "Faults") -> Iterator[None]:
 
 @contextlib.contextmanager
 def no_certificates(house: "Faults") -> Iterator[None]:
+    for machine in house.houses:
+        shutil.rmtree(machine.folder / "caddy/storage/certificates")
+        withhold_certificate(machine, DOMAIN)
+        crash(machine, "caddy")
+    yield
+    for machine in house.houses:
+        (machine.folder / f"caddy/storage/locks/issue_cert_{DOMAIN}.lock").unlink()
+    house.restart()
+
+
+@contextlib.contextmanager
+def caddy_exits(house: "Faults") -> Iterator[None]:
     with contextlib.ExitStack() as faults:
         for machine in house.houses:
             faults.enter_context(replaced_by_a_file(machine.folder / "caddy/storage/certificates"))
@@ -254,6 +267,7 @@ UNWRITABLE = Outcome(DIGEST, ("cannot write to the file store", "[file_store_unw
 CRASHING = Outcome("1 problem", ("north: the web process keeps crashing", "[child_crashing]"))
 MISTYPED = Outcome("1 problem", ("house.toml:", "[setting_invalid]"))
 NO_CERTIFICATE = Outcome(STOPPED, ("[bidding_stopped]", "[certificate_missing]"), NONE)
+NO_CADDY = Outcome(STOPPED, ("[bidding_stopped]", "[site_down]", "[child_crashing]"), NONE)
 SITE_DOWN = Outcome(STOPPED, ("[bidding_stopped]", "status 404", "[site_down]"), NONE)
 NORTH_DOWN = ("north: ", "[node_down]")
 
@@ -262,6 +276,7 @@ NORTH_DOWN = ("north: ", "[node_down]")
 TABLE: list[tuple[Callable[["Faults"], ContextManager[None]], Outcome | None, Outcome | None]] = [
     (backup_disk_gone, BACKUP_FAILED, BACKUP_FAILED),
     (no_certificates, NO_CERTIFICATE, NO_CERTIFICATE),
+    (caddy_exits, NO_CADDY, NO_CADDY),
     (isolated, None, Outcome("Bidding may have stopped", ("reaches no other machine", "Only if the others are permanently lost"), OTHERS)),
     (all_web_ports_taken, SITE_DOWN, SITE_DOWN),
     (one_web_port_taken, None, Outcome(DIGEST, ("north: ",), OTHERS)),

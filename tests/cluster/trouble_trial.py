@@ -69,7 +69,7 @@ class Outside(http.server.ThreadingHTTPServer):
 def withhold_certificate(house: Served, name: str) -> None:
     """Caddy waits for this lock before it issues the certificate."""
     locks = house.folder / "caddy/storage/locks"
-    locks.mkdir(parents=True)
+    locks.mkdir(parents=True, exist_ok=True)
     (locks / f"issue_cert_{name}.lock").write_text('{"updated": "2200-01-01T00:00:00Z"}')
 
 
