@@ -181,7 +181,8 @@ class ClerksDesk {
       const char letter = key.text.front();
       if (letter == ' ') return;
       // A slip stays in the number and makes it invalid. Otherwise "1w2h" would sell to paddle 2, and "25p" would pass.
-      const bool accepts_number = !key.after_escape && std::string_view("nftah").find(letter) != std::string_view::npos;
+      const std::string_view after_number = awaits_paddle() ? "nftahu" : "nftah";
+      const bool accepts_number = !key.after_escape && after_number.find(letter) != std::string_view::npos;
       const bool is_slip = is_inside_number && !accepts_number && ::isatty(STDIN_FILENO) != 0;
       if (key.after_escape && !is_slip) return;  // Alt with a letter is not a command.
       // Between two lots, what follows a number is part of it: 12a.
