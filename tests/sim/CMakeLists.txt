@@ -6,7 +6,7 @@ add_library(gavel_simulator_parts OBJECT
   statistics.cpp cluster/cluster_moments.cpp
   checkers/boundedness.cpp checkers/durability.cpp checkers/election_safety.cpp checkers/exactly_once.cpp
   checkers/fifo.cpp checkers/leader_completeness.cpp checkers/linearizability.cpp checkers/liveness.cpp
-  checkers/log_matching.cpp checkers/total_order.cpp checkers/violation.cpp thin_link.cpp)
+  checkers/log_matching.cpp checkers/total_order.cpp checkers/violation.cpp thin_link.cpp message_filter.cpp)
 target_link_libraries(gavel_simulator_parts PUBLIC gavel_wire)
 
 add_library(gavel_simulator_cluster OBJECT
@@ -17,7 +17,7 @@ add_library(gavel_simulator_cluster OBJECT
   cluster/kept_replicas.cpp cluster/likes_checks.cpp cluster/market_machine.cpp cluster/meeting.cpp cluster/payment_house.cpp
   cluster/purchase_aims.cpp cluster/purchase_checks.cpp cluster/room_checks.cpp cluster/service_checks.cpp
   cluster/cluster_sale.cpp cluster/sale_checks.cpp cluster/domain_checks.cpp cluster/domain_drill.cpp cluster/cluster_mail.cpp
-  cluster/ledger_checks.cpp cluster/pool_drill.cpp cluster/closing_drill.cpp)
+  cluster/ledger_checks.cpp cluster/pool_drill.cpp cluster/closing_drill.cpp cluster/drills.cpp)
 target_link_libraries(gavel_simulator_cluster PUBLIC gavel_wire)
 
 gavel_unity(gavel_simulator_parts gavel_simulator_cluster)
@@ -40,4 +40,7 @@ gavel_add_test(sim_mutants LABEL sim SOURCES mutants_test.cpp mail_test.cpp LIBR
 
 # The sniffer's watch over what simulated nodes send.
 gavel_add_test(sim_watch LABEL sim SOURCES watch_test.cpp LIBRARIES gavel_simulator_mutants gavel_sniffer PROPERTIES TIMEOUT 300)
+foreach(test sim_mutants sim_watch)
+  target_compile_definitions(${test} PRIVATE GAVEL_SCRIPTS="${CMAKE_CURRENT_SOURCE_DIR}/scripts")
+endforeach()
 gavel_fast_malloc(sim_checkers sim_distance sim_domains sim_mutants sim_pool sim_watch)

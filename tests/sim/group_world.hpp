@@ -48,6 +48,8 @@ class GroupWorld {
   std::function<void(SimNode& node, Moment moment)> on_moment;
   /// Called with every answer that no client of this world asked for.
   std::function<void(SimNode& node, const order::Answered& answer)> on_answer;
+  /// Called with each message that reaches a running node. The node does not receive it if this returns true.
+  std::function<bool(Index from, Index to, std::uint64_t kind, const SharedBytes& frame)> intercept;
 
   // ---- nodes
   /// Founds the group with these nodes as its voters and starts them.

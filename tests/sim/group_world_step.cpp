@@ -188,6 +188,7 @@ void GroupWorld::deliver(Index from, Index to, const SharedBytes& frame) {
     return timeline.at(node.paused_until, [this, from, to, frame] { deliver(from, to, frame); });
   const auto opened = wire::open(*frame, kCluster);
   if (!opened) throw Violation(Invariant::contract, "a frame is refused: " + opened.error().message);
+  if (intercept && intercept(from, to, opened->kind, frame)) return;
   if (!opened->envelope.group)
     return on_return(node, {opened->envelope.from, opened->envelope.incarnation},
                      opened->body<wire::Discovery>().value());

@@ -1,6 +1,7 @@
 // Every deliberate mistake of common/order/mistakes.hpp and node/services/mistakes.hpp is caught, and those of
 // node/services/sql/mistakes.hpp that touch purchases by a checker, within a
-// bounded number of seeds, in the mode that is directed at it.
+// bounded number of seeds, in the mode, script or drill that is directed at it.
+#include <algorithm>
 #include <catch2/catch.hpp>
 
 #include "common/order/mistakes.hpp"
@@ -13,53 +14,50 @@
 namespace gavel::sim {
 namespace {
 
-/// Makes runs until one is violated; nothing if none is.
-std::optional<Outcome> first_violation(const MutantMode& directed) {
+constexpr std::uint64_t kControlSeeds = 3;
+
+std::optional<Outcome> first_violation(RunOptions run, std::uint64_t seeds) {
   Statistics statistics;
-  for (std::uint64_t i = 0; i < directed.seeds; ++i) {
-    RunOptions run;
-    run.seed = directed.first + i;
-    run.mode = directed.mode;
-    run.policy = directed.policy;
-    auto outcome = run_seed(run, statistics);
-    if (!outcome.passed) return outcome;
-  }
+  for (run.seed = 1; run.seed <= seeds; ++run.seed)
+    if (auto outcome = run_seed(run, statistics); !outcome.passed) return outcome;
   return std::nullopt;
 }
 
-/// The same with the mistake.
-template <class Mistake>
-std::optional<Outcome> first_violation(Mistake& active, Mistake mistake, const MutantMode& directed) {
-  active = mistake;
-  auto found = first_violation(directed);
-  active = Mistake::none;
-  return found;
+void passes(const RunOptions& run, std::uint64_t seeds) {
+  if (const auto found = first_violation(run, seeds)) FAIL_CHECK("seed " << found->seed << ": " << found->what);
 }
 
-void is_caught(const std::optional<Outcome>& found) {
+template <class Mistake>
+void is_caught(Mistake& active, Mistake mistake, const std::string& name, Mode usual) {
+  const RunOptions run = search_for(name, usual);
+  active = mistake;
+  const auto found = first_violation(run, kSearchSeeds);
+  active = Mistake::none;
   REQUIRE(found);
   INFO("seed " << found->seed << ": " << found->what);
   CHECK(found->invariant != Invariant::contract);
+  // Other tests run the modes without bugs. A script or a drill has only this control.
+  if (!run.mode) passes(run, std::max(found->seed, kControlSeeds));
 }
 }  // namespace
 
-#define X(name, text)                                                                              \
-  TEST_CASE("a checker fires on " #name ": " text) {                                               \
-    is_caught(first_violation(order::active_mistake(), order::Mistake::name, mutant_mode(#name))); \
+#define X(name, text)                                                             \
+  TEST_CASE("a checker fires on " #name ": " text) {                              \
+    is_caught(order::active_mistake(), order::Mistake::name, #name, Mode::mixed); \
   }
 GAVEL_MISTAKES(X)
 #undef X
 
-#define X(name, text)                                                                                          \
-  TEST_CASE("a checker of the cluster fires on " #name ": " text) {                                            \
-    is_caught(first_violation(cluster::active_mistake(), cluster::Mistake::name, cluster_mutant_mode(#name))); \
+#define X(name, text)                                                                \
+  TEST_CASE("a checker of the cluster fires on " #name ": " text) {                  \
+    is_caught(cluster::active_mistake(), cluster::Mistake::name, #name, Mode::pool); \
   }
 GAVEL_CLUSTER_MISTAKES(X)
 #undef X
 
-#define X(name)                                                                                          \
-  TEST_CASE("a checker of purchases fires on " #name) {                                                  \
-    is_caught(first_violation(shop::active_mistake(), shop::Mistake::name, cluster_mutant_mode(#name))); \
+#define X(name)                                                                \
+  TEST_CASE("a checker of purchases fires on " #name) {                        \
+    is_caught(shop::active_mistake(), shop::Mistake::name, #name, Mode::shop); \
   }
 X(oversells)
 X(keeps_stock)
@@ -68,9 +66,9 @@ X(pays_refunded)
 X(charges_again)
 #undef X
 
-#define X(name)                                                                                       \
-  TEST_CASE("a checker of sales fires on " #name) {                                                   \
-    is_caught(first_violation(sale::active_mistake(), sale::Mistake::name, sale_mutant_mode(#name))); \
+#define X(name)                                                                \
+  TEST_CASE("a checker of sales fires on " #name) {                            \
+    is_caught(sale::active_mistake(), sale::Mistake::name, #name, Mode::sale); \
   }
 X(later_of_equals)
 X(forgets_reserve)
@@ -88,10 +86,11 @@ X(outage_costs_time)
 #undef X
 
 TEST_CASE("no checker fires where no mistake is made") {
-  CHECK_FALSE(first_violation({Mode::mixed, 1, 20}));
-  CHECK_FALSE(first_violation({Mode::heal, 1, 5}));
-  CHECK_FALSE(first_violation({Mode::sale, 100, 5}));  // in 102 time skips while a node asks for it
-  CHECK_FALSE(first_violation({Mode::shop, 1, 5}));
+  passes(in_mode(Mode::mixed), 20);
+  passes(in_mode(Mode::heal), 5);
+  passes(in_mode(Mode::sale), 5);
+  passes(in_mode(Mode::shop), 5);
+  passes(in_drill("time_skip"), kControlSeeds);
 }
 
 }  // namespace gavel::sim

@@ -77,6 +77,10 @@ struct RunOptions {
   /// Puts two clients of a cluster at this distance. Without it, the seed decides.
   std::optional<Duration> client_round_trip = std::nullopt;
   bool fixed_client_timeouts = false;  ///< an injected bug: clients ignore their distance
+  /// The path of a script (scenario.hpp) that a group plays instead of a mode.
+  std::string script = {};
+  /// The name of a drill (cluster/drills.hpp) that a cluster runs instead of a mode.
+  std::string drill = {};
 };
 
 /// How often something happens at each of the moments that faults are aimed at.

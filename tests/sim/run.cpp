@@ -13,6 +13,7 @@
 #include "tests/sim/outage.hpp"
 #include "tests/sim/partial_partition.hpp"
 #include "tests/sim/run_frame.hpp"
+#include "tests/sim/scenario.hpp"
 #include "tests/sim/thin_link.hpp"
 
 namespace gavel::sim {
@@ -106,7 +107,10 @@ void assertion_failed(const std::string& what) {
   throw Violation(named ? static_cast<Invariant>(number) : Invariant::contract, "an assertion failed: " + what);
 }
 
+void require_rest(GroupWorld& world) { live(world, world.statistics); }
+
 Outcome run_group(const RunOptions& options, Statistics& statistics, Narrator::Line line) {
+  if (!options.script.empty()) return run_script(options, statistics, line);
   Random random(options.seed * 0x9e3779b97f4a7c15ULL + 12345);
   const auto plan = plan_of(options, random);
   const Random chance = random.fork();
@@ -118,6 +122,8 @@ Outcome run_group(const RunOptions& options, Statistics& statistics, Narrator::L
 std::string replay_command(const RunOptions& options) {
   const auto seed = std::to_string(options.seed);
   std::string out = "gavel-sim --seeds " + seed + ".." + seed;
+  if (!options.script.empty()) out += " --script " + options.script;
+  if (!options.drill.empty()) out += " --drill " + options.drill;
   if (options.mode) out += std::string(" --mode ") + name_of(*options.mode);
   if (options.policy) out += " --policy " + std::string(words_for(*options.policy));
   if (options.nodes) out += " --nodes " + std::to_string(*options.nodes);

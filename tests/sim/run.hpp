@@ -10,6 +10,8 @@
 
 namespace gavel::sim {
 
+class GroupWorld;
+
 struct Outcome {
   bool passed = true;
   std::uint64_t seed = 0;
@@ -24,6 +26,9 @@ Outcome run_group(const RunOptions& options, Statistics& statistics, Narrator::L
 
 /// Makes the run of this seed, of a group or of a cluster, as its mode says.
 Outcome run_seed(const RunOptions& options, Statistics& statistics, Narrator::Line line = {});
+
+/// Requires that a group comes to rest in time after `GroupWorld::heal`, and that it has lost nothing.
+void require_rest(GroupWorld& world);
 
 /// What a failing assertion of the core is told to while a run lasts (common/base/check.hpp).
 [[noreturn]] void assertion_failed(const std::string& what);

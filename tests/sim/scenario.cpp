@@ -1,14 +1,18 @@
 #include "tests/sim/scenario.hpp"
 
+#include <fstream>
 #include <functional>
+#include <iterator>
 #include <map>
 #include <sstream>
+#include <utility>
 #include <vector>
 
 #include "common/base/check.hpp"
 #include "tests/sim/checkers/violation.hpp"
 #include "tests/sim/group_world.hpp"
-#include "tests/sim/run.hpp"
+#include "tests/sim/message_filter.hpp"
+#include "tests/sim/run_frame.hpp"
 
 namespace gavel::sim {
 namespace {
@@ -23,13 +27,14 @@ Plan calm_plan() {
 
 class Player {
  public:
-  Player()
+  Player(const RunOptions& options, Statistics& statistics, Narrator::Line narrate)
       : world_(
-            {}, calm_plan(), Random(1),
-            [this](const std::string& line) {
-              if (telling_) told_ += line + "\n";
+            options, calm_plan(), Random(options.seed),
+            [this, narrate = std::move(narrate)](const std::string& line) {
+              if (telling_ && narrate) narrate(line);
+              if (line.find(awaited_) != std::string::npos) awaited_.clear();
             },
-            statistics_) {
+            statistics) {
     for (auto& node : world_.nodes) node.skew = {};
     world_.on_answer = [this](SimNode& node, const order::Answered& answer) { on_answer(node, answer); };
   }
@@ -48,7 +53,7 @@ class Player {
     }
     return {};
   }
-  const std::string& told() const { return told_; }
+  GroupWorld& world() { return world_; }
 
  private:
   using Words = std::istringstream;
@@ -149,6 +154,47 @@ class Player {
     world_.submit(*one, request);
     return true;
   }
+  bool until(Words& words) {
+    const auto* one = node(words);
+    std::string text;
+    for (std::string word; words >> word;) text += " " + word;
+    if (one == nullptr || text.empty()) return false;
+    awaited_ = (show(one->uid) + " ").substr(0, 3) + text;  // The narrator pads names to one width.
+    for (const TimePoint limit = world_.timeline.now() + 10s; !awaited_.empty(); world_.timeline.step())
+      if (world_.timeline.next_at() > limit)
+        throw Violation(Invariant::contract, "the script timed out waiting for: " + awaited_);
+    return true;
+  }
+  Command filter(bool (MessageFilter::*change)(const MessagePattern&)) {
+    return [this, change](Words& words) {
+      const auto pattern = read_message_pattern(words);
+      return pattern && (filter_.*change)(*pattern);
+    };
+  }
+  bool set_option(Words& words) {
+    auto& options = world_.plan.options;
+    std::string name;
+    words >> name;
+    return (name == "compact_entries" && words >> options.compact_entries) ||
+           (name == "retained_entries" && words >> options.retained_entries) ||
+           (name == "bytes_per_entry" && words >> options.bytes_per_entry);
+  }
+  bool settle() {
+    filter_.clear();
+    world_.network.clear_links();
+    world_.heal({});
+    require_rest(world_);
+    return true;
+  }
+  bool require_service(Words& words) {
+    auto quorum = several(words);
+    if (quorum.empty()) return false;
+    world_.plan.mode = Mode::partial;
+    world_.start_clients();
+    world_.heal(std::move(quorum));
+    require_rest(world_);
+    return true;
+  }
   void on_answer(SimNode& node, const order::Answered& answer) {
     if (answer.session) session_ = answer.session;
     world_.narrator.say(node.uid, "answers " + std::string(answer.status == wire::AnswerStatus::ok ? "ok" : "no") +
@@ -156,10 +202,10 @@ class Player {
                                       order::print(answer.slot));
   }
 
-  std::string told_;
+  std::string awaited_;  ///< The text that `until` waits for.
   bool telling_ = true;
-  Statistics statistics_;
   GroupWorld world_;
+  MessageFilter filter_{world_};
   SessionId session_;
   std::uint64_t number_ = 0;
   std::map<std::string, Command> commands_ = {
@@ -214,6 +260,14 @@ class Player {
          world_.narrator.say("the links heal");
          return true;
        }},
+      {"until", [this](Words& w) { return until(w); }},
+      {"lose", filter(&MessageFilter::lose)},
+      {"hold", filter(&MessageFilter::hold)},
+      {"pass", filter(&MessageFilter::pass)},
+      {"set", [this](Words& w) { return set_option(w); }},
+      {"state_file", [this](Words&) { return world_.plan.filed = true; }},
+      {"settle", [this](Words&) { return settle(); }},
+      {"serve", [this](Words& w) { return require_service(w); }},
       {"mute", [this](Words& w) { return mute(w); }},
       {"rank", [this](Words& w) { return rank(w); }},
       {"transfer", [this](Words& w) { return transfer(w); }},
@@ -234,14 +288,26 @@ Scenario parse_scenario(const std::string& text) {
 
 Result<std::string> play_scenario(const std::string& script) {
   set_check_witness(assertion_failed);
-  Player player;
+  Statistics statistics;
+  std::string narration;
+  Player player({}, statistics, [&narration](const std::string& line) { narration += line + "\n"; });
   try {
     if (auto played = player.play(script); !played) return tl::unexpected<Error>(played.error());
   } catch (const Violation& violation) {
-    return fail(player.told() + "VIOLATION " + describe(violation));
+    return fail(narration + "VIOLATION " + describe(violation));
   }
   set_check_witness(nullptr);
-  return player.told();
+  return narration;
+}
+
+Outcome run_script(const RunOptions& options, Statistics& statistics, const Narrator::Line& line) {
+  Player player(options, statistics, line);
+  return played(options.seed, player.world(), [&] {
+    std::ifstream in(options.script);
+    if (!in) throw Violation(Invariant::contract, "cannot read " + options.script);
+    const auto result = player.play(parse_scenario({std::istreambuf_iterator<char>(in), {}}).script);
+    if (!result) throw Violation(Invariant::contract, result.error().message);
+  });
 }
 
 std::string with_narration(const Scenario& scenario, const std::string& narration) {

@@ -14,11 +14,23 @@
 //   quiet / tell           what happens in between is not told
 //   messages               from here on, messages are told too, beats and acks apart
 //   ---                    what follows is the narration
+//
+// The scripts in tests/sim/scripts have no narration, and run with any seed. They also use these commands:
+//
+//   until 2 leads term     runs until node 2 logs this text, and fails after 10 s
+//   lose 1 2 order         drops these messages, also if they are in flight; `*` is any node or any kind
+//   hold 1 2 token         keeps these messages back
+//   pass 1 2 token         ends the `lose` or `hold` with the same arguments, and sends what was held
+//   set compact_entries 4  sets that option, `retained_entries` or `bytes_per_entry`; before `nodes`
+//   state_file             keeps each replica's state in a file next to the log; before `nodes`
+//   settle                 ends all faults, and requires that the group comes to rest
+//   serve 1 2 3            keeps the cuts, and requires that this quorum serves clients as in the mode `partial`
 #pragma once
 
 #include <string>
 
 #include "common/base/result.hpp"
+#include "tests/sim/run.hpp"
 
 namespace gavel::sim {
 
@@ -30,6 +42,8 @@ struct Scenario {
 Scenario parse_scenario(const std::string& text);
 /// Plays the script and returns its narration. Error: names the line that is not understood.
 Result<std::string> play_scenario(const std::string& script);
+/// Plays the file `options.script` with `options.seed`. A script that cannot be played violates `Invariant::contract`.
+Outcome run_script(const RunOptions& options, Statistics& statistics, const Narrator::Line& line);
 /// The whole file again, with this narration.
 std::string with_narration(const Scenario& scenario, const std::string& narration);
 

@@ -148,15 +148,11 @@ class Sniffer : public Onlooker {
   TimePoint tick_at_{};
 };
 
-std::vector<sniffer::Violation> watched(Mode mode, std::uint64_t seed, double loss, bool unchecked,
-                                        std::uint64_t* looked = nullptr,
-                                        wire::Policy policy = wire::Policy::sequencer) {
+std::vector<sniffer::Violation> watched(RunOptions run, std::uint64_t seed, double loss, bool unchecked,
+                                        std::uint64_t* looked = nullptr) {
   Sniffer sniffer(seed, loss);
   Statistics statistics;
-  RunOptions run;
   run.seed = seed;
-  run.mode = mode;
-  run.policy = policy;
   run.onlooker = &sniffer;
   run.unchecked = unchecked;
   const auto outcome = run_group(run, statistics);
@@ -174,7 +170,7 @@ void says_nothing(double loss, std::uint64_t seeds, wire::Policy policy = wire::
   for (const auto mode : kModesWatched)
     for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
       if (policy != wire::Policy::sequencer && (mode == Mode::conf1 || mode == Mode::conf2)) continue;
-      const auto found = watched(mode, seed, loss, false, &looked, policy);
+      const auto found = watched(in_mode(mode, policy), seed, loss, false, &looked);
       INFO("mode " << name_of(mode) << ", seed " << seed << ": " << (found.empty() ? "" : found.front().text));
       CHECK(found.empty());
     }
@@ -195,11 +191,11 @@ TEST_CASE("the sniffer's watch says nothing of groups whose members order in tur
 
 namespace {
 
-void speaks_of(order::Mistake mistake, const MutantMode& directed, std::set<sniffer::Rule> rules) {
+void speaks_of(order::Mistake mistake, const RunOptions& run, std::set<sniffer::Rule> rules) {
   order::active_mistake() = mistake;
   bool spoke = false;
-  for (std::uint64_t i = 0; i < directed.seeds && !spoke; ++i)
-    for (const auto& violation : watched(directed.mode, directed.first + i, 0, true)) {
+  for (std::uint64_t seed = 1; seed <= kSearchSeeds && !spoke; ++seed)
+    for (const auto& violation : watched(run, seed, 0, true)) {
       INFO(violation.text);
       spoke = spoke || rules.contains(violation.rule);
     }
@@ -213,22 +209,23 @@ using order::Mistake;
 using sniffer::Rule;
 
 TEST_CASE("the sniffer's watch sees a batch that is ordered again") {
-  speaks_of(Mistake::order_twice, {Mode::mixed, 1, 20}, {Rule::fifo});
+  speaks_of(Mistake::order_twice, in_mode(Mode::mixed), {Rule::fifo});
 }
 TEST_CASE("the sniffer's watch sees last_ordered forgotten by a snapshot or taken from the applied state") {
-  speaks_of(Mistake::last_ordered_applied, {Mode::mixed, 1, 20}, {Rule::fifo});
+  speaks_of(Mistake::last_ordered_applied, in_mode(Mode::mixed), {Rule::fifo});
 }
 TEST_CASE("the sniffer's watch sees a state machine that computes something else") {
-  speaks_of(Mistake::wild_state, {Mode::mixed, 1, 40}, {Rule::digests});
+  speaks_of(Mistake::wild_state, in_mode(Mode::mixed), {Rule::digests});
 }
 TEST_CASE("the sniffer's watch sees a leader without what was committed before it") {
-  speaks_of(Mistake::no_restore, {Mode::mixed, 1, 60}, {Rule::orders, Rule::answers});
+  speaks_of(Mistake::no_restore, in_mode(Mode::mixed), {Rule::orders, Rule::answers});
 }
 TEST_CASE("the sniffer's watch sees what is lost when half of the voters is taken for a majority") {
-  speaks_of(Mistake::half, {Mode::mixed, 1, 1200}, {Rule::orders, Rule::answers});
+  CHECK(watched(in_script("half"), 1, 0, false).empty());
+  speaks_of(Mistake::half, in_script("half"), {Rule::orders, Rule::answers});
 }
 TEST_CASE("the sniffer's watch sees acks go back when orders cut whatever follows them") {
-  speaks_of(Mistake::cut_always, {Mode::safety, 1, 60}, {Rule::acks, Rule::orders});
+  speaks_of(Mistake::cut_always, in_mode(Mode::safety), {Rule::acks, Rule::orders});
 }
 
 }  // namespace gavel::sim

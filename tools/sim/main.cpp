@@ -12,8 +12,10 @@
 #include "common/args/args.hpp"
 #include "common/base/version.hpp"
 #include "common/order/mistakes.hpp"
+#include "common/sale/mistakes.hpp"
 #include "node/services/mistakes.hpp"
 #include "node/services/sql/mistakes.hpp"
+#include "tests/sim/cluster/drills.hpp"
 #include "tests/sim/scenario.hpp"
 #include "tools/sim/report.hpp"
 
@@ -72,6 +74,11 @@ Result<void> read_mistake([[maybe_unused]] const std::string& name) {
   if (name == #mistake) return shop::active_mistake() = shop::Mistake::mistake, Result<void>{};
   GAVEL_SHOP_MISTAKES(X)
 #undef X
+#define X(mistake, text) \
+  if (name == #mistake) return sale::active_mistake() = sale::Mistake::mistake, Result<void>{};
+  GAVEL_SALE_MISTAKES(X)
+  GAVEL_BILLING_MISTAKES(X)
+#undef X
   return fail("unknown injected bug '" + name + "'; see --list");
 #else
   return fail("--mistake requires gavel-sim-mutants; build the CMake target of that name");
@@ -94,6 +101,8 @@ Result<void> read(Arguments& arguments) {
     if (!policy) return tl::unexpected<Error>(policy.error());
     campaign.run.policy = *policy;
   }
+  if (!campaign.run.drill.empty() && find_drill(campaign.run.drill) == nullptr)
+    return fail("unknown drill '" + campaign.run.drill + "'; see --list");
   if (arguments.nodes > 7 && !(campaign.run.mode && is_cluster(*campaign.run.mode)))
     return fail("a group has at most 7 voters; for more nodes, choose a cluster mode, such as --mode house");
   if (arguments.nodes > 0) campaign.run.nodes = arguments.nodes;
@@ -105,6 +114,8 @@ void list() {
   std::printf("modes\n");
   for (std::size_t i = 0; i < kModes; ++i)
     std::printf("  %-12s %s\n", name_of(static_cast<Mode>(i)), text_of(static_cast<Mode>(i)));
+  std::printf("drills\n");
+  for (const Drill& drill : all_drills()) std::printf("  %-16s %s\n", drill.name, drill.text);
   std::printf("faults\n");
   for (std::size_t i = 0; i < kFaults; ++i)
     std::printf("  %-12s %s\n", std::string(name_of(static_cast<Fault>(i))).c_str(),
@@ -115,6 +126,8 @@ void list() {
   GAVEL_MISTAKES(X)
   GAVEL_CLUSTER_MISTAKES(X)
   GAVEL_SHOP_MISTAKES(X)
+  GAVEL_SALE_MISTAKES(X)
+  GAVEL_BILLING_MISTAKES(X)
 #undef X
 #endif
 }
@@ -163,6 +176,8 @@ int main(int argc, char** argv) {
   app.add_option("--faults", arguments.faults, "Inject these faults: all, none, or a comma-separated list (see --list)")
       ->capture_default_str();
   app.add_option("--mode", arguments.mode, "Choose what the faults target (see --list)")->capture_default_str();
+  app.add_option("--script", arguments.campaign.run.script, "Play a file from tests/sim/scripts instead of a mode");
+  app.add_option("--drill", arguments.campaign.run.drill, "Run scripted cluster faults instead of a mode (see --list)");
   app.add_option("--policy", arguments.policy, "Set the ordering policy: sequencer, rotating or raft")
       ->capture_default_str();
   app.add_option("--jobs", arguments.campaign.jobs, "Run N processes in parallel")
@@ -174,7 +189,7 @@ int main(int argc, char** argv) {
   app.add_flag("--stop", arguments.campaign.stop, "Stop at the first violation");
   app.add_option("--trace", arguments.trace, "Play a scenario file, and compare the output with the file");
   app.add_flag("--update", arguments.update, "Write the output to the scenario file (with --trace)");
-  app.add_flag("--list", arguments.list, "List modes and faults");
+  app.add_flag("--list", arguments.list, "List modes, drills and faults");
   app.add_option("-o,--output", arguments.output, "Set the output format: table or json")
       ->capture_default_str()
       ->check(gavel::args::IsMember({"table", "json"}));

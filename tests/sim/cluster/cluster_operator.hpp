@@ -16,6 +16,7 @@ class ClusterOperator {
  public:
   ClusterOperator(ClusterWorld& world, Random random) : world_(world), random_(random) {}
 
+  void set_draining(Uid uid, bool draining);
   void drain_somebody();
   void remove_somebody();
   void transfer_something();
@@ -36,7 +37,6 @@ class ClusterOperator {
     std::optional<bool> draining;  ///< nothing: it is to be removed
   };
   bool busy_with(Uid uid) const;
-  void set_draining(Uid uid, bool draining);
   void ask(const directory::Command& command, Wish wish);
   void on_reply(const Wish& wish, const directory::Reply& reply);
 

@@ -13,6 +13,7 @@
 #include "tests/sim/cluster/cluster_sale.hpp"
 #include "tests/sim/cluster/cluster_users.hpp"
 #include "tests/sim/cluster/domain_drill.hpp"
+#include "tests/sim/cluster/drills.hpp"
 #include "tests/sim/cluster/meeting.hpp"
 #include "tests/sim/cluster/pool_drill.hpp"
 #include "tests/sim/cluster/purchase_aims.hpp"
@@ -93,6 +94,7 @@ class ClusterWithUsers {
     faults_.begin(world_.plan.faults_for);
     if (shop_) shop_->aims.begin(world_.plan.faults_for);
   }
+  void run(const Drill& drill) { drill.run({world_, wishes_, users_.calls()}); }
   void heal() {
     world_.heal();
     if (shop_) shop_->house.heal();
@@ -158,8 +160,12 @@ void play(ClusterWorld& world, ClusterWorld* other, const RunOptions& options, S
     meeting.emplace(world, *other);
     namesake->begin_faults();
   }
-  cluster.begin_faults();
-  world.run_until(world.timeline.now() + world.plan.faults_for);
+  if (const Drill* drill = find_drill(options.drill)) {
+    cluster.run(*drill);
+  } else {
+    cluster.begin_faults();
+    world.run_until(world.timeline.now() + world.plan.faults_for);
+  }
   sit_out_outage(world, kClusterNodes, world.running());
   cluster.heal();
   if (namesake) namesake->heal();
@@ -199,10 +205,11 @@ void play(ClusterWorld& world, ClusterWorld* other, const RunOptions& options, S
 
 Outcome run_cluster(const RunOptions& options, Statistics& statistics, const Narrator::Line& line) {
   Random random(options.seed * 0x9e3779b97f4a7c15ULL + 54321);
-  const auto plan = plan_of(options, random);
+  auto plan = plan_of(options, random);
   auto cluster = cluster_plan_of(plan, random);
   cluster.distant_clients = distant_clients_of(options);
   cluster.fixed_client_timeouts = options.fixed_client_timeouts;
+  if (const Drill* drill = find_drill(options.drill)) drill->prepare(plan, cluster);
   ClusterWorld world(plan, cluster, random.fork(), line, statistics);
   std::optional<ClusterWorld> other;
   if (plan.mode == Mode::meet) {
@@ -216,6 +223,8 @@ Outcome run_cluster(const RunOptions& options, Statistics& statistics, const Nar
 }
 
 Outcome run_seed(const RunOptions& options, Statistics& statistics, Narrator::Line line) {
+  if (!options.script.empty()) return run_group(options, statistics, std::move(line));
+  if (!options.drill.empty()) return run_cluster(options_of_drill(options), statistics, line);
   return is_cluster(options.mode.value_or(mode_of(options.seed))) ? run_cluster(options, statistics, line)
                                                                   : run_group(options, statistics, std::move(line));
 }
