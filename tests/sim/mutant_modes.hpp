@@ -60,7 +60,6 @@ inline RunOptions search_for(const std::string& bug, Mode usual) {
       {"hides_gaps", in_mode(Mode::house)},
       {"takes_namesakes", in_mode(Mode::meet)},
       {"outage_counts", in_mode(Mode::closing)},
-      {"charges_under_new_keys", in_mode(Mode::shop)},
       {"records_unpaid", in_mode(Mode::shop)},
       {"silence_declines", in_mode(Mode::shop)},
       {"outage_costs_time", in_mode(Mode::closing)},
@@ -75,6 +74,8 @@ inline RunOptions search_for(const std::string& bug, Mode usual) {
       {"books_failed_refund", in_drill("late_charge")},
       {"expires_unrefunded", in_drill("late_charge")},
       {"frees_stock_early", in_drill("late_charge")},
+      {"charges_under_new_keys", in_drill("lost_charge")},
+      {"wipes_unseated", in_drill("moved_replica")},
       {"repeats_requests", in_drill("lost_booking")},
   };
   if (auto run = in_script(bug); std::filesystem::exists(run.script)) return run;

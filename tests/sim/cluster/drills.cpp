@@ -84,6 +84,22 @@ void replace_absent_founder(const DrillContext& drill) {
   world.start(absent);
 }
 
+/// The replica that moves away is not a founder's, because founders belong to their group until it ends.
+void move_replica_twice(const DrillContext& drill) {
+  auto& world = drill.world;
+  const auto auction = start_only_auction(drill, 1h);
+  auto& spare = world.nodes[world.plan.founders];
+  world.start(spare);
+  for (const Uid uid : {auction.members.front(), spare.uid}) {
+    drill.admin.set_draining(uid, true);
+    step_until(world, "the replica moves",
+               [&] { return std::ranges::count(metadata_of(world).auctions.at(auction.id).members, uid) == 0; });
+    run_for(world, 300ms);
+    drill.admin.set_draining(uid, false);
+    step_until(world, "the node is back in the pool", [&] { return !drill.admin.waits(); });
+  }
+}
+
 void prepare_retired_auction(Plan& plan, ClusterPlan& cluster) {
   without_auctions(plan, cluster);
   plan.options.compact_entries = 40;
@@ -154,6 +170,14 @@ void set_leaders_clock_ahead(const DrillContext& drill) {
   leader.skew -= 2h;
 }
 
+void lose_first_charge(const DrillContext& drill) {
+  bool lost = false;
+  const auto send =
+      std::exchange(drill.world.on_payments, [&lost](const auto& /*node*/, const auto& /*calls*/) { lost = true; });
+  step_until(drill.world, "a buyer is to be charged", [&] { return lost; });
+  drill.world.on_payments = send;
+}
+
 void prepare_late_charge(Plan& plan, ClusterPlan& cluster) {
   without_auctions(plan, cluster);
   plan.options.slots_before_gathering = 1;  // The expiry and the charges need a sync each.
@@ -209,6 +233,8 @@ void crash_sale_after_booking(const DrillContext& drill) {
 constexpr std::array kDrills = {
     Drill{"late_founder", "a node is replaced in groups that it has not yet created, and then returns", Mode::house,
           prepare_late_founder, replace_absent_founder},
+    Drill{"moved_replica", "a replica moves to a new node and back", Mode::house, prepare_late_founder,
+          move_replica_twice},
     Drill{"old_snapshot", "all nodes restart from metadata in which an archived auction still runs", Mode::house,
           prepare_retired_auction, cut_power_after_retirement},
     Drill{"missed_end", "a replica is down until the others have archived its auction", Mode::house,
@@ -218,6 +244,8 @@ constexpr std::array kDrills = {
           skip_time_during_request},
     Drill{"wrong_clock", "an auction starts while the metadata leader's clock is hours ahead", Mode::house,
           without_auctions, set_leaders_clock_ahead},
+    Drill{"lost_charge", "a charge is lost, so the outbox sends it again", Mode::shop, without_auctions,
+          lose_first_charge},
     Drill{"late_charge", "buyers are charged just as their purchases expire", Mode::shop, prepare_late_charge,
           charge_during_expiry},
     Drill{"lost_booking", "a sale's leader crashes just as the ledger books a cash payment", Mode::sale,
