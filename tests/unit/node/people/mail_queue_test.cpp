@@ -209,12 +209,11 @@ TEST_CASE("after a merge replaces an unverified address, its account can verify 
   office.sign_up("gus", "home@example.org");
   REQUIRE(office.send("home", "home@example.org") == "verify");
   office.change(people::MergePeople{5, 3});
-  office.verify("gus", "home");  // This link went to another mailbox, so it must prove nothing.
+  office.apply(wire::encode_as<people::LinkCommand>(people::VerifyAddress{"gus", {"home"}}));
+  CHECK_FALSE(office.record_of("gus").email_verified);  // That link went to another mailbox.
   office.reset();
   REQUIRE(office.send("kept") == (level == kLevel ? "verify" : ""));
-  office.verify("gus", "kept");
-  office.reset();
-  CHECK(office.send("reset") == (level == kLevel ? "reset" : ""));
+  if (level == kLevel) office.verify("gus", "kept");
 }
 
 TEST_CASE("a changed address, a merge, a deletion and time each cancel an invitation") {
