@@ -7,6 +7,7 @@
 #include "client/office/books/printed_books.hpp"
 #include "client/office/invoice.hpp"
 #include "client/office/language.hpp"
+#include "client/office/recipient_name.hpp"
 #include "client/print/zones.hpp"
 #include "common/ledger/account_numbers.hpp"
 #include "common/ledger/journal.hpp"
@@ -122,7 +123,7 @@ Document printed_pickup_list(const std::vector<ledger::PickupRow>& rows, const S
                      delivery.note};
     list.table.rows.push_back(
         {{{std::to_string(row.paddle)},
-          {ledger::display_name(row.buyer)},
+          {recipient_name(row.buyer)},
           {row.lot},
           {row.title, row.quantity > 1 ? words.say("quantity", {std::to_string(row.quantity)}) : ""},
           {payment, row.invoice},

@@ -1,5 +1,6 @@
 // Previews and books a bank statement.
 #include "client/office/bank/values.hpp"
+#include "client/office/recipient_name.hpp"
 #include "client/staff/bank_import.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/ledger/totals.hpp"
@@ -148,7 +149,7 @@ BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
     if (const ledger::Document& document = one.document;
         document.kind == ledger::DocumentKind::invoice && ledger::balance_of(one) > 0)
       preview.open_invoices.push_back(
-          {document.number, ledger::display_name(document.party), {ledger::balance_of(one), document.currency}});
+          {document.number, office::recipient_name(document.party), {ledger::balance_of(one), document.currency}});
   bank::Assignments assignments;
   for (const BankAssignment& one : request.assign) assignments[one.line] = one.invoices;
   auto proposals = must(bank::match_lines(file.lines, books, assignments));
