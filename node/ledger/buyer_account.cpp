@@ -31,9 +31,9 @@ Result<BuyerAccount> buyer_account(const Store& store, Books books, const std::v
     if (paddles.contains(one.paddle)) account.deliveries.push_back(one);
 
   for (LotResult& lot : books.results)
-    if (lot.paddle == ask.paddle) lot.buyer.tax_exemption = ask.tax_exemption;
+    if (share_invoices(books, lot.paddle, ask.paddle)) lot.buyer.tax_exemption = ask.tax_exemption;
   for (Extra& extra : books.extras)
-    if (extra.paddle == ask.paddle) extra.party.tax_exemption = ask.tax_exemption;
+    if (share_invoices(books, extra.paddle, ask.paddle)) extra.party.tax_exemption = ask.tax_exemption;
   auto due = invoices_due(books, ask.paddle, {});
   if (!due) return fail(due.error().refusal, due.error().message);
   for (Document& draft : *due)

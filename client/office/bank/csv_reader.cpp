@@ -227,7 +227,7 @@ class CsvStatementReader {
     // The title of a later table says nothing about the first one.
     for (const sheet::SheetRow& row : body_)
       if (const auto currency = currency_of_row(row);
-          currency && (sections_.currencies.empty() || looks_like_transfer(row)))
+          currency && ((sections_.currencies.empty() && currency != currency_in("ALL")) || looks_like_transfer(row)))
         return currency;
     for (const sheet::SheetRow& row : titles_)
       for (const std::size_t column : row.cells.filled())

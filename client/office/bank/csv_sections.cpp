@@ -14,13 +14,14 @@ namespace {
 BookingStatus status_of_heading(std::string_view heading) {
   constexpr std::size_t kMaxHeadingWords = 5;
   const std::vector<std::string> words = words_in(heading);
-  if (words.size() > kMaxHeadingWords) return BookingStatus::unknown;
+  if (words.size() > kMaxHeadingWords || heading.ends_with(": 0")) return BookingStatus::unknown;
   const auto has = [&words](std::string_view list) {
     return std::ranges::any_of(words, [list](const std::string& word) { return sheet::is_among(word, list); });
   };
   const bool is_booked = has("booked posted cleared completed gebucht gebuchte contabilizzati comptabilisees geboekte");
   if (booking_status(heading) == BookingStatus::not_booked || (is_booked && has("not nicht non niet")) ||
-      has("upcoming uncleared unposted vorgemerkte vormerkungen offene ausstehende venir pendientes reserveringen"))
+      (has("offene") && has("umsatze umsaetze posten buchungen auftrage auftraege zahlungen")) ||
+      has("upcoming uncleared unposted vorgemerkte vormerkungen ausstehende venir pendientes reserveringen"))
     return BookingStatus::not_booked;
   return is_booked ? BookingStatus::booked : BookingStatus::unknown;
 }
@@ -94,7 +95,9 @@ class SectionFinder {
     if (text.empty()) return;
     const std::vector<std::size_t> filled = row.cells.filled();
     for (const std::size_t column : filled)
-      if (const auto currency = currency_in(row.cells.text(column))) titled_.push_back(*currency);
+      // In a title, "ALL" is more often a filter than the Albanian lek.
+      if (const auto currency = currency_in(row.cells.text(column)); currency && currency != currency_in("ALL"))
+        titled_.push_back(*currency);
     if (filled.size() > 1 || text.size() > kMaxHeadingBytes || layout_.has(Field::status)) return;
     const BookingStatus status = status_of_heading(text);
     if (status == BookingStatus::unknown && status_ != BookingStatus::unknown) return;

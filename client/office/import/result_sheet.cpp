@@ -185,11 +185,13 @@ class ResultRowReader {
   ResultRow row_;
 };
 
-/// The text of a row that has only words in its first cell. Empty for all other rows.
+/// The text of a row that has only words, or a title such as "Session 2", in its first cell. Empty for all other rows.
 std::string heading_of_results(const SheetRow& line) {
   const std::string text = tidied(std::string(line.cells.text(0)), ' ');
   const bool has_number = text.find_first_of("0123456789") < text.find('(');
-  return line.cells.filled().size() == 1 && !has_number ? text : "";
+  const auto names_part = [](const std::string& word) { return is_among(word, "session day part sitzung tag teil"); };
+  return line.cells.filled().size() == 1 && (!has_number || std::ranges::any_of(plain_words(text), names_part)) ? text
+                                                                                                                : "";
 }
 
 bool heads_unsold_lots(const std::string& heading) {

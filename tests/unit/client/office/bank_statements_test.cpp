@@ -325,6 +325,8 @@ TEST_CASE("bank: a heading, a text or a third direction can mark a credit as not
   const std::string row = "1.12.26,Vase,5\n";
   CHECK(doubts(header + "Pending items\n" + row + "Posted items\n" + row) == Texts{"Pending items", ""});
   CHECK(doubts(header + row + "Nicht gebuchte Posten\n" + row) == Texts{"", "Nicht gebuchte Posten"});
+  CHECK(doubts("Offene Hilfe e.V.\n" + header + row + "Offene Umsätze\n" + row) == Texts{"", "Offene Umsätze"});
+  CHECK(doubts("Pending items: 0\n" + header + row) == Texts{""});
   CHECK(doubts("Next week\n" + header + row + "Booked\n" + header + row) == Texts{"Next week", ""});
   CHECK(doubts("Pending items are not in this list\n" + header + row + "Page 2\n" + row) == Texts{"", ""});
   CHECK(doubts(header + "1.12.26,PENDING - winter-0001,5\n" + row) == Texts{"PENDING", ""});
@@ -342,7 +344,8 @@ TEST_CASE("bank: a second table is not read with the columns or the currency of 
   CHECK_THAT(outline(table + "Savings,USD\n" + table), Catch::Contains("different currencies"));
   CHECK_THAT(read_statement_file("Date,Amount\n1.12.26,9\n" + table, {"EUR"}).warnings.at(0),
              Catch::Contains("skipped the table that starts in row 1"));
-  CHECK(read_statement_file("Type,ALL\n" + table, {"EUR"}).lines.at(0).amount.currency == Currency());
+  CHECK(read_statement_file("Type,ALL\n" + table + "Type,ALL\n" + table, {"EUR"}).lines.at(0).amount.currency ==
+        Currency());
 }
 
 TEST_CASE("bank: unsigned amounts under an unknown header may be debits") {

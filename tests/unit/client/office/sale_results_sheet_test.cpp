@@ -65,6 +65,7 @@ TEST_CASE("sale day: a doubtful column or row of results stops, with advice that
        {"Lot,Hammer,Paddle,Currency\n1,400,7,GBP", "the sale is in EUR"},
        {"Lot,Hammer,Paddle,Status\n1,400,7,Referred", "may not be sold"},
        {"Lot,Hammer,Paddle\n1,400,7\nUnsold lots\n2,50,8", "1 400 7;the row is below 'Unsold lots'"},
+       {"Lot,Hammer,Paddle\n1,400,7\nUnsold lots\nSession 2\n2,50,8", "2 50 8"},
        {"Lot,Hammer,Paddle\n1,400,7\nLot,Paddle,Hammer\n2,8,50", "the header in line 3 has different columns"},
        {"Lot,Hammer,Paddle,Notes\n1,400,7,VOID", "may not be sold"},
        {"Lot,Hammer,Paddle,Status\n1,400,7,Sold\n1,400,7,Refunded", "line 3 marks"}}));
