@@ -65,8 +65,9 @@ class Chat(unittest.TestCase):
 
     def test_nobody_types_anything_twice_because_the_leader_died(self):
         self.gavel("room", "rules", "lobby", "--pace", "0s")
-        room = json.loads(self.gavel("who", "lobby", "-o", "json"))
-        leader = self.cluster.node(room["leader"])
+        # On a busy machine, the highest node can miss the first election.
+        leader = max(self.cluster.nodes, key=lambda node: int(node.uid, 16))
+        self.wait_for_leader(leader.name)
         people = {name: self.at_terminal(name) for name in PEOPLE}
         self.assertEqual(json.loads(self.gavel("who", "lobby", "-o", "json"))["present"], 3)
 
