@@ -83,7 +83,8 @@ function(gavel_add_test name)
   else()
     add_dependencies(quick-tests ${name})
   endif()
-  if(GAVEL_SANITIZE OR GAVEL_QUICK)  # they take up to ten times as long
+  # These builds take up to ten times as long. So does the simulator in CI, where it gets only idle CPU time.
+  if(GAVEL_SANITIZE OR GAVEL_QUICK OR test_LABEL STREQUAL "sim")
     list(APPEND test_PROPERTIES TIMEOUT 900)
   endif()
   catch_discover_tests(${name} TEST_PREFIX "${name}: " DISCOVERY_MODE PRE_TEST EXTRA_ARGS --warn NoTests

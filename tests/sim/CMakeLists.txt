@@ -33,13 +33,13 @@ target_link_libraries(gavel_simulator_mutants PUBLIC gavel_host gavel_services g
 gavel_link_mutants(gavel_simulator_mutants common node)
 
 gavel_add_test(sim_checkers LABEL sim SOURCES checkers_test.cpp directory_replay_test.cpp cluster_checks_test.cpp cluster_moments_test.cpp cluster_placement_test.cpp purchase_checks_test.cpp room_checks_test.cpp LIBRARIES gavel_simulator)
-gavel_add_test(sim_distance LABEL sim SOURCES distance_test.cpp progress_test.cpp LIBRARIES gavel_simulator PROPERTIES TIMEOUT 300)
-gavel_add_test(sim_domains LABEL sim SOURCES domains_test.cpp LIBRARIES gavel_simulator PROPERTIES TIMEOUT 300)
-gavel_add_test(sim_pool LABEL sim SOURCES pool_test.cpp LIBRARIES gavel_simulator_mutants PROPERTIES TIMEOUT 300)
-gavel_add_test(sim_mutants LABEL sim SOURCES mutants_test.cpp mail_test.cpp LIBRARIES gavel_simulator_mutants PROPERTIES TIMEOUT 300)
+gavel_add_test(sim_distance LABEL sim SOURCES distance_test.cpp progress_test.cpp LIBRARIES gavel_simulator)
+gavel_add_test(sim_domains LABEL sim SOURCES domains_test.cpp LIBRARIES gavel_simulator)
+gavel_add_test(sim_pool LABEL sim SOURCES pool_test.cpp LIBRARIES gavel_simulator_mutants)
+gavel_add_test(sim_mutants LABEL sim SOURCES mutants_test.cpp mail_test.cpp LIBRARIES gavel_simulator_mutants)
 
 # The sniffer's watch over what simulated nodes send.
-gavel_add_test(sim_watch LABEL sim SOURCES watch_test.cpp LIBRARIES gavel_simulator_mutants gavel_sniffer PROPERTIES TIMEOUT 300)
+gavel_add_test(sim_watch LABEL sim SOURCES watch_test.cpp LIBRARIES gavel_simulator_mutants gavel_sniffer)
 foreach(test sim_mutants sim_watch)
   target_compile_definitions(${test} PRIVATE GAVEL_SCRIPTS="${CMAKE_CURRENT_SOURCE_DIR}/scripts")
 endforeach()
