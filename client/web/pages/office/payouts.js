@@ -301,12 +301,12 @@ export async function payoutsScreen() {
 }
 
 /**
- * @param {import('./booking.js').Book} book @param {number} run @param {string} change @param {object} fields
+ * @param {import('./booking.js').Book} book @param {number} run @param {string} path @param {object} fields
  * @param {(run: Api['PayoutRun']) => boolean} isChanged
  */
-const changeRun = (book, run, change, fields, isChanged) =>
+const changeRun = (book, run, path, fields, isChanged) =>
   book.withoutKey(
-    () => gavel.command(`/api/ledger/payout-runs/${run}/${change}`, fields),
+    () => gavel.command(path, fields),
     () => readRun(run).then(now => (isChanged(now) ? now : undefined)),
   );
 
@@ -317,7 +317,7 @@ function runActions({ run, sepa, total, state }) {
       t('Confirm the run'),
       { date: calendarDay(t('Day of payment (empty: the run’s day, at the latest today)')) },
       async (values, book) => {
-        await changeRun(book, run, 'confirm', values, now => now.state === 'confirmed');
+        await changeRun(book, run, `/api/ledger/payout-runs/${run}/confirm`, values, now => now.state === 'confirmed');
         showBooked(money(total, true), t('Payout run {0}', run));
       },
       { action: t('Confirm'), about: t('Confirm only after your bank has paid {0}.', money(total, true)) },
@@ -327,7 +327,7 @@ function runActions({ run, sepa, total, state }) {
     editMoney(
       t('Cancel the run'),
       {},
-      (_, book) => changeRun(book, run, 'cancel', {}, now => now.state === 'cancelled'),
+      (_, book) => changeRun(book, run, `/api/ledger/payout-runs/${run}/cancel`, {}, now => now.state === 'cancelled'),
       {
         action: t('Cancel the run'),
         about: t('The settlements become due again. This does not stop a file that your bank already has.'),
@@ -367,7 +367,13 @@ const markReturned = (run, transfer, about) =>
     t('Mark as returned'),
     { date: calendarDay(t('Day of the return (empty: today)')) },
     async (values, book) => {
-      await changeRun(book, run, 'return', { transfer, ...values }, now => now.transfers[transfer - 1].returned);
+      await changeRun(
+        book,
+        run,
+        `/api/ledger/payout-runs/${run}/return`,
+        { transfer, ...values },
+        now => now.transfers[transfer - 1].returned,
+      );
       showBooked(t('Returned by the bank'), about);
     },
     { about },
