@@ -117,7 +117,7 @@ class Trouble(AlertTest, OffSiteTest):
         self.inbox.wait_for(ADMIN, "All problems are resolved")
 
     def test_removed_payment_machine(self) -> None:
-        """after the machine with the payment service is removed, the admin is told to move the service"""
+        """after the machine with the payment service is removed, an alert advises moving the service"""
         north, south = self.with_smtp("north"), Served(self, "south")
         north.start("--address 127.0.0.1 --set alerts.after=3s --set backups.every=0").open_sale()
         north.ask(f"cluster invite {north.folder}")
