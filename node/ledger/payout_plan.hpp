@@ -14,7 +14,7 @@ struct PayoutPlan {
   Money total = {};
 };
 
-/// Holds are left to the client, which has just read them. A hold that begins later cannot stop a bank file anyway.
+/// The caller checks the holds.
 Result<PayoutPlan> plan_payout_run(const Store& store, const payouts::CreatePayoutRun& create, WallTime now);
 
 }  // namespace gavel::ledger
