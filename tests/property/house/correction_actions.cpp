@@ -27,6 +27,7 @@ bool enter_real_owner(World& world, const ListedLot& listed) {
   for (const ListedLot& other : world.lots())
     if (other.object == &object && other.text() != listed.text())
       object.uncorrected_sellers.try_emplace({other.text(), other.lot->terms().seller}, object.owner);
+  std::erase_if(object.uncorrected_sellers, [&listed](const auto& one) { return one.first.first == listed.text(); });
   object.owner = &owner;
   object.settlement_may_change = true;
   world.come_to_rest();
@@ -71,6 +72,7 @@ bool unlink_account(World& world) {
                  world.client.send<people::Command>(ServiceKind::people, people::LinkAccount{record.record, {}})))
     return false;
   human.account = &world.identities.emplace_back(Identity{&human, PartyKind::account, former.name});
+  former.unlinked_account = human.account;
   former.kind = PartyKind::person;
   former.name = record.name;
   former.record = record.record;

@@ -41,6 +41,8 @@ struct Identity {
   int joined_in_round = 0;
   Identity* confirmed_as = nullptr;  ///< Staff repeat this confirmation if a restore loses it.
   bool changed_paddle = false;
+  bool asked_for_deletion = false;
+  Identity* unlinked_account = nullptr;  ///< What this account became when staff took it from its record.
 
   /// A restore lost its confirmation, and it has had another paddle. The house cannot tell it from a namesake.
   bool is_in_doubt() const { return confirmed_as != nullptr && joined == nullptr && changed_paddle; }

@@ -13,7 +13,8 @@ namespace gavel::house {
 namespace {
 
 constexpr std::uint64_t kUsualSeeds = 48;
-constexpr std::uint64_t kSeedsToFindBug = 300;
+constexpr std::uint64_t kSeedsToFindBug = 40;
+using Focus = std::set<std::string>;
 
 std::pair<std::uint64_t, std::uint64_t> chosen_seeds() {
   const char* chosen = std::getenv("GAVEL_HOUSE_SEEDS");
@@ -28,11 +29,11 @@ std::pair<std::uint64_t, std::uint64_t> chosen_seeds() {
 }
 
 /// Runs seeds with only one rule's checker, until it reports a violation that contains `symptom`.
-/// The search starts at `first`, which for a rare bug is a seed that is known to find it, and wraps around.
-Options find_violation(Rule rule, const std::string& symptom, Level level, std::uint64_t first = 1,
+/// `focus` names the actions that a rare bug needs, so that many seeds reach it.
+Options find_violation(Rule rule, const std::string& symptom, Level level, const Focus& focus = {},
                        bool bookkeeping = false) {
-  for (std::uint64_t tried = 0; tried < kSeedsToFindBug; ++tried) {
-    Options options{(first - 1 + tried) % kSeedsToFindBug + 1, level, rule};
+  for (std::uint64_t seed = 1; seed <= kSeedsToFindBug; ++seed) {
+    Options options{.seed = seed, .level = level, .only = rule, .focus = focus};
     options.draws_bookkeeping = bookkeeping;
     options.draws_payout_risks = rule == Rule::payout;
     const Report report = run(options);
@@ -46,11 +47,11 @@ Options find_violation(Rule rule, const std::string& symptom, Level level, std::
 
 /// The seed that fails with the bug must pass without it.
 template <class Mistake>
-void check_catches(Rule rule, Mistake bug, const std::string& symptom, std::uint64_t first = 1,
+void check_catches(Rule rule, Mistake bug, const std::string& symptom, const Focus& focus = {},
                    bool bookkeeping = false) {
   Mistake& active = std::get<Mistake&>(std::tie(sale::active_mistake(), shop::active_mistake()));
   active = bug;
-  const Options failing = find_violation(rule, symptom, kLevel, first, bookkeeping);
+  const Options failing = find_violation(rule, symptom, kLevel, focus, bookkeeping);
   active = Mistake::none;
   CHECK(run(failing).failure == "");
 }
@@ -166,19 +167,20 @@ TEST_CASE("the rule about people catches its injected bugs") {
   check_catches(Rule::person, sale::Mistake::ignores_idempotency_key, "but their documents show");
   check_catches(Rule::person, shop::Mistake::ignores_other_refunds, "more than they paid");
   check_catches(Rule::person, sale::Mistake::trusts_namesakes, " sees ");
-  check_catches(Rule::person, sale::Mistake::ignores_merges, "cannot see", 17);
-  check_catches(Rule::person, sale::Mistake::ignores_reservations, "is in a bank file", 1, true);
+  check_catches(Rule::person, sale::Mistake::ignores_merges, "cannot see",
+                {"consign", "sell", "bill", "enter details", "add a record", "merge"});
+  check_catches(Rule::person, sale::Mistake::ignores_reservations, "is in a bank file", {}, true);
 }
 
 TEST_CASE("the rule about people catches a bank line that is booked twice") {
-  check_catches(Rule::person, sale::Mistake::forgets_bank_lines, "but their documents show", 1, true);
-  check_catches(Rule::person, sale::Mistake::books_outdated_preview, "but their documents show", 1, true);
+  check_catches(Rule::person, sale::Mistake::forgets_bank_lines, "but their documents show", {}, true);
+  check_catches(Rule::person, sale::Mistake::books_outdated_preview, "but their documents show", {}, true);
 }
 
 TEST_CASE("the checks of the cashier, reversals and offsets catch their injected bugs") {
-  check_catches(Rule::person, sale::Mistake::cashier_misses_sales, "the cashier misses", 1, true);
-  check_catches(Rule::person, sale::Mistake::names_span_sales, "pays the debt of", 1, true);
-  check_catches(Rule::balance, sale::Mistake::reversal_keeps_offsets, "asks for more than its total", 1, true);
+  check_catches(Rule::person, sale::Mistake::cashier_misses_sales, "the cashier misses", {}, true);
+  check_catches(Rule::person, sale::Mistake::names_span_sales, "pays the debt of", {}, true);
+  check_catches(Rule::balance, sale::Mistake::reversal_keeps_offsets, "asks for more than its total", {}, true);
 }
 
 TEST_CASE("the rule about objects catches its injected bugs") {
@@ -189,28 +191,37 @@ TEST_CASE("the rule about objects catches its injected bugs") {
 }
 
 TEST_CASE("the rule about billing again catches its injected bugs") {
-  check_catches(Rule::billing, sale::Mistake::rate_reissues, "nothing about it has changed", 40);
-  check_catches(Rule::billing, sale::Mistake::drops_reductions, "lacks a reduction", 68);
+  check_catches(Rule::billing, sale::Mistake::rate_reissues, "nothing about it has changed",
+                {"consign", "sell", "bill", "raise a tax rate"});
+  check_catches(Rule::billing, sale::Mistake::drops_reductions, "lacks a reduction",
+                {"consign", "sell", "bill", "reduce", "agree on export"});
 }
 
 TEST_CASE("the rules about terms and chargebacks catch their injected bugs, and the faults of version 1.2.0") {
-  const auto check = [](Rule rule, sale::Mistake bug, const std::string& symptom, std::uint64_t first) {
-    check_catches(rule, bug, symptom, first, true);
-    find_violation(rule, symptom, 4, first, true);
+  const auto check = [](Rule rule, sale::Mistake bug, const std::string& symptom, const Focus& focus) {
+    check_catches(rule, bug, symptom, focus, true);
+    find_violation(rule, symptom, 4, focus, true);
   };
-  check(Rule::billing, sale::Mistake::forgets_tax_rates, "has other tax rates", 7);
-  check(Rule::billing, sale::Mistake::forgets_commission, "has another commission", 34);
-  check(Rule::billing, sale::Mistake::keeps_old_treatment, "keeps the former treatment", 19);
-  check(Rule::object, sale::Mistake::ignores_lost_dispute, "after the chargeback", 24);
+  check(Rule::billing, sale::Mistake::forgets_tax_rates, "has other tax rates",
+        {"consign", "sell", "bill", "raise all tax rates"});
+  check(Rule::billing, sale::Mistake::forgets_commission, "has another commission",
+        {"consign", "sell", "settle", "set standing terms", "correct a treatment", "enter a result"});
+  check(Rule::billing, sale::Mistake::keeps_old_treatment, "keeps the former treatment",
+        {"consign", "sell", "settle", "correct a treatment"});
+  check(Rule::object, sale::Mistake::ignores_lost_dispute, "after the chargeback",
+        {"consign", "sell", "pay out after a chargeback"});
 }
 
 TEST_CASE("the rule about payouts catches its injected bugs, and the faults of version 1.3.0") {
-  check_catches(Rule::payout, sale::Mistake::counts_credits_as_money, "but the house has only", 12, true);
-  check_catches(Rule::payout, sale::Mistake::forgets_earlier_payouts, "a second time", 11, true);
-  check_catches(Rule::payout, sale::Mistake::overlooks_reversals, "after its payment bounced", 3, true);
-  find_violation(Rule::payout, "after a bank fee", 5, 11, true);
-  find_violation(Rule::payout, "loses its payment", 5, 1, true);
-  find_violation(Rule::payout, "that the bank paid", 5, 1, true);
+  check_catches(Rule::payout, sale::Mistake::counts_credits_as_money, "but the house has only",
+                {"consign", "sell", "credit most of a lot"}, true);
+  check_catches(Rule::payout, sale::Mistake::forgets_earlier_payouts, "a second time",
+                {"consign", "sell", "pay a cancelled run"}, true);
+  check_catches(Rule::payout, sale::Mistake::overlooks_reversals, "after its payment bounced",
+                {"consign", "sell", "bounce a payment during a run"}, true);
+  find_violation(Rule::payout, "after a bank fee", 5, {"consign", "sell", "pay less a bank fee"}, true);
+  find_violation(Rule::payout, "loses its payment", 5, {}, true);
+  find_violation(Rule::payout, "that the bank paid", 5, {}, true);
 }
 
 TEST_CASE("the rule about balances catches its injected bugs") {
@@ -220,11 +231,14 @@ TEST_CASE("the rule about balances catches its injected bugs") {
 
 TEST_CASE("the model finds the faults of version 1.1.0 at feature level 3") {
   constexpr Level kReleased = 3;
-  find_violation(Rule::person, "but is addressed to", kReleased, 12);
-  find_violation(Rule::person, "more than they paid", kReleased, 79);
+  find_violation(Rule::person, "but is addressed to", kReleased,
+                 {"consign", "sell", "sign up", "enter details", "register at the desk"});
+  find_violation(Rule::person, "more than they paid", kReleased,
+                 {"list an item", "buy", "credit", "refund by bank", "refund to a card"});
   find_violation(Rule::object, "is both", kReleased);
-  find_violation(Rule::object, "is owed", kReleased, 13);
-  find_violation(Rule::billing, "nothing about it has changed", kReleased, 36);
+  find_violation(Rule::object, "is owed", kReleased, {"consign", "sell", "move to the shop", "buy"});
+  find_violation(Rule::billing, "nothing about it has changed", kReleased,
+                 {"consign", "sell", "bill", "raise a tax rate"});
 }
 
 // Each of these seeds once found a fault. Changing the actions changes what a seed does.

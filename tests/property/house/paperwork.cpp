@@ -14,8 +14,8 @@ Identity* party_of(World& world, const Paper& paper, const ledger::Line& line) {
   if (line.kind != ledger::LineKind::lot && line.kind != ledger::LineKind::unsold) return nullptr;
   if (paper.is_invoice()) return world.bids.at(line.amount).bidder;
   const Object& object = world.objects.at(line.description);
-  // A sale that the object only passed through lists it as unsold under the seller that staff entered there.
-  if (line.kind == ledger::LineKind::unsold && paper.sale != object.first_sale)
+  // A lot that the object only passed through is listed as unsold under the seller that staff entered for it.
+  if (line.kind == ledger::LineKind::unsold)
     for (const auto& [listing, entered] : object.uncorrected_sellers)
       if (listing.first.ends_with('(' + paper.sale + '/' + line.lot + ')')) return entered;
   return object.owner_on(paper.id);

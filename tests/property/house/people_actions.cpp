@@ -85,7 +85,8 @@ bool merge_records(World& world) {
 }
 
 bool delete_record(World& world) {
-  const Identity& record = pick_record(world);
+  Identity& record = pick_record(world);
+  record.root()->asked_for_deletion = true;
   return world.did("staff request the deletion of " + record.text(),
                    to_people(world, people::DeletePerson{{record.record}}));
 }

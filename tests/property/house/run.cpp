@@ -68,13 +68,15 @@ class Director {
       if (!is_favoured && action.weight < 5 && world.random.chance(0.4)) continue;
       for (int copy = 0; copy < action.weight + (is_favoured ? 8 : 0); ++copy) urn_.push_back(&action);
     }
+    const std::size_t copies = urn_.size() / 2;
+    for (const std::string& name : world.options.focus) urn_.insert(urn_.end(), copies, &action_named(name));
   }
 
   void play() {
     for (int times = 0; times < 2; ++times)
       for (const char* name : {"add a record", "add a record", "sign up", "consign", "consign", "register at the desk",
                                "register at the desk", "register online", "back up"})
-        perform(*std::ranges::find(actions_, std::string(name), &Action::name));
+        perform(action_named(name));
     for (; world_.round <= kRounds; ++world_.round) {
       for (int step = 0; step < kActionsPerRound; ++step) {
         for (int draws = 0; draws < 3; ++draws)
@@ -95,6 +97,12 @@ class Director {
   }
 
  private:
+  const Action& action_named(const std::string& name) const {
+    const auto found = std::ranges::find(actions_, name, &Action::name);
+    if (found == actions_.end()) throw std::logic_error("this run has no action '" + name + "'");
+    return *found;
+  }
+
   /// Returns false if there was nothing to act on.
   bool perform(const Action& action) {
     forget_spare_paddles();
@@ -113,7 +121,13 @@ class Director {
       for (const auto& [paddle, holder] : std::map(in.facts.paddles)) {
         if (in.book().has_paddle(paddle)) continue;
         in.facts.paddles.erase(paddle);
-        const auto is_same_person = [root = holder->root()](const auto& other) { return other.second->root() == root; };
+        // A deletion erases the person's former link. A backup from before that link gives the paddle to the account.
+        const bool is_back_with_account =
+            in.restored_in_round != 0 && holder->unlinked_account != nullptr && holder->root()->asked_for_deletion;
+        const Identity* account = is_back_with_account ? holder->unlinked_account->root() : nullptr;
+        const auto is_same_person = [root = holder->root(), account](const auto& other) {
+          return other.second->root() == root || other.second->root() == account;
+        };
         if (std::ranges::none_of(in.facts.paddles, is_same_person))
           world_.violated(Rule::person, holder->text() + " lost their only paddle in " + in.id());
         holder->changed_paddle = true;

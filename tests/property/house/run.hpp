@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -30,6 +31,8 @@ struct Options {
   bool draws_bookkeeping = false;
   bool draws_payout_risks = false;  ///< In the same way, adds bank fees, large credits and changes to open runs.
   bool prints_ledger = false;       ///< The story ends with the ledger even if the run passes.
+  /// These actions, by name, make up most of the run.
+  std::set<std::string> focus = {};
 };
 
 struct Report {
