@@ -35,7 +35,8 @@ constexpr std::array<std::string_view, bank::kReasonNames.size()> kBankNotes{"",
                                                                              "several buyers fit",
                                                                              "may take back a payment",
                                                                              "a payout",
-                                                                             "a returned payout or a repayment"};
+                                                                             "a returned payout or a repayment",
+                                                                             "the date is in the future"};
 
 std::size_t typed_bank_line(const std::string& option, std::string_view word) {
   std::size_t number = 0;

@@ -276,6 +276,8 @@ class AmountSearch {
       if (balance == reading.debit || balance == reading.credit || std::ranges::count(reading.amounts, balance) > 0)
         continue;
       const BalanceFit fit = fit_balance(values, *balance, order_);
+      // A column that repeats one amount among zeros, such as a refund, fits one step by chance.
+      if (reading.is_named && balance->is_unknown() && nonzero_rows(*balance) < 2) continue;
       if (2 * fit.exact <= fit.steps || fit.exact <= reading.confirmed_steps) continue;
       reading.balance = fit.is_before ? nullptr : balance;
       reading.confirmed_steps = fit.exact;

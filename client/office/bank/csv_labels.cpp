@@ -76,6 +76,13 @@ bool header_mentions_status(const std::string& header) {
          });
 }
 
+/// A payment service lists a refund or a dispute in the row of the payment, whose status can still be "Paid".
+bool header_mentions_refund(const std::string& header) {
+  return std::ranges::any_of(
+      sheet::split_at("refund disput chargeback revers returned erstatt rembours reembols rimbors", " "),
+      [name = letters_in(header)](const std::string& part) { return name.find(part) != std::string::npos; });
+}
+
 /// Some banks number their statuses or their signs.
 bool has_digit_codes(const ColumnEvidence& column) {
   return column.values.size() > 1 && column.values.size() <= 3 &&
@@ -162,6 +169,8 @@ class LabelCheck {
 
   std::set<std::string> unknown_labels(const ColumnEvidence& column) const {
     const Field field = layout_.columns[column.index].field;
+    if (field == Field::none && !column.is_mapped && header_mentions_refund(layout_.columns[column.index].header))
+      return marks_of_refunds(column);
     const bool is_unused = column.has_labels && (field == Field::none || field == Field::text);
     if (!is_unused && field != Field::status && field != Field::sign) return {};
     CreditLabels labels;
@@ -180,6 +189,16 @@ class LabelCheck {
       if (is_doubtful) unknown.insert(label);
     }
     return unknown;
+  }
+
+  std::set<std::string> marks_of_refunds(const ColumnEvidence& column) const {
+    std::set<std::string> marks;
+    for (std::size_t row = 0; row < values_.size(); ++row)
+      if (const std::string_view text = table_.cell(row, column);
+          !is_blank_label(text) && parse_amount(text) != 0 &&
+          !sheet::is_among(letters_in(text), "n no false none na nein non"))
+        marks.emplace(text);
+    return marks;
   }
 
   /// One word for debits does not show that all other words mark credits.

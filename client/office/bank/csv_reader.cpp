@@ -153,13 +153,14 @@ class CsvStatementReader {
     date_order_ = options.date_order;
     for (const sheet::SheetRow& row : titles_) read_balance(row);
     for (const sheet::SheetRow& row : body_) {
-      if (const auto done = read_row(row); !done)
+      if (const auto done = read_row(row, house); !done)
         return fail("row " + std::to_string(row.number) + ": " + done.error().message);
       if (lines_ > kMaxFileLines) return too_many_lines();
     }
     finish_line();
     if (lines_ == 0 && unread_date_ != nullptr)
       return fail("row " + std::to_string(unread_date_->number) + ": " + not_a_date(*unread_date_));
+    warn_of_doubtful_rows();
     if (continued_ > 0)
       file_.remarks.push_back("added the text of " + cli::plural(continued_, "row") +
                               " without an amount to the transfer above");
@@ -295,7 +296,7 @@ class CsvStatementReader {
     return key_layout_.columns.back().field != Field::text || parse_amount(row.cells.text(layout_.columns.size() - 1));
   }
 
-  Result<void> read_row(const sheet::SheetRow& row) {
+  Result<void> read_row(const sheet::SheetRow& row, const HouseFacts& house) {
     if (!row.fault.empty()) return fail(row.fault);
     const std::string_view date = layout_.cell(row, Field::date);
     const auto day = parse_day(date, date_order_);
@@ -321,7 +322,42 @@ class CsvStatementReader {
     if (!day && has_amount && !date.empty() && is_digit(date[0])) return fail(not_a_date(row));
     if (!day && has_amount && has_digit(date) && unread_date_ == nullptr) unread_date_ = &row;
     incomplete_.push_back(row.number);
+    if (has_amount && date.empty() && lines_ > 0) return check_undated(row, house);
     return {};
+  }
+
+  /// Some statements give the date only once a day. A row without one can also be a total, a part of a batch or a
+  /// pending transfer, so it does not inherit the date above.
+  Result<void> check_undated(const sheet::SheetRow& row, const HouseFacts& house) {
+    if (!house.recognizes || !house.invoices_named_in) return {};
+    std::string text;
+    for (const std::size_t column : row.cells.filled())
+      if (is_searchable(row.cells.text(column))) append_text(text, row.cells.text(column));
+    if (!house.recognizes(text)) return {};
+    if (amount_of(row, currency_.value_or(Currency())).value_or(0) < 0 &&
+        (mentions_return(text) || !house.invoices_named_in(text).empty()))
+      return fail(
+          "this debit may take back a payment, but has no date. Fill in the date, or download the statement as "
+          "CAMT.053");
+    undated_.push_back(row.number);
+    return {};
+  }
+
+  void warn_of_doubtful_rows() {
+    if (!undated_.empty())
+      file_.warnings.push_back("skipped " + cli::plural(undated_.size(), "row") +
+                               " with a buyer or an invoice but no date, starting with row " +
+                               std::to_string(undated_.front()) + ". If the bank has booked them, fill in their dates");
+    std::map<bool, std::size_t> first_debits;  // The key is whether the amount is negative.
+    for (const auto& [name, account] : accounts_)
+      for (const sheet::SheetRow* row : account.rows)
+        if (const std::int64_t debit = minor_units(layout_.cell(*row, Field::debit), name.second).value_or(0);
+            debit != 0)
+          first_debits.try_emplace(debit < 0, row->number);
+    if (first_debits.size() == 2)
+      file_.warnings.push_back(
+          "the debits in rows " + std::to_string(first_debits[false]) + " and " + std::to_string(first_debits[true]) +
+          " have opposite signs, and both are read as debits. If money came back, move it to the column of credits");
   }
 
   std::string not_a_date(const sheet::SheetRow& row) const {
@@ -437,6 +473,7 @@ class CsvStatementReader {
   std::size_t lines_ = 0;
   const sheet::SheetRow* unread_date_ = nullptr;  ///< The first skipped row that may have a date in an unknown form.
   std::vector<std::size_t> incomplete_;           ///< The rows that lack a date or an amount, and continue no transfer.
+  std::vector<std::size_t> undated_;  ///< Those of them that have an amount, and name a buyer or an invoice.
 };
 
 Result<void> check_read_options(const ReadOptions& options) {

@@ -459,6 +459,7 @@ class Matcher {
 
   Reason doubt_about(const Credit& credit, InvoiceList invoices) const {
     const Line& line = credit.line();
+    if (line.is_in_future) return Reason::future_date;
     if (returned_amounts_.contains({line.amount.minor, line.amount.currency})) return Reason::debited;
     for (const std::size_t i : credit.named.invoices) add_once(invoices, i);
     for (const std::size_t paid : invoices) {

@@ -58,9 +58,10 @@ enum class Reason : std::uint8_t {
   several_buyers,
   takes_back,
   payout,
-  payout_returned
+  payout_returned,
+  future_date
 };
-inline constexpr std::array<std::string_view, 22> kReasonNames{"",
+inline constexpr std::array<std::string_view, 23> kReasonNames{"",
                                                                "assigned",
                                                                "similar_number",
                                                                "replaced",
@@ -81,7 +82,8 @@ inline constexpr std::array<std::string_view, 22> kReasonNames{"",
                                                                "several_buyers",
                                                                "takes_back",
                                                                "payout",
-                                                               "payout_returned"};
+                                                               "payout_returned",
+                                                               "future_date"};
 constexpr std::string_view words_for(Reason reason) { return kReasonNames[static_cast<std::size_t>(reason)]; }
 
 /// Starts the reference of a payment whose line has named its invoices exactly.

@@ -96,6 +96,7 @@ StatementFile read_statement_file(BytesView bytes, const ReadOptions& options, c
   if (const auto read = read_any_format(bytes, options, house, file); !read)
     return {.columns = std::move(file.columns), .problem = read.error().message, .choices = std::move(file.choices)};
   merge_statements(file);
+  for (Line& line : file.lines) line.is_in_future = line.day > house.today;
   if (file.pending > 0)
     file.remarks.push_back("skipped " + cli::plural(file.pending, "line") + " that the bank has not booked");
   return file;

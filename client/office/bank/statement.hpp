@@ -37,6 +37,7 @@ struct Line {
   std::vector<Day> other_days = {};  ///< The row's other dates. An earlier import may have used one of them.
   /// The cells that may mark this credit as a debit or as not booked, each as "HEADER: WORD".
   std::string unknown_words = {};
+  bool is_in_future = false;
 };
 
 /// One period of one account.

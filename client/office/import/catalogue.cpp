@@ -9,6 +9,7 @@
 #include "client/office/import/lot_changes.hpp"
 #include "client/office/import/lot_label.hpp"
 #include "client/office/import/mixed_lots.hpp"
+#include "client/office/import/result_columns.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/sale/terms.hpp"
 #include "common/text/text.hpp"
@@ -29,6 +30,10 @@ std::string text_at(const SheetRow& line, const ImportColumn* column) {
 
 bool is_word_for_sum(const std::string& text) {
   return is_among(bare_word(text), "total totals subtotal grandtotal sum summe gesamt zwischensumme");
+}
+
+bool says_withdrawn(const std::string& text) {
+  return is_among(status_in_note(text), "withdrawn zurueckgezogen zurueckgezogene entfaellt");
 }
 
 /// What a template's formula shows in a row that nobody filled in: nothing, a zero or an error.
@@ -280,15 +285,48 @@ class CatalogueReader {
     return read_line(mixed.row, mixed.contents);
   }
 
+  /// What marks the row as withdrawn, with the remedy. Empty if nothing does.
+  std::string withdrawal_mark(const SheetRow& line) const {
+    for (const ImportColumn& column : out_.columns) {
+      if (column.field || column.ignored) continue;
+      const std::string text = text_at(line, &column);
+      // Outside a column of statuses, "cancelled" can describe a stamp.
+      if (says_withdrawn(text) ||
+          (!text.empty() && parse_yes_no(text).value_or(false) && says_withdrawn(column.header)) ||
+          (is_among(bare_word(text), "cancelled canceled void deleted removed storniert") &&
+           has_word(column.header, "status")))
+        return column.label() + " has " + gavel::quoted(text) + "; skip the row, or to offer the lot, " +
+               out_.how_to_choose(column);
+    }
+    return says_withdrawn(heading_) ? "the row is below " + gavel::quoted(heading_) + "; move or skip the row" : "";
+  }
+
+  void check_withdrawal(const SheetRow& line, CatalogueLine& read) {
+    const auto stored = present_.find(sale::lot_key(read.lot.number));
+    const bool is_new = stored == present_.end();
+    if (read.finding == Finding::bad || (!is_new && stored->second->view.state == sale::State::withdrawn)) return;
+    const std::string mark = withdrawal_mark(line);
+    if (is_new && !mark.empty()) {
+      read.finding = Finding::bad;
+      read.words = "the lot may be withdrawn, because " + mark;
+    } else if (!mark.empty() || says_withdrawn(read.lot.title) || says_withdrawn(read.lot.description)) {
+      reading_.warnings.emplace_back(
+          "the row is marked as withdrawn, but an import withdraws no lot; withdraw it in the sale");
+    }
+  }
+
   void take(const SheetRow& line) {
     const std::string where = "line " + std::to_string(line.number);
     if (line.fault.empty() && is_no_lot(line)) {
       out_.remarks.push_back(where + " is a heading, a total or a note, and is skipped");
       section_ = {};
+      if (const auto filled = line.cells.filled(); filled.size() == 1)
+        heading_ = tidied(std::string(line.cells.text(filled.front())), ' ');
       return;
     }
     CatalogueLine& read = out_.lines.emplace_back(read_rows_from(line));
     read.row = &line;
+    check_withdrawal(line, read);
     all_.add(read.lot);
     section_.add(read.lot);
     for (const std::string& warning : std::exchange(reading_.warnings, {}))
@@ -527,6 +565,7 @@ class CatalogueReader {
   std::map<std::string, std::size_t> seen_;
   std::map<std::size_t, std::vector<const SheetRow*>> rows_of_lot_;  ///< Of each mixed lot, by its first line.
   std::set<std::size_t> continuations_;                              ///< The other lines of mixed lots.
+  std::string heading_;                                              ///< The last one above the current line.
   Totals all_;
   Totals section_;  ///< Of the lots since the last heading or subtotal.
   std::size_t without_start_ = 0;

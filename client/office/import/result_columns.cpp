@@ -180,6 +180,20 @@ void ask_for_missing_result_columns(ColumnPlan& plan) {
     plan.ask_for_column(kMissing, "no column has the paddle or the e-mail address of the buyer", "paddle", kNumbers);
 }
 
+std::string status_in_note(const std::string& note) {
+  constexpr std::size_t kLongestNote = 200;
+  if (note.size() > kLongestNote) return {};
+  std::string status;
+  for (const std::string& piece :
+       split_at(note.substr(0, note.find_first_of("-:,;(", note.find_first_not_of("-( "))), " ")) {
+    const std::string word = bare_word(piece);
+    if (is_among(word, "by before after due vom durch wegen")) break;
+    if (!is_among(word, "this the lot lots item items bid is was has been from sale auction los lose wurde"))
+      status += word;
+  }
+  return status;
+}
+
 bool means_not_sold(const std::string& text) {
   constexpr std::size_t kLongestStatus = 200;
   constexpr std::string_view kNotSold =

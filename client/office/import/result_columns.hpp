@@ -12,5 +12,7 @@ void ask_for_missing_result_columns(ColumnPlan& plan);
 
 /// Whether the text says that a lot was not sold, such as "Passed" or "No bids".
 bool means_not_sold(const std::string& text);
+/// Reduces a note such as "Lot withdrawn by the seller" to "withdrawn".
+std::string status_in_note(const std::string& note);
 
 }  // namespace gavel::office

@@ -11,6 +11,33 @@
 namespace gavel::office {
 namespace {
 
+/// Whether an unused column has answers such as "Purchased: N".
+bool asks_whether_sold(const ImportColumn& column) {
+  if (column.samples.empty() ||
+      !std::ranges::all_of(column.samples, [](const std::string& text) { return parse_yes_no(text).has_value(); }))
+    return false;
+  return is_among(
+      status_in_note(column.header),
+      "purchased bought sold won win winning iswinner iswinning success successful awarded accepted confirmed valid "
+      "metreserve reservereached gekauft ersteigert zugeschlagen vendu verkocht");
+}
+
+/// No list has every header for "sold", so staff are told about each unused column that has both yes and no.
+void note_unused_answers(ColumnPlan& plan) {
+  for (const ImportColumn& column : plan.columns) {
+    if (!column.is_open() || column.is_money_term || asks_whether_sold(column) ||
+        has_word(column.header, "paid invoiced collected picked shipped emailed taxable online bezahlt"))
+      continue;
+    const auto has = [&column](bool answer) {
+      return std::ranges::any_of(column.samples,
+                                 [answer](const std::string& text) { return parse_yes_no(text) == answer; });
+    };
+    if (column.samples.size() == 2 && has(true) && has(false))
+      plan.remarks.push_back(column.label() + " has yes and no, and is not used; if it marks the sold lots, " +
+                             plan.how_to_choose(column, "status"));
+  }
+}
+
 /// Reads one row, and adds its remarks to the plan.
 class ResultRowReader {
  public:
@@ -152,7 +179,8 @@ class ResultRowReader {
   void check_status(const ImportColumn& column) {
     if (column.ignored) return;
     const std::string text = text_in(column);
-    bool is_doubtful = column.field == nullptr && means_not_sold(text);
+    bool is_doubtful = column.field == nullptr && (means_not_sold(text) || means_not_sold(status_in_note(text)) ||
+                                                   (asks_whether_sold(column) && !parse_yes_no(text).value_or(true)));
     if (column.field != nullptr && column.field->key == "not_sold") is_doubtful = !people::means_none(text);
     if (column.field != nullptr && column.field->key == "status") {
       const auto is_tick = [](const std::string& value) { return parse_yes_no(value).value_or(false); };
@@ -173,6 +201,9 @@ class ResultRowReader {
     // Leaving out a column of statuses would also sell the lots that it marks as passed.
     if (column.field != nullptr && column.samples.size() > 1)
       refuse(problem + "write yes or no in that cell, or skip the row");
+    else if (column.field == nullptr && asks_whether_sold(column))
+      refuse(problem + "to leave out such rows, " + plan_.how_to_choose(column, "status") + ", or if they are sold, " +
+             plan_.how_to_choose(column));
     else
       refuse(problem + "correct or skip the row, or if all rows with a price are sold, " + plan_.how_to_choose(column));
   }
@@ -218,6 +249,7 @@ Result<ResultSheet> read_results(const CatalogueFile& file, Currency currency) {
   ColumnPlan& plan = results.plan;
   ask_for_missing_result_columns(plan);
   plan.note_unused_columns();
+  note_unused_answers(plan);
   for (const OpenQuestion& question : plan.questions) {
     results.problem += (results.problem.empty() ? "" : "; ") + question.problem;
     if (question.field.empty()) results.unclear.insert(question.column);

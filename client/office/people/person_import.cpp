@@ -325,6 +325,20 @@ bool is_rule_or_total(const PersonLine& line, bool is_last) {
   return is_last && !word.empty() && is_among(word, "total totals grandtotal summe gesamt");
 }
 
+/// Whether the text names a part of a list, as "Table 4" and "Gold sponsors" do.
+bool names_group_of_people(const std::string& text) {
+  constexpr std::string_view kGroups =
+      "guests sponsors donors bidders buyers sellers consignors vendors members volunteers attendees "
+      "customers vips subtotal gaste gaeste sponsoren mitglieder einlieferer kunden zwischensumme";
+  std::string rest;
+  for (const std::string& word : plain_words(text))
+    if (!is_among(word,
+                  "new other vip gold silver bronze platinum corporate board phone telephone online absentee room"))
+      rest += word;
+  const bool has_number = std::erase_if(rest, [](char c) { return c >= '0' && c <= '9'; }) > 0;
+  return is_among(rest, kGroups) || (has_number && is_among(rest, "table tisch group gruppe session day page"));
+}
+
 /// In a report of buyers, the commission is what they paid.
 void leave_out_commission(ColumnPlan& plan) {
   for (ImportColumn& column : plan.columns)
@@ -415,6 +429,9 @@ Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<p
   // A report of results also has rows for unsold lots.
   const bool lists_lots = std::ranges::any_of(
       plan.columns, [](const ImportColumn& column) { return has_word(column.header, "lot item los"); });
+  const bool has_details =
+      std::ranges::any_of(plan.body(), [](const SheetRow& row) { return row.cells.filled().size() > 1; });
+  std::vector<std::size_t> bare_lines;  // These add a person from a single cell.
   plan.lines.reserve(plan.body().size());
   for (const SheetRow& row : plan.body()) {
     PersonLine line;
@@ -436,8 +453,17 @@ Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<p
       plan.remarks.push_back("line " + std::to_string(row.number) + " has no name or contact, and is skipped");
       continue;
     }
+    const auto filled = row.cells.filled();
+    const bool may_be_heading = values && has_details && filled.size() == 1;
+    if (may_be_heading && names_group_of_people(line.text(filled.front()))) {
+      plan.remarks.push_back("line " + std::to_string(row.number) + " is a heading, and is skipped");
+      continue;
+    }
     const auto planned = values ? planner.plan(*values, line) : tl::unexpected(values.error());
     if (planned && !values->further.empty()) ++with_further;
+    if (may_be_heading && line.finding == Finding::added && &row != &plan.body().back() &&
+        line.put.details.email.empty() && line.put.details.phone.empty())
+      bare_lines.push_back(row.number);
     plan.note_missing_cells(row);
     if (!planned) line.words = planned.error().message;
     plan.lines.push_back(std::move(line));
@@ -447,6 +473,10 @@ Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<p
     return fail(ErrorCode::too_large, "a sale can have at most " + std::to_string(sale::kMaxPaddle) +
                                           " bidders; import the people " +
                                           advice_for(file.audience, "without --sale", "under People instead"));
+  if (!bare_lines.empty())
+    plan.remarks.push_back("found " + cli::plural(bare_lines.size(), "new name") +
+                           " without other details, starting with line " + std::to_string(bare_lines.front()) +
+                           "; check that none is a heading");
   note_tax_words(plan);
   if (with_further > 0)
     plan.remarks.push_back("further phone numbers, e-mail addresses and other details go into the staff notes of " +

@@ -690,6 +690,8 @@ export default {
   'Online payment is not available. Pay by bank transfer or in cash.':
     'Online-Zahlung ist nicht verfügbar. Zahlen Sie per Überweisung oder bar.',
   'Only for this tax code, such as output-19': 'Nur für diesen Steuerschlüssel, etwa output-19',
+  'The date is in the future. Import it again on that day.':
+    'Das Datum liegt in der Zukunft. Importieren Sie die Zahlung an diesem Tag erneut.',
   'An equal payment was reversed.': 'Eine gleich hohe Zahlung wurde storniert.',
   'An exempt intra-EU supply requires the buyer’s VAT ID, which is missing for: {0}':
     'Eine steuerfreie innergemeinschaftliche Lieferung erfordert die USt-IdNr. des Käufers. Sie fehlt bei: {0}',

@@ -67,6 +67,7 @@ const reasonOf = line =>
     second_payment: t('The invoice already has such a payment. Confirm only a further one.'),
     name_and_amount: t('The name and the amount agree.'),
     unknown_word: unknownWordsOf(line),
+    future_date: t('The date is in the future. Import it again on that day.'),
     equal_reversed: t('An equal payment was reversed.'),
     debited: t('A debit on this statement may take it back.'),
     other_payer: t('It names one buyer’s invoice, but comes from another buyer who owes this amount.'),

@@ -309,6 +309,33 @@ TEST_CASE_METHOD(BankDesk, "bank: a file that hints at another currency does not
   CHECK(outline("date,amount_eur,name\n2026-12-01,5.00,Bob\n", {}, house) == "12-01 5.00, ?");
 }
 
+TEST_CASE_METHOD(BankDesk, "bank: a refund in a payment's row prevents a match, and is not a balance") {
+  CHECK(with_column("Amount Refunded", {"0.00", "100.00", ""}) ==
+        Texts{"match", "suggestion Amount Refunded: 100.00", "match"});
+  CHECK(with_column("Status,Disputed", {"Paid,false", "Paid,true"}) == Texts{"match", "suggestion Disputed: true"});
+  CHECK(with_column("Amount Refunded", {"100.00"}, {"4=none"}) == Texts{"match"});
+  CHECK(outline("Date,Amount,Refunded,Fee\n1.12.26,90.00,0.00,2.00\n1.12.26,50.00,50.00,1.00\n") ==
+        "12-01 88.00, 12-01 49.00, ?");
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: a credit with a future date is not a match") {
+  const char* csv = "Date,Amount,Text\n2026-12-01,650,winter-0002\n2026-12-02,250,winter-0003\n";
+  CHECK(proposals(read_statement_file(csv, {}, facts_of(books, noon)).lines) ==
+        Texts{"match winter-0002", "suggestion future_date winter-0003"});
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: a transfer without a date and a debit with the opposite sign are reported") {
+  const auto ending_with = [this](const std::string& rows) {
+    return read_statement_file("Date,Text,Debit,Credit\n2026-12-01,winter-0002,,650.00\n" + rows, {},
+                               facts_of(books, noon));
+  };
+  CHECK_THAT(ending_with(",winter-0002,650.00,\n").problem, Catch::Contains("may take back a payment"));
+  CHECK_THAT(ending_with(",winter-0003,,250.00\n").warnings.at(0), Catch::Contains("no date, starting with row 3"));
+  CHECK(ending_with(",Total,,650.00\n").warnings.empty());
+  CHECK_THAT(ending_with("2026-12-01,Fee,9.00,\n2026-12-01,Fee,-9.00,\n").warnings.at(0),
+             Catch::Contains("rows 3 and 4"));
+}
+
 TEST_CASE("bank: a status is found under a longer or unknown header") {
   CHECK(read_statement_file("Data,Importo,Stato operazione\n1.12.26,5,In corso\n", {"EUR"}).lines.at(0).unknown_words ==
         "Stato operazione: In corso");

@@ -422,5 +422,19 @@ TEST_CASE("a million empty styled rows do not count towards a workbook's size") 
   CHECK(planned.lines.at(0).number == 1'000'000);
 }
 
+TEST_CASE("a row that is marked as withdrawn does not become a lot") {
+  for (const char* rest :
+       {"Status\n1,Jug,5,Passed\n2,Rug,5,Withdrawn", "Status\n1,Jug,5,\n2,Rug,5,Cancelled",
+        "Withdrawn\n1,Jug,5,N\n2,Rug,5,Y", "X\n1,Jug,5,Withdrawn from circulation\n2,Rug,5,Lot withdrawn by the seller",
+        "X\n1,Jug,5,\nWithdrawn lots,,,\n2,Rug,5,"})
+    CHECK(lines_of(plan({std::string("Lot,Title,Start,") + rest})) == Texts{"1 Jug start=500", "bad 2"});
+  CatalogueFile file{"Lot,Title,Start,Status\n1,Jug,5,Withdrawn"};
+  sale::LotEntry stored;
+  stored.terms = plan(file).lines.at(0).lot;
+  CHECK_THAT(plan(file, "GBP", {stored}).remarks.back(), Contains("withdraws no lot"));
+  file.choices.push_back({"Status"});
+  CHECK(plan(file).can_be_imported());
+}
+
 }  // namespace
 }  // namespace gavel::office

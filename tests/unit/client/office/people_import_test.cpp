@@ -59,6 +59,12 @@ TEST_CASE("a row changes only the fields that it fills, and a shared address doe
   CHECK(plan.lines.at(1).words == "may duplicate person 1: same e-mail address");
 }
 
+TEST_CASE("a heading does not become a person, and a name that may be one gets a remark") {
+  const auto plan = plan_for("Name,Phone\nTable 1,\nAnn Guest,\nGold Sponsors,\nTable 2,020 7946 0001\n");
+  CHECK(plan.count(Finding::added) == 2);
+  CHECK_THAT(plan.remarks.back(), Catch::Contains("1 new name without other details, starting with line 3"));
+}
+
 TEST_CASE("a total or a separator does not become a person, but a company named Total does") {
   const auto plan = plan_for("Name,Paddle\n李明,\n```,\nTotal,101\n");
   CHECK(plan.lines.size() == 1);

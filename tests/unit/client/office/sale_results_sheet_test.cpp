@@ -42,6 +42,11 @@ TEST_CASE("sale day: a sheet of results is not read if its price is unclear") {
   CHECK_FALSE(read_results({"lot,Price (USD),paddle\n1,12,1\n"}, {})->rows.at(0).problem.empty());
 }
 
+TEST_CASE("sale day: an unknown column of yes and no gets a remark") {
+  CHECK_THAT(read_results({"Lot,Hammer,Paddle,Gone\n1,40,7,Y\n2,50,8,N"}, {})->plan.remarks.back(),
+             Catch::Contains("Gone=status"));
+}
+
 TEST_CASE("sale day: ordinary sheets of results need no options") {
   const std::string csv = GENERATE(
       "Item #,Item,Winner,Bidder #,Winning Bid\n1,Jug,Ann Lee,7,€120\n2,Rug,,,No bids\nTotal,,,1,€120",
@@ -68,6 +73,8 @@ TEST_CASE("sale day: a doubtful column or row of results stops, with advice that
        {"Lot,Hammer,Paddle\n1,400,7\nUnsold lots\nSession 2\n2,50,8", "2 50 8"},
        {"Lot,Hammer,Paddle\n1,400,7\nLot,Paddle,Hammer\n2,8,50", "the header in line 3 has different columns"},
        {"Lot,Hammer,Paddle,Notes\n1,400,7,VOID", "may not be sold"},
+       {"Lot,Hammer,Paddle,Notes\n1,400,7,Lot withdrawn by the seller", "may not be sold"},
+       {"Lot,Hammer,Paddle,Purchased\n1,400,7,Y\n2,50,8,N", "1 400 7;'Purchased' has 'N'"},
        {"Lot,Hammer,Paddle,Status\n1,400,7,Sold\n1,400,7,Refunded", "line 3 marks"}}));
   CHECK_THAT(results_read_from(csv), Catch::Contains(advice));
 }
