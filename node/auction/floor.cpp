@@ -136,7 +136,7 @@ void FloorService::extend_after(const BiddingOutage& outage, const Context& cont
   if (!short_outages_.allows(outage)) return;
   const Duration delay = auction_.make_up_for(outage.owed, context, events);
   if (delay == Duration{}) return;
-  short_outages_.add(outage);
+  short_outages_.add(outage, delay);
   outage_.mark_compensated();
   calls_ = 0;
   room_.announce(context, chat::LineKind::notice, words_for_delay(outage.owed, delay), events);

@@ -159,8 +159,8 @@ class Lot {
   void resume(WallTime now);
   /// All that is still to come happens so much later.
   void shift(Duration by);
-  void count(const BiddingOutage& outage, bool closing) {
-    (closing ? touch().short_outages : touch().early_outages).add(outage);
+  void count(const BiddingOutage& outage, Duration extension, bool closing) {
+    (closing ? touch().short_outages : touch().early_outages).add(outage, extension);
   }
   /// There is a next bidder. Who had it or was asked before is out.
   void offer_to_next(WallTime until);

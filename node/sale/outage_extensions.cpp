@@ -61,7 +61,7 @@ void SaleService::put_off(const Context& context, const BiddingOutage& outage, E
     const bool counts = !closes_in_sequence(lot) || closing;
     book_->change(i, [&](Lot& one) {
       one.shift(later);
-      if (counts) one.count(outage, closing);
+      if (counts) one.count(outage, later, closing);
     });
     moved = true;
   }

@@ -36,24 +36,24 @@ struct LatestOutage {
   void mark_compensated() { compensated = declared; }
 };
 
-/// Limits how many short outages extend one closing. On disks that stay slow, every request is a short outage.
+/// Limits how far short outages extend one closing. On disks that stay slow, every request is a short outage.
 struct ShortOutages {
-  static constexpr std::uint32_t kLimit = 3;
+  /// Enough to register and bid on the slowest supported disks, however short each extension is.
+  static constexpr Duration kLimit = 90s;
 
-  std::uint32_t count = 0;
+  Duration added{};
   WallTime latest;  ///< When the last of them began.
-  GAVEL_FIELDS(count, latest);
+  GAVEL_FIELDS(added, latest);
   bool operator==(const ShortOutages&) const = default;
 
   bool allows(const BiddingOutage& outage) const {
-    return !outage.is_short || count < kLimit || latest == outage.began;
+    return !outage.is_short || added < kLimit || latest == outage.began;
   }
-  void add(const BiddingOutage& outage) {
-    if (!outage.is_short && count > 0 && latest == outage.began)
-      *this = {count - 1, {}};  // It has turned out to be long.
-    if (!outage.is_short || latest == outage.began) return;
-    ++count;
-    latest = outage.began;
+  void add(const BiddingOutage& outage, Duration extension) {
+    if (outage.is_short)
+      *this = {added + extension, outage.began};
+    else if (latest == outage.began)
+      *this = {};  // It has turned out to be long, so the bidders must begin again.
   }
 };
 

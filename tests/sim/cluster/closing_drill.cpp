@@ -116,7 +116,7 @@ class ClosingDrill {
   void read_and_bid(ClusterClient& client) {
     const auto judge = [this, early = end_ - world_.timeline.now()](const client::Outcome& outcome) {
       --bidding_;
-      if (is_too_late(outcome) && is_promised_)
+      if (is_too_late(outcome))
         throw Violation(Invariant::one_time,
                         "a bidder who began " + std::to_string(early / 1ms) + " ms before the end was too late");
     };
@@ -152,8 +152,7 @@ class ClosingDrill {
         return {};
       case Trouble::slow_disks:
         world_.plan.sync_least = world_.plan.sync_most = any_time(1s, 2s);
-        is_promised_ = false;  // A bid's usual time is now longer than these bidders have allowed.
-        return 3 * (10s + kGracePeriod);
+        return 90s + 10s + 30s;  // The limit, and a last extension by a short outage and the longest grace period.
       case Trouble::sleep:
         world_.sleep(length);
         break;
@@ -182,7 +181,6 @@ class ClosingDrill {
   Random& random_;
   ClusterCalls calls_;
   const bool is_lot_ = random_.chance(0.5);
-  bool is_promised_ = true;
   GroupId group_;
   TimePoint end_;  ///< The announced end, by the simulator's clock.
   std::int64_t amount_ = 900;

@@ -25,7 +25,7 @@ struct TwoLots : Saleroom {
   }
 };
 
-TEST_CASE_METHOD(TwoLots, "short outages extend one closing three times, and a long one always does") {
+TEST_CASE_METHOD(TwoLots, "short outages extend one closing until they have added 90 s, and a long one always does") {
   for (int i = 0; i < 3; ++i) CHECK(stall_at_end("1", 9s) == 39s);
   CHECK(stall_at_end("1", 10s) == 40s);
   CHECK(view("2").end - view("1").end == 1h);
@@ -58,12 +58,12 @@ TEST_CASE_METHOD(TwoLots, "a Dutch lot reaches its end although the disks stay s
   lot.every = 1min;
   put_up(lot);
   const WallTime end = view("3").end;
-  for (int i = 0; i < 5; ++i) {
+  for (int i = 0; i < 50; ++i) {
     now = now + 2s;
     declare(2s);
   }
-  CHECK(view("3").end == end + 6s);
-  for (int i = 0; i < 3; ++i) CHECK(stall_at_end("3", 2s) == 2s);
+  CHECK(view("3").end == end + 90s);
+  for (int i = 0; i < 45; ++i) CHECK(stall_at_end("3", 2s) == 2s);
   CHECK(stall_at_end("3", 2s) == 0s);
 }
 
