@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/core/slow_disks.hpp"
 #include "common/wire/archive.hpp"
 #include "common/wire/kind_ranges.hpp"
 #include "common/wire/limits.hpp"
@@ -839,15 +840,23 @@ void Client::on(TimePoint now, const wire::Pong& pong) {
 }
 
 /// A web server's visitors cannot choose a timeout. On slow disks, each of their retries would time out before its
-/// session opens, and the lot would close without their bid. `moves` is the highest Call::slow_gateways.
-static void wait_for_slow_disks(Call& call, TimePoint now, std::uint32_t moves) {
+/// session opens, and the lot would close without their bid.
+static void wait_for_slow_disks(Call& call, TimePoint now) {
   constexpr Duration kExtraTime = 6s;
   constexpr Duration kLongestWait = 11s;  // A browser gives up after 12 s.
   // A gateway's refusal clears the message, so a refused request could otherwise get extra time repeatedly.
   if (call.last_message.empty() && call.uncertain == call.sends)
     call.deadline = std::max(call.deadline, std::min(call.deadline + kExtraTime, now + kLongestWait));
-  // Other gateways were slow too. If each new request tried them again, it would discard all pending responses.
-  if (moves >= 2) call.slow_gateways = std::max(moves, 3U);
+}
+
+/// After two other gateways were slow too, a further move would only discard the pending responses. `moves` is the
+/// highest Call::slow_gateways, which new requests inherit.
+static void stay_with_gateway(Call& call, std::uint32_t moves) {
+  // A request waits for the previous entry and its own. Each needs up to two syncs, of at most 2 s.
+  constexpr Duration kSlowestResponse = 10s;
+  if (moves < 2) return;
+  call.slow_gateways = std::max(moves, 3U);
+  if (call.in_flight) call.attempt_deadline = std::max(call.attempt_deadline, call.sent_at + kSlowestResponse);
 }
 
 /// The gateway explains a delay once for all requests to a group. They stay pending, and report it if they time out.
@@ -856,7 +865,8 @@ static void note_delay(Calls& calls, TimePoint now, GroupId group, const std::st
   for (auto& [id, call] : calls) moves = std::max(moves, call.slow_gateways);
   for (auto& [id, call] : calls) {
     if (call.group != group || call.operation || call.kind == wire::CallKind::local) continue;
-    if (for_visitors) wait_for_slow_disks(call, now, moves);
+    if (for_visitors) wait_for_slow_disks(call, now);
+    stay_with_gateway(call, moves);
     call.was_busy = false;
     call.last_message = kTimedOutWithCause + cause;
   }
@@ -866,8 +876,12 @@ template <class... Operation, class Message>
 void Client::on_operated(const Message& message) {
   const Call* call = calls_.find_wire(message.id);
   if constexpr (std::same_as<Message, wire::Operated>)
-    if (call != nullptr && !call->operation)
+    if (call != nullptr && !call->operation) {
+      if (call->kind != wire::CallKind::local && !call->last_message.starts_with(kTimedOutWithCause))
+        note(NoteKind::gateway_slow,
+             std::string(call->once() ? kWaitsForDisks : kRepeatableWaitsForDisks) + ": " + message.message);
       return note_delay(calls_, now_, call->group, message.message, options_.for_visitors);
+    }
   if (call == nullptr || !call->operation || !(std::holds_alternative<Operation>(*call->operation) || ...)) return;
   time_response(now_, *call, message.id);
   Outcome outcome;

@@ -4,6 +4,7 @@
 #include <csignal>
 #include <iostream>
 
+#include "client/core/slow_disks.hpp"
 #include "client/print/full_screen.hpp"
 #include "client/print/output.hpp"
 #include "client/print/paint.hpp"
@@ -16,6 +17,31 @@ namespace gavel::cli {
 namespace {
 
 std::atomic<Duration> last_round_trip{};
+/// When a gateway last reported that a request of this process was waiting for slow disks.
+std::atomic<TimePoint> last_slow_disk_report{kLongAgo};
+
+/// On slow disks, a request that goes through the log needs more than the default timeout, so every retry would fail
+/// too. A timeout that the user or a command has chosen stays as it is.
+Duration timeout_through_log(const Settings& settings) {
+  constexpr Duration kOnSlowDisks = 30s;
+  const bool slow = bus::steady_now() < last_slow_disk_report.load() + kOnSlowDisks;
+  return slow && !settings.for_visitors && settings.timeout == Settings().timeout ? kOnSlowDisks : settings.timeout;
+}
+
+/// Repeats a request that was certainly not executed, if slow disks were first reported while it waited.
+template <class Request>
+client::Outcome allowing_for_slow_disks(const Settings& settings, Request request) {
+  const Duration timeout = timeout_through_log(settings);
+  auto outcome = request(timeout);
+  const bool cut_short = outcome.kind == client::OutcomeKind::cancelled && !interrupted();
+  if (cut_short && outcome.number) {  // Its session opened just after the report.
+    outcome.kind = client::OutcomeKind::unknown;
+    outcome.message = "the disks are slow, so the request may or may not have been executed";
+  } else if (cut_short || (outcome.kind == client::OutcomeKind::no_answer && timeout_through_log(settings) > timeout)) {
+    outcome = request(timeout_through_log(settings));
+  }
+  return outcome;
+}
 
 client::Options options_without_gateways(const Settings& settings) {
   client::Options options;
@@ -109,7 +135,8 @@ client::Outcome Connection::wait_for_visitor(const wire::Visitor& visitor, wire:
 }
 client::Outcome Connection::command(GroupId group, Bytes body, const std::string& undone) {
   if (visitor_) return wait_for_visitor(*visitor_, {0, group, wire::CallKind::command, {}, {}, std::move(body)});
-  auto outcome = wait(client_.command(bus::steady_now(), group, std::move(body), settings_.timeout));
+  auto outcome = allowing_for_slow_disks(
+      settings_, [&](Duration timeout) { return wait(client_.command(bus::steady_now(), group, body, timeout)); });
   if (outcome.kind == client::OutcomeKind::ok) {
     has_commanded_ = true;
     // A reader that is gone must not make it look as if the command had failed. Who stays ends with its reader.
@@ -121,7 +148,8 @@ client::Outcome Connection::command(GroupId group, Bytes body, const std::string
 }
 client::Outcome Connection::query(GroupId group, Bytes body) {
   if (visitor_) return wait_for_visitor(*visitor_, {0, group, wire::CallKind::query, {}, {}, std::move(body)});
-  return wait(client_.query(bus::steady_now(), group, std::move(body), settings_.timeout));
+  return allowing_for_slow_disks(
+      settings_, [&](Duration timeout) { return wait(client_.query(bus::steady_now(), group, body, timeout)); });
 }
 client::Outcome Connection::local(GroupId group, Bytes body) {
   if (visitor_) return wait_for_visitor(*visitor_, {0, group, wire::CallKind::local, {}, {}, std::move(body)});
@@ -133,7 +161,8 @@ client::Outcome Connection::local(GroupId group, Bytes body) {
   return outcome;
 }
 client::Outcome Connection::mark(GroupId group) {
-  return wait(client_.mark(bus::steady_now(), group, settings_.timeout));
+  return allowing_for_slow_disks(
+      settings_, [&](Duration timeout) { return wait(client_.mark(bus::steady_now(), group, timeout)); });
 }
 client::Outcome Connection::status() { return wait(client_.status(bus::steady_now(), settings_.timeout)); }
 client::Outcome Connection::clients() { return wait(client_.clients(bus::steady_now(), settings_.timeout)); }
@@ -335,6 +364,14 @@ void Connection::carry_out(client::Effect& effect) {
     const auto heard = listening(resync->group, resync->topic);
     if (heard && heard->listener.on_resync) heard->listener.on_resync(*resync);
   } else if (const auto* note = std::get_if<client::Note>(&effect)) {
+    if (note->text.starts_with(client::kWaitsForDisks)) {
+      const Duration timeout = timeout_through_log(settings_);
+      last_slow_disk_report = bus::steady_now();
+      // If nothing else is pending, the note is about the awaited request, which allowing_for_slow_disks() repeats.
+      if (timeout_through_log(settings_) > timeout && begun_.empty() && !visitor_ &&
+          note->text.starts_with(client::kRepeatableWaitsForDisks))
+        client_.cancel(bus::steady_now(), awaited_);
+    }
     if (settings_.verbose) std::cerr << "gavel: " << client::print(note->kind) << ' ' << note->text << '\n';
   }
 }

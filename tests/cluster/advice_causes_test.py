@@ -29,6 +29,12 @@ class NamedCauses(AdviceTest):
             return errors if code == EXIT_NO_QUORUM and "slow on" in errors else ""
         self.assertRegex(wait_until("an error names the disk", error_about_disk, PATIENCE), f"slow on .*{slow.name} {sync_time}")
 
+        # Opening a session and bidding now need more than the default timeout.
+        for node in (slow, other):
+            inject(node, sync_delay=1900)
+        code, _, errors = self.cluster.client([leader]).run("bid", auction, "50.00", "--as", "ben", timeout=60)
+        self.assertEqual(code, 0, errors)
+
         heal(self.cluster)
         self.assert_healthy()
         wait_until("the node logs the recovery", lambda: self.logs(slow, "resolved: the disk is no longer slow"), PATIENCE)

@@ -56,12 +56,13 @@ TEST_CASE("client: the outcome of a delayed command stays unknown, and its error
         "the request timed out: the disk is slow on n1 (800 ms per sync); it may or may not have been executed");
 }
 
-TEST_CASE("client: on slow disks, only a web server waits longer, and it stays with the third gateway") {
-  const bool web = GENERATE(false, true);
+TEST_CASE("client: on slow disks, only a web server waits longer, and all stay with the third gateway for 10 s") {
+  const auto [web, timeout, waited, gateways] = GENERATE(table<bool, Duration, Duration, std::size_t>(
+      {{false, 5s, 5s, 3}, {true, 5s, 11s, 3}, {false, 11s, 11s, 3}, {false, 13s, 13s, 4}}));
   const auto as_web_server = +[](Options& options) { options.for_visitors = true; };
   Script script({kA, kB}, web ? as_web_server : nullptr);
   const TimePoint began = script.now;
-  const CallId read = script.client.query(script.now, kGroup, "price", 5s);
+  const CallId read = script.client.query(script.now, kGroup, "price", timeout);
   std::uint64_t id = 0;
   while (!script.outcomes.contains(read) && script.now < began + 20s) {
     if (script.sent_any<wire::Hello>()) script.welcome();
@@ -69,8 +70,8 @@ TEST_CASE("client: on slow disks, only a web server waits longer, and it stays w
     script.say(wire::Operated{id, false, "the disk is slow on n1 (1500 ms per sync)"});
     script.pass(10ms);
   }
-  CHECK(std::chrono::round<std::chrono::seconds>(script.now - began) == (web ? 11s : 5s));
-  CHECK(script.connects.size() == 3);
+  CHECK(std::chrono::round<std::chrono::seconds>(script.now - began) == waited);
+  CHECK(script.connects.size() == gateways);
 }
 
 TEST_CASE("client: a gateway that sees no quorum is left for another, which may be on the majority's side") {
