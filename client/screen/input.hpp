@@ -16,6 +16,8 @@ class Input {
 
   /// Applies a character, pasted text or an editing key. Returns false for any other key.
   bool edit(const Key& key, std::size_t max_bytes = 500);
+  /// Inserts a question mark for a key or a paste whose meaning is unclear. The line is then not a valid amount.
+  void mark_slip() { insert("?", text_.size() + 1); }
   /// Appends the line to the frame, and puts the frame's cursor in it. A long line scrolls with the cursor.
   void draw(Frame& frame, const std::string& prompt, std::size_t columns) const;
 

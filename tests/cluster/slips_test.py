@@ -156,7 +156,8 @@ class Slips(ClusterTest):
         self.assertEqual([(lot["state"], lot["price"]) for lot in self.data("lot list winter")], [("open", "220.00 EUR")])
         time.sleep(LOOK)
         clerk.press("C-s")
-        for keys, refused in (("250df", "d"), ("25pf", "p"), ("1\x1bx250f", "x"), ("2w1h", "2w1")):
+        for keys, refused in (("250df", "d"), ("25pf", "p"), ("1\x1bx250f", r"\?"), ("2w1h", "2w1"), ("1\x1b2h", r"1\?2"),
+                              ("2\t1h", r"2\?1"), ("w1h", "w1")):
             time.sleep(LOOK)
             clerk.type(keys)
             clerk.wait_for(f"'{refused}'")
@@ -167,6 +168,13 @@ class Slips(ClusterTest):
         clerk.wait_for(r"^[^>\n].*\b99\b")
         clerk.type("1\r")
         clerk.wait_for("sold to paddle 1 for 300.00")
+        clerk.type("25")
+        clerk.wait_for("^> 25$")
+        self.script("lot add winter/2 --title Rug --start 100")
+        self.script("sale clerk winter", stdin="n")
+        clerk.wait_for("Lot 2")
+        clerk.type("0f")
+        clerk.wait_for("lot 2 opened while you typed")
         clerk.type("q")
         self.assertEqual(clerk.wait_for_exit(), 0)
 
@@ -180,6 +188,8 @@ class Slips(ClusterTest):
         time.sleep(LOOK)
         clerk.paste("Ruth Meyer, phone 0171")
         clerk.wait_for("ignored the pasted text")
+        clerk.type("f")
+        clerk.wait_for(r"'\?'")
         clerk.press("C-z", "M-f", "M-t", "KP4", "KP0", "KP0", "KP0", "Home", "2", "f")
         clerk.wait_for(r"24000.00\sEUR\son\slot\s1")
         self.pause(*self.cluster.nodes)
@@ -204,7 +214,7 @@ class Slips(ClusterTest):
                                        {"XDG_STATE_HOME": str(self.directory / "state")}))
         clerk.wait_for("asking 200.00")
         self.pause(*self.cluster.nodes)
-        clerk.type("xf")  # The unknown key makes the desk read the lot again.
+        clerk.type("xff")  # The invalid amount makes the desk read the lot again.
         clerk.wait_for(r"asking 200.00.*\n\n+[^>\n]")
         self.resume(*self.cluster.nodes)
         clerk.type("q")
@@ -217,6 +227,8 @@ class Slips(ClusterTest):
         for name in ("ann", "bob"):
             self.script(f"account add {name} --role bidder", stdin=PASSWORD)
         self.sale("--duration 10m")
+        self.script("lot add winter/2 --title Letter --start 100 --kind sealed")
+        self.script("sale start winter --duration 10m")
         self.script("cluster settings --accounts required")
         visitor = self.screen("bid --screen winter/1")
         self.assertNotIn("bidding as", visitor.wait_for("You are not logged in"))
@@ -238,6 +250,12 @@ class Slips(ClusterTest):
         view.wait_for(r"(?s)leads(?!.*login has ended)")
         screen.type("max 340\r")
         screen.wait_for("Your maximum is 340.00")
+        self.script("bid winter/2 150")
+        screen.type("/2\r")
+        self.assertNotIn("0 bids", screen.wait_for("Your sealed bid is 150.00"))
+        self.script("login office", stdin=PASSWORD)
+        self.script("lot void winter/2 1 --reason slip")
+        screen.wait_for("voided your bid")
 
     def test_screen_lots(self) -> None:
         """the bidding screen says what a bid does, and reports that you are outbid on a lot or auction that is not selected"""
@@ -247,7 +265,7 @@ class Slips(ClusterTest):
         self.script("lot add winter/3 --title Letter --start 100 --kind sealed")
         self.script("sale register winter --accept --as bob")
         screen = self.screen("bid --screen --as ann")
-        for keys, shown in (("", "No bids yet"), ("30\r", "(?s)leads.*accepted"), ("/1\r200\r", "(?s)Your maximum is 200.*accepted"),
+        for keys, shown in (("", "No bids yet"), ("30\r", "(?s)leads.*accepted"), ("/1\r200\r", "(?s)Your highest bid is 200.*accepted"),
                             ("/letter\r", "Sealed bids"), ("/tul\r9", "(?s)a bid buys it.*winter/2: 9$")):
             screen.type(keys)
             screen.wait_for(shown)
@@ -263,6 +281,16 @@ class Slips(ClusterTest):
         screen.wait_for("rug .* won")
         time.sleep(1.5)  # The screen reads the running auctions again within a second.
         self.assertRegex(screen.text(), "rug .* won")
+        screen.type("/winter/1\r")
+        self.script("bid winter/1 --max 400 --as bob")
+        self.script("lot end winter/1 --reason early")
+        self.script("lot offer winter/1 --duration 1h --reason unpaid")
+        screen.wait_for("(?s) 200.00 EUR +Offered to you.*gavel lot accept winter/1.*max 400.00")
+        self.script("lot decline winter/1 --as ann")
+        self.script("lot reopen winter/1 --duration 10m --reason again")
+        self.script("lot void winter/1 1 --reason slip")
+        self.assertNotIn("You were outbid", screen.wait_for("voided your bid"))
+        self.assertEqual(self.data("sale mine --as ann")["lots"][0]["standing"], "voided")
 
     def test_login(self) -> None:
         """after a login, commands act as that account unless --as names another, also in the shell"""

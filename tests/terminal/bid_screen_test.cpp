@@ -134,7 +134,7 @@ TEST_CASE_METHOD(Keyboard, "an edited amount is bid as it was edited, on every k
        {"50\033[H1", "50\033OH1", "50\033[1~1", "50\033[7~1", "50\0011", "190\033[D\1775", "5\0011\0050",
         "5\0011\033[4~0", "1950\001\033[C\033[3~", "15099\033OD\033[1;2D\013", "9 9\027\027150", "99\033[D\025150",
         "\033Oq\033Ou\033Op", "1€50\033[D\033[D\177", "10\033[D\033[200~5\r\033[201~", "1\033[15~5\033[[D0",
-        "\177\033[D\033[3~\033[C\027150", "99\033150"}) {
+        "\177\033[D\033[3~\033[C\027150"}) {
     CAPTURE(keys);
     CHECK(send(keys + "\r") == "lot-2 150");
   }
@@ -150,6 +150,17 @@ TEST_CASE_METHOD(Keyboard, "a shell's keys for words edit the line, and do not t
   list_sale();
   CHECK(send("/12\033\177300\r").empty());
   CHECK(state.selected == "winter/300");
+}
+
+TEST_CASE_METHOD(Keyboard, "Alt with a key never leaves another valid amount in the line") {
+  CHECK(send("1\033250\r") == "lot-2 1?250");
+  CHECK(send("max \033400\r") == "lot-2 ?400");
+  CHECK(send("12\033\r") == "lot-2 12?");
+  for (const char* marked : {"1?250 EUR", "?400 EUR", "12? EUR"}) CHECK_FALSE(parse_money(marked, {}).has_value());
+  send("99\033");
+  CHECK(send("150\r") == "lot-2 150");
+  CHECK(send("\tI paid \033\t200\r") == "lot-2 I paid 200");
+  CHECK(state.mode == Mode::chat);
 }
 
 TEST_CASE_METHOD(Keyboard, "an amount is not bid on a lot that the list of your own lots hides") {

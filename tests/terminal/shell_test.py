@@ -58,6 +58,9 @@ class Shell(unittest.TestCase):
         t.type("bid lot-7 -5\r")
         t.wait_for("cannot be negative")
         t.wait_for("gavel> ")
+        t.type("unchat 25\x1b10\x1b[1;5D9\r")  # with Alt-1 and Ctrl-Left
+        t.wait_for("you are not in '92510'")
+        t.wait_for("gavel> ")
         t.type("report\r")
         t.wait_for("you are ann")
         t.type("exit\r")

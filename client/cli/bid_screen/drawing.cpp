@@ -136,7 +136,8 @@ Lines draw_auctions(const State& state, screen::Size size, WallTime now) {
   const bool ends_soon = details.listing.status.empty() && details.listing.end - now < 30s;
   lines.push_back(line(" " + countdown(details.listing, now), ends_soon ? Ink::bad : Ink::plain)
                       .add(details.minimum.empty() ? "" : "   minimum bid " + details.minimum)
-                      .add("   " + plural(details.bid_count, "bid") + "   " + plural(details.likes, "like")));
+                      .add(details.listing.bids == "sealed" ? "" : "   " + plural(details.bid_count, "bid"))
+                      .add("   " + plural(details.likes, "like")));
   if (!rule.empty()) lines.push_back(line(" " + rule, Ink::warning));
   if (!details.own_bid.empty()) lines.push_back(line(" " + details.own_bid));
   if (lines.size() < size.rows)

@@ -15,8 +15,9 @@ constexpr std::size_t kMaxWatchedSales = 32;
 /// New sales cause no event. This is also the pause after a failed read, which holds up all other reads.
 constexpr Duration kRereadAfter = 5s;
 
-std::string rule_of(const sale::LotEntry& lot, sale::Paddle own) {
-  if (own != 0 && lot.view.offered_to == own) return "Offered to you: a bid buys it immediately.";
+std::string rule_of(const std::string& sale_id, const sale::LotEntry& lot, sale::Paddle own) {
+  if (own != 0 && lot.view.offered_to == own)
+    return "To buy it, run: gavel lot accept " + sale_id + "/" + lot.terms.number;
   if (has_ended(lot.view.state)) return {};
   if (lot.terms.kind == sale::Kind::dutch) return "Dutch lot: the price falls, and a bid buys it.";
   if (lot.terms.kind == sale::Kind::sealed) return "Sealed bids: the winner pays their own bid.";
@@ -43,15 +44,15 @@ bool WatchedSale::own_lots_are_due(bool is_selected) const {
 
 Listing WatchedSale::listing_of(const sale::LotEntry& lot) const {
   const WallTime now = board.now();
-  const LotCells cells = lot_cells(lot, now, own.standing(lot.view));
+  const LotCells cells = lot_cells(lot, now, own);
   Listing listing{.id = remote.id() + "/" + lot.terms.number,
                   .title = cells.title,
                   .end = lot.view.end,
-                  .price = view_at(lot, now).price,
+                  .price = own.price(view_at(lot, now)),
                   .below_reserve = cells.below_reserve,
                   .bids = cells.bids,
                   .standing = cells.standing,
-                  .rule = rule_of(lot, own.paddle()),
+                  .rule = rule_of(remote.id(), lot, own.paddle()),
                   .ended = has_ended(lot.view.state)};
   if (board.view().paused != WallTime{} && !has_ended(lot.view.state))
     listing.status = "paused";
@@ -87,7 +88,7 @@ ClusterResult<void> ListingWatch::catch_up(const std::string& selected, const Ow
       watched->last_read = watched->board.catch_up();
       if (watched->last_read && watched->own_lots_are_due(id == selected_sale)) {
         watched->own_read_changes = watched->board.changes();
-        watched->last_read = watched->own.read(watched->remote, user.name);
+        watched->last_read = watched->own.read(cluster_, watched->remote, user.name);
         watched->own_read_at = watched->last_read ? bus::steady_now() : kLongAgo;
         ++reads_;
       }

@@ -46,10 +46,19 @@ screen::Span standing_in(const sale::LotEntry& lot, sale::Paddle own, bool is_ou
   return standing;
 }
 
-std::string describe_own_bid(const sale::LotEntry& lot, sale::Amount highest) {
+std::string describe_own_bid(const sale::LotEntry& lot, const OwnLots& own) {
+  const std::string standing = own.standing(lot.view);
+  if (standing.empty()) return {};
+  if (standing == "voided") return "The auction house voided your bid.";
+  const sale::Amount highest = own.highest(lot.terms.number);
   const bool is_sealed = lot.terms.kind >= sale::Kind::sealed;
-  if (highest == 0) return is_sealed ? "You have placed a sealed bid." : "";
-  return (is_sealed ? "Your sealed bid is " : "Your maximum is ") + format({highest, lot.view.price.currency}) + ".";
+  if (highest == 0)
+    return is_sealed && standing == "waits" ? "You placed a sealed bid. This screen cannot check it." : "";
+  const bool bids_automatically = standing == "waits" || (standing == "leads" && highest > lot.view.price.minor);
+  const char* label = is_sealed            ? "Your sealed bid is "
+                      : bids_automatically ? "Your maximum is "
+                                           : "Your highest bid is ";
+  return label + format({highest, lot.view.price.currency}) + ".";
 }
 
 }  // namespace
@@ -136,18 +145,18 @@ ClusterResult<void> SelectionWatch::read_lot(WatchedSale& watched, const sale::L
     for (const sale::Offer& bid : page->bids) {
       if (std::ranges::binary_search(page->voided, bid.ordinal)) continue;
       const bool outbid = std::ranges::binary_search(page->outbid, bid.ordinal);
-      const std::string amount = outbid ? "outbid" : bid.amount == 0 ? "private" : format({bid.amount, currency});
+      std::string amount = outbid ? "outbid" : bid.amount == 0 ? "private" : format({bid.amount, currency});
+      if (bid.maximum && !page->at_prices && lot.terms.kind == sale::Kind::english) amount.insert(0, "max ");
       details_.bids.push_back({bid.time, paddle_label(bid.paddle), amount, own != 0 && bid.paddle == own});
     }
     shown_paddle_ = own;
     shown_lot_ = lot.view;
   }
-  const bool has_bid = watched.own.contains(lot.terms.number);
   details_.standing = standing_in(lot, own, watched.own.standing(lot.view) == "outbid");
-  details_.own_bid = has_bid ? describe_own_bid(lot, watched.own.highest(lot.terms.number)) : "";
+  details_.own_bid = describe_own_bid(lot, watched.own);
   const sale::LotView view = view_at(lot, watched.board.now());  // The price of a Dutch lot falls without an event.
   details_.listing = watched.listing_of(lot);
-  details_.price = format(view.price);
+  details_.price = details_.listing.price ? format(*details_.listing.price) : "";
   details_.minimum = view.enough == 0 ? "" : format({view.enough, currency});
   details_.bid_count = view.bids;
   return {};

@@ -210,6 +210,11 @@ Effect State::press(const screen::Key& key) {
   if (key.code == Code::resize) return {};
   if (hidden) return {.quit = key.is('q')};
   const std::string previous_hint = std::exchange(hint, {});
+  // Alt-2 arrives as Esc and 2. If that cleared the line, 1250 would become 250.
+  if (key.may_be_alt && !input.empty()) {
+    if (mode == Mode::bid) input.mark_slip();
+    return {};
+  }
   if (!progress.question.empty()) return answer_question(*this, key);
   // Any key closes the help, and most also act. If "/77" were dropped, the next amount would go to the previous lot.
   if (std::exchange(shows_help, false) && (key.is('?') || key.code == Code::escape)) return {};

@@ -2,6 +2,7 @@
 #include "client/cli/person/registrar.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/lots.hpp"
+#include "client/cli/sale/own_lots.hpp"
 #include "client/cli/sale/receipts.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
@@ -164,12 +165,12 @@ void add_standing(Context& context, OpenedSale& opened, const std::string& bidde
   for (const auto& lot : mine.lots) {
     const sale::Amount total = totals[lot.view.number];
     won += total;
-    lots.rows.push_back(
-        lot_row(opened.id(), lot.view, lot.title)
-            .text("standing", lot.view.state == sale::State::withdrawn ? "withdrawn" : words_for(lot.fate))
-            .money_if_any("my_bid", lot.highest)
-            .money_if_any("total", total)
-            .row);
+    const std::string_view fate = has_only_voided_bids(context.cluster(), bidder, lot) ? "voided" : words_for(lot.fate);
+    lots.rows.push_back(lot_row(opened.id(), lot.view, lot.title)
+                            .text("standing", lot.view.state == sale::State::withdrawn ? "withdrawn" : fate)
+                            .money_if_any("my_bid", lot.highest)
+                            .money_if_any("total", total)
+                            .row);
   }
   sale::Amount paid = 0;
   for (const auto& invoice : invoices) paid += sale::paid_of(invoice);

@@ -131,6 +131,8 @@ class ClerksDesk {
     if (seen_ == changes) return {};
     const auto view = opened_.sale.view();
     if (!view) return fail(view.error());
+    if (hammer_ && hammer_->lot != view->live)
+      message_ = "lot " + hammer_->lot + " is no longer on the desk; press Esc";
     opened_.view = *view;
     if (!view->live.empty()) number_ = view->live;
     if (!number_.empty()) {
@@ -168,13 +170,15 @@ class ClerksDesk {
   bool awaits_paddle() const { return hammer_ || (lot_ && lot_->view.calls == sale::kKnockedDown); }
 
   void on_key(const screen::Key& key) {
-    const bool is_inside_number =
-        std::exchange(alt_cleared_entry_, key.may_be_alt && !entry_.empty()) || !entry_.empty();
+    const bool at_terminal = ::isatty(STDIN_FILENO) != 0;
+    if (entry_.empty() || !at_terminal) entry_lot_ = opened_.view.live;
+    if (at_terminal && !entry_.empty() && (key.may_be_alt || key.code == KeyCode::tab)) return entry_.mark_slip();
     if (key.code == KeyCode::enter && awaits_paddle() && !entry_.empty()) return run_command('h');
     if (key.code == KeyCode::escape) return run_command('\x1b');
     if (key.code == KeyCode::tab) return run_command('\t');
     if (key.code == KeyCode::paste && !is_desk_entry(key.text)) {
-      message_ = "ignored the pasted text: you can paste only an amount, a paddle or a lot number";
+      message_ = "ignored the pasted text: you can paste only an amount, a paddle or a lot number. Press Esc";
+      entry_.mark_slip();  // On an empty line, the next f would bid the asking price.
       return;
     }
     if (key.code == KeyCode::text && !is_desk_entry(key.text)) {
@@ -182,9 +186,12 @@ class ClerksDesk {
       if (letter == ' ') return;
       // A slip stays in the number and makes it invalid. Otherwise "1w2h" would sell to paddle 2, and "25p" would pass.
       const std::string_view after_number = awaits_paddle() ? "nftahu" : "nftah";
-      const bool accepts_number = !key.after_escape && after_number.find(letter) != std::string_view::npos;
-      const bool is_slip = is_inside_number && !accepts_number && ::isatty(STDIN_FILENO) != 0;
-      if (key.after_escape && !is_slip) return;  // Alt with a letter is not a command.
+      const std::string_view without_number = doubted_ ? "nftaghpury" : "nftaghpur";
+      const std::string_view commands = entry_.empty() ? without_number : after_number;
+      const bool is_slip = at_terminal && commands.find(letter) == std::string_view::npos;
+      if (key.after_escape) return;  // Alt with a letter is not a command.
+      if (is_slip && entry_.empty()) message_ = "unknown key; press Esc, then use n, f, t, a, g, h, p, u, r or q";
+      if (is_slip) doubted_.reset();
       // Between two lots, what follows a number is part of it: 12a.
       const bool is_suffix = opened_.view.live.empty() && !entry_.empty() && letter >= 'a' && letter < 'n';
       if (!is_suffix && !is_slip) return run_command(letter);
@@ -237,6 +244,8 @@ class ClerksDesk {
       fail_with(Exit::usage, "unknown key; use n, f, t, a, g, h, p, u, r or q");
     if (!lot_ || opened_.view.live.empty()) fail_with(Exit::rejected, "no lot is open; press n to open the next one");
     const sale::LotView& lot = lot_->view;
+    if (entry_lot_ != opened_.view.live)
+      fail_with(Exit::rejected, "lot " + lot.number + " opened while you typed, so nothing was recorded");
     if (key == 'r') return call(sale::Intervene{lot.number, sale::Action::resume, {}, "resumed by the clerk"});
     if (key == 'g' || key == 'p' || (key == 'h' && !hammer)) require_seen(standing_seen_at_);
     if ((key == 'f' || key == 't' || key == 'a') && entry.empty()) require_seen(asking_seen_at_);
@@ -373,12 +382,12 @@ class ClerksDesk {
   TimePoint standing_seen_at_ = kLongAgo;
   TimePoint asking_seen_at_ = kLongAgo;
   screen::Input entry_;
+  std::string entry_lot_;             ///< The lot that was open when the clerk began to type.
   std::optional<sale::Desk> hammer_;  ///< waits for a paddle
   std::optional<sale::Bid> doubted_;  ///< waits for a yes
   std::vector<staff::Buyer> buyers_;
   std::string message_;
   TimePoint discard_until_ = kLongAgo;
-  bool alt_cleared_entry_ = false;
   bool quitting_ = false;
   bool refused_ = false;
   bool login_refused_ = false;

@@ -2,19 +2,21 @@
 
 #include <algorithm>
 
+#include "client/cli/sale/own_lots.hpp"
 #include "client/cli/sale/rows.hpp"
 
 namespace gavel::cli {
 
-LotCells lot_cells(const sale::LotEntry& lot, WallTime now, std::string standing) {
+LotCells lot_cells(const sale::LotEntry& lot, WallTime now, const OwnLots& own) {
   const sale::LotView view = view_at(lot, now);
   const bool is_sealed = lot.terms.kind >= sale::Kind::sealed && !has_ended(view.state);
+  const auto price = own.price(view);
   return {view.number,
           lot.terms.title,
-          format_amount(view.price),
+          price ? format_amount(*price) : "",
           is_sealed ? "sealed" : std::to_string(view.bids),
           time_left(view, now),
-          std::move(standing),
+          own.standing(lot.view),
           view.reserve == sale::Reserve::not_met};
 }
 

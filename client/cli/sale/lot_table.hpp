@@ -13,6 +13,8 @@ struct LotEntry;
 
 namespace gavel::cli {
 
+class OwnLots;
+
 struct LotCells {
   std::string lot = {};
   std::string title = {};
@@ -24,7 +26,7 @@ struct LotCells {
 };
 
 /// The price has no currency.
-LotCells lot_cells(const sale::LotEntry& lot, WallTime now, std::string standing);
+LotCells lot_cells(const sale::LotEntry& lot, WallTime now, const OwnLots& own);
 /// Returns the heading and one line for each lot. A narrow table omits the titles and the numbers of bids.
 std::vector<screen::Span> lot_table(std::vector<LotCells> lots, const std::string& price_heading, std::size_t columns);
 

@@ -71,7 +71,7 @@ class SaleScreen {
 
   /// Bids that were made elsewhere and did not lead show in nothing that is pushed.
   void read_own() {
-    const auto mine = own_.read(opened_.sale, bidder_);
+    const auto mine = own_.read(context_.cluster(), opened_.sale, bidder_);
     read_own_at_ = bus::steady_now() + 3s;
     is_silent_ = !mine && mine.error().kind == ErrorKind::unavailable;
   }
@@ -100,7 +100,7 @@ class SaleScreen {
   std::vector<screen::Span> table(const Lots& lots, std::size_t first, screen::Size room) const {
     std::vector<LotCells> rows;
     for (std::size_t i = first; i < lots.size() && i - first < room.rows; ++i)
-      rows.push_back(lot_cells(*lots[i], board_.now(), own_.standing(lots[i]->view)));
+      rows.push_back(lot_cells(*lots[i], board_.now(), own_));
     return lot_table(std::move(rows), std::string(opened_.currency().code()), room.columns);
   }
 

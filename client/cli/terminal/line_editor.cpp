@@ -34,6 +34,11 @@ class LineEditor::Impl {
     el_wset(editor_, EL_ADDFN, L"gavel-complete", L"complete the word", &Impl::complete);  // el_set leaks its copies
     el_set(editor_, EL_BIND, "^I", "gavel-complete", nullptr);
     el_set(editor_, EL_BIND, "^R", "em-inc-search-prev", nullptr);
+    // By default, Alt or Esc with a digit starts a repeat count, which swallows the rest of an amount.
+    for (char digit = '0'; digit <= '9'; ++digit)
+      el_set(editor_, EL_BIND, (std::string("\\e") + digit).c_str(), "ed-insert", nullptr);
+    for (const char* keys : {"\\e[1;5D", "\\e[1;3D"}) el_set(editor_, EL_BIND, keys, "ed-prev-word", nullptr);
+    for (const char* keys : {"\\e[1;5C", "\\e[1;3C"}) el_set(editor_, EL_BIND, keys, "em-next-word", nullptr);
     el_source(editor_, nullptr);
   }
   ~Impl() {
