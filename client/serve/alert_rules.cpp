@@ -154,6 +154,11 @@ Problems ProblemHistory::update(const Problems& present, const Problems& reporte
     if (is_hidden) seen.absent_since.reset();
     if (is_hidden || !is_over(seen)) lasting.push_back(one);
   }
+  // The findings that explain an outage clear a check later than the outage, and the alert about its end is immediate.
+  if (has_bidding_stopped(reported) && !has_bidding_stopped(lasting))
+    std::erase_if(lasting, [&present](const Problem& one) {
+      return !has_problem(present, one.key()) && !may_be_hidden(one, present);
+    });
   for (auto entry = seen_.begin(); entry != seen_.end();) {
     const bool is_kept =
         has_problem(present, entry->first) || has_problem(reported, entry->first) || !is_over(entry->second);
@@ -210,7 +215,8 @@ Alert start_alert(const SentAlerts& sent, const FailedStart& start, WallTime now
     text +=
         "This is the only machine, so no one can bid until then.\n\n"
         "Only if the log says that the data is corrupt, restore the latest backup. It lacks all later bids:\n  " +
-        move + "\n  gavel serve " + start.folder + " --restore\n\n";
+        move + "\n  gavel serve " + start.folder +
+        " --restore\nIf the data folder is a mount point or a link, move its contents instead.\n\n";
   else
     text += std::string(start.other_machines == 1 ? "The other machine needs this one to accept bids."
                                                   : "Bidding continues while more than half of the machines run.") +

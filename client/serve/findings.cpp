@@ -45,8 +45,11 @@ void raise_finding(const House& house, const char* code, const std::string& text
   if (out && ::write(out.get(), line.data(), line.size()) == std::ssize(line) && ::fchmod(out.get(), 0644) == 0 &&
       ::rename(draft.c_str(), file.c_str()) == 0)
     return;
-  log("serve", "cannot record the finding " + file.string() + ": " + std::generic_category().message(errno));
+  log("serve", "cannot record the finding " + file.string() + ": " + std::generic_category().message(errno) +
+                   ". Its text is: " + line);
   if (out) ::unlink(draft.c_str());
+  // A full disk still has room for an empty file, whose name gives the node the code.
+  const Descriptor empty(::open(file.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
 }
 
 bool has_finding(const House& house, const char* code, const std::string& subject) {

@@ -3,6 +3,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <set>
 
@@ -182,7 +183,12 @@ void plan_bootstrap(const House& house, const fs::path& backup) {
   provide("cluster.key", keys::text_of(keys::key_from(bus::random_bytes(keys::kKeyBytes))));
 }
 
-bool has_data(const House& house) { return fs::exists(house.data()) && !fs::is_empty(house.data()); }
+/// A newly formatted disk that is mounted there already has lost+found.
+bool has_data(const House& house) {
+  return fs::exists(house.data()) &&
+         std::any_of(fs::directory_iterator(house.data()), fs::directory_iterator(),
+                     [](const fs::directory_entry& entry) { return entry.path().filename() != "lost+found"; });
+}
 
 [[noreturn]] void refuse_to_replace_data(const House& house, const fs::path& place) {
   const std::string data = house.data();
@@ -191,7 +197,7 @@ bool has_data(const House& house) { return fs::exists(house.data()) && !fs::is_e
             "To restore the backup with its own settings and key, use a new folder: gavel serve " +
                 house.root.string() + "-restored --restore " + place.string() +
                 "\nTo restore it here, with this folder's settings and key, first run: mv " + data + " " + data +
-                ".old");
+                ".old\nIf the data folder is a mount point or a link, move its contents instead");
 }
 
 void restore_house(House& house, const Opening& opening) {

@@ -1,5 +1,7 @@
 #include "client/serve/running.hpp"
 
+#include <unistd.h>
+
 #include <cerrno>
 #include <iostream>
 
@@ -34,11 +36,20 @@ void check_ports(const Config& config) {
           "If Debian's own Caddy service uses the port, run: systemctl disable --now caddy");
 }
 
+/// The operator may have linked the data folder to another disk, and give_to() follows no link. That folder may have
+/// other contents, so only it and the journals change their owner.
+void give_data_folder_to(const std::optional<User>& user, const House& house) {
+  if (!user || !fs::is_symlink(house.data())) return give_to(user, house.data());
+  if (user->uid != 0) give_to(user, live_journals(house));
+  if (::chown(house.data().c_str(), user->uid, user->gid) != 0)
+    fail_with_errno("cannot change the owner of " + house.data().string());
+}
+
 /// Runs the node once with --bootstrap, so that no restart can ever create a second cluster.
 void bootstrap(const House& house) {
   const fs::path backup = read_file(house.bootstrap_file());
   // An earlier attempt has served no request. The folder itself stays, because it may be a mount point.
-  give_to(house.user("node") ? std::optional(User{}) : std::nullopt, house.data());
+  give_data_folder_to(house.user("node") ? std::optional(User{}) : std::nullopt, house);
   for (const fs::path& folder : {house.node_data(), house.data() / "node-files", live_journals(house)})
     fs::remove_all(folder);
   fs::create_directory(live_journals(house));
@@ -48,7 +59,7 @@ void bootstrap(const House& house) {
     node.add({"--bootstrap", "--require-accounts", "--setup-token", house.run() / "setup-token"});
   else
     node.add({"--bootstrap", "--restore", stage_backup(house, backup)});
-  give_to(node.user, house.data());
+  give_data_folder_to(node.user, house);
   node.on_exit = [](int /*code*/) { return false; };
   {
     Supervisor supervisor;

@@ -13,6 +13,8 @@ namespace gavel::node {
 namespace {
 
 constexpr std::size_t kMostMachineFindings = 32;
+constexpr const char* kFindingWithoutText =
+    "the details of this problem could not be saved, probably because the disk was full. Read this machine's log";
 
 std::vector<wire::Alarm> read_machine_findings(const char* folder) {
   std::vector<wire::Alarm> alarms;
@@ -23,6 +25,7 @@ std::vector<wire::Alarm> read_machine_findings(const char* folder) {
     const std::string code = name.substr(0, name.find('.'));
     std::string text(wire::finding::kLongestText, '\0');
     text.resize(static_cast<std::size_t>(std::ifstream(entry->path()).read(text.data(), std::ssize(text)).gcount()));
+    if (std::error_code gone; text.empty() && entry->file_size(gone) == 0) text = kFindingWithoutText;
     if (!code.empty() && !text.empty()) alarms.push_back({code, text, "", wire::finding::is_for_production(code)});
   }
   std::ranges::sort(alarms, {}, &wire::Alarm::text);

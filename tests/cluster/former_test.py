@@ -111,7 +111,7 @@ class Former(ClusterTest):
         told = wait_until("clients are told so too", lambda: re.search(r"excluded from .*", cluster.client([old]).run("servers")[2]), 10)
         self.assertIn(way[1], told[0])
         client = cluster.client([first, second])
-        self.assertRegex(client.run("health")[1], r"belongs to a different cluster.*\[foreign_cluster\]")
+        self.assertRegex(client.run("health")[1], r"belongs to a different cluster.*has the newer bids.*\[foreign_cluster\]")
         self.assertEqual(len(client.ask("servers")), 2)
         old.process.end(5)
         cluster.launch(old, way[1].split())

@@ -8,6 +8,7 @@ import shutil
 import signal
 import socket
 import ssl
+import subprocess
 import unittest
 from typing import Iterator
 from unittest import mock
@@ -65,7 +66,7 @@ class Settings(ServeTest):
 
     @unittest.skipUnless(os.geteuid() == 0, "only root can run programs as other users")
     def test_folders(self) -> None:
-        """folders are checked as their user, who can enter the parents that Gavel creates"""
+        """folders are checked as their user, who can enter the parents that Gavel creates, and use a restore on a new disk"""
         self.directory.chmod(0o755)
         (self.directory / "bin").mkdir()
         for name in ("gavel", "gavel-node", "gavel-web", "gavel-mail", "gavel-payment"):
@@ -78,6 +79,23 @@ class Settings(ServeTest):
             house.refuses(house.arguments(f"--check {USERS} --domain {DOMAIN} --set {name}={self.directory}/private/a"), 2, words)
         house.start(f"{USERS} --set backups.every=0 --set backups.folder={self.directory}/srv/backups/gavel/")
         house.ask(f"serve {house.folder} --back-up")
+
+        house.stop()
+        shutil.rmtree(house.folder / "data")
+        (self.directory / "disk/lost+found").mkdir(parents=True)
+        (house.folder / "data").symlink_to(self.directory / "disk")
+        house.refuses(f"serve {house.folder} --check", 2, "missing or empty")
+        house.start("--restore").ask(f"serve {house.folder} --back-up")  # A complete backup needs the payment journal.
+
+        findings = house.folder / "findings"
+        if subprocess.run(["mount", "-t", "tmpfs", "-o", "size=4k", "tmpfs", findings], check=False).returncode != 0:
+            self.skipTest("cannot mount a small file system")
+        self.addCleanup(subprocess.run, ["umount", "--lazy", findings], check=False)
+        with contextlib.suppress(OSError):  # Another finding may have used the only block.
+            (findings / ".filler").write_text("x")
+        shutil.rmtree(self.directory / "srv/backups/gavel")
+        house.refuses(f"serve {house.folder} --back-up", 5, "No space left")
+        until("health reports the failure despite the full disk", lambda: "backup_failed" in house.gaps())
 
     def test_bidding_continues(self) -> None:
         """mistakes in mail, payment, backups and alerts become findings, and nothing runs with a default instead"""

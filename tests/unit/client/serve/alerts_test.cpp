@@ -115,6 +115,17 @@ TEST_CASE("alerts: a house in which no one can bid does not wait for the hour, e
   CHECK(house.run(2min, {}) == Words{"All problems are resolved"});
 }
 
+TEST_CASE("alerts: when bidding resumes, a cause that cleared a check later is not listed as a remaining problem") {
+  AlertedHouse house;
+  const Problems others = GENERATE(Problems{}, Problems{failed_backup()});
+  Problems found = others;
+  found.push_back(dead_site());
+  REQUIRE(house.run(6min, with_outcome(found, {"north"})) == Words{"Bidding has stopped"});
+  CHECK(house.run(30s, found).empty());
+  CHECK(house.run(5min, others) ==
+        Words{others.empty() ? "All problems are resolved" : "Bidding has resumed, with 1 problem left"});
+}
+
 TEST_CASE("alerts: one dead site does not stop bidding while another machine accepts bids") {
   Outlook outlook = north_of_three(2);
   SECTION("that machine confirms it") {
