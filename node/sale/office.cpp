@@ -13,6 +13,7 @@
 #include "common/wire/people/person.hpp"
 #include "node/sale/legacy/released_words.hpp"
 #include "node/sale/parties.hpp"
+#include "node/sale/party_keys.hpp"
 #include "node/sale/sale_service.hpp"
 #include "node/services/edit_conflict.hpp"
 
@@ -328,7 +329,11 @@ Reply SaleService::on(const Context& context, const Respond& response, Events& e
   const auto index = book_->find(response.lot);
   if (!index) return refused(unknown(response.lot), Verdict::unknown_lot);
   const auto& lot = book_->lot(*index).record();
-  const Paddle paddle = book_->paddle_of(response.bidder);
+  Paddle paddle = book_->paddle_of(response.bidder);
+  // A login reaches only one paddle, but the offer is mailed to the person.
+  if (paddle != 0 && has(context.level, Feature::forgiving_guests) &&
+      std::ranges::count(other_used_paddles(*book_, paddle), lot.offered_to) > 0)
+    paddle = lot.offered_to;
   if (paddle == 0 || lot.offered_to != paddle)
     return refused("not_offered"_code, "the lot is not offered to " + gavel::quoted(response.bidder));
   // The offer may have expired since the backup, and the lot may have another buyer.

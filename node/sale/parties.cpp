@@ -38,6 +38,15 @@ std::uint64_t person_behind(const SaleBook& book, const Bidder& bidder) {
   return person == 0 ? 0 : book.record().parties.resolve(person);
 }
 
+std::vector<Paddle> other_used_paddles(const SaleBook& book, Paddle paddle) {
+  std::vector<Paddle> others;
+  const std::uint64_t person = person_behind(book, book.bidder(paddle));
+  for (Paddle other = 1; person != 0 && other <= book.bidders(); ++other)
+    if (other != paddle && !book.lots_of(other).empty() && person_behind(book, book.bidder(other)) == person)
+      others.push_back(other);
+  return others;
+}
+
 void assign_paddle(SaleBook& book, Paddle paddle, const PartyKey& key) {
   Bidder bidder = book.bidder(paddle);
   bidder.key = stored_key(bidder);

@@ -18,6 +18,7 @@
 #include "node/sale/moves.hpp"
 #include "node/sale/obligations.hpp"
 #include "node/sale/parties.hpp"
+#include "node/sale/party_keys.hpp"
 #include "node/sale/privacy.hpp"
 #include "node/sale/sale_service.hpp"
 
@@ -290,6 +291,30 @@ Answer answer(const SaleBook& book, const Query& reader, const Ask& ask) {
   return answer_of_lot(book, reader, book.lot(*index), ask);
 }
 
+/// The lots of all paddles of this paddle's person, in ascending order, each with the paddle that is doing best on it.
+std::vector<std::pair<LotIndex, Paddle>> lots_of_holder(const SaleBook& book, Paddle paddle, Level level) {
+  std::vector<std::pair<LotIndex, Paddle>> lots;
+  lots.reserve(book.lots_of(paddle).size());
+  for (const LotIndex index : book.lots_of(paddle)) lots.emplace_back(index, paddle);
+  if (!has(level, Feature::forgiving_guests)) return lots;
+  for (const Paddle other : other_used_paddles(book, paddle)) {
+    for (const LotIndex index : book.lots_of(other)) {
+      const Lot& lot = book.lot(index);
+      // Clients offer to edit a waiting bid, but the new bid would compete with that of the other paddle.
+      if (lot.fate_of(other) == Fate::waits) continue;
+      const auto rank = [&lot](Paddle one) {
+        return std::pair(lot.fate_of(one) != Fate::outbid && lot.fate_of(one) != Fate::lost, lot.highest_of(one));
+      };
+      const auto at = std::ranges::lower_bound(lots, index, {}, &std::pair<LotIndex, Paddle>::first);
+      if (at == lots.end() || at->first != index)
+        lots.emplace(at, index, other);
+      else if (rank(other) > rank(at->second))
+        at->second = other;
+    }
+  }
+  return lots;
+}
+
 Answer answer(const SaleBook& book, const Query& reader, const AskMine& ask) {
   Mine mine;
   mine.paddle = book.paddle_of(ask.bidder);
@@ -301,19 +326,19 @@ Answer answer(const SaleBook& book, const Query& reader, const AskMine& ask) {
     if (const auto index = book.find(number)) named.insert(*index);
   if (ask.lots.empty() && ask.from == 0)
     mine.lots.reserve(std::min<std::size_t>(book.lots_of(mine.paddle).size(), kMaxPage));
-  for (const LotIndex index : book.lots_of(mine.paddle)) {
+  for (const auto& [index, paddle] : lots_of_holder(book, mine.paddle, reader.level)) {
     const Lot& lot = book.lot(index);
     const bool hidden = !ask.vouched && is_sealed_for(reader, lot);
     if (hidden) mine.committed -= lot.claim(mine.paddle);
     if (index < ask.from || mine.next || (!ask.lots.empty() && !named.contains(index))) continue;
-    const Fate fate = lot.fate_of(mine.paddle);
+    const Fate fate = lot.fate_of(paddle);
     if (mine.lots.size() == kMaxPage)
       mine.next = index;
     else
       mine.lots.push_back(
           {lot.terms().title, lot.terms().taxed,
            fate == Fate::offered && (ask.vouched || !reader.clerk) ? lot.view(book.now()) : view_for(book, reader, lot),
-           fate, hidden ? 0 : lot.highest_of(mine.paddle)});
+           fate, hidden ? 0 : lot.highest_of(paddle)});
   }
   return mine;
 }

@@ -32,6 +32,14 @@ void OwnLots::observe(const sale::LotView& lot) {
 
 std::string OwnLots::standing(const sale::LotView& lot) const {
   if (!contains(lot.number) || lot.state == sale::State::withdrawn) return {};
+  // The user may also have a paddle from staff, whose number the read shows.
+  if (const sale::MyLot& known = lots_.at(lot.number); known.fate == sale::Fate::offered) {
+    if (lot.offered_to == known.view.offered_to) return "offered";
+    if (lot.state == sale::State::sold && lot.leader == known.view.offered_to) return "won";
+  } else if ((known.fate == sale::Fate::leads || known.fate == sale::Fate::won) && lot.leader == known.view.leader) {
+    if (lot.state == sale::State::sold) return "won";
+    if (!has_ended(lot.state) && lot.leader != paddle_) return "leads";
+  }
   if (lot.offered_to == paddle_) return "offered";
   if (has_ended(lot.state)) return lot.state == sale::State::sold && lot.leader == paddle_ ? "won" : "lost";
   if (voided_.contains(lot.number)) return "voided";

@@ -61,6 +61,34 @@ TEST_CASE("a guest who also registered online keeps only the paddle from staff, 
   CHECK(room.done(Register{"newcomer"}).paddle == online + 1);
 }
 
+TEST_CASE("a login sees the lots of its person's other paddle, and accepts an offer to that paddle") {
+  Saleroom room;
+  for (const char* number : {"1", "2", "3"}) room.put_up(lot_from(number, 10));
+  room.done(person_with(1, 101));
+  room.done(Enrol{.bidder = "joy", .vouched = true, .person = 2, .identified = {PartyKey::of_person(2)}});
+  room.bid("1", "person:1", 10);
+  room.bid("1", "ann", 50);
+  room.bid("2", "joy", 10);
+  room.bid("2", "person:1", 50);
+  room.bid("3", "joy", 10);
+  const auto fates_of = [&room](const char* bidder) {
+    std::vector<Fate> fates;
+    for (const MyLot& lot : room.question<Mine>(AskMine{bidder, 0, true}).lots) fates.push_back(lot.fate);
+    return fates;
+  };
+  CHECK(fates_of("joy") == std::vector{Fate::outbid, Fate::leads});
+  room.apply(FollowPeople{{0, 1, {{1, "joy", {2}}}}});
+  CHECK(fates_of("joy") == std::vector{Fate::outbid, Fate::leads, Fate::leads});
+  CHECK(fates_of("bob").empty());
+
+  room.pass(std::chrono::hours(1));
+  room.done(Intervene{"1", Action::offer_next, room.now + std::chrono::hours(1), "the buyer does not pay"});
+  CHECK(fates_of("joy") == std::vector{Fate::offered, Fate::won, Fate::won});
+  CHECK_THAT(room.refusal(Respond{"1", "bob", true}), Catch::Contains("not offered"));
+  room.done(Respond{"1", "joy", true});
+  CHECK(room.view("1").leader == 101);
+}
+
 TEST_CASE("a deleted person's paddle cannot buy") {
   Saleroom room;
   room.put_up(lot_from("1", 10));
