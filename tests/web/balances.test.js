@@ -127,4 +127,18 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await fillIn(office, /^Issue invoice/);
     await shows(office, 'tbody', /party-0001.*party-0001/);
   });
+
+  await claim('a merged consignor has one row, with every commission that applies', async () => {
+    const admin = await house.client(url, 'office');
+    const { ids } = await admin.command('/api/people', { people: ['Gret', 'Greta'].map(name => ({ details: { name } })) });
+    await run('sale add clocks Clocks', ...ids.map(id => `lot add clocks/${id} --title Clock --start 10 --seller person:${id}`));
+    await office.goto(`${url}/office#/sales/clocks/settlements`);
+    await fillIn(office, 'Set commission: Gret', { Rate: '5' });
+    await fillIn(office, 'Set commission: Greta', { Rate: '10' });
+    await run(`person merge ${ids.join(' ')}`);
+    await office.reload();
+    await shows(office, 'tbody', /^Greta5% \/ 10%Set commissionAdd a charge$/);
+    await fillIn(office, 'Set commission: Greta', { Rate: '8' });
+    await shows(office, 'tbody', /^Greta8%Set commissionAdd a charge$/);
+  });
 });

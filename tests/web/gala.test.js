@@ -102,7 +102,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await fillIn(joy, 'Create an account', { 'E-mail address': 'joy@example.org', Password: password });
     const link = linkIn(await nextMail('joy@example.org', /invitation/), '/account/invitation');
     await joy.goto(`${url}/sales/spring-gala/lots/1#register`);
-    await shows(joy, 'dialog', 'Were you invited?');
+    await shows(joy, 'dialog', 'Were you invited? First open the link in your invitation');
     await submit(joy);
     await shows(joy, 'body', 'Paddle 1');
     const { account } = (await admin.get('/api/people')).people.at(-1);

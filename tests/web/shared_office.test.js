@@ -213,6 +213,43 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     assert.equal(await phone.locator('#wrong').textContent(), '');
   });
 
+  await claim('on a weak link, a page loads, shows an accepted bid, and keeps its warning', async () => {
+    const rival = await house.client(url, 'rival', 'winter');
+    await rival.command('/api/sales/winter/lots/1/bids', { amount: eur(700), maximum: true });
+    let isStalled = false;
+    await phone.routeWebSocket(/./, socket => socket.connectToServer().onMessage(message => isStalled || socket.send(message)));
+    await phone.route('**/sale/lot.js', route => route.abort());
+    await phone.reload();
+    await shows(phone, '#notice', 'Part of this page did not load');
+    await phone.unroute('**/sale/lot.js');
+    await phone.reload();
+    await shows(phone, '#standing', 'Outbid');
+
+    isStalled = true;
+    await phone.route('**/mine*', () => {});
+    await phone.fill('#amount', '800');
+    await phone.click('#review');
+    await read(phone, '#confirm:visible #yes', '800');
+    await phone.click('#yes');
+    await shows(phone, '#standing', 'Status unknown Your maximum bid is €800.');
+    await shows(phone, '#review:visible', 'Raise maximum');
+    await phone.evaluate(async () => {
+      dispatchEvent(new Event('offline'));
+      (await import('/pages/all/site.js')).notice('lead', 'Another notice');
+    });
+    await shows(phone, '#behind', 'Not connected');
+    await phone.unroute('**/mine*');
+
+    await phone.goto(`${url}/account`);
+    await shows(phone, '.st:visible', 'Leading');
+    await phone.route('**/account/bids*', route => route.fulfill({ status: 500, json: { verdict: 'internal', message: 'failed' } }));
+    await phone.evaluate(() => dispatchEvent(new Event('online')));
+    await shows(phone, '#notice', 'Failed');
+    await phone.unroute('**/account/bids*');
+    await phone.evaluate(() => dispatchEvent(new Event('online')));
+    await phone.locator('#notice:empty').waitFor({ state: 'attached' });
+  });
+
   await claim('a bidder’s details keep a correction by staff, and survive the end of the login', async () => {
     await ann.command('/api/person', { details: { name: 'Ann' } });
     await phone.goto(`${url}/account/settings`);

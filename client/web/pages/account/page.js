@@ -208,7 +208,20 @@ $('find-bids').onsubmit = event => {
   void request(readBids);
 };
 
-const refresh = () => account.me && !requested && !document.hidden && read($('own').hidden).catch(complain);
+/** The notice about the latest refresh that failed. The next one that succeeds removes it. */
+let failure = '';
+
+async function refresh() {
+  if (!account.me || requested || document.hidden) return;
+  try {
+    await read($('own').hidden);
+    if ($('notice').textContent === failure) fill($('notice'));
+    failure = '';
+  } catch (error) {
+    complain(error);
+    failure = $('notice').textContent ?? '';
+  }
+}
 
 // Every checkout returns here, so that the payment provider never sees the token of a payment link.
 const token = swapPaymentLink();

@@ -120,6 +120,10 @@ export function complain(error) {
   if (verdictOf(error) !== 'no_session' || !$('login-state')) notice('out', t('Error'), words);
 }
 
+/** Reports a script that did not arrive. Some browsers request it again only after a reload. */
+export const tellNotLoaded = () =>
+  notice('out', t('Error'), t('Part of this page did not load. Check your connection and reload the page.'));
+
 /** @param {boolean} connected */
 export function tellConnection(connected) {
   if (!connected) return notice('out', t('Not connected'), t('Prices may be out of date. Reconnecting…'));

@@ -1102,8 +1102,12 @@ export default {
   'If you have already signed up with this address, enter that password.':
     'Wenn Sie mit dieser Adresse schon ein Konto angelegt haben, geben Sie dessen Passwort ein.',
   'Accept with an account that has another address': 'Mit einem Konto annehmen, das eine andere Adresse hat',
-  'Were you invited? First open the link that we sent to {0}, so that you keep your paddle.':
-    'Sind Sie eingeladen? Öffnen Sie zuerst den Link, den wir an {0} gesendet haben, damit Sie Ihre Bieternummer behalten.',
+  'Were you invited? First open the link in your invitation, so that you keep your paddle.':
+    'Sind Sie eingeladen? Öffnen Sie zuerst den Link in Ihrer Einladung, damit Sie Ihre Bieternummer behalten.',
+  'Part of this page did not load. Check your connection and reload the page.':
+    'Ein Teil dieser Seite wurde nicht geladen. Prüfen Sie Ihre Verbindung und laden Sie die Seite neu.',
+  'You are leading with paddle {0}, and this bid would compete with it. To raise that maximum bid, contact the auction house.':
+    'Sie führen mit der Bieternummer {0} und würden gegen sich selbst bieten. Um Ihr Maximalgebot zu erhöhen, wenden Sie sich an das Auktionshaus.',
   'Register for {0}': 'Für {0} registrieren',
   'Register to bid': 'Zum Bieten registrieren',
   'Registered': 'Registriert',

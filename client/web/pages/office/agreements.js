@@ -10,6 +10,7 @@ import { readLedgerSettings, termsVersion, treatmentOptions } from './tax.js';
 import { h, orEmpty, rowAction, section, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Api } from '../all/words.js' */
+/** @typedef {Api['SaleParty'] & {person?: Api['Person']}} Consignor with the record that remains after merges */
 
 /** @param {Sale} sale @returns {Promise<Api['Agreement'][]>} */
 export const readAgreements = async sale =>
@@ -125,12 +126,12 @@ export function taxStatuses(sale, agreements) {
   );
 }
 
-/** @param {Sale} sale @param {Api['SaleParty']} seller @param {string} name @param {Api['Band'][] | null | undefined} agreed */
+/** @param {Sale} sale @param {Consignor} seller @param {string} name @param {Api['Band'][] | undefined} agreed */
 const setCommission = (sale, seller, name, agreed) =>
   editRecord(
     name,
     agreed,
-    async () => commissionOf(await readAgreements(sale), seller),
+    async () => commissionsOf(await readAgreements(sale), seller).at(0),
     agreed => ({
       bands: tiers(t('Seller’s commission'), 'rate', agreed ?? sale.view.terms.commission, sale.currency),
       usual: tick(t('Use the usual commission instead')),
@@ -147,26 +148,37 @@ const setCommission = (sale, seller, name, agreed) =>
     },
   );
 
-/** @param {Api['Party']} party @param {Api['SaleParty']} seller */
+/** @param {Api['Party']} party @param {Consignor} seller */
 const isSeller = (party, seller) =>
-  party.key.person ? party.key.person === seller.key.person : party.account === seller.name;
+  party.key.person
+    ? [seller.key.person, seller.person?.id, ...(seller.person?.merged_ids ?? [])].includes(party.key.person)
+    : party.account === seller.name;
 
-/** @param {Api['Agreement'][]} agreements @param {Api['SaleParty']} seller */
-const commissionOf = (agreements, seller) =>
-  agreements.find(one => !one.paddle && isSeller(one.party, seller))?.commission;
+/**
+ * A merged consignor can have one commission from each record, until a new one replaces them all.
+ * @param {Api['Agreement'][]} agreements @param {Consignor} seller
+ */
+const commissionsOf = (agreements, seller) =>
+  agreements.flatMap(one => (!one.paddle && one.commission && isSeller(one.party, seller) ? [one.commission] : []));
+
+/** @param {Api['Band'][]} bands */
+const ratesOf = bands => bands.map(band => rate(band.rate)).join(', ') || rate(0);
 
 /**
  * A sale remembers every name that a consignor has had. Keep one for each person, preferably one that a lot uses.
  * @param {Sale} sale
  * @param {Api['SaleParty'][]} parties
  */
-function distinctConsignors(sale, parties) {
+async function distinctConsignors(sale, parties) {
+  const sellers = parties.filter(one => !one.paddle);
+  const findPerson = personFinder(await readPeople(sellers.map(seller => seller.key.person)));
   const used = new Set(sale.lots.map(lot => lot.terms.seller));
-  /** @type {Map<number | string, Api['SaleParty']>} */
+  /** @type {Map<number | string, Consignor>} */
   const consignors = new Map();
-  for (const seller of parties.filter(one => !one.paddle)) {
-    const id = seller.key.person || seller.name;
-    if (!consignors.has(id) || used.has(seller.name)) consignors.set(id, seller);
+  for (const seller of sellers) {
+    const person = findPerson(`person:${seller.key.person}`);
+    const id = person?.id || seller.key.person || seller.name;
+    if (!consignors.has(id) || used.has(seller.name)) consignors.set(id, { ...seller, person });
   }
   return [...consignors.values()];
 }
@@ -179,13 +191,11 @@ export async function consignorsSection(sale) {
     ),
     readAgreements(sale),
   ]);
-  const sellers = distinctConsignors(sale, parties);
-  const findPerson = personFinder(await readPeople(sellers.map(seller => seller.key.person)));
-  const rows = sellers.map(seller => {
-    const person = findPerson(`person:${seller.key.person}`);
-    const agreed = commissionOf(agreements, seller);
-    return { seller, name: person ? nameOf(person) : seller.name, agreed };
-  });
+  const rows = (await distinctConsignors(sale, parties)).map(seller => ({
+    seller,
+    name: seller.person ? nameOf(seller.person) : seller.name,
+    agreed: commissionsOf(agreements, seller),
+  }));
   return () =>
     rows.length > 0 &&
     section(
@@ -198,7 +208,7 @@ export async function consignorsSection(sale) {
           [t('Name'), row => row.name],
           [
             t('Seller’s commission'),
-            ({ agreed }) => (agreed ? agreed.map(band => rate(band.rate)).join(', ') || rate(0) : t('The usual one')),
+            ({ agreed }) => [...new Set(agreed.map(ratesOf))].join(' / ') || t('The usual one'),
           ],
           [
             '',
@@ -206,7 +216,7 @@ export async function consignorsSection(sale) {
               h(
                 'div.line',
                 null,
-                rowAction(t('Set commission'), name, () => setCommission(sale, seller, name, agreed)),
+                rowAction(t('Set commission'), name, () => setCommission(sale, seller, name, agreed.at(0))),
                 rowAction(t('Add a charge'), name, () => addExtra(sale, seller)),
               ),
           ],

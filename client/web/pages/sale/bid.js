@@ -10,12 +10,14 @@ import { logIn } from '../all/login.js';
 import { account, explain, gavel, notice, verdictOf } from '../all/site.js';
 import { bareAmount, number, readAmount, signOf, t } from '../all/words.js';
 import { additionsTo, totalOf } from './charges.js';
-import { fateAt, mine, offeredPrice, readMine, register, showTerms, standingAt } from './mine.js';
+import { fateAt, mine, offeredPrice, readMine, recordBid, register, showTerms, standingAt } from './mine.js';
 
 /** The confirmation warns about a bid of this many times the minimum, unless the sale has a lower factor. */
 const highFactor = 3;
 /** When a lot closes while the visitor is bidding, the page stays on it for this many milliseconds to say so. */
 const readingTime = 5000;
+/** After a response, the form waits at most this many milliseconds for the visitor's bids to be read again. */
+const refreshTime = 1000;
 const field = input('amount');
 /** The one-tap button, or the confirmation that replaces it. */
 const display = new Display();
@@ -100,7 +102,13 @@ function reset() {
   say('');
 }
 
-/** The visitor may be on another lot when the response comes. @param {string} what @param {object} fields */
+/** A slow read must not keep the visitor from bidding again. @param {string} at */
+const refresh = at => Promise.race([readMine([at], explain), new Promise(done => setTimeout(done, refreshTime))]);
+
+/**
+ * The visitor may be on another lot when the response comes.
+ * @param {string} what @param {{amount?: {minor: number, currency: string}} & Record<string, unknown>} fields
+ */
 async function send(what, fields) {
   const at = lot;
   if (sending.has(at)) return;
@@ -112,17 +120,19 @@ async function send(what, fields) {
   say('');
   mine.onchange();
   try {
-    const { verdict } = await gavel.command(`${api}/lots/${at}/${what}`, fields);
-    await readMine([at]);
+    const { verdict, lot: view } = await gavel.command(`${api}/lots/${at}/${what}`, fields);
+    if (fields.amount && view) recordBid(view, fields.amount.minor);
+    await refresh(at);
     if (at === lot) reset();
     if (at === lot && wasConfirmed) $('standing').focus({ preventScroll: true });
     if (verdict === 'outbid') tell(t('Your bid was placed, but an earlier maximum bid has outbid you.'));
   } catch (error) {
-    if (verdictOf(error) === 'limit_exceeded') await readMine([at]);
+    if (verdictOf(error) === 'limit_exceeded') await refresh(at);
     if (at === lot) reviewed = 0;
     tell(whyNot(error));
     if (verdictOf(error) === 'unknown') {
       unanswered = { lot: at, isBid: what === 'bids', highest, since: performance.now() };
+      mine.unansweredAt.set(at, unanswered.since);
       void readMine(undefined, () => {});
     }
     if (verdictOf(error) === 'no_session') void logIn().then(done => done && say(''));
@@ -315,6 +325,11 @@ function warningFor(now) {
     );
   if (price)
     return t('{0} reaches the buy-now price. You buy this lot immediately for {1}.', amount(reviewed), amount(price));
+  if (fateAt(view) === 'leads' && view.leader !== mine.paddle)
+    return t(
+      'You are leading with paddle {0}, and this bid would compete with it. To raise that maximum bid, contact the auction house.',
+      view.leader,
+    );
   const isHigh =
     (isEnglish && reviewed >= highFactor * asking && reviewed > terms.estimate_high) ||
     (factor > 0 && reviewed > factor * asking);

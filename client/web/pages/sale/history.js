@@ -5,7 +5,7 @@ import { hasEnded, isSealed } from '../all/lots.js';
 import { amount, api, bidderOf, board, now, watch } from '../all/sale.js';
 import { gavel } from '../all/site.js';
 import { moment, t } from '../all/words.js';
-import { mine } from './mine.js';
+import { isOwnPaddle, mine } from './mine.js';
 
 /** @typedef {import('../all/words.js').Api['BidHistory']['rows'][number]} Row */
 
@@ -59,7 +59,7 @@ function amountOf(row) {
 
 /** @param {Row} row */
 function rowOf(row) {
-  const isOwn = row.paddle > 0 && row.paddle === mine.paddle;
+  const isOwn = isOwnPaddle(row.paddle, shown.lot);
   return el(
     'tr',
     amountOf(row),

@@ -3,7 +3,7 @@ import { el } from '../all/dom.js';
 import { hasEnded, isSealed, standingOf } from '../all/lots.js';
 import { amount, api, board, isCurrent, watch } from '../all/sale.js';
 import { loggedIn } from '../all/login.js';
-import { account, complain, inform, whole } from '../all/site.js';
+import { account, complain, inform, tellNotLoaded, whole } from '../all/site.js';
 import { duration, rate, t } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -16,6 +16,8 @@ export const mine = {
   lots: new Map(),
   /** When the latest successful read of all lots began, by `performance.now`. */
   readSince: 0,
+  /** When a bid on each lot last went without a response. @type {Map<string, number>} */
+  unansweredAt: new Map(),
   onchange: () => {},
   /** Called after each read with the lots on which the visitor has lost the lead. @type {(lots: string[]) => void} */
   onoutbid: () => {},
@@ -47,7 +49,7 @@ async function readAndApply(reading, lots, onerror) {
   // The caller relies on current data, so it waits for the read that has replaced this one.
   if (reading < wholeAsked) return wholeDone;
   // A node of version 1.1.0 cannot read single lots.
-  if (!read) return lots && readMine();
+  if (!read) return lots && readMine(undefined, onerror);
   const isNew = (/** @type {string} */ key) => reading >= (readAt.get(key) ?? 0) && readAt.set(key, reading);
   const fresh = read.lots.filter(lot => isNew(lot.view.number));
   const lost = fresh.filter(lot => lot.fate === 'outbid' && mine.lots.get(lot.view.number)?.fate === 'leads');
@@ -59,16 +61,47 @@ async function readAndApply(reading, lots, onerror) {
   mine.onoutbid(lost.map(lot => lot.view.number));
 }
 
-/** @param {Api['LotView']} view @returns {Api['MyLot']['fate'] | undefined} */
-export function fateAt(view) {
-  if (!mine.paddle) return undefined;
-  if (view.offered_to === mine.paddle) return 'offered';
-  const leads = view.leader === mine.paddle;
-  if (!leads && !mine.lots.has(view.number)) return undefined;
+/**
+ * Records an accepted bid from its response, because the next read can take long on a weak connection.
+ * @param {Api['LotView']} view @param {number} minor
+ */
+export function recordBid(view, minor) {
+  const terms = board.lots[view.number];
+  const highest = isSealed(terms) ? minor : Math.max(minor, mine.lots.get(view.number)?.highest ?? 0);
+  readAt.set(view.number, ++readings);
+  mine.lots.set(view.number, { title: terms.title, taxed: terms.taxed, view, fate: fateIn(view), highest });
+}
+
+/**
+ * The visitor may also have a paddle from staff. Its number is known on a lot that it leads, has won or is offered.
+ * @param {number} paddle @param {string} lot
+ */
+export function isOwnPaddle(paddle, lot) {
+  const own = mine.lots.get(lot);
+  const holder = own && ['leads', 'won', 'offered'].includes(own.fate) && (own.view.offered_to || own.view.leader);
+  return paddle > 0 && (paddle === mine.paddle || paddle === holder);
+}
+
+/** The visitor has bid on this lot. @param {Api['LotView']} view @returns {Api['MyLot']['fate']} */
+function fateIn(view) {
+  const leads = isOwnPaddle(view.leader, view.number);
   if (hasEnded(view)) return leads && view.state === 'sold' ? 'won' : 'lost';
-  // Until the page follows the lot, the board may lack its latest bids.
-  if (!watch.follows(view.number)) return mine.lots.get(view.number)?.fate;
   return view.state === 'planned' || isSealed(board.lots[view.number]) ? 'waits' : leads ? 'leads' : 'outbid';
+}
+
+/** @param {Api['LotView']} view @returns {Api['MyLot']['fate'] | undefined} */
+function fateOnBoard(view) {
+  if (!mine.paddle) return undefined;
+  if (isOwnPaddle(view.offered_to, view.number)) return 'offered';
+  if (view.leader !== mine.paddle && !mine.lots.has(view.number)) return undefined;
+  // Until the page follows the lot, the board may lack its latest bids.
+  return hasEnded(view) || watch.follows(view.number) ? fateIn(view) : mine.lots.get(view.number)?.fate;
+}
+
+/** The visitor's own read decides while it has bids that the board lacks. @param {Api['LotView']} view */
+export function fateAt(view) {
+  const own = mine.lots.get(view.number);
+  return own && !hasEnded(view) && own.view.bids > view.bids ? own.fate : fateOnBoard(view);
 }
 
 /**
@@ -85,7 +118,7 @@ export function noticeChanges({ views = {}, notes = {} }) {
   const lots = Object.keys({ ...views, ...notes }).filter(
     lot =>
       lot in board.lots &&
-      (fateAt(board.views[lot]) !== mine.lots.get(lot)?.fate || (notes[lot]?.reason && mine.lots.has(lot))),
+      (fateOnBoard(board.views[lot]) !== mine.lots.get(lot)?.fate || (notes[lot]?.reason && mine.lots.has(lot))),
   );
   if (lots.length) void readMine(lots);
 }
@@ -93,6 +126,8 @@ export function noticeChanges({ views = {}, notes = {} }) {
 /** @param {Api['LotView']} view */
 export function standingAt(view) {
   const fate = fateAt(view);
+  if (!isCurrent() && (mine.unansweredAt.get(view.number) ?? 0) > mine.readSince)
+    return el('span.st.watch', t('Status unknown'));
   return fate && standingOf({ ...mine.lots.get(view.number), fate, view }, isCurrent());
 }
 
@@ -139,7 +174,7 @@ export const showTerms = () => inform(t('Sale terms'), saleTerms());
 export async function register(onlogin) {
   if (!mine.paddle && (await loggedIn()) && !mine.paddle) {
     onlogin?.();
-    await import('./registration.js').then(steps => steps.obtainPaddle(), complain);
+    await import('./registration.js').then(steps => steps.obtainPaddle(), tellNotLoaded);
   }
   return mine.paddle > 0;
 }

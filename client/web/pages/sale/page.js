@@ -4,7 +4,7 @@ import { $, el, fill, link, set } from '../all/dom.js';
 import { setTitle, showPaddle, startPage } from '../all/frame.js';
 import { hasEnded } from '../all/lots.js';
 import { board, follow, id, isConnected, isCurrent, watch } from '../all/sale.js';
-import { account, complain } from '../all/site.js';
+import { account, tellNotLoaded } from '../all/site.js';
 import { adoptLocalWatchlist, readWatchlist, watchlist } from '../all/watchlist.js';
 import { t } from '../all/words.js';
 import { closingFirst, drawCatalogue, readChoices } from './catalogue.js';
@@ -31,9 +31,15 @@ function drawOutbid() {
   fill($('outbid'), ...(unseen.size ? [el('span.st.out', t('Outbid')), ...links] : []));
 }
 
+/** Any other notice replaces the one about a lost connection, so this line then repeats it. */
 function drawDelay() {
-  const warning = [el('span.st.out', t('Slow connection')), ' ', t('Prices may be out of date. You can still bid.')];
-  fill($('behind'), ...(watch.behind && isConnected() ? warning : []));
+  const isReported = [t('Not connected'), t('Temporarily unavailable')].some(words =>
+    $('notice').textContent?.startsWith(words),
+  );
+  const [state, advice] = isConnected()
+    ? [t('Slow connection'), t('Prices may be out of date. You can still bid.')]
+    : [t('Not connected'), t('Prices may be out of date. Reconnecting…')];
+  fill($('behind'), ...(isCurrent() || isReported ? [] : [el('span.st.out', state), ' ', advice]));
 }
 
 /** The page receives the bids on the lots that it shows, and on those that the visitor has bid on. */
@@ -89,6 +95,19 @@ const refreshWatchlist = () =>
     .finally(readWatchlist)
     .catch(() => {});
 
+/** The visitor cannot see a lot or bid without this code, so the page keeps trying. */
+async function loadLotPage(hasFailed = false) {
+  try {
+    lotPage = await import('./lot.js');
+  } catch {
+    tellNotLoaded();
+    setTimeout(() => loadLotPage(true), 2000);
+    return;
+  }
+  if (hasFailed) fill($('notice'));
+  draw();
+}
+
 route.onchange = cause => {
   const lot = currentLot();
   if (!noteAddress()) return;
@@ -141,7 +160,4 @@ follow(changes => {
   if (changes && !currentLot()) drawSoon();
   else draw(connectionChanged || !$('count').textContent);
 });
-import('./lot.js').then(loaded => {
-  lotPage = loaded;
-  draw();
-}, complain);
+void loadLotPage();

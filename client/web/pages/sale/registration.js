@@ -102,13 +102,7 @@ async function waitForRequirements() {
  */
 const invitationHint = person =>
   Boolean(person?.details.email && !person.email_verified) &&
-  el(
-    'p.small',
-    t(
-      'Were you invited? First open the link that we sent to {0}, so that you keep your paddle.',
-      person?.details.email ?? '',
-    ),
-  );
+  el('p.small', t('Were you invited? First open the link in your invitation, so that you keep your paddle.'));
 
 /** If the requirements cannot be read, the cluster checks them when the visitor accepts the terms. */
 export async function obtainPaddle() {
