@@ -129,6 +129,9 @@ async function send(what, fields) {
   } catch (error) {
     if (verdictOf(error) === 'limit_exceeded') await refresh(at);
     if (at === lot) reviewed = 0;
+    // Following the auctioneer to the next lot would erase the message.
+    if (at === lot && (verdictOf(error) === 'closed' || !situation().takesBids))
+      staysUntil = performance.now() + readingTime;
     tell(whyNot(error));
     if (verdictOf(error) === 'unknown') {
       unanswered = { lot: at, isBid: what === 'bids', highest, since: performance.now() };

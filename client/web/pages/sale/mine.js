@@ -3,7 +3,7 @@ import { el } from '../all/dom.js';
 import { hasEnded, isSealed, standingOf } from '../all/lots.js';
 import { amount, api, board, isCurrent, watch } from '../all/sale.js';
 import { loggedIn } from '../all/login.js';
-import { account, complain, inform, tellNotLoaded, whole } from '../all/site.js';
+import { account, complain, explain, inform, tellNotLoaded, whole } from '../all/site.js';
 import { duration, rate, t } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -120,7 +120,7 @@ export function noticeChanges({ views = {}, notes = {} }) {
       lot in board.lots &&
       (fateOnBoard(board.views[lot]) !== mine.lots.get(lot)?.fate || (notes[lot]?.reason && mine.lots.has(lot))),
   );
-  if (lots.length) void readMine(lots);
+  if (lots.length) void readMine(lots, explain);
 }
 
 /** @param {Api['LotView']} view */

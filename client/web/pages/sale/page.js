@@ -4,7 +4,7 @@ import { $, el, fill, link, set } from '../all/dom.js';
 import { setTitle, showPaddle, startPage } from '../all/frame.js';
 import { hasEnded } from '../all/lots.js';
 import { board, follow, id, isConnected, isCurrent, watch } from '../all/sale.js';
-import { account, tellNotLoaded } from '../all/site.js';
+import { account, explain, tellNotLoaded } from '../all/site.js';
 import { adoptLocalWatchlist, readWatchlist, watchlist } from '../all/watchlist.js';
 import { t } from '../all/words.js';
 import { closingFirst, drawCatalogue, readChoices } from './catalogue.js';
@@ -153,7 +153,7 @@ let wasConnected = true;
 follow(changes => {
   const connectionChanged = wasConnected !== isConnected();
   wasConnected = isConnected();
-  if ((changes?.available || connectionChanged) && wasConnected && account.me) void readMine();
+  if ((changes?.available || connectionChanged) && wasConnected && account.me) void readMine(undefined, explain);
   if (changes) noticeChanges(changes);
   const isHeartbeat = changes && Object.keys(changes).every(key => ['place', 'now', 'elapsed', 'ack'].includes(key));
   if (isHeartbeat && !connectionChanged) return;
