@@ -119,6 +119,16 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     assert.deepEqual(await book('live/5'), [200]);
   });
 
+  await claim('a bid that arrives too late is explained before the page follows the auctioneer', async () => {
+    await page.route('**/lots/5/bids', async route => {
+      await sellLive('6');
+      await shows(page, '#go-live', 'Go to lot 6');
+      await route.continue();
+    }, { times: 1 });
+    await page.click('#review');
+    await shows(page, '#wrong', 'Bidding on this lot has closed.');
+  });
+
   await claim('the shop shows the order and its total before it buys', async () => {
     await office.command('/api/shop/items', { name: 'Brass lamp', category: 'lamps', price: eur(25), units: 5 });
     await page.goto(`${url}/shop`);
