@@ -50,7 +50,32 @@ void add_run_finding(RunFindings& findings, const char* problem, bool stops, std
       {problem, stops, transfer, (transfer == 0 ? "" : "transfer " + std::to_string(transfer) + ": ") + text});
 }
 
-void compare_payout_part(RunFindings& findings, std::uint32_t transfer, Money paid, const payouts::PayoutCheck& check) {
+using LotsBySale = std::map<std::string, std::set<std::string>>;
+
+/// The lots whose buyer is owed a refund after a credit note that is newer than the run. The house loses that money as
+/// it does a reversed payment. Reads only the sales that have warnings.
+ClusterResult<LotsBySale> lots_awaiting_refund(cli::Cluster& cluster,
+                                               const std::map<std::string, payouts::PayoutCheck>& checks,
+                                               WallTime created) {
+  LotsBySale lots;
+  for (const auto& [number, check] : checks) {
+    const std::string& id = check.settlement.sale;
+    if (id.empty() || check.warnings.empty() || !lots.try_emplace(id).second) continue;
+    const auto statements = cli::read_statements(cluster, {.sale = id});
+    if (!statements) return cli::fail(statements.error());
+    std::set<ledger::DocumentId> credited;
+    for (const ledger::Statement& one : *statements)
+      if (one.document.kind == ledger::DocumentKind::credit_note && one.document.issued > created)
+        credited.insert(one.document.corrects);
+    for (const ledger::Statement& one : *statements)
+      if (credited.contains(one.document.id) && ledger::balance_of(one) < 0)
+        for (const ledger::Line& line : one.document.lines) lots[id].insert(line.lot);
+  }
+  return lots;
+}
+
+void compare_payout_part(RunFindings& findings, std::uint32_t transfer, Money paid, const payouts::PayoutCheck& check,
+                         const std::set<std::string>& to_refund) {
   const payouts::DueSettlement& now = check.settlement;
   if (now.balance != paid)
     add_run_finding(
@@ -59,7 +84,10 @@ void compare_payout_part(RunFindings& findings, std::uint32_t transfer, Money pa
   // A hold ends with advice for a single payout.
   if (!now.hold.empty()) add_run_finding(findings, "held", true, transfer, now.hold.substr(0, now.hold.rfind(", or ")));
   for (const payouts::LotWarning& warning : check.warnings) {
-    add_run_finding(findings, "lots", warning.since_run, transfer, ledger::describe_warning(warning));
+    const bool awaits_refund =
+        warning.risk != payouts::LotRisk::paid_before &&
+        std::ranges::any_of(warning.lots, [&](const std::string& lot) { return to_refund.contains(lot); });
+    add_run_finding(findings, "lots", warning.since_run || awaits_refund, transfer, ledger::describe_warning(warning));
     findings.back().warning = warning;
   }
 }
@@ -176,6 +204,8 @@ ClusterResult<RunFindings> check_payout_run(cli::Cluster& cluster, const payouts
   if (!findings) return findings;
   const auto checks = check_run_parts(cluster, run, latest, *findings);
   if (!checks) return cli::fail(checks.error());
+  auto to_refund = lots_awaiting_refund(cluster, *checks, run.created);
+  if (!to_refund) return cli::fail(to_refund.error());
   const auto own = cluster.call(payouts::AskHouseAccount{});
   if (!own) return cli::fail(own.error());
   if (run.sepa && own->house.iban != run.house.iban)
@@ -186,7 +216,8 @@ ClusterResult<RunFindings> check_payout_run(cli::Cluster& cluster, const payouts
     std::set<people::PersonId> payees{payout.person};
     for (const payouts::PayoutPart& part : payout.parts) {
       const payouts::PayoutCheck& check = checks->at(part.settlement);
-      compare_payout_part(*findings, number, {part.amount, run.total.currency}, check);
+      compare_payout_part(*findings, number, {part.amount, run.total.currency}, check,
+                          (*to_refund)[check.settlement.sale]);
       if (check.settlement.person != 0) payees.insert(check.settlement.person);
     }
     for (const people::PersonId person : payees) {

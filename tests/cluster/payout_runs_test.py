@@ -152,7 +152,7 @@ class PayoutRuns(PayoutTest):
         self.assertEqual([(row["lot"], row["note"]) for row in self.data("ledger pickup june --all")], [("1 (returned)", "Signed")])
 
     def test_checked_export(self) -> None:
-        """a bounced payment, a corrected seller and a cancelled run that the bank paid each stop an export"""
+        """a bounced payment, a corrected seller, a cancelled run that the bank paid and a refund that is due each stop an export"""
         self.typed(HOUSE)
         self.add_people(2, 1)
         self.hold_sale("may", [(1, 3, 1000)])
@@ -175,6 +175,14 @@ class PayoutRuns(PayoutTest):
         self.assertIn("already paid out with settlement may-S0001", self.typed("ledger payouts export 3", REJECTED))
         self.typed("ledger payout may-S0001 --by bank --refund")
         self.assertEqual(self.transfers(3), {iban(2): 900})
+
+        self.typed("ledger credit may-0001 --amount 50 --reason Chipped")
+        self.assertEqual(self.transfers(3), {iban(2): 900})
+        self.typed("ledger credit may-0001 --amount 500 --reason Copy")
+        self.assertIn("does not cover", self.typed("ledger payouts export 3", REJECTED))
+        for line in ("sale register may --person 1 --paddle 9", "lot change-result may/1 --paddle 9 --reason Typo", "sale bill may"):
+            self.typed(line)
+        self.assertIn("is unpaid", self.typed("ledger payouts export 3", REJECTED))
 
     def test_unpaid_lots(self) -> None:
         """every way to pay a consignor names the lots without money, and --paid-only names those that it skips"""
