@@ -1,6 +1,7 @@
 #include "client/staff/billing.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "client/remote/ledger_queries.hpp"
 #include "client/staff/shop_settlements.hpp"
@@ -187,6 +188,31 @@ ClusterResult<Statements> bill_sale(cli::Cluster& cluster, cli::RemoteSale& sale
   Statements issued = ledger::from_released(*invoices, view->restores, ledger::terms_of(view->terms));
   add_ledger_details(cluster, sale.id(), issued);
   return issued;
+}
+
+ClusterResult<std::vector<std::string>> lots_credited_before_restore(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                                                     const Statements& drafts) {
+  std::vector<std::string> lots;
+  const auto view = sale.view();
+  if (!view) return fail(view.error());
+  if (view->restores.empty() || drafts.empty()) return lots;
+  const auto issued = cli::read_statements(cluster, {.sale = sale.id()});
+  if (!issued) return fail(issued.error());
+  std::map<std::pair<std::string, sale::Amount>, std::vector<const ledger::Document*>> by_lot_and_price;
+  for (const ledger::Statement& one : *issued)
+    for (const ledger::Line& line : one.document.lines)
+      if (line.kind == ledger::LineKind::lot && !is_for_consignor(one.document.kind))
+        by_lot_and_price[{line.lot, std::abs(line.amount)}].push_back(&one.document);
+  for (const ledger::Statement& draft : drafts)
+    for (const ledger::Line& line : draft.document.lines) {
+      if (line.kind != ledger::LineKind::lot || draft.document.kind != ledger::DocumentKind::invoice) continue;
+      const ledger::Document* latest = nullptr;
+      for (const ledger::Document* one : by_lot_and_price[{line.lot, line.amount}])
+        if (ledger::is_billed_to(*one, draft.document.paddle, draft.document.party)) latest = one;
+      if (latest != nullptr && latest->corrects != 0 && latest->issued <= view->restores.back().time)
+        lots.push_back(line.lot);
+    }
+  return lots;
 }
 
 ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,

@@ -83,6 +83,18 @@ class AfterRestore(FileStoreTest):
         until("the winner's message is held", lambda: "1 message held" in self.gavel("mail status"))
         self.assertIn("1 message released", self.gavel("mail release"))
 
+    def test_lost_corrections(self) -> None:
+        """billing a restored sale warns of a lot whose cancellation was lost, but not of a later reissue"""
+        self.gavel("person add --name Ann")
+        self.bill("winter")
+        backup = self.directory / "backup.gavel"
+        for line in (f"cluster backup --to {backup}", "lot cancel winter/1 --reason Returned", f"cluster restore {backup} winter --force"):
+            self.gavel(line)
+        for option in ("--preview", "--yes"):
+            self.assertIn("credited before the sale was restored: 1.", self.client.run("sale", "bill", "winter", option)[2])
+        self.gavel("ledger credit winter-0003 --reason Address")
+        self.assertNotIn("restored", self.client.run("sale", "bill", "winter")[2])
+
     def test_lost_photographs(self) -> None:
         """files verify names a shop item and the logo, and a backup takes their lost files from the previous one"""
         for verb in ("account create", "login"):

@@ -150,6 +150,22 @@ class Parties(PeopleTest):
         self.gavel("office", "ledger settle winter")
         self.assertEqual(len(self.data("office", "ledger list")), 2)
 
+    def test_joint_invoice(self) -> None:
+        """staff and the buyer find a joint invoice by either paddle"""
+        self.sign_up("joy")
+        self.gavel("joy", "account details --name 'Joy Young'")
+        self.gavel("joy", "sale register winter --accept")
+        self.gavel("office", "person add --name Young --sale winter --paddle 5")
+        for lot, paddle in ((1, 5), (2, 1)):
+            self.gavel("office", f"lot add winter/{lot} --title Lamp --start 10")
+            self.gavel("office", f"lot sell winter/{lot} --paddle {paddle} --price 10 --reason Sheet")
+        self.gavel("office", "person merge 2 1")
+        wait_until("the sale follows the merge", lambda: len(self.data("office", "sale bill winter --preview")) == 1, 60)
+        self.gavel("office", "sale bill winter")
+        for who in ("office", "joy"):
+            for paddle in (1, 5):
+                self.assertEqual([row["invoice"] for row in self.data(who, f"sale invoices winter --paddle {paddle}")], ["winter-0001"])
+
 
 class ErasureTest(PeopleTest):
     def traces(self, node: Node) -> list[str]:

@@ -126,6 +126,11 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(office, '.figures', 'To pay€40.00');
     await fillIn(office, /^Issue invoice/);
     await shows(office, 'tbody', /party-0001.*party-0001/);
+    await follow(office, 'Invoices');
+    await office.getByRole('searchbox', { name: 'Search', exact: true }).fill('308');
+    await office.getByRole('row', { name: /party-0001/ }).waitFor({ state: 'detached' });
+    await office.getByRole('searchbox', { name: 'Search', exact: true }).fill('307');
+    await office.getByRole('row', { name: /party-0001/ }).waitFor();
   });
 
   await claim('a merged consignor has one row, with every commission that applies', async () => {

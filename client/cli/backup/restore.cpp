@@ -243,7 +243,10 @@ void restore_one(Context& context, const Task& task, const RestoreOptions& optio
         "restored " + id + " on " + harmless(node.name) + " as of " + exact_moment(task.unpacked.stamp) +
             (task.listed.archived && !options.force
                  ? "; after your correction, archive it again with gavel sale archive " + id
-                 : "; later bids are lost, and so are later invoices and payments that are not in the ledger"));
+                 : "; later bids are lost, and so are later invoices and payments that are not in the ledger"
+                   "\nBefore anyone bills, repeat later cancellations and changed results. Check with: gavel sale "
+                   "bill " +
+                       id + " --preview"));
   need(cluster.show(need(cluster.auction(now.id))));
   const auto& unpacked = *task.unpacked.auction;
   const bool over = need(context.cluster().now()) >= unpacked.terms.end;

@@ -60,8 +60,6 @@ std::set<sale::Paddle> typed_invoice_paddles(Context& context, const TypedWords&
   const ledger::AskDocuments filter{.sale = typed["SALE"], .paddle = typed_paddle(typed, "--paddle")};
   if (filter.paddle == 0) return {};
   std::set<sale::Paddle> paddles{filter.paddle};
-  // A bidder may list their own invoices, but may not read the ledger.
-  if (!read_statements(context.cluster(), filter)) return paddles;
   for (const ledger::Statement& one : documents_of_buyer(context, filter)) paddles.insert(one.document.paddle);
   return paddles;
 }

@@ -47,6 +47,7 @@ constexpr auto kConfirmations = std::to_array<Confirmation>({
     {"person merge"},
     {"person delete"},
     {"account delete"},
+    {"sale bill"},
     {"sale paid"},
     {"ledger payout"},
     {"ledger credit"},

@@ -8,6 +8,7 @@
 #include "client/cli/sale/lots.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/sale/step_line.hpp"
+#include "client/cli/terminal/question.hpp"
 #include "client/office/books/ledger_rows.hpp"
 #include "client/remote/card_payments.hpp"
 #include "client/staff/billing.hpp"
@@ -53,29 +54,68 @@ void note_what_is_not_billed(Context& context, OpenedSale& opened) {
               << ", keep a rate or an ownership that has changed. To replace them, add --reissue\n";
 }
 
+void check_for_lost_corrections(Context& context, OpenedSale& opened, const staff::BillRequest& request) {
+  if (opened.view.restores.empty()) return;
+  Cluster& cluster = context.cluster();
+  auto drafts = staff::bill_sale(cluster, opened.sale, {request.buyer, request.reissue, true});
+  // A cashier may not read the ledger, and billing reports its own refusals.
+  if (!drafts && drafts.error().kind != ErrorKind::unavailable) return;
+  const auto lots = need(staff::lots_credited_before_restore(cluster, opened.sale, need(std::move(drafts))));
+  if (lots.empty()) return;
+  std::cerr << "gavel: warning: this bills lots that were credited before the sale was restored: "
+            << harmless(joined(lots))
+            << ". If the restore undid a correction, repeat it with gavel lot cancel or gavel lot change-result\n";
+  if (!request.preview) confirm(context, "bill them again?");
+}
+
 void bill_sale(Context& context, const TypedWords& typed) {
   if (typed.has("--for") && typed.has("--paddle")) fail_with(Exit::usage, "specify either --bidder or --paddle");
   auto opened = open_sale(context, typed["SALE"]);
   const std::string buyer =
       typed.has("--paddle") ? buyer_with(opened, typed_paddle(typed, "--paddle")).account : typed["--for"];
-  const Statements statements = need(staff::bill_sale(
-      context.cluster(), opened.sale, {buyer, typed.has("--reissue"), typed.has("--preview")}, step_line()));
+  const staff::BillRequest request{buyer, typed.has("--reissue"), typed.has("--preview")};
+  check_for_lost_corrections(context, opened, request);
+  const Statements statements = need(staff::bill_sale(context.cluster(), opened.sale, request, step_line()));
   if (!statements.empty() && !typed.has("--preview")) store_issued_files(context, opened.id());
   print_invoices(context, statements, "there are no sold lots left to bill");
   warn_about_drafts(context, statements);
   if (buyer.empty() && !typed.has("--preview")) note_what_is_not_billed(context, opened);
 }
 
+/// The invoices of the paddle's holder, whichever of their paddles they show. A bidder knows only their login's paddle,
+/// so for any other the result is not set.
+std::optional<std::vector<sale::Invoice>> invoices_of_holder(Context& context, OpenedSale& opened,
+                                                             sale::Paddle paddle) {
+  auto page = opened.sale.call(sale::AskBidders{paddle});
+  if (!page && page.error().kind == ErrorKind::not_allowed) {
+    const std::string own = own_bidder(context);
+    if (need(opened.sale.call(sale::AskMine{own})).paddle != paddle) return std::nullopt;
+    return need(opened.sale.invoices(own));
+  }
+  const auto bidders = need(std::move(page)).bidders;
+  if (bidders.empty() || bidders.front().paddle != paddle || bidders.front().name.empty())
+    return std::vector<sale::Invoice>();
+  return need(opened.sale.invoices(bidders.front().name));
+}
+
+void keep_invoices_of_paddle(Context& context, OpenedSale& opened, sale::Paddle paddle, Statements& statements) {
+  const auto held = statements.empty() ? std::vector<sale::Invoice>() : invoices_of_holder(context, opened, paddle);
+  std::erase_if(statements, [&](const ledger::Statement& one) {
+    return one.document.paddle != paddle &&
+           (!held || std::ranges::count(*held, one.document.position, &sale::Invoice::number) == 0);
+  });
+  if (statements.empty())
+    fail_with(Exit::not_found,
+              "paddle " + std::to_string(paddle) + " has no invoice in " + opened.id() +
+                  (held ? "" : " under its own number. To list the invoices for all your paddles, omit --paddle"));
+}
+
 void list_invoices(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"], typed["--file"]);
   const auto own_name = [&context] { return own_bidder(context); };
   Statements statements = statements_of(opened, need(staff::visible_invoices(opened.sale, typed["--for"], own_name)));
-  if (const sale::Paddle paddle = typed_paddle(typed, "--paddle"); paddle != 0) {
-    const auto paddles = typed.has("--file") ? std::set{paddle} : typed_invoice_paddles(context, typed);
-    std::erase_if(statements, [&](const ledger::Statement& one) { return !paddles.contains(one.document.paddle); });
-    if (statements.empty())
-      fail_with(Exit::not_found, "paddle " + std::to_string(paddle) + " has no invoice in " + opened.id());
-  }
+  if (const sale::Paddle paddle = typed_paddle(typed, "--paddle"); paddle != 0)
+    keep_invoices_of_paddle(context, opened, paddle, statements);
   if (!typed.has("--file")) staff::add_ledger_details(context.cluster(), opened.id(), statements);
   print_invoices(context, statements, "there are no invoices yet");
 }

@@ -489,6 +489,7 @@ export interface components {
             drafts: components["schemas"]["DraftSummary"][];
             warnings: components["schemas"]["LotWarning"][];
             left_out: components["schemas"]["LotWarning"][];
+            credited_before_restore: string[];
         };
         DraftSummary: {
             /** @enum {string} */

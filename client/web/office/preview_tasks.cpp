@@ -23,7 +23,8 @@ struct DraftSummaries {
   std::vector<DraftSummary> drafts = {};
   std::vector<payouts::LotWarning> warnings = {};  ///< This and `left_out` are set only for the settlements of a sale.
   std::vector<payouts::LotWarning> left_out = {};
-  GAVEL_FIELDS(drafts, warnings, left_out);
+  std::vector<std::string> credited_before_restore = {};  ///< Lots whose correction a restore may have undone.
+  GAVEL_FIELDS(drafts, warnings, left_out, credited_before_restore);
 };
 struct BillingPreview {
   bool reissue = false;
@@ -57,7 +58,10 @@ DraftSummaries summarize_drafts(const staff::Statements& statements) {
 
 DraftSummaries preview_billing(TaskCall& call, const BillingPreview& request) {
   cli::RemoteSale sale = call.open_sale();
-  return summarize_drafts(must(staff::bill_sale(call.cluster, sale, {.reissue = request.reissue, .preview = true})));
+  const auto drafts = must(staff::bill_sale(call.cluster, sale, {.reissue = request.reissue, .preview = true}));
+  DraftSummaries all = summarize_drafts(drafts);
+  all.credited_before_restore = must(staff::lots_credited_before_restore(call.cluster, sale, drafts));
+  return all;
 }
 
 DraftSummaries preview_settling(TaskCall& call, const SettlementPreview& request) {

@@ -693,6 +693,8 @@ export default {
   'The date is in the future. Import it again on that day.':
     'Das Datum liegt in der Zukunft. Importieren Sie die Zahlung an diesem Tag erneut.',
   'An equal payment was reversed.': 'Eine gleich hohe Zahlung wurde storniert.',
+  'These lots were credited before the sale was restored: {0}. Repeat any lost correction first.':
+    'Diese Lose wurden vor der Wiederherstellung gutgeschrieben: {0}. Wiederholen Sie zuerst verlorene Korrekturen.',
   'An exempt intra-EU supply requires the buyer’s VAT ID, which is missing for: {0}':
     'Eine steuerfreie innergemeinschaftliche Lieferung erfordert die USt-IdNr. des Käufers. Sie fehlt bei: {0}',
   'Also replace settlements whose commission or tax rates have changed':

@@ -342,8 +342,11 @@ const handOver = sale =>
       ),
   );
 
-/** @param {ListState} list @param {string} label @param {Issued[]} documents */
-function filteredTable(list, label, documents) {
+/**
+ * @param {ListState} list @param {string} label @param {Issued[]} documents
+ * @param {(one: Issued) => number[]} [paddlesOf] further paddles by which the search finds a document
+ */
+function filteredTable(list, label, documents, paddlesOf = () => []) {
   const [tabs, shown] = list.filtered(documents, [
     [t('All'), () => true],
     [t('Unpaid'), one => !isCorrection(one) && one.balance.minor !== 0],
@@ -352,7 +355,7 @@ function filteredTable(list, label, documents) {
   return [
     h('div.spread', null, tabs, h('div.line', null, list.search(t('Search')))),
     list.paged(
-      shown.filter(one => list.matches(one.number, one.recipient, one.paddle)),
+      shown.filter(one => list.matches(one.number, one.recipient, one.paddle, ...paddlesOf(one))),
       some => documentTable(label, some),
     ),
   ];
@@ -367,6 +370,14 @@ export async function invoicesTab(sale) {
     readAgreements(sale),
     readUninvoiced(sale.id),
   ]);
+  // An invoice shows one paddle, but can have the lots and pledges of its buyer's other paddles.
+  const winners = new Map(sale.lots.map(({ terms, view }) => [terms.number, view.leader]));
+  const donors = new Map(extras.map(one => [one.id, one.paddle]));
+  const latest = new Map(invoices.flatMap(one => one.lots.map(lot => [lot, one])));
+  const paddlesOf = (/** @type {Issued} */ one) => [
+    ...one.lots.map(lot => (!isCorrection(one) && latest.get(lot) === one && winners.get(lot)) || one.paddle),
+    ...one.donations.map(({ id }) => donors.get(id) ?? one.paddle),
+  ];
   return () => [
     results(sale, invoices, uninvoiced),
     section(
@@ -379,7 +390,7 @@ export async function invoicesTab(sale) {
         !sale.view.archived && invoices.length > 0 && action(t('Take back a lot'), () => takeBack(sale)),
         !sale.view.archived && action(t('Issue invoices'), () => billWithPreview(sale), 'button.main'),
       ],
-      filteredTable(invoiceList, t('Invoices'), invoices),
+      filteredTable(invoiceList, t('Invoices'), invoices, paddlesOf),
     ),
     extrasSection(
       sale,

@@ -54,12 +54,17 @@ export async function issueWithPreview(title, path, { selection = {}, warning = 
   /** Returns whether the same documents were already shown. @param {Record<string, unknown>} values */
   const refresh = async values => {
     /** @type {Api['DraftSummaries']} */
-    const { drafts, warnings: risks, left_out } = await runTask(`${path}/preview`, values);
+    const { drafts, warnings: risks, left_out, credited_before_restore } = await runTask(`${path}/preview`, values);
     const findPerson = personFinder(await readPeople(drafts.map(one => one.person)));
     const lacking = drafts.filter(one => !one.corrects && !findPerson(`person:${one.person}`)?.details.billing.street);
     const withoutVatId = drafts.filter(one => one.lacks_vat_id).map(one => one.recipient);
     const warnings = [
       warning(drafts, left_out),
+      credited_before_restore.length > 0 &&
+        t(
+          'These lots were credited before the sale was restored: {0}. Repeat any lost correction first.',
+          credited_before_restore.join(', '),
+        ),
       ...risks.map(describeLots),
       ...left_out.map(one => `${t('Left out')}: ${describeLots(one)}`),
       withoutVatId.length > 0 &&
