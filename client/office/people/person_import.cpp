@@ -461,8 +461,8 @@ Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<p
     }
     const auto planned = values ? planner.plan(*values, line) : tl::unexpected(values.error());
     if (planned && !values->further.empty()) ++with_further;
-    if (may_be_heading && line.finding == Finding::added && &row != &plan.body().back() &&
-        line.put.details.email.empty() && line.put.details.phone.empty())
+    if (may_be_heading && line.finding == Finding::added && line.put.details.email.empty() &&
+        line.put.details.phone.empty())
       bare_lines.push_back(row.number);
     plan.note_missing_cells(row);
     if (!planned) line.words = planned.error().message;
@@ -473,6 +473,7 @@ Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<p
     return fail(ErrorCode::too_large, "a sale can have at most " + std::to_string(sale::kMaxPaddle) +
                                           " bidders; import the people " +
                                           advice_for(file.audience, "without --sale", "under People instead"));
+  std::erase(bare_lines, plan.lines.back().number);  // A heading has a person below it.
   if (!bare_lines.empty())
     plan.remarks.push_back("found " + cli::plural(bare_lines.size(), "new name") +
                            " without other details, starting with line " + std::to_string(bare_lines.front()) +

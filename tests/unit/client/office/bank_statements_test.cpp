@@ -312,7 +312,8 @@ TEST_CASE_METHOD(BankDesk, "bank: a file that hints at another currency does not
 TEST_CASE_METHOD(BankDesk, "bank: a refund in a payment's row prevents a match, and is not a balance") {
   CHECK(with_column("Amount Refunded", {"0.00", "100.00", ""}) ==
         Texts{"match", "suggestion Amount Refunded: 100.00", "match"});
-  CHECK(with_column("Status,Disputed", {"Paid,false", "Paid,true"}) == Texts{"match", "suggestion Disputed: true"});
+  CHECK(with_column("Status,Disputed", {"Paid,false", "Paid,true", "Paid,", "Paid,"}) ==
+        Texts{"match", "suggestion Disputed: true", "match", "debit"});
   CHECK(with_column("Amount Refunded", {"100.00"}, {"4=none"}) == Texts{"match"});
   CHECK(outline("Date,Amount,Refunded,Fee\n1.12.26,90.00,0.00,2.00\n1.12.26,50.00,50.00,1.00\n") ==
         "12-01 88.00, 12-01 49.00, ?");
