@@ -156,7 +156,7 @@ class Slips(ClusterTest):
         self.assertEqual([(lot["state"], lot["price"]) for lot in self.data("lot list winter")], [("open", "220.00 EUR")])
         time.sleep(LOOK)
         clerk.press("C-s")
-        for keys, refused in (("250df", "d"), ("25pf", "p"), ("1\x1bx250f", r"\?"), ("2w1h", "2w1"), ("1\x1b2h", r"1\?2"),
+        for keys, refused in (("250df", "d"), ("25pf", "p"), ("1\x1bx250f", r"1\?250"), ("2w1h", "2w1"), ("1\x1b2h", r"1\?2"),
                               ("2\t1h", r"2\?1"), ("w1h", "w1")):
             time.sleep(LOOK)
             clerk.type(keys)
@@ -214,7 +214,7 @@ class Slips(ClusterTest):
                                        {"XDG_STATE_HOME": str(self.directory / "state")}))
         clerk.wait_for("asking 200.00")
         self.pause(*self.cluster.nodes)
-        clerk.type("xff")  # The invalid amount makes the desk read the lot again.
+        clerk.type("1xff")  # The invalid amount makes the desk read the lot again.
         clerk.wait_for(r"asking 200.00.*\n\n+[^>\n]")
         self.resume(*self.cluster.nodes)
         clerk.type("q")
