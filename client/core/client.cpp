@@ -850,13 +850,14 @@ static void wait_for_slow_disks(Call& call, TimePoint now) {
 }
 
 /// After two other gateways were slow too, a further move would only discard the pending responses. `moves` is the
-/// highest Call::slow_gateways, which new requests inherit.
-static void stay_with_gateway(Call& call, std::uint32_t moves) {
-  // A request waits for the previous entry and its own. Each needs up to two syncs, of at most 2 s.
-  constexpr Duration kSlowestResponse = 10s;
-  if (moves < 2) return;
-  call.slow_gateways = std::max(moves, 3U);
-  if (call.in_flight) call.attempt_deadline = std::max(call.attempt_deadline, call.sent_at + kSlowestResponse);
+/// highest Call::slow_gateways, which a web server's new requests inherit.
+static void stay_with_gateway(Call& call, std::uint32_t moves, bool for_visitors) {
+  // A request can wait for three entries, and each needs up to two syncs of 2 s. A web server must move before its
+  // requests time out, or it would never leave a faulty gateway.
+  const Duration stay = for_visitors ? 10s : 15s;
+  if (for_visitors && moves >= 2) call.slow_gateways = std::max(moves, 3U);
+  if (call.in_flight && call.slow_gateways >= 2)
+    call.attempt_deadline = std::max(call.attempt_deadline, call.sent_at + stay);
 }
 
 /// The gateway explains a delay once for all requests to a group. They stay pending, and report it if they time out.
@@ -866,7 +867,7 @@ static void note_delay(Calls& calls, TimePoint now, GroupId group, const std::st
   for (auto& [id, call] : calls) {
     if (call.group != group || call.operation || call.kind == wire::CallKind::local) continue;
     if (for_visitors) wait_for_slow_disks(call, now);
-    stay_with_gateway(call, moves);
+    stay_with_gateway(call, moves, for_visitors);
     call.was_busy = false;
     call.last_message = kTimedOutWithCause + cause;
   }

@@ -56,9 +56,9 @@ TEST_CASE("client: the outcome of a delayed command stays unknown, and its error
         "the request timed out: the disk is slow on n1 (800 ms per sync); it may or may not have been executed");
 }
 
-TEST_CASE("client: on slow disks, only a web server waits longer, and all stay with the third gateway for 10 s") {
+TEST_CASE("client: on slow disks, only a web server waits longer, and all stay with the third gateway for a time") {
   const auto [web, timeout, waited, gateways] = GENERATE(table<bool, Duration, Duration, std::size_t>(
-      {{false, 5s, 5s, 3}, {true, 5s, 11s, 3}, {false, 11s, 11s, 3}, {false, 13s, 13s, 4}}));
+      {{false, 5s, 5s, 3}, {true, 5s, 11s, 3}, {false, 16s, 16s, 3}, {false, 18s, 18s, 4}}));
   const auto as_web_server = +[](Options& options) { options.for_visitors = true; };
   Script script({kA, kB}, web ? as_web_server : nullptr);
   const TimePoint began = script.now;
