@@ -13,7 +13,7 @@ namespace gavel::house {
 namespace {
 
 constexpr std::uint64_t kUsualSeeds = 48;
-constexpr std::uint64_t kSeedsToFindBug = 40;
+constexpr std::uint64_t kSeedsToFindBug = 100;
 using Focus = std::set<std::string>;
 
 std::pair<std::uint64_t, std::uint64_t> chosen_seeds() {
@@ -164,8 +164,10 @@ TEST_CASE("a run ends the same whether or not new leaders start from snapshots")
 
 TEST_CASE("the rule about people catches its injected bugs") {
   check_catches(Rule::person, sale::Mistake::bills_cancelled_lot, "is wrongly billed");
-  check_catches(Rule::person, sale::Mistake::ignores_idempotency_key, "but their documents show");
-  check_catches(Rule::person, shop::Mistake::ignores_other_refunds, "more than they paid");
+  check_catches(Rule::person, sale::Mistake::ignores_idempotency_key, "but their documents show",
+                {"consign", "sell", "bill", "pay by bank"});
+  check_catches(Rule::person, shop::Mistake::ignores_other_refunds, "more than they paid",
+                {"list an item", "buy", "credit", "refund by bank", "refund to a card"});
   check_catches(Rule::person, sale::Mistake::trusts_namesakes, " sees ");
   check_catches(Rule::person, sale::Mistake::ignores_merges, "cannot see",
                 {"consign", "sell", "bill", "enter details", "add a record", "merge"});
@@ -173,7 +175,8 @@ TEST_CASE("the rule about people catches its injected bugs") {
 }
 
 TEST_CASE("the rule about people catches a bank line that is booked twice") {
-  check_catches(Rule::person, sale::Mistake::forgets_bank_lines, "but their documents show", {}, true);
+  check_catches(Rule::person, sale::Mistake::forgets_bank_lines, "but their documents show",
+                {"sell", "bill", "import a statement", "resend a bank line"}, true);
   check_catches(Rule::person, sale::Mistake::books_outdated_preview, "but their documents show", {}, true);
 }
 
@@ -221,7 +224,7 @@ TEST_CASE("the rule about payouts catches its injected bugs, and the faults of v
                 {"consign", "sell", "bounce a payment during a run"}, true);
   find_violation(Rule::payout, "after a bank fee", 5, {"consign", "sell", "pay less a bank fee"}, true);
   find_violation(Rule::payout, "loses its payment", 5, {}, true);
-  find_violation(Rule::payout, "that the bank paid", 5, {}, true);
+  find_violation(Rule::payout, "that the bank paid", 5, {"consign", "sell", "pay a cancelled run"}, true);
 }
 
 TEST_CASE("the rule about balances catches its injected bugs") {
