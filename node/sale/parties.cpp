@@ -34,16 +34,13 @@ PartyKey stored_key(const Bidder& bidder) {
 }
 
 std::uint64_t person_behind(const SaleBook& book, const Bidder& bidder) {
-  const auto person = bidder.key.is_set() ? bidder.key.person : bidder.person;
+  const auto person = bidder.holder();
   return person == 0 ? 0 : book.record().parties.resolve(person);
 }
 
 std::vector<Paddle> other_used_paddles(const SaleBook& book, Paddle paddle) {
-  std::vector<Paddle> others;
-  const std::uint64_t person = person_behind(book, book.bidder(paddle));
-  for (Paddle other = 1; person != 0 && other <= book.bidders(); ++other)
-    if (other != paddle && !book.lots_of(other).empty() && person_behind(book, book.bidder(other)) == person)
-      others.push_back(other);
+  std::vector<Paddle> others = book.paddles_held_by(person_behind(book, book.bidder(paddle)));
+  std::erase_if(others, [&](Paddle other) { return other == paddle || book.lots_of(other).empty(); });
   return others;
 }
 

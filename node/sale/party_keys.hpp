@@ -41,7 +41,7 @@ bool rests_on_name(const Bidder& bidder);
 /// A registration from before level 4 has no key, so its other fields decide.
 PartyKey stored_key(const Bidder& bidder);
 std::uint64_t person_behind(const SaleBook& book, const Bidder& bidder);
-/// The other paddles of this paddle's person that have a bid or a result. It looks at every bidder.
+/// The other paddles of this paddle's person that have a bid or a result.
 std::vector<Paddle> other_used_paddles(const SaleBook& book, Paddle paddle);
 /// Bidder::person is unique in a sale, so only the first of a person's paddles has it.
 void assign_paddle(SaleBook& book, Paddle paddle, const PartyKey& key);

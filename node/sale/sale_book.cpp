@@ -121,6 +121,18 @@ Paddle SaleBook::paddle_of_person(std::uint64_t person) const {
   return found == paddles_of_people_.end() ? 0 : found->second;
 }
 
+std::vector<Paddle> SaleBook::paddles_held_by(std::uint64_t person) const {
+  std::vector<Paddle> paddles;
+  const auto add = [&](std::uint64_t id) {
+    for (auto one = held_.lower_bound({id, 0}); one != held_.end() && one->first == id; ++one)
+      paddles.push_back(one->second);
+  };
+  add(person);
+  for (const MergedId& merged : record_.parties.merges)
+    if (merged.into == person) add(merged.id);
+  return paddles;
+}
+
 bool SaleBook::is_in_use(Paddle paddle) const {
   return !lots_of(paddle).empty() ||
          std::ranges::any_of(lots_, [paddle](const auto& lot) { return lot->record().floor == paddle; });
@@ -150,7 +162,9 @@ void SaleBook::set_bidder(Paddle paddle, Bidder bidder) {
   Bidder& stored = bidders_[paddle - 1];
   paddles_.erase(stored.name);
   paddles_of_people_.erase(stored.person);
+  held_.erase({stored.holder(), paddle});
   stored = std::move(bidder);
+  if (stored.holder() != 0) held_.emplace(stored.holder(), paddle);
   if (!stored.name.empty()) paddles_[stored.name] = paddle;
   if (stored.person != 0) paddles_of_people_[stored.person] = paddle;
   lowest_free_ = std::min(lowest_free_, paddle);

@@ -42,6 +42,9 @@ struct Bidder {
   std::vector<PartyKey> former = {};
   bool blocked = false;
   GAVEL_FIELDS(name, limit, cover, accepted, without_account, person, key, former, blocked);
+
+  /// The person who holds the paddle, without following merges. 0 if it is not a person.
+  std::uint64_t holder() const { return key.is_set() ? key.person : person; }
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 5 : has(level, Feature::party_ids) ? 9 : 6; }
 };
 
@@ -164,6 +167,8 @@ class SaleBook {
   Paddle paddle_of(const std::string& name) const;
   /// Follows merges. A person with several paddles has one that this returns.
   Paddle paddle_of_person(std::uint64_t person) const;
+  /// All paddles of this person and of those who were merged into them.
+  std::vector<Paddle> paddles_held_by(std::uint64_t person) const;
   /// The name is that of a bidder whom the house has registered without an account.
   bool has_no_account(const std::string& name) const {
     const Paddle paddle = paddle_of(name);
@@ -209,6 +214,7 @@ class SaleBook {
   std::unordered_map<std::string, LotIndex> by_key_;
   std::unordered_map<std::string, Paddle> paddles_;
   std::unordered_map<std::uint64_t, Paddle> paddles_of_people_;
+  std::set<std::pair<std::uint64_t, Paddle>> held_;  ///< Every paddle of a person, by their ID before any merge.
   Paddle lowest_free_ = 1;
   std::set<std::pair<WallTime, LotIndex>> due_;
   std::vector<Bidder> bidders_;

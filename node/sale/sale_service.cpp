@@ -13,6 +13,7 @@
 #include "common/wire/services/refusals.hpp"
 #include "node/sale/legacy/released_words.hpp"
 #include "node/sale/parties.hpp"
+#include "node/sale/party_keys.hpp"
 #include "node/sale/privacy.hpp"
 #include "node/services/serving.hpp"
 
@@ -66,6 +67,23 @@ bool has_current_cover(const Bid& bid, const Bidder& bidder) {
   return bid.via == Via::online || (bid.cover_known && !bidder.without_account);
 }
 
+/// After a merge, a person can have two paddles. Returns the other one if its hidden bid would raise the price against
+/// this one, and otherwise 0.
+Paddle own_rival(const SaleBook& book, const Lot& lot, Paddle paddle) {
+  const std::uint64_t person = person_behind(book, book.bidder(paddle));
+  if (person == 0 || lot.terms().kind == Kind::sealed) return 0;
+  if (lot.state() == State::planned || lot.is_sealed()) {
+    // A sealed bid that was placed before the merge can still be replaced.
+    if (lot.is_sealed() && lot.highest_of(paddle) > 0) return 0;
+    for (const Paddle other : other_used_paddles(book, paddle))
+      if (lot.highest_of(other) > 0) return other;
+    return 0;
+  }
+  const Paddle leader = lot.standing().leader;
+  if (leader == 0 || leader == paddle || person_behind(book, book.bidder(leader)) != person) return 0;
+  return lot.highest_of(leader) > lot.standing().price ? leader : 0;
+}
+
 struct Judged {
   Verdict verdict = Verdict::accepted;
   std::string message;
@@ -86,6 +104,13 @@ Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& 
   if (offer.paddle != 0 && book.bidder(offer.paddle).blocked)
     return {Verdict::refused, "this paddle is blocked; contact the auction house", "bidder_blocked"_code};
   if (!bid.bidder.empty() && is_own_lot(book, offer.paddle, lot.terms(), level)) return {Verdict::own_item, {}};
+  // Only the bidder's own login may learn of their hidden bid.
+  if (bid.vouched && offer.paddle != 0 && has(level, Feature::forgiving_guests))
+    if (const Paddle other = own_rival(book, lot, offer.paddle); other != 0)
+      return {Verdict::refused,
+              "you would bid against your own paddle " + std::to_string(other) +
+                  "; to change that paddle's bid, contact the auction house",
+              "bidding_against_self"_code};
   if (bid.amount.currency != book.terms().limit.currency)
     return {Verdict::wrong_currency, "the sale is in " + std::string(book.terms().limit.currency.code())};
   if (offer.amount > kMaxAmount)

@@ -253,6 +253,9 @@ export function wordsFor(error) {
     ...(error.body?.field === 'role' && {
       conflict: t('You are the last admin. Make another account an admin first.'),
     }),
+    bidding_against_self: t(
+      'You already have a bid on this lot with another paddle. To change it, contact the auction house.',
+    ),
     bidder_blocked: t('This paddle is blocked. Contact the auction house.'),
     role_required: t('Your account is not approved for this. Contact the auction house.'),
     no_payment_service: t('Online payment is not available. Pay by bank transfer or in cash.'),

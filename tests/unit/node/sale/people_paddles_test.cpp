@@ -89,6 +89,30 @@ TEST_CASE("a login sees the lots of its person's other paddle, and accepts an of
   CHECK(room.view("1").leader == 101);
 }
 
+TEST_CASE("a login does not bid against the maximum bid of its person's other paddle") {
+  Saleroom room;
+  for (const char* number : {"1", "2"}) room.put_up(lot_from(number, 10));
+  room.done(PutLot{lot_from("3", 10), {}});
+  room.done(person_with(1, 101));
+  room.done(Enrol{.bidder = "joy", .vouched = true, .person = 2, .identified = {PartyKey::of_person(2)}});
+  const auto bid_online = [&room](const char* lot, Amount amount) {
+    return std::get<BidReply>(
+        room.apply(Bid{.lot = lot, .bidder = "joy", .amount = euros(amount), .maximum = true, .vouched = true}));
+  };
+  bid_online("2", 10);
+  room.maximum("1", "person:1", 50);
+  room.maximum("3", "person:1", 50);
+  room.apply(FollowPeople{{0, 1, {{1, "joy", {2}}}}});
+
+  CHECK(bid_online("1", 60).code == "bidding_against_self");
+  CHECK(room.view("1").price == euros(10));
+  REQUIRE(room.view("3").state == State::planned);
+  CHECK(bid_online("3", 60).code == "bidding_against_self");
+  CHECK(bid_online("2", 60).verdict == Verdict::accepted);
+  room.bid("1", "ann", 60);
+  CHECK(bid_online("1", 90).verdict == Verdict::accepted);
+}
+
 TEST_CASE("a deleted person's paddle cannot buy") {
   Saleroom room;
   room.put_up(lot_from("1", 10));
