@@ -76,6 +76,7 @@ std::optional<Key> KeyDecoder::read(Duration wait) {
     const auto byte = unread_ ? std::exchange(unread_, std::nullopt) : source_(skipped == 0 ? wait : Duration{});
     if (!byte) break;
     const bool after_escape = std::exchange(after_escape_, false);
+    if (std::exchange(after_lone_escape_, false) && *byte == '[') return read_late_sequence();
     if (auto key = *byte == kEscapeByte ? read_escape_sequence() : read_character(*byte)) {
       key->after_escape = after_escape;
       return key;
@@ -98,7 +99,6 @@ std::optional<Key> KeyDecoder::read_character(char first) {
 }
 
 std::optional<Key> KeyDecoder::read_escape_sequence() {
-  constexpr std::size_t kLongestSequence = 256;
   const auto introducer = source_(kEscapeDelay);
   // These edit a line in a shell. Read as Esc, they would clear it.
   if (introducer == '\x7f' || introducer == '\b') return Key{Key::Code::erase_word};
@@ -107,12 +107,27 @@ std::optional<Key> KeyDecoder::read_escape_sequence() {
   if (!introducer || (*introducer != '[' && *introducer != 'O')) {
     unread_ = introducer;
     after_escape_ = introducer.has_value();
+    after_lone_escape_ = !introducer;
     return Key{.code = Key::Code::escape, .may_be_alt = after_escape_};
   }
-  std::string sequence(1, *introducer);
+  return finish_sequence(*introducer);
+}
+
+/// A slow link can delay the rest of a sequence until its first byte has acted as Esc and cleared the line. A question
+/// mark replaces the rest, so that pasted letters are not commands, and the end of an amount is not bid.
+Key KeyDecoder::read_late_sequence() {
+  unread_ = source_(kEscapeDelay);
+  if (!unread_) return {Key::Code::text, "["};
+  finish_sequence('[');
+  return {Key::Code::paste, "?"};
+}
+
+std::optional<Key> KeyDecoder::finish_sequence(char introducer) {
+  constexpr std::size_t kLongestSequence = 256;
+  std::string sequence(1, introducer);
   // The Linux console sends "[[A" for F1, and rxvt ends some sequences with '$'.
   while (sequence.size() == 1 || sequence == "[[" || (sequence.back() < '@' && sequence.back() != '$')) {
-    const auto byte = source_(kRestDelay);
+    const auto byte = unread_ ? std::exchange(unread_, std::nullopt) : source_(kRestDelay);
     if (byte == kEscapeByte) unread_ = byte;
     if (!byte || unread_ || sequence.size() == kLongestSequence) return std::nullopt;
     sequence += *byte;

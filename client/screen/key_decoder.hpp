@@ -23,11 +23,14 @@ class KeyDecoder {
  private:
   std::optional<Key> read_character(char first);
   std::optional<Key> read_escape_sequence();
+  std::optional<Key> finish_sequence(char introducer);
+  Key read_late_sequence();
   Key read_paste();
 
   Source source_;
   std::optional<char> unread_;
   bool after_escape_ = false;
+  bool after_lone_escape_ = false;
 };
 
 }  // namespace gavel::screen

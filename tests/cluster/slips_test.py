@@ -157,7 +157,7 @@ class Slips(ClusterTest):
         time.sleep(LOOK)
         clerk.press("C-s")
         for keys, refused in (("250df", "d"), ("25pf", "p"), ("1\x1bx250f", r"1\?250"), ("2w1h", "2w1"), ("1\x1b2h", r"1\?2"),
-                              ("2\t1h", r"2\?1"), ("w1h", "w1")):
+                              ("2\t1h", r"2\?1"), ("w1h", "w1"), ("1q2h", "1q2")):
             time.sleep(LOOK)
             clerk.type(keys)
             clerk.wait_for(f"'{refused}'")
@@ -190,7 +190,11 @@ class Slips(ClusterTest):
         clerk.wait_for("ignored the pasted text")
         clerk.type("f")
         clerk.wait_for(r"'\?'")
-        clerk.press("C-z", "M-f", "M-t", "KP4", "KP0", "KP0", "KP0", "Home", "2", "f")
+        clerk.press("Escape")  # A slow link delivers the first byte of a paste on its own.
+        clerk.wait_for(r"(?s)\A(?!.*'\?')")
+        clerk.type("[200~Ruth Tupper\x1b[201~")
+        clerk.wait_for(r"^> \?$")
+        clerk.press("C-u", "C-z", "M-f", "M-t", "KP4", "KP0", "KP0", "KP0", "Home", "2", "f")
         clerk.wait_for(r"24000.00\sEUR\son\slot\s1")
         self.pause(*self.cluster.nodes)
         clerk.type("240f260f")
@@ -256,6 +260,22 @@ class Slips(ClusterTest):
         self.script("login office", stdin=PASSWORD)
         self.script("lot void winter/2 1 --reason slip")
         screen.wait_for("voided your bid")
+        self.check_other_paddle(screen)
+
+    def check_other_paddle(self, screen: Tmux) -> None:
+        """The screen treats a paddle from staff as the user's own, and asks before they bid against it."""
+        for line in ("lot add winter/3 --title Rug --start 100", "sale start winter --duration 10m",
+                     "person add --name Ann --sale winter --paddle 50", "bid winter/3 --max 300 --bidder person:1", "person link 1 ann"):
+            self.script(line)
+        screen.wait_for("winter/3")
+        screen.type("/3\rmax 400\r")
+        screen.wait_for(r"competes\s+with")
+        screen.type("n\r")
+        screen.wait_for(r"(?s) 100.00 EUR +You are the high bidder.*paddle 50 \(you\).*ask the auction house")
+        for line in ("sale register winter --bidder bob", "bid winter/3 500 --bidder bob", "lot end winter/3 --reason early",
+                     "lot offer winter/3 --duration 1h --reason unpaid"):
+            self.script(line)
+        screen.wait_for("(?s) 300.00 EUR +Offered to you.*gavel lot accept winter/3")
 
     def test_screen_lots(self) -> None:
         """the bidding screen says what a bid does, and reports that you are outbid on a lot or auction that is not selected"""
@@ -283,6 +303,7 @@ class Slips(ClusterTest):
         self.assertRegex(screen.text(), "rug .* won")
         screen.type("/winter/1\r")
         self.script("bid winter/1 --max 400 --as bob")
+        screen.wait_for("leading +paddle 1 ")
         self.script("lot end winter/1 --reason early")
         self.script("lot offer winter/1 --duration 1h --reason unpaid")
         screen.wait_for("(?s) 200.00 EUR +Offered to you.*gavel lot accept winter/1.*max 400.00")

@@ -58,7 +58,7 @@ class Shell(unittest.TestCase):
         t.type("bid lot-7 -5\r")
         t.wait_for("cannot be negative")
         t.wait_for("gavel> ")
-        t.type("unchat 25\x1b10\x1b[1;5D9\r")  # with Alt-1 and Ctrl-Left
+        t.type("unchat 25\x1b10\x1b[1;5D\x1b[15~9\r")  # with Alt-1, Ctrl-Left and F5
         t.wait_for("you are not in '92510'")
         t.wait_for("gavel> ")
         t.type("report\r")

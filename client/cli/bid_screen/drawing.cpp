@@ -89,7 +89,8 @@ Lines draw_list(const State& state, screen::Size size, WallTime now) {
 }
 
 screen::Line draw_bid(const BidLine& bid, std::size_t columns) {
-  const std::string time = columns >= 36 ? " " + time_of_day(bid.time) + " " : " ";
+  const std::string clock = bid.time == WallTime{} ? "leading " : time_of_day(bid.time);
+  const std::string time = columns >= 36 ? " " + clock + " " : " ";
   const std::string amount = " " + bid.amount + " ";
   const std::string bidder = fit(bid.own ? bid.bidder + " (you)" : bid.bidder,
                                  columns - std::min(columns, time.size() + screen::width_of(amount)));

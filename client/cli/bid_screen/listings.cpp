@@ -15,9 +15,8 @@ constexpr std::size_t kMaxWatchedSales = 32;
 /// New sales cause no event. This is also the pause after a failed read, which holds up all other reads.
 constexpr Duration kRereadAfter = 5s;
 
-std::string rule_of(const std::string& sale_id, const sale::LotEntry& lot, sale::Paddle own) {
-  if (own != 0 && lot.view.offered_to == own)
-    return "To buy it, run: gavel lot accept " + sale_id + "/" + lot.terms.number;
+std::string rule_of(const std::string& sale_id, const sale::LotEntry& lot, const OwnLots& own) {
+  if (own.owns(lot.view.offered_to)) return "To buy it, run: gavel lot accept " + sale_id + "/" + lot.terms.number;
   if (has_ended(lot.view.state)) return {};
   if (lot.terms.kind == sale::Kind::dutch) return "Dutch lot: the price falls, and a bid buys it.";
   if (lot.terms.kind == sale::Kind::sealed) return "Sealed bids: the winner pays their own bid.";
@@ -52,7 +51,7 @@ Listing WatchedSale::listing_of(const sale::LotEntry& lot) const {
                   .below_reserve = cells.below_reserve,
                   .bids = cells.bids,
                   .standing = cells.standing,
-                  .rule = rule_of(remote.id(), lot, own.paddle()),
+                  .rule = rule_of(remote.id(), lot, own),
                   .ended = has_ended(lot.view.state)};
   if (board.view().paused != WallTime{} && !has_ended(lot.view.state))
     listing.status = "paused";

@@ -33,15 +33,15 @@ screen::Span standing_of(const std::string& high_bidder, bool is_user, bool is_o
 
 std::string paddle_label(sale::Paddle paddle) { return paddle == 0 ? "the floor" : "paddle " + std::to_string(paddle); }
 
-screen::Span standing_in(const sale::LotEntry& lot, sale::Paddle own, bool is_outbid) {
+screen::Span standing_in(const sale::LotEntry& lot, const OwnLots& own) {
   const sale::LotView& view = lot.view;
   const bool sold = view.state == sale::State::sold;
-  if (has_ended(view.state) && !sold) return {own != 0 && view.offered_to == own ? "Offered to you" : "Not sold"};
+  if (has_ended(view.state) && !sold) return {own.owns(view.offered_to) ? "Offered to you" : "Not sold"};
   if (view.state == sale::State::planned) return {"Not open yet"};
   if (!sold && (lot.terms.kind == sale::Kind::sealed || lot.terms.kind == sale::Kind::vickrey))
     return {"Bids are sealed until the close"};
-  auto standing = standing_of(view.bids > 0 || sold ? paddle_label(view.leader) : "", own != 0 && view.leader == own,
-                              is_outbid, sold);
+  auto standing = standing_of(view.bids > 0 || sold ? paddle_label(view.leader) : "", own.owns(view.leader),
+                              own.standing(view) == "outbid", sold);
   if (!sold && view.bids > 0 && view.reserve == sale::Reserve::not_met) standing.text += "; the reserve is not met";
   return standing;
 }
@@ -137,7 +137,7 @@ ClusterResult<void> SelectionWatch::read_auction(const directory::Auction& liste
 
 ClusterResult<void> SelectionWatch::read_lot(WatchedSale& watched, const sale::LotEntry& lot) {
   const Currency currency = lot.view.price.currency;
-  const sale::Paddle own = watched.own.paddle();
+  const sale::Paddle own = watched.own.owns(lot.view.leader) ? lot.view.leader : watched.own.paddle();
   if (shown_lot_ != lot.view || shown_paddle_ != own) {
     const auto page = watched.remote.call(sale::AskBids{lot.terms.number, first_shown(lot.view.bids)});
     if (!page) return fail(page.error());
@@ -147,12 +147,21 @@ ClusterResult<void> SelectionWatch::read_lot(WatchedSale& watched, const sale::L
       const bool outbid = std::ranges::binary_search(page->outbid, bid.ordinal);
       std::string amount = outbid ? "outbid" : bid.amount == 0 ? "private" : format({bid.amount, currency});
       if (bid.maximum && !page->at_prices && lot.terms.kind == sale::Kind::english) amount.insert(0, "max ");
-      details_.bids.push_back({bid.time, paddle_label(bid.paddle), amount, own != 0 && bid.paddle == own});
+      details_.bids.push_back({bid.time, paddle_label(bid.paddle), amount, watched.own.owns(bid.paddle)});
     }
+    // A list of the bids as they were placed omits the leading maximum bid. Its price is public, but its time is
+    // unknown.
+    const BidLine leading{{}, paddle_label(lot.view.leader), format(lot.view.price), watched.own.owns(lot.view.leader)};
+    const auto is_leading = [&](const BidLine& bid) {
+      return bid.bidder == leading.bidder && bid.amount == leading.amount;
+    };
+    if (!page->at_prices && !has_ended(lot.view.state) && lot.view.leader != 0 &&
+        std::ranges::none_of(details_.bids, is_leading))
+      details_.bids.push_back(leading);
     shown_paddle_ = own;
     shown_lot_ = lot.view;
   }
-  details_.standing = standing_in(lot, own, watched.own.standing(lot.view) == "outbid");
+  details_.standing = standing_in(lot, watched.own);
   details_.own_bid = describe_own_bid(lot, watched.own);
   const sale::LotView view = view_at(lot, watched.board.now());  // The price of a Dutch lot falls without an event.
   details_.listing = watched.listing_of(lot);

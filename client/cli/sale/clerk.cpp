@@ -164,7 +164,10 @@ class ClerksDesk {
 
   std::optional<screen::Key> read_key() { return screen_ ? screen_->read_key({}) : keyboard_->read_key({}); }
 
-  static bool is_quit(const screen::Key& key) { return key.is('q') || key.code == KeyCode::quit; }
+  /// Inside a number, q is a slip: it is next to 1 and 2.
+  bool is_quit(const screen::Key& key) const {
+    return key.code == KeyCode::quit || (key.is('q') && (entry_.empty() || ::isatty(STDIN_FILENO) == 0));
+  }
 
   /// A lot stays knocked down after a wrong paddle has been refused.
   bool awaits_paddle() const { return hammer_ || (lot_ && lot_->view.calls == sale::kKnockedDown); }

@@ -17,14 +17,18 @@ ClusterResult<void> OwnLots::read(Cluster& cluster, RemoteSale& remote, const st
   *this = {};
   if (!mine) return {};
   paddle_ = mine->paddle;
-  for (const sale::MyLot& lot : mine->lots) lots_[lot.view.number] = lot;
-  for (const sale::MyLot& lot : mine->lots)
+  paddles_ = {paddle_};
+  for (const sale::MyLot& lot : mine->lots) {
+    lots_[lot.view.number] = lot;
     if (has_only_voided_bids(cluster, bidder, lot)) voided_.insert(lot.view.number);
+    if (lot.fate == sale::Fate::offered) paddles_.insert(lot.view.offered_to);
+    if (lot.fate == sale::Fate::leads || lot.fate == sale::Fate::won) paddles_.insert(lot.view.leader);
+  }
   return {};
 }
 
 void OwnLots::observe(const sale::LotView& lot) {
-  if (paddle_ == 0 || lot.leader != paddle_) return;
+  if (!owns(lot.leader)) return;
   voided_.erase(lot.number);
   sale::Amount& known = lots_[lot.number].highest;
   if (known < lot.price.minor) known = 0;
@@ -32,28 +36,20 @@ void OwnLots::observe(const sale::LotView& lot) {
 
 std::string OwnLots::standing(const sale::LotView& lot) const {
   if (!contains(lot.number) || lot.state == sale::State::withdrawn) return {};
-  // The user may also have a paddle from staff, whose number the read shows.
-  if (const sale::MyLot& known = lots_.at(lot.number); known.fate == sale::Fate::offered) {
-    if (lot.offered_to == known.view.offered_to) return "offered";
-    if (lot.state == sale::State::sold && lot.leader == known.view.offered_to) return "won";
-  } else if ((known.fate == sale::Fate::leads || known.fate == sale::Fate::won) && lot.leader == known.view.leader) {
-    if (lot.state == sale::State::sold) return "won";
-    if (!has_ended(lot.state) && lot.leader != paddle_) return "leads";
-  }
-  if (lot.offered_to == paddle_) return "offered";
-  if (has_ended(lot.state)) return lot.state == sale::State::sold && lot.leader == paddle_ ? "won" : "lost";
+  if (owns(lot.offered_to)) return "offered";
+  if (has_ended(lot.state)) return lot.state == sale::State::sold && owns(lot.leader) ? "won" : "lost";
   if (voided_.contains(lot.number)) return "voided";
   // The read can be ahead of the events, which then still show the previous high bidder.
   if (const sale::MyLot& mine = lots_.at(lot.number); lot.bids < mine.view.bids)
     return std::string(words_for(mine.fate));
-  return lot.bids == 0 ? "waits" : lot.leader == paddle_ ? "leads" : "outbid";
+  return lot.bids == 0 ? "waits" : owns(lot.leader) ? "leads" : "outbid";
 }
 
 std::optional<Money> OwnLots::price(const sale::LotView& lot) const {
   if (lot.offered_to == 0 || lot.price.minor != 0) return lot.price;
-  if (lot.offered_to != paddle_ || !contains(lot.number)) return {};
+  if (!owns(lot.offered_to) || !contains(lot.number)) return {};
   const sale::LotView& own = lots_.at(lot.number).view;
-  if (own.offered_to != paddle_ || own.price.minor == 0) return {};
+  if (own.offered_to != lot.offered_to || own.price.minor == 0) return {};
   return own.price;
 }
 

@@ -23,6 +23,8 @@ class OwnLots {
 
   /// 0 if the user has none, or if it is not known.
   sale::Paddle paddle() const { return paddle_; }
+  /// Whether the paddle is known to be the user's. They may have one from staff in addition to paddle().
+  bool owns(sale::Paddle paddle) const { return paddle != 0 && paddles_.contains(paddle); }
   bool contains(const std::string& number) const { return lots_.contains(number); }
   /// The user's highest bid or maximum bid, or 0 if it is not known.
   sale::Amount highest(const std::string& number) const { return contains(number) ? lots_.at(number).highest : 0; }
@@ -33,6 +35,7 @@ class OwnLots {
 
  private:
   sale::Paddle paddle_ = 0;
+  std::set<sale::Paddle> paddles_;
   std::map<std::string, sale::MyLot> lots_;
   std::set<std::string> voided_;
 };
