@@ -288,8 +288,12 @@ class CatalogueReader {
   /// What marks the row as withdrawn, with the remedy. Empty if nothing does.
   std::string withdrawal_mark(const SheetRow& line) const {
     for (const ImportColumn& column : out_.columns) {
-      if (column.field || column.ignored) continue;
+      if (column.field || column.ignored || describes_object(column)) continue;
       const std::string text = text_at(line, &column);
+      // In most columns, this German word means "not applicable".
+      if (bare_word(text) == "entfaellt" && !column.header.empty() &&
+          !has_word(column.header, "status bemerkung bemerkungen anmerkung anmerkungen hinweis notiz kommentar"))
+        continue;
       // Outside a column of statuses, "cancelled" can describe a stamp.
       if (says_withdrawn(text) ||
           (!text.empty() && parse_yes_no(text).value_or(false) && says_withdrawn(column.header)) ||
@@ -298,6 +302,9 @@ class CatalogueReader {
         return column.label() + " has " + gavel::quoted(text) + "; skip the row, or to offer the lot, " +
                out_.how_to_choose(column);
     }
+    // A note such as "Withdrawn: lot 2" names its lots, and starts no section.
+    if (heading_.find_first_of(kDigits, std::min(heading_.find(": lot"), heading_.find(": Lot"))) != std::string::npos)
+      return {};
     return says_withdrawn(heading_) ? "the row is below " + gavel::quoted(heading_) + "; move or skip the row" : "";
   }
 

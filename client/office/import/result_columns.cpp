@@ -194,6 +194,13 @@ std::string status_in_note(const std::string& note) {
   return status;
 }
 
+bool describes_object(const ImportColumn& column) {
+  return has_word(column.header,
+                  "provenance history literature exhibited markings postmark restrictions expiry expiration validity "
+                  "provenienz herkunft literatur") &&
+         !has_word(column.header, "status bid sale lot");
+}
+
 bool means_not_sold(const std::string& text) {
   constexpr std::size_t kLongestStatus = 200;
   constexpr std::string_view kNotSold =

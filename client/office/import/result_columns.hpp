@@ -14,5 +14,7 @@ void ask_for_missing_result_columns(ColumnPlan& plan);
 bool means_not_sold(const std::string& text);
 /// Reduces a note such as "Lot withdrawn by the seller" to "withdrawn".
 std::string status_in_note(const std::string& note);
+/// Whether the column is about the object, so that "Passed by descent" in it says nothing about this sale.
+bool describes_object(const ImportColumn& column);
 
 }  // namespace gavel::office

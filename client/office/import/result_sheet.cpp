@@ -13,6 +13,9 @@ namespace {
 
 /// Whether an unused column has answers such as "Purchased: N".
 bool asks_whether_sold(const ImportColumn& column) {
+  // "Sold after sale" and "Won by phone" ask when or how.
+  if (has_word(column.header, "after before online internet phone telephone absentee proxy commission room floor"))
+    return false;
   if (column.samples.empty() ||
       !std::ranges::all_of(column.samples, [](const std::string& text) { return parse_yes_no(text).has_value(); }))
     return false;
@@ -179,8 +182,9 @@ class ResultRowReader {
   void check_status(const ImportColumn& column) {
     if (column.ignored) return;
     const std::string text = text_in(column);
-    bool is_doubtful = column.field == nullptr && (means_not_sold(text) || means_not_sold(status_in_note(text)) ||
-                                                   (asks_whether_sold(column) && !parse_yes_no(text).value_or(true)));
+    bool is_doubtful = column.field == nullptr &&
+                       (means_not_sold(text) || (means_not_sold(status_in_note(text)) && !describes_object(column)) ||
+                        (asks_whether_sold(column) && !parse_yes_no(text).value_or(true)));
     if (column.field != nullptr && column.field->key == "not_sold") is_doubtful = !people::means_none(text);
     if (column.field != nullptr && column.field->key == "status") {
       const auto is_tick = [](const std::string& value) { return parse_yes_no(value).value_or(false); };

@@ -428,6 +428,9 @@ TEST_CASE("a row that is marked as withdrawn does not become a lot") {
         "Withdrawn\n1,Jug,5,N\n2,Rug,5,Y", "X\n1,Jug,5,Withdrawn from circulation\n2,Rug,5,Lot withdrawn by the seller",
         "X\n1,Jug,5,\nWithdrawn lots,,,\n2,Rug,5,"})
     CHECK(lines_of(plan({std::string("Lot,Title,Start,") + rest})) == Texts{"1 Jug start=500", "bad 2"});
+  for (const char* rest : {"Versand\n1,Jug,5,entfällt", "History\n1,Sign,5,Withdrawn by the railway",
+                           "X\n1,Jug,5,\nWithdrawn: lot 2,,,\n3,Rug,5,"})
+    CHECK(plan({std::string("Lot,Title,Start,") + rest}).can_be_imported());
   CatalogueFile file{"Lot,Title,Start,Status\n1,Jug,5,Withdrawn"};
   sale::LotEntry stored;
   stored.terms = plan(file).lines.at(0).lot;

@@ -42,6 +42,12 @@ TEST_CASE("sale day: a sheet of results is not read if its price is unclear") {
   CHECK_FALSE(read_results({"lot,Price (USD),paddle\n1,12,1\n"}, {})->rows.at(0).problem.empty());
 }
 
+TEST_CASE("sale day: a lot's provenance and the way it was sold do not put its result in doubt") {
+  CHECK(read_results({"Lot,Hammer,Paddle,Sold after sale,Provenance\n1,40,7,N,Passed by descent"}, {})
+            ->rows.at(0)
+            .problem.empty());
+}
+
 TEST_CASE("sale day: an unknown column of yes and no gets a remark") {
   CHECK_THAT(read_results({"Lot,Hammer,Paddle,Gone\n1,40,7,Y\n2,50,8,N"}, {})->plan.remarks.back(),
              Catch::Contains("Gone=status"));
