@@ -52,6 +52,13 @@ Line with_details(Line line, const CamtElement& details) {
   return line;
 }
 
+/// The reversal flag and the reason are optional, so the transaction code or the bank's wording may be the only mark.
+bool describes_return(const CamtElement& element, const Line& line) {
+  return sheet::is_among(element.get({"/BkTxCd/Domn/Fmly/SubFmlyCd"}),
+                         "RRTN RPCR ARET AREV UPCQ CQRV UPDD PRDD RCDD") ||
+         (line.amount.minor < 0 && mentions_return(element.get({"/AddtlNtryInf", "/AddtlTxInf"})));
+}
+
 /// Returns nothing unless the parts add up to what has moved.
 std::vector<Line> parts_of_batch(const Line& whole, const std::vector<CamtElement>& transactions) {
   for (const char* path : {"/Amt", "/AmtDtls/TxAmt/Amt", "/AmtDtls/CntrValAmt/Amt", "/AmtDtls/InstdAmt/Amt"}) {
@@ -146,6 +153,7 @@ class CamtHandler final : public sheet::XmlHandler {
                .amount = {entry.sign() * amount->minor, amount->currency},
                .reference = entry.get({"/AcctSvcrRef"}),
                .is_return = sheet::is_among(entry.get({"/RvslInd"}), "true 1")};
+    const bool is_reversal = whole.is_return || (entry.sign() > 0 && entry.get({"/Amt"}).starts_with('-'));
     std::vector<Line> lines;
     if (transactions.size() > 1) lines = parts_of_batch(whole, transactions);
     if (lines.empty()) {
@@ -153,6 +161,13 @@ class CamtHandler final : public sheet::XmlHandler {
       if (transactions.size() > 1) whole.name.clear();
       for (const char* path : {"/AddtlNtryInf", "/NtryDtls/Btch/PmtInfId"}) append_text(whole.text, entry.get({path}));
       lines.push_back(std::move(whole));
+    }
+    // These marks must not affect the choice of the name, which is part of the stored key.
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+      if (is_reversal) reversals_.push_back(statement_.lines.size() + i);
+      if (is_reversal || describes_return(entry, lines[i]) ||
+          (lines.size() == transactions.size() && describes_return(transactions[i], lines[i])))
+        lines[i].is_return = true;
     }
     if (lines.size() > lines_left_) return too_many_lines();
     lines_left_ -= lines.size();
@@ -188,6 +203,16 @@ class CamtHandler final : public sheet::XmlHandler {
     statement_.is_last_page = !sheet::is_among(element.get({path + "/LastPgInd"}), "false 0");
   }
 
+  /// Some banks give a reversal the sign of the entry that it undoes. Only the balances can prove that.
+  void correct_reversals(const std::vector<std::size_t>& reversals) {
+    if (statement_.difference().value_or(0) == 0) return;
+    const auto invert = [&] {
+      for (const std::size_t i : reversals) statement_.lines[i].amount.minor *= -1;
+    };
+    invert();
+    if (statement_.difference() != 0) invert();
+  }
+
   void end_statement(const CamtElement& head) {
     statement_.account = head.get({"/Acct/Id/IBAN", "/Acct/Id/Othr/Id"});
     statement_.id = head.get({"/Id"});
@@ -195,6 +220,7 @@ class CamtHandler final : public sheet::XmlHandler {
     for (const char* path : {"/StmtPgntn", "/RptPgntn"}) read_page(head, path);
     use_interim_balances(std::exchange(interim_, {}));
     for (Line& line : statement_.lines) identify_line(line, statement_.account);
+    correct_reversals(std::exchange(reversals_, {}));
     file_.statements.push_back(std::exchange(statement_, {}));
   }
 
@@ -206,6 +232,7 @@ class CamtHandler final : public sheet::XmlHandler {
   CamtElement message_;
   std::vector<Money> interim_;
   AccountStatement statement_;
+  std::vector<std::size_t> reversals_;  ///< Positions in its lines.
   std::size_t entries_ = 0;
   Result<void> outcome_;
 };

@@ -142,6 +142,7 @@ class AmountSearch {
       amounts.clear();
     if (amounts.size() + debits.size() + credits.size() > kMaxNumberColumns) return;
     if (has_column_per_currency(amounts)) return add_signs({.amounts = amounts, .is_named = true});
+    if (!is_mapped_ && debits.empty() && credits.empty()) add_unnamed_debits(amounts);
     if (amounts.empty() && debits.empty() != credits.empty()) {
       const ColumnEvidence& known = debits.empty() ? *credits[0] : *debits[0];
       EvidenceColumns& missing = debits.empty() ? debits : credits;
@@ -157,6 +158,17 @@ class AmountSearch {
           if (amount) reading.amounts = {amount};
           if (amount || debit || credit) add_signs(reading);
         }
+  }
+
+  /// A column of amounts without signs may have only the credits, if another column fills its gaps.
+  void add_unnamed_debits(const EvidenceColumns& amounts) {
+    for (const ColumnEvidence* credit : amounts) {
+      if (credit->negative > 0 || credit->positive == 0) continue;
+      for (const ColumnEvidence& debit : table_.columns)
+        if ((debit.meaning.field == Field::amount || (debit.is_unknown() && debit.has_fractions)) &&
+            (debit.positive == 0) != (debit.negative == 0) && share_no_row(*credit, debit) && sign_columns().empty())
+          add_fees({.debit = &debit, .credit = credit, .is_named = true});
+    }
   }
 
   void add_unnamed() {

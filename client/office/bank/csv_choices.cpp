@@ -220,8 +220,22 @@ class ReadingChooser {
     return choose_currency(reading);
   }
 
+  /// Whether an unused column has amounts in another currency, as "Amount Currency" does.
+  bool has_foreign_amounts(const ColumnEvidence& column) const {
+    const CsvColumn& given = layout_.columns[column.index];
+    if (given.field != Field::none || column.is_mapped || column.is_incidental ||
+        column.positive + column.negative == 0)
+      return false;
+    return column.is_original || std::ranges::any_of(words_in(given.header), [](const std::string& word) {
+             return meaning_of(word).field == Field::currency;
+           });
+  }
+
   /// Whether the codes may belong to another column of numbers, such as the amount that the payer sent.
   bool may_be_foreign(const ColumnEvidence& codes) const {
+    if (std::ranges::count(table_.columns, true, &ColumnEvidence::has_currencies) == 1 && codes.has_currencies &&
+        std::ranges::any_of(table_.columns, [this](const ColumnEvidence& one) { return has_foreign_amounts(one); }))
+      return true;
     bool has_other_neighbour = false;
     for (const std::size_t i : {codes.index - 1, codes.index + 1}) {
       if (i >= table_.columns.size() || table_.columns[i].numbers.empty()) continue;

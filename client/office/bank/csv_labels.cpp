@@ -78,6 +78,7 @@ bool header_mentions_status(const std::string& header) {
 
 /// A payment service lists a refund or a dispute in the row of the payment, whose status can still be "Paid".
 bool header_mentions_refund(const std::string& header) {
+  if (letters_in(header).find("refundable") != std::string::npos) return false;
   return std::ranges::any_of(
       sheet::split_at("refund disput chargeback revers returned erstatt rembours reembols rimbors", " "),
       [name = letters_in(header)](const std::string& part) { return name.find(part) != std::string::npos; });
@@ -169,8 +170,9 @@ class LabelCheck {
 
   std::set<std::string> unknown_labels(const ColumnEvidence& column) const {
     const Field field = layout_.columns[column.index].field;
-    if (field == Field::none && !column.is_mapped && header_mentions_refund(layout_.columns[column.index].header))
-      return marks_of_refunds(column);
+    if (field == Field::none && !column.is_mapped &&
+        (header_mentions_refund(layout_.columns[column.index].header) || may_be_deducted_fee(column)))
+      return marks_of_deductions(column);
     const bool is_unused = column.has_labels && (field == Field::none || field == Field::text);
     if (!is_unused && field != Field::status && field != Field::sign) return {};
     CreditLabels labels;
@@ -191,12 +193,24 @@ class LabelCheck {
     return unknown;
   }
 
-  std::set<std::string> marks_of_refunds(const ColumnEvidence& column) const {
+  /// Whether the column has fees, and nothing shows that the amounts are net. Subtracting them on a guess would change
+  /// the keys of booked lines.
+  bool may_be_deducted_fee(const ColumnEvidence& column) const {
+    if (column.numbers.empty() || reading_.amounts.empty() || reading_.confirmed_steps > 0) return false;
+    const auto mentions = [this](const ColumnEvidence& one, std::string_view words) {
+      return std::ranges::any_of(words_in(layout_.columns[one.index].header),
+                                 [words](const std::string& word) { return sheet::is_among(word, words); });
+    };
+    return (column.meaning.field == Field::fee || mentions(column, "fee fees")) &&
+           !mentions(*reading_.amounts.front(), "net netto neto netamount after");
+  }
+
+  std::set<std::string> marks_of_deductions(const ColumnEvidence& column) const {
     std::set<std::string> marks;
     for (std::size_t row = 0; row < values_.size(); ++row)
       if (const std::string_view text = table_.cell(row, column);
           !is_blank_label(text) && parse_amount(text) != 0 &&
-          !sheet::is_among(letters_in(text), "n no false none na nein non"))
+          !sheet::is_among(letters_in(text), "n no false none na nein non notrefunded norefund notdisputed nodispute"))
         marks.emplace(text);
     return marks;
   }

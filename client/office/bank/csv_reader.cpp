@@ -55,17 +55,6 @@ std::optional<Currency> currency_of_code(std::string code) {
   return currency_in(code == "RUR" ? "RUB" : code);
 }
 
-/// CSV has no mark for a returned transfer, so the bank's wording must tell.
-bool mentions_return(std::string_view text) {
-  return std::ranges::any_of(words_in(text), [](const std::string& word) {
-    return sheet::is_among(
-        word,
-        "return returned reversal reversed recall unpaid ruckbuchung ruckuberweisung "
-        "rucklastschrift ruckruf storno retoure retour terugboking rejet devolucion "
-        "ruckscheck ruckgabe ruckbelastung stornierung bounced chargeback dishonoured impaye estorno zwrot retur");
-  });
-}
-
 bool has_digit(std::string_view text) { return text.find_first_of("0123456789") != std::string_view::npos; }
 
 /// An account's lines, with the balance after each of them.

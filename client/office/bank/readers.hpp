@@ -18,6 +18,9 @@ void identify_line(Line& line, const std::string& account, const std::string& la
 /// Lists each line in `file.lines`, unless an earlier statement has it.
 void merge_statements(StatementFile& file);
 
+/// Whether the bank's wording says that it has returned a transfer. CSV has no other mark for that.
+bool mentions_return(std::string_view text);
+
 tl::unexpected<Error> too_many_lines();
 
 }  // namespace gavel::bank

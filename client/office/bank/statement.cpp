@@ -1,7 +1,11 @@
 #include "client/office/bank/statement.hpp"
 
+#include <algorithm>
+
 #include "client/office/bank/readers.hpp"
+#include "client/office/bank/values.hpp"
 #include "client/print/output.hpp"
+#include "client/sheet/text_file.hpp"
 #include "client/sheet/zipped_xml.hpp"
 
 namespace gavel::bank {
@@ -84,6 +88,16 @@ std::optional<std::int64_t> AccountStatement::difference() const {
   std::int64_t sum = *opening - *closing;
   for (const Line& line : lines) sum += line.amount.currency == currency ? line.amount.minor : 0;
   return sum;
+}
+
+bool mentions_return(std::string_view text) {
+  return std::ranges::any_of(words_in(text), [](const std::string& word) {
+    return sheet::is_among(
+        word,
+        "return returned reversal reversed recall unpaid ruckbuchung ruckuberweisung "
+        "rucklastschrift ruckruf storno retoure retour terugboking rejet devolucion "
+        "ruckscheck ruckgabe ruckbelastung stornierung bounced chargeback dishonoured impaye estorno zwrot retur");
+  });
 }
 
 tl::unexpected<Error> too_many_lines() {

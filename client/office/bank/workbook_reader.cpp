@@ -34,6 +34,10 @@ std::string text_of_cell(const sheet::Cell& cell, Day epoch) {
   // A formula can leave noise in the last digits, and three decimals would look like thousands.
   std::string text = decimals > 4 && !cell.rounded.empty() ? cell.rounded : cell.text;
   if (decimals == 3) text += '0';
+  // A number format can be all that marks a debit.
+  if (const auto words = words_in(cell.shown);
+      !text.starts_with('-') && (cell.shown.starts_with('-') || std::ranges::count(words, "dr") > 0))
+    text.insert(text.begin(), '-');
   return cell.unit.empty() ? text : text + ' ' + cell.unit;
 }
 

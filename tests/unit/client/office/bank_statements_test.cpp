@@ -319,6 +319,36 @@ TEST_CASE_METHOD(BankDesk, "bank: a refund in a payment's row prevents a match, 
         "12-01 88.00, 12-01 49.00, ?");
 }
 
+TEST_CASE_METHOD(BankDesk, "bank: a second column of money is not ignored") {
+  CHECK(with_column("Fees,Net", {"5.00,1350.00", "0.00,650.00"}) == Texts{"suggestion Fees: 5.00", "match"});
+  CHECK(with_column("Fees", {"5.00"}, {"4=none"}) == Texts{"match"});
+  CHECK(with_column("Fees,Balance", {"5.00,1355", "2.00,2005"}) == Texts{"match", "match"});
+  CHECK(with_column("Refundable,Refund", {"1355.00,Not refunded"}) == Texts{"match"});
+  CHECK(outline("Date,Currency,Amount,Amount Currency\n1.12.26,EUR,12.50,10.00\n", {"USD"}) == "asks EUR USD");
+  CHECK(outline("Date,Amount,Amount2,Balance\n1.12.26,9.00,0,9\n2.12.26,0,2.00,7\n3.12.26,5.00,0,12\n") ==
+        "12-01 9.00, 12-02 -2.00, 12-03 5.00, =0");
+}
+
+TEST_CASE("bank: a CAMT return needs no flag, and the balances decide the sign of a reversal") {
+  const auto line_with = [](const std::string& marks, int closing) {
+    std::string xml =
+        camt(5, closing, "<TxDtls><RltdPties><Dbtr><Nm>Ann</Nm></Dbtr><Cdtr><Nm>Bo</Nm></Cdtr></RltdPties></TxDtls>");
+    sheet::replace_all(xml, "CRDT</CdtDbtInd>", "DBIT</CdtDbtInd>" + marks);
+    return read_statement_file(xml).lines.at(0);
+  };
+  CHECK_FALSE(line_with("", 0).is_return);
+  for (const char* mark : {"<BkTxCd><Domn><Fmly><SubFmlyCd>UPCQ</SubFmlyCd></Fmly></Domn></BkTxCd>",
+                           "<AddtlNtryInf>Unpaid cheque</AddtlNtryInf>"}) {
+    CHECK(line_with(mark, 0).is_return);
+    CHECK(line_with(mark, 0).name == "Bo");
+  }
+  const std::string flag = "<RvslInd>true</RvslInd>";
+  CHECK(line_with(flag, 0).amount.minor == -500);
+  CHECK(line_with(flag, 7).amount.minor == -500);
+  CHECK(line_with(flag, 10).amount.minor == 500);
+  CHECK(line_with(flag, 10).key == line_with(flag, 0).key);
+}
+
 TEST_CASE_METHOD(BankDesk, "bank: a credit with a future date is not a match") {
   const char* csv = "Date,Amount,Text\n2026-12-01,650,winter-0002\n2026-12-02,250,winter-0003\n";
   CHECK(proposals(read_statement_file(csv, {}, facts_of(books, noon)).lines) ==
@@ -493,6 +523,7 @@ TEST_CASE("bank: a workbook is read with its dates and numbers") {
       "Account", {{1, {{"Date"}, {"Amount"}}}, {2, {{"2026-12-01"}, {"-1200.5", true}}}}, {sheet::ColumnType::date}};
   REQUIRE(sheet::write_xlsx(table, path));
   CHECK(outline(sheet::read_file(path, kMaxFileBytes).value()) == "12-01 -1200.50, ?");
+  CHECK(outline(sample("signs-in-formats.ods")) == "12-01 9.00, 12-01 -5.00, ?");
   std::filesystem::remove(path);
 }
 
