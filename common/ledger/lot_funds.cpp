@@ -8,16 +8,17 @@
 #include "common/sale/mistakes.hpp"
 
 namespace gavel::ledger {
-namespace {
 
-/// Whether the seller has, or is about to get, more than this corrected settlement still states.
-bool is_paid_in_excess(const Statement& settlement, const RunFacts& runs) {
-  const Amount paid = paid_of(settlement) + (runs.in_open_run ? runs.in_open_run(settlement.document) : 0);
-  return paid > std::max<Amount>(total_of(settlement.document) - settlement.credited, 0) &&
-         !sale::broken(sale::Mistake::forgets_earlier_payouts);
+std::optional<LotWarning> excess_payout(const Statement& earlier, const RunFacts& runs) {
+  const Document& document = earlier.document;
+  if (document.kind != DocumentKind::settlement || sale::broken(sale::Mistake::forgets_earlier_payouts)) return {};
+  const Amount paid = paid_of(earlier) + (runs.in_open_run ? runs.in_open_run(document) : 0);
+  if (paid <= std::max<Amount>(total_of(document) - earlier.credited, 0)) return {};
+  const auto is_new = [&runs](const Payment& row) {
+    return row.amount > 0 && runs.is_since_run && runs.is_since_run(row);
+  };
+  return LotWarning{LotRisk::paid_before, document.number, {}, std::ranges::any_of(earlier.payments, is_new)};
 }
-
-}  // namespace
 
 LotFunds::LotFunds(const std::vector<Statement>& statements, const Disputes& disputes, Level level)
     : invoiced_(standing_lines(statements, DocumentKind::invoice)),
@@ -50,7 +51,7 @@ std::span<const Statement* const> LotFunds::history_of(const std::string& lot, s
   return history_.at({lot, extra});
 }
 
-std::optional<LotWarning> LotFunds::missing_money(const std::string& lot) const {
+std::optional<LotWarning> LotFunds::missing_money(const std::string& lot, Amount advanced) const {
   const auto billed = invoiced_.find({LineKind::lot, lot, 0});
   if (billed == invoiced_.end()) return LotWarning{LotRisk::not_invoiced, {}, {lot}};
   const Statement& invoice = *billed->second.statement;
@@ -60,7 +61,7 @@ std::optional<LotWarning> LotFunds::missing_money(const std::string& lot) const 
     return warning(money.is_disputed ? LotRisk::disputed : money.is_bad_debt ? LotRisk::written_off : LotRisk::unpaid);
   const Amount kept = money.amount + std::min<Amount>(money.open, 0);  // The buyer gets any excess back.
   if (const auto owed = payouts_.find(&invoice);
-      owed != payouts_.end() && kept < owed->second && !sale::broken(sale::Mistake::counts_credits_as_money))
+      owed != payouts_.end() && kept - advanced < owed->second && !sale::broken(sale::Mistake::counts_credits_as_money))
     return warning(LotRisk::uncovered);
   return {};
 }
@@ -83,9 +84,6 @@ bool LotFunds::was_taken_back(const std::string& lot, const RunFacts& runs) cons
 }
 
 std::vector<LotWarning> LotFunds::warnings_for(const Statement& settlement, const RunFacts& runs) const {
-  const auto is_new_payout = [&runs](const Payment& row) {
-    return row.amount > 0 && runs.is_since_run && runs.is_since_run(row);
-  };
   std::vector<LotWarning> warnings;
   for (const StandingLine& standing : lots_on(settlement)) {
     const Line& line = *standing.line;
@@ -94,12 +92,8 @@ std::vector<LotWarning> LotFunds::warnings_for(const Statement& settlement, cons
       warnings.push_back(*std::move(missing));
     }
     for (const Statement* earlier : history_of(line.lot, line.extra))
-      if (earlier != &settlement && earlier->document.kind == DocumentKind::settlement &&
-          is_paid_in_excess(*earlier, runs))
-        warnings.push_back({LotRisk::paid_before,
-                            earlier->document.number,
-                            {line.lot},
-                            std::ranges::any_of(earlier->payments, is_new_payout)});
+      if (const auto paid = earlier == &settlement ? std::nullopt : excess_payout(*earlier, runs))
+        warnings.emplace_back(*paid).lots = {line.lot};
   }
   return grouped_warnings(std::move(warnings));
 }
@@ -134,7 +128,8 @@ std::string describe_warning(const LotWarning& warning) {
     case LotRisk::paid_before:
       break;
   }
-  return text + "already paid out with settlement " + warning.document + ", and that money has not returned";
+  return text + "the earlier settlement " + warning.document +
+         " was paid out and not repaid, or is in an open payout run";
 }
 
 }  // namespace gavel::ledger

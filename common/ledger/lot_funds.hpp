@@ -35,14 +35,15 @@ class LotFunds {
   /// Every invoice and settlement that has had this lot, in the order of issue.
   std::span<const Statement* const> history_of(const std::string& lot, std::uint64_t extra = 0) const;
 
-  /// Nothing if the house has the buyer's money for this lot.
-  std::optional<LotWarning> missing_money(const std::string& lot) const;
+  /// Nothing if the house has the buyer's money for this lot. `advanced` is the part of the invoice's money that the
+  /// house supplied itself.
+  std::optional<LotWarning> missing_money(const std::string& lot, Amount advanced = 0) const;
+  /// Whether money has left the lot's invoices since the run was created.
+  bool was_taken_back(const std::string& lot, const RunFacts& runs) const;
   /// The shop's invoices do not name lots, so its settlements are checked only for earlier payouts.
   std::vector<LotWarning> warnings_for(const Statement& settlement, const RunFacts& runs = {}) const;
 
  private:
-  bool was_taken_back(const std::string& lot, const RunFacts& runs) const;
-
   StandingLines invoiced_;
   StandingLines settled_;
   std::map<const Statement*, std::vector<StandingLine>> lots_;
@@ -51,6 +52,8 @@ class LotFunds {
   std::map<std::pair<std::string, std::uint64_t>, std::vector<const Statement*>> history_;
 };
 
+/// A warning without lots if this is a settlement whose seller has, or is about to get, more than it still states.
+std::optional<LotWarning> excess_payout(const Statement& earlier, const RunFacts& runs);
 /// Joins the warnings that differ only in their lots.
 std::vector<LotWarning> grouped_warnings(std::vector<LotWarning> warnings);
 /// Such as "lots 1, 2: invoice winter-0001 is unpaid".

@@ -8,6 +8,7 @@
 #include "common/text/text.hpp"
 #include "node/ledger/customers.hpp"
 #include "node/ledger/holds.hpp"
+#include "node/ledger/linked_funds.hpp"
 
 namespace gavel::ledger {
 namespace {
@@ -91,6 +92,7 @@ Result<std::vector<payouts::PayoutCheck>> DueSettlementList::check(const std::ve
   }
   const LotFunds& funds =
       id.empty() ? in_shop.emplace(books.statements, Disputes(), kLevel) : holds.emplace(books, store_).funds();
+  LinkedFunds linked(store_, proceeds_, funds, runs);
   std::map<DocumentId, const Statement*> settlements;
   for (const Statement& one : books.statements)
     if (one.document.kind == DocumentKind::settlement) settlements[one.document.id] = &one;
@@ -101,7 +103,7 @@ Result<std::vector<payouts::PayoutCheck>> DueSettlementList::check(const std::ve
     const DocumentRow row = documents.row(number).value_or(DocumentRow{});
     if (!settlements.contains(row.id) || checks.size() == most || warned_lots >= kWarnedLotsPerPage) break;
     const Statement& settlement = *settlements.at(row.id);
-    payouts::PayoutCheck one{summary_of(row, settlement), funds.warnings_for(settlement, runs)};
+    payouts::PayoutCheck one{summary_of(row, settlement), linked.warnings_for(settlement)};
     add_debts(one.settlement);
     one.settlement.hold = holds ? holds->hold_on(settlement) : proceeds_.hold_on_payout(settlement.document, kLevel);
     for (const LotWarning& warning : one.warnings) {

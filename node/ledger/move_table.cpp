@@ -22,6 +22,13 @@ handover::Consignment MoveTable::corrected(const handover::Consignment& delivere
   return latest;
 }
 
+std::vector<handover::LotMove> MoveTable::of_sale(const std::string& sale) const {
+  std::vector<handover::LotMove> moves;
+  for (const MoveRow& row : of_sale_.all(sale, std::string(), -1))
+    moves.push_back(decoded<handover::LotMove>(row.move));
+  return moves;
+}
+
 bool MoveTable::has_ended(const std::string& sale, const std::string& epoch) const {
   const auto latest = latest_epoch_.first(sale);
   return latest && latest->epoch != epoch && (epoch.empty() || epochs_.find(sale, epoch));

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/wire/ledger/consigned.hpp"
 #include "node/services/sql/table.hpp"
@@ -20,6 +21,8 @@ class MoveTable {
   Bytes on(const consigned::ReadMoves& read);
   /// The consignment with all corrections that its sale has recorded since.
   handover::Consignment corrected(const handover::Consignment& delivered) const;
+  /// The moves from and to a sale. An empty ID selects the shop.
+  std::vector<handover::LotMove> of_sale(const std::string& sale) const;
   /// Whether the sale is known to have been restored since this epoch.
   bool has_ended(const std::string& sale, const std::string& epoch) const;
 

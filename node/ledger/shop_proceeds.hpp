@@ -44,6 +44,7 @@ class ProceedsBook {
   /// The first proceeds that still need a settlement with this person. Empty if there are none.
   std::string first_obligation(const CheckUnpaid& check) const;
 
+  const MoveTable& moves() const { return moves_; }
   std::uint64_t count() const { return rows_.count(); }
 
  private:

@@ -172,7 +172,7 @@ class PayoutRuns(PayoutTest):
         self.assertIn("paid before", self.typed("ledger payouts create --new-accounts --unpaid", REJECTED))
         for line in ("cancel 2", "create --new-accounts", "export 3", "confirm 2"):
             self.typed("ledger payouts " + line)
-        self.assertIn("already paid out with settlement may-S0001", self.typed("ledger payouts export 3", REJECTED))
+        self.assertIn("settlement may-S0001 was paid out", self.typed("ledger payouts export 3", REJECTED))
         self.typed("ledger payout may-S0001 --by bank --refund")
         self.assertEqual(self.transfers(3), {iban(2): 900})
 
@@ -204,6 +204,38 @@ class PayoutRuns(PayoutTest):
         self.hold_sale("winter", [(1, 2, 100)])
         self.typed("ledger write-off winter-0001 100 --reason Insolvent")
         self.assertEqual([row["buyer_paid"] for row in self.exported("settlements")], ["no"])
+
+    def test_money_in_other_sales(self) -> None:
+        """a payout has a warning if a netting lacks its money, or if the lot was paid out before it moved"""
+        def warnings() -> list[tuple[str, str]]:
+            return [(one["risk"], one["document"]) for row in self.data("ledger payouts due --sale june") for one in row["lot_warnings"]]
+
+        self.typed(HOUSE)
+        self.add_people(2, 1)
+        self.hold_sale("may", [(1, 3, 1000)])
+        self.hold_sale("june", [(2, 1, 100)])
+        for line in ("sale paid may-0001 --by cheque", "ledger offset june-0001 --yes",
+                     "ledger payouts create --new-accounts --only june-S0001", "ledger reverse may-0001"):
+            self.typed(line)
+        self.assertIn("june-0001 does not cover", self.typed("ledger payouts export 1", REJECTED))
+        for line in ("ledger payouts cancel 1", "ledger credit may-S0001 --reason Address", "ledger settle may",
+                     "ledger credit june-0001 --reason Address", "sale bill june"):
+            self.typed(line)
+        self.assertEqual(warnings(), [("uncovered", "june-0003")])
+        self.typed("sale paid may-0001 995 --by bank")
+        self.typed("ledger write-off may-0001 --reason Fee")
+        self.assertEqual(warnings(), [])
+        self.assertIn("write-off of 5.00 EUR does not move", self.typed("ledger credit may-0001 --reason Address"))
+
+        for line in ("sale bill may", "ledger payout may-S0003 --by bank", "ledger payout june-S0001 --by bank",
+                     "lot cancel may/1 --reason Returned", "lot move may/1 june --number 2a",
+                     "sale register june --person 3 --paddle 9", "lot sell june/2a --paddle 9 --price 1000 --reason Sheet --yes",
+                     "sale bill june", "sale paid june-0004 --by bank", "ledger settle june"):
+            self.typed(line)
+        self.assertEqual(warnings(), [("paid before", "may-S0003")])
+        self.typed("ledger payouts create --new-accounts", REJECTED)
+        self.typed("ledger payout may-S0003 --by bank --refund")
+        self.assertEqual(warnings(), [])
 
     def test_accounts(self) -> None:
         """staff learn of a company's account, two merged accounts, and what a SEPA file needs outside the EEA"""

@@ -60,7 +60,8 @@ void show_document(Context& context, const TypedWords& typed) {
 }
 
 void credit_document(Context& context, const TypedWords& typed) {
-  const ledger::Document original = need(find_statement(context.cluster(), typed["DOCUMENT"])).document;
+  const ledger::Statement before = need(find_statement(context.cluster(), typed["DOCUMENT"]));
+  const ledger::Document& original = before.document;
   const ledger::CorrectDocument correct{original.number, typed_list(typed, "LOT"),
                                         typed.amount("--amount", original.currency), typed["--reason"],
                                         typed[kIdempotencyKey]};
@@ -77,6 +78,9 @@ void credit_document(Context& context, const TypedWords& typed) {
     std::cerr << "gavel: the next " << (is_for_consignor(original.kind) ? "gavel ledger settle " : "gavel sale bill ")
               << original.sale
               << " issues the cancelled lines again. If a lot was returned or not paid for, run gavel lot cancel\n";
+  if (correct.amount == 0 && ledger::written_off_of(before) > 0)
+    std::cerr << "gavel: the write-off of " << format({ledger::written_off_of(before), original.currency})
+              << " does not move to a new document. If that leaves a balance, run gavel ledger write-off again\n";
   if (correct.amount == 0 && correct.lots.empty() && original.kind == ledger::DocumentKind::invoice)
     for (const ledger::Line& line : original.lines)
       if (line.kind == ledger::LineKind::donation)

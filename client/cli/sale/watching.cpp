@@ -31,8 +31,7 @@ void show_whole_sale(Context& context, OpenedSale& opened, WallTime now, bool dr
   all["restores"] = restore_rows(opened.view);
   add_notes(opened.view.notes, all, text);
   for (const auto& restore : opened.view.restores)
-    text += "\n" + moment(restore.time) + "  restored from a backup or recovered: new invoices are numbered from " +
-            harmless(sale::invoice_name(opened.id(), {restore}, restore.invoices + 1));
+    text += "\n" + moment(restore.time) + "  restored from a backup or recovered: later invoices may have a new series";
   if (context.output().for_people()) {
     context.output().list(lots);
     return context.output().text((lots.rows.empty() ? "" : "\n") + text);

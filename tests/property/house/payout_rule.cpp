@@ -64,6 +64,7 @@ struct LotPapers {
   const Paper* invoice = nullptr;
   const Paper* settlement = nullptr;
   Amount proceeds = 0;
+  std::string title = {};
   std::vector<const Paper*> cancelled = {};  ///< Its earlier settlements.
 };
 
@@ -75,6 +76,7 @@ std::map<std::pair<std::string, std::string>, LotPapers> papers_by_lot(const Pap
       if (line.kind != ledger::LineKind::lot || paper.sale.empty()) continue;
       LotPapers& lot = lots[{paper.sale, line.lot}];
       (is_for_consignor(paper.kind) ? lot.settlement : lot.invoice) = paper.corrects == 0 ? &paper : nullptr;
+      if (paper.is_settlement()) lot.title = line.description;
       if (paper.is_settlement()) lot.proceeds = line.total();
       if (paper.kind == ledger::DocumentKind::settlement_correction)
         lot.cancelled.push_back(&papers.at(paper.corrects - 1));
@@ -87,6 +89,34 @@ bool warns_of(const payouts::PayoutCheck& shown, const std::string& lot, bool ea
   return std::ranges::any_of(shown.warnings, [&](const payouts::LotWarning& one) {
     return (one.risk == LotRisk::paid_before) == earlier_payout && std::ranges::count(one.lots, lot) > 0;
   });
+}
+
+/// Whether the object was paid out in another sale or under another number, and that money has not returned.
+bool was_paid_out_elsewhere(const Papers& papers, const LotPapers& lot, const std::string& number) {
+  return std::ranges::any_of(papers, [&](const Paper& one) {
+    return one.is_settlement() && money_on(one) > std::max<Amount>(one.total, 0) &&
+           std::ranges::any_of(one.lines, [&](const ledger::Line& line) {
+             return is_for_object(line) && line.description == lot.title &&
+                    (one.sale != lot.settlement->sale || line.lot != number);
+           });
+  });
+}
+
+/// The most that this buyer's invoices can have received from settlements that lack their own buyers' money.
+Amount netted_in_advance(World& world, const Papers& papers, const Human& buyer) {
+  Amount netted = 0;
+  Amount advanced = 0;
+  for (const Paper& paper : papers) {
+    if (!paper.is_settlement() || &paper.human() != &buyer) continue;
+    for (const ledger::Payment& one : paper.payments)
+      if (one.method == ledger::Method::netting && one.amount > 0) netted += one.amount;
+    const payouts::PayoutCheck shown = shown_before_payout(world, paper.number);
+    Amount funded = paper.sale.empty() && !shown.settlement.hold.empty() ? 0 : paper.total;
+    for (const ledger::Line& line : paper.lines)
+      if (line.kind == ledger::LineKind::lot && warns_of(shown, line.lot, false)) funded -= line.total();
+    advanced += std::max<Amount>(money_on(paper) - std::max<Amount>(funded, 0), 0);
+  }
+  return advanced > 0 ? netted : 0;
 }
 
 }  // namespace
@@ -115,13 +145,14 @@ void check_payouts(World& world, const Papers& papers, bool is_billed) {
         lot.cancelled, [](const Paper* one) { return money_on(*one) > std::max<Amount>(one->total, 0); });
     const bool warns_of_payout = warns_of(shown[lot.settlement], key.second, true);
     if (was_paid_out && !warns_of_payout) world.violated(Rule::payout, name + " is paid out a second time");
-    if (!was_paid_out && warns_of_payout && !has_open_run)
+    if (!was_paid_out && warns_of_payout && !has_open_run && !was_paid_out_elsewhere(papers, lot, key.second))
       world.violated(Rule::payout, name + " waits for a payout that has returned");
 
-    const bool is_funded = lot.invoice != nullptr && counts_as_paid(*lot.invoice) &&
-                           money_on(*lot.invoice) + std::min<Amount>(lot.invoice->balance, 0) >= proceeds[lot.invoice];
+    const Amount kept = lot.invoice == nullptr ? 0 : money_on(*lot.invoice) + std::min<Amount>(lot.invoice->balance, 0);
+    const bool is_funded = lot.invoice != nullptr && counts_as_paid(*lot.invoice) && kept >= proceeds[lot.invoice];
     if (warns_of(shown[lot.settlement], key.second, false)) {
-      if (is_funded && buyers[&lot.invoice->human()].disputed == 0)
+      if (is_funded && buyers[&lot.invoice->human()].disputed == 0 &&
+          kept - netted_in_advance(world, papers, lot.invoice->human()) >= proceeds[lot.invoice])
         world.violated(Rule::payout, name + " is paid, but has a warning");
       continue;
     }

@@ -1479,7 +1479,8 @@ export default {
     'Nicht registriert: {0}. Korrigieren oder entfernen Sie diese Bieternummern.',
   '{0} is far above every other amount in this sale.': '{0} liegt weit über allen anderen Beträgen dieser Auktion.',
   'New pledges of {0}: {1}': 'Neue Zusagen über {0}: {1}',
-  'Already paid out with settlement {0}.': 'Bereits mit Abrechnung {0} ausgezahlt.',
+  'The earlier settlement {0} is paid out, or is in an open payout run.':
+    'Die frühere Abrechnung {0} ist ausgezahlt oder in einem offenen Zahllauf.',
   'Already recorded: {0}': 'Bereits erfasst: {0}',
   'Pledged': 'Zugesagt',
   'Pledges': 'Zusagen',

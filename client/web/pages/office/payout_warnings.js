@@ -13,7 +13,7 @@ export function describeLots({ risk, document, lots, since_run }) {
     written_off: t('Invoice {0} is unpaid and was written off.', document),
     disputed: t('The payment of invoice {0} is disputed.', document),
     uncovered: t('The money received for invoice {0} does not cover the payouts.', document),
-    paid_before: t('Already paid out with settlement {0}.', document),
+    paid_before: t('The earlier settlement {0} is paid out, or is in an open payout run.', document),
   }[risk];
   return `${lots.length === 1 ? t('Lot') : t('Lots')} ${lots.join(', ')}: ${reason}`;
 }
