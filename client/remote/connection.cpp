@@ -34,10 +34,12 @@ client::Outcome allowing_for_slow_disks(const Settings& settings, Request reques
   const Duration timeout = timeout_through_log(settings);
   auto outcome = request(timeout);
   const bool cut_short = outcome.kind == client::OutcomeKind::cancelled && !interrupted();
+  // A repeated command gets a new number, so the cluster could not recognize it as a duplicate.
+  const bool timed_out_harmlessly = outcome.kind == client::OutcomeKind::no_answer && !outcome.number;
   if (cut_short && outcome.number) {  // Its session opened just after the report.
     outcome.kind = client::OutcomeKind::unknown;
     outcome.message = "the disks are slow, so the request may or may not have been executed";
-  } else if (cut_short || (outcome.kind == client::OutcomeKind::no_answer && timeout_through_log(settings) > timeout)) {
+  } else if (cut_short || (timed_out_harmlessly && timeout_through_log(settings) > timeout)) {
     outcome = request(timeout_through_log(settings));
   }
   return outcome;
