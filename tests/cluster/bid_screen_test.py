@@ -4,6 +4,8 @@ import os
 import signal
 import subprocess
 
+from advice_test import FAKETIME
+from faults import inject
 from harness import ClusterTest
 from tmux import Tmux
 
@@ -126,6 +128,27 @@ class BiddingClient(ClusterTest):
         screen.press("q")
         self.assertEqual(screen.wait_for_exit(), 6)
         self.assertNotIn("lost the connection", screen.text())
+
+    def test_clock_and_slow_disks(self) -> None:
+        """the bidding screen keeps its countdown when the bidder's clock is set, and waits for slow disks with a warning"""
+        self.start("lot-7")
+        clock = self.directory / "clock"
+        clock.write_text("+600\n")
+        with_clock = ["env", "LD_PRELOAD=" + FAKETIME.replace(".so", "MT.so"), f"FAKETIME_TIMESTAMP_FILE={clock}", "FAKETIME_NO_CACHE=1",
+                      "FAKETIME_DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0", f"XDG_STATE_HOME={self.directory / 'ann'}"]
+        screen = self.enterContext(Tmux([*with_clock, *self.client.command("--as", "ann", "bid", "--screen")]))
+        screen.wait_for(r"No bids yet\n \dm\d+s left")
+        clock.write_text("+0\n")
+        self.client.ask("bid", "lot-7", "25", "--as", "ben")
+        screen.wait_for(r"The high bidder is ben\n \dm\d+s left")
+
+        self.start("lot-8")
+        screen.wait_for("lot-8")
+        for node in self.cluster.nodes:
+            inject(node, sync_delay=1200)
+        screen.press("Down")
+        screen.wait_for("May be out of date")
+        screen.wait_for("No bids yet", 90)
 
     def test_shell(self) -> None:
         """the shell applies short commands to the one joined auction, and prints your own action once at a terminal"""

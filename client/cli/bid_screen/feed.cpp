@@ -7,7 +7,8 @@
 namespace gavel::cli::bid_screen {
 namespace {
 
-constexpr Duration kReadTimeout = 2s;
+/// The screen cannot change while a read waits, so it shows a warning after this time.
+constexpr Duration kSnapshotStaleAfter = 2s;
 constexpr Duration kDetailsInterval = 100ms;
 constexpr Duration kListInterval = 1s;
 
@@ -42,6 +43,25 @@ class FailoverNotice {
   TimePoint until_ = kLongAgo;
 };
 
+/// Keeps the countdown correct when this machine's clock or the cluster's time is set.
+class ClusterTimeOffset {
+ public:
+  Duration update(Connection& connection) {
+    const bool is_due = std::chrono::abs(bus::wall_now() - asked_at_) >= 5s;
+    if (!is_due || !connection.client().welcomed()) return offset_;
+    const auto outcome = connection.status();
+    asked_at_ = bus::wall_now();
+    if (outcome.kind != client::OutcomeKind::ok) return offset_;
+    const auto report = wire::decode<wire::StatusReport>(outcome.body);
+    if (report && report->time != WallTime{}) offset_ = report->time - asked_at_;
+    return offset_;
+  }
+
+ private:
+  WallTime asked_at_;  ///< By the system clock, so that a large step causes a new request immediately.
+  Duration offset_{};
+};
+
 }  // namespace
 
 Feed::Feed(const Settings& settings, std::string selected)
@@ -74,16 +94,19 @@ std::string Feed::selection() const {
 
 Snapshot Feed::snapshot() const {
   const std::lock_guard lock(mutex_);
-  return snapshot_;
+  Snapshot shown = snapshot_;
+  if (published_at_ < bus::steady_now() - kSnapshotStaleAfter && shown.connection.ink != Ink::bad)
+    shown.connection = {"May be out of date: waiting for the cluster to respond", Ink::bad};
+  return shown;
 }
 
 void Feed::publish(const Snapshot& latest) {
   const std::lock_guard lock(mutex_);
   snapshot_ = latest;
+  published_at_ = bus::steady_now();
 }
 
-void Feed::run(Settings settings) {
-  settings.timeout = kReadTimeout;
+void Feed::run(const Settings& settings) {
   auto cluster = Cluster::at(settings);
   if (!cluster) return publish({.connection = {cluster.error().message, Ink::bad}});
   Connection& connection = cluster->connection();
@@ -91,7 +114,8 @@ void Feed::run(Settings settings) {
   std::optional<SelectionWatch> details;
   FailoverNotice failover;
   Snapshot latest;
-  if (const auto now = cluster->now()) latest.clock_offset = *now - bus::wall_now();
+  publish(latest);
+  ClusterTimeOffset clock_offset;
   LoginWatch login(*cluster);
   std::uint64_t listed_changes = 0;
   for (TimePoint list_at = kLongAgo; !stopping_;) {
@@ -110,6 +134,7 @@ void Feed::run(Settings settings) {
       listed_changes = listings.changes();
       list_at = bus::steady_now() + kListInterval;
     }
+    latest.clock_offset = clock_offset.update(connection);
     latest.details = details->details();
     latest.gateway = connection.client().welcomed() ? connection.client().gateway_name() : "";
     failover.observe(*cluster, latest.gateway, selected, details->leader());

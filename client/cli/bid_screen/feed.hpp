@@ -25,7 +25,7 @@ class Feed {
   Snapshot snapshot() const;
 
  private:
-  void run(Settings settings);
+  void run(const Settings& settings);
   std::string selection() const;
   std::set<std::string> take_responses();
   void publish(const Snapshot& latest);
@@ -34,6 +34,7 @@ class Feed {
   std::string selected_;
   std::set<std::string> responses_;
   Snapshot snapshot_;
+  TimePoint published_at_ = kNever;
   std::atomic<bool> stopping_ = false;
   std::thread thread_;
 };
