@@ -267,8 +267,9 @@ class Slips(ClusterTest):
         for line in ("lot add winter/3 --title Rug --start 100", "sale start winter --duration 10m",
                      "person add --name Ann --sale winter --paddle 50", "bid winter/3 --max 300 --bidder person:1", "person link 1 ann"):
             self.script(line)
+        screen.type("/3")
         screen.wait_for("winter/3")
-        screen.type("/3\rmax 400\r")
+        screen.type("\rmax 400\r")
         screen.wait_for(r"competes\s+with")
         screen.type("n\r")
         screen.wait_for(r"(?s) 100.00 EUR +You are the high bidder.*paddle 50 \(you\).*ask the auction house")
@@ -303,7 +304,6 @@ class Slips(ClusterTest):
         self.assertRegex(screen.text(), "rug .* won")
         screen.type("/winter/1\r")
         self.script("bid winter/1 --max 400 --as bob")
-        screen.wait_for("leading +paddle 1 ")
         self.script("lot end winter/1 --reason early")
         self.script("lot offer winter/1 --duration 1h --reason unpaid")
         screen.wait_for("(?s) 200.00 EUR +Offered to you.*gavel lot accept winter/1.*max 400.00")
@@ -312,6 +312,8 @@ class Slips(ClusterTest):
         self.script("lot void winter/1 1 --reason slip")
         self.assertNotIn("You were outbid", screen.wait_for("voided your bid"))
         self.assertEqual(self.data("sale mine --as ann")["lots"][0]["standing"], "voided")
+        self.script("bid winter/1 --max 480 --as ann")
+        screen.wait_for(r"leading +paddle 1 \(you\)")
 
     def test_login(self) -> None:
         """after a login, commands act as that account unless --as names another, also in the shell"""

@@ -39,9 +39,9 @@ class LineEditor::Impl {
       el_set(editor_, EL_BIND, (std::string("\\e") + digit).c_str(), "ed-insert", nullptr);
     for (const char* keys : {"\\e[1;5D", "\\e[1;3D"}) el_set(editor_, EL_BIND, keys, "ed-prev-word", nullptr);
     for (const char* keys : {"\\e[1;5C", "\\e[1;3C"}) el_set(editor_, EL_BIND, keys, "em-next-word", nullptr);
-    // By default, Insert, Page Up, Page Down and the function keys type a tilde. This command does nothing.
+    // By default, Insert, Page Up, Page Down and the function keys type a tilde. This command only beeps.
     for (const int key : {2, 5, 6, 11, 12, 13, 14, 15, 17, 18, 19, 20, 21, 23, 24})
-      el_set(editor_, EL_BIND, ("\\e[" + std::to_string(key) + "~").c_str(), "ed-sequence-lead-in", nullptr);
+      el_set(editor_, EL_BIND, ("\\e[" + std::to_string(key) + "~").c_str(), "ed-unassigned", nullptr);
     el_source(editor_, nullptr);
   }
   ~Impl() {
