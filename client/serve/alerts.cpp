@@ -301,8 +301,7 @@ class Alerts::Watch {
       own_.domain_certificate = static_cast<std::uint8_t>(certificates_.domain);
     }
     const Bytes bytes = wire::encode(state_);
-    if (bytes != saved_ &&
-        attempt("save the state of the alerts", [&] { write_file(alert_state_file(house_), bytes); }))
+    if (bytes != saved_ && attempt("save the state of the alerts", [&] { write_alert_state(house_, state_); }))
       saved_ = bytes;
   }
 

@@ -19,6 +19,18 @@ namespace {
 
 constexpr std::size_t kLongestBackupError = 16'384;
 
+/// Joins the lines of an error, because a finding has only one.
+void append_backup_reason(std::string& text, std::string_view line) {
+  const std::size_t start = line.find_first_not_of(' ');
+  if (start == std::string_view::npos) return;
+  const bool is_sentence = line[start] >= 'A' && line[start] <= 'Z';
+  if (text.ends_with(':') || text.ends_with('.'))
+    text += ' ';
+  else if (!text.empty())
+    text += is_sentence ? ". " : "; ";
+  text += line.substr(start);
+}
+
 /// Returns why the backup is partial, or an empty string. Fails if there is no verified backup.
 std::string back_up_cluster(const House& house, const fs::path& file, std::string& missing_parts) {
   Program command =
@@ -37,7 +49,7 @@ std::string back_up_cluster(const House& house, const fs::path& file, std::strin
     else if (line.starts_with(kPrefix))
       error = line.substr(kPrefix.size());  // The error is the last message.
     else if (line.starts_with("  ") && error.size() < kLongestBackupError)
-      error += line.substr(1);
+      append_backup_reason(error, line);
     // A warning about a group reads "  NAME is missing: CAUSE".
     if (const auto end = line.find(" is missing: ");
         line.starts_with("  ") && end != std::string::npos && end == line.find(' ', 2))
@@ -78,7 +90,9 @@ std::string fill_backup(const House& house, const fs::path& work) {
     if (fs::exists(house.run() / name)) write_file(work / name, read_file(house.run() / name));
   if (!journal_trouble.empty()) missing_parts += "payment/journal\n";
   if (!missing_parts.empty()) write_file(work / kMissingParts, missing_parts);
-  return trouble.empty() ? journal_trouble : trouble;
+  std::string reasons = journal_trouble;
+  append_backup_reason(reasons, trouble);
+  return reasons;
 }
 
 /// Exists from a restore until the next complete backup. Until then, the latest backup may have a state that was

@@ -28,7 +28,8 @@ void prepare_findings(const House& house) {
   fs::create_directory(folder);
   fs::permissions(folder, fs::perms::owner_all);
   for (const auto& entry : fs::directory_iterator(folder))
-    if (entry.path().filename().string().find('.') != std::string::npos) ::unlink(entry.path().c_str());
+    if (entry.path().filename().string().find('.') != std::string::npos && entry.path() != sent_alerts_copy(house))
+      ::unlink(entry.path().c_str());
   give_to(house.user("node"), folder);
 }
 

@@ -7,6 +7,8 @@
 namespace gavel::serve {
 
 inline fs::path findings_folder(const House& house) { return house.root / "findings"; }
+/// A copy of the record of sent alerts that outlasts the data folder. The node skips names that start with a dot.
+inline fs::path sent_alerts_copy(const House& house) { return findings_folder(house) / ".sent-alerts"; }
 
 /// Call it once at start-up, before any finding is raised. It clears every finding that has a subject.
 void prepare_findings(const House& house);

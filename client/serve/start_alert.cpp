@@ -52,7 +52,7 @@ void deliver_start_alert(const House& house, const std::string& reason) {
   log("alerts", "sent to " + cli::plural(reached, "admin") + ": " + alert.subject);
   // With this record, the agent later reports that the problem is resolved.
   state.sent = alert.record;
-  write_file(alert_state_file(house), wire::encode(state));
+  write_alert_state(house, state);
 }
 
 }  // namespace

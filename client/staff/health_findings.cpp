@@ -90,15 +90,6 @@ std::vector<wire::Alarm> alarms_of(const wire::StatusReport& report) {
   return alarms;
 }
 
-/// A node cannot tell which of two clusters has the newer data.
-std::string text_of_alarm(const wire::Alarm& alarm) {
-  if (alarm.code != finding::kForeignCluster) return alarm.text;
-  return alarm.text +
-         ". First run gavel health on that node's machine. If you restored a backup here while its cluster still "
-         "works, "
-         "that cluster has the newer bids: stop this node instead";
-}
-
 std::string without_scheme(const std::string& endpoint) { return endpoint.substr(endpoint.rfind('/') + 1); }
 
 /// Null unless the group is an auction or a sale.
@@ -280,8 +271,7 @@ void Search::look_at(const NodeAnswer& one) {
             without_scheme(one.reached_at) + ", or another address that they can all reach");
   for (const wire::Alarm& alarm : alarms_of(*one.report))
     if (!is_superseded(one, alarm))
-      add(alarm.notice ? Health::healthy : Health::degraded, "alarm", alarm.code, name, alarm.group,
-          text_of_alarm(alarm));
+      add(alarm.notice ? Health::healthy : Health::degraded, "alarm", alarm.code, name, alarm.group, alarm.text);
 }
 
 bool Search::is_superseded(const NodeAnswer& one, const wire::Alarm& alarm) const {

@@ -60,6 +60,7 @@ void Mesh::keep_out(Now now, const wire::Beacon& beacon, NodeEffects& effects) {
 
 /// Who has a leader is asked about the other; who has none may be what is left of a cluster that was restored
 /// elsewhere.
+/// A node cannot tell which of the two clusters has the newer data.
 std::string Mesh::words_for(const Stranger& stranger) const {
   const bool other_comes = settled_ || !cluster_;
   return "node " + stranger.place + " is ignored because it belongs to a different cluster that is also named '" +
@@ -69,7 +70,9 @@ std::string Mesh::words_for(const Stranger& stranger) const {
               : "This cluster has no leader. To move this node into the other cluster, restart it with "
                 "--leave-cluster " +
                     hex(cluster_.value)) +
-         " (it archives its data first). To keep both clusters, give one of them another name (--cluster)";
+         " (it archives its data first). Before you do, run gavel health on both machines. If a backup was restored "
+         "while the original cluster still works, the original has the newer bids: stop the restored node instead. To "
+         "keep both clusters, give one of them another name (--cluster)";
 }
 
 void Mesh::tell_of_strangers(Now now, NodeEffects& effects) {

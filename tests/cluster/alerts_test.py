@@ -69,6 +69,15 @@ class Alerts(AlertTest):
         house.start()
         self.wait_for_alert("cannot_start", "All problems are resolved")
 
+        house.ask(f"serve {house.folder} --back-up")
+        house.stop()
+        with socket.create_server(("127.0.0.1", house.port + 13)):
+            house.refuses(house.arguments(""), 1, "cannot listen")
+        shutil.rmtree(house.folder / "data")
+        house.start("--restore")
+        until("the restored house reports that the outage is over",
+              lambda: sum("Resolved:" in text for text in self.alerts("cannot_start")) == 2)
+
     def test_two_machines(self) -> None:
         """health explains differing settings and keys, and a machine that restarts without a quorum sends an alert"""
         north, south = self.with_smtp("north"), Served(self, "south")

@@ -110,6 +110,7 @@ class Former(ClusterTest):
                          lambda: re.search(r"move this node into the other cluster.*?(--leave-cluster [0-9a-f]+)", old.log.read_text()), 10)
         told = wait_until("clients are told so too", lambda: re.search(r"excluded from .*", cluster.client([old]).run("servers")[2]), 10)
         self.assertIn(way[1], told[0])
+        self.assertIn("has the newer bids", old.log.read_text())
         client = cluster.client([first, second])
         self.assertRegex(client.run("health")[1], r"belongs to a different cluster.*has the newer bids.*\[foreign_cluster\]")
         self.assertEqual(len(client.ask("servers")), 2)

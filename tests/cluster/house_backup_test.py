@@ -160,8 +160,8 @@ class LastCopies(HouseBackupTest):
         broken = house.folder / "data/payment/stripe-test"
         broken.mkdir()
         (broken / "payments.db").write_text("damaged")
-        for _ in range(3):
-            self.fail_to_back_up("is partial")
+        for words in ("is partial", "cannot copy the payment journal", "; the photographs and other files are missing"):
+            self.fail_to_back_up(words)
         self.assertEqual(self.backups("partial")[:-3], [last_with_journal])
 
         house.ask(f"files use {new} --yes")
