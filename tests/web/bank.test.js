@@ -1,7 +1,7 @@
 // An admin books a bank statement and reads the accountant's reports in the browser.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { browserFor, follow, logIn, look, press, shows, submit } from './browser.js';
+import { browserFor, follow, logIn, look, loseResponse, press, shows, submit } from './browser.js';
 import { eur, inHouse } from './house.js';
 import { screenshot } from './screenshots.js';
 
@@ -122,5 +122,15 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(page, 'Book the selected lines');
     await shows(page, '#notice', 'Booked: 1.');
     assert.deepEqual(await balances(), [0, 0, 40]);
+  });
+
+  await claim('a booking whose response is lost is not reported as failed', async () => {
+    await drop(`Date,Amount,Name,Reference\n${day},25.00,Cyd,winter-0003\n${day},-9.90,,Account fee\n`);
+    await shows(page, 'td', '€25.00');
+    await page.getByLabel('Confirm line 1').check();
+    await loseResponse(page, '/bank/import');
+    await press(page, 'Book the selected lines');
+    await shows(page, '#notice', 'may have gone through');
+    assert.deepEqual(await balances(), [0, 0, 15]);
   });
 });

@@ -6,7 +6,8 @@ import { eur, inHouse } from './house.js';
 await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await house.sale('live', 6);
   await house.gavel('sale start live --live');
-  const { url } = await house.web();
+  const server = await house.web();
+  const { url } = server;
   const open = await browserFor(house);
   const ann = await house.client(url, 'ann', 'live');
   await ann.command('/api/sales/live/lots/2/bids', { amount: eur(200), maximum: true });
@@ -54,6 +55,36 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     assert.equal((await ann.get('/api/sales/live/lots/1')).lot.view.state, 'passed');
   });
 
+  await claim('a key that the clerk repeats during a slow request acts once', async () => {
+    await read(desk, '#main', 'Floor bid €110');
+    let undos = 0;
+    let release;
+    const released = new Promise(resolve => release = resolve);
+    await desk.route('**/desk', async route => {
+      if (route.request().postDataJSON().call === 'undo' && ++undos) await released;
+      await route.continue();
+    });
+    await desk.keyboard.press('g');
+    await read(desk, '#call', 'Going once');
+    await desk.keyboard.press('u');
+    await shows(desk, '#notice', 'Sending…');
+    await desk.keyboard.press('u');
+    release();
+    await shows(desk, '#notice', 'Key ignored');
+    assert.equal(undos, 1);
+    await desk.unroute('**/desk');
+  });
+
+  await claim('the desk and the saleroom screen warn while their feed is stalled', async () => {
+    server.kill('SIGSTOP');
+    try {
+      for (const page of [desk, hall]) await shows(page, '#behind', 'Slow connection');
+    } finally {
+      server.kill('SIGCONT');
+    }
+    for (const page of [desk, hall]) await page.locator('#behind:empty').waitFor({ state: 'attached' });
+  });
+
   await claim('an item is offered, found, bought once and rated', async () => {
     await desk.goto(`${url}/shop`);
     await press(desk, 'List an item');
@@ -79,5 +110,13 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await look(hall, 'shop');
     await press(hall, 'Thumbs up');
     await shows(hall, '#notice', 'Thank you');
+  });
+
+  await claim('the catalogue does not call a voided bid outbid', async () => {
+    await hall.goto(`${url}/sales/live`, { waitUntil: 'networkidle' });
+    await shows(hall, '#tally', 'Leading on 1');
+    await house.gavel('lot void live/2 1 --reason mistake');
+    await shows(hall, '#outbid', 'Bid voided');
+    assert.doesNotMatch(await hall.textContent('#tally'), /Outbid/);
   });
 });

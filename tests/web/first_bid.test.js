@@ -87,6 +87,10 @@ await inHouse({ nodes: 1, paymentOptions }, async (house, claim) => {
     await shows(page, 'h1', 'Invoice winter-0003');
     await look(page, 'pay-link');
     assert.doesNotMatch(await page.content(), /Walter|barometer/i);
+    await page.route('**/ledger/link?*', route => route.fulfill({ status: 500, json: { verdict: 'internal', message: 'failed' } }));
+    await shows(page, '#notice', 'Failed');
+    await page.unroute('**/ledger/link?*');
+    await page.locator('#notice:empty').waitFor({ state: 'attached' });
     await press(page, 'Pay €150.00');
     await page.click('a#back');
     await press(page, 'Continue to payment');

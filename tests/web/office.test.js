@@ -132,7 +132,9 @@ await inHouse({}, async (house, claim) => {
     await fillIn(page, 'End all lots', { Reason: 'closing time' });
     await fillIn(page, 'Correct: Lot 3', { Correction: 'offer_next', Reason: 'the seller agrees' });
     await shows(page, 'tr', /VaseOffered to paddle/);
-    await fillIn(page, 'Correct: Lot 3', { Correction: 'decline', Reason: 'by telephone' });
+    await press(page, 'Correct: Lot 3');
+    await shows(page, 'dialog select', /Accept the offer of €[1-9]\d* for paddle/);
+    await submit(page, { Correction: 'decline', Reason: 'by telephone' });
     await shows(page, 'tr', /VaseUnsold/);
   });
 
@@ -154,6 +156,7 @@ await inHouse({}, async (house, claim) => {
     await until(async () => (await admin.get(`${winter}/documents`)).documents.every(one => one.balance.minor === 0));
     await page.reload();
     await fillIn(page, `Credit: ${anns}`, { 'Only this amount': '10', Reason: 'a scratch' });
+    await shows(page, '.tabs', /Unpaid 0Overdue 0Refund due 1/);
     const colleague = await open('/office#/sales/winter/invoices');
     await press(colleague, `Refund: ${anns}`);
     // The balance changes only when the payment service accepts the refund.

@@ -17,7 +17,8 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await house.gavel('sale bill may');
   await house.gavel('ledger settle may');
   const { url } = await house.web();
-  const page = await (await browserFor(house))(`${url}/office#/books`);
+  const open = await browserFor(house);
+  const page = await open(`${url}/office#/books`);
   await press(page, 'Log in');
   await logIn(page, 'office');
 
@@ -123,5 +124,25 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.equal((await page.request.post(`${url}/api/sales/may/results`, { data })).status(), 200);
     const payout = await page.request.post(`${url}/api/ledger/payments`, { data: { document: 'may-S0002', method: 'bank' } });
     assert.equal((await payout.json()).code, 'payout_held');
+  });
+
+  await claim('a customer sees a cancelled settlement as cancelled, and dates in the zone of the document', async () => {
+    await house.gavel('ledger credit may-S0002 --reason Typo');
+    await house.client(url, 'tom');
+    await house.gavel('person link 2 tom');
+    await house.gavel('sale add june June --zone Pacific/Kiritimati');
+    await house.gavel('sale register june --person 2 --paddle 9');
+    await house.gavel('lot add june/3 --title Rug --start 100');
+    await page.request.post(`${url}/api/sales/june/results`, { data: { results: [{ lot: '3', paddle: 9, price: 10000 }], reason: 'Sheet' } });
+    await house.gavel('sale bill june');
+    const { documents } = await (await page.request.get(`${url}/api/sales/june/documents`)).json();
+    const { due, zone, overdue } = documents.find(one => one.paddle === 9);
+    assert.deepEqual([zone, overdue], ['Pacific/Kiritimati', false]);
+    // These zones are 25 hours apart, so they never have the same date.
+    const tom = await open(`${url}/account`, { timezoneId: 'Pacific/Pago_Pago' });
+    await tom.click('#enter');
+    await logIn(tom, 'tom');
+    await shows(tom, '.invoice', /Settlement may-S0002 \(PDF\)Cancelled/);
+    await shows(tom, '.invoice', `Due ${new Date(due).toLocaleDateString('en-GB', { day: 'numeric', timeZone: zone })} `);
   });
 });

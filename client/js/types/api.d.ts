@@ -466,6 +466,8 @@ export interface components {
             lots: string[];
             /** @description The pledges and donations of an invoice that are not credited */
             donations: components["schemas"]["InvoicedDonation"][];
+            zone: string;
+            overdue: boolean;
         };
         DocumentsIssued: {
             issued: boolean;

@@ -1,6 +1,7 @@
 // Issues and lists invoices and settlements, and offers the example tax tables.
 #include <set>
 
+#include "client/office/books/ledger_books.hpp"
 #include "client/office/books/tax_tables.hpp"
 #include "client/office/recipient_name.hpp"
 #include "client/remote/ledger_queries.hpp"
@@ -9,6 +10,7 @@
 #include "client/staff/shop_settlements.hpp"
 #include "client/staff/uninvoiced.hpp"
 #include "client/web/office/tasks.hpp"
+#include "common/bus/clock.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::web {
@@ -88,7 +90,10 @@ struct DocumentSummary {
   std::vector<ledger::Payment> payments = {};
   std::vector<std::string> lots = {};  ///< The lots that it bills, settles or cancels.
   std::vector<InvoicedDonation> donations = {};
-  GAVEL_FIELDS(number, kind, sale, recipient, paddle, issued, due, total, balance, payments, lots, donations);
+  std::string zone = {};  ///< The time zone in which the document prints its dates.
+  bool overdue = false;
+  GAVEL_FIELDS(number, kind, sale, recipient, paddle, issued, due, total, balance, payments, lots, donations, zone,
+               overdue);
   static constexpr FieldNote kNotes[]{{"donations", "The pledges and donations of an invoice that are not credited"}};
 };
 struct DocumentSummaries {
@@ -108,6 +113,8 @@ DocumentSummaries without_lines(const std::vector<ledger::Statement>& statements
                              document.paddle, document.issued, document.due,
                              Money{ledger::total_of(document), document.currency},
                              Money{ledger::balance_of(one), document.currency}, one.payments});
+    all.documents.back().zone = document.zone;
+    all.documents.back().overdue = office::is_overdue(one, bus::wall_now());
     for (const ledger::Line& line : document.lines) {
       if (line.kind == ledger::LineKind::lot) all.documents.back().lots.push_back(line.lot);
       if (line.kind == ledger::LineKind::donation && document.kind == ledger::DocumentKind::invoice &&

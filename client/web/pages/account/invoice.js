@@ -15,6 +15,7 @@
  * @property {string} currency
  * @property {number} issued
  * @property {number} due
+ * @property {string} zone in which the document prints its dates
  * @property {number} total
  * @property {number} credited
  * @property {number} paid
@@ -41,7 +42,7 @@ export function nameOf({ terms, restores }, number) {
 
 /** @param {Api['OwnDocument']} own @returns {Summary} */
 export function summaryOfDocument({ total, paid, balance, statement: { document, credited, payments } }) {
-  const { kind, number, sale, position, currency, issued, due } = document;
+  const { kind, number, sale, position, currency, issued, due, zone } = document;
   return {
     kind,
     number,
@@ -50,6 +51,7 @@ export function summaryOfDocument({ total, paid, balance, statement: { document,
     currency,
     issued,
     due,
+    zone,
     total,
     paid,
     balance,
@@ -83,6 +85,7 @@ export function summaryOfInvoice(view, { number, corrects, time, lines, credited
     currency: limit.currency,
     issued: time,
     due: 0,
+    zone: '',
     total,
     paid,
     credited,

@@ -5,7 +5,7 @@ import { $, button, el, fill, link } from '../all/dom.js';
 import { goToCheckout, hadNoCheckout, isBackFromCheckout, showProvider, testNotice } from '../all/payment.js';
 import { ifThere } from '../all/person.js';
 import { account, complain, confirmed, gavel, notice, whole } from '../all/site.js';
-import { day, language, money, t } from '../all/words.js';
+import { dayIn, language, money, t } from '../all/words.js';
 import { isPayable, isUnderWay, summaryOfDocument, summaryOfInvoice } from './invoice.js';
 
 /** @import { Api } from '../all/words.js' @import { Summary } from './invoice.js' */
@@ -66,7 +66,7 @@ export async function readInvoices(sales = knownSales) {
       one =>
         one.kind === 'invoice' &&
         one.balance <= 0 &&
-        documents.some(old => old.number === one.number && isUnderWay(old)),
+        documents.some(old => old.number === one.number && isUnderWay(old) && old.paid < one.paid),
     );
     if (settled) notice('lead', t('Payment received'), t('Invoice {0}', settled.number));
     documents = read.sort((a, b) => b.issued - a.issued || a.position - b.position);
@@ -119,6 +119,10 @@ async function pay(shown) {
 /** @param {Summary} one */
 function statusOf(one) {
   const { kind, balance, due } = one;
+  const isCancelled =
+    !balance && one.credited !== 0 && (kind === 'invoice' ? one.credited >= one.total : one.credited === one.total);
+  if (isCancelled && !one.corrects && !isUnderWay(one)) return el('span.st.done', t('Cancelled'));
+  if (kind === 'settlement' && !balance && one.paid <= 0) return el('span.st.done', t('Nothing due'));
   if (kind === 'settlement')
     return balance > 0
       ? el('span.st.watch', t('Payout pending'))
@@ -126,13 +130,14 @@ function statusOf(one) {
   if (kind !== 'invoice') return undefined;
   if (isUnderWay(one)) return el('span.st.watch', t('Payment in progress'));
   if (balance < 0) return el('span.st.lead', t('Refund due: {0}', amountIn(one, -balance)));
-  if (!balance)
-    return one.credited >= one.total && one.credited > 0
-      ? el('span.st.done', t('Cancelled'))
-      : el('span.st.lead', t('Paid in full'));
+  if (!balance) return el('span.st.lead', t('Paid in full'));
   return el(
     'span.st.out',
-    one.payments.at(-1)?.state === 'declined' ? t('Payment declined') : due ? t('Due {0}', day(due)) : t('Payment due'),
+    one.payments.at(-1)?.state === 'declined'
+      ? t('Payment declined')
+      : due
+        ? t('Due {0}', dayIn(due, one.zone))
+        : t('Payment due'),
   );
 }
 

@@ -12,7 +12,7 @@ export const overrideLabel = () => t('Override the reserve, other bids and the b
 
 /** Describes what a correction of the lot would replace. @param {Api['LotView']} view */
 export function outcomeOf({ state, leader, price, offered_to }) {
-  if (offered_to) return t('Offered to paddle {0}', offered_to);
+  if (offered_to) return t('Offered to paddle {0}', offered_to) + (price.minor ? `, ${money(price)}` : '');
   if (state === 'sold') return `${t('Sold')}: ${t('Paddle {0}', leader)}, ${money(price)}`;
   return state === 'passed' ? t('Unsold') : state === 'withdrawn' ? t('Withdrawn') : t('Still available');
 }

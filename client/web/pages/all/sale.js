@@ -1,6 +1,6 @@
 // The sale that the address names, for all of its pages.
 import { url } from './config.js';
-import { $, fill, link } from './dom.js';
+import { $, el, fill, link } from './dom.js';
 import { currentPrice, estimate, timeOrState } from './lots.js';
 import { complain, gavel, notice, tellConnection, verdictOf } from './site.js';
 import { money, t } from './words.js';
@@ -35,6 +35,20 @@ export const isConnected = () => watch.connected && board.available && !wasOffli
 export const isCurrent = () => isConnected() && !watch.behind;
 
 /**
+ * Warns in `#behind` while the board may be outdated. Any other notice replaces the one about a lost connection, so
+ * this line then repeats it.
+ */
+export function drawDelay(whenSlow = t('Prices may be out of date.')) {
+  const isReported = [t('Not connected'), t('Temporarily unavailable')].some(words =>
+    $('notice').textContent?.startsWith(words),
+  );
+  const [state, advice] = isConnected()
+    ? [t('Slow connection'), whenSlow]
+    : [t('Not connected'), t('Prices may be out of date. Reconnecting…')];
+  fill($('behind'), ...(isCurrent() || isReported ? [] : [el('span.st.out', state), ' ', advice]));
+}
+
+/**
  * Has `draw` called now, with each change, and when the clock moves on.
  * @param {(changes?: Api['SaleBoard']) => void} draw
  */
@@ -45,6 +59,7 @@ export function follow(draw) {
     if (!connected || board.available) tellConnection(connected);
     draw();
   };
+  watch.onbehind = () => draw();
   addEventListener('offline', () => {
     wasOffline = true;
     tellConnection(false);

@@ -200,6 +200,16 @@ export const time = new Intl.DateTimeFormat(locale, { timeStyle: 'medium' }).for
 export const day = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' }).format;
 export const date = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' }).format;
 
+/** The day as a document prints it: in the document's zone, or in UTC. @param {number} when @param {string} zone */
+export function dayIn(when, zone) {
+  try {
+    return new Date(when).toLocaleDateString(locale, { dateStyle: 'medium', timeZone: zone || 'UTC' });
+  } catch {
+    // An old browser may not know the zone.
+    return day(when);
+  }
+}
+
 export const rate = (/** @type {number} */ thousandths, tenths = 0) =>
   ((thousandths + tenths / 10) / 100000).toLocaleString(locale, { style: 'percent', maximumFractionDigits: 4 });
 

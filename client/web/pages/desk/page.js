@@ -16,6 +16,7 @@ import {
   bidderOf,
   board,
   currency,
+  drawDelay,
   estimateOf,
   follow,
   id,
@@ -46,6 +47,12 @@ let reserve = { as: '', minor: 0 };
 /** A walk-in whose purchase was refused keeps their record for the next attempt. */
 let walkIn = { name: '', person: 0 };
 let queue = Promise.resolve();
+/** After this many milliseconds without a response, the clerk may think that a key did nothing. */
+const slowAfter = 1000;
+/** When the latest slow request ended, by `performance.now`. */
+let slowUntil = 0;
+/** The latest key that the desk acted on. */
+let previous = { action: '', hasFailed: false };
 /** The lot on the desk, with its highest bid and its asking price. */
 const display = new Display();
 /** These keys record a bid or end a lot, so they apply only to what the clerk saw. */
@@ -104,6 +111,19 @@ function holderOf(paddle) {
   return [bidderOf(paddle), paddles.names.get(paddle)].filter(Boolean).join(', ');
 }
 
+/** Shows that a slow request is still in flight. @param {string} path @param {object} fields */
+async function send(path, fields) {
+  const sent = performance.now();
+  const timer = setTimeout(() => notice('watch', t('Sending…'), t('Do not press the key again.')), slowAfter);
+  try {
+    return await gavel.command(api + path, fields);
+  } finally {
+    clearTimeout(timer);
+    if (performance.now() - sent > slowAfter) slowUntil = performance.now();
+    if ($('notice').textContent?.startsWith(t('Sending…'))) fill($('notice'));
+  }
+}
+
 /**
  * @param {string} path
  * @param {object} fields
@@ -111,7 +131,7 @@ function holderOf(paddle) {
  */
 async function tell(path, fields, isExpected) {
   const before = { ...board.views };
-  const { lot, verdict } = await gavel.command(api + path, fields);
+  const { lot, verdict } = await send(path, fields);
   // The next key may come sooner than the board's news of this one.
   if (lot && board.views[lot.number] === before[lot.number]) board.views[lot.number] = lot;
   if (verdict === 'outbid') notice('out', t('Outbid by an earlier maximum bid'));
@@ -327,6 +347,9 @@ function drawLot(view) {
 function draw() {
   const { live, last, next } = atTheDesk();
   const shown = live ?? last ?? next.at(0);
+  // Every page receives the bids on the live lot.
+  watch.follow(next.slice(0, 3).map(view => view.number));
+  drawDelay();
   fill($('sale'), board.sale.terms.title);
   fill($('me'), accountButton());
   fill($('sold'), amount(board.sale.hammer));
@@ -365,26 +388,31 @@ function draw() {
 
 /**
  * Runs the keys in the order in which they were pressed. A key that had to wait is dropped, because it was probably
- * pressed again
- * when nothing happened.
+ * pressed again when nothing happened.
  * @param {string} action @param {UIEvent} event
  */
 function press(action, event) {
   const [shown, pressed] = [display.shown, performance.now()];
   queue = queue
     .then(async () => {
-      if (performance.now() - pressed > 1000)
-        return notice(
-          'out',
-          t('Not recorded'),
-          t('The server was still busy with the previous key. Press the key again.'),
-        );
+      if (performance.now() - pressed > slowAfter || (action === previous.action && pressed < slowUntil)) {
+        // The error of the previous key must stay on the screen.
+        if (!previous.hasFailed)
+          notice(
+            'out',
+            t('Key ignored'),
+            t('The server was still recording the previous key. Check the lot before you continue.'),
+          );
+        return;
+      }
       const act = actions()[action];
       if (!act) return;
       // Opening the next lot names no amount, so the clerk may press that key before the hammer shows.
       const isAsSeen = display.wasSeenBefore(event) && (display.shown === shown || !atTheDesk().live);
       if (guarded.includes(action) && !isAsSeen) return tellChanged();
+      previous = { action, hasFailed: true };
       await act();
+      previous.hasFailed = false;
     })
     .catch(error => (['too_low', 'below_increment'].includes(verdictOf(error)) ? tellChanged() : complain(error)));
 }

@@ -2,7 +2,20 @@
 import { $, el, fill, set } from '../all/dom.js';
 import { setTitle } from '../all/frame.js';
 import { picturesOf, show } from '../all/photos.js';
-import { amount, atTheDesk, bidderOf, board, estimateOf, follow, id, priceOf, timeLeft, views } from '../all/sale.js';
+import {
+  amount,
+  atTheDesk,
+  bidderOf,
+  board,
+  drawDelay,
+  estimateOf,
+  follow,
+  id,
+  priceOf,
+  timeLeft,
+  views,
+  watch,
+} from '../all/sale.js';
 import { t, translatePage } from '../all/words.js';
 
 translatePage();
@@ -14,6 +27,12 @@ follow(() => {
     .sort((a, b) => a.end - b.end);
   const view = live ?? timed.at(0) ?? last ?? views().at(0);
   const after = [...timed, ...next].find(other => other !== view);
+  // Every page receives the bids on a live lot. A bid on a timed lot can change which one ends next.
+  watch.follow(
+    timed.slice(0, 20).map(one => one.number),
+    view?.end ? view.number : '',
+  );
+  drawDelay();
   fill($('sale'), board.sale.terms.title);
   fill(
     $('next'),

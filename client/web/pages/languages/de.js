@@ -865,6 +865,7 @@ export default {
   'Previous picture': 'Vorheriges Bild',
   'Price': 'Preis',
   'Prices are up to date.': 'Die Preise sind aktuell.',
+  'Prices may be out of date.': 'Die Preise sind möglicherweise veraltet.',
   'Slow connection': 'Langsame Verbindung',
   'Prices may be out of date. You can still bid.':
     'Die Preise sind möglicherweise veraltet. Sie können weiterhin bieten.',
@@ -1341,6 +1342,10 @@ export default {
     'Der Server hat nicht geantwortet, Ihre Anfrage wurde aber möglicherweise ausgeführt. Prüfen Sie das, bevor Sie es erneut versuchen.',
   'The server was still busy with the previous key. Press the key again.':
     'Der Server war noch mit der vorherigen Taste beschäftigt. Drücken Sie die Taste erneut.',
+  'The server was still recording the previous key. Check the lot before you continue.':
+    'Der Server hat noch die vorherige Taste verarbeitet. Prüfen Sie das Los, bevor Sie fortfahren.',
+  'Key ignored': 'Taste ignoriert',
+  'Do not press the key again.': 'Drücken Sie die Taste nicht erneut.',
   'The service is temporarily unavailable. Try again in a moment.':
     'Der Dienst ist vorübergehend nicht erreichbar. Versuchen Sie es gleich noch einmal.',
   'The single rate below': 'Der folgende Steuersatz',
@@ -1814,7 +1819,7 @@ export default {
   'Offered to paddle {0}': 'Bieternummer {0} angeboten',
   'Accept new bank accounts': 'Neue Bankverbindungen akzeptieren',
   'Accept unpaid lots': 'Unbezahlte Lose akzeptieren',
-  'Accept the offer for the bidder': 'Angebot für den Bieter annehmen',
+  'Accept the offer of {0} for paddle {1}': 'Angebot über {0} für Bieternummer {1} annehmen',
   'Decline the offer for the bidder': 'Angebot für den Bieter ablehnen',
   'Enter until when the lot is open or on offer.': 'Geben Sie an, bis wann das Los offen ist oder angeboten wird.',
   'Corrected a lot, with a public reason': 'Los mit öffentlicher Begründung korrigiert',

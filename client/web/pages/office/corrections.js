@@ -3,7 +3,7 @@ import { stateCheck } from '../all/changes.js';
 import { hasEnded, isKnockedDown } from '../all/lots.js';
 import { correctResult, outcomeOf } from '../all/result_dialog.js';
 import { gavel, isStaff, whole } from '../all/site.js';
-import { t, time } from '../all/words.js';
+import { money, t, time } from '../all/words.js';
 import { choice, edit, moment, reason } from './forms.js';
 import { action, rowAction, status } from './view.js';
 
@@ -23,11 +23,11 @@ export const stateOf = view =>
       }[view.state];
 
 /** A clerk can only pause and resume. @param {Api['LotView']} view @returns {[string, string][]} */
-function possibleFor({ state, bids, offered_to }) {
+function possibleFor({ state, bids, price, offered_to }) {
   const hasResult = state === 'sold' || state === 'passed';
   /** @type {[string, string, unknown][]} */
   const all = [
-    ['accept', t('Accept the offer for the bidder'), isStaff() && offered_to],
+    ['accept', t('Accept the offer of {0} for paddle {1}', money(price), offered_to), isStaff() && offered_to],
     ['decline', t('Decline the offer for the bidder'), isStaff() && offered_to],
     ['pause', t('Pause'), state === 'open'],
     ['resume', t('Resume'), state === 'paused'],
@@ -52,7 +52,8 @@ async function isTimedLot(sale, lot) {
 
 /** @param {Sale} sale @param {Api['LotEntry']} lot */
 async function correct(sale, lot) {
-  const { view } = lot;
+  // The public board hides the price of an offer.
+  const { view } = lot.view.offered_to ? await sale.current(lot) : lot;
   const checkState = stateCheck(view, outcomeOf);
   /** @type {Api['Bids']} */
   const book = isStaff() ? await whole(`${await sale.currentApi(lot)}/book`, 'bids') : { bids: [], voided: [] };

@@ -2,7 +2,7 @@
 import { url } from '../all/config.js';
 import { el } from '../all/dom.js';
 import { confirmed, gavel, notice, whole } from '../all/site.js';
-import { day, money, t } from '../all/words.js';
+import { dayIn, money, t } from '../all/words.js';
 import {
   cancelSettlement,
   checkNotImported,
@@ -32,8 +32,7 @@ import { ListState, action, h, heading, orEmpty, rowAction, runTask, section, st
 const [invoiceList, settlementList, shopList] = [new ListState(), new ListState(), new ListState()];
 const isSettlement = (/** @type {Issued} */ one) => one.kind.startsWith('settlement');
 const isCorrection = (/** @type {Issued} */ one) => one.kind === 'credit_note' || one.kind === 'settlement_correction';
-const isOverdue = (/** @type {Issued} */ one) =>
-  one.kind === 'invoice' && one.balance.minor > 0 && one.due > 0 && one.due + 86400000 < Date.now();
+const isOverdue = (/** @type {Issued} */ one) => one.overdue;
 
 /** @param {Issued} one */
 function stateOf(one) {
@@ -241,7 +240,7 @@ export const documentTable = (label, documents) =>
             { href: url(`/api/ledger/documents/${encodeURIComponent(one.number)}/pdf`), target: '_blank' },
             one.number,
           ),
-          h('span.cap', null, day(one.issued)),
+          h('span.cap', null, dayIn(one.issued, one.zone)),
         ],
       ],
       [t('Name'), one => [one.paddle > 0 && h('span.paddle', null, one.paddle), ' ', one.recipient]],
@@ -347,10 +346,16 @@ const handOver = sale =>
  * @param {(one: Issued) => number[]} [paddlesOf] further paddles by which the search finds a document
  */
 function filteredTable(list, label, documents, paddlesOf = () => []) {
+  /** @type {[string, (one: Issued) => boolean][]} */
+  const overpaid = [
+    [t('Refund due'), one => one.kind === 'invoice' && one.balance.minor < 0],
+    [t('Repayment due'), one => one.kind === 'settlement' && one.balance.minor < 0],
+  ];
   const [tabs, shown] = list.filtered(documents, [
     [t('All'), () => true],
-    [t('Unpaid'), one => !isCorrection(one) && one.balance.minor !== 0],
+    [t('Unpaid'), one => !isCorrection(one) && one.balance.minor > 0],
     .../** @type {[string, (one: Issued) => boolean][]} */ (list === invoiceList ? [[t('Overdue'), isOverdue]] : []),
+    ...overpaid.filter(([, test]) => documents.some(test)),
   ]);
   return [
     h('div.spread', null, tabs, h('div.line', null, list.search(t('Search')))),

@@ -5,7 +5,7 @@ import { explain, gavel, inform, notice } from '../all/site.js';
 import { t } from '../all/words.js';
 import { condition } from './conflicts.js';
 import { edit, merged, text } from './forms.js';
-import { act, h } from './view.js';
+import { act, h, rethrowLost } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Api } from '../all/words.js' */
 
@@ -69,10 +69,12 @@ export async function upload(sale, lots, problems = [], seen = sale.lots) {
       for (const [lot, files] of queue)
         for (const file of files) {
           notice('watch', t('Uploading'), t('{0} of {1}', ++tried, total));
-          await send(lot, file).then(
-            () => ++added,
-            error => problems.push(`${file.name}: ${explain(error)}`),
-          );
+          await send(lot, file)
+            .catch(rethrowLost)
+            .then(
+              () => ++added,
+              error => problems.push(`${file.name}: ${explain(error)}`),
+            );
         }
     }),
   );

@@ -1,4 +1,5 @@
 // The parts that every screen of the back office is built from.
+import { Refusal } from '../../../../client/js/src/gavel.js';
 import { containsWords } from '../all/search_words.js';
 import { explain, gavel, notice, verdictOf } from '../all/site.js';
 import { t } from '../all/words.js';
@@ -26,12 +27,19 @@ export function h(name, props, ...children) {
   return create(tag, { class: classes.join(' ') || undefined, ...props }, ...children);
 }
 
+/** A task or an upload is sent once. Without a response, it may still have run. @param {unknown} error @returns {never} */
+export function rethrowLost(error) {
+  throw error instanceof Refusal && error.status === 0
+    ? new Refusal(0, { verdict: 'unknown', message: error.message })
+    : error;
+}
+
 /**
  * Runs a task of several requests, such as an import, which can take minutes.
  * @param {string} path
  * @param {object} [fields]
  */
-export const runTask = (path, fields = {}) => gavel.post(path, fields, 30 * 60000);
+export const runTask = (path, fields = {}) => gavel.post(path, fields, 30 * 60000).catch(rethrowLost);
 
 export const report = (/** @type {unknown} */ error) => notice('out', t('Error'), explain(error));
 

@@ -15,6 +15,8 @@ let invoice;
 let takesCards = false;
 let awaitsCheckout = false;
 let isSending = false;
+/** Whether the notice is about a failed read, which the next successful read outdates. */
+let hasReadFailed = false;
 /** A payment that has just begun is read often, and a checkout that stays open less and less often. */
 let pause = 500;
 /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -69,11 +71,14 @@ async function read() {
   try {
     invoice = await gavel.get('/api/ledger/link', { token });
     takesCards ||= !['', 'none'].includes((await showProvider('/api/ledger/provider'))?.name ?? '');
+    if (hasReadFailed || invoice.balance.minor <= 0) fill($('notice'));
+    hasReadFailed = false;
     draw();
     if (invoice.balance.minor > 0) readLater();
   } catch (error) {
     if (!['not_found', 'not_open', 'malformed'].includes(verdictOf(error))) {
       complain(error);
+      hasReadFailed = true;
       return readLater();
     }
     fill($('action'));

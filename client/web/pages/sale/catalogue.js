@@ -8,7 +8,7 @@ import { complain, gavel, isStaff } from '../all/site.js';
 import { isWatched } from '../all/watchlist.js';
 import { closesFrom, number, opensAt, t } from '../all/words.js';
 import { drawGrid } from './grid.js';
-import { bandsText, fateAt, mine, register, showTerms, softClose } from './mine.js';
+import { bandsText, fateAt, isVoided, mine, register, showTerms, softClose } from './mine.js';
 import { route } from './route.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -165,6 +165,7 @@ function drawHeading(all) {
   );
   const fates = all.map(fateAt);
   const belowReserve = all.filter((view, i) => fates[i] === 'leads' && view.reserve === 'not_met').length;
+  const outbid = all.filter(view => fateAt(view) === 'outbid' && !isVoided(view.number)).length;
   const count = (/** @type {string} */ fate) => fates.filter(one => one === fate).length;
   fill(
     $('tally'),
@@ -176,7 +177,7 @@ function drawHeading(all) {
             t('Leading on {0}, reserve not met on {1}', number(count('leads')), number(belowReserve)),
           )
         : el('span.st.lead', t('Leading on {0}', number(count('leads'))))),
-    count('outbid') > 0 && el('span.st.out', t('Outbid on {0}', number(count('outbid')))),
+    outbid > 0 && el('span.st.out', t('Outbid on {0}', number(outbid))),
     count('won') > 0 && el('span.st.lead', t('Won {0}', number(count('won')))),
     mine.paddle
       ? link('a', t('My bids'), url('/account'))

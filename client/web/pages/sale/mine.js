@@ -104,6 +104,9 @@ export function fateAt(view) {
   return own && !hasEnded(view) && own.view.bids > view.bids ? own.fate : fateOnBoard(view);
 }
 
+/** Whether staff have voided all of the visitor's bids on the lot. @param {string} lot */
+export const isVoided = lot => mine.lots.get(lot)?.highest === 0;
+
 /**
  * The price of a second-chance offer to the visitor, once it is known. The shared view does not have it.
  * @param {Api['LotView']} view

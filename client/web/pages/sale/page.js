@@ -3,14 +3,14 @@ import { lotUrl, saleUrl } from '../all/config.js';
 import { $, el, fill, link, set } from '../all/dom.js';
 import { setTitle, showPaddle, startPage } from '../all/frame.js';
 import { hasEnded } from '../all/lots.js';
-import { board, follow, id, isConnected, isCurrent, watch } from '../all/sale.js';
+import { board, drawDelay, follow, id, isConnected, isCurrent, watch } from '../all/sale.js';
 import { account, explain, tellNotLoaded } from '../all/site.js';
 import { adoptLocalWatchlist, readWatchlist, watchlist } from '../all/watchlist.js';
 import { t } from '../all/words.js';
 import { closingFirst, drawCatalogue, readChoices } from './catalogue.js';
 import { focusCard, grid } from './grid.js';
 import { drawLive, followAuctioneer, stopFollowing } from './live.js';
-import { fateAt, mine, noticeChanges, readMine, register } from './mine.js';
+import { fateAt, isVoided, mine, noticeChanges, readMine, register } from './mine.js';
 import { currentLot, noteAddress, route } from './route.js';
 
 /**
@@ -28,18 +28,8 @@ let pendingDraw;
 function drawOutbid() {
   for (const lot of unseen) if (lot === currentLot() || fateAt(board.views[lot]) !== 'outbid') unseen.delete(lot);
   const links = [...unseen].flatMap(lot => [' ', link('a.tap', t('Lot {0}', lot), lotUrl(id, lot))]);
-  fill($('outbid'), ...(unseen.size ? [el('span.st.out', t('Outbid')), ...links] : []));
-}
-
-/** Any other notice replaces the one about a lost connection, so this line then repeats it. */
-function drawDelay() {
-  const isReported = [t('Not connected'), t('Temporarily unavailable')].some(words =>
-    $('notice').textContent?.startsWith(words),
-  );
-  const [state, advice] = isConnected()
-    ? [t('Slow connection'), t('Prices may be out of date. You can still bid.')]
-    : [t('Not connected'), t('Prices may be out of date. Reconnecting…')];
-  fill($('behind'), ...(isCurrent() || isReported ? [] : [el('span.st.out', state), ' ', advice]));
+  const words = new Set([...unseen].map(lot => (isVoided(lot) ? t('Bid voided') : t('Outbid'))));
+  fill($('outbid'), ...(unseen.size ? [el('span.st.out', [...words].join(' / ')), ...links] : []));
 }
 
 /** The page receives the bids on the lots that it shows, and on those that the visitor has bid on. */
@@ -72,7 +62,7 @@ function draw(changed = true) {
   if ($('visiting').textContent !== visiting)
     Object.assign($('visiting'), { textContent: visiting, hidden: !visiting });
   showPaddle(mine.paddle);
-  drawDelay();
+  drawDelay(t('Prices may be out of date. You can still bid.'));
   drawOutbid();
   drawLive(busy);
   if (!lot) drawCatalogue(changed);
@@ -126,7 +116,6 @@ route.onchange = cause => {
 };
 
 mine.onchange = watchlist.onchange = draw;
-watch.onbehind = () => draw();
 grid.onscroll = followShownLots;
 mine.onoutbid = lots => {
   for (const lot of lots) unseen.add(lot);
