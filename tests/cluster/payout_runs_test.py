@@ -199,7 +199,8 @@ class PayoutRuns(PayoutTest):
         self.assertIn(unpaid, self.typed("ledger offset june-0001 --yes"))
         self.typed("ledger credit may-0001 --amount 1000 --reason Forgery")
         self.assertEqual({row["settlement"]: row["lot_warnings"] for row in self.data("ledger payouts due --sale may")},
-                         {"may-S0002": [], "may-S0004": [{"risk": "uncovered", "document": "may-0001", "lots": ["1"]}]})
+                         {"may-S0002": [{"risk": "uncovered", "document": "may-0002", "lots": ["2"]}],  # It was netted.
+                          "may-S0004": [{"risk": "uncovered", "document": "may-0001", "lots": ["1"]}]})
         self.assertIn("does not cover", self.typed("ledger payout may-S0004 --by bank --deduct"))
         self.hold_sale("winter", [(1, 2, 100)])
         self.typed("ledger write-off winter-0001 100 --reason Insolvent")
