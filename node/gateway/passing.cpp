@@ -76,7 +76,7 @@ std::vector<wire::Answer> Passing::send(Now now, host::Counters& counters, host:
   for (const auto id : std::exchange(waiting_, {})) {
     const auto at = under_way_.find(id);
     if (at == under_way_.end() || at->second.to) continue;
-    auto& [passed, since, to, sent, refused, over, asked_last] = at->second;
+    auto& [passed, since, to, sent, refused, over, asked_last, uncertain] = at->second;
     const GroupId group = passed.call.group;
     const auto [listed, fresh] = groups.try_emplace(group);
     if (const auto* directory = fresh ? placement_.directory() : nullptr)
@@ -110,7 +110,7 @@ std::vector<wire::Answer> Passing::send(Now now, host::Counters& counters, host:
   return declined;
 }
 
-bool Passing::settles(TimePoint at, Uid from, const wire::Answer& answer) {
+bool Passing::settles(TimePoint at, Uid from, wire::Answer& answer) {
   const auto found = under_way_.find(answer.id);
   if (found == under_way_.end()) return false;
   auto& passed = found->second;

@@ -29,8 +29,8 @@ class Passing {
   /// Returns the answers to what nobody takes now; their ids are the submissions'.
   std::vector<wire::Answer> send(Now now, host::Counters& counters, host::NodeEffects& effects);
   /// Whether this is the last word on a call that is under way. Otherwise it is asked elsewhere, or nobody waits for
-  /// it.
-  bool settles(TimePoint at, Uid from, const wire::Answer& answer);
+  /// it. A refusal becomes `lost` if another replica may have executed the command.
+  bool settles(TimePoint at, Uid from, wire::Answer& answer);
   void on_peer_lost(Uid peer);
   /// For who watches the group: events are not passed on.
   wire::Redirect way_to(TimePoint at, GroupId group) const;
@@ -53,9 +53,13 @@ class Passing {
     TimePoint since;
     Uid to;  ///< 0: it waits to be sent
     TimePoint sent;
-    std::size_t refused = 0;  ///< by nodes that have no state of the group
-    bool over = false;        ///< given up
-    Uid asked_last = {};      ///< For an archived sale.
+    std::size_t refused = 0;    ///< by nodes that have no state of the group
+    bool over = false;          ///< given up
+    Uid asked_last = {};        ///< For an archived sale.
+    std::size_t uncertain = 0;  ///< The sends that no replica has refused.
+
+    /// The client takes any status but `lost` as proof that nothing was done, and its user would repeat the command.
+    bool may_be_executed() const { return passed.call.kind == wire::CallKind::command && uncertain > 0; }
   };
 
   bool is_there(TimePoint at, Uid uid) const;

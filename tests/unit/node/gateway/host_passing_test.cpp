@@ -206,6 +206,23 @@ TEST_CASE("when no node of the marketplace is heard, its clients are told at onc
       market.ask<products::Answer>(kFront, "ann", market.wares, asked(products::AskCategories{}))));
 }
 
+TEST_CASE("a forwarded command that gets no response is not reported as unexecuted") {
+  Front front;
+  auto& market = front.market;
+  market.enter(kFront, "ann", 's');
+  wire::Call call = market.order("ann", market.wares, said(lamp("ann", 's')));
+  const auto status_of_attempt = [&](std::uint64_t id) {
+    call.id = id;
+    market.world.client_sends(kFront, "ann", call);
+    const auto answer = market.world.next<wire::Answer>("ann", 5s);
+    REQUIRE(answer);
+    return answer->status;
+  };
+  market.world.at(kFront).cut_off = true;
+  CHECK(status_of_attempt(4711) == wire::AnswerStatus::lost);
+  CHECK(status_of_attempt(4712) == wire::AnswerStatus::busy);  // The node now knows that it is cut off.
+}
+
 TEST_CASE("P10 boundedness: calls that are passed on are as few as others, and end when nobody answers them") {
   Front front;
   auto& market = front.market;
