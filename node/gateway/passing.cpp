@@ -69,6 +69,7 @@ std::vector<wire::Answer> Passing::send(Now now, host::Counters& counters, host:
   std::map<GroupId, std::optional<host::ListedGroup>> groups;
   std::map<Uid, Outgoing> outgoing;
   const auto decline = [&](std::map<std::uint64_t, Passed>::iterator at, wire::AnswerStatus status, std::string why) {
+    if (at->second.may_be_executed()) status = wire::AnswerStatus::lost;
     declined.push_back(answer_to(at->first, status, std::move(why)));
     bytes_ -= bytes_in(at->second.passed);
     under_way_.erase(at);
@@ -103,6 +104,7 @@ std::vector<wire::Answer> Passing::send(Now now, host::Counters& counters, host:
       continue;
     }
     sent = now.at;
+    if (!listed->second->ended) ++uncertain;
     const wire::Envelope from{setup_.cluster, {}, setup_.self.uid, setup_.self.incarnation};
     outgoing.try_emplace(to, from, to, counters, effects).first->second.add(passed);
   }
@@ -114,6 +116,8 @@ bool Passing::settles(TimePoint at, Uid from, wire::Answer& answer) {
   const auto found = under_way_.find(answer.id);
   if (found == under_way_.end()) return false;
   auto& passed = found->second;
+  const bool is_refusal = answer.status != wire::AnswerStatus::ok && answer.status != wire::AnswerStatus::lost;
+  if (is_refusal && passed.to == from && passed.uncertain > 0) --passed.uncertain;
   const bool elsewhere =
       answer.status == wire::AnswerStatus::unknown_group || answer.status == wire::AnswerStatus::lost;
   if (elsewhere) {
@@ -123,6 +127,8 @@ bool Passing::settles(TimePoint at, Uid from, wire::Answer& answer) {
     send_again(answer.id, passed);
     return false;
   }
+  if (is_refusal && passed.may_be_executed())
+    answer = answer_to(answer.id, wire::AnswerStatus::lost, "another replica may have executed the command");
   bytes_ -= bytes_in(passed.passed);
   under_way_.erase(found);
   return true;
