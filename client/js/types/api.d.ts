@@ -854,6 +854,8 @@ export interface components {
             lots: string[];
             /** @description The pledges and donations of an invoice that are not credited */
             donations: components["schemas"]["InvoicedDonation"][];
+            zone: string;
+            overdue: boolean;
         };
         LedgerDone: Record<string, never>;
         LedgerLine: {
@@ -1408,6 +1410,8 @@ export interface components {
             lots: string[];
             /** @description The pledges and donations of an invoice that are not credited */
             donations: components["schemas"]["InvoicedDonation"][];
+            zone: string;
+            overdue: boolean;
         };
         PeoplePayment: {
             id: number;
