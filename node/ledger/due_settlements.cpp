@@ -16,6 +16,7 @@ namespace {
 /// These limit the time and the size of one response, because a query must not hold up the ledger.
 constexpr std::size_t kCheckedPerPage = 1'000;
 constexpr std::size_t kSlowChecksPerPage = 10;
+constexpr std::size_t kLinkedRowsPerPage = 10'000;  ///< Of other sales. The page's own sale can be read twice more.
 constexpr std::size_t kWarnedLotsPerPage = 20'000;
 
 /// When the person's latest payout by bank transfer came back, or 0 if it did not.
@@ -102,6 +103,7 @@ Result<std::vector<payouts::PayoutCheck>> DueSettlementList::check(const std::ve
   for (const std::string& number : numbers) {
     const DocumentRow row = documents.row(number).value_or(DocumentRow{});
     if (!settlements.contains(row.id) || checks.size() == most || warned_lots >= kWarnedLotsPerPage) break;
+    if (linked.rows_read() > kLinkedRowsPerPage + 2 * books.statements.size()) break;
     const Statement& settlement = *settlements.at(row.id);
     payouts::PayoutCheck one{summary_of(row, settlement), linked.warnings_for(settlement)};
     add_debts(one.settlement);

@@ -48,6 +48,7 @@ void LinkedFunds::read_moves_and_payouts(const std::string& sale) {
   }
   const DocumentTable& documents = store_.documents();
   for (const DocumentRow& row : sale.empty() ? documents.shop_settlements() : documents.rows_of(sale)) {
+    ++rows_read_;
     if (row.credited == 0) continue;
     const Statement corrected = documents.statement(row);
     if (const auto warning = excess_payout(corrected, runs_))
@@ -75,9 +76,17 @@ LinkedFunds::Advance LinkedFunds::own_advance(const Statement& settlement) {
   Amount funded = total_of(document) - settlement.credited;
   bool since_run = false;
   if (!document.sale.empty()) {
-    const LotFunds& funds = sales_.try_emplace(document.sale, store_, document.sale).first->second.funds;
+    const auto [read, is_new] = sales_.try_emplace(document.sale, store_, document.sale);
+    if (is_new) rows_read_ += read->second.statements.size();
+    const LotFunds& funds = read->second.funds;
     for (const Line& line : document.lines) {
-      if (line.kind != LineKind::lot || !funds.missing_money(line.lot)) continue;
+      if (line.kind != LineKind::lot) continue;
+      if (!funds.missing_money(line.lot)) {
+        // The lot's own invoice may have been netted too.
+        const Advance behind = advance_behind(*funds.invoiced().at({LineKind::lot, line.lot, 0}).statement);
+        if (!funds.missing_money(line.lot, behind.amount)) continue;
+        since_run = since_run || behind.since_run;
+      }
       since_run = since_run || funds.was_taken_back(line.lot, runs_);
       const auto settled = funds.settled().find(item_of(line));
       if (settled != funds.settled().end() && settled->second.statement->document.id == document.id)
@@ -93,9 +102,12 @@ LinkedFunds::Advance LinkedFunds::own_advance(const Statement& settlement) {
 /// Follows an invoice's money back to its sources, and a settlement's payout forward to the settlements that took it
 /// over after a correction.
 LinkedFunds::Advance LinkedFunds::advance_behind(const Statement& statement) {
+  constexpr int kLongestChain = 200;  // It bounds the stack. Money from further away counts as missing.
+  if (depth_ == kLongestChain) return {std::max<Amount>(paid_of(statement), 0)};
   // The empty entry ends a cycle of offsets.
   const auto [known, is_new] = advances_.try_emplace(statement.document.id);
   if (!is_new) return known->second;
+  ++depth_;
   const bool is_settlement = statement.document.kind == DocumentKind::settlement;
   Advance sum = is_settlement ? own_advance(statement) : Advance{};
   for (const TransferPart& part : offsets_by_counterpart(statement)) {
@@ -107,6 +119,7 @@ LinkedFunds::Advance LinkedFunds::advance_behind(const Statement& statement) {
     sum.amount += std::min(moved, advance.amount);
     sum.since_run = sum.since_run || advance.since_run;
   }
+  --depth_;
   known->second = sum;
   return sum;
 }

@@ -20,6 +20,8 @@ class LinkedFunds {
 
   /// Includes those of LotFunds::warnings_for().
   std::vector<LotWarning> warnings_for(const Statement& settlement);
+  /// How many documents it has read, so that the caller can end its page.
+  std::size_t rows_read() const { return rows_read_; }
 
  private:
   /// A sale and the key of a lot number. In the shop, the sale is empty and the lot is "SALE/LOT".
@@ -49,6 +51,8 @@ class LinkedFunds {
   std::map<Place, std::vector<LotWarning>> paid_out_;
   std::map<std::string, SaleFunds> sales_;
   std::map<DocumentId, Advance> advances_;
+  std::size_t rows_read_ = 0;
+  int depth_ = 0;
 };
 
 }  // namespace gavel::ledger

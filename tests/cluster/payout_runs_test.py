@@ -238,6 +238,18 @@ class PayoutRuns(PayoutTest):
         self.typed("ledger payout may-S0003 --by bank --refund")
         self.assertEqual(warnings(), [])
 
+    def test_chain_of_nettings(self) -> None:
+        """a bounced cheque gives a warning to a payout that is two nettings away"""
+        self.add_people(3, 1)
+        for sale, lot in (("may", (1, 4, 1000)), ("june", (2, 1, 500)), ("july", (3, 2, 100))):
+            self.hold_sale(sale, [lot])
+        for line in ("sale paid may-0001 --by cheque", "ledger offset june-0001 --yes", "ledger offset july-0001 --yes"):
+            self.typed(line)
+        self.assertEqual(self.data("ledger payouts due --sale july")[0]["lot_warnings"], [])
+        self.typed("ledger reverse may-0001")
+        self.assertEqual(self.data("ledger payouts due --sale july")[0]["lot_warnings"],
+                         [{"risk": "uncovered", "document": "july-0001", "lots": ["1"]}])
+
     def test_accounts(self) -> None:
         """staff learn of a company's account, two merged accounts, and what a SEPA file needs outside the EEA"""
         british = "GB29NWBK60161331926819"
