@@ -4,6 +4,7 @@
 #include <array>
 #include <charconv>
 #include <set>
+#include <sstream>
 #include <utility>
 
 #include "client/office/import/lot_changes.hpp"
@@ -286,7 +287,7 @@ class CatalogueReader {
   }
 
   /// What marks the row as withdrawn, with the remedy. Empty if nothing does.
-  std::string withdrawal_mark(const SheetRow& line) const {
+  std::string withdrawal_mark(const SheetRow& line, const std::string& number) const {
     for (const ImportColumn& column : out_.columns) {
       if (column.field || column.ignored || describes_object(column)) continue;
       const std::string text = text_at(line, &column);
@@ -303,16 +304,28 @@ class CatalogueReader {
                out_.how_to_choose(column);
     }
     // A note such as "Withdrawn: lot 2" names its lots, and starts no section.
-    if (heading_.find_first_of(kDigits, std::min(heading_.find(": lot"), heading_.find(": Lot"))) != std::string::npos)
-      return {};
+    const auto list = heading_.find_first_of(kDigits, std::min(heading_.find(": lot"), heading_.find(": Lot")));
+    if (list != std::string::npos && lists_only_other_lots(heading_.substr(list), number)) return {};
     return says_withdrawn(heading_) ? "the row is below " + gavel::quoted(heading_) + "; move or skip the row" : "";
+  }
+
+  /// False for anything but plain numbers, because a range such as "2 to 9" may include the lot.
+  static bool lists_only_other_lots(std::string list, const std::string& number) {
+    if (list.ends_with('.')) list.pop_back();
+    std::ranges::replace(list, ',', ' ');
+    std::istringstream words(list);
+    for (std::string word; words >> word;)
+      if (word != "and" && (word.find_first_of(kDigits) != 0 || word.find_first_not_of(kDigits) < word.size() - 1 ||
+                            sale::lot_key(word) == sale::lot_key(number)))
+        return false;
+    return true;
   }
 
   void check_withdrawal(const SheetRow& line, CatalogueLine& read) {
     const auto stored = present_.find(sale::lot_key(read.lot.number));
     const bool is_new = stored == present_.end();
     if (read.finding == Finding::bad || (!is_new && stored->second->view.state == sale::State::withdrawn)) return;
-    const std::string mark = withdrawal_mark(line);
+    const std::string mark = withdrawal_mark(line, read.lot.number);
     if (is_new && !mark.empty()) {
       read.finding = Finding::bad;
       read.words = "the lot may be withdrawn, because " + mark;

@@ -426,7 +426,8 @@ TEST_CASE("a row that is marked as withdrawn does not become a lot") {
   for (const char* rest :
        {"Status\n1,Jug,5,Passed\n2,Rug,5,Withdrawn", "Status\n1,Jug,5,\n2,Rug,5,Cancelled",
         "Withdrawn\n1,Jug,5,N\n2,Rug,5,Y", "X\n1,Jug,5,Withdrawn from circulation\n2,Rug,5,Lot withdrawn by the seller",
-        "X\n1,Jug,5,\nWithdrawn lots,,,\n2,Rug,5,"})
+        "X\n1,Jug,5,\nWithdrawn lots,,,\n2,Rug,5,", "X\n1,Jug,5,\nWithdrawn: lot 2,,,\n2,Rug,5,",
+        "X\n1,Jug,5,\nWithdrawn: lots 1a-9,,,\n2,Rug,5,"})
     CHECK(lines_of(plan({std::string("Lot,Title,Start,") + rest})) == Texts{"1 Jug start=500", "bad 2"});
   for (const char* rest : {"Versand\n1,Jug,5,entfällt", "History\n1,Sign,5,Withdrawn by the railway",
                            "X\n1,Jug,5,\nWithdrawn: lot 2,,,\n3,Rug,5,"})
