@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Writes the fixtures of a release with that release's programs. README.md describes the files.
 
-    write_samples.py build/release/bin tests/released/format-5
+    write_samples.py build/release/bin tests/released/format-6
 """
 
 import argparse
@@ -16,9 +16,11 @@ import pathlib
 import re
 import shlex
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
+import time
 from typing import Any
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -43,6 +45,7 @@ cluster settings --accounts required --zone Europe/Berlin
 cluster profile --name "Lindqvist & Moor" --email office@example.org
 ledger house --name "Moor GmbH" --address "Musterkai 12|Hamburg" --vat-id DE000000001
 ledger house --account-holder "Moor GmbH" --iban DE89370400440532013000
+ledger payouts address --street "Musterkai 12" --postcode 20457 --town Hamburg --country DE
 ledger tax use de
 ledger tax treatment local --hammer 8.1875 --premium 8.1875 --commission 19
 ledger tax set --checked
@@ -159,6 +162,30 @@ shop cart add 1 1 --as ann
 shop cart add 2 1 --as ann
 shop buy --deliver --as ann
 shop ship 1 --tracking "Post 123" --as sue
+
+sale add ball "Charity ball"
+lot add ball/1 --title Hamper --start 40 --ownership donated
+lot add ball/2 --title Cake --start 30 --ownership donated
+lot add ball/3 --title Tulips --kind dutch --start 90 --floor 10 --fall 5 --every 5m --ownership donated
+lot add ball/4 --title Cruise --start 500 --ownership donated --live yes
+sale start ball --duration 1h
+person add --name "Eva Roth"
+person add --name "E. Roth"
+sale register ball --person 9 --paddle 1
+sale register ball --person 10 --paddle 2
+sale register ball --person 6 --paddle 3
+sale invite ball 3 --yes
+bid ball/1 40 --bidder person:9
+bid ball/2 30 --bidder person:10
+"""
+
+AFTER_OUTAGE = """
+sale end ball --timed --reason Dinner
+sale raise ball 100 1 --yes
+sale end ball --reason over
+person merge 10 9
+sale bill ball
+sale pledges ball --cancel 1 --reason Misheard --yes
 """
 
 # The output of these commands must not depend on the date.
@@ -167,7 +194,8 @@ QUERIES = [
     "sale defaults", "sale moves winter", "sale bidders winter", "sale show spring", "sale watchlist --as ann",
     *(f"person {what}" for what in ("list", "show 1", "show 3", "terms 2", "bank 2", "review", "show 5", "bank 8")),
     "sale bidders gala", "sale pledges gala", "sale export gala catalogue", "sale export summer payments", "ledger balance --person 5",
-    *(f"ledger payouts {what}" for what in ("list", "show 1", "show 2", "show 3")),
+    "sale bidders ball", "sale pledges ball", "sale audit ball", "sale show ball", "lot show ball/3",
+    *(f"ledger payouts {what}" for what in ("address", "list", "show 1", "show 2", "show 3")),
     *(f"ledger {what}" for what in ("accounts", "agreements winter", "card list", "extra list winter", "house", "journal", "list",
                                     "pickup winter --all", "shop", "summary", "tax show")),
     *(f"shop {what}" for what in ("find silk --as ann", "orders --as sue", "photos 2", "purchases --as ann", "sales --as sue")),
@@ -232,6 +260,15 @@ class House:
                     for part in message.walk() if part.get_content_type() == "text/plain")
         return str(re.findall(r"https://\S+", text.decode())[0])
 
+    def cause_outage(self) -> None:
+        """Freezes all nodes briefly, which extends the Dutch lot."""
+        end = self.gavel("lot show ball/3")["ends"]
+        for signal_number in (signal.SIGSTOP, signal.SIGCONT):
+            for node in self.cluster.live():
+                node.process.send(signal_number)
+            time.sleep(1.5)
+        wait_until("the outage extends the Dutch lot", lambda: self.gavel("lot show ball/3")["ends"] > end, 30, interval=0.3)
+
     def fill(self) -> None:
         for name, text in SHEETS.items():
             (self.directory / name).write_text(text)
@@ -244,6 +281,8 @@ class House:
         self.run_lines(SETUP)
         self.gavel(f"account accept {self.send_invitations()} --as gina")
         self.run_lines(HOUSE)
+        self.cause_outage()
+        self.run_lines(AFTER_OUTAGE)
         wait_until("the purchase is invoiced", lambda: self.gavel("ledger list --shop"), 60, interval=0.3)
         self.gavel("ledger settle --shop")
         self.gavel("ledger pdf --store-missing")
