@@ -209,9 +209,13 @@ function drawCategories(lots) {
   );
 }
 
+let drawnAsCurrent = true;
+
 /** @param {boolean} changed false if only the time has passed */
 export function drawCatalogue(changed) {
-  if (!changed) return drawGrid();
+  // A clock tick can be the first to notice a slow connection, and the tally must not keep saying "Leading".
+  if (!changed && drawnAsCurrent === isCurrent()) return drawGrid();
+  drawnAsCurrent = isCurrent();
   const passes = filters[chosen.show] ?? (() => true);
   const inSale = new Set(board.order);
   const found = sortedLots().filter(lot => inSale.has(lot) && passes(board.views[lot]));
