@@ -25,7 +25,7 @@ bool asks_whether_sold(const ImportColumn& column) {
       "metreserve reservereached gekauft ersteigert zugeschlagen vendu verkocht");
 }
 
-/// No list has every header for "sold", so staff are told about each unused column that has both yes and no.
+/// An unknown header may mean "sold", so the import reports each unused column that has both yes and no.
 void note_unused_answers(ColumnPlan& plan) {
   for (const ImportColumn& column : plan.columns) {
     if (!column.is_open() || column.is_money_term || asks_whether_sold(column) ||
