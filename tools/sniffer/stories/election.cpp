@@ -93,7 +93,9 @@ void Election::on_beat(const Seen& seen, const wire::Beat& beat) {
     auto hears_none = std::move(before_.hears_none);
     std::erase_if(hears_none, [&seen](const auto& silent) { return seen.at - silent.second > kBeatLate; });
     if (before_.term != beat.promised) hears_none.clear();
-    if (before_.leader == seen.from && before_.term == beat.promised) on_unseen_view(seen, beat.promised);
+    // A Raft leader can send several heartbeats before it sends its first entry.
+    if (before_.leader == seen.from && before_.term == beat.promised && beat.commit >= beat.last)
+      on_unseen_view(seen, beat.promised);
     before_ = {seen.from, beat.promised, seen.at, std::move(hears_none)};
     on_commit(beat.promised, beat.commit, seen.at);
   } else if (!beat.following && before_.leader && seen.from != before_.leader) {

@@ -156,6 +156,18 @@ TEST_CASE("an election whose view was not seen ends when the new leader is heard
   }
 }
 
+TEST_CASE("an election waits for the first entry of a leader that has only sent heartbeats") {
+  Heard bus(find_election);
+  bus.n4_dies();
+  bus.token(1, 2, {3, 1}, 2);
+  bus.token(2, 3, {3, 1, 2}, 3);
+  for (int i = 0; i < 2; ++i) bus.hear(3, MadeBus::leader_beat(kNew, 10, 9));
+  bus.pass(200ms);
+  CHECK_FALSE(bus.finder->whole());
+  bus.view_and_acks();
+  CHECK(bus.labels().back().starts_with("n3: committed by 3 of 4"));
+}
+
 TEST_CASE("an election whose beginning was not seen says what its times count from") {
   Heard whole(find_election);
   whole.n4_dies();
