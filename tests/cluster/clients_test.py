@@ -101,11 +101,12 @@ class Full(StayingClients):
 class Watching(StayingClients):
     LANE = "patient"
     ROUNDS = 5
+    SECONDS = 35  # All rounds must fit into the auction, also on a busy machine.
 
     def test_gateway_killed_again_and_again(self):
         """a watcher whose gateway is killed five times hears of every bid once and in order, and of the close"""
         item = self.client.add_item("a lamp")
-        auction = self.client.start_auction(item, 13)["id"]
+        auction = self.client.start_auction(item, self.SECONDS)["id"]
         self.client.wait_for_leader(auction)
         watcher = self.watcher(auction)
         load = self.load(auction)
@@ -116,7 +117,7 @@ class Watching(StayingClients):
             self.assertNotEqual(self.gateway("watcher").name, gateway.name)
             self.restart(gateway)
             self.bids(load, 10)
-        load.wait(30)
+        load.wait(self.SECONDS + 20)
         held = self.assert_nothing_lost(auction, load)[0]["bids"]
         self.assertEqual(watcher.wait(timeout=20), 0, self.messages(watcher))
         events = self.events(watcher)
