@@ -191,11 +191,11 @@ bool has_data(const House& house) {
 }
 
 /// The disk behind the link may have newer data than any backup.
-void refuse_broken_data_link(const House& house) {
+void refuse_broken_data_link(const House& house, Exit code) {
   if (!fs::is_symlink(house.data()) || fs::exists(house.data())) return;
-  fail_with(Exit::usage, house.data().string() + " is a link to " + fs::read_symlink(house.data()).string() +
-                             ", which does not exist. Mount its disk. If the data is lost, create that folder or "
-                             "remove the link, and run the command again");
+  fail_with(code, house.data().string() + " is a link to " + fs::read_symlink(house.data()).string() +
+                      ", which does not exist. Mount its disk. If the data is lost, create that folder or "
+                      "remove the link, and run the command again");
 }
 
 [[noreturn]] void refuse_to_replace_data(const House& house, const fs::path& place) {
@@ -257,7 +257,7 @@ OpenHouse open_house(const Opening& opening) {
   House house{fs::weakly_canonical(fs::absolute(opening.folder))};
   if (!house.root.has_filename()) house.root = house.root.parent_path();
   check_folder(house);
-  refuse_broken_data_link(house);
+  refuse_broken_data_link(house, opening.restore ? Exit::internal : Exit::usage);
   const bool is_new = !fs::exists(house.root);
   create_parents(house.root);
   fs::create_directories(house.keys());

@@ -91,7 +91,9 @@ class Bank(ManualTest):
         self.assertRegex(self.statuses("december.csv --assign 7=winter-0004,winter-0003"), "imported booked$")
         self.assertEqual(self.balances(), [0, 10, 229, 0, 1309])
         (self.directory / "future.csv").write_text(f"{days_ago(-5)},1309.00,winter-0005\n")
-        self.assertIn("in the future", self.data("ledger bank import future.csv --accept 1", 3))
+        for options in ("", "--accept 1"):
+            self.assertIn("in the future", self.data(f"ledger bank import future.csv {options}", 3))
+        self.assertEqual(self.statuses("future.csv --dry-run"), "suggestion")
 
     def check_questions(self) -> None:
         (self.directory / "unclear.csv").write_text(

@@ -83,7 +83,7 @@ class Settings(ServeTest):
         house.stop()
         shutil.rmtree(house.folder / "data")
         (house.folder / "data").symlink_to(self.directory / "disk")
-        house.refuses(house.arguments("--restore"), 2, "which does not exist. Mount its disk")
+        house.refuses(house.arguments("--restore"), 1, "which does not exist. Mount its disk")
         (self.directory / "disk/lost+found").mkdir(parents=True)
         house.refuses(f"serve {house.folder} --check", 2, "missing or empty")
         house.start("--restore").ask(f"serve {house.folder} --back-up")  # A complete backup needs the payment journal.

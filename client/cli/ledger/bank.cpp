@@ -262,6 +262,10 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
   if (will_book) need(staff::book_bank_lines(context.cluster(), batches, proposals, step_line()));
   if (!prompts) list_bank_lines(context, proposals);
   summarize_bank_lines(proposals);
+  for (std::size_t line = 1; line <= proposals.size() && !typed.has("--dry-run"); ++line)
+    if (proposals[line - 1].is_early_match && !choices.skip.contains(line))
+      fail_with(Exit::rejected, "could not book line " + std::to_string(line) +
+                                    ", because its date is in the future. Import the file again on that day");
   if (typed.has("--dry-run") && !proposals.empty())
     std::cerr << "gavel: to book only if this preview is still current, add --preview " << fingerprint << '\n';
 }

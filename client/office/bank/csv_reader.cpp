@@ -383,6 +383,7 @@ class CsvStatementReader {
     if (const auto words = layout_.unknown_words.find(row.number); words != layout_.unknown_words.end())
       line.unknown_words = words->second;
     if (line.amount.minor > 0) note_if_pending(line, row);
+    if (line.amount.minor > 0 && row.is_struck) add_unknown_word(line, "struck through");
     for (const std::size_t column : layout_.date_columns)
       if (const Day other = parse_day(row.cells.text(column), date_order_).value_or(line.day); other != line.day)
         line.other_days.push_back(other);
@@ -395,6 +396,10 @@ class CsvStatementReader {
       mark = heading->second;
     else if (layout_.has(Field::status) || booking_status(mark) != BookingStatus::not_booked)
       return;
+    add_unknown_word(line, mark);
+  }
+
+  static void add_unknown_word(Line& line, const std::string& mark) {
     if (line.unknown_words.find(mark) != std::string::npos) return;
     if (!line.unknown_words.empty()) line.unknown_words += ',';
     append_text(line.unknown_words, mark);

@@ -483,6 +483,7 @@ class Matcher {
     const InvoiceList& invoices = proposed_[&proposal];
     if (invoices.empty()) return;
     if (const Reason doubt = doubt_about(credit, invoices); doubt != Reason::none) {
+      proposal.is_early_match = doubt == Reason::future_date && proposal.status == Status::match;
       proposal.status = Status::suggestion;
       proposal.reason = doubt;
     } else {

@@ -106,6 +106,7 @@ struct Proposal {
   bool was_reversed = false;  ///< The line was imported, and staff reversed its payment.
   std::string refusal = {};
   bool has_name_and_amount = false;  ///< The payer owes exactly this amount, and nothing speaks against the suggestion.
+  bool is_early_match = false;       ///< It names its invoices exactly, but its date is in the future.
 };
 
 inline constexpr std::string_view kNameAndAmount = "name_and_amount";

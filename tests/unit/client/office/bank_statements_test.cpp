@@ -527,6 +527,12 @@ TEST_CASE("bank: a workbook is read with its dates and numbers") {
   std::filesystem::remove(path);
 }
 
+TEST_CASE("bank: a credit that is struck through needs confirmation") {
+  const auto file = read_statement_file(sample("struck-row.ods"), {"EUR"});
+  CHECK(file.lines.at(0).unknown_words.empty());
+  CHECK(file.lines.at(1).unknown_words == "struck through");
+}
+
 TEST_CASE("bank: a refusal names the format or the first fault") {
   CHECK_THAT(outline("<Document><BkToCstmrDbtCdtNtfctn/></Document>"), Catch::Contains("CAMT.054"));
   CHECK_THAT(outline(":20:A\r\n:25:1/2\r\n"), Catch::Contains("MT940"));
