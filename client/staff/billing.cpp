@@ -190,29 +190,35 @@ ClusterResult<Statements> bill_sale(cli::Cluster& cluster, cli::RemoteSale& sale
   return issued;
 }
 
-ClusterResult<std::vector<std::string>> lots_credited_before_restore(cli::Cluster& cluster, cli::RemoteSale& sale,
-                                                                     const Statements& drafts) {
-  std::vector<std::string> lots;
-  const auto view = sale.view();
-  if (!view) return fail(view.error());
-  if (view->restores.empty() || drafts.empty()) return lots;
-  const auto issued = cli::read_statements(cluster, {.sale = sale.id()});
-  if (!issued) return fail(issued.error());
+std::vector<std::string> lots_credited_before(WallTime time, const Statements& issued,
+                                              const std::vector<ledger::Document>& drafts) {
   std::map<std::pair<std::string, sale::Amount>, std::vector<const ledger::Document*>> by_lot_and_price;
-  for (const ledger::Statement& one : *issued)
+  for (const ledger::Statement& one : issued)
     for (const ledger::Line& line : one.document.lines)
       if (line.kind == ledger::LineKind::lot && !is_for_consignor(one.document.kind))
         by_lot_and_price[{line.lot, std::abs(line.amount)}].push_back(&one.document);
-  for (const ledger::Statement& draft : drafts)
-    for (const ledger::Line& line : draft.document.lines) {
-      if (line.kind != ledger::LineKind::lot || draft.document.kind != ledger::DocumentKind::invoice) continue;
+  std::vector<std::string> lots;
+  for (const ledger::Document& draft : drafts)
+    for (const ledger::Line& line : draft.lines) {
+      if (line.kind != ledger::LineKind::lot || draft.kind != ledger::DocumentKind::invoice) continue;
       const ledger::Document* latest = nullptr;
       for (const ledger::Document* one : by_lot_and_price[{line.lot, line.amount}])
-        if (ledger::is_billed_to(*one, draft.document.paddle, draft.document.party)) latest = one;
-      if (latest != nullptr && latest->corrects != 0 && latest->issued <= view->restores.back().time)
-        lots.push_back(line.lot);
+        if (ledger::is_billed_to(*one, draft.paddle, draft.party)) latest = one;
+      if (latest != nullptr && latest->corrects != 0 && latest->issued <= time) lots.push_back(line.lot);
     }
   return lots;
+}
+
+ClusterResult<std::vector<std::string>> lots_credited_before_restore(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                                                     const Statements& drafts) {
+  const auto view = sale.view();
+  if (!view) return fail(view.error());
+  if (view->restores.empty() || drafts.empty()) return {};
+  const auto issued = cli::read_statements(cluster, {.sale = sale.id()});
+  if (!issued) return fail(issued.error());
+  std::vector<ledger::Document> documents;
+  for (const ledger::Statement& draft : drafts) documents.push_back(draft.document);
+  return lots_credited_before(view->restores.back().time, *issued, documents);
 }
 
 ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,

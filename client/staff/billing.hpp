@@ -21,8 +21,11 @@ struct BillRequest {
 /// Issues the invoices and credit notes that are due, and returns them.
 cli::ClusterResult<Statements> bill_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const BillRequest& request,
                                          const StepProgress& progress = {});
-/// The lots that these drafts bill with a buyer and a price that were credited before the sale's latest restore. A sale
-/// that is restored alone loses the corrections since its backup, but the ledger keeps their credit notes.
+/// The lots that these drafts bill with a buyer and a price that were credited before `time`.
+std::vector<std::string> lots_credited_before(WallTime time, const Statements& issued,
+                                              const std::vector<ledger::Document>& drafts);
+/// The same for the sale's latest restore. A sale that is restored alone loses the corrections since its backup, but
+/// the ledger keeps their credit notes.
 cli::ClusterResult<std::vector<std::string>> lots_credited_before_restore(cli::Cluster& cluster, cli::RemoteSale& sale,
                                                                           const Statements& drafts);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/documents/renderer.hpp"
+#include "client/staff/billing.hpp"
 #include "common/ledger/received_money.hpp"
 #include "common/ledger/standing_lines.hpp"
 #include "common/ledger/totals.hpp"
@@ -182,6 +183,21 @@ cli::ClusterResult<CashierAccount> read_cashier_account(cli::Cluster& cluster, c
                            .deliveries = std::move(books->deliveries),
                            .bidders = {SaleParty{paddle, account.buyer.entry.name}}});
   return account;
+}
+
+std::vector<std::string> lots_credited_before_restore(cli::Cluster& cluster, const CashierAccount& account) {
+  const auto is_credit_note = [](const ledger::Statement& one) { return one.document.corrects != 0; };
+  std::vector<std::string> lots;
+  for (const ledger::BuyerSale& books : account.sales) {
+    if (books.drafts.empty() || std::ranges::none_of(books.documents, is_credit_note)) continue;
+    auto remote = cli::RemoteSale::open(cluster, books.sale);
+    if (!remote) continue;  // A sale that does not respond cannot bill either.
+    const auto view = remote->view();
+    if (!view || view->restores.empty()) continue;
+    for (const std::string& lot : lots_credited_before(view->restores.back().time, books.documents, books.drafts))
+      lots.push_back(&books == &account.sales.front() ? lot : books.sale + "/" + lot);
+  }
+  return lots;
 }
 
 cli::ClusterResult<void> bill_buyer(cli::Cluster& cluster, const CashierAccount& account) {

@@ -63,6 +63,8 @@ struct CashierAccount {
 /// Includes every lot of `sale` that was sold before this call, on any of the buyer's paddles.
 cli::ClusterResult<CashierAccount> read_cashier_account(cli::Cluster& cluster, cli::RemoteSale& sale,
                                                         sale::Paddle paddle, bool all_sales);
+/// The lots that bill_buyer would bill again, because a restore may have undone their correction.
+std::vector<std::string> lots_credited_before_restore(cli::Cluster& cluster, const CashierAccount& account);
 /// Issues this buyer's invoice in each sale, and the credit notes for corrected lots.
 cli::ClusterResult<void> bill_buyer(cli::Cluster& cluster, const CashierAccount& account);
 /// A cluster without transfers books each part as a payment of its own.

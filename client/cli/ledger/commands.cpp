@@ -125,6 +125,7 @@ std::optional<ledger::Statement> record_typed_payment(Context& context, const Ty
       check_for_imported(context, *invoice, payment.amount, payment.method);
   check_for_repeat(context, typed, wire::encode_as<ledger::Command>(payment),
                    payment.amount == 0 || !payment.reference.empty());
+  if (payment.refund && !is_for_consignor(document.kind)) warn_of_lost_refunds(context);
   if (payment.refund && !read_disputes(context.cluster(), {}, document.number).value_or(ledger::Disputes()).empty())
     std::cerr << "gavel: warning: a card payment of " << document.number
               << " is disputed. If you refund it and lose the dispute, the buyer gets the money twice\n";

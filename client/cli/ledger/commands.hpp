@@ -48,6 +48,8 @@ std::optional<ledger::Statement> record_typed_payment(Context& context, const Ty
                                                       const ledger::Document& document, bool allow_excess);
 /// Warns if a restore may have lost the record of payouts.
 void warn_of_lost_payouts(Context& context);
+/// The same for a command that shows or makes a refund.
+void warn_of_lost_refunds(Context& context);
 /// Warns if documents lack what the law requires, or use a tax table that is only an example.
 void warn_about_drafts(Context& context, const std::vector<ledger::Statement>& issued);
 

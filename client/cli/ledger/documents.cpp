@@ -19,6 +19,10 @@ ledger::AskDocuments typed_scope(Context& context, const TypedWords& typed) {
                                                   : ledger::AskDocuments{};
 }
 
+bool is_refund_due(const ledger::Statement& statement) {
+  return !is_for_consignor(statement.document.kind) && ledger::balance_of(statement) < 0;
+}
+
 void list_documents(Context& context, const TypedWords& typed) {
   if (typed.has("--paddle") && !typed.has("SALE"))
     fail_with(Exit::usage, "--paddle requires a sale, because each sale has its own paddles");
@@ -26,7 +30,9 @@ void list_documents(Context& context, const TypedWords& typed) {
   filter.paddle = typed_paddle(typed, "--paddle");
   filter.person = typed.number("--person");
   Section section = sale_section("documents", kDocumentColumns, "no documents match");
-  for (const ledger::Statement& statement : documents_of_buyer(context, filter))
+  const auto statements = documents_of_buyer(context, filter);
+  if (std::ranges::any_of(statements, is_refund_due)) warn_of_lost_refunds(context);
+  for (const ledger::Statement& statement : statements)
     if (!typed.has("--open") || ledger::balance_of(statement) != 0)
       section.rows.push_back(office::document_row(statement));
   context.output().list(section);
@@ -34,6 +40,7 @@ void list_documents(Context& context, const TypedWords& typed) {
 
 void print_statement(Context& context, const ledger::Statement& statement) {
   const ledger::Document& document = statement.document;
+  if (is_refund_due(statement)) warn_of_lost_refunds(context);
   Section lines = sale_section("lines", "type lot title amount premium tax total treatment");
   if (is_for_consignor(document.kind)) lines.columns[4].heading = "COMMISSION";
   for (const ledger::Line& line : document.lines) lines.rows.push_back(office::line_row(line, document.currency));
@@ -109,6 +116,8 @@ void show_summary(Context& context, const TypedWords& typed) {
                                  "there are no documents yet");
   const ledger::AskDocuments scope = typed_scope(context, typed);
   std::vector<ledger::Summary> summaries = ledger::summaries_of(need(read_statements(context.cluster(), scope)));
+  if (std::ranges::any_of(summaries, [](const ledger::Summary& one) { return one.to_refund != 0; }))
+    warn_of_lost_refunds(context);
   std::map<Currency, sale::Amount> uninvoiced;
   for (const staff::UninvoicedSale& one : need(staff::uninvoiced_sales(context.cluster(), scope.sale))) {
     if (!one.problem.empty()) {

@@ -281,8 +281,16 @@ void warn_of_lost_payouts(Context& context) {
   if (!has(need(context.cluster().level()), Feature::payout_runs) ||
       !need(context.cluster().call(payouts::CheckRestore{})).restored)
     return;
-  std::cerr << "gavel: the books were restored, so payouts may already have left. Record every payout on your bank "
+  std::cerr << "gavel: the books were restored, so payouts may already have left. Record every payout and refund on "
+               "your bank "
                "statement, then run gavel ledger payouts mark-checked\n";
+}
+
+void warn_of_lost_refunds(Context& context) {
+  // A user who may not check, or a cluster that is not upgraded yet, still gets the command's result.
+  if (const auto status = context.cluster().call(payouts::CheckRestore{}); status && status->restored)
+    std::cerr << "gavel: the books were restored, so a refund that is due may already have left. Record every payout "
+                 "and refund on your bank statement, then run gavel ledger payouts mark-checked\n";
 }
 
 void add_ledger_payout_runs(args::Command& ledger, Context& context) {

@@ -27,6 +27,7 @@ void list_card_payments(Context& context, const TypedWords& typed) {
 }
 
 void refund_card_payment(Context& context, const TypedWords& typed) {
+  warn_of_lost_refunds(context);
   const std::string& name = typed["PAYMENT"];
   const Currency currency = card_payments_named(context.cluster(), name, false).front().amount.currency;
   const sale::Amount amount = typed.amount("AMOUNT", currency);

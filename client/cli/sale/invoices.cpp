@@ -12,6 +12,7 @@
 #include "client/office/books/ledger_rows.hpp"
 #include "client/remote/card_payments.hpp"
 #include "client/staff/billing.hpp"
+#include "client/staff/cashier.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/reductions.hpp"
 #include "common/ledger/released.hpp"
@@ -54,13 +55,24 @@ void note_what_is_not_billed(Context& context, OpenedSale& opened) {
               << ", keep a rate or an ownership that has changed. To replace them, add --reissue\n";
 }
 
+ClusterResult<std::vector<std::string>> lots_billed_again(Cluster& cluster, RemoteSale& sale,
+                                                          const staff::BillRequest& request) {
+  const auto drafts = staff::bill_sale(cluster, sale, {request.buyer, request.reissue, true});
+  if (drafts) return staff::lots_credited_before_restore(cluster, sale, *drafts);
+  if (drafts.error().kind != ErrorKind::not_allowed || request.buyer.empty()) return fail(drafts.error());
+  // A cashier may read only one buyer's part of the ledger.
+  const auto mine = sale.mine(request.buyer);
+  if (!mine) return fail(mine.error());
+  const auto account = staff::read_cashier_account(cluster, sale, mine->paddle, false);
+  if (!account) return fail(account.error());
+  return staff::lots_credited_before_restore(cluster, *account);
+}
+
 void check_for_lost_corrections(Context& context, OpenedSale& opened, const staff::BillRequest& request) {
   if (opened.view.restores.empty()) return;
-  Cluster& cluster = context.cluster();
-  auto drafts = staff::bill_sale(cluster, opened.sale, {request.buyer, request.reissue, true});
-  // A cashier may not read the ledger, and billing reports its own refusals.
-  if (!drafts && drafts.error().kind != ErrorKind::unavailable) return;
-  const auto lots = need(staff::lots_credited_before_restore(cluster, opened.sale, need(std::move(drafts))));
+  auto found = lots_billed_again(context.cluster(), opened.sale, request);
+  if (!found && found.error().kind != ErrorKind::unavailable) return;  // Billing reports its own refusals.
+  const auto lots = need(std::move(found));
   if (lots.empty()) return;
   std::cerr << "gavel: warning: this bills lots that were credited before the sale was restored: "
             << harmless(joined(lots))

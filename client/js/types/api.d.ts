@@ -298,6 +298,7 @@ export interface components {
             other_sales: components["schemas"]["CashierSale"][];
             /** @description Whether the cluster accepts POST /api/ledger/transfers */
             has_transfers: boolean;
+            credited_before_restore: string[];
         };
         Catalogue: {
             lots: components["schemas"]["LotEntry"][];

@@ -33,8 +33,9 @@ struct CashierView {
   std::vector<std::string> leading = {};
   std::vector<staff::CashierSale> other_sales = {};
   bool has_transfers = false;
+  std::vector<std::string> credited_before_restore = {};  ///< Lots whose correction a restore may have undone.
   GAVEL_FIELDS(bidder, name, person, has_address, email, lines, invoices, uninvoiced, balance, leading, other_sales,
-               has_transfers);
+               has_transfers, credited_before_restore);
   static constexpr FieldNote kNotes[]{{"leading", "The open lots on which the buyer has the highest bid"},
                                       {"has_transfers", "Whether the cluster accepts POST /api/ledger/transfers"}};
 };
@@ -73,7 +74,8 @@ CashierView show_buyer(TaskCall& call, const CashierScope& scope) {
                    account.balance(),
                    {},
                    account.others,
-                   account.has_transfers};
+                   account.has_transfers,
+                   staff::lots_credited_before_restore(call.cluster, account)};
   for (const ledger::Statement& one : account.documents())
     if (one.document.kind == ledger::DocumentKind::invoice) {
       view.invoices.push_back({one.document.number, ledger::total_of(one.document) - one.credited, ledger::paid_of(one),

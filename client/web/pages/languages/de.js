@@ -752,8 +752,8 @@ export default {
   'Changed the house’s bank account': 'Bankkonto des Hauses geändert',
   'Checked the payouts after a restore': 'Auszahlungen nach einer Wiederherstellung geprüft',
   'Confirm only after your bank has paid {0}.': 'Bestätigen Sie erst, wenn Ihre Bank {0} überwiesen hat.',
-  'Confirm that you have recorded every payout on your bank statement.':
-    'Bestätigen Sie, dass Sie jede Auszahlung auf Ihrem Kontoauszug gebucht haben.',
+  'Confirm that you have recorded every payout and refund on your bank statement.':
+    'Bestätigen Sie, dass Sie jede Auszahlung und Erstattung auf Ihrem Kontoauszug gebucht haben.',
   'Confirm the run': 'Zahllauf bestätigen',
   'Confirmed a payout run': 'Zahllauf bestätigt',
   'Create': 'Anlegen',
@@ -785,8 +785,8 @@ export default {
   'SEPA file': 'SEPA-Datei',
   'Select at least one settlement.': 'Wählen Sie mindestens eine Abrechnung aus.',
   'Select none': 'Keine auswählen',
-  'The books were restored, so payouts may already have left. Compare them with your bank statement first.':
-    'Die Buchhaltung wurde wiederhergestellt. Auszahlungen können also schon erfolgt sein. Gleichen Sie sie zuerst mit Ihrem Kontoauszug ab.',
+  'The books were restored, so payouts and refunds may already have left. Check your bank statement first.':
+    'Die Buchhaltung wurde wiederhergestellt. Auszahlungen und Erstattungen können also schon erfolgt sein. Gleichen Sie sie zuerst mit Ihrem Kontoauszug ab.',
   'The settlements become due again. This does not stop a file that your bank already has.':
     'Die Abrechnungen werden wieder fällig. Eine Datei, die Ihre Bank schon hat, wird dadurch nicht gestoppt.',
   'This run is paid. Do not send its file to your bank again.':

@@ -7,6 +7,7 @@ import { showBooked } from './booking.js';
 import { askAboutEarlierRefunds, refundToCard } from './card_refunds.js';
 import { amount, choice, edit, editMoney, required, text } from './forms.js';
 import { documentTable } from './money.js';
+import { restoreWarning, wasRestored } from './payouts.js';
 import { RemoteList } from './remote.js';
 import { readUninvoiced } from './results.js';
 import {
@@ -203,6 +204,7 @@ export async function booksScreen() {
     orEmpty(gavel.get('/api/ledger/accounts'), { numbers: [] }),
     cardList.reload(),
   ]);
+  const restored = totals.some(one => one.to_refund) && (await wasRestored().catch(() => false));
   /** @type {Api['UninvoicedSale'][]} */
   let uninvoiced = [];
   // A sale that does not respond must not hold up the books.
@@ -218,6 +220,7 @@ export async function booksScreen() {
       h('a.button', { href: '#/books/reports' }, t('Reports')),
       action(t('Export the journal'), exportJournal, 'button.main'),
     ),
+    restored && restoreWarning(),
     totals.map(totalsOf),
     uninvoicedSection(uninvoiced),
     section(

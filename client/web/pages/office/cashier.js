@@ -10,6 +10,7 @@ import { BuyerSearch } from './buyer_search.js';
 import { sum } from './data.js';
 import { describeHolder, duplicatesOfBuyer, mergeHolders } from './duplicate_bidders.js';
 import { amount, choice, edit, editMoney, text, tick } from './forms.js';
+import { lostCorrections } from './payout_warnings.js';
 import { figures, h, report, rowAction, screen, status, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -149,7 +150,7 @@ class CashiersDesk {
   }
 
   /** @param {Buyer} buyer */
-  bill({ bidder, name, lines, uninvoiced, has_address }) {
+  bill({ bidder, name, lines, uninvoiced, has_address, credited_before_restore }) {
     const row = (/** @type {string} */ label, /** @type {number} */ minor) =>
       el('p.spread', el('span', label), el('span.fig', this.money(minor)));
     return ask(
@@ -158,6 +159,7 @@ class CashiersDesk {
         ...lines.filter(line => !line.invoice).map(line => row(this.labelOf(line), line.total)),
         el('b', row(t('Total'), uninvoiced)),
         !has_address && el('p.wrong', t('This buyer has no address, which an invoice may need.')),
+        credited_before_restore.length > 0 && el('p.wrong', lostCorrections(credited_before_restore)),
       ],
       t('Issue'),
       () => gavel.post(`${this.api(bidder.paddle)}/bill`, { uninvoiced, all_sales: this.allSales }),

@@ -87,7 +87,8 @@ async function recordPayout(one, title) {
 async function recordPayment(one, title, refund) {
   const byCard = refund && (await isPaidByCard(one));
   const about = otherBalances(one, await readBalance({ document: one.number }));
-  const restored = !refund && isSettlement(one) && (await restoreNote());
+  const leavesHouse = isSettlement(one) ? !refund : refund;
+  const restored = leavesHouse && (await restoreNote());
   const notes = refund ? await refundNotes(one.number) : isSettlement(one) ? await payoutNotes(one.number) : [];
   const methods = paymentMethods();
   if (byCard) methods.unshift(['service', t('Back to the buyer’s card')]);

@@ -1,4 +1,4 @@
-// Why a payout needs a second look, in the user's language.
+// Why a payout, a refund or an invoice needs a second look, in the user's language.
 import { el } from '../all/dom.js';
 import { gavel } from '../all/site.js';
 import { t } from '../all/words.js';
@@ -53,3 +53,7 @@ export async function refundNotes(invoice) {
     ),
   );
 }
+
+/** @param {string[]} lots */
+export const lostCorrections = lots =>
+  t('These lots were credited before the sale was restored: {0}. Repeat any lost correction first.', lots.join(', '));

@@ -28,21 +28,21 @@ import {
 const runList = new ListState();
 
 /** @returns {Promise<boolean>} */
-const wasRestored = async () => (await gavel.command('/api/ledger/restore-check', {})).restored;
+export const wasRestored = async () => (await gavel.command('/api/ledger/restore-check', {})).restored;
 
 const restoreText = () =>
-  t('The books were restored, so payouts may already have left. Compare them with your bank statement first.');
+  t('The books were restored, so payouts and refunds may already have left. Check your bank statement first.');
 
-/** For a single payout. A cluster that is not upgraded yet cannot tell. */
+/** For a single payout or refund. A cluster that is not upgraded yet cannot tell. */
 export const restoreNote = async () => (await wasRestored().catch(() => false)) && el('p.wrong', restoreText());
 
 const markChecked = () =>
   edit(t('Mark as checked'), {}, () => gavel.command('/api/ledger/restore-check', { checked: true }), {
     action: t('Confirm'),
-    about: t('Confirm that you have recorded every payout on your bank statement.'),
+    about: t('Confirm that you have recorded every payout and refund on your bank statement.'),
   });
 
-const restoreWarning = () =>
+export const restoreWarning = () =>
   h('div.spread', { role: 'alert' }, h('p.wrong', null, restoreText()), action(t('Mark as checked'), markChecked));
 
 /** @param {Api['PayoutRun']} run */

@@ -5,7 +5,7 @@ import { money, t } from '../all/words.js';
 import { askForRetry, mayHaveRun } from './booking.js';
 import { personFinder, readPeople, sum } from './data.js';
 import { tick } from './forms.js';
-import { describeLots } from './payout_warnings.js';
+import { describeLots, lostCorrections } from './payout_warnings.js';
 import { render } from './preact.js';
 import { h, runTask, table } from './view.js';
 
@@ -60,11 +60,7 @@ export async function issueWithPreview(title, path, { selection = {}, warning = 
     const withoutVatId = drafts.filter(one => one.lacks_vat_id).map(one => one.recipient);
     const warnings = [
       warning(drafts, left_out),
-      credited_before_restore.length > 0 &&
-        t(
-          'These lots were credited before the sale was restored: {0}. Repeat any lost correction first.',
-          credited_before_restore.join(', '),
-        ),
+      credited_before_restore.length > 0 && lostCorrections(credited_before_restore),
       ...risks.map(describeLots),
       ...left_out.map(one => `${t('Left out')}: ${describeLots(one)}`),
       withoutVatId.length > 0 &&

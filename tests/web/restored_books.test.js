@@ -1,0 +1,67 @@
+// After a restore, staff are warned before they bill a cancelled lot or repeat a refund.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { rmSync } from 'node:fs';
+import { browserFor, fillIn, logIn, look, press, shows } from './browser.js';
+import { inHouse, until } from './house.js';
+
+await inHouse({ nodes: 1, keyed: false, nodeOptions: ['--allow-restore'] }, async (house, claim) => {
+  const { url } = await house.web();
+  const open = await browserFor(house);
+  await house.gavel('login office');
+  await house.sale('winter', 1);
+  for (const line of ['account add cleo --role cashier', 'sale start winter --duration 1h', 'bid winter/1 100 --bidder person:1',
+    'sale end winter --reason over', 'sale bill winter', 'sale paid winter-0001 --by bank', 'cluster backup --to sold.gavel',
+    'lot cancel winter/1 --reason Returned', 'cluster backup --to cancelled.gavel']) await house.gavel(line);
+
+  /** @param {string} screen @param {string} user */
+  async function visit(screen, user) {
+    const page = await open(`${url}/office#/${screen}`);
+    await press(page, 'Log in');
+    await logIn(page, user);
+    await page.locator('dialog').waitFor({ state: 'detached' });
+    return page;
+  }
+
+  /** Includes the warnings. @param {string} line */
+  async function outputOf(line) {
+    const command = house.start('gavel', '--timeout', '15', ...line.split(' '));
+    const [code] = await once(command, 'close');
+    assert.equal(code, 0, command.said);
+    return command.said;
+  }
+
+  await claim('a cashier sees that the restore of a sale has undone a cancellation', async () => {
+    await house.gavel('cluster restore sold.gavel winter --force');
+    const desk = await visit('sales/winter/cashier', 'cleo');
+    await desk.getByLabel('Or find by name').pressSequentially('zoe obrien');
+    await press(desk, 'Zoë O’Brien (301)');
+    await press(desk, /^Issue invoice/);
+    await shows(desk, 'dialog', 'credited before the sale was restored: 1.');
+    await look(desk, 'office-cashier-restored');
+    await desk.close();
+    assert.doesNotMatch(await outputOf('ledger list --open'), /restored/);
+    await house.gavel('login cleo');
+    assert.match(await outputOf('sale bill winter --paddle 301'), /credited before the sale was restored: 1\./);
+  });
+
+  await claim('after a full restore, a refund that is due has a warning until staff have checked it', async () => {
+    house.nodes.n1.kill('SIGKILL');
+    await once(house.nodes.n1, 'close');
+    rmSync(`${house.directory}/n1`, { recursive: true });
+    house.startNode(1, '--bootstrap', '--restore', 'cancelled.gavel');
+    await until(() => house.client(url, 'office'));
+    await house.gavel('login office');
+    for (const line of ['ledger list --open', 'ledger show winter-0001', 'ledger summary', 'sale paid winter-0001 10 --refund --by bank'])
+      assert.match(await outputOf(line), /a refund that is due may already have left/, line);
+    const page = await visit('books', 'office');
+    await shows(page, '.spread[role=alert]', 'refunds may already have left');
+    await look(page, 'office-books-restored');
+    await press(page, 'Refund: winter-0001');
+    await shows(page, 'dialog', 'refunds may already have left');
+    await press(page, 'Cancel');
+    await fillIn(page, 'Mark as checked');
+    await page.locator('.spread[role=alert]').waitFor({ state: 'detached' });
+    assert.doesNotMatch(await outputOf('ledger list --open'), /restored/);
+  });
+});
