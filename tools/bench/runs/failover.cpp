@@ -15,6 +15,7 @@ namespace {
 constexpr std::size_t kBidders = 16;
 constexpr std::size_t kShare = 64;
 constexpr Duration kToCatchUp = 20s;
+constexpr Duration kLongestFailover = 20s;
 /// Low enough that the bidders' windows are not full when the leader dies.
 constexpr double kRateWithSlowDisks = 100;
 /// The bidders take turns, so all their sessions are open after a few responses each.
@@ -55,7 +56,9 @@ class Failovers {
     load.rate = rate;
     load.share = kShare;
     load.warm_up = options_.domains == 0 ? 300ms : 2s;  // Opening a session takes several round trips.
-    load.length = options_.domains == 0 ? 1500ms : 4s;
+    load.length = kLongestFailover;
+    const TimePoint earliest_end = bus::steady_now() + load.warm_up + (options_.domains == 0 ? 1500ms : 4s);
+    load.is_done = [this, earliest_end] { return first_ != kNever && bus::steady_now() >= earliest_end; };
     signalled_ = dead_ = first_ = kNever;
     last_ = kLongAgo;
     // At random, so that kills do not fall in step with the beats.
