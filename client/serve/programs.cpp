@@ -206,6 +206,7 @@ Program mail_program(const House& house) {
 Program caddy_program(const House& house) {
   Program caddy{
       "caddy", {find_program("caddy", "caddy"), "run", "--config", house.run() / "caddy.json"}, house.user("caddy")};
+  // GOGC keeps its default. A higher value makes Caddy a little faster, but nearly doubles its memory in a rush.
   caddy.environment = {"HOME=" + (house.root / "caddy").string()};
   caddy.binds_low_ports =
       std::min(house.config.number("site.http-port"), house.config.number("site.https-port")) < kFirstOpenPort;
