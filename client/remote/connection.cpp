@@ -12,9 +12,17 @@
 #include "common/bus/clock.hpp"
 #include "common/bus/endpoint.hpp"
 #include "common/bus/watchdog.hpp"
+#include "common/wire/family.hpp"
+#include "common/wire/ledger/payouts.hpp"
 
 namespace gavel::cli {
 namespace {
+
+/// Commands that list the books send this one, and must still fail if they cannot write their output.
+bool only_reads(BytesView command) {
+  return wire::claimed_kind(command) == payouts::CheckRestore::kKind &&
+         command == wire::encode_as<payouts::Command>(payouts::CheckRestore{});
+}
 
 std::atomic<Duration> last_round_trip{};
 /// When a gateway last reported that a request of this process was waiting for slow disks.
@@ -140,6 +148,7 @@ client::Outcome Connection::command(GroupId group, Bytes body, const std::string
   auto outcome = allowing_for_slow_disks(
       settings_, [&](Duration timeout) { return wait(client_.command(bus::steady_now(), group, body, timeout)); });
   if (outcome.kind == client::OutcomeKind::ok) {
+    if (only_reads(body)) return outcome;
     has_commanded_ = true;
     // A reader that is gone must not make it look as if the command had failed. Who stays ends with its reader.
     if (!settings_.stays) std::signal(SIGPIPE, SIG_IGN);

@@ -96,6 +96,16 @@ class AfterRestore(FileStoreTest):
         self.gavel("ledger credit winter-0003 --reason Address")
         self.assertNotIn("restored", self.client.run("sale", "bill", "winter")[2])
 
+    def test_unwritable_list(self) -> None:
+        """a list that checks for a restore still fails if it cannot be written"""
+        self.gavel("person add --name Ann")
+        self.bill("winter")
+        self.gavel("sale paid winter-0001 --by bank")
+        self.gavel("lot cancel winter/1 --reason Returned")
+        with open("/dev/full", "w") as full:
+            for line in ("ledger list", "ledger payouts due"):
+                self.assertEqual(subprocess.call(self.client.command("-o", "json", *line.split()), stdout=full, timeout=60), 1, line)
+
     def test_lost_photographs(self) -> None:
         """files verify names a shop item and the logo, and a backup takes their lost files from the previous one"""
         for verb in ("account create", "login"):
