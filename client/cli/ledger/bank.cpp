@@ -234,6 +234,16 @@ void summarize_bank_lines(const std::vector<bank::Proposal>& proposals) {
     fail_with(Exit::rejected, "could not book " + plural(refused, "line"));
 }
 
+/// A script learns from the exit code that a matching line is not booked.
+void refuse_early_matches(std::vector<bank::Proposal>& proposals, const bank::Choices& choices) {
+  for (std::size_t i = 0; i < proposals.size(); ++i) {
+    bank::Proposal& one = proposals[i];
+    if (!one.is_early_match || one.status != bank::Status::suggestion || choices.skip.contains(i + 1)) continue;
+    one.status = bank::Status::refused;
+    one.refusal = "the date is in the future. Import the file again on that day";
+  }
+}
+
 void import_bank_statement(Context& context, const TypedWords& typed) {
   const bank::Assignments assignments = typed_bank_assignments(typed);
   const Bytes bytes = read_typed_bank_file(typed);
@@ -260,12 +270,9 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
     confirm(context, "import " + plural(count, "matching or accepted line") + "?");
   }
   if (will_book) need(staff::book_bank_lines(context.cluster(), batches, proposals, step_line()));
+  if (!typed.has("--dry-run")) refuse_early_matches(proposals, choices);
   if (!prompts) list_bank_lines(context, proposals);
   summarize_bank_lines(proposals);
-  for (std::size_t line = 1; line <= proposals.size() && !typed.has("--dry-run"); ++line)
-    if (proposals[line - 1].is_early_match && !choices.skip.contains(line))
-      fail_with(Exit::rejected, "could not book line " + std::to_string(line) +
-                                    ", because its date is in the future. Import the file again on that day");
   if (typed.has("--dry-run") && !proposals.empty())
     std::cerr << "gavel: to book only if this preview is still current, add --preview " << fingerprint << '\n';
 }

@@ -309,7 +309,7 @@ void add_ledger_payout_runs(args::Command& ledger, Context& context) {
   const SaleCommand list(group, context, list_payout_runs, "list", "List the runs, newest first",
                          "ledger payouts list");
   const SaleCommand checked(group, context, mark_payouts_checked, "mark-checked",
-                            "Confirm after a restore that every payout on your bank statement is recorded",
+                            "Confirm after a restore that every payout and refund on your bank statement is recorded",
                             "ledger payouts mark-checked");
   SaleCommand(group, context, edit_payer_address, "address",
               "Show or set your address, which SEPA needs outside the EEA",

@@ -27,13 +27,13 @@ void list_card_payments(Context& context, const TypedWords& typed) {
 }
 
 void refund_card_payment(Context& context, const TypedWords& typed) {
-  warn_of_lost_refunds(context);
   const std::string& name = typed["PAYMENT"];
   const Currency currency = card_payments_named(context.cluster(), name, false).front().amount.currency;
   const sale::Amount amount = typed.amount("AMOUNT", currency);
   const std::string check = "gavel ledger card list " + harmless(name);
   const cards::RefundCard command{name, amount, typed[kIdempotencyKey]};
   check_for_repeat(context, typed, wire::encode_as<cards::Command>(command), amount == 0);
+  warn_of_lost_refunds(context);
   auto told = context.cluster().call(command);
   if (!told && told.error().kind == ErrorKind::unknown)
     told.error().message += ". Before you refund again, run " + check;
