@@ -65,6 +65,8 @@ if(GAVEL_FUZZ)
   endif()
 elseif(GAVEL_SANITIZE STREQUAL "asan")
   set(sanitizers -fsanitize=address,undefined -fno-sanitize-recover=all)
+  add_compile_definitions(__SANITIZE_ADDRESS__=1)  # GCC defines this itself, but clang does not.
+  string(APPEND CMAKE_EXE_LINKER_FLAGS " -no-pie")  # Otherwise, each start relocates millions of UBSan's pointers.
 elseif(GAVEL_SANITIZE STREQUAL "tsan")
   set(sanitizers -fsanitize=thread)
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-tsan>)  # Asio has fences, which the sanitizer does not see

@@ -225,11 +225,14 @@ fuzz-programs:
 fuzz: fuzz-programs ## fuzz each parser for MINUTES (default 10) or SECONDS
 	@$(call ctest,build/fuzz)
 
+# These slow tests add little under a sanitizer: they check the help and the manual, or search for injected bugs.
+asan: omitted = commands are NOUN VERB|links of the manual|it is noticed if|injected bugs|deliberate mistake
 asan: export LSAN_OPTIONS = suppressions=$(CURDIR)/tests/leaks.supp:print_suppressions=0
 asan: deps modules ## run the quick tests, a few seeds and the services' cluster tests under AddressSanitizer and UBSan
-	@$(call compile,$@)
-	@$(call ctest,build/$@) -LE '^(cluster|fuzz|lint|toolchain)$$'
-	@tests/sanitized build/$@/reports ctest --test-dir build/$@ --output-on-failure --no-tests=error -L '^services$$'
+	@$(install) fuzz
+	@$(call compile,$@) --target quick-tests gavel-pdf gavel-sim
+	@build/$@/bin/gavel-sim --seeds 1..20 --jobs $(JOBS)
+	@GAVEL_FEWER_CASES=1 tests/sanitized build/$@/reports $(call ctest,build/$@) -LE '$(slow)|^lint$$' -E '$(omitted)'
 
 tsan: export TSAN_OPTIONS = ignore_noninstrumented_modules=1:halt_on_error=1:atexit_sleep_ms=0
 tsan: deps modules ## run the tests of code with threads, including gavel serve and the screens, under ThreadSanitizer

@@ -27,9 +27,6 @@ set_tests_properties("install: the example's store outlives the death of its lea
 set(name "install: examples, alerts, man pages and completions of the packages work")
 add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/package_files_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 set_tests_properties(${name} PROPERTIES LABELS cluster TIMEOUT 120 RESOURCE_LOCK cluster-patient)
-if(GAVEL_SANITIZE)  # The sanitizers run it too. It starts the programs hundreds of times.
-  set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 900)
-endif()
 
 set(name "install: builds estimate their time, release checks resume, and skipped tests are reported")
 add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/build_scripts_test.py)

@@ -174,7 +174,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     for (let megabytes = 0; megabytes <= 50; ++megabytes) socket.write(chunk);
     assert.match(await socket.received(), /^HTTP\/1.1 413 /);
     // The sanitizers keep freed memory.
-    if (!/lib[at]san/.test(readFileSync(`/proc/${server.pid}/maps`))) assert.ok(peak() - before < 20000, `${peak() - before} kB`);
+    if (!/__[at]san_init/.test(readFileSync(`/proc/${server.pid}/exe`, 'latin1'))) assert.ok(peak() - before < 20000, `${peak() - before} kB`);
   });
 
   await claim('only staff see a draft, its pages and its photographs, until it is published', async () => {

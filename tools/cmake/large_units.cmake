@@ -26,11 +26,11 @@ math(EXPR memory_per_core "${memory} / ${cores}")
 
 # The largest unit needs about 1.2 GiB with clang at -O0, and 3.2 GiB with GCC at -O2.
 set(large_unit_memory 5000)
-if(GAVEL_QUICK AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+if(GAVEL_QUICK AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT sanitizers)
   set(large_unit_memory 1800)
 endif()
 set(large_units OFF)
-if(GAVEL_UNITY AND NOT sanitizers)
+if(GAVEL_UNITY AND NOT GAVEL_FUZZ)
   if(GAVEL_UNITS STREQUAL "large" OR (GAVEL_UNITS STREQUAL "auto" AND cores LESS_EQUAL 4 AND memory_per_core GREATER large_unit_memory))
     set(large_units ON)
   endif()

@@ -55,8 +55,9 @@ function(gavel_optimize_less target level)
 endfunction()
 
 # Optimizes these sources even in the quick build, because the tests spend much of their time in them.
+# A sanitizer's build needs it too, because xxHash does not compile at -Og.
 function(gavel_always_optimize)
-  if(GAVEL_QUICK)
+  if(GAVEL_QUICK OR GAVEL_SANITIZE)
     set_source_files_properties(${ARGN} PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
   endif()
 endfunction()
