@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <array>
+#include <cerrno>
 #include <clocale>
 #include <csignal>
 #include <cstdlib>
@@ -75,10 +76,12 @@ void release_errors() {
 }
 
 extern "C" void restore_terminal_and_die(int number) {
+  const int interrupted_errno = errno;
   tcsetattr(STDIN_FILENO, TCSANOW, &saved.modes);
   if (send_to_terminal(saved.reset_sequence)) release_errors();
   std::signal(number, SIG_DFL);
   std::raise(number);
+  errno = interrupted_errno;
 }
 
 /// Leaves a signal alone if the program ignores or handles it.
