@@ -150,7 +150,7 @@ class CashiersDesk {
   }
 
   /** @param {Buyer} buyer */
-  bill({ bidder, name, lines, uninvoiced, has_address, credited_before_restore }) {
+  bill({ bidder, name, lines, uninvoiced, has_address, credited_before_restore = [] }) {
     const row = (/** @type {string} */ label, /** @type {number} */ minor) =>
       el('p.spread', el('span', label), el('span.fig', this.money(minor)));
     return ask(
