@@ -1,5 +1,6 @@
 """A cluster with a key: who has it takes part, and nobody else; and how a running one gets its first key, and another."""
 
+import copy
 import pathlib
 import subprocess
 import sys
@@ -31,10 +32,9 @@ class KeyTest(ClusterTest):
 
     def with_key(self, key: str | None, nodes: list[Node] | None = None) -> Client:
         """A client with that key, or without any."""
-        before, self.cluster.operators_key = self.cluster.operators_key, self.path(key) if key else None
-        client = self.cluster.client(nodes)
-        self.cluster.operators_key = before
-        return client
+        cluster = copy.copy(self.cluster)  # Other threads make clients with other keys.
+        cluster.operators_key = self.path(key) if key else None
+        return cluster.client(nodes)
 
     def refused(self, client: Client, *words: str, code: int = EXIT_NOT_AUTHORISED) -> None:
         got, _, message = client.run("--timeout", 2, "auctions")

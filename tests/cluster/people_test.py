@@ -43,7 +43,7 @@ class PeopleTest(keys_test.KeyedClusterTest):
     def gavel(self, who: str, line: str, code: int = 0) -> str:
         done = self.run_as(who, line)
         self.say(f"{who}$ gavel {line}\n{(done.stdout + done.stderr)[:1500]}")
-        self.assertEqual(done.returncode, code)
+        self.assertEqual(done.returncode, code, f"gavel {line}: {done.stderr}")
         return done.stdout + done.stderr
 
     def data(self, who: str, line: str) -> Any:
