@@ -4,7 +4,7 @@ from account import Account
 from client import EXIT_REJECTED
 from harness import DIRECTORY, ClusterTest
 from processes import wait_until
-from trade import Trade
+from trade import Sale, Trade
 
 ROUNDS = 6
 
@@ -53,3 +53,23 @@ class ManagerDeath(ClusterTest):
             return len(found) >= count
         wait_until(f"{count} more auctions are closed", enough, 30, 0.05)
         return found
+
+
+class AbsentVoter(ClusterTest):
+    NODES = 3
+    LANE = "patient"
+    OPTIONS = ManagerDeath.OPTIONS
+
+    def test_misses_a_whole_auction(self) -> None:
+        """an auction keeps its result if one of its voters is down from its start until after its end"""
+        sale = Sale(self.client.add_item("a lamp"))
+        manager = self.manager()
+        absent = next(node for node in self.cluster.nodes if node is not manager)
+        self.pause(absent)
+        sale.auction = self.cluster.client([manager]).start_auction(sale.item, 2)["id"]
+        self.kill(absent)
+        account = Account(self.cluster)
+        account.check_sale(sale)
+        self.restart(absent)
+        account.check_sale(sale)
+        self.assertEqual((account.violations, account.checked["results"]), ([], 2))

@@ -46,7 +46,7 @@ class Account:
         except Failure as failure:
             return self.blame("closed", str(failure))
         self.checked["closed"] += 1
-        names = self._voters(client, sale, row)
+        names = self._without_absent(sale, self._voters(client, sale, row))
         replicas = client.settled_replicas(sale.auction, names, timeout)
         if missing := names - {replica["node"] for replica in replicas}:
             self.blame("bids", f"{sale.auction}: no response from the replicas on {', '.join(sorted(missing))}")
@@ -61,6 +61,14 @@ class Account:
         leader = client.members(sale.auction).get(client.leader(sale.auction))
         live = {node.name for node in self.cluster.live()}
         return live & set(leader["voters"]) if leader else {n.name for n in self.cluster.live() if n.uid in row["members"]}
+
+    def _without_absent(self, sale, voters):
+        """A node creates no replica of an auction that has ended, so a voter that was down throughout has none.
+        The voters that took part must still be a majority."""
+        holding = self.cluster.client().members(sale.auction)
+        absent = {name for name in voters - set(holding)
+                  if f"({sale.auction}) term " not in self.cluster.node(name).log.read_text(errors="replace")}
+        return voters - absent if 2 * len(absent) < len(voters) else voters
 
     def _check_bids(self, sale, replicas):
         found = compare(sale.answers(), replicas, sale.open_at_most())
