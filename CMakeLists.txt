@@ -65,7 +65,13 @@ if(GAVEL_FUZZ)
   endif()
 elseif(GAVEL_SANITIZE STREQUAL "asan")
   set(sanitizers -fsanitize=address,undefined -fno-sanitize-recover=all)
-  add_compile_definitions(__SANITIZE_ADDRESS__=1)  # GCC defines this itself, but clang does not.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    add_compile_definitions(__SANITIZE_ADDRESS__=1)  # GCC defines this itself.
+    add_compile_options(-fsanitize-ignorelist=${PROJECT_SOURCE_DIR}/tests/ubsan.ignorelist)
+    if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS 15)  # These versions compile this check, but leave it off at run time.
+      add_compile_options(-fsanitize-address-use-after-return=never)
+    endif()
+  endif()
   string(APPEND CMAKE_EXE_LINKER_FLAGS " -no-pie")  # Otherwise, each start relocates millions of UBSan's pointers.
 elseif(GAVEL_SANITIZE STREQUAL "tsan")
   set(sanitizers -fsanitize=thread)
@@ -141,5 +147,6 @@ else()
     endif()
     gavel_precompile(${PROJECT_SOURCE_DIR})
     gavel_merge_libraries()
+    gavel_optimize_under_asan(gavel_order gavel_host gavel_all_host gavel_args)
   endif()
 endif()

@@ -21,7 +21,7 @@ if(TARGET gavel-node AND TARGET gavel)
       endif()
       # AddressSanitizer also runs the tests of mail, payment and files.
       if(GAVEL_SANITIZE STREQUAL "asan" AND line MATCHES "^(mail|payment|cards|stripe|file_store|photographs|documents|archive[a-z_]*)_test\\.")
-        set_tests_properties(${name} PROPERTIES LABELS services TIMEOUT 900)
+        set_tests_properties(${name} PROPERTIES LABELS services TIMEOUT 900 COST 1)
       endif()
     endif()
   endforeach()

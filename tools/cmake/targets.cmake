@@ -62,6 +62,16 @@ function(gavel_always_optimize)
   endif()
 endfunction()
 
+# The tests of `make asan` spend more time in these targets than it takes to optimize them.
+function(gavel_optimize_under_asan)
+  foreach(target IN LISTS ARGN)
+    if(GAVEL_SANITIZE STREQUAL "asan" AND TARGET ${target})
+      target_compile_options(${target} PRIVATE -O1 -fno-omit-frame-pointer)
+      set_target_properties(${target} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+    endif()
+  endforeach()
+endfunction()
+
 set(standard_headers
     <algorithm> <array> <charconv> <chrono> <concepts> <cstdint> <deque> <functional> <limits> <map> <memory> <optional>
     <set> <span> <sstream> <string> <string_view> <tl/expected.hpp> <type_traits> <unordered_map> <utility> <variant> <vector>)
