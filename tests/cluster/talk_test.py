@@ -63,7 +63,7 @@ class Talk(ClusterTest):
     def test_leader_dies(self):
         """the lobby's leader is killed in mid-conversation three times: nothing is lost, doubled or reordered for anybody"""
         self.free_of_pace("lobby")
-        load = self.talkers("lobby")
+        load = self.talkers("lobby", seconds=25)
         for _ in range(3):
             dead = self.leader("lobby")
             self.kill(dead)
