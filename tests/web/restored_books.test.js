@@ -64,4 +64,13 @@ await inHouse({ nodes: 1, keyed: false, nodeOptions: ['--allow-restore'] }, asyn
     await page.locator('.spread[role=alert]').waitFor({ state: 'detached' });
     assert.doesNotMatch(await outputOf('ledger list --open'), /restored/);
   });
+
+  await claim('the refund form says so if the ledger does not answer the question about a restore', async () => {
+    const page = await visit('books', 'office');
+    await shows(page, 'main', 'winter-0001');
+    await page.route('**/api/ledger/restore-check', route => route.fulfill({ status: 503, json: { verdict: 'unavailable', message: 'no quorum' } }));
+    await press(page, 'Refund: winter-0001');
+    await page.getByText('did not say whether it was restored').waitFor({ timeout: 45_000 });
+    await look(page, 'office-refund-unsure');
+  });
 });

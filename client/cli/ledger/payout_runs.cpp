@@ -282,13 +282,16 @@ void warn_of_lost_payouts(Context& context) {
       !need(context.cluster().call(payouts::CheckRestore{})).restored)
     return;
   std::cerr << "gavel: the books were restored, so payouts may already have left. Record every payout and refund on "
-               "your bank "
-               "statement, then run gavel ledger payouts mark-checked\n";
+               "your bank statement, then run gavel ledger payouts mark-checked\n";
 }
 
 void warn_of_lost_refunds(Context& context) {
   // A user who may not check, or a cluster that is not upgraded yet, still gets the command's result.
-  if (const auto status = context.cluster().call(payouts::CheckRestore{}); status && status->restored)
+  const auto status = context.cluster().call(payouts::CheckRestore{});
+  if (!status && (status.error().kind == ErrorKind::unavailable || status.error().kind == ErrorKind::unknown))
+    std::cerr << "gavel: warning: the ledger did not say whether it was restored. If it was, check your bank "
+                 "statement for refunds that have already left\n";
+  if (status && status->restored)
     std::cerr << "gavel: the books were restored, so a refund that is due may already have left. Record every payout "
                  "and refund on your bank statement, then run gavel ledger payouts mark-checked\n";
 }

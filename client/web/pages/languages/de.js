@@ -785,6 +785,8 @@ export default {
   'SEPA file': 'SEPA-Datei',
   'Select at least one settlement.': 'Wählen Sie mindestens eine Abrechnung aus.',
   'Select none': 'Keine auswählen',
+  'The ledger did not say whether it was restored. If it was, check your bank statement first.':
+    'Ob die Buchhaltung wiederhergestellt wurde, ließ sich nicht prüfen. Falls ja, prüfen Sie zuerst Ihren Kontoauszug.',
   'The books were restored, so payouts and refunds may already have left. Check your bank statement first.':
     'Die Buchhaltung wurde wiederhergestellt. Auszahlungen und Erstattungen können also schon erfolgt sein. Gleichen Sie sie zuerst mit Ihrem Kontoauszug ab.',
   'The settlements become due again. This does not stop a file that your bank already has.':

@@ -7,7 +7,7 @@ import { showBooked } from './booking.js';
 import { askAboutEarlierRefunds, refundToCard } from './card_refunds.js';
 import { amount, choice, edit, editMoney, required, text } from './forms.js';
 import { documentTable } from './money.js';
-import { restoreWarning, wasRestored } from './payouts.js';
+import { restoreNote, restoreWarning, wasRestored } from './payouts.js';
 import { RemoteList } from './remote.js';
 import { readUninvoiced } from './results.js';
 import {
@@ -95,7 +95,7 @@ function cardActions(card) {
       },
       { about: `${money(card.amount, true)}, ${card.description || payment}` },
     );
-  const refund = () =>
+  const refund = async () =>
     editMoney(
       `${t('Refund to the card')}: ${name}`,
       { amount: amount(t('Amount'), 0, card.amount.currency) },
@@ -106,7 +106,10 @@ function cardActions(card) {
       {
         action: t('Refund'),
         check: () => askAboutEarlierRefunds(card),
-        about: t('This sends money, and cannot be undone. The payment was {0}.', money(card.amount, true)),
+        about: [
+          t('This sends money, and cannot be undone. The payment was {0}.', money(card.amount, true)),
+          await restoreNote(),
+        ],
       },
     );
   const resolve = () =>

@@ -33,8 +33,14 @@ export const wasRestored = async () => (await gavel.command('/api/ledger/restore
 const restoreText = () =>
   t('The books were restored, so payouts and refunds may already have left. Check your bank statement first.');
 
-/** For a single payout or refund. A cluster that is not upgraded yet cannot tell. */
-export const restoreNote = async () => (await wasRestored().catch(() => false)) && el('p.wrong', restoreText());
+/** For a single payout or refund. A cluster that is not upgraded yet refuses the question, and gets no note. */
+export const restoreNote = () =>
+  wasRestored().then(
+    restored => restored && el('p.wrong', restoreText()),
+    error =>
+      ['unavailable', 'unknown', 'busy'].includes(error.verdict) &&
+      el('p.wrong', t('The ledger did not say whether it was restored. If it was, check your bank statement first.')),
+  );
 
 const markChecked = () =>
   edit(t('Mark as checked'), {}, () => gavel.command('/api/ledger/restore-check', { checked: true }), {
