@@ -246,8 +246,9 @@ def full_mailbox(house: "Faults") -> Iterator[None]:
     house.north.new_bidder("full", house.amount)
     until("the message is deferred", lambda: any("is full" in (job["reason"] or "") for job in house.north.ask("mail list")))
     # The clocks stay ahead from here on, so this fault is the last in the table.
+    # The web server keeps the real clock, because libfaketime would make Asio lose timers that are already due.
     house.enterContext(mock.patch.dict(os.environ, LD_PRELOAD=FAKETIME, FAKETIME="+600", FAKETIME_DONT_FAKE_MONOTONIC="1",
-                                       FAKETIME_FORCE_MONOTONIC_FIX="0", NO_FAKE_STAT="1"))
+                                       FAKETIME_FORCE_MONOTONIC_FIX="0", NO_FAKE_STAT="1", FAKETIME_SKIP_CMDS="gavel-web"))
     house.restart()
     yield
     house.assertIn("full@example.org", house.north.run("mail list").stdout)
@@ -337,6 +338,7 @@ class Faults(AlertTest):
         for machine in self.houses:
             if forget_alerts:
                 (machine.folder / "data/alerts").unlink(missing_ok=True)
+                (machine.folder / "findings/.sent-alerts").unlink(missing_ok=True)
             machine.launch()
         on_each(self.houses, Served.wait_until_ready)
 
