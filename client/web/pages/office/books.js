@@ -1,4 +1,5 @@
 // The books of all sales and the shop: totals, open balances, card payments and the journal.
+import { el } from '../all/dom.js';
 import { changeWarning } from '../all/changes.js';
 import { url } from '../all/config.js';
 import { gavel } from '../all/site.js';
@@ -106,10 +107,11 @@ function cardActions(card) {
       {
         action: t('Refund'),
         check: () => askAboutEarlierRefunds(card),
-        about: [
+        about: el(
+          'div',
           t('This sends money, and cannot be undone. The payment was {0}.', money(card.amount, true)),
           await restoreNote(),
-        ],
+        ),
       },
     );
   const resolve = () =>
