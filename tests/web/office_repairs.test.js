@@ -215,6 +215,12 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(page, 'Save');
     await shows(page, 'dialog .wrong', RegExp(`Cannot assign ${paid.key}: .*belongs to.*Nothing was booked`));
     await press(page, 'Cancel');
+    await page.route('**/api/ledger/restore-check', route => route.fulfill({ json: { restored: true } }));
+    await press(page, /^Refund to the card/);
+    await shows(page, 'dialog', /cannot be undone.*refunds may already have left/s);
+    await look(page, 'office-card-refund-restored');
+    await page.unroute('**/api/ledger/restore-check');
+    await press(page, 'Cancel');
     await fillIn(page, /^Refund to the card/, { Amount: '5' });
     await until(async () => (await card()).refunds.length === 1);
     await Promise.all([fillIn(page, /^Refund to the card/, { Amount: '3' }),

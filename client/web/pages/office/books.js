@@ -1,7 +1,7 @@
 // The books of all sales and the shop: totals, open balances, card payments and the journal.
-import { el } from '../all/dom.js';
 import { changeWarning } from '../all/changes.js';
 import { url } from '../all/config.js';
+import { el } from '../all/dom.js';
 import { gavel } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { showBooked } from './booking.js';
