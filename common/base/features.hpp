@@ -41,6 +41,7 @@ enum class Feature : Level {
   cluster_rules = 6,       ///< The cluster completes the rules that span two groups, and refuses more stale edits.
   forgiving_guests = 6,    ///< An invited guest who signs up or resets a password keeps one paddle and one bill.
   gala_corrections = 6,    ///< Silent lots end alone, donors bid on their gifts, and staff cancel pledges.
+  quorum_reads = 7,        ///< A replica serves a linearizable read outside the log, after it has asked a quorum.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }
