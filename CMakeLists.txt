@@ -72,7 +72,6 @@ elseif(GAVEL_SANITIZE STREQUAL "asan")
       add_compile_options(-fsanitize-address-use-after-return=never)
     endif()
   endif()
-  string(APPEND CMAKE_EXE_LINKER_FLAGS " -no-pie")  # Otherwise, each start relocates millions of UBSan's pointers.
 elseif(GAVEL_SANITIZE STREQUAL "tsan")
   set(sanitizers -fsanitize=thread)
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-tsan>)  # Asio has fences, which the sanitizer does not see
@@ -95,6 +94,7 @@ add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp
 
 if(GAVEL_QUICK)
   add_compile_definitions(GAVEL_QUICK)
+  string(APPEND CMAKE_EXE_LINKER_FLAGS " -no-pie")  # Otherwise, each start relocates every pointer, and UBSan adds millions.
   find_program(GAVEL_LINKER NAMES ld.lld ld.gold)
   if(GAVEL_LINKER MATCHES "ld\\.(lld|gold)$")
     add_link_options(-fuse-ld=${CMAKE_MATCH_1})
@@ -147,6 +147,6 @@ else()
     endif()
     gavel_precompile(${PROJECT_SOURCE_DIR})
     gavel_merge_libraries()
-    gavel_optimize_under_asan(gavel_order gavel_host gavel_all_host gavel_args)
+    gavel_optimize_under_asan(gavel_order gavel_host gavel_all_host)
   endif()
 endif()

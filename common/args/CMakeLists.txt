@@ -2,4 +2,5 @@
 find_package(CLI11 REQUIRED)
 
 gavel_library(gavel_args .)
+gavel_always_optimize(args.cpp)  # Each start of the CLI declares hundreds of commands.
 target_link_libraries(gavel_args PUBLIC gavel_base PRIVATE CLI11::CLI11)
