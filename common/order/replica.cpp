@@ -158,6 +158,8 @@ struct Replica::Parts {
     if (!core.hears_leader()) election->consider();  // the gate may have opened
   }
   void on_message(const wire::Member& /*from*/, wire::Rouse& /*rouse*/) {}  // stir() did
+  void on_message(const wire::Member& /*from*/, wire::ReadIndex& /*request*/) {}
+  void on_message(const wire::Member& /*from*/, wire::ReadIndexReply& /*reply*/) {}
   void on_message(const wire::Member& from, wire::Missing& missing) { repair.on_missing(from, missing); }
   void on_message(const wire::Member& from, wire::Repair& repaired) {
     for (auto& batch : repaired.batches) on_message(from, batch);

@@ -113,6 +113,28 @@ struct Repair {
   GAVEL_FIELDS(batches);
 };
 
+// ---- reads (§7) -------------------------------------------------------------------------------------------------
+
+/// Unicast to each voter: how far must the sender apply the log before it serves its waiting reads?
+struct ReadIndex {
+  static constexpr std::uint64_t kKind = 8;
+  static constexpr Level kSince = level_of(Feature::quorum_reads);
+  static constexpr bool kHot = true;
+  std::uint64_t round = 0;  ///< Unique within the sender's incarnation.
+  GAVEL_FIELDS(round);
+};
+
+struct ReadIndexReply {
+  static constexpr std::uint64_t kKind = 9;
+  static constexpr Level kSince = level_of(Feature::quorum_reads);
+  static constexpr bool kHot = true;
+  Incarnation incarnation;  ///< Of the replica that asked.
+  std::uint64_t round = 0;
+  Term promised;
+  Slot last;  ///< The voter's last index, or 0 if that entry does not have the promised term.
+  GAVEL_FIELDS(incarnation, round, promised, last);
+};
+
 // ---- election (§4) ----------------------------------------------------------------------------------------------
 
 /// Unicast round the ring: LCR's token, which collects the promises. `direct` tokens go to one voter and straight back.
@@ -214,8 +236,9 @@ struct SnapshotFetch {
   GAVEL_FIELDS(term, slot, offset, recovery);
 };
 
-using OrderMessage = std::variant<Batch, Order, Ack, Beat, Missing, Repair, Token, TokenAck, Rejected, HandOver,
-                                  AskVote, Voted, Fetch, Entries, SnapshotChunk, SnapshotFetch, Rouse>;
+using OrderMessage =
+    std::variant<Batch, Order, Ack, Beat, Missing, Repair, Token, TokenAck, Rejected, HandOver, AskVote, Voted, Fetch,
+                 Entries, SnapshotChunk, SnapshotFetch, Rouse, ReadIndex, ReadIndexReply>;
 
 // ---- what batches hold (§7) -------------------------------------------------------------------------------------
 

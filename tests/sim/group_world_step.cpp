@@ -25,6 +25,10 @@ const char* name_of_kind(std::uint64_t kind) {
       return "missing: has anybody this batch?";
     case wire::Repair::kKind:
       return "repair: here it is";
+    case wire::ReadIndex::kKind:
+      return "read-index request";
+    case wire::ReadIndexReply::kKind:
+      return "read-index reply";
     case wire::Token::kKind:
       return "token";
     case wire::TokenAck::kKind:

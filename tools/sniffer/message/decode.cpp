@@ -70,6 +70,7 @@ Marks marks_of(const wire::Ack& m) { return {m.term, Slots{m.durable, m.durable}
 Marks marks_of(const wire::Beat& m) { return {m.promised, Slots{m.last, m.last}, {}}; }
 Marks marks_of(const wire::Missing& m) { return {{}, {}, wire::BatchRef{m.publisher, m.incarnation, m.from}}; }
 Marks marks_of(const wire::Repair& m) { return m.batches.empty() ? Marks{} : Marks{{}, {}, m.batches.front().ref}; }
+Marks marks_of(const wire::ReadIndexReply& m) { return {m.promised, Slots{m.last, m.last}, {}}; }
 Marks marks_of(const wire::Token& m) { return {m.term, {}, {}}; }
 Marks marks_of(const wire::Rejected& m) { return {m.promised, {}, {}}; }
 Marks marks_of(const wire::HandOver& m) { return {m.term, {}, {}}; }

@@ -90,6 +90,13 @@ std::string told(const wire::Token& m, const Names& names) {
   return said + ", hop " + std::to_string(m.hops);
 }
 std::string told(const wire::Rouse& /*m*/, const Names& /*names*/) { return "requests heartbeats from idle peers"; }
+std::string told(const wire::ReadIndex& m, const Names& /*names*/) {
+  return "requests the last index for read round " + std::to_string(m.round);
+}
+std::string told(const wire::ReadIndexReply& m, const Names& /*names*/) {
+  const std::string index = m.last ? "last index " + shown_slot(m.last) : std::string("no entry of this term");
+  return index + " for read round " + std::to_string(m.round);
+}
 std::string told(const wire::TokenAck& /*m*/, const Names& /*names*/) { return "token received"; }
 std::string told(const wire::Rejected& m, const Names& names) {
   return "already in term " + shown_term(m.promised, names);
