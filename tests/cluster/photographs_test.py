@@ -8,7 +8,7 @@ import signal
 import subprocess
 from collections.abc import Callable
 
-from harness import ROOT
+from harness import NEWEST_LEVEL, ROOT
 from processes import plain_environment, wait_until
 from sales_test import NOT_FOUND, REJECTED, USAGE, SaleTest
 import upgrade_test
@@ -275,7 +275,8 @@ class ReleasedPictures(PhotographTest, upgrade_test.MixedClusterTest):
         self.assertEqual([row["sale"] for row in self.data("sale list")], ["winter"])
 
         self.upgrade(self.cluster.nodes[0])
-        wait_until("all groups are upgraded", lambda: {row["level"] for row in self.client.status()["groups"]} == {6}, 30, 0.2)
+        wait_until("all groups are upgraded", lambda: {row["level"] for row in self.client.status()["groups"]} == {NEWEST_LEVEL},
+                   30, 0.2)
         self.assertIn("0 added, 1 unchanged", self.typed("sale import winter lots.csv"))
         self.typed("lot photos winter/1 lamp.png")
         check_stored_as_is("winter/1", vase)

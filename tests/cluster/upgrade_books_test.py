@@ -7,6 +7,7 @@ from typing import Any
 
 import past_sale
 import upgrade_test
+from harness import NEWEST_LEVEL
 from payment_test import Service
 from processes import plain_environment, wait_until
 from upgrade_test import MixedCluster, released
@@ -126,7 +127,7 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         self.assertEqual([len(before[key]) for key in ("documents", "ann", "sue")], [22, 6, 3])
 
         self.upgrade(third)
-        wait_until("all groups are at level 6", lambda: self.levels() == {6}, 60)
+        wait_until("all groups are at the newest level", lambda: self.levels() == {NEWEST_LEVEL}, 60)
         self.uses_released_client = False
         self.assertEqual(released.lost(before, self.books()), [])
         for sale in self.sales:

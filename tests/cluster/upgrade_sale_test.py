@@ -1,6 +1,7 @@
 """A cluster of version 1.0.0 is upgraded node by node while it runs a sale."""
 
 import past_sale
+from harness import NEWEST_LEVEL
 from processes import wait_until
 from sales_test import REJECTED, SaleTest
 import upgrade_test
@@ -53,7 +54,7 @@ class UpgradeDuringSale(SaleTest, upgrade_test.MixedClusterTest):
         before = self.data("sale export winter results"), self.data("audit winter")
 
         self.upgrade(third)
-        wait_until("all groups are at level 6", lambda: self.levels() == {6}, 20)
+        wait_until("all groups are at the newest level", lambda: self.levels() == {NEWEST_LEVEL}, 20)
         self.assertEqual((self.data("sale export winter results"), self.data("audit winter")), before)
         self.office_work(5)
         self.typed("lot add winter/9 --title Jug --start 10 --maker Meissen")

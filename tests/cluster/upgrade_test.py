@@ -5,7 +5,7 @@ import pathlib
 import sys
 
 from client import DIRECTORY, Client
-from harness import ClusterTest
+from harness import NEWEST_LEVEL, ClusterTest
 from load_process import LoadProcess
 from local_cluster import LocalCluster, Node
 from processes import Process, wait_until
@@ -113,7 +113,7 @@ class Upgrade(MixedClusterTest):
         findings = self.client.ask("health", "--wait", "25s", "--upgrading")["findings"]
         self.assertEqual([row["finding"] for row in findings], ["versions"])
         self.upgrade(third)
-        wait_until("all groups take what the new programs can", lambda: self.levels() == {6}, 15)
+        wait_until("all groups take what the new programs can", lambda: self.levels() == {NEWEST_LEVEL}, 15)
         newest = self.load(auction, count=1, seed=3)  # under a session of its own, which only level 2 keeps
         self.bids(load, 50)
         self.bids(later, 5)

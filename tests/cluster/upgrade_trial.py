@@ -15,7 +15,7 @@ import threading
 import time
 from typing import Any
 
-from harness import ROOT
+from harness import NEWEST_LEVEL, ROOT
 from payout_runs_test import HOUSE, iban
 from served import DOMAIN, PASSWORD, PATIENCE, PHOTO, Served, ServeTest, until
 from upgrade_test import released
@@ -70,7 +70,7 @@ class Machine(Served):
         return {group["level"] for group in self.ask("status")["groups"]}
 
     def wait_for_new_level(self) -> None:
-        until("all groups are at level 6", lambda: self.levels() == {6})
+        until("all groups are at the newest level", lambda: self.levels() == {NEWEST_LEVEL})
 
     def books(self) -> dict[str, Any]:
         """The documents with their PDFs, and the archived sale."""
