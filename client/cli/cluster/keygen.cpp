@@ -1,4 +1,4 @@
-// keygen: draws the key of a house, and takes the keys of operators, web servers and the payment service from it.
+// cluster keygen: generates a cluster key, and derives the operator, web, payment and public keys from it.
 #include <array>
 #include <filesystem>
 
@@ -11,9 +11,9 @@ namespace gavel::cli {
 namespace {
 
 struct Wanted {
-  std::string house;  ///< to draw
-  std::string after;  ///< the one whose place it takes
-  std::string from;   ///< the house's key that is there
+  std::string house;  ///< The file for a new cluster key.
+  std::string after;  ///< The file of the key that the new one replaces.
+  std::string from;   ///< The file of an existing key.
   std::string operators;
   std::string payments;
   std::string web;
@@ -36,7 +36,7 @@ keys::Key nodes_key_in(const std::string& option, const std::string& path) {
   return file->key;
 }
 
-/// While a cluster changes its key, nodes take both, each at ports of its own.
+/// During a key rotation, nodes accept both keys, so the new key must use the other port range.
 keys::Key draw_key(const std::string& after) {
   const std::uint32_t door = after.empty() ? 1 : nodes_key_in("--after", after).open.door % keys::kDoors + 1;
   return keys::key_from(bus::random_bytes(keys::kKeyBytes), door);
@@ -78,7 +78,7 @@ void make_keys(const Context& context, const Wanted& wanted) {
   if (!wanted.operators.empty()) files.emplace_back(wanted.operators, keys::Holder::operators);
   if (!wanted.payments.empty()) files.emplace_back(wanted.payments, keys::Holder::payments);
   if (!wanted.web.empty()) files.emplace_back(wanted.web, keys::Holder::web);
-  for (const auto& [path, holder] : files)  // all or nothing
+  for (const auto& [path, holder] : files)  // Check every path before writing any file.
     if (std::filesystem::exists(std::filesystem::symlink_status(path)))
       fail_with(Exit::usage, path + " already exists, and keygen never overwrites a key; choose another name");
 

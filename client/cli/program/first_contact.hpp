@@ -1,13 +1,13 @@
-// What happens when a cluster with a key does not let this program in: the first time, its key is shown and asked
-// about, as ssh does; a key that is another one than before, or than --key names, is named as that.
+// Trust on first use, as in SSH. If a cluster requires a key, the CLI shows the key and prompts the user to trust it. A
+// key that differs from the trusted one, or from --key, is reported as a mismatch.
 #pragma once
 
 #include "client/cli/commands.hpp"
 
 namespace gavel::cli {
 
-/// After a command that failed, and did nothing. True: somebody accepted the cluster's key, and the command can be
-/// given again. Otherwise `failure` is what it was, or says what is wrong with the key.
+/// Call it after a command has failed without effect. Returns true if the user has accepted the cluster's key, so that
+/// the command can be retried. Otherwise, it updates `failure` if the key caused it.
 bool has_met(Context& context, Failure& failure);
 
 }  // namespace gavel::cli

@@ -1,4 +1,4 @@
-// audit: a lot's whole story, with its chain walked and its result reckoned anew on this machine.
+// sale audit: shows a lot's audit trail, and verifies its hash chain and its result on this machine.
 #include "client/cli/sale/audit_file.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/receipts.hpp"
@@ -48,7 +48,7 @@ AuditedLot audit_lot(OpenedSale& opened, const std::string& number) {
   return lot;
 }
 
-/// Empty if the lot's chain leads through the receipt's bid.
+/// Returns an empty string if the lot's hash chain includes the receipt's bid.
 std::string fault_with_receipt(OpenedSale& opened, const AuditedLot& lot, const sale::Receipt& receipt) {
   if (receipt.signer != opened.view.signer || receipt.lot != lot.story.number)
     fail_with(Exit::usage, "the receipt belongs to another lot or sale: " + harmless(receipt.sale + "/" + receipt.lot));

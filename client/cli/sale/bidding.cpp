@@ -1,4 +1,4 @@
-// Taking part: sale register, bid, mine.
+// The bidder's commands: sale register, bid and sale mine.
 #include "client/cli/person/registrar.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/lots.hpp"
@@ -40,7 +40,7 @@ std::optional<sale::Amount> limit_in(const TypedWords& typed, const OpenedSale& 
   return typed["--limit"] == "usual" ? 0 : typed.amount("--limit", opened.currency());
 }
 
-/// Who has no account now is not whoever opens one of that name later, unless the house says so.
+/// Marks a bidder who has no account, so that a later account of that name does not get the paddle without --link.
 void register_by_house(Context& context, OpenedSale& opened, const TypedWords& typed) {
   sale::Register registration{typed["--for"]};
   registration.limit = limit_in(typed, opened);
@@ -118,7 +118,7 @@ void ask_who_leads(Context& context, OpenedSale& opened, const sale::Bid& bid) {
 /// At or above the buy-now price, any bid buys the lot, also a maximum bid.
 void confirm_buy_now(Context& context, OpenedSale& opened, const sale::Bid& bid) {
   const auto story = opened.sale.call(sale::AskStory{bid.lot});
-  if (!story && story.error().kind == ErrorKind::not_found) return;  // the bid reports it
+  if (!story && story.error().kind == ErrorKind::not_found) return;  // The bid itself reports the unknown lot.
   const auto lot = need(story).lot;
   if (lot.terms.buy_now == 0 || bid.amount.currency != opened.currency() || bid.amount.minor < lot.terms.buy_now ||
       has_ended(lot.view.state))

@@ -1,5 +1,4 @@
-// What the commands about sales share: how they are declared, and how what was typed for them is read. Whatever cannot
-// be read throws Failure{usage}.
+// Shared helpers that declare the sale commands and parse their arguments. Invalid input throws Failure{usage}.
 #pragma once
 
 #include <map>
@@ -12,18 +11,18 @@
 
 namespace gavel::cli {
 
-/// The value; without it, what was typed for that option is wrong.
+/// Returns the value, or throws a usage error that names the option.
 template <class T>
 T typed_right(const std::string& option, Result<T> result) {
   if (!result) fail_with(Exit::usage, (option.empty() ? "" : option + ": ") + harmless(result.error().message));
   if constexpr (!std::is_void_v<T>) return *std::move(result);
 }
 
-/// By the names of arguments and options: "SALE", "--limit". What was not given is empty.
+/// The values of arguments and options by name, such as "SALE" or "--limit". An omitted value is empty.
 struct TypedWords {
   const std::string& operator[](const std::string& name) const { return words.at(name); }
   bool has(const std::string& name) const { return !words.at(name).empty(); }
-  /// These are 0 if it was not given, or is "none".
+  /// These return 0 if the value is omitted or is "none".
   sale::Amount amount(const std::string& name, Currency currency) const;
   Duration duration(const std::string& name) const;
   std::uint64_t number(const std::string& name, std::uint64_t most = UINT32_MAX) const;
@@ -34,18 +33,18 @@ struct TypedWords {
 class SaleCommand {
  public:
   using Run = void (*)(Context&, const TypedWords&);
-  /// `examples`: a line each, without "gavel".
+  /// `examples` has one command per line, without the leading "gavel".
   SaleCommand(args::Command& under, Context& context, Run run, const char* name, const char* about,
               const char* examples);
-  /// One that has commands of its own.
+  /// Declares a command that has subcommands.
   static args::Command& group(args::Command& under, const char* name, const char* about, const char* examples);
 
-  /// "SALE", or "--limit AMOUNT".
+  /// Declares an argument ("SALE") or an option ("--limit AMOUNT"). needs() makes it required.
   SaleCommand& takes(std::string_view name, std::string_view about);
   SaleCommand& needs(std::string_view name, std::string_view about);
   /// An argument that can be repeated. Its values have line breaks between them.
   SaleCommand& takes_many(const char* name, const char* about);
-  /// Of the one that was declared last.
+  /// Restricts the last declared argument or option to these values.
   SaleCommand& one_of(const std::vector<std::string>& words);
   /// Lets the user repeat the last option. Its values have line breaks between them.
   SaleCommand& can_repeat();
@@ -69,10 +68,10 @@ struct LotAddress {
   std::string sale;
   std::string lot;
 };
-/// One that has both.
+/// Requires both a sale and a lot.
 LotAddress lot_named(const std::string& typed);
 
-/// A sale, and how it stood when it was opened.
+/// A sale, with its status at the time of open_sale().
 struct OpenedSale {
   RemoteSale sale;
   sale::SaleView view;
@@ -81,20 +80,20 @@ struct OpenedSale {
   Currency currency() const { return view.terms.limit.currency; }
   std::string money(sale::Amount amount) const { return format({amount, currency()}); }
 };
-/// `file`: a backup or an archive; empty: the cluster.
+/// Reads from the backup or archive `file`, or from the cluster if `file` is empty.
 OpenedSale open_sale(Context& context, const std::string& id, const std::string& file = {});
 /// The IDs of the sales that are drafts, if this user may see them. `id`: only that sale.
 std::vector<std::string> draft_sales(Context& context, const std::string& id = {});
-/// In which its times are meant; empty if none was named.
+/// The time zone for the sale's times, or empty if none is set.
 std::string zone_of(Context& context, const OpenedSale& opened);
-/// As whom this user takes part in sales.
+/// The name under which this user bids.
 std::string own_bidder(Context& context);
-/// In a shell: its notices are to show from now on.
+/// In a shell, starts showing the user's notices from a sale that they have just joined.
 void take_part(Context& context);
-/// Whole or not at all, and for its owner alone.
+/// Writes the file atomically, and makes it readable only by its owner.
 void save_file(const std::string& file, BytesView bytes);
 
-/// A line on a terminal's stderr that tells how far long work is, and is gone after it.
+/// Shows progress on stderr if that is a terminal. The destructor clears the line.
 class ProgressLine {
  public:
   explicit ProgressLine(const char* what) : what_(what) {}
@@ -108,7 +107,7 @@ class ProgressLine {
   std::size_t percent_ = 0;
 };
 
-// Each file's commands: under `gavel sale`, under `gavel lot`, and under `gavel` itself.
+// The parent commands to which each file adds its own: `gavel sale`, `gavel lot` and `gavel` itself.
 struct SaleGroups {
   args::Command& sale;
   args::Command& lot;

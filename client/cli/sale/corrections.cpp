@@ -1,4 +1,5 @@
-// What the house puts right: sale pause, resume, end; lot pause, resume, end, withdraw, reopen, offer, void.
+// Commands that correct a sale (pause, resume, end) or a lot (the same, and withdraw, reopen, offer and void), and a
+// bidder's response to an offer.
 #include "client/cli/sale/blocking.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/rows.hpp"

@@ -1,4 +1,4 @@
-// What bid, show, result, history and watch do when they are given a sale or one of its lots, and no auction.
+// Implements bid, show, result, history and watch for a sale or a lot, as opposed to a single auction.
 #pragma once
 
 #include <string>
@@ -8,25 +8,25 @@
 
 namespace gavel::cli {
 
-/// By its form: "winter/12A".
+/// Checks only the syntax, as in "winter/12A".
 bool names_lot(const std::string& typed);
-/// A lot or a sale, as far as the gateway knows.
+/// Whether the text names a lot, or a sale that the gateway knows.
 bool is_of_sale(Context& context, const std::string& typed);
 
 struct BidOptions {
   std::string auction, amount, currency;
-  // For lots alone.
+  // These apply only to lots.
   std::string maximum, absentee;
   bool meant = false;
 };
 void bid_for_lot(Context& context, const BidOptions& options);
-/// `ended`: it is an error if it has not.
+/// If `ended` is set, it fails for a lot that has not ended.
 void show_of_sale(Context& context, const std::string& typed, bool ended, const std::string& file = {});
 Section history_of_lot(Context& context, const std::string& typed, const std::string& file);
 void watch_sale(Context& context, const std::string& typed, bool go_on);
-/// `id` empty: in all sales.
+/// An empty `id` selects all sales.
 void watch_mine(Context& context, const std::string& id);
-/// For a shell, after each turn: the notices that have come for its user.
+/// The user's new notices. A shell calls it after each turn of the connection.
 std::vector<Telling> own_notices(Context& context);
 
 }  // namespace gavel::cli

@@ -1,4 +1,4 @@
-// receipt get, verify.
+// The commands lot receipt get and lot receipt verify.
 #include "client/cli/sale/receipts.hpp"
 
 #include <filesystem>
@@ -16,7 +16,7 @@
 namespace gavel::cli {
 namespace {
 
-/// What it says, and under "signed" the message itself.
+/// The receipt's fields, and the encoded message in hex under "signed".
 Row receipt_row(const sale::Receipt& receipt) {
   const sale::Offer& bid = receipt.bid;
   return SaleRow(Currency::parse(receipt.currency).value_or(Currency()))

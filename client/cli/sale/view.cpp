@@ -1,4 +1,4 @@
-// view: the lots of a sale on a whole screen, kept up to date.
+// sale view, which shows a sale's lots full-screen with live updates, and the commands that list lots and bids.
 #include <unistd.h>
 
 #include "client/cli/sale/command.hpp"
@@ -69,7 +69,7 @@ class SaleScreen {
   using Lots = std::vector<const sale::LotEntry*>;
   using KeyCode = screen::Key::Code;
 
-  /// Bids that were made elsewhere and did not lead show in nothing that is pushed.
+  /// Polls, because no event identifies this user's bids from another client if they were outbid immediately.
   void read_own() {
     const auto mine = own_.read(context_.cluster(), opened_.sale, bidder_);
     read_own_at_ = bus::steady_now() + 3s;

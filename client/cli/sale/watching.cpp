@@ -1,4 +1,4 @@
-// Looking on: sale show, sale notices; show, result, history and watch of a sale or a lot.
+// Read-only commands: sale notices, and show, result, history and watch for a sale or a lot.
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/lots.hpp"
 #include "client/cli/sale/rows.hpp"
@@ -111,7 +111,7 @@ void list_notices(Context& context, const TypedWords& typed) {
     tell(opened.id(), read);
   } while (read.more);
   if (!typed.has("--follow")) return;
-  context.notices.reset();  // a shell's, which would share the topic
+  context.notices.reset();  // A shell's own subscription would use the same topic.
   SaleNotices notices(context.cluster(), {}, opened.id(), read.upto);
   follow_notices(context, notices, tell);
 }

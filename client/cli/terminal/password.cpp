@@ -11,7 +11,7 @@
 namespace gavel::cli {
 namespace {
 
-/// What is typed does not show for as long as this lives.
+/// Turns off terminal echo for its lifetime.
 class Unseen {
  public:
   Unseen() {
@@ -33,7 +33,7 @@ class Unseen {
   bool changed_ = false;
 };
 
-/// Byte by byte, for the next line may be another program's.
+/// Reads unbuffered, because the following lines may be another program's input.
 std::string line_of_input(Context& context) {
   std::string line;
   for (;;) {
