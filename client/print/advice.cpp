@@ -3,7 +3,7 @@
 namespace gavel::cli {
 namespace {
 
-/// Follows what was wrong; of an unknown outcome, the command that finds out.
+/// The text to append to the error's message. For an unknown outcome, it is the command that shows what happened.
 std::string advice_of(const ClusterError& error) {
   const std::string& about = error.help.about;
   switch (error.help.remedy) {

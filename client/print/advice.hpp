@@ -1,5 +1,4 @@
-// What a program tells a person of an error of the cluster, and the exit code that it ends with: the one place where a
-// value becomes a Failure.
+// Converts a ClusterError to a Failure, with a message, advice and an exit code.
 #pragma once
 
 #include <string>
@@ -12,11 +11,11 @@
 namespace gavel::cli {
 
 Exit exit_for(ErrorKind kind);
-/// What was wrong, and what to do about it.
+/// The error's message, followed by what to do next.
 std::string with_advice(const ClusterError& error);
 [[noreturn]] void fail_with(const ClusterError& error);
 
-/// The value; without it the command has failed.
+/// Returns the value, or throws the error as a Failure.
 template <class T>
 T need(ClusterResult<T> result) {
   if (!result) fail_with(result.error());

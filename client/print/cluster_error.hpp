@@ -1,5 +1,5 @@
-// Why something that was asked of the cluster did not succeed, as a value: of which kind it is, what was wrong, and
-// what would help. A program decides by the kind; which words and which exit code a person gets stands in advice.hpp.
+// The error of a request to the cluster: its kind, a message and a remedy. Programs branch on the kind or the code.
+// advice.hpp turns it into advice and an exit code.
 #pragma once
 
 #include <cstdint>
@@ -14,22 +14,22 @@
 namespace gavel::cli {
 
 enum class ErrorKind : std::uint8_t {
-  internal,     ///< an answer that is not understood, or this machine fails
-  misused,      ///< it cannot be asked for like that: nothing was done
-  rejected,     ///< nothing was done
-  not_found,    ///< nothing was done
-  not_allowed,  ///< to this person: nothing was done
-  unavailable,  ///< no node, no leader, no majority, or all are busy: nothing was done
-  unknown,      ///< it may have been done or not; the remedy is where that shows
-  interrupted   ///< by the user; a command that was under way may have been executed
+  internal,     ///< An invalid response, or a failure on this machine.
+  misused,      ///< The request is invalid. Nothing was done.
+  rejected,     ///< Nothing was done.
+  not_found,    ///< Nothing was done.
+  not_allowed,  ///< The user lacks permission. Nothing was done.
+  unavailable,  ///< There is no node, leader or quorum, or all nodes are busy. Nothing was done.
+  unknown,      ///< The command may have been executed. The remedy says how to check.
+  interrupted   ///< The user interrupted it. A pending command may have been executed.
 };
 
-/// What helps. With some of them it matters what the error is about.
+/// What the user should do next. Some remedies use Help::about.
 enum class Remedy : std::uint8_t {
   none,
   find_node,
-  correct_node,  ///< the one that the settings name
-  add_port,      ///< to it
+  correct_node,  ///< Correct the address in --node.
+  add_port,      ///< Add a port to that address.
   choose_cluster,
   wait_longer,
   try_later,
@@ -39,17 +39,17 @@ enum class Remedy : std::uint8_t {
   open_room,
   like_something,
   read_archive,
-  read_former_node,  ///< what one left of the auction that served it
+  read_former_node,  ///< Read the auction from the data directory of a former replica.
   follow_fewer,
   see_items,
   see_auctions,
   see_auction,
-  see_bid,  ///< by its session and number
+  see_bid,  ///< Look up the bid by its session and request number.
   see_nodes,
   see_members,
   see_room,
   see_likes,
-  log_in,  ///< to the marketplace, as that account if one is known
+  log_in,  ///< Help::about names the account, if it is known.
   create_account,
   see_login,
   see_house,
@@ -58,7 +58,7 @@ enum class Remedy : std::uint8_t {
   see_own_items,
   see_cart,
   see_purchases,
-  give_again,  ///< the feedback: it counts once
+  give_again,  ///< Repeat the feedback, which is recorded only once.
   fill_shop,
   list_sales,
   see_sales,
@@ -69,7 +69,7 @@ enum class Remedy : std::uint8_t {
   see_invoices
 };
 
-/// What helps, and the auction, the room or the thing that it is about.
+/// A remedy and its subject, such as an auction, a room or an item.
 struct Help {
   Remedy remedy = Remedy::none;
   std::string about = {};
@@ -79,7 +79,7 @@ struct ClusterError {
   ErrorKind kind = ErrorKind::internal;
   std::string message;
   Help help = {};
-  /// Under which a command went out whose outcome is unknown.
+  /// These two identify a command whose outcome is unknown.
   SessionId session = {};
   RequestNumber number = {};
   /// The stable code of a refusal (refusal_code.hpp). Empty if `kind` is all that is known.

@@ -1,4 +1,4 @@
-// Times in a named zone, by the system's zone database. $TZ has no say here.
+// Parses and formats times in a named zone, using the system's zone database. It ignores $TZ.
 #pragma once
 
 #include <string>
@@ -9,8 +9,8 @@
 namespace gavel::cli {
 
 Result<void> check_zone(const std::string& zone);
-/// "2026-12-20 18:00", with seconds and an offset if wanted. A time that the zone skips is refused, and one that it has
-/// twice needs its offset; so does every time if `zone` is empty.
+/// Parses "2026-12-20 18:00", with optional seconds and UTC offset. It rejects a time that a clock change skips. The
+/// offset is required if the time occurs twice, or if `zone` is empty.
 Result<WallTime> parse_time(const std::string& text, const std::string& zone);
 /// "2026-12-20 18:00:00 CET"; in UTC if there is no such zone.
 std::string moment_at(WallTime time, const std::string& zone);
