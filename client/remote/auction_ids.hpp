@@ -1,6 +1,6 @@
-// How auctions are called. An item's first auction has the item's id, lot-7; the next ones are lot-7.2, lot-7.3.
-// Whoever says lot-7 means the newest, and lot-7.1 means the first. The directory reads ids like that; this does it
-// among those that are at hand: in a file, on the screen.
+// Auction IDs. An item's first auction has the item's ID, lot-7, and later ones are lot-7.2, lot-7.3 and so on. In user
+// input, lot-7 means the newest and lot-7.1 the first. These functions apply the directory's rule to a local list, such
+// as the auctions in a file.
 #pragma once
 
 #include <optional>
@@ -14,7 +14,7 @@ std::string without_first_run(const std::string& id);
 /// The reverse: an ID that cannot come to mean a later auction of the same item.
 std::string exact_auction_id(const std::string& id);
 
-/// Which of these auctions is meant.
+/// Resolves user input to one of `ids`.
 std::optional<std::string> auction_meant(const std::string& typed, const std::set<std::string>& ids);
 
 }  // namespace gavel::cli

@@ -13,7 +13,7 @@
 namespace gavel::cli {
 namespace {
 
-/// Of this user, the same for all clusters.
+/// Loads or generates the user's key pair, which is the same for all clusters.
 bus::KeyPair own_pair() {
   const std::string file = state_file("key-pair");
   const auto kept = file.empty() ? std::optional<Bytes>() : read_private(file, "impersonate you");
@@ -24,7 +24,7 @@ bus::KeyPair own_pair() {
     std::cerr << "gavel: " + kept.error().message +
                      "; using a temporary identity, for which your logins are not valid\n";
   else if (!file.empty())
-    static_cast<void>(write_private(file, secret));  // or the next run is somebody new
+    static_cast<void>(write_private(file, secret));  // If this fails, the next run gets a new identity.
   return keys::own_pair(secret);
 }
 

@@ -1,6 +1,6 @@
-// How this program gets in at a cluster with a key: by the file that --key names, or else by the public key that its
-// user accepted at an earlier contact. An operators' key stands for the operators, and with a public one the user has a
-// pair of their own, kept beside what else is remembered of them.
+// Selects the credentials for an encrypted cluster: the file in --key, or else the public key that the user trusted
+// earlier. A secret key, such as an operator key, identifies its holder. With a public key, the client uses the user's
+// own key pair from their state directory.
 #pragma once
 
 #include <optional>
@@ -13,13 +13,14 @@
 
 namespace gavel::cli {
 
-/// Where the key of the cluster is kept once somebody accepted it; empty: there is no place.
+/// The file for the cluster's trusted key, or empty if there is no state directory.
 std::string accepted_key_file(const Settings& settings);
-/// Nothing if none was named or accepted for this cluster.
+/// Returns nothing if --key is not set and no key is trusted for this cluster.
 ClusterResult<std::optional<keys::Key>> key_for(const Settings& settings);
-/// For a connection; to be called after check_key(). A key that cannot be read any more opens nothing.
+/// Call check_key() first. If the key has since become unreadable, this returns credentials that no node accepts, so
+/// the client never falls back to an unencrypted connection.
 std::optional<bus::Pass> pass_for(const Settings& settings);
-/// Whether the key can be read that the settings name: to be asked once, before anybody connects.
+/// Checks that the configured key can be read. Call it once, before connecting.
 ClusterResult<void> check_key(const Settings& settings);
 
 }  // namespace gavel::cli

@@ -1,4 +1,4 @@
-// Small files that nobody but the user reads: what the program keeps of secrets from one run to the next.
+// Files that only their owner can read, for secrets that must persist between runs.
 #pragma once
 
 #include <functional>
@@ -10,9 +10,10 @@
 
 namespace gavel::cli {
 
-/// Nothing if there is no such file. That others can read it is said on stderr, with `danger`: what they could do.
+/// Returns nothing if the file does not exist. If other users can read it, it warns on stderr, and `danger` describes
+/// what they could do.
 ClusterResult<std::optional<Bytes>> read_private(const std::string& file, const std::string& danger);
-/// In the place of what it held before, whole or not at all; durable on return.
+/// Replaces the file atomically. The contents are durable when it returns.
 ClusterResult<void> write_private(const std::string& file, BytesView bytes);
 /// The same for a long file. Each piece must stay valid until the next one is requested.
 ClusterResult<void> write_private(const std::string& file, std::size_t pieces,

@@ -1,4 +1,4 @@
-// A sale and its lots as they stand, kept up to date by what the sale tells those who watch.
+// A local copy of a sale and its lots, which the sale's events keep up to date.
 #pragma once
 
 #include <functional>
@@ -17,19 +17,19 @@ class SaleBoard {
   SaleBoard(const SaleBoard&) = delete;
   SaleBoard& operator=(const SaleBoard&) = delete;
 
-  /// Called with each change after the first reading, from within whatever waits; may be empty.
+  /// Optional callbacks for each change after the first read. They can run during any call that waits for the cluster.
   std::function<void(const sale::LotEntry&, const std::optional<sale::Note>&)> on_lot;
   std::function<void(const sale::Note&)> on_sale;
 
-  /// Reads it all for the first time, and again when what is told does not do. After an error it can be called again.
+  /// Reads the whole sale at first, and again whenever events cannot update the copy. It can be retried after an error.
   ClusterResult<void> catch_up();
 
   const sale::SaleView& view() const { return view_; }
-  /// In the order of their numbers.
+  /// Sorted by lot number.
   const std::vector<sale::LotEntry>& lots() const { return lots_; }
   /// Null if there is none.
   const sale::LotEntry* find(const std::string& number) const;
-  /// By the cluster's clock; it stands still while the sale is paused.
+  /// The cluster's time. It stops while the sale is paused.
   WallTime now() const;
   /// Grows with every change.
   std::uint64_t changes() const { return changes_; }
@@ -45,7 +45,7 @@ class SaleBoard {
   TimePoint read_at_;
   std::optional<std::uint64_t> watch_;
   GroupId watched_;
-  /// What is told while the lots are read: a page may be older.
+  /// The updates that arrive while the lots are being read, which may be newer than the pages.
   std::optional<std::vector<sale::LotView>> meanwhile_;
   bool stale_ = true;
   std::uint64_t changes_ = 0;

@@ -9,7 +9,7 @@ namespace gavel::cli {
 namespace {
 
 constexpr Duration kNoticeRound = 5s;
-/// Of a client's topics; the rest is left to auctions and rooms.
+/// Notices add subscriptions only while the client has fewer than this, which leaves some for auctions and rooms.
 constexpr std::size_t kMostForNotices = 24;
 
 }  // namespace
@@ -35,7 +35,7 @@ std::vector<SaleNotices::Page> SaleNotices::take() {
   }
   for (auto& [id, followed] : followed_) {
     if (followed.asking || !std::exchange(followed.due, false)) continue;
-    followed.asking.emplace();  // a call that is refused at once ends before it is returned
+    followed.asking.emplace();  // An immediate refusal runs the callback before begin_local() returns.
     const auto call = connection.begin_local(
         followed.group, wire::encode_as<sale::Question>(sale::AskNotices{bidder_, followed.after}), kNoticeRound,
         [this, key = id](const client::Outcome& outcome) { on_notices(key, outcome); });
@@ -49,7 +49,8 @@ void SaleNotices::on_sales(const client::Outcome& outcome) {
   if (!listed) return;
   for (const auto& one : listed->sales) {
     Followed& followed = followed_.try_emplace(one.id, Followed{one.group, after_}).first->second;
-    if (one.archived || followed.group != one.group) {  // it goes on from a backup, and counts from there
+    // A restored sale has a new group, and its notice numbers resume from the backup.
+    if (one.archived || followed.group != one.group) {
       let_go(followed);
       followed = {one.group, kFromNowOn};
     }

@@ -1,6 +1,5 @@
-// Follows the notices to one bidder, or to all, in one sale or in every one. A sale in which the bidder is registered
-// says when it has new ones; the others are asked now and then. Nothing here waits, so a sale without a majority holds
-// nobody up.
+// Follows the notices to one bidder or to all, in one sale or in all. It subscribes to sales in which the bidder is
+// registered, and polls the others. It never blocks, so a sale without a quorum does not delay the rest.
 #pragma once
 
 #include <functional>
@@ -18,7 +17,7 @@ class SaleNotices {
  public:
   static constexpr std::uint64_t kFromNowOn = UINT64_MAX;
 
-  /// `bidder` empty: to everybody. `only` empty: in all sales.
+  /// An empty `bidder` selects all bidders, and an empty `only` selects all sales.
   SaleNotices(Cluster& cluster, std::string bidder, std::string only = {}, std::uint64_t after = kFromNowOn)
       : cluster_(cluster), bidder_(std::move(bidder)), only_(std::move(only)), after_(after) {}
   ~SaleNotices();
@@ -27,12 +26,12 @@ class SaleNotices {
 
   struct Page {
     std::string sale;
-    ClusterResult<sale::Notices> notices;  ///< error: this user may not have them
-    bool follows_others = false;           ///< such an error, after pages that came
+    ClusterResult<sale::Notices> notices;  ///< An error means that this user may not read them.
+    bool follows_others = false;           ///< Set on the first such error after a successful read.
   };
-  /// Asks what is due, and returns what has come. To be called after each turn of the connection.
+  /// Sends the queries that are due, and returns the new pages. Call it after each turn of the connection.
   std::vector<Page> take();
-  /// The bidder has just taken part in a sale.
+  /// Makes the next take() poll all sales. Call it after the bidder registers or bids.
   void look_now() { round_at_ = kLongAgo; }
   const std::string& bidder() const { return bidder_; }
 
@@ -52,7 +51,7 @@ class SaleNotices {
   Cluster& cluster_;
   std::string bidder_;
   std::string only_;
-  std::uint64_t after_;  ///< where a sale begins that is not followed yet
+  std::uint64_t after_;  ///< The notice number after which to start in a newly found sale.
   TimePoint round_at_ = kLongAgo;
   std::optional<client::CallId> listing_;
   std::map<std::string, Followed> followed_;

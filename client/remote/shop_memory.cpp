@@ -125,7 +125,7 @@ ClusterResult<std::vector<ShopMemory::Other>> ShopMemory::begun_with(const std::
                                                                      const Typed& items) const {
   std::vector<Other> others;
   if (place_.empty()) return others;
-  // What is damaged, or older, does not say whose it is; but these records have names that can be known.
+  // A corrupt or old record does not name its owner. These records can still be recognized by their file names.
   std::set<std::string> named{purchase_file(account, {})};
   for (const auto item : items) named.insert(purchase_file(account, {item}));
   std::vector<std::string> records;

@@ -1,6 +1,5 @@
-// What the program remembers of its user's dealings with the marketplace, in files that only they can read: as whom
-// they are logged in, and the purchases whose end nobody has told them yet. Whoever reads a session's id can speak for
-// the account until the log-out, so nothing prints it.
+// Stores the user's logins, and the purchases whose result they have not seen yet, in files that only they can read. A
+// login token gives access to the account until logout, so it must never be printed.
 #pragma once
 
 #include <cstdint>
@@ -16,11 +15,11 @@
 
 namespace gavel::cli {
 
-/// The same purchase, however often it is asked for: under its key the marketplace buys once.
+/// A purchase with its idempotency key, so that a later run can retry it without buying twice.
 struct BegunPurchase {
   std::string key;
   std::vector<products::Wanted> wanted;
-  /// Stands for the cluster and the account; 0: kept by the first release.
+  /// A digest of the cluster and the account. It is 0 in records that predate this field.
   std::uint64_t whose = 0;
   GAVEL_FIELDS(key, wanted, whose);
   static constexpr std::size_t fields_at(Level level) { return level < 2 ? 2 : 3; }
@@ -28,29 +27,28 @@ struct BegunPurchase {
 
 class ShopMemory {
  public:
-  /// Of one cluster; in `place`, a directory. Empty: nothing is kept, and there is nothing.
-  /// `key`: its fingerprint, if it has one. A log-in is shown to no other cluster of the same name.
+  /// Stores one cluster's records in the directory `place`. If that is empty, reads find nothing and writes fail. `key`
+  /// is the cluster's fingerprint, if any, which keeps a login from being sent to another cluster of that name.
   ShopMemory(std::string cluster, std::string place, std::string key = {})
       : cluster_(std::move(cluster)), place_(std::move(place)), key_(std::move(key)) {}
-  /// Where the program keeps what it knows of its user.
+  /// Uses the user's state directory.
   static ShopMemory of_user(const Settings& settings);
 
-  /// The latest log-in; the one as `account`, in upper or lower case, if that is not empty.
+  /// The latest login. A non-empty `account` selects that account, ignoring case.
   ClusterResult<std::optional<shop::Caller>> logged_in(const std::string& account = {}) const;
-  /// Error: it could not be kept.
   ClusterResult<void> keep(const shop::Caller& session, WallTime now) const;
   void forget(const shop::Caller& session) const;
 
-  /// What was typed, in any order; none: the whole cart. Each has a purchase of its own.
+  /// The items on the command line, in any order, or none for the whole cart. Each such list has its own record.
   using Typed = std::vector<std::uint64_t>;
-  /// Error: there is a record, and it is damaged. It is put aside, so that this is said once.
+  /// Fails if the record is corrupt. It then renames the file, so that the error occurs only once.
   ClusterResult<std::optional<BegunPurchase>> begun(const std::string& account, const Typed& items) const;
-  /// One that was begun in other words.
+  /// A pending purchase that may have been started with a different list of items.
   struct Other {
-    std::string record;  ///< where it is kept
+    std::string record;  ///< The record's path.
     BegunPurchase purchase;
   };
-  /// All that have any of these items in them, whatever was typed for them. Error: as above.
+  /// All pending purchases that include any of these items. Handles a corrupt record as begun() does.
   ClusterResult<std::vector<Other>> begun_with(const std::string& account, const Typed& items) const;
   ClusterResult<void> keep(const std::string& account, const Typed& items, const BegunPurchase& purchase) const;
   void forget_purchase(const std::string& account, const Typed& items) const;
@@ -59,7 +57,7 @@ class ShopMemory {
  private:
   std::string purchase_file(const std::string& account, Typed items) const;
   std::uint64_t whose(const std::string& account) const;
-  /// A name says nothing of whose it is, and any account's can be a file's.
+  /// The file name uses a digest, so it does not show the account, and is valid for any account name.
   std::string file(const std::string& kind, const std::string& account) const;
 
   std::string cluster_;

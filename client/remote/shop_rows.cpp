@@ -7,7 +7,7 @@
 namespace gavel::cli {
 namespace {
 
-/// Units times price; as much as there can be if that overflows.
+/// Units times price. It saturates on overflow.
 Money price_of(std::uint64_t units, Money price) {
   std::int64_t minor = 0;
   if (__builtin_mul_overflow(price.minor, units, &minor)) minor = std::numeric_limits<std::int64_t>::max();

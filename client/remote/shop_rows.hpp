@@ -1,4 +1,4 @@
-// How the marketplace's records look as rows, and what is said of them in a sentence.
+// Formats the shop's records as table rows and one-line descriptions.
 #pragma once
 
 #include <string>
@@ -17,7 +17,7 @@ Row row(const customers::Rating& rating);
 
 /// "item 7: A lamp (used), 25.00 EUR, 3 left, sold by sue".
 std::string describe(const products::ShopItem& item);
-/// "purchase 4: 2 A lamp for 50.00 EUR: done".
+/// "purchase 4 is done: 2 × A lamp for 50.00 EUR".
 std::string describe(const shop::Purchase& purchase);
 /// "sue: 3 up, 1 down".
 std::string describe(const customers::Rating& rating);
@@ -25,7 +25,7 @@ std::string describe(const customers::Rating& rating);
 Section shop_items_section(const std::string& if_empty);
 Section purchases_section();
 
-/// A line of a cart beside what is for sale: how many of the wanted units can be had, and for how much.
+/// A cart line with the item's current price and stock, if the item exists.
 struct CartRow {
   customers::CartLine line;
   std::optional<products::ShopItem> item;
@@ -35,16 +35,16 @@ struct CartRow {
 std::vector<CartRow> rows_of_cart(const std::vector<customers::CartLine>& lines,
                                   const std::vector<products::ShopItem>& items);
 Section cart_section(const std::vector<CartRow>& cart);
-/// Of a cart whose items nobody could ask for.
+/// Shows only item IDs and units, for when the items could not be read.
 Section bare_cart_section(const std::vector<customers::CartLine>& lines);
-/// What the available lines cost, an amount for each currency: "50.00 EUR, 20.00 USD"; empty for none.
+/// The cost of the available lines in each currency, such as "50.00 EUR, 20.00 USD". Empty if there are none.
 std::string total_of(const std::vector<CartRow>& cart);
 
-/// What a seller sold, a row for each of their lines; and what of it was paid.
+/// A seller's sales, with one row for each purchase line. payout_of() sums the paid lines.
 Section sales_section(const std::vector<shop::Purchase>& sales);
 std::string payout_of(const std::vector<shop::Purchase>& sales, const std::string& seller);
 
-/// "limit", null if there is none.
+/// A row with the key "limit", which is null if there is no limit.
 Row limit_row(const Money& limit);
 /// Role, limit and alias.
 Row profile_row(const shop::Profile& profile);
