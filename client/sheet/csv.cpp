@@ -1,4 +1,4 @@
-// Tables as text, by libcsv.
+// Reads and writes CSV with libcsv.
 #include <csv.h>
 
 #include <algorithm>
@@ -10,7 +10,7 @@
 namespace gavel::sheet {
 namespace {
 
-/// A spreadsheet would compute it; or it looks like such text with its apostrophe.
+/// Whether a spreadsheet would evaluate the text. Leading apostrophes are skipped, so that escaping is reversible.
 bool looks_like_formula(std::string_view text) {
   const auto first = text.find_first_not_of('\'');
   return first != std::string_view::npos && std::string_view("=+-@\t\r").find(text[first]) != std::string_view::npos;
@@ -19,7 +19,7 @@ bool looks_like_formula(std::string_view text) {
 std::string as_it_shows(std::string text) {
   if (text.starts_with('\'') && looks_like_formula(text)) return text.substr(1);
   if (text.size() > 2 && text.starts_with("=\"") && text.ends_with('"'))
-    return text.substr(2, text.size() - 3);  // ="007" keeps its zeros
+    return text.substr(2, text.size() - 3);  // Exports write ="007" to keep leading zeros.
   return text;
 }
 
@@ -36,7 +36,7 @@ class RecordParser {
   RecordParser(const RecordParser&) = delete;
   RecordParser& operator=(const RecordParser&) = delete;
 
-  /// False: it is malformed.
+  /// Returns false if the text is malformed.
   bool feed(std::string_view text) {
     return csv_parse(&parser_, text.data(), text.size(), on_cell, on_end, this) == text.size();
   }
@@ -66,8 +66,7 @@ Sheet read_csv(const std::string& text, char separator, bool only_top) {
   std::size_t number = 0;
   for (std::string_view rest = text;
        !rest.empty() && !builder.is_full() && !(only_top && builder.rows() == kMostTitleLines);) {
-    // People write 12" vase without quotes around it, so the parser is lenient; the strict one tells where that
-    // mattered.
+    // The lenient parser accepts unquoted cells such as 12" vase. The strict one detects the rows that have them.
     RecordParser lenient(separator, CSV_REPALL_NL, &builder);
     RecordParser strict(separator, CSV_STRICT);
     SheetRow& line = lenient.row;

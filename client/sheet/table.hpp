@@ -15,8 +15,8 @@ struct Cell {
   std::string text;
   /// The text is digits, with a point before any decimals.
   bool is_number = false;
-  std::string unit = {};   ///< the currency that a number is shown with
-  std::string fault = {};  ///< why the text is not what people see there
+  std::string unit = {};   ///< The currency with which a number is displayed.
+  std::string fault = {};  ///< If not empty, why `text` differs from what the spreadsheet displays.
   /// The number as its format rounds it. Empty if the format does not change it.
   std::string rounded = {};
   /// The number with the literal text of its format, such as "12A". Empty if the format has none.
@@ -24,7 +24,7 @@ struct Cell {
 };
 
 struct Line {
-  std::size_t number = 0;  ///< as an editor or a spreadsheet counts
+  std::size_t number = 0;  ///< Counted from 1, as in an editor or a spreadsheet.
   std::vector<Cell> cells = {};
 };
 
@@ -36,13 +36,13 @@ enum class ColumnType {
 };
 
 struct Table {
-  std::string name;  ///< of a workbook's sheet; empty: it is a text file
+  std::string name;  ///< The sheet's name in a workbook, or empty for a text file.
   std::vector<Line> lines = {};
   std::vector<ColumnType> types = {};  ///< By column. Missing ones are text.
 };
 
-/// With a byte order mark, by which Excel knows UTF-8. Text that a spreadsheet would take for a formula gets an
-/// apostrophe, which read_csv() takes away.
+/// Starts with a byte order mark, so that Excel detects UTF-8. Text that looks like a formula gets a leading
+/// apostrophe, which read_csv() removes.
 Bytes write_csv(const Table& table, char separator, char decimal_mark);
 
 /// The first line is the header.

@@ -39,7 +39,7 @@ Result<std::string> converted(BytesView bytes, const std::string& encoding) {
               "; save the file as UTF-8");
 }
 
-/// By its byte order mark, or by where it has zeros; empty if neither tells.
+/// Detects the encoding from a byte order mark, zero bytes or typical UTF-8 sequences. Empty if there is no evidence.
 std::string evident_encoding(BytesView bytes) {
   if (bytes.starts_with(BytesView("\xff\xfe\0\0", 4)) || bytes.starts_with(BytesView("\0\0\xfe\xff", 4)))
     return "UTF-32";
@@ -47,7 +47,7 @@ std::string evident_encoding(BytesView bytes) {
   if (bytes.starts_with("\xef\xbb\xbf")) return "UTF-8";
   if (static_cast<std::size_t>(std::ranges::count(bytes, '\0')) > bytes.size() / 4 && bytes.find('\0') < 4)
     return bytes.find('\0') % 2 == 0 ? "UTF-16BE" : "UTF-16LE";
-  // An umlaut, a dash or a euro sign of UTF-8 is nothing that anybody writes in Windows-1252.
+  // The UTF-8 bytes of an umlaut, a dash or a euro sign are implausible as Windows-1252 text.
   for (std::size_t i = 1; i < bytes.size(); ++i) {
     const auto next = static_cast<unsigned char>(bytes[i]);
     if (next >= 0x80 && ((bytes[i - 1] == '\xc3' && next < 0xc0) || (bytes[i - 1] == '\xe2' && next < 0x83)))
@@ -98,7 +98,7 @@ Result<Text> decode_text(BytesView bytes, std::string encoding) {
   if (guessed) text = converted(bytes, "Windows-1252");
   if (!text) return fail(text.error().message);
   if (text->find('\0') != std::string::npos) return fail("the file is not a text file");
-  if (text->ends_with('\x1a')) text->pop_back();  // the end of a file, under DOS
+  if (text->ends_with('\x1a')) text->pop_back();  // The DOS end-of-file marker.
   shorten_in_place(*text, "\ufeff", "");
   for (const char* line_end : {"\r\r\n", "\r\n", "\r"}) shorten_in_place(*text, line_end, "\n");
   return Text{*std::move(text), guessed};

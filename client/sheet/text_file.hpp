@@ -1,4 +1,4 @@
-// Text as editors and spreadsheets save it.
+// Reads, decodes and cleans up the text files that editors and spreadsheets save.
 #pragma once
 
 #include <string>
@@ -14,20 +14,20 @@ namespace gavel::sheet {
 Result<Bytes> read_file(const std::string& file, std::size_t most);
 
 struct Text {
-  std::string utf8;      ///< without a byte order mark; lines end with a line feed alone
-  bool guessed = false;  ///< that it is Windows-1252, of which Latin-1 is a part
+  std::string utf8;      ///< Has LF line endings, and no byte order mark.
+  bool guessed = false;  ///< The input was not valid UTF-8, so Windows-1252 was assumed.
 };
-/// `encoding`: as iconv names it; empty: UTF-8, UTF-16, UTF-32 or Windows-1252, whichever it is.
+/// `encoding` is an iconv name. If it is empty, this detects UTF-8, UTF-16 or UTF-32, and falls back to Windows-1252.
 Result<Text> decode_text(BytesView bytes, std::string encoding = {});
 
-/// Without what nobody sees, and without spaces around its lines; those are joined with `line_break`.
+/// Removes invisible characters, trims each line, and joins the lines with `line_break`.
 std::string tidied(std::string text, char line_break);
 void replace_all(std::string& text, std::string_view what, std::string_view with);
 /// Splits at any of the separators, and leaves out empty pieces.
 std::vector<std::string> split_at(std::string_view text, std::string_view separators);
 /// `words` are separated by spaces.
 bool is_among(const std::string& word, std::string_view words);
-/// Letters and digits in lower case, with ae for ä.
+/// Keeps only ASCII letters and digits, in lower case. German letters are transliterated first, such as ä to ae.
 std::string bare_word(std::string text);
 /// Whether the word is a currency's code or sign.
 bool names_currency(const std::string& word);
