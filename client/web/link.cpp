@@ -8,7 +8,7 @@
 namespace gavel::web {
 namespace {
 
-/// What is not in the directory may have been added a moment ago.
+/// A sale that is missing from the cached list may be new, so the lookup is repeated with a list of at most this age.
 constexpr Duration kJustNow = 50ms;
 
 std::size_t weight_of(const Bytes& question, const client::Outcome& outcome) {
@@ -96,7 +96,7 @@ void Link::set_clock() {
   });
 }
 
-// ---- answers for everybody --------------------------------------------------------------------------------------
+// ---- shared response cache --------------------------------------------------------------------------------------
 
 void Link::look(GroupId group, const Bytes& question, Duration age, Done done) {
   const TimePoint at = bus::steady_now();
@@ -114,7 +114,7 @@ void Link::look(GroupId group, const Bytes& question, Duration age, Done done) {
     if (kept_bytes_ > kMostKeptBytes) sweep();
     for (const Done& one : waiting) one(outcome);
   };
-  // Sales go on while the directory has no majority.
+  // A local read keeps sales reachable while the directory has no quorum.
   if (group == kDirectoryGroup)
     connection().begin_local(group, question, kTimeout, keep);
   else
@@ -148,7 +148,7 @@ void Link::sweep() {
   }
 }
 
-// ---- where groups are -------------------------------------------------------------------------------------------
+// ---- group lookup -----------------------------------------------------------------------------------------------
 
 Bytes Link::sales_query() const {
   directory::AskSales ask;

@@ -19,7 +19,7 @@
 namespace gavel::web {
 namespace {
 
-/// As many of the wanted ones as the system allows.
+/// Raises the open file limit, and returns how many of the requested connections it allows.
 std::uint32_t room_for(std::uint32_t connections) {
   constexpr rlim_t kOwn = 256 + kMostTurnedAway;
   rlimit limit{};
@@ -33,7 +33,7 @@ std::uint32_t room_for(std::uint32_t connections) {
   return room;
 }
 
-/// Returns whether there is a key at all.
+/// Throws if the key is of the wrong kind. Returns false if there is no key.
 bool check_holder(const cli::Settings& settings, keys::Holder wanted, const std::string& option,
                   const std::string& made_by) {
   const auto key = cli::need(cli::key_for(settings));
@@ -105,7 +105,7 @@ void run(WebOptions options) {
   });
   watchdog.within({});
   loop.run();
-  std::_Exit(0);  // it keeps nothing, and visitors go on elsewhere
+  std::_Exit(0);  // There is no state to save, and visitors can reconnect to another server.
 }
 
 }  // namespace

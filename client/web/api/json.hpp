@@ -1,4 +1,4 @@
-// JSON, and bytes in it.
+// The web server's JSON type, and conversions of text, times and numbers.
 #pragma once
 
 #include <sodium.h>
@@ -16,7 +16,7 @@ namespace gavel::web {
 
 using Json = nlohmann::ordered_json;
 
-/// What is no UTF-8 is replaced.
+/// Replaces invalid UTF-8 instead of throwing.
 inline std::string text_of(const Json& json, int indent = -1) {
   return json.dump(indent, ' ', false, Json::error_handler_t::replace);
 }

@@ -1,4 +1,5 @@
-// A visitor's log-in. The visitor keeps it, as a cookie or a token, and the cluster judges it: no server remembers any.
+// A visitor's login. The visitor sends it as a cookie or a bearer token, and the cluster validates it, so it works on
+// any web server.
 #pragma once
 
 #include <optional>
@@ -14,11 +15,11 @@ struct LogIn {
 
   /// From `Authorization: Bearer`, or else from the cookie.
   static std::optional<LogIn> of(const Request& request);
-  /// Of somebody who is about to log in.
+  /// Generates a random ID for a new login.
   static LogIn draw();
 
   std::string token() const;
-  /// Sessions belong to the log-in, so that they hold at every server.
+  /// The login owns the visitor's sessions, so they are valid on every web server.
   wire::Visitor visitor(const Request& request) const { return {{id, account, id}, request.address}; }
 };
 

@@ -1,5 +1,5 @@
-// What a page shows, as pieces of JSON that replace their former selves. Whoever has seen it up to a version, or at
-// another server up to a slot, is told the newest of each piece that changed since. So nothing is queued for anybody.
+// A page's data, as keyed pieces of JSON of which only the latest value is kept. A watcher gets the pieces that changed
+// since its last version, or since a log index if it comes from another server. Watchers therefore need no queues.
 #pragma once
 
 #include <cstdint>
@@ -15,24 +15,24 @@ namespace gavel::web {
 class Board {
  public:
   using Version = std::uint64_t;
-  /// Of a piece that is not in the order of the board's group: it is told after each break.
+  /// Marks a piece that has no index in the group's log. It is sent again after every reconnection.
   static constexpr Slot kUnplaced{~std::uint64_t{0}};
 
   /// On the selective feed, a change reaches either everyone (a broadcast) or only the followers of its lot.
   enum class Reach : std::uint8_t { everyone, followers };
 
-  /// With an empty key the piece is the whole section. False: it is as it was.
+  /// With an empty key, the piece is the whole section. Returns false if nothing changed.
   bool put(const std::string& section, const std::string& key, std::string json, Slot slot = kUnplaced,
            Reach reach = Reach::everyone);
   /// As put() with the JSON that the piece already has.
   void touch(const std::string& section, const std::string& key, Slot slot);
-  /// Only those who come later do not see it.
+  /// Removes a piece without notifying the watchers that already have it.
   void drop(const std::string& section, const std::string& key);
 
   Version version() const { return version_; }
-  /// Each as members of an object, with a comma before them.
+  /// The pieces that changed after `version`, as JSON object members with a leading comma.
   std::string since(Version version) const;
-  /// Those of that slot and later ones.
+  /// The same for the pieces that changed at or after this log index.
   std::string from(Slot slot) const;
   std::size_t count_from(Slot slot, bool only_broadcast = false) const;
 
@@ -45,7 +45,7 @@ class Board {
 
  private:
   struct Piece {
-    std::string member;  ///< with its key, if it has one
+    std::string member;  ///< The JSON, preceded by the piece's key if it has one.
     Version version = 0;
     Slot slot;
     Version broadcast_version = 0;

@@ -1,6 +1,5 @@
-// A board and who watches it. A change begins a round over the watchers, in slices: between two the thread does
-// whatever else waits, and each slice gets the newest board. So a price is at most one round late. Who cannot keep up
-// skips rounds.
+// Sends a board to its watchers. A change starts a round over all watchers, in slices, so that the thread can do other
+// work in between. Each slice gets the newest board, so a price is at most one round late. A slow watcher skips rounds.
 #pragma once
 
 #include "client/web/feed/board.hpp"
@@ -11,7 +10,7 @@ namespace gavel::web {
 
 class Feed : public std::enable_shared_from_this<Feed> {
  public:
-  /// Watchers hear something so often at least, and so know a dead connection.
+  /// The longest interval between messages, which lets a watcher detect a dead connection.
   static constexpr Duration kHeartbeat = 5s;
   /// The promised limit for the age of a board that is fetched over HTTP.
   static constexpr Duration kMostAge = 250ms;
@@ -19,7 +18,7 @@ class Feed : public std::enable_shared_from_this<Feed> {
   Feed(Loop& loop, std::function<WallTime()> clock);
   virtual ~Feed();
 
-  /// The whole board; or, over a WebSocket, all that changes from the place `?from=` on.
+  /// Responds with the whole board. A WebSocket instead gets all changes, starting at the log index in `?from=`.
   void serve(const Visit& visit);
   void put(const std::string& section, const std::string& key, std::string json, Slot slot = Board::kUnplaced,
            Board::Reach reach = Board::Reach::everyone);
@@ -31,12 +30,12 @@ class Feed : public std::enable_shared_from_this<Feed> {
   /// A visitor who has missed more pieces than this shares the whole board with others.
   static constexpr std::size_t kMostOwnPieces = 512;
 
-  /// Before the board is read. Returns the first slot of which it may lack something; 0: it has no order.
+  /// Runs before the board is read. Returns the first log index whose changes may be missing, or 0 if there is no log.
   virtual Slot settle() { return {}; }
   void send_soon();
   /// The next HTTP request does not get a copy that was rendered before now.
   void expire_whole() { whole_fresh_until_ = kLongAgo; }
-  /// As put(), from within settle(): a round is on its way already.
+  /// Use this instead of put() within settle(). It does not schedule another round.
   bool settled(const std::string& section, const std::string& key, std::string json, Slot slot, Board::Reach reach) {
     return board_.put(section, key, std::move(json), slot, reach);
   }
@@ -63,11 +62,11 @@ class Feed : public std::enable_shared_from_this<Feed> {
   Board board_;
   std::vector<Watcher> watchers_;
   Timer slice_;
-  // Of the round that is under way:
+  // The state of the current round.
   std::size_t next_ = 0;
   TimePoint begun_;
-  bool more_ = false;    ///< the board has changed since it began
-  bool behind_ = false;  ///< somebody was not ready
+  bool more_ = false;    ///< The board has changed since the round began.
+  bool behind_ = false;  ///< A watcher was skipped because it was not ready.
 
   TimePoint ended_;  ///< When the last round ended.
   Board::Version ended_version_ = 0;

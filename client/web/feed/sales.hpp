@@ -1,4 +1,4 @@
-// The sales of the house as everybody sees them: a feed for each that is looked at, and the pictures.
+// Serves the sales' boards and pictures. It keeps a feed for each sale that has visitors.
 #pragma once
 
 #include "client/web/feed/sale_feed.hpp"
@@ -21,7 +21,7 @@ class Sales {
   Timer upkeep_;
   /// By sale and login. The login is empty except for a draft, of which each staff member has a separate feed.
   std::map<std::pair<std::string, Bytes>, std::shared_ptr<SaleFeed>> feeds_;
-  std::map<Bytes, std::weak_ptr<const Bytes>> leaving_;  ///< pictures: one copy, however many are being sent it
+  std::map<Bytes, std::weak_ptr<const Bytes>> leaving_;  ///< Concurrent downloads of a picture share one copy.
 };
 
 }  // namespace gavel::web

@@ -11,7 +11,7 @@ GroupId BidAccount::take(const sniffer::Seen& seen) {
   const auto* frame = seen.as<wire::TappedClient>();
   if (!frame) return {};
   if (frame->kind == wire::Call::kKind && frame->number) {
-    if (calls_.size() == kRemembered) calls_.clear();  // of gateways that died before they answered
+    if (calls_.size() == kRemembered) calls_.clear();  // Calls pile up if gateways die before they respond.
     calls_[{seen.from, frame->client, frame->id}] = {frame->group, frame->session, frame->number};
   }
   if (frame->kind != wire::Answer::kKind) return {};

@@ -1,5 +1,5 @@
 // Counts the bids that gateways acknowledge, as the sniffer sees them. A bid is doubled if it is acknowledged at two
-// slots. Pure; it remembers the last kRemembered to 2 × kRemembered requests.
+// log indexes. This class does no I/O, and remembers the last kRemembered to 2 × kRemembered requests.
 #pragma once
 
 #include <map>
@@ -11,7 +11,7 @@ namespace gavel::web {
 
 class BidAccount {
  public:
-  /// Returns the group in which this message answers a bid; 0: it does not.
+  /// If the message is a response to a bid, returns the bid's group. Otherwise, returns 0.
   GroupId take(const sniffer::Seen& seen);
   bool is_bid(GroupId group, SessionId session, RequestNumber number) {
     return slot_of({group, session, number}) != nullptr;
@@ -25,7 +25,7 @@ class BidAccount {
   using Name = std::tuple<GroupId, SessionId, RequestNumber>;
 
   void note(GroupId group, const std::vector<wire::Request>& requests);
-  /// Null: no bid of that name is known.
+  /// Returns null if the request is not a known bid.
   Slot* slot_of(const Name& name);
 
   std::map<Name, Slot> bids_;

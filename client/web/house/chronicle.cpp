@@ -8,9 +8,9 @@
 namespace gavel::web {
 namespace {
 
-/// A node that is listened to says something ten times a second.
+/// A node is shown as dead after this much silence. A live one normally sends ten messages a second.
 constexpr Duration kSilent = 500ms;
-/// A member beats at least so often, with the longest heartbeat that is of any use.
+/// An upper bound for any practical heartbeat interval.
 constexpr Duration kNoMember = 5s;
 
 double in_ms(Duration time) { return static_cast<double>(time.count()) / 1000; }
@@ -66,7 +66,7 @@ void Chronicle::tick(WallTime now) {
     group.election.tick(now);
     if (group.election.whole()) write_election(id, group);
     write_first_answer(group);
-    // Somebody who is cut off may stand for ever, while the others answer bids.
+    // An isolated node can remain a candidate forever while the others accept bids, so this list must be trimmed.
     group.answers.erase(group.answers.begin(),
                         std::ranges::find_if(group.answers, [now](WallTime at) { return now - at < kAnswersKept; }));
   }
@@ -92,7 +92,8 @@ Json Chronicle::nodes() const {
   const auto pace = [this](Uid uid) { return pace_.contains(uid) ? pace_.at(uid) : Duration{}; };
   Json nodes = Json::array();
   for (const auto& [uid, name] : names_.nodes())
-    if (std::ranges::max(names_.nodes_called(name), {}, heard) == uid)  // a node with a new disk has a new uid
+    // A node with a new disk has a new ID, so show only the ID that was seen last.
+    if (std::ranges::max(names_.nodes_called(name), {}, heard) == uid)
       nodes.push_back({{"name", name}, {"alive", now_ - heard(uid) < kSilent + pace(uid)}});
   return nodes;
 }
@@ -105,7 +106,7 @@ Json Chronicle::picture_of(GroupId id, const Group& group) const {
     const bool votes = std::ranges::count(voters, uid) != 0;
     if (!votes && now_ - member.heard > kNoMember) continue;
     reign = std::max(reign, member.leads);
-    if (!votes && !voters.empty()) continue;  // it counts for no majority
+    if (!votes && !voters.empty()) continue;  // It does not count towards the quorum.
     members.push_back(
         {{"name", names_.node(uid)}, {"last", std::to_string(member.last.value)}, {"hears", named(member.hears)}});
   }
@@ -144,7 +145,7 @@ void Chronicle::write_election(GroupId id, Group& group) {
   auto steps = group.election.steps();
   group.election.go_on();
   if (steps.size() < 2) return;
-  // A leader died after its last word, which is later than its last beat.
+  // The old leader's last message shows when it died more precisely than its last heartbeat.
   if (auto& first = steps[0].step; steps[0].kind == Kind::last_beat && heard_[first.from.uid] <= steps[1].step.at)
     first.at = std::max(first.at, heard_[first.from.uid]);
   Elected elected{++elections_, steps.front().step.at, steps.back().step.at, {}};
@@ -196,7 +197,7 @@ void Chronicle::follow_a_bid() {
   way_->tick(now_);
   if (!way_->done()) return;
   const auto hops = way_->hops();
-  // Of a node that was frozen, acks come here long after the answer that they led to.
+  // A frozen node's acknowledgements can reach the sniffer long after the response that they caused. Skip such bids.
   const auto* answer = sniffer::RequestWay::answer_in(hops);
   const auto commit = std::ranges::find(hops, sniffer::Hop::Kind::commit, &sniffer::Hop::kind);
   if (answer && commit != hops.end() && commit->at <= answer->at &&

@@ -1,5 +1,5 @@
-// A view of the sniffer that writes the house page's board: how the cluster stood at each moment, each election step by
-// step, and now and then the way of a bid. It has facts only; the page makes sentences of them. Pure.
+// A sniffer view that fills the board of the /house page with snapshots of the cluster (moments), the steps of each
+// election, and the path of a sampled bid. It does no I/O, and leaves all wording to the page.
 #pragma once
 
 #include <functional>
@@ -12,13 +12,13 @@
 
 namespace gavel::web {
 
-/// On the board at a time.
+/// The board keeps only this many of the latest moments and elections.
 inline constexpr std::uint64_t kMostMoments = 600;
 inline constexpr std::uint64_t kMostElections = 100;
 
 class Chronicle final : public sniffer::View {
  public:
-  /// Section, key and JSON, as a Board takes them; without JSON the piece is dropped.
+  /// Receives a Board's section, key and JSON. Empty JSON removes the piece.
   using Put = std::function<void(std::string, std::string, std::string)>;
 
   Chronicle(const sniffer::Sniffing& sniffing, Duration between_moments, Put put)
@@ -31,7 +31,7 @@ class Chronicle final : public sniffer::View {
  private:
   static constexpr std::size_t kMostGroups = 1024;
   static constexpr Duration kAnswersKept = 5s;
-  /// In a moment: those in which something happened last.
+  /// A moment shows only the most recently active groups.
   static constexpr std::size_t kShownGroups = 8;
 
   struct Member {
@@ -40,7 +40,7 @@ class Chronicle final : public sniffer::View {
     std::vector<Uid> hears;
     wire::Term leads;
   };
-  /// An election that is over, while the first bid after it may still be answered.
+  /// A finished election that is waiting for the first response to a bid, to measure the failover.
   struct Elected {
     std::uint64_t number = 0;
     WallTime begun;
@@ -53,10 +53,10 @@ class Chronicle final : public sniffer::View {
     std::map<Uid, Member> members;
     WallTime heard;
     WallTime active;
-    std::string_view order;  ///< its policy, once the messages have shown it
+    std::string_view order;  ///< The ordering policy, once the messages have revealed it.
     std::size_t leaders_orders = 0;
-    Json before;                    ///< the election that is under way
-    std::vector<WallTime> answers;  ///< to bids, since it began
+    Json before;                    ///< The group's state before the current election.
+    std::vector<WallTime> answers;  ///< The times of bid responses since that election began.
     std::optional<Elected> elected;
   };
 

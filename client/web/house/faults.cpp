@@ -51,7 +51,7 @@ Result<Fields> inject_fault(cli::Settings settings, Fields lasting, const std::s
   faults.kill = fault == "kill";
   if (fault == "freeze") faults.freeze = kFrozenFor;
   settings.timeout = 500ms;
-  // The others are to hear a node again that has died meanwhile, too.
+  // Healing continues even if the node has died, because its peers must still unblock it.
   if (const auto told = tell_faults(settings, *struck, faults); !told && fault != "heal")
     return tl::unexpected(told.error());
   for (const auto& other : known->nodes)

@@ -1,4 +1,4 @@
-// The buttons of the house page. It waits for the nodes, so it is not for the loop's thread.
+// Injects faults for the buttons of the /house page. It blocks, so it must not run on the event loop's thread.
 #pragma once
 
 #include "client/print/settings.hpp"
@@ -7,7 +7,8 @@
 
 namespace gavel::web {
 
-/// `fault`: kill, freeze, cut, slow or heal. `lasting`: which nodes are cut or slow; returns which are now.
+/// `fault` is kill, freeze, cut, slow or heal. `lasting` lists the nodes that are cut off or slow. Returns the updated
+/// list.
 Result<Fields> inject_fault(cli::Settings settings, Fields lasting, const std::string& node, const std::string& fault);
 
 }  // namespace gavel::web

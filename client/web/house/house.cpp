@@ -58,7 +58,7 @@ void House::listen() {
   });
 }
 
-/// Twice: first for its names and its length, over which the moments are spread.
+/// Reads the file twice. The first pass finds the names and the duration, over which the moments are spread evenly.
 void House::read(const std::string& recording) {
   auto first = open_recording(recording);
   sniffer::Sniffing sniffing(everything_of(first.head().cluster), {}, std::cerr);

@@ -1,4 +1,4 @@
-// The house page's side: a sniffer on a thread of its own, or a recording, writes the board.
+// The server side of the /house page. Its board comes from a sniffer thread or from a recording.
 #pragma once
 
 #include <thread>
@@ -10,7 +10,8 @@ namespace gavel::web {
 
 class House {
  public:
-  /// `operators`: with their key. `recording`: a file to show instead of the cluster. Throws cli::Failure.
+  /// `operators` are the settings with the operator key. If `recording` names a file, the page shows it instead of the
+  /// cluster. Throws cli::Failure.
   House(Loop& loop, cli::Settings operators, const std::string& recording, bool takes_faults);
 
   void board(const Visit& visit) { feed_->serve(visit); }
@@ -26,7 +27,7 @@ class House {
   const bool takes_faults_;
   std::shared_ptr<Feed> feed_;
   Fields lasting_;
-  Visit striking_;  ///< whose fault is on its way
+  Visit striking_;  ///< The request whose fault is being injected.
   std::jthread striker_;
   std::jthread sniffer_;
 };

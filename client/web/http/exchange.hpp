@@ -1,4 +1,4 @@
-// A request, and the ways to answer it: all that the rest of the program sees of HTTP and WebSocket.
+// The request and response types through which the rest of the program uses HTTP and WebSocket.
 #pragma once
 
 #include <functional>
@@ -17,30 +17,30 @@ inline constexpr std::size_t kMaxBody = 128 * 1024;
 
 using Fields = std::map<std::string, std::string, std::less<>>;
 
-/// Without spaces around the parts, and without empty ones.
+/// Trims spaces from the parts, and omits empty ones.
 std::vector<std::string_view> split(std::string_view text, char at);
 
 struct Request {
-  std::string method;             ///< GET for HEAD, too
-  std::vector<std::string> path;  ///< between the slashes, decoded
+  std::string method;             ///< HEAD appears as GET.
+  std::vector<std::string> path;  ///< The decoded path segments.
   Fields query;
-  Fields headers;  ///< by names in lower case
+  Fields headers;  ///< The names are in lower case.
   std::string body;
-  std::string address;  ///< of who sends it
+  std::string address;  ///< The client's address.
   bool secure = false;
-  bool upgrades = false;  ///< to a WebSocket
+  bool upgrades = false;  ///< The client requests a WebSocket.
   bool streams = false;   ///< The body has not been read. Call Exchange::receive() to read it.
   std::string base;       ///< The path below which the site is served, such as "/auction". It is not part of `path`.
 
-  /// Empty if it has none.
+  /// Returns an empty string if the header is absent.
   std::string_view header(std::string_view name) const;
   /// The scheme and host by which the visitor reached the site, such as "https://bid.example".
   std::string origin() const { return std::string(secure ? "https://" : "http://").append(header("host")); }
-  /// Takes path and query from "/a/b?c=d". False: it is no such thing.
+  /// Sets `path` and `query` from a target such as "/a/b?c=d". Returns false if it is malformed.
   bool read_target(std::string_view target);
 };
 
-/// What is sent to many is compressed once.
+/// A response body. It can include a gzip copy, so that a shared body is compressed only once.
 struct Content {
   std::string_view type;
   SharedBytes plain;
@@ -63,7 +63,7 @@ Response refusal(unsigned status, std::string_view verdict, std::string_view mes
 class Channel {
  public:
   virtual ~Channel() = default;
-  /// The last text has left.
+  /// Whether the previous message has been written.
   virtual bool is_ready() const = 0;
   virtual void send(SharedBytes text) = 0;
   virtual void close() = 0;
@@ -77,12 +77,12 @@ class Channel {
 /// Counts against a limit for as long as it is held.
 using Seat = std::shared_ptr<void>;
 
-/// One of answer() and upgrade() is called, once.
+/// Call either answer() or upgrade(), exactly once.
 class Exchange {
  public:
   virtual ~Exchange() = default;
   virtual void answer(Response response) = 0;
-  /// The channel lives as long as its connection. If the handshake fails, nobody is called.
+  /// The channel lives as long as its connection. If the handshake fails, `opened` is not called.
   virtual void upgrade(std::function<void(const std::shared_ptr<Channel>&)> opened) = 0;
   /// Reads the body of a request that `streams`, and passes it to `piece` in parts of at most 64 KiB. Then calls
   /// `complete`. To stop early, `piece` calls answer(). The server itself refuses a body of more than `limit` bytes
@@ -93,7 +93,7 @@ class Exchange {
   virtual void allow(Duration time) = 0;
 
   Request request;
-  Fields headers;  ///< of the response, whichever it will be
+  Fields headers;  ///< Added to whichever response is sent.
   std::vector<Seat> seats;
 };
 using Visit = std::shared_ptr<Exchange>;

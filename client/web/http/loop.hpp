@@ -15,11 +15,11 @@ class Loop {
   Loop();
   ~Loop();
 
-  /// Until SIGTERM or SIGINT.
+  /// Runs until SIGTERM or SIGINT.
   void run();
-  /// From any thread.
+  /// Safe to call from any thread.
   void post(Task task);
-  /// Each time. The descriptor stays its owner's.
+  /// Runs the task whenever the descriptor becomes readable. The caller keeps ownership of the descriptor.
   void when_readable(int fd, Task task);
   void on_signal(int number, Task task);
 
@@ -30,11 +30,11 @@ class Loop {
   std::unique_ptr<Asio> asio_;
 };
 
-/// Calls nobody once it is gone.
+/// Destroying a timer cancels its task.
 class Timer {
  public:
   Timer(Loop& loop, Task task);
-  /// In so long, unless it is set for earlier.
+  /// Schedules the task after this delay, unless it is already due earlier.
   void within(Duration time);
 
  private:

@@ -1,4 +1,4 @@
-// Takes connections, and reads one request after the other from each. It knows no address of the site.
+// Accepts HTTP connections, and reads one request at a time from each. Routing is the handler's job.
 #pragma once
 
 #include "client/web/http/exchange.hpp"
@@ -10,20 +10,20 @@ namespace gavel::web {
 
 struct Serving {
   bus::Address address;
-  /// Files, which are read again when they change and at SIGHUP; empty: no TLS.
+  /// The paths of the TLS files, or empty for plain HTTP. They are reloaded when they change, and on SIGHUP.
   std::string certificate;
   std::string certificate_key;
-  /// A seat for a connection from that address, or what it is told instead.
+  /// Admits a connection from this address, or returns the response that rejects it.
   std::function<tl::expected<Seat, Response>(const std::string&)> admit;
   std::function<void(const Visit&)> handle;
   /// Decides from the header whether `handle` is called before the body is read.
   std::function<bool(const Request&)> streams;
 };
 
-/// Connections at a time that are kept only to tell them that there is no seat.
+/// The most rejected connections that stay open at a time to receive their error response.
 inline constexpr long kMostTurnedAway = 128;
 
-/// As long as the loop runs. Returns where.
+/// Serves for as long as the loop runs. Returns the bound address.
 Result<bus::Address> serve(Loop& loop, Serving serving);
 
 /// Reads the files as serve() would. An empty name is valid.

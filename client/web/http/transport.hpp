@@ -1,5 +1,5 @@
 // A connection, with TLS or without, as one type of stream for Beast. OpenSSL reads and writes the socket itself:
-// Asio's own TLS stream keeps 68 KB of buffers for each connection, which is more than a visitor may cost.
+// Asio's own TLS stream keeps 68 KB of buffers for each connection, which is too much memory for each visitor.
 #pragma once
 
 #include <openssl/ssl.h>
@@ -13,18 +13,18 @@
 namespace gavel::web {
 
 using TlsContext = std::shared_ptr<SSL_CTX>;
-/// From files in PEM; the certificate's may go on with its chain.
+/// Reads PEM files. The certificate's file may also contain its chain.
 Result<TlsContext> read_certificate(const std::string& certificate, const std::string& key);
 
 class Transport {
  public:
-  /// `tls`: null for none. Its handshake is part of the first read.
+  /// A null `tls` means no encryption. Otherwise, the handshake is part of the first read.
   Transport(Socket socket, SSL_CTX* tls);
 
   using executor_type = Socket::executor_type;
   executor_type get_executor() { return socket_.get_executor(); }
   bool is_secure() const { return ssl_ != nullptr; }
-  /// Nothing more is written.
+  /// Ends the sending side of the connection.
   void shut_down();
   void close();
 
@@ -62,8 +62,8 @@ class Transport {
   }
   void write(const std::vector<asio::const_buffer>& from, Done done);
   void push_rest(const std::shared_ptr<void>& owner);
-  /// A read or a write of OpenSSL, again whenever the socket is ready for it.
-  /// Unless it `has_waited`, the caller is still on the stack, and `done` is called later.
+  /// Runs an OpenSSL read or write, and retries it whenever the socket is ready. Unless it `has_waited`, the caller is
+  /// still on the stack, and `done` is called later.
   void attempt(std::function<int(std::size_t*)> operation, Done done, bool has_waited = false);
   void attempt_when(Socket::wait_type ready, std::function<int(std::size_t*)> operation, Done done);
 
@@ -75,7 +75,7 @@ class Transport {
   std::function<void()> after_push_;  ///< A write that waits for it. Beast starts only one at a time.
 };
 
-// How Beast ends a WebSocket over it.
+// The customization points through which Beast closes a WebSocket.
 inline void beast_close_socket(Transport& transport) { transport.close(); }
 template <class Handler>
 void async_teardown(boost::beast::role_type /*role*/, Transport& transport, Handler&& handler) {
