@@ -1,4 +1,4 @@
-// So much a second, and what was not used of the last few seconds at once: a token bucket in one number.
+// A token bucket, stored as one timestamp. It refills at a rate per second, and holds at most kSaved of unused time.
 #pragma once
 
 #include <algorithm>
@@ -13,9 +13,9 @@ class Allowance {
   static constexpr Duration kSaved = 5s;
 
   bool is_spent(TimePoint at) const { return paid_until_ >= at + kSaved; }
-  /// As if it had never been used.
+  /// Whether the bucket is full.
   bool is_whole(TimePoint at) const { return paid_until_ <= at; }
-  /// A rate of 0 has no bound.
+  /// A rate of 0 means unlimited.
   void spend(TimePoint at, std::size_t amount, std::uint32_t rate) {
     if (rate != 0) paid_until_ = std::max(paid_until_, at) + Duration(1s) * static_cast<std::int64_t>(amount) / rate;
   }

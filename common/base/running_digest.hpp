@@ -1,4 +1,4 @@
-// The digest of bytes that come piece by piece.
+// Computes a digest incrementally.
 #pragma once
 
 #include <memory>
@@ -15,7 +15,7 @@ class RunningDigest {
   ~RunningDigest();
 
   void add(BytesView bytes);
-  /// As digest_of() has it of all that was added, one after the other.
+  /// Equals digest_of() of all added bytes, concatenated.
   Digest value() const;
 
  private:
