@@ -1,6 +1,6 @@
-// A subscriber sends nothing that TCP's acknowledgements could ride on. Linux then sends one for each small message,
-// within the call that reads it. Told that the connection is interactive it sends one for two, until a pause makes it
-// forget.
+// Reduces a subscriber's TCP acknowledgements. A subscriber sends no data that could carry them, so Linux sends one for
+// each small message, during the read. With TCP_QUICKACK off, it sends one for every two. Linux resets that option
+// after a pause, so this class sets it again regularly.
 #pragma once
 
 #include <netinet/in.h>
@@ -14,7 +14,7 @@ namespace gavel::bus {
 
 class FewerAcks {
  public:
-  /// `connection` is ZeroMQ's, and may be closed or another one by now: that does no harm.
+  /// ZeroMQ owns the descriptor `connection`. It is harmless if it has been closed or reused since.
   void on_message(int connection) {
     constexpr int kOff = 0;
     if (connection < 0 || ++messages_[static_cast<std::size_t>(connection) % messages_.size()] % kEvery != 0) return;

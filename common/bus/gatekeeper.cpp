@@ -17,7 +17,7 @@ constexpr std::size_t kKeyBytes = 32;
 constexpr const char* kQuestions = "inproc://zeromq.zap.01";
 constexpr std::array<const char*, 3> kDomains{"everybody", "nodes", "listeners"};
 
-/// Frames of a question, the ROUTER's own and an empty one first.
+/// The frames of a ZAP request, starting with the ROUTER's routing ID and the empty delimiter.
 enum Frame : std::size_t { sender, empty, version, number, domain, address, routing_id, mechanism, key, kFrames };
 
 const char* domain_of(Guests guests) { return kDomains[static_cast<std::size_t>(guests)]; }
@@ -44,7 +44,7 @@ Gatekeeper::Gatekeeper(zmq::context_t& context, std::span<const Lock> locks)
     listeners_.insert(lock.nodes.open);
     listeners_.insert(lock.listeners.begin(), lock.listeners.end());
   }
-  answer();  // a pipe's writer signals only a reader that has found it empty
+  answer();  // ZeroMQ signals the descriptor only after a read has found the socket empty.
 }
 
 bool Gatekeeper::may_enter(BytesView at, const Bytes& who) const {
@@ -58,7 +58,7 @@ void Gatekeeper::answer() {
     if (asked.size() <= mechanism) continue;
     const bool shows_key = asked.size() == kFrames && asked[mechanism] == "CURVE" && asked[key].size() == kKeyBytes;
     const bool enters = shows_key ? may_enter(asked[domain], asked[key]) : asked[mechanism] == "NULL";
-    std::array<char, 41> name{};  // it becomes text that ends with a zero
+    std::array<char, 41> name{};  // 40 characters of Z85 and a terminating zero.
     if (shows_key) zmq_z85_encode(name.data(), reinterpret_cast<const std::uint8_t*>(asked[key].data()), kKeyBytes);
     const std::array<BytesView, 7> answer{asked[sender],
                                           "",
@@ -76,13 +76,15 @@ void Gatekeeper::answer() {
 void set_lock(zmq::socket_t& socket, const Lock* lock, Guests guests) {
   const int locked = lock != nullptr ? 1 : 0;
   set_bytes(socket, ZMQ_CURVE_SERVER, &locked, sizeof locked);
-  if (lock == nullptr) return;  // the domain of a door that could not be had stays: nobody is turned away for it
+  // A failed encrypted bind can leave its ZAP domain set. That is harmless, because answer() admits unencrypted peers.
+  if (lock == nullptr) return;
   set_key(socket, ZMQ_CURVE_SECRETKEY, lock->nodes.secret);
   socket.set(zmq::sockopt::zap_domain, domain_of(guests));
 }
 
 void set_pass(zmq::socket_t& socket, const Pass* pass) {
-  if (pass == nullptr) return set_bytes(socket, ZMQ_PLAIN_USERNAME, nullptr, 0);  // which leaves no security at all
+  // Clearing the user name resets the security mechanism to NULL.
+  if (pass == nullptr) return set_bytes(socket, ZMQ_PLAIN_USERNAME, nullptr, 0);
   set_key(socket, ZMQ_CURVE_SERVERKEY, pass->there);
   set_key(socket, ZMQ_CURVE_PUBLICKEY, pass->own.open);
   set_key(socket, ZMQ_CURVE_SECRETKEY, pass->own.secret);

@@ -1,5 +1,5 @@
-// Decides who comes in at doors that a key locks. ZeroMQ asks it of each connection, once that has shown its key, by a
-// socket within the process (ZAP, rfc.zeromq.org/spec/27); it answers on the thread of the bus. Private to common/bus.
+// Authorizes connections to the encrypted ports by their public key. This is the handler for ZeroMQ's authentication
+// protocol (ZAP, rfc.zeromq.org/spec/27). It runs on the bus's thread, and is private to common/bus.
 #pragma once
 
 #include <set>
@@ -11,15 +11,15 @@
 
 namespace gavel::bus {
 
-/// Whom a bound socket is for.
+/// Who may connect to a bound socket.
 enum class Guests : std::uint8_t { everybody, nodes, listeners };
 
 class Gatekeeper {
  public:
-  /// To be made before any socket of the context is bound at a locked door.
+  /// Construct it before any socket of the context binds an encrypted port.
   Gatekeeper(zmq::context_t& context, std::span<const Lock> locks);
 
-  /// Readable when somebody waits at a door.
+  /// Readable when a connection is waiting for answer().
   int fd() const { return fd_; }
   void answer();
 
@@ -32,9 +32,9 @@ class Gatekeeper {
   std::set<Bytes> listeners_;
 };
 
-/// What is bound next stands at the door of that lock; null: at the plain one.
+/// Makes the socket's later binds use this lock, or no encryption if it is null.
 void set_lock(zmq::socket_t& socket, const Lock* lock, Guests guests);
-/// What is connected next goes in with that pass; null: without.
+/// Makes the socket's later connections use this pass, or no encryption if it is null.
 void set_pass(zmq::socket_t& socket, const Pass* pass);
 
 }  // namespace gavel::bus

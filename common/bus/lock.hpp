@@ -1,7 +1,7 @@
-// Doors that a key locks (CURVE): a node listens at three ports in a row for whoever comes without a key, and for each
-// key that it takes at three others, some way beyond. People and messages name a node by the first three alone; who has
-// a key goes to its door by itself. What is checked: that whoever connects knows the node's open key, that the node has
-// the secret one, and at the sockets for nodes and for listeners who it is that comes.
+// The keys for encrypted connections (CURVE). A node listens on three consecutive unencrypted ports. For each cluster
+// key that it accepts, it listens on three more, called a door. Addresses always name the unencrypted ports, and a peer
+// with a key adds the door's offset. The handshake proves that the peer knows the node's public key, and that the node
+// has the secret key. The sockets for nodes and listeners also check the peer's own key.
 #pragma once
 
 #include <cstdint>
@@ -11,24 +11,24 @@
 
 namespace gavel::bus {
 
-/// For Curve25519, 32 bytes each.
+/// A Curve25519 public key (`open`) and secret key, 32 bytes each.
 struct KeyPair {
   Bytes open;
   Bytes secret;
 };
 
-/// How to get in at such a door.
+/// What a client needs to connect to an encrypted port.
 struct Pass {
-  KeyPair own;             ///< who comes
-  Bytes there;             ///< the open key of whoever is to be there
-  std::uint16_t door = 0;  ///< its ports lie so many beyond those by which the node is named
+  KeyPair own;             ///< The client's keys.
+  Bytes there;             ///< The server's public key.
+  std::uint16_t door = 0;  ///< The offset from the node's unencrypted ports.
 };
 
-/// What a node needs to have such a door, and to get in at its peers' with the same.
+/// What a node needs to accept encrypted connections, and to connect to its peers.
 struct Lock {
-  KeyPair nodes;                 ///< all nodes of a cluster have it, and only they
-  std::uint16_t door = 0;        ///< as in Pass
-  std::vector<Bytes> listeners;  ///< open keys of who may subscribe besides the nodes
+  KeyPair nodes;                 ///< All nodes of a cluster share this pair. Clients never have its secret.
+  std::uint16_t door = 0;        ///< See Pass.
+  std::vector<Bytes> listeners;  ///< The public keys that may subscribe, in addition to the nodes' key.
 };
 
 }  // namespace gavel::bus

@@ -1,13 +1,13 @@
-// libzmq asks the kernel for the process's id at each look into a mailbox, to notice a fork: three in ten of a node's
-// system calls. A program that is linked with this file answers from memory. It is no part of the library, which must
-// not replace a function in other people's programs.
+// Replaces getpid() with a cached version. libzmq calls it on every mailbox check to detect a fork, which would be 30%
+// of a node's system calls. This file is not part of the installed library, which must not replace a function in its
+// users' programs.
 #include <pthread.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
 namespace {
 
-pid_t remembered = 0;  // written only while there is one thread
+pid_t remembered = 0;  // Written only while the process has one thread.
 
 pid_t ask_kernel() { return static_cast<pid_t>(::syscall(SYS_getpid)); }
 void remember() { remembered = ask_kernel(); }
