@@ -14,7 +14,7 @@ namespace {
 constexpr std::size_t kBlock = std::size_t{1} << 20U;
 constexpr int kPagesAtOnce = 4096;
 
-/// Nothing if the file cannot be read, or is not to be read on.
+/// Returns nothing if a read fails or a stop is requested.
 std::optional<Digest> digest_of_file(const store::File& file, std::uint64_t size, const std::stop_token& stop) {
   Digest digest;
   for (std::uint64_t at = 0; at < size; at += kBlock) {
@@ -55,7 +55,7 @@ class Outgoing final : public order::StateCopy {
     return bytes ? *std::move(bytes) : Bytes();
   }
 
-  // The transaction that `from_` has open shows it the same pages all the time, whatever is written meanwhile.
+  // The read transaction on `from_` keeps the copy consistent while writes continue.
   void make(const RowCheck& rows_match, const std::stop_token& stop) {
     const bool made = fill(stop);
     from_.reset();
@@ -86,7 +86,7 @@ class Outgoing final : public order::StateCopy {
   bool fill(const std::stop_token& stop) {
     const auto to = open(path_, SQLITE_OPEN_READWRITE);
     if (!to) return false;
-    // Nobody needs it after a crash.
+    // The copy is discarded after a crash, so it need not be durable.
     sqlite3_exec(to.get(), "PRAGMA journal_mode=OFF; PRAGMA synchronous=OFF", nullptr, nullptr, nullptr);
     auto* const backup = sqlite3_backup_init(to.get(), "main", from_.get(), "main");
     if (backup == nullptr) return false;

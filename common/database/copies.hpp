@@ -1,5 +1,5 @@
-// Copies of a database on their way between replicas: out, as it was at one moment, while it is written on; and in,
-// piece by piece. Neither passes through memory as a whole.
+// Transfers a database between replicas. The sender takes a consistent copy while writes continue, and the receiver
+// stores it in pieces. Neither loads the whole database into memory.
 #pragma once
 
 #include <atomic>
@@ -17,11 +17,12 @@
 
 namespace gavel::database {
 
-/// An empty file that nobody but its owner can read, in the place of whatever there is: a database of it stays so.
+/// Replaces `path` with an empty file that only its owner can read. A database created in it keeps those permissions.
 bool make_private(const std::string& path);
 
-/// Begins a copy of the last state of the database at `from` that was committed, into a file at `to`, which goes with
-/// the copy. Null if it cannot. A copy that fails verification is never offered, and is reported to `checksums`.
+/// Starts copying the last committed state of the database `from` to the file `to`, which is deleted with the returned
+/// object. Returns null if it cannot start. A copy that fails verification is never offered, and is reported to
+/// `checksums`.
 std::shared_ptr<const order::StateCopy> copy_out(const std::string& from, std::shared_ptr<PageChecksums> checksums,
                                                  RowCheck rows_match, std::string to, WorkerPool& worker);
 
@@ -30,10 +31,10 @@ class Incoming {
  public:
   static Result<Incoming> create(std::string path);
 
-  /// False: the disk fails, or there is a gap before the piece. One that is there already is no harm.
+  /// Returns false if the write fails or the piece is out of order. A duplicate piece is ignored.
   bool take(std::uint64_t offset, BytesView piece);
-  /// Of all that came, once a power cut would not take it; 0: that cannot be. The first question sets `worker` on it.
-  /// A file that fails verification cannot be kept either.
+  /// The first call has `worker` verify and sync the file. Returns nothing until that is done, and then the file's
+  /// digest, or 0 if either step failed.
   std::optional<Digest> digest(WorkerPool& worker, const RowCheck& rows_match);
   /// The page checksums of the file. Null unless it has passed verification.
   std::shared_ptr<PageChecksums> checksums() const { return shared_->done ? shared_->checksums : nullptr; }
@@ -42,7 +43,7 @@ class Incoming {
   struct Shared {
     store::File file;
     std::shared_ptr<PageChecksums> checksums;
-    std::atomic<std::uint64_t> digest{0};  ///< 0 at the end: it cannot be kept
+    std::atomic<std::uint64_t> digest{0};  ///< Stays 0 if verification or the sync fails.
     std::atomic<bool> done = false;
   };
   std::shared_ptr<Shared> shared_;

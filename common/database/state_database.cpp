@@ -19,10 +19,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr int kPagesBeforeCheckpoint = 8192;  // of 4 KiB
-constexpr int kMostPages = 262'144;           // 1 GiB: then it is better to wait for the disk than to fill it
+constexpr int kPagesBeforeCheckpoint = 8192;  // A page has 4 KiB.
+constexpr int kMostPages = 262'144;           // At 1 GiB, the writer waits for the disk instead of filling it.
 constexpr auto kQuick = std::chrono::milliseconds(10);
-constexpr auto kSoon = std::chrono::milliseconds(100);  // until the next transaction ends; little is written
+constexpr auto kSoon = std::chrono::milliseconds(100);  // Little is written this soon after a checkpoint.
 constexpr auto kIdle = std::chrono::seconds(1);
 constexpr auto kWaitForRebuild = std::chrono::milliseconds(20);
 constexpr auto kRebuildRetry = std::chrono::seconds(2);
@@ -34,12 +34,12 @@ constexpr std::uint64_t kFrameHeader = 24;
 constexpr std::uint64_t kUsualLogBytes = std::uint64_t{40} << 20U;
 constexpr std::uint64_t kShrinkStep = std::uint64_t{16} << 20U;
 constexpr int kCacheKib = 64 << 10;
-constexpr int kWaitForOthers = 100;  // ms: for a program of the operator's that writes, which it should not
+constexpr int kWaitForOthers = 100;  // The busy timeout in ms, in case another program locks the file.
 constexpr const char* kPart = ".part";
 constexpr const char* kCopy = "-copy";
 constexpr const char* kBackup = "-backup.db";
 
-/// Or each allocation takes a lock, for statistics that nobody reads. It can be said only before SQLite is first used.
+/// Memory statistics are unused, and cost a lock for each allocation. They can be turned off only before SQLite starts.
 [[maybe_unused]] const int kWithoutStatistics = sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
 
 constexpr const char* kTables = R"(
@@ -104,7 +104,7 @@ Result<Checkpointed> move_into_database(const std::string& path, const PageCheck
   try {
     SQLite::Database checkpointer(path, SQLite::OPEN_READWRITE, kWaitForOthers, checksums.vfs());
     SQLite::Database reader(path, SQLite::OPEN_READONLY, kWaitForOthers, checksums.vfs());
-    // A connection that has read nothing yet knows of no write-ahead log, and would move nothing.
+    // A connection opens the write-ahead log on its first read. Before that, a checkpoint does nothing.
     checkpointer.exec("SELECT count(*) FROM sqlite_schema");
     const auto first = move_beside_writer(checkpointer, reader);
     const auto begun = std::chrono::steady_clock::now();
@@ -154,7 +154,8 @@ void scrub(const std::string& path, PageChecksums& checksums, store::Pacer& pace
 
 std::optional<Place> place_in(const std::string& path) {
   try {
-    const SQLite::Database database(path, SQLite::OPEN_READWRITE);  // or it could not be read while it has a log
+    // Reading a database with a write-ahead log can require write access.
+    const SQLite::Database database(path, SQLite::OPEN_READWRITE);
     SQLite::Statement last(database, "SELECT slot, digest FROM gavel_place");
     if (last.executeStep()) return place_of(last, 0);
   } catch (const SQLite::Exception&) {
@@ -217,7 +218,7 @@ Result<void> StateDatabase::open(const Place& place) {
   close();
   failed_ = false;
   failure_.clear();
-  // What is under way for the file of before is of no account to this one.
+  // Checkpoints that are still running for the previous file must not affect this one.
   checkpoints_ = std::make_shared<Checkpoints>();
   asked_ = 0;
   std::error_code ignored;
@@ -227,7 +228,7 @@ Result<void> StateDatabase::open(const Place& place) {
     if (ignored || !open(incoming_number_, place, incoming->checksums())) close();
   }
   if (!database_ && !find(place)) {
-    // A log that begins with a copy was written after the copy; only its name may have been lost.
+    // A received copy is synced before the log refers to it, but a crash can undo its renaming.
     const auto next = newest() + 1;
     fs::rename(path(next, kPart), path(next), ignored);
     if (ignored && place != Place{}) fs::rename(backup_path(directory_, name_), path(next), ignored);
@@ -301,7 +302,7 @@ bool StateDatabase::open(std::uint64_t number, const Place& place, std::shared_p
   } catch (const SQLite::Exception& error) {
     return reject(error_of(error));
   }
-  // The last connection would do it when it ends, while everybody waits.
+  // A checkpoint on close would block the caller.
   sqlite3_db_config(database_->getHandle(), SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
   sqlite3_wal_hook(
       database_->getHandle(),
@@ -481,9 +482,9 @@ void StateDatabase::commit() {
   if (pages_ >= kPagesBeforeCheckpoint && kept()) cut_log();
 }
 
-// The write-ahead log begins anew only when all of it is in the database. While somebody writes all the time, another
-// thread never gets that far: there is always something new by the time that the disk has the rest. So what is left is
-// moved here, where nothing is written meanwhile, right after the other thread has seen the disk do as much at once.
+// SQLite resets the write-ahead log only when all of it is checkpointed. Under constant writes, a background checkpoint
+// never catches up. The writer therefore checkpoints the rest itself, right after a fast background checkpoint has
+// shown that it will not wait long.
 void StateDatabase::cut_log() {
   const bool now = std::chrono::steady_clock::now() - checkpoints_->ended.load() < kSoon;
   if (pages_ < kMostPages && (!now || !checkpoints_->quick)) return checkpoint();
@@ -491,8 +492,8 @@ void StateDatabase::cut_log() {
   pages_ = 0;
 }
 
-// What was committed before lasts when the write-ahead log is synced. Readers may keep a checkpoint from moving it into
-// the database; the next one does.
+// Syncing the write-ahead log makes all earlier commits durable, even if a reader blocks the checkpoint. A later
+// checkpoint then moves them into the database.
 void StateDatabase::checkpoint() {
   keeper_.give([path = path(number_), checksums = checksums_, checkpoints = checkpoints_,
                 mark = ++asked_](const std::stop_token& /*stop*/) {
@@ -552,7 +553,7 @@ void StateDatabase::keep() {
 bool StateDatabase::kept() const { return !failed() && checkpoints_->done >= asked_; }
 
 void StateDatabase::forget(Slot slot) {
-  if (slot < opened_) return;  // the log begins with an older file still
+  if (slot < opened_) return;  // The log still starts from an older file.
   for (auto number = number_ - 1; number > 0 && fs::exists(path(number)); --number) remove(number);
   forget_ = forgotten_ = slot;
 }

@@ -1,7 +1,7 @@
-// The state of a replica in an SQLite file, beside the log (common/order/state_file.hpp). All that is committed is
-// applied in one transaction, with the slot that it reached; the file may be ahead of the log after a crash, so it
-// keeps what came of each command since the log's beginning, and answers a repeated one from there. Nothing waits for
-// the disk here: what takes long has a thread.
+// Stores a replica's state in an SQLite file next to the log (common/order/state_file.hpp). Each transaction stores the
+// effects of committed commands together with the log index that they reached. After a crash, the file can be ahead of
+// the log. It therefore keeps the result of every command since the log's start, and returns that result when the
+// command is replayed. Copies and most checkpoints run on other threads, so the caller rarely waits for the disk.
 #pragma once
 
 #include <SQLiteCpp/SQLiteCpp.h>
@@ -25,7 +25,7 @@
 
 namespace gavel::database {
 
-/// Of the database in a file that nobody writes. Nothing: there is none in it.
+/// The log index and digest of a database file that has no writer. Returns nothing if they cannot be read.
 std::optional<Place> place_in(const std::string& path);
 
 struct DatabaseOptions {
@@ -53,21 +53,21 @@ struct DatabaseStatus {
   std::uint64_t copy_progress = 0;  ///< Grows while a copy from another replica is being received or verified.
 };
 
-/// What throws (SQLite::Exception) where it is read or written has failed; whoever catches that says so with fail().
+/// Reads and writes can throw SQLite::Exception. The caller must catch it and call fail().
 class StateDatabase final : public order::StateFile {
  public:
-  /// Its files are `<directory>/<name>.<number>.db`: one, and another for each copy that came from another replica,
-  /// until the log begins with it for good.
-  /// With an empty directory they stand in a temporary one, and go when this does.
+  /// The files are named `<directory>/<name>.<number>.db`. Each copy from another replica gets the next number, and
+  /// older files remain until the log durably starts from that copy. If `directory` is empty, the files go into a
+  /// temporary directory that the destructor removes.
   StateDatabase(std::string directory, std::string name, DatabaseOptions options = {});
   ~StateDatabase() override;
-  /// Whatever there is of that name.
+  /// Deletes all files of the database with this name.
   static void remove_all(const std::string& directory, const std::string& name);
-  /// Where a database from a backup waits for open() to go to its state.
+  /// Where a restore must put a database so that open() finds it.
   static std::string backup_path(const std::string& directory, const std::string& name);
 
-  /// Goes to that state, in the copy that was received or in a file that is there. Error: none holds it.
-  /// Verifies the whole file first, unless that was done when it was received.
+  /// Opens the received copy or an existing file that contains the state at `place`, and fails if none does. Verifies
+  /// the whole file first, unless that was done when it was received.
   Result<void> open(const Place& place);
   /// Null until it is open.
   SQLite::Database* connection() { return database_.get(); }
@@ -76,13 +76,13 @@ class StateDatabase final : public order::StateFile {
   const std::shared_ptr<PageChecksums>& checksums() const { return checksums_; }
   DatabaseStatus condition() const;
 
-  /// The next command, in slot `slot`, is applied: what came of it before, if the file holds that.
+  /// Advances to the next command, which is in entry `slot`. Returns its stored result if the file already has it.
   std::optional<Outcome> repeat(Slot slot);
-  /// ... and otherwise this is what came of it.
+  /// Stores the result of a command for which repeat() returned nothing.
   void note(Slot slot, Outcome outcome, Level level = kLevel);
-  /// Whoever writes does so between this and settle().
+  /// Starts a transaction unless one is open. All writes must come between this call and settle().
   void begin();
-  /// Commits what was written. From here on nothing throws: the file has failed then.
+  /// Commits the transaction. This and the public functions below mark the file as failed instead of throwing.
   void settle();
   /// Like settle(), but lets a busy transaction grow for a while, so that it writes each row and page less often.
   void settle_if_due();
@@ -110,7 +110,7 @@ class StateDatabase final : public order::StateFile {
   std::string path(std::uint64_t number, const char* end = ".db") const;
   /// The number of the newest file, 0 if there is none.
   std::uint64_t newest() const;
-  /// The newest file that holds that state. False: there is none.
+  /// Opens the newest file that contains this state. Returns false if there is none.
   bool find(const Place& place);
   /// `verified` holds the checksums of a file that has passed verification already, and may be null.
   bool open(std::uint64_t number, const Place& place, std::shared_ptr<PageChecksums> verified = nullptr);
@@ -134,17 +134,17 @@ class StateDatabase final : public order::StateFile {
   std::string directory_;
   std::string name_;
   const DatabaseOptions options_;
-  std::uint64_t number_ = 0;                  ///< of the file that is open
+  std::uint64_t number_ = 0;                  ///< The number of the open file.
   std::shared_ptr<PageChecksums> checksums_;  ///< Outlives the connection.
   std::string rejected_;                      ///< Why the last open() rejected a corrupt file, or an empty string.
   std::unique_ptr<SQLite::Database> database_;
   std::unique_ptr<SQLite::Statement> find_;
   std::unique_ptr<SQLite::Statement> insert_;
   std::unique_ptr<SQLite::Statement> reach_;
-  Place place_;                ///< of the state that was applied up to
-  Slot opened_;                ///< its slot when the file was opened
-  Slot held_;                  ///< up to here the file held everything then
-  std::uint32_t in_slot_ = 0;  ///< commands of the slot that were applied
+  Place place_;                ///< The position of the last applied command.
+  Slot opened_;                ///< The log index at which the file was opened.
+  Slot held_;                  ///< The last log index that the file contained when it was opened.
+  std::uint32_t in_slot_ = 0;  ///< The number of commands applied from the current entry.
   /// Consecutive commands of one log entry, which share a row of gavel_answers.
   struct AnswerRow {
     Slot slot;
@@ -160,7 +160,7 @@ class StateDatabase final : public order::StateFile {
   bool failed_ = false;
   bool discarded_ = false;
   std::string failure_;
-  std::optional<Slot> forget_;     ///< with the next transaction
+  std::optional<Slot> forget_;     ///< The next commit deletes the stored results up to this index.
   std::optional<Slot> forgotten_;  ///< The last argument of forget().
   struct Erasing {
     Slot slot;  ///< The argument of erase_before().
@@ -182,15 +182,15 @@ class StateDatabase final : public order::StateFile {
     std::atomic<std::uint64_t> done = 0;
     std::atomic<bool> failed = false;
     std::string error;  ///< Written once, before `failed` is set.
-    // How the last one went.
+    // The result of the last checkpoint.
     std::atomic<bool> quick = false;
     std::atomic<std::chrono::steady_clock::time_point> ended{};
     std::atomic<int> moved = 0;         ///< The frames of the write-ahead log that are in the database.
     std::atomic<bool> blocked = false;  ///< A reader kept it from moving the rest.
   };
-  std::uint64_t asked_ = 0;  ///< checkpoints
+  std::uint64_t asked_ = 0;  ///< The number of requested checkpoints.
   std::shared_ptr<Checkpoints> checkpoints_ = std::make_shared<Checkpoints>();
-  int pages_ = 0;   ///< that wait in the write-ahead log
+  int pages_ = 0;   ///< The pages in the write-ahead log that are waiting for cut_log().
   int frames_ = 0;  ///< The length of the write-ahead log after the last commit.
   std::uint64_t frame_bytes_ = 0;
   std::uint64_t log_bytes_ = 0;  ///< The size of its file, which can exceed the frames in use.
@@ -199,7 +199,7 @@ class StateDatabase final : public order::StateFile {
   std::weak_ptr<const order::StateCopy> last_copy_;
   std::atomic<std::uint64_t> scrubbed_bytes_ = 0;
   std::jthread scrubber_;
-  WorkerPool copier_;  ///< apart, for a copy may take minutes, and the log waits for checkpoints
+  WorkerPool copier_;  ///< Separate from keeper_, so that a copy that takes minutes does not delay checkpoints.
   WorkerPool keeper_;
 };
 
