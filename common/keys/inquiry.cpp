@@ -18,7 +18,7 @@ struct Reception final : bus::ClientSink {
     const auto opened = wire::open(payload, cluster);
     if (!opened) return;
     answered = true;
-    if (opened->kind != wire::KeyShown::kKind) return;  // it does not know the question: it serves without a key
+    if (opened->kind != wire::KeyShown::kKind) return;  // Only a node that requires a key responds with KeyShown.
     const auto shown = opened->body<std::variant<wire::KeyShown>>();
     if (!shown) return;
     if (auto shows = parse_key(std::get<wire::KeyShown>(*shown).key)) key = *std::move(shows);
@@ -40,7 +40,7 @@ Inquiry ask_for_key(const std::string& cluster, const std::vector<std::string>& 
 Inquiry ask_distant_nodes_for_key(const std::string& cluster, const std::vector<std::string>& gateways,
                                   Duration round_trip) {
   constexpr Duration kPatience = 400ms;
-  constexpr int kRoundTrips = 6;  // an inquiry needs three or four, and a dead node refuses in one
+  constexpr int kRoundTrips = 6;  // An inquiry needs three or four, and a dead node refuses in one.
   const TimePoint end = bus::steady_now() + kPatience + kRoundTrips * round_trip;
   for (const std::string& gateway : gateways) {
     Reception reception(cluster);

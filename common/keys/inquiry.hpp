@@ -1,4 +1,5 @@
-// Asking nodes which key they require, for who does not get in. Nothing proves the answer: people compare fingerprints.
+// Finds out which key a node requires, after a connection has failed. The response is not authenticated, so the user
+// must compare fingerprints.
 #pragma once
 
 #include <optional>
@@ -11,13 +12,13 @@
 namespace gavel::keys {
 
 struct Inquiry {
-  std::string answered_at;  ///< empty: no node did
-  std::optional<Key> key;   ///< its public part; nothing: that node requires none
+  std::string answered_at;  ///< The endpoint that responded, or empty if none did.
+  std::optional<Key> key;   ///< The public key, or nothing if the node requires none.
 };
 
-/// Of the first of these client endpoints that answers. Takes 400 ms at most.
+/// Tries the client endpoints in order, and returns the first response. Blocks for at most 400 ms.
 Inquiry ask_for_key(const std::string& cluster, const std::vector<std::string>& gateways);
-/// The same for nodes at a measured distance. Takes six round trips longer at most.
+/// Like ask_for_key(), but extends the timeout by six round trips.
 Inquiry ask_distant_nodes_for_key(const std::string& cluster, const std::vector<std::string>& gateways,
                                   Duration round_trip);
 

@@ -13,11 +13,11 @@ static_assert(kKeyBytes == crypto_scalarmult_SCALARBYTES && kKeyBytes == crypto_
 static_assert(kKeyBytes == crypto_kdf_KEYBYTES && kKeyBytes == crypto_sign_SEEDBYTES);
 static_assert(kKeyBytes == crypto_sign_PUBLICKEYBYTES && kSignatureBytes == crypto_sign_BYTES);
 
-/// Three ports a door.
+/// The number of ports for each key.
 constexpr std::uint32_t kPorts = 3;
 constexpr std::size_t kFingerprintBytes = 10;
 
-/// What comes of the house's secret, by numbers that never change.
+/// The subkey IDs for key derivation. Changing one would invalidate existing keys.
 enum class Part : std::uint64_t { nodes = 1, beacons = 2, operators = 3, payments = 4, web = 5 };
 
 const unsigned char* raw(BytesView bytes) { return reinterpret_cast<const unsigned char*>(bytes.data()); }

@@ -1,6 +1,6 @@
-// The key of a house. One secret is drawn, and everything else comes of it: the pair by which nodes prove to each other
-// and to clients that they are the house's, the one that signs their beacons, and the pairs of operators, web servers
-// and the payment service, who get no more than their own. What everybody may know of it is its open part.
+// The cluster key. All key pairs derive from one random secret: the pair that authenticates nodes, the pair that signs
+// beacons, and one each for operators, web servers and the payment service. Those three get only their own secret.
+// OpenKey is the public part.
 #pragma once
 
 #include <cstddef>
@@ -14,54 +14,54 @@ namespace gavel::keys {
 
 inline constexpr std::size_t kKeyBytes = 32;
 inline constexpr std::size_t kSignatureBytes = 64;
-/// Of two keys that a node takes at the same time, each has a door of its own.
+/// A node can accept two keys at the same time, each on its own port range (door).
 inline constexpr std::uint32_t kDoors = 2;
 
 struct OpenKey {
   Bytes nodes;             ///< Curve25519
   Bytes beacons;           ///< Ed25519
-  std::uint32_t door = 1;  ///< at which door of a node it is asked for, 1 to kDoors
+  std::uint32_t door = 1;  ///< The port range on which nodes accept this key, from 1 to kDoors.
 
   bool operator==(const OpenKey&) const = default;
 };
 
-/// Who may do what with a key.
+/// Who a key is for, which determines its rights.
 enum class Holder : std::uint8_t {
-  everybody,  ///< the open part alone
+  everybody,  ///< Has only the public part.
   nodes,
   operators,
-  payments,  ///< the payment service
-  web        ///< the web servers
+  payments,  ///< The payment service.
+  web        ///< The web servers.
 };
 
 struct Key {
   Holder holder = Holder::everybody;
   OpenKey open;
-  Bytes secret;  ///< the house's: that all others come of. Empty: everybody's
+  Bytes secret;  ///< The root secret for nodes, a derived secret for other holders, and empty for a public key.
 };
 
-/// The house's key; `secret`: kKeyBytes that nobody can guess.
+/// Builds a cluster key. `secret` must be kKeyBytes from a secure random source.
 Key key_from(Bytes secret, std::uint32_t door = 1);
-/// Of the house's key, what that holder gets.
+/// Derives the holder's key from the cluster key.
 Key share_of(const Key& house, Holder holder);
 
-/// Stands for a key wherever people meet it: "5b1c-90fe-2277-d40a-e3a1".
+/// Identifies a key to users, as in "5b1c-90fe-2277-d40a-e3a1".
 std::string fingerprint(const OpenKey& key);
-/// Its end, for messages that name two: "…e3a1".
+/// The end of a fingerprint, such as "…e3a1", for messages that compare two keys.
 std::string short_name(const std::string& fingerprint);
 
-/// The door of a node that has the house's key.
+/// A node's server credentials. They also allow operators to subscribe.
 bus::Lock lock_of(const Key& house);
-/// How the holder gets in; whoever has the open part alone comes with a pair of their own.
+/// The holder's client credentials. A cluster key connects as an operator. `own` is used only with a public key.
 bus::Pass pass_of(const Key& key, const bus::KeyPair& own = {});
-/// To the payment service, whose ports are as it says, with the house's key.
+/// A node's credentials for the payment service, whose port has no offset.
 bus::Pass pass_to_payments(const Key& house);
-/// Of the payment service's own key: who may come to it.
+/// The payment service's server credentials, which admit the cluster's nodes.
 bus::Lock lock_of_payments(const Key& payments);
-/// A pair of one's own, from kKeyBytes that nobody can guess.
+/// Computes the key pair for `secret`, which must be kKeyBytes from a secure random source.
 bus::KeyPair own_pair(Bytes secret);
 
-/// By the house's key; kSignatureBytes.
+/// Signs with the cluster key. The signature has kSignatureBytes.
 Bytes sign(const Key& house, BytesView message);
 bool is_signed_by(const OpenKey& key, BytesView message, BytesView signature);
 

@@ -1,4 +1,4 @@
-// Files that hold keys.
+// Reads and writes key files.
 #pragma once
 
 #include <string>
@@ -10,12 +10,12 @@ namespace gavel::keys {
 
 struct KeyFile {
   Key key;
-  bool others_can_read = false;  ///< although it holds a secret
+  bool others_can_read = false;  ///< Set only if the file contains a secret.
 };
 
 /// An error's message names the file and what is wrong.
 Result<KeyFile> read_key(const std::string& path);
-/// Never in the place of a file that is there. What holds a secret is readable by its owner only.
+/// Never overwrites a file. If the key has a secret, only the file's owner can read it.
 Result<void> write_key(const std::string& path, const Key& key);
 
 }  // namespace gavel::keys

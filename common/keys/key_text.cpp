@@ -21,7 +21,7 @@ constexpr std::string_view kVersion = " 1";
 
 struct Kind {
   Holder holder;
-  std::string_view first_line;  ///< without the version
+  std::string_view first_line;  ///< Without the version.
   std::string_view name;
   std::string_view comment;
 };
@@ -43,12 +43,11 @@ const Kind& kind_of(Holder holder) {
   return *std::find_if(kKinds.begin(), kKinds.end(), [&](const Kind& kind) { return kind.holder == holder; });
 }
 
-/// Of kKeyBytes.
 std::optional<Bytes> key_from_hex(const std::string& text) {
   return text.size() == 2 * kKeyBytes ? from_hex(text) : std::nullopt;
 }
 
-/// What the checksum is of.
+/// The lines that the checksum covers.
 std::string checked_lines(const Key& key) {
   std::string out = std::string(kind_of(key.holder).first_line) + std::string(kVersion) + "\n";
   out += "door " + std::to_string(key.open.door) + "\n";
@@ -74,7 +73,7 @@ std::vector<std::string> lines_of(std::string text) {
   return out;
 }
 
-/// What its lines say, whether or not that fits together.
+/// Builds a key from the file's fields. The caller verifies the fingerprint and the checksum.
 std::optional<Key> key_in(Holder holder, std::map<std::string, std::string>& values) {
   std::uint32_t door = 0;
   const std::string& number = values["door"];

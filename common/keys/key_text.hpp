@@ -1,8 +1,7 @@
-// How a key stands in its file: lines that can be printed, read out and pasted, and a checksum, so that a key which was
-// not copied whole is named as such.
+// The format of a key file. It is plain text that users can print or paste, and a checksum detects copying errors.
 //
 //   gavel house key 1
-//   # Whoever has this file can run a node ...
+//   # Anyone with this file can run a node ...
 //   door 1
 //   secret 3f0c...
 //   fingerprint 5b1c-90fe-2277-d40a-e3a1
@@ -17,11 +16,11 @@
 namespace gavel::keys {
 
 std::string text_of(const Key& key);
-/// Spaces around lines, empty lines, comments and the line ends of other systems do no harm. An error's message says
-/// what is wrong with the text, after "PATH ".
+/// Ignores spaces around lines, empty lines and comments, and accepts any line ending. An error message is worded to
+/// follow the file's path.
 Result<Key> parse_key(const std::string& text);
 
-/// "the house's key", "an operators' key".
+/// A phrase for messages, such as "a cluster key" or "an operator key".
 std::string what_is(Holder holder);
 
 }  // namespace gavel::keys
