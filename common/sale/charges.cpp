@@ -4,7 +4,7 @@
 
 namespace gavel::sale {
 
-// Whole units and their fractions are summed apart, so that no product overflows.
+// Whole units and their fractions are summed separately, so that no product overflows.
 Amount share_by(const Bands& bands, Amount amount) {
   Amount units = 0;
   Amount fractions = 0;

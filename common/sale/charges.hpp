@@ -18,13 +18,13 @@ Amount scaled(Amount amount, Amount numerator, Amount denominator);
 
 Charges charges_for(Amount hammer, Taxed taxed, const Terms& sale);
 
-/// At any hammer price.
+/// Whether `these` charge more than `those` at some hammer price.
 bool is_dearer(const Bands& these, const Bands& those);
 
 struct Proceeds {
   Amount hammer = 0;
   Amount commission = 0;
-  Amount tax = 0;  ///< on the commission
+  Amount tax = 0;  ///< The tax on the commission.
   Amount payout() const { return hammer - commission - tax; }
 };
 Proceeds proceeds_of(Amount hammer, const Terms& sale);
@@ -39,9 +39,9 @@ std::string invoice_name(const std::string& sale, const std::vector<Restore>& re
 std::uint32_t invoice_at(const std::vector<Restore>& restores, std::string_view series, std::uint32_t serial);
 Charges sum_of(const Invoice& invoice);
 Amount paid_of(const Invoice& invoice);
-/// What is still to be paid; negative: to be paid back. A credit note counts with its invoice, and has nothing open.
+/// The balance, which is negative if a refund is due. It is 0 for a credit note, which reduces its invoice's balance.
 Amount open_of(const Invoice& invoice);
-/// The payment service has not answered yet.
+/// Whether a payment is still waiting for the payment service.
 bool is_being_paid(const Invoice& invoice);
 
 }  // namespace gavel::sale

@@ -1,6 +1,5 @@
-// Deliberate mistakes of the sale, as common/order/mistakes.hpp has them of the ordering core: for proving that the
-// comparison with the reference can fail. `broken(m)` is a constant false in every build but the one of that test
-// (GAVEL_MUTANTS), where it asks a switch: production code carries none of it.
+// Injected bugs for sales and billing, which prove that the tests can fail (see also common/order/mistakes.hpp).
+// Without GAVEL_MUTANTS, `broken(m)` is a constant false, so the release build contains none of them.
 #pragma once
 
 namespace gavel::sale {
@@ -77,7 +76,7 @@ enum class Mistake {
 };
 
 #ifdef GAVEL_MUTANTS
-/// The one mistake that is switched on in this thread.
+/// The injected bug that is active in this thread.
 inline Mistake& active_mistake() {
   static thread_local Mistake active = Mistake::none;
   return active;

@@ -1,11 +1,11 @@
-// Which pictures a sale shows: those formats that cannot hold a script.
+// Detects the image formats that a sale may show. None of them can contain a script.
 #pragma once
 
 #include "common/base/bytes.hpp"
 
 namespace gavel::sale {
 
-/// The media type, by the file's first bytes; empty: it is none of them.
+/// The media type according to the file's first bytes, or empty for an unsupported format.
 constexpr std::string_view picture_type(BytesView file) {
   if (file.starts_with("\xff\xd8\xff")) return "image/jpeg";
   if (file.starts_with("\x89PNG")) return "image/png";

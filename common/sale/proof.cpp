@@ -14,11 +14,10 @@ namespace {
 
 static_assert(kHashBytes >= crypto_generichash_KEYBYTES_MIN && kHashBytes <= crypto_generichash_KEYBYTES_MAX);
 
-/// Of parts whose lengths cannot be mistaken: all but the last are hashes, or stand alone.
-/// `out` may be one of the parts.
+/// Hashes the parts without length prefixes, so their boundaries must be unambiguous. `out` may be one of the parts.
 void hash_into(Bytes& out, BytesView key, std::initializer_list<BytesView> parts) {
   const auto bytes = [](BytesView part) { return reinterpret_cast<const unsigned char*>(part.data()); };
-  [[maybe_unused]] static const int kReady = sodium_init();  // picks the fastest code for this processor
+  [[maybe_unused]] static const int kReady = sodium_init();  // Selects the fastest implementation for this CPU.
   crypto_generichash_state state;
   const bool good = crypto_generichash_init(&state, bytes(key), key.size(), kHashBytes) == 0;
   GAVEL_CHECK(good, "a key of the right length");
@@ -33,7 +32,8 @@ Bytes hash(BytesView key, std::initializer_list<BytesView> parts) {
   return out;
 }
 
-/// Who has the lot by its bids, if nobody was asked after the first buyer.
+/// Checks the buyer and the price against the bids. After a second-chance offer, the buyer only needs a valid bid at
+/// that price. Unsold lots and results that staff entered are not checked.
 Result<void> verify_outcome(const Outcome& outcome, const std::vector<Offer>& offers, const Steps& steps) {
   if (outcome.state != State::sold || outcome.entered) return {};
   const auto reckoning = begin_reckoning(outcome.terms, steps, outcome.opened);

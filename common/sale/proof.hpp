@@ -1,8 +1,7 @@
-// The proof of a lot: a chain of hashes (BLAKE2b) over each of its bids and all that the house, the clerk and the time
-// did to it, in their order. Whoever bids is told the chain up to the own bid, and nobody can take a bid out, change
-// one or put one in before it without being found out. The hashes are made with a key, so that nobody can try which
-// secret amount leads from one to the next; it is told when the lot has ended, and a new one is taken when it opens
-// again.
+// A lot's proof is a BLAKE2b hash chain over its bids and the notes of its audit trail, in order. A bidder receives the
+// hash up to their bid, so they can detect if an earlier bid is removed, changed or inserted. The hashes are keyed,
+// which prevents guessing a secret amount from two consecutive hashes. The key is published when the lot ends, and a
+// reopened lot gets a new one.
 #pragma once
 
 #include <cstdint>
@@ -16,25 +15,25 @@ namespace gavel::sale {
 
 Bytes hash_of(BytesView bytes, BytesView key = {});
 
-/// A lot's key while it is open for the n-th time; the sale's secret cannot be told from it.
+/// The key for one opening (`round`) of a lot. It does not reveal the sale's secret.
 Bytes proof_key(BytesView secret, std::string_view lot, std::uint32_t round);
 
 Bytes chain_begin(BytesView key, std::string_view lot);
-/// BLAKE2b of key, chain and an encoded bid or note, one after the other: one block, for a bid.
+/// Hashes the concatenation of the key, the previous hash and an encoded bid or note. A bid needs one BLAKE2b block.
 Bytes chain_next(BytesView key, BytesView before, BytesView encoded);
 /// The same, in place.
 void extend_chain(BytesView key, Bytes& chain, BytesView encoded);
 Bytes chain_next(BytesView key, BytesView before, const Offer& offer);
-/// `note.outcome` is the hash of what the lot had come to (outcome_hash).
+/// `note.outcome` is the outcome_hash() of the lot's result at that point.
 Bytes chain_next(BytesView key, BytesView before, const Note& note);
 Bytes outcome_hash(BytesView key, const Outcome& outcome);
 
-/// Whether a story's notes and keys, with these bids, lead to its chain. `on_bid` is told the chain up to each bid.
+/// Verifies that the bids, notes and keys produce `story.chain`. Calls `on_bid` with the hash after each bid.
 Result<void> walk_chain(const Story& story, const std::vector<Offer>& offers,
                         const std::function<void(const Bytes&)>& on_bid);
 
-/// Walks the whole chain of a lot that has ended, and reckons from the bids who has it at which price. `steps`: of the
-/// sale. Error: names the first thing that does not fit.
+/// Verifies the chain of an ended lot. If bids sold the lot, it also recomputes the winner and the price. `steps` is
+/// the sale's increment table. An error describes the first mismatch.
 Result<void> verify_lot(const Story& story, const std::vector<Offer>& offers, const Steps& steps);
 
 }  // namespace gavel::sale

@@ -1,7 +1,6 @@
-// How a lot stands is a function of its terms and of the bids that count, in their order: who leads, at which price,
-// whether the reserve is met, whether a bid has ended it. Each kind has its rules as a small state machine that takes
-// one bid after the other. It holds no bids, so when one is voided, or the terms change, a new one takes those that
-// remain. It knows neither states nor ends of lots (node/sale).
+// Computes a lot's high bidder and price from its terms and its valid bids, in order. Each kind of auction is a small
+// state machine that consumes one bid at a time. It keeps no history, so after a void or a change of terms, the caller
+// replays the remaining bids into a new one. Lot states and closing times belong to node/sale.
 #pragma once
 
 #include <cstdint>
@@ -12,16 +11,15 @@
 
 namespace gavel::sale {
 
-/// How a lot stands.
 struct Standing {
-  /// The leading bid; 0: none, and all else as before the first.
+  /// The number of the high bid. If it is 0, the other fields have their values from before the first bid.
   std::uint64_t offer = 0;
   Paddle leader = 0;
-  /// What the leader pays if it ends now; the start price if nobody leads.
+  /// What the high bidder pays if the lot ends now, or the start price if there is no bid.
   Amount price = 0;
-  /// It would be sold to the leader.
+  /// Whether the lot would be sold to the high bidder.
   bool met = false;
-  /// The leading bid has ended the lot.
+  /// Whether the high bid has ended the lot.
   bool ended = false;
   bool operator==(const Standing&) const = default;
 };
@@ -30,7 +28,7 @@ enum class Judgement : std::uint8_t {
   good,
   too_low,
   below_increment,
-  own_maximum  ///< who leads has said that much before
+  own_maximum  ///< The high bidder has already bid at least this amount.
 };
 
 class Reckoning {
@@ -40,25 +38,26 @@ class Reckoning {
   Reckoning& operator=(const Reckoning&) = delete;
   virtual ~Reckoning() = default;
 
-  /// The least amount that a new bidder may bid at `now`. Everybody may see it.
+  /// The minimum bid for a new bidder at `now`. It is public.
   virtual Amount enough(WallTime now) const = 0;
-  /// `least`: `enough`, or what the clerk asks instead.
+  /// `least` is the result of enough(), or the clerk's asking price.
   virtual Judgement judge(const Offer& offer, Amount least) const = 0;
-  /// The next bid that counts; it was judged good when it came.
+  /// Applies the next valid bid. judge() must have accepted it when it arrived.
   virtual void take(const Offer& offer) = 0;
   virtual Standing standing() const = 0;
-  /// What a bidder may have to pay for the lot as it stands, at most.
+  /// The most that this bidder may have to pay for the lot, given the bids so far.
   virtual Amount claim(Paddle paddle) const = 0;
-  /// Everybody with a claim.
+  /// The bidders who have a claim().
   virtual std::vector<Paddle> claimants() const = 0;
-  /// Until the end nobody is told of the bids.
+  /// Whether bids stay secret until the lot ends.
   virtual bool is_sealed() const { return false; }
 };
 
-/// `steps`: of the sale, for a lot without its own; they and the lot live longer. `opened`: from when on a price falls.
+/// `steps` is the sale's increment table, which applies if the lot has none. `lot` and `steps` must outlive the result.
+/// A Dutch auction's price starts to fall at `opened`.
 std::unique_ptr<Reckoning> begin_reckoning(const LotTerms& lot, const Steps& steps, WallTime opened);
 
-/// The price of a Dutch auction that has been open for so long.
+/// The price of a Dutch auction that has been open for this duration.
 Amount fallen_price(const LotTerms& lot, Duration open);
 
 }  // namespace gavel::sale

@@ -74,7 +74,7 @@ bool is_video_address(std::string_view address) {
          address.find_first_of(" \"<>\\") == std::string_view::npos;
 }
 
-/// They are the same but for what describes the lot.
+/// Whether the terms are equal, ignoring descriptive fields and those that do not affect bidders.
 bool is_same_offer(const LotTerms& before, LotTerms after) {
   after.title = before.title;
   after.description = before.description;

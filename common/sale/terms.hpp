@@ -1,5 +1,5 @@
-// Which terms a sale and its lots can have, and how they may change. The service decides by this, and a client tells by
-// it beforehand what would be refused. Errors say what is wrong and what would be right.
+// Validates the terms of sales and lots, and changes to them. The service enforces these rules, and clients use them to
+// find errors before they send a command.
 #pragma once
 
 #include "common/base/result.hpp"
@@ -7,7 +7,7 @@
 
 namespace gavel::sale {
 
-/// The step of the row in which the price lies, its lower bound included; of the first row for prices below it.
+/// The bid increment at this price. A row includes its lower bound, and the first row also covers all lower prices.
 Amount step_at(const Steps& steps, Amount price);
 
 /// Rates are at most 100 %, and each band starts above the previous one.
@@ -17,14 +17,16 @@ bool is_tax_name(std::string_view name);
 
 Result<void> check_steps(const Steps& steps);
 Result<void> check_terms(const Terms& terms);
-/// As the directory keeps them; checked.
+/// Decodes and validates the terms that the metadata group stores.
 Result<Terms> read_terms(BytesView encoded, Level level = kLevel);
 Result<void> check_lot(const LotTerms& lot, const Terms& sale);
 Result<void> check_presentation(const Presentation& presentation);
 
-/// Whether a lot's terms may change so: what was bid on stays, and the reserve only falls.
+/// Validates a change to a lot's terms. Once it has bids, the terms that bidders relied on are fixed, and the reserve
+/// can only fall.
 Result<void> check_correction(const LotTerms& before, State state, bool has_bids, const LotTerms& after);
-/// The same for an import, which changes only what describes a lot once it has bids.
+/// The same for an import. Once a lot has bids, an import can change only its descriptive fields, commission and
+/// ownership.
 Result<void> check_imported(const LotTerms& before, State state, bool has_bids, const LotTerms& after);
 
 }  // namespace gavel::sale
