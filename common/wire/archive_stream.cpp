@@ -71,12 +71,12 @@ std::uint64_t number_in(BytesView bytes) {
 
 tl::unexpected<Error> damaged(const std::string& how) { return fail("is corrupt: " + how); }
 
-/// Takes bytes off the front of a file, but never the last ones, which are the digest of all others.
+/// Reads a file sequentially, but holds back the trailing digest, which covers all other bytes.
 class Front {
  public:
   explicit Front(const ReadArchive& read) : read_(read) {}
 
-  /// Fewer only if there are no more. A length that is damaged costs no more memory than the file has bytes.
+  /// Returns fewer bytes only at the end. Even with a corrupt length, the file's size bounds the memory used.
   Result<Bytes> take(std::size_t length) {
     if (auto filled = fill(length); !filled) return tl::unexpected<Error>(filled.error());
     Bytes taken = ahead_.substr(at_, std::min(length, left()));
@@ -84,12 +84,12 @@ class Front {
     digest_.add(taken);
     return taken;
   }
-  /// Whether it begins so, before anything was taken.
+  /// Call it before the first take().
   Result<bool> begins_with(BytesView bytes) {
     if (auto filled = fill(bytes.size()); !filled) return tl::unexpected<Error>(filled.error());
     return ahead_.starts_with(bytes);
   }
-  /// All that is left is the digest, and it is that of everything before.
+  /// Whether only the digest remains, and it matches the bytes before it.
   Result<bool> ends_whole() {
     if (auto filled = fill(1); !filled) return tl::unexpected<Error>(filled.error());
     return ahead_.size() - at_ == kDigestBytes &&
@@ -196,7 +196,7 @@ class Reading {
                 "; use a newer release of Gavel");
   }
 
-  /// False: there are no more.
+  /// Returns false if there are no more groups.
   Result<bool> next_group() {
     const auto record = from_.next_record();
     if (!record) return tl::unexpected<Error>(record.error());
@@ -214,7 +214,7 @@ class Reading {
     return true;
   }
 
-  /// Goes on after a piece that is damaged, so that all of them can be named.
+  /// Continues after a corrupt piece, so that the error can report all of them.
   Result<void> take_database(const ArchivedGroup& group) {
     std::vector<std::uint64_t> changed;
     for (std::uint64_t at = 0; at < group.database; at += kDatabasePiece) {
@@ -263,7 +263,7 @@ class Reading {
   const TakeFile& take_file_;
   Archive archive_;
   bool counted_ = true;
-  std::string changed_;  ///< databases
+  std::string changed_;  ///< Describes the corrupt database pieces found so far.
 };
 
 }  // namespace

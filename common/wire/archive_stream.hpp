@@ -1,4 +1,4 @@
-// An archive that is written and read piece by piece, so that the databases in it are never in memory as a whole.
+// Streams an archive, so that its databases never have to fit in memory.
 #pragma once
 
 #include <cstddef>
@@ -13,7 +13,7 @@
 
 namespace gavel::wire {
 
-/// Of a database; the last one may be shorter.
+/// The size of each piece of a database. The last piece may be shorter.
 inline constexpr std::size_t kDatabasePiece = std::size_t{1} << 20U;
 
 /// The largest file that an archive can hold. Readers and writers keep one file in memory at a time.
@@ -27,7 +27,7 @@ class ArchiveWriter {
 
   /// `extended` selects version 3, which alone can hold files and warnings.
   Result<void> begin(const std::string& cluster, WallTime made, bool extended = false);
-  /// All pieces of its database are to follow, if it has one.
+  /// If the group has a database, pass all of its pieces to add_piece() next.
   Result<void> add(const ArchivedGroup& group);
   Result<void> add_piece(BytesView piece);
   Result<void> add_file(BytesView hash, BytesView contents);
@@ -46,13 +46,13 @@ class ArchiveWriter {
   bool groups_ended_ = false;
 };
 
-/// The next bytes of a file, at most so many; none at its end. Error: in words, to be put after the file's name.
+/// Returns up to `most` further bytes, or none at the end of the file. An error message must fit after the file's name.
 using ReadArchive = std::function<Result<Bytes>(std::size_t most)>;
-/// A whole piece of a group's database, from `offset` on.
+/// Receives the verified piece of a group's database that starts at `offset`.
 using TakePiece = std::function<Result<void>(const ArchivedGroup& group, std::uint64_t offset, BytesView piece)>;
 /// A file of the file store. The receiver checks the contents against the hash.
 using TakeFile = std::function<Result<void>(BytesView hash, BytesView contents)>;
-/// To its end, whatever of it is damaged. What was taken counts only if there is no error.
+/// Reads and verifies the whole archive. After an error, discard everything that the callbacks have received.
 Result<Archive> read_archive(const ReadArchive& read, const TakePiece& take = {}, const TakeFile& take_file = {});
 
 }  // namespace gavel::wire

@@ -1,4 +1,4 @@
-// How the alarms begin by which a node says that its data are in doubt, and how programs know them again.
+// The prefixes of the alarms that a node raises when its data may be stale. Programs recognize the alarms by them.
 #pragma once
 
 #include <string_view>

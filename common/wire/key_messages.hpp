@@ -1,4 +1,4 @@
-// What is said about keys in the open: by nodes in their beacons, and to clients that came without one.
+// Unencrypted messages about keys: the signatures in beacons, and the response to a client without a key.
 #pragma once
 
 #include <cstdint>
@@ -9,34 +9,34 @@
 
 namespace gavel::wire {
 
-/// That who sends a beacon has a key: its signature of the whole datagram, in which every signature is zeros.
+/// Proves that a beacon's sender has a key. The signature covers the whole datagram, with all signatures set to zeros.
 struct Proof {
-  std::string key;  ///< its fingerprint
+  std::string key;  ///< The key's fingerprint.
   Bytes signature;
   GAVEL_FIELDS(key, signature);
 };
 
-/// The Introduction in a datagram of a node with a key. Between nodes the connection proves it.
+/// The Introduction in a datagram from a node with a key. On a connection, the handshake proves the key instead.
 struct SignedIntroduction {
   Level level = kFirstLevel;
   ClusterId cluster;
   bool returning = false;
   std::vector<Proof> proofs;
-  bool requires_key = false;  ///< it takes nobody without
+  bool requires_key = false;  ///< The node rejects peers without a key.
   GAVEL_FIELDS(level, cluster, returning, proofs, requires_key);
 };
 Bytes encode_introduction(const SignedIntroduction& introduction);
-/// Without proofs, if it has none that are understood.
+/// The result has no proofs if the beacon has none that can be decoded.
 SignedIntroduction signed_introduction_in(const Beacon& beacon);
 
-/// From a node that requires a key, to a client without one that asks by a Probe.
+/// The response to an unencrypted Probe, from a node that requires a key.
 struct KeyShown {
   static constexpr std::uint64_t kKind = 54;
-  std::string key;  ///< the text of the public key
+  std::string key;  ///< The public key, in the format of a key file.
   GAVEL_FIELDS(key);
 };
 
-/// A counter in the status, 1 for a node that other machines reach and that requires no key; and what that means.
+/// A status counter that is 1 if other machines can reach the node without a key, and the warning for that case.
 inline constexpr std::string_view kOpenCounter = "open_to_all";
 inline constexpr std::string_view kOpenWords =
     "anyone who can reach it can read all traffic, bid as any user, join as a node and operate the cluster. Run gavel "

@@ -1,5 +1,5 @@
-// What nodes pass on to each other for their clients: calls to a group of which the client's gateway has no replica,
-// and is not to get one, and what came of them. By unicast, in group 0.
+// Requests that a node forwards to a group of which it has no replica, and their responses. They are sent by unicast,
+// in group 0.
 #pragma once
 
 #include <variant>
@@ -9,10 +9,11 @@
 
 namespace gavel::wire {
 
-/// As the gateway would hand it to a replica of its own: without a password, and with a session's digest for its id.
+/// A request as the gateway would submit it to a local replica. It has no password, and a digest replaces the login
+/// token.
 struct PassedCall {
-  Call call;    ///< its id is the gateway's
-  Bytes owner;  ///< the word under which the client's sessions are kept
+  Call call;    ///< The gateway assigns its ID.
+  Bytes owner;  ///< Identifies the owner of the client's sessions.
   GAVEL_FIELDS(call, owner);
 };
 struct PassedCalls {
@@ -21,11 +22,12 @@ struct PassedCalls {
   std::vector<PassedCall> calls;
   GAVEL_FIELDS(calls);
 };
-/// One each. `unknown_group`: there is no state of the group here, or no more; another node may have it.
+/// One response for each request. `unknown_group` means that this node lacks the group's state, but another may have
+/// it.
 struct PassedAnswers {
   static constexpr std::uint64_t kKind = 57;
   static constexpr Level kSince = 2;
-  Incarnation life;  ///< of the node that asked
+  Incarnation life;  ///< The incarnation of the node that sent the requests.
   std::vector<Answer> answers;
   GAVEL_FIELDS(life, answers);
 };

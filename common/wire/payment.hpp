@@ -1,9 +1,10 @@
-// What a cluster and its payment service say to each other (WIRE.md, "Payments"). The service is no node: anybody's can
-// take its place who keeps these promises. Whoever asks gives each purchase a key. Under a key there is one charge at
-// most, however often it is asked for, and through whatever crashes; a Refund ends the key for good, also if it
-// overtakes the Charge. So who knows of no answer asks again. A decline is the service's to remember, too: under its
-// key the answer stays `declined`, also when the payer has money again, and another attempt has another key. Kinds 400
-// to 419; a number on the wire is never reused.
+// The protocol between a cluster and its payment service (WIRE.md, "Payments"). Any program with these guarantees can
+// act as the service:
+//  - The caller gives each charge an idempotency key. A key is charged at most once, across retries and crashes, so
+//    the caller retries until it gets a response.
+//  - A Refund ends the key permanently, even if it overtakes the Charge.
+//  - A declined key stays declined. Another attempt needs another key.
+// The messages use kinds 400 to 419. A kind is never reused.
 //
 // Level 3 adds hosted checkouts, partial refunds and disputes (kinds from 4500). A node first sends AskProvider, and
 // uses the additions only if the response is Provider. A service uses them only for a caller of level 3.
@@ -24,12 +25,12 @@
 
 namespace gavel::payment {
 
-/// Longest key, and longest name of who pays, in bytes.
+/// The longest key and the longest payer name, in bytes.
 inline constexpr std::size_t kMaxKey = 64;
 inline constexpr std::size_t kMaxPayer = 64;
 /// Longest reason for a decline or a failed refund that a node keeps, in bytes. It cuts longer messages.
 inline constexpr std::size_t kMaxReason = 200;
-/// Longest frame that the service takes.
+/// The longest frame that the service accepts.
 inline constexpr std::int64_t kMaxRequestBytes = 4096;
 
 /// The longest checkout address, and the longest description of a charge, in bytes.
@@ -54,7 +55,7 @@ inline bool is_checkout_url(std::string_view url) {
   return (url.starts_with("https://") || url.starts_with("http://")) && url.size() <= kMaxUrl &&
          std::all_of(url.begin(), url.end(), visible);
 }
-/// Visible ASCII without spaces: keys stand in logs and on command lines.
+/// Keys appear in logs and on command lines, so they must be visible ASCII without spaces.
 inline bool is_key(std::string_view text) {
   const auto visible = [](char c) { return c > ' ' && c < '\x7f'; };
   return !text.empty() && text.size() <= kMaxKey && std::all_of(text.begin(), text.end(), visible);
@@ -68,26 +69,25 @@ inline bool is_payer(std::string_view text) {
 enum class Verdict : std::uint8_t {
   approved = 0,
   declined = 1,
-  undone = 2,        ///< nothing is charged under this key, and nothing will be: it was refunded
-  other_charge = 3,  ///< the key stands for another amount or payer; nothing was done
-  bad_request = 4,   ///< the key, the payer or the amount can be none; nothing was done
-  unavailable = 5,   ///< ask again
+  undone = 2,        ///< The key was refunded or has expired, and will not be charged again.
+  other_charge = 3,  ///< The key belongs to another amount or payer. Nothing was done.
+  bad_request = 4,   ///< The key, the payer or the amount is invalid. Nothing was done.
+  unavailable = 5,   ///< The caller should retry.
 };
 inline constexpr std::size_t kVerdicts = 6;
 constexpr bool is_known(Verdict verdict) { return static_cast<std::size_t>(verdict) < kVerdicts; }
-/// For a person to read.
 constexpr std::string_view words_for(Verdict verdict) {
   constexpr std::array<std::string_view, kVerdicts> kWords{"approved",     "declined",    "undone",
                                                            "other charge", "bad request", "unavailable"};
   return kWords[static_cast<std::size_t>(verdict)];
 }
 
-/// How a service that is there for tests can fail.
+/// The outages that tests can inject into the service.
 enum class Outage : std::uint8_t {
   none = 0,
-  silent = 1,    ///< it hears nothing: nothing is done, nothing answered
-  mute = 2,      ///< it does what it is asked for, and its answers are lost
-  refusing = 3,  ///< it does nothing, and answers `unavailable`
+  silent = 1,    ///< It ignores all requests.
+  mute = 2,      ///< It executes requests, but drops the responses.
+  refusing = 3,  ///< It executes nothing, and responds with `unavailable`.
   refunds = 4,   ///< Charges work, and every refund fails.
 };
 inline constexpr std::array<std::string_view, 5> kOutageNames{"none", "silent", "mute", "refusing", "refunds"};
@@ -154,11 +154,11 @@ inline constexpr std::string_view kUnknownProvider = "unknown";
 
 // Requests.
 
-/// Takes `amount`, more than 0, from `payer`: once for each key.
+/// Charges `payer` a positive amount, at most once for each key.
 struct Charge {
   static constexpr std::uint64_t kKind = 400;
   std::string key;
-  std::string payer;  ///< as the cluster calls them
+  std::string payer;  ///< The payer's name in the cluster.
   Money amount;
   /// What the payer sees on the checkout page. Only a caller that can handle Pending sends one.
   std::string description = {};
@@ -166,7 +166,7 @@ struct Charge {
   GAVEL_FIELDS(key, payer, amount, description, return_path);
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 5; }
 };
-/// Gives back what was charged under the key; if that was nothing, nothing is charged under it from now on.
+/// Refunds the key's charge. If there is none yet, it prevents any later charge with this key.
 struct Refund {
   static constexpr std::uint64_t kKind = 401;
   std::string key;
@@ -212,25 +212,25 @@ struct Simulate {
   Incident incident = Incident::pay;
   GAVEL_FIELDS(key, incident);
 };
-/// What a cluster asks for.
+/// The requests that a node retries until it gets a response.
 using Call = std::variant<Charge, Refund, RefundPart, AskUpdates>;
-/// Faults from now on, all others end; only for a service that was started with --allow-faults.
+/// Replaces all injected faults. The service must have been started with --allow-faults.
 struct SetFaults {
   static constexpr std::uint64_t kKind = 402;
-  Duration delay{};  ///< from what it does to its answer
+  Duration delay{};  ///< The time between executing a request and responding.
   Outage outage = Outage::none;
-  Duration length{};  ///< when all of that ends by itself; 0: never
+  Duration length{};  ///< How long the faults last, or 0 for no limit.
   GAVEL_FIELDS(delay, outage, length);
 };
 using Request = std::variant<Charge, Refund, SetFaults, RefundPart, AskUpdates, AskProvider, Simulate>;
 
-// Answers, in whatever order.
+// Responses. They can arrive in any order.
 
 struct Charged {
   static constexpr std::uint64_t kKind = 410;
   std::string key;
   Verdict verdict = Verdict::approved;
-  std::optional<Money> amount;  ///< that the key stands for; none: it stands for no charge
+  std::optional<Money> amount;  ///< The amount of the key's charge, if it has one.
   std::string message;          ///< Why it failed. The payer sees this after `declined` and `bad_request`.
   GAVEL_FIELDS(key, verdict, amount, message);
 };
@@ -238,7 +238,7 @@ struct Refunded {
   static constexpr std::uint64_t kKind = 411;
   std::string key;
   Verdict verdict = Verdict::undone;  ///< Any other verdict is a failure, and the node sends the refund again.
-  std::optional<Money> amount;        ///< that was given back; none: nothing had been charged
+  std::optional<Money> amount;        ///< The refunded amount. Absent if nothing was charged.
   std::string message;
   GAVEL_FIELDS(key, verdict, amount, message);
 };
@@ -267,7 +267,7 @@ struct Updates {
   static constexpr Level kSince = 3;
   std::string key = {};
   std::string journal = {};    ///< See Provider.
-  std::uint64_t position = 0;  ///< Of the last payment in the list.
+  std::uint64_t position = 0;  ///< The position of the last payment in the list.
   std::vector<Status> payments = {};
   GAVEL_FIELDS(key, journal, position, payments);
 };
@@ -276,7 +276,7 @@ struct Provider {
   static constexpr Level kSince = 3;
   ProviderInfo info = {};
   std::string journal = {};        ///< Identifies the service's journal. Positions of different journals are unrelated.
-  std::uint64_t position = 0;      ///< Of the latest update, or 0.
+  std::uint64_t position = 0;      ///< The position of the latest update, or 0.
   std::uint64_t last_receipt = 0;  ///< The position of the latest receipt, or 0.
   std::string trouble = {};        ///< What is wrong with the house's account at the provider. Only operators see it.
   GAVEL_FIELDS(info, journal, position, last_receipt, trouble);
@@ -286,10 +286,10 @@ using Outcome = std::variant<Charged, Refunded, Pending, PartRefunded, Updates, 
 struct FaultsSet {
   static constexpr std::uint64_t kKind = 412;
   bool done = false;
-  std::string message;  ///< why not
+  std::string message;  ///< The reason, if `done` is false.
   GAVEL_FIELDS(done, message);
 };
-/// A frame that was not understood at all.
+/// The response to a frame that cannot be decoded.
 struct Refused {
   static constexpr std::uint64_t kKind = 413;
   std::string message;

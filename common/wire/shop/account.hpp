@@ -1,5 +1,4 @@
-// Who takes part in the marketplace: accounts, the sessions that they are logged in with, and why a command of theirs
-// was refused. Products and customers are two groups; these words are the same in both.
+// The types that the products and customers groups share: accounts, sessions and refusals.
 #pragma once
 
 #include <array>
@@ -17,16 +16,15 @@
 
 namespace gavel::shop {
 
-/// Longest name of an account, in characters, and in bytes: no payment service takes more.
+/// The longest account name, in characters and in bytes. The byte limit matches payment::kMaxPayer.
 inline constexpr std::size_t kMaxAccount = 32;
 inline constexpr std::size_t kMaxAccountBytes = 64;
-/// A session's key has so many bytes.
 inline constexpr std::size_t kSessionKeyBytes = 32;
 /// Longest hash of a password, in bytes: Argon2id's text form with its parameters and salt.
 inline constexpr std::size_t kMaxPasswordHash = 128;
 
-/// What tells a session from all others: the digest (BLAKE2b) of the id that the client holds. The id itself is never
-/// ordered, so that neither a log nor a database lets anybody speak for who is logged in.
+/// Identifies a session by the BLAKE2b digest of the client's login token. The token itself is never replicated, so a
+/// log or a database cannot be used to impersonate a user.
 struct SessionKey {
   Bytes bytes;
   auto operator<=>(const SessionKey&) const = default;
@@ -42,9 +40,9 @@ struct PasswordHash {
 };
 inline std::string shown(const PasswordHash& /*hash*/) { return "(secret)"; }
 
-/// Whose command or question it is: the account's name as the log-in gave it back, and its session. A client sends the
-/// session's id; the gateway puts the key in its place for the customers' group, which checks it. For the products'
-/// group it asks the customers itself (AskSession), and leaves `session` empty.
+/// The sender of a request: the account name that the login returned, and the session. A client puts its login token in
+/// `session`. For the customers group, the gateway replaces the token with its digest, which the group checks. For the
+/// products group, the gateway checks the session itself with AskSession, and removes the token.
 struct Caller {
   std::string account;
   SessionKey session;
@@ -64,27 +62,27 @@ Caller* caller_of(std::variant<T...>& message) {
       message);
 }
 
-/// Each may do what those before it may.
+/// From `guest` on, each role includes the rights of the previous ones.
 enum class AccountRole : std::uint8_t {
-  usual = 0,  ///< the house gave it none: a guest or a bidder, by the house rules
+  usual = 0,  ///< No role was assigned. The house rules make the account a guest or a bidder.
   guest = 1,
   bidder = 2,
   seller = 3,
   house = 4
 };
 constexpr bool is_known(AccountRole role) { return role <= AccountRole::house; }
-/// For a person to read, and to type.
+/// Users also type these names.
 constexpr std::string_view words_for(AccountRole role) {
   constexpr std::array<std::string_view, 5> kWords{"usual", "guest", "bidder", "seller", "house"};
   return kWords[static_cast<std::size_t>(role)];
 }
 
-/// How an account takes part where accounts are required.
+/// An account's rights and public name, which apply if accounts are required.
 struct Profile {
   AccountRole role = AccountRole::usual;
-  /// Its highest bid; 0: as the house rules say.
+  /// The highest bid allowed, or 0 for the default in the house rules.
   Money limit = {};
-  /// Under which it bids; empty: its name.
+  /// The name shown on its bids. If empty, they show the account name.
   std::string alias = {};
   /// A clerk has the role bidder, because clients of version 1.0.0 cannot decode a further role.
   bool clerk = false;
@@ -98,7 +96,7 @@ inline std::string_view role_name(const Profile& profile) {
   return profile.cashier ? "cashier" : profile.clerk ? "clerk" : words_for(profile.role);
 }
 
-/// With the house rules (directory::HouseRules) in the place of what was left to them.
+/// Fills in the defaults from the house rules (directory::HouseRules).
 template <class HouseRules>
 Profile in_effect(Profile profile, const HouseRules& rules) {
   if (profile.role == AccountRole::usual)
@@ -107,31 +105,31 @@ Profile in_effect(Profile profile, const HouseRules& rules) {
   return profile;
 }
 
-/// Digests of what a name looks like: two names that share one are the same to a reader. A gateway computes them, so
-/// that replicas agree whichever tables of Unicode their machines have.
+/// Digests of a name's appearance. Two names look alike if they share a digest. The gateway computes them, so that
+/// replicas agree even if their Unicode tables differ.
 using Likeness = std::vector<std::uint64_t>;
 
-/// Why a command or a question was refused. The message beside it says what was wrong and what would be right.
+/// Why a request was refused. The accompanying message has the details.
 enum class Refusal : std::uint8_t {
   malformed = 0,
-  bad_field = 1,   ///< beyond what the field may be
-  no_session = 2,  ///< never logged in, logged out, or silent for too long
+  bad_field = 1,   ///< A field's value is invalid.
+  no_session = 2,  ///< The session is unknown, was logged out, or has expired.
   name_taken = 3,
-  wrong_password = 4,  ///< or no such account
-  wait = 5,            ///< too many wrong passwords: later
+  wrong_password = 4,  ///< Also sent if the account does not exist.
+  wait = 5,            ///< There were too many wrong passwords. Retry later.
   unknown_account = 6,
   unknown_item = 7,
-  not_yours = 8,    ///< somebody else's item or purchase
-  own_item = 9,     ///< nobody buys from themselves
-  not_enough = 10,  ///< fewer units are left
+  not_yours = 8,    ///< The item or purchase belongs to another account.
+  own_item = 9,     ///< Sellers cannot buy their own items.
+  not_enough = 10,  ///< There is not enough stock.
   price_changed = 11,
   unknown_purchase = 12,
-  not_due = 13,  ///< there is nothing to pay (any more)
+  not_due = 13,  ///< The purchase cannot be paid any more.
   not_bought = 14,
-  given_already = 15,  ///< one feedback for each item that was bought
+  given_already = 15,  ///< A buyer can give feedback only once for each item.
   conflict = 16,
   limit_exceeded = 17,
-  forbidden = 18,  ///< to an account of that role
+  forbidden = 18,  ///< The account's role does not allow the request.
   // These are sent only in response to messages that version 1.0.0 does not have.
   code_needed = 19,  ///< The password is right, and the account has a second factor.
   wrong_code = 20,
@@ -141,7 +139,6 @@ enum class Refusal : std::uint8_t {
 };
 inline constexpr std::size_t kRefusals = 24;
 constexpr bool is_known(Refusal refusal) { return static_cast<std::size_t>(refusal) < kRefusals; }
-/// For a person to read.
 constexpr std::string_view words_for(Refusal refusal) {
   constexpr std::array<std::string_view, kRefusals> kWords{"malformed",
                                                            "bad field",

@@ -1,5 +1,5 @@
-// The customers' messages: accounts and their sessions, carts, what was bought, and what buyers thought of their
-// sellers. Kinds 360 to 399; a number on the wire is never reused. Every time is entry time (PROTOCOL.md §3).
+// The messages of the customers group: accounts, sessions, carts, purchase history and seller ratings. They use kinds
+// 360 to 399, and newer ones start at 4000. A kind is never reused. All times are entry times (PROTOCOL.md §3).
 #pragma once
 
 #include <cstdint>
@@ -26,24 +26,23 @@ using shop::Purchase;
 using shop::Refusal;
 using shop::SessionKey;
 
-/// A session that was silent for so long is over.
+/// A session expires after this idle time, unless its login is remembered.
 inline constexpr Duration kIdle = std::chrono::minutes(5);
-/// Sessions of one account at a time; a further log-in ends the one that was silent longest.
+/// The most sessions of one account. A further login ends the least recently used one.
 inline constexpr std::size_t kMaxSessions = 32;
-/// Wrong passwords in a row from one place, after which it has to wait; and for how long. Nobody else waits for it.
+/// After kMaxWrong wrong passwords in a row, an address must wait for kWrongWait. This does not block other addresses.
 inline constexpr std::uint32_t kMaxWrong = 5;
 inline constexpr Duration kWrongWait = std::chrono::seconds(30);
-/// Longest name of the place from which somebody logs in, in bytes.
+/// The longest client address (`place`) of a login, in bytes.
 inline constexpr std::size_t kMaxPlace = 64;
-/// Aliases that one account can take. Each stays its own, for the bids that were made under it stay too.
+/// The most aliases of one account. An alias is never released, because earlier bids still show it.
 inline constexpr std::size_t kMaxAliases = 16;
-/// Purchases, feedback or accounts in one answer.
+/// The page size for purchases, feedback and accounts.
 inline constexpr std::size_t kPage = 50;
 
 /// The most lots on one account's watchlist. Adding another removes the oldest.
 inline constexpr std::size_t kMaxWatched = 1'000;
 
-/// So many units of an item.
 struct CartLine {
   std::uint64_t item = 0;
   std::uint32_t units = 1;
@@ -63,29 +62,29 @@ struct CreateAccount {
   GAVEL_FIELDS(name, password, likeness, role, clerk);
   static constexpr std::size_t fields_at(Level level) { return level < 2 ? 2 : level < 3 ? 4 : 5; }
 };
-/// The gateway's verdict on a password, and the session that begins if it was right.
+/// The result of the gateway's password check. The session begins if the password matched.
 struct LogIn {
   static constexpr std::uint64_t kKind = 361;
   std::string name;
   SessionKey session;
   bool matched = false;
-  /// From where, as the gateway sees it: the client's address without its port.
+  /// The client's address as the gateway sees it, without the port.
   std::string place;
-  /// Of the hash that it was compared with: the password may have been changed meanwhile. 0: not said.
+  /// The digest of the hash that the gateway checked, which detects a concurrent password change. 0 skips that test.
   Digest compared = {};
-  /// The password from now on; all other sessions end. Empty: it stays.
+  /// If not empty, this becomes the password, and the account's other sessions end.
   PasswordHash next = {};
   GAVEL_FIELDS(name, session, matched, place, compared, next);
   static constexpr std::size_t fields_at(Level level) { return level < 2 ? 4 : 6; }
 };
-/// Ends this session, or all of the account.
+/// Ends this session, or all sessions of the account.
 struct LogOut {
   static constexpr std::uint64_t kKind = 362;
   Caller by;
   bool everywhere = false;
   GAVEL_FIELDS(by, everywhere);
 };
-/// Nothing but that the caller is still there: for what is done in other groups.
+/// Keeps the session alive while the caller sends requests only to other groups.
 struct Stay {
   static constexpr std::uint64_t kKind = 363;
   Caller by;
@@ -103,19 +102,19 @@ struct RemoveFromCart {
   CartLine line;
   GAVEL_FIELDS(by, line);
 };
-/// The session's cart becomes the one with which the account's next sessions begin.
+/// Saves the session's cart. The account's later sessions start with it.
 struct SaveCart {
   static constexpr std::uint64_t kKind = 366;
   Caller by;
   GAVEL_FIELDS(by);
 };
-/// The session's cart; the saved one stays.
+/// Empties the session's cart, but not the saved cart.
 struct ClearCart {
   static constexpr std::uint64_t kKind = 367;
   Caller by;
   GAVEL_FIELDS(by);
 };
-/// Once for each item that the caller bought.
+/// Allowed once for each item that the caller has bought.
 struct GiveFeedback {
   static constexpr std::uint64_t kKind = 368;
   Caller by;
@@ -123,7 +122,7 @@ struct GiveFeedback {
   bool up = true;
   GAVEL_FIELDS(by, item, up);
 };
-/// The caller bids under that name from now on; empty: under the account's own. The gateway fills in `likeness`.
+/// Sets the name on the caller's future bids. An empty alias selects the account name. The gateway fills in `likeness`.
 struct TakeAlias {
   static constexpr std::uint64_t kKind = 369;
   Caller by;
@@ -150,9 +149,9 @@ struct UnwatchLot {
   GAVEL_FIELDS(by, sale, lot);
 };
 
-// Commands of the house.
+// Commands of admins.
 
-/// Changes what is given.
+/// Changes only the fields that are present.
 struct SetRights {
   static constexpr std::uint64_t kKind = 373;
   std::string name;
@@ -167,7 +166,7 @@ struct SetRights {
     return level < 3 ? 3 : has(level, Feature::sale_day) ? 5 : 4;
   }
 };
-/// All sessions of the account end. From the gateway, which has seen the password.
+/// Ends all sessions of the account. The gateway sends it after hashing the new password.
 struct ReplacePassword {
   static constexpr std::uint64_t kKind = 374;
   std::string name;
@@ -175,7 +174,7 @@ struct ReplacePassword {
   GAVEL_FIELDS(name, password);
 };
 
-// Commands of nodes: each may be said again, and changes nothing then.
+// Commands of nodes. They are idempotent.
 
 /// A purchase that was paid.
 struct RecordPurchase {
@@ -183,14 +182,14 @@ struct RecordPurchase {
   Purchase purchase;
   GAVEL_FIELDS(purchase);
 };
-/// The products' group has counted it.
+/// Confirms that the products group has counted this feedback.
 struct FeedbackCounted {
   static constexpr std::uint64_t kKind = 371;
   std::string buyer;
   std::uint64_t item = 0;
   GAVEL_FIELDS(buyer, item);
 };
-/// Proposed by the leader when a session's time is over; without effect in an entry that is earlier.
+/// Removes the sessions that have expired by the entry's time. The leader proposes it.
 struct Sweep {
   static constexpr std::uint64_t kKind = 372;
   GAVEL_FIELDS();
@@ -206,23 +205,22 @@ using Command =
 struct Refused {
   static constexpr std::uint64_t kKind = 375;
   Refusal refusal = Refusal::malformed;
-  /// What was wrong and what would be right.
   std::string message;
   std::string code = {};  ///< See refusal_code.hpp.
   GAVEL_FIELDS(refusal, message, code);
   static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 3 : 2; }
 };
-/// To a node's command, to CreateAccount and to GiveFeedback; `changed` is false for what was known already.
+/// The reply to commands that return no data. `changed` is false if the command had no effect.
 struct Done {
   static constexpr std::uint64_t kKind = 376;
   bool changed = false;
   GAVEL_FIELDS(changed);
 };
-/// To LogIn, Stay and AskSession.
+/// The reply to LogIn, Stay and AskSession.
 struct SessionNow {
   static constexpr std::uint64_t kKind = 377;
   std::string account;
-  /// When it is over if nobody hears of it before.
+  /// When the session expires. Each use postpones that, unless the login is remembered.
   WallTime until;
   shop::Profile profile = {};
   /// For a remembered login, when its use was last recorded. 0 for other logins.
@@ -237,28 +235,28 @@ struct SessionNow {
 };
 struct LoggedOut {
   static constexpr std::uint64_t kKind = 378;
-  /// How many ended.
+  /// The number of sessions that ended.
   std::uint32_t sessions = 0;
   GAVEL_FIELDS(sessions);
 };
-/// The session's cart after the command, by item; to AskCart too.
+/// The session's cart, sorted by item. It is the reply to cart commands and to AskCart.
 struct CartNow {
   static constexpr std::uint64_t kKind = 379;
   std::vector<CartLine> lines;
   GAVEL_FIELDS(lines);
 };
-/// An account, as the house sees it.
+/// An account, as admins see it.
 struct Account {
   std::string name;
   WallTime made;
   shop::Profile profile;
-  /// All that it ever had.
+  /// Includes former aliases.
   std::vector<std::string> aliases;
   bool totp = false;
   GAVEL_FIELDS(name, made, profile, aliases, totp);
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : 5; }
 };
-/// To SetRights.
+/// The reply to SetRights.
 struct AccountNow {
   static constexpr std::uint64_t kKind = 394;
   Account account;
@@ -267,7 +265,7 @@ struct AccountNow {
 using Reply =
     std::variant<Refused, Done, SessionNow, LoggedOut, CartNow, AccountNow, SignInPolicy, RegistrationRules, Watchers>;
 
-// Questions. One asks nothing of a session's age: it is there until it is swept.
+// Queries. They do not check expiry, so a session is valid for them until Sweep removes it.
 
 struct AskSession {
   static constexpr std::uint64_t kKind = 380;
@@ -279,7 +277,7 @@ struct AskCart {
   Caller by;
   GAVEL_FIELDS(by);
 };
-/// What the caller bought: the latest first, before the purchase `before` (0: all).
+/// The caller's purchases with numbers below `before`, newest first. 0 starts at the newest.
 struct AskHistory {
   static constexpr std::uint64_t kKind = 382;
   Caller by;
@@ -291,7 +289,7 @@ struct AskRating {
   std::string seller;
   GAVEL_FIELDS(seller);
 };
-/// For gateways: what to compare a password with.
+/// For gateways: the hash against which to check a password.
 struct AskPassword {
   static constexpr std::uint64_t kKind = 384;
   std::string name;
@@ -303,13 +301,13 @@ struct AskUncounted {
   static constexpr std::uint64_t kKind = 385;
   GAVEL_FIELDS();
 };
-/// For the house: accounts by name, after that one; empty: from the first.
+/// For admins: the accounts whose names sort after `after`. An empty name starts at the first.
 struct AskAccounts {
   static constexpr std::uint64_t kKind = 386;
   std::string after;
   GAVEL_FIELDS(after);
 };
-/// For nodes: the account that has this name or alias, or else a name of that likeness.
+/// For nodes: the account that has this name or alias, or else a name that looks like it.
 struct AskHolder {
   static constexpr std::uint64_t kKind = 387;
   std::string name;
@@ -326,16 +324,16 @@ using Question = std::variant<AskSession, AskCart, AskHistory, AskRating, AskPas
                               AskHolder, AskWatchlist, AskLogins, AskSignInPolicy, AskCredentials, AskRegistrationRules,
                               AskChanges, AskSetup, AskLastAdmin, AskSecurityNotices, AskNamedAccounts>;
 
-// Answers; a question that was not understood, or asks for what is not there, is answered with Refused.
+// Responses to queries. The response is Refused if a query is malformed or its subject does not exist.
 
 struct History {
   static constexpr std::uint64_t kKind = 390;
   std::vector<Purchase> purchases;
-  /// Where to go on asking, when there is more.
+  /// The cursor for the next page, if there is one.
   std::optional<std::uint64_t> next;
   GAVEL_FIELDS(purchases, next);
 };
-/// A seller of whom nobody said anything has none of either.
+/// Both counts are 0 for a seller without feedback.
 struct Rating {
   static constexpr std::uint64_t kKind = 391;
   std::string seller;
@@ -343,14 +341,14 @@ struct Rating {
   std::uint64_t thumbs_down = 0;
   GAVEL_FIELDS(seller, thumbs_up, thumbs_down);
 };
-/// Never for a client.
+/// Must never be sent to a client.
 struct Password {
   static constexpr std::uint64_t kKind = 392;
-  /// Nothing: there is no such account. A gateway takes as long for its answer all the same.
+  /// Absent if the account does not exist. The gateway still computes a hash, so its timing does not reveal that.
   std::optional<PasswordHash> hash;
-  /// Nobody logs in from that place before; a log-in is refused until then, whatever the password.
+  /// Until this time, logins from that address are refused even with the right password.
   WallTime wait;
-  /// The account's own, which may differ from what was asked for in upper and lower case.
+  /// The stored account name, whose case may differ from the query's.
   std::string name;
   GAVEL_FIELDS(hash, wait, name);
 };
@@ -368,7 +366,7 @@ struct Uncounted {
 struct Accounts {
   static constexpr std::uint64_t kKind = 395;
   std::vector<Account> accounts;
-  /// Where to go on asking, when there is more.
+  /// The cursor for the next page, if there is one.
   std::optional<std::string> next;
   GAVEL_FIELDS(accounts, next);
 };

@@ -1,5 +1,6 @@
-// What clients say to the customers' group where a password is needed. A gateway takes it as any other command, makes
-// of it what is ordered (CreateAccount, LogIn), and lets nothing else of the password go on. Kinds 420 to 439.
+// Client requests to the customers group that contain a password. The gateway turns each into a command such as
+// CreateAccount or LogIn, so the plain password is never replicated. They use kinds 420 to 439, and newer ones start at
+// 5000.
 #pragma once
 
 #include <string>
@@ -24,27 +25,26 @@ struct Password {
 };
 inline std::string shown(const Password& /*password*/) { return "(secret)"; }
 
-/// Opens an account. Answered as CreateAccount is.
+/// Creates an account. The reply is that of CreateAccount.
 struct Enrol {
   static constexpr std::uint64_t kKind = 420;
   std::string name;
   Password password;
   GAVEL_FIELDS(name, password);
 };
-/// Logs in: `session` is the id under which the client wants to be known from then on, kSessionKeyBytes from its
-/// system's random source. Answered as LogIn is. In all other messages (shop::Caller) the client gives the same id; the
-/// gateway puts its digest in the place.
+/// Logs in. `session` is the new login token: kSessionKeyBytes from the client's secure random source. The client sends
+/// it in later requests (shop::Caller), and the gateway replaces it with its digest. The reply is that of LogIn.
 struct Enter {
   static constexpr std::uint64_t kKind = 421;
   std::string name;
   Password password;
   shop::SessionKey session;
-  /// The password from now on; all other sessions end. Empty: it stays.
+  /// If not empty, this becomes the password, and the account's other sessions end.
   Password next = {};
   GAVEL_FIELDS(name, password, session, next);
   static constexpr std::size_t fields_at(Level level) { return level < 2 ? 3 : 4; }
 };
-/// The house opens an account with a role. Answered as CreateAccount is.
+/// For admins: creates an account with a role. The reply is that of CreateAccount.
 struct AddAccount {
   static constexpr std::uint64_t kKind = 422;
   std::string name;
@@ -54,7 +54,7 @@ struct AddAccount {
   GAVEL_FIELDS(name, password, role, clerk);
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 4; }
 };
-/// For who has lost theirs. Answered as ReplacePassword is.
+/// Replaces a forgotten password. The reply is that of ReplacePassword.
 struct ResetPassword {
   static constexpr std::uint64_t kKind = 423;
   std::string name;

@@ -1,5 +1,5 @@
-// The products' messages: what is for sale at a fixed price, and purchases until they are paid and recorded. Kinds 300
-// to 359; a number on the wire is never reused. Every time is entry time (PROTOCOL.md §3).
+// The messages of the products group: fixed-price items and their purchases. They use kinds 300 to 359, and newer ones
+// start at 3500. A kind is never reused. All times are entry times (PROTOCOL.md §3).
 #pragma once
 
 #include <array>
@@ -31,22 +31,21 @@ using shop::Refusal;
 inline constexpr std::size_t kMaxName = 32;
 inline constexpr std::size_t kMaxCategory = 32;
 inline constexpr std::size_t kMaxKeyword = 8;
-/// Of an item, and of a search.
+/// The most keywords in a search. Below feature level 3, it also limits an item's keywords.
 inline constexpr std::size_t kMaxKeywords = 5;
-/// Items, categories or purchases in one answer.
+/// The page size for items, categories and purchases.
 inline constexpr std::size_t kPage = 50;
-/// For so long the stock of a purchase is set aside before its charge is given up.
+/// How long a purchase reserves its stock before its charge is cancelled.
 inline constexpr Duration kReserved = std::chrono::minutes(2);
 /// Longest time that an auction's winner may have to pay.
 inline constexpr Duration kMaxDue = std::chrono::hours(24 * 365);
 
 enum class Condition : std::uint8_t { as_new = 0, used = 1 };
 constexpr bool is_known(Condition condition) { return condition <= Condition::used; }
-/// For a person to read.
 constexpr std::string_view words_for(Condition condition) { return condition == Condition::as_new ? "new" : "used"; }
 
 struct ShopItem {
-  /// 1, 2, 3, … in the order in which they were registered.
+  /// Items are numbered from 1, in order of registration.
   std::uint64_t id = 0;
   std::string seller;
   std::string name;
@@ -54,9 +53,9 @@ struct ShopItem {
   std::vector<std::string> keywords;
   Condition condition = Condition::as_new;
   Money price;
-  /// That can be bought now; those that are reserved are not among them.
+  /// The available stock, excluding reserved units.
   std::uint64_t units = 0;
-  /// What its buyers thought of it.
+  /// Feedback from buyers.
   std::uint64_t thumbs_up = 0;
   std::uint64_t thumbs_down = 0;
   GAVEL_FIELDS(id, seller, name, category, keywords, condition, price, units, thumbs_up, thumbs_down);
@@ -84,7 +83,7 @@ struct ChangePrice {
   Money price;
   GAVEL_FIELDS(by, item, price);
 };
-/// So many units more, or fewer: a difference, for others buy meanwhile.
+/// Adds or removes stock. The change is relative, so that it cannot overwrite a concurrent purchase.
 struct ChangeUnits {
   static constexpr std::uint64_t kKind = 302;
   Caller by;
@@ -110,14 +109,14 @@ struct SetItemPhotos {
     return has(level, Feature::large_catalogues) ? 6 : 5;
   }
 };
-/// `price`: what the buyer takes it to cost; nobody pays another one.
+/// `price` is the unit price that the buyer expects. The purchase is refused if the item's price differs.
 struct Wanted {
   std::uint64_t item = 0;
   std::uint32_t units = 1;
   Money price;
   GAVEL_FIELDS(item, units, price);
 };
-/// Reserves all or nothing. Said again under the same key, it buys nothing more, and tells how far the purchase is.
+/// Reserves all items or none. A retry with the same key only returns the purchase's current state.
 struct Buy {
   static constexpr std::uint64_t kKind = 303;
   Caller by;
@@ -127,7 +126,7 @@ struct Buy {
   GAVEL_FIELDS(by, key, wanted, recipient);
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 4; }
 };
-/// The winner of an auction has its order charged.
+/// Starts the payment of an auction's order. The winner sends it.
 struct Pay {
   static constexpr std::uint64_t kKind = 304;
   Caller by;
@@ -143,9 +142,9 @@ struct CancelCheckout {
   GAVEL_FIELDS(by, key);
 };
 
-// Commands of nodes: each may be said again, and changes nothing then.
+// Commands of nodes. They are idempotent.
 
-/// An auction's result becomes an order of its winner.
+/// Creates an order for the winner of an auction.
 struct SettleAuction {
   static constexpr std::uint64_t kKind = 310;
   std::string auction;
@@ -153,15 +152,15 @@ struct SettleAuction {
   std::string seller;
   std::string winner;
   Money price;
-  /// From the entry on; at most kMaxDue.
+  /// Counted from the entry's time. At most kMaxDue.
   Duration time_to_pay = std::chrono::hours(24 * 7);
   GAVEL_FIELDS(auction, title, seller, winner, price, time_to_pay);
 };
-/// What the payment service said of a charge (common/wire/payment.hpp).
+/// The result of a charge at the payment service (common/wire/payment.hpp).
 enum class Charge : std::uint8_t {
   approved = 0,
   declined = 1,
-  undone = 2,  ///< given back, or never made; and it never will be
+  undone = 2,  ///< The charge was refunded or never made, and its key cannot be charged again.
 };
 constexpr bool is_known(Charge charge) { return charge <= Charge::undone; }
 struct Charged {
@@ -175,7 +174,7 @@ struct Charged {
   GAVEL_FIELDS(purchase, attempt, charge, reason, next_key);
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 5; }
 };
-/// The customers' group has it.
+/// Confirms that the customers group has recorded the purchase.
 struct Recorded {
   static constexpr std::uint64_t kKind = 312;
   std::uint64_t purchase = 0;
@@ -188,7 +187,7 @@ struct CountFeedback {
   bool up = true;
   GAVEL_FIELDS(buyer, item, up);
 };
-/// Proposed by the leader when a purchase's time is over; without effect in an entry that is earlier.
+/// Expires or cancels the purchases that are overdue at the entry's time. The leader proposes it.
 struct Expire {
   static constexpr std::uint64_t kKind = 314;
   GAVEL_FIELDS();
@@ -218,25 +217,24 @@ using Command = std::variant<RegisterItem, ChangePrice, ChangeUnits, Buy, Pay, S
 struct Refused {
   static constexpr std::uint64_t kKind = 320;
   Refusal refusal = Refusal::malformed;
-  /// What was wrong and what would be right.
   std::string message;
   std::string code = {};  ///< See refusal_code.hpp.
   GAVEL_FIELDS(refusal, message, code);
   static constexpr std::size_t fields_at(Level at) { return has(at, Feature::refusal_codes) ? 3 : 2; }
 };
-/// The item after the command; to AskItem too.
+/// The item after a command. It is also the response to AskItem.
 struct ItemNow {
   static constexpr std::uint64_t kKind = 321;
   ShopItem item;
   GAVEL_FIELDS(item);
 };
-/// The purchase after the command; to AskPurchase too.
+/// The purchase after a command. It is also the response to AskPurchase.
 struct PurchaseNow {
   static constexpr std::uint64_t kKind = 322;
   Purchase purchase;
   GAVEL_FIELDS(purchase);
 };
-/// To a node's command; `changed` is false for what was known already.
+/// The reply to commands that return no data. `changed` is false if the command had no effect.
 struct Done {
   static constexpr std::uint64_t kKind = 323;
   bool changed = false;
@@ -244,14 +242,14 @@ struct Done {
 };
 using Reply = std::variant<Refused, ItemNow, PurchaseNow, Done>;
 
-// Questions.
+// Queries.
 
 struct AskItem {
   static constexpr std::uint64_t kKind = 330;
   std::uint64_t item = 0;
   GAVEL_FIELDS(item);
 };
-/// Those of the given ones that there are, in ascending order, at most kPage: what of a cart can still be had.
+/// Looks up at most kPage items, such as those of a cart. The response is sorted by ID, and omits unknown items.
 struct AskItems {
   static constexpr std::uint64_t kKind = 331;
   std::vector<std::uint64_t> items;
@@ -264,26 +262,26 @@ struct AskItemsOf {
   std::uint64_t from = 0;
   GAVEL_FIELDS(seller, from);
 };
-/// A place in the results of a search: they come by the number of keywords that match, most first, then by id.
+/// A position in search results. They are sorted by the number of matching keywords, highest first, and then by ID.
 struct Rank {
   std::uint32_t matches = 0;
   std::uint64_t item = 0;
   auto operator<=>(const Rank&) const = default;
   GAVEL_FIELDS(matches, item);
 };
-/// What can be bought of a category. With keywords: what has at least one of them. Upper and lower case are the same.
+/// Finds the items in stock in a category, ignoring case. If there are keywords, an item must match at least one.
 struct Search {
   static constexpr std::uint64_t kKind = 333;
   std::string category;
   std::vector<std::string> keywords;
-  /// Where to go on; nothing: with the best.
+  /// The cursor from the previous page. Absent for the first page.
   std::optional<Rank> after;
   /// From the gateway: letters of the search, each followed by its spellings in other cases.
   std::vector<std::vector<std::string>> cases = {};
   GAVEL_FIELDS(category, keywords, after, cases);
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 4; }
 };
-/// Categories in which there is something to buy, after the given one; empty: from the first.
+/// The categories with items in stock that sort after `after`. An empty name starts at the first.
 struct AskCategories {
   static constexpr std::uint64_t kKind = 334;
   std::string after;
@@ -296,22 +294,22 @@ struct AskPurchase {
   std::string key;
   GAVEL_FIELDS(by, key);
 };
-/// The caller's purchases, those that came to nothing too: the latest first, before the number `before` (0: all).
+/// The caller's purchases with numbers below `before`, newest first, including failed ones. 0 starts at the newest.
 struct AskPurchases {
   static constexpr std::uint64_t kKind = 336;
   Caller by;
   std::uint64_t before = 0;
   GAVEL_FIELDS(by, before);
 };
-/// Purchases of the caller's items: the latest first, before the number `before` (0: all).
+/// The purchases of the caller's items with numbers below `before`, newest first. 0 starts at the newest.
 struct AskSales {
   static constexpr std::uint64_t kKind = 337;
   Caller by;
   std::uint64_t before = 0;
   GAVEL_FIELDS(by, before);
 };
-/// For nodes: purchases that wait for the payment service (reserved: to charge; cancelling: to refund) or for the
-/// customers (paid: to record), after the number `after`.
+/// For nodes: the purchases with numbers above `after` that need a charge (reserved), a refund (cancelling) or a record
+/// in the customers group (paid).
 struct AskDue {
   static constexpr std::uint64_t kKind = 338;
   std::uint64_t after = 0;
@@ -352,35 +350,35 @@ using Question = std::variant<AskItem, AskItems, AskItemsOf, Search, AskCategori
                               AskDue, AskDeclines, AskItemPhotos, AskCheckouts, AskShopProvider, FindItems,
                               AskUnindexed, AskListings, AskDeliveries, AskManagedItems, AskSalesForOthers>;
 
-// Answers; a question that was not understood, or asks for what is not there, is answered with Refused.
+// Responses to queries. The response is Refused if a query is malformed or its subject does not exist.
 
 struct Items {
   static constexpr std::uint64_t kKind = 340;
   std::vector<ShopItem> items;
-  /// Where to go on asking, when there is more.
+  /// The cursor for the next page, if there is one.
   std::optional<std::uint64_t> next;
   GAVEL_FIELDS(items, next);
 };
 struct Found {
   static constexpr std::uint64_t kKind = 341;
   std::vector<ShopItem> items;
-  /// Of each item: how many of the keywords match.
+  /// The number of matching keywords for each item.
   std::vector<std::uint32_t> matches;
-  /// Where to go on asking, when there is more.
+  /// The cursor for the next page, if there is one.
   std::optional<Rank> next;
   GAVEL_FIELDS(items, matches, next);
 };
 struct Categories {
   static constexpr std::uint64_t kKind = 342;
   std::vector<std::string> categories;
-  /// Where to go on asking, when there is more.
+  /// The cursor for the next page, if there is one.
   std::optional<std::string> next;
   GAVEL_FIELDS(categories, next);
 };
 struct Purchases {
   static constexpr std::uint64_t kKind = 343;
   std::vector<Purchase> purchases;
-  /// Where to go on asking, when there is more.
+  /// The cursor for the next page, if there is one.
   std::optional<std::uint64_t> next;
   GAVEL_FIELDS(purchases, next);
 };
@@ -389,7 +387,7 @@ struct Decline {
   std::string reason;
   GAVEL_FIELDS(key, reason);
 };
-/// Lists only the purchases whose latest charge was declined with a reason, in the order of the question.
+/// Lists only the purchases whose latest charge was declined with a reason, in the order of the query.
 struct Declines {
   static constexpr std::uint64_t kKind = 344;
   static constexpr Level kSince = 3;
@@ -401,7 +399,7 @@ struct ItemGallery {
   Photos photos = {};
   GAVEL_FIELDS(item, photos);
 };
-/// Lists only the items that have photographs, in the order of the question.
+/// Lists only the items that have photographs, in the order of the query.
 struct ItemPhotos {
   static constexpr std::uint64_t kKind = 3502;
   static constexpr Level kSince = 3;
@@ -414,7 +412,7 @@ struct Checkout {
   WallTime expires = {};
   GAVEL_FIELDS(key, url, expires);
 };
-/// Lists only the purchases that wait for their buyer to pay, in the order of the question.
+/// Lists only the purchases that wait for their buyer to pay, in the order of the query.
 struct Checkouts {
   static constexpr std::uint64_t kKind = 3545;
   static constexpr Level kSince = 3;
@@ -432,7 +430,7 @@ using Answer = std::variant<Refused, ItemNow, PurchaseNow, Items, Found, Categor
 
 // Events.
 
-/// To the purchase's topic, so that a buyer hears at once how it ended.
+/// Published on the purchase's topic, so that the buyer need not poll.
 struct PurchaseChanged {
   static constexpr std::uint64_t kKind = 350;
   std::string key;
@@ -441,7 +439,7 @@ struct PurchaseChanged {
 };
 using Event = std::variant<PurchaseChanged>;
 
-/// Whoever knows a purchase's key hears how it goes on.
+/// Any client that knows a purchase's key can subscribe to its changes.
 inline Bytes topic_of(std::string_view key) { return "purchase:" + Bytes(key); }
 
 }  // namespace gavel::products

@@ -1,5 +1,5 @@
-// A purchase: what was bought, by whom, for how much, and how far it has come. It begins in the products' group, which
-// reserves the stock and has it paid, and ends as a record with the customers.
+// A purchase and its states. The products group reserves the stock and collects the payment. Then the customers group
+// records the purchase.
 #pragma once
 
 #include <array>
@@ -15,43 +15,42 @@
 
 namespace gavel::shop {
 
-/// A purchase's key, in letters, digits and dashes; the client draws it at random.
+/// The length of a purchase's idempotency key. The client generates it from random letters, digits and dashes.
 inline constexpr std::size_t kMinKey = 8;
 inline constexpr std::size_t kMaxKey = 40;
-/// Different items in one purchase, and in a cart.
+/// The most distinct items in a purchase or a cart.
 inline constexpr std::size_t kMaxLines = 50;
-/// Units of one item.
+/// The most units of one item.
 inline constexpr std::uint32_t kMaxUnits = 1'000'000;
 /// Highest price of a unit and highest total of a purchase, in minor units.
 inline constexpr std::int64_t kMaxAmount = 1'000'000'000'000'000;
-/// The keys of orders that come from auctions begin with it, and no client's does.
+/// The key prefix of orders from auctions. A client's key cannot contain a colon, so the two never collide.
 inline constexpr std::string_view kAuctionKey = "auction:";
 
-/// One item of a purchase, as it was at that moment.
+/// One item, with its name and price at the time of the purchase.
 struct Line {
-  /// 0: a lot, which the purchase's key names.
+  /// 0 for an auction's lot. The purchase's key then names the auction.
   std::uint64_t item = 0;
   std::string name;
   std::string seller;
   std::uint32_t units = 1;
-  /// Of one unit.
+  /// The unit price.
   Money price;
   bool operator==(const Line&) const = default;
   GAVEL_FIELDS(item, name, seller, units, price);
 };
 
 enum class PurchaseState : std::uint8_t {
-  due = 0,         ///< an auction's winner has to pay until `until`
-  reserved = 1,    ///< the stock is set aside, and the payment service is to charge
-  cancelling = 2,  ///< that took too long: the payment service is to refund, or never to charge
-  paid = 3,        ///< the customers' group is to record it
+  due = 0,         ///< An auction's winner must pay by `until`.
+  reserved = 1,    ///< The stock is reserved, and the charge is pending.
+  cancelling = 2,  ///< Timed out or abandoned. The payment service must refund or prevent the charge.
+  paid = 3,        ///< The customers group has yet to record it.
   done = 4,
-  declined = 5,  ///< not charged, and the stock is back
-  expired = 6,   ///< not charged, and the stock is back
+  declined = 5,  ///< Nothing is charged, and the stock is released.
+  expired = 6,   ///< Nothing is charged, and the stock is released.
 };
 inline constexpr std::size_t kPurchaseStates = 7;
 constexpr bool is_known(PurchaseState state) { return static_cast<std::size_t>(state) < kPurchaseStates; }
-/// For a person to read.
 constexpr std::string_view words_for(PurchaseState state) {
   constexpr std::array<std::string_view, kPurchaseStates> kWords{"to be paid", "reserved", "being cancelled", "paid",
                                                                  "done",       "declined", "expired"};
@@ -59,7 +58,7 @@ constexpr std::string_view words_for(PurchaseState state) {
 }
 
 struct Purchase {
-  /// 1, 2, 3, … in the order in which they were made.
+  /// Purchases are numbered from 1, in order of creation.
   std::uint64_t number = 0;
   std::string key;
   std::string buyer;
@@ -68,16 +67,16 @@ struct Purchase {
   PurchaseState state = PurchaseState::reserved;
   /// Entry time.
   WallTime made;
-  /// When an auction's order has to be paid; 0: not from an auction.
+  /// The payment deadline of an auction's order, or 0 for other purchases.
   WallTime due;
-  /// Until when the present step may take; 0: as long as it takes.
+  /// When the current state times out, or 0 if it never does.
   WallTime until;
-  /// Charges that were tried: 1 for the first. Only an auction's order is tried again after it was declined.
+  /// The number of the current charge attempt, from 1. Only an auction's order can be retried after a decline.
   std::uint32_t attempt = 1;
   GAVEL_FIELDS(number, key, buyer, lines, total, state, made, due, until, attempt);
 };
 
-/// Under which the payment service charges at most once, however often it is asked.
+/// The idempotency key of the current attempt at the payment service.
 inline std::string charge_key(const Purchase& purchase) {
   return purchase.key + "#" + std::to_string(purchase.attempt);
 }

@@ -1,5 +1,5 @@
-// For who checks a replica whose state is a database: do its rows still add up to the sum that was kept with each
-// write? A question to one replica about its own file. Kinds 440 to 449.
+// Queries that check whether the rows in one replica's database match the checksum that each write maintains. They use
+// kinds 440 to 449.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +11,11 @@
 
 namespace gavel::rows {
 
-/// Counts them, which takes a second for a million: ask again, under the same number, until it is done.
+/// Recomputes the checksum, at about a million rows per second. Poll with the same `count` until the response is
+/// `done`.
 struct AskRows {
   static constexpr std::uint64_t kKind = 440;
-  std::uint64_t count = 0;  ///< a number that the asker drew
+  std::uint64_t count = 0;  ///< An ID that the client generates for this check.
   GAVEL_FIELDS(count);
 };
 using Question = std::variant<AskRows>;
@@ -22,9 +23,9 @@ using Question = std::variant<AskRows>;
 struct RowsNow {
   static constexpr std::uint64_t kKind = 441;
   bool done = false;
-  Digest kept;          ///< by the sum that the file holds
-  Digest counted;       ///< by the rows
-  std::string trouble;  ///< why they cannot be counted; empty otherwise
+  Digest kept;          ///< The checksum stored in the file.
+  Digest counted;       ///< The checksum computed from the rows.
+  std::string trouble;  ///< Why the check failed to run, or an empty string.
   GAVEL_FIELDS(done, kept, counted, trouble);
 };
 using Answer = std::variant<RowsNow>;
