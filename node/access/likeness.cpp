@@ -16,14 +16,14 @@
 namespace gavel::access {
 namespace {
 
-/// Longer than any name that is taken.
+/// Longer than any valid name.
 constexpr std::size_t kLookedAt = 256;
 
 bool separates(UChar32 letter) {
   return letter == '.' || letter == '_' || u_isUWhiteSpace(letter) || u_hasBinaryProperty(letter, UCHAR_DASH);
 }
 
-/// Without what separates words, and what nobody sees. "1-11" and "11-1" stay two.
+/// Removes separators and invisible characters. A break between digits stays, so "1-11" and "11-1" remain distinct.
 icu::UnicodeString bare(const icu::UnicodeString& name) {
   icu::UnicodeString out;
   bool after_digit = false;
@@ -49,7 +49,8 @@ std::uint64_t look_of(const icu::UnicodeString& name) {
   uspoof_getSkeletonUnicodeString(kChecker.getAlias(), 0, name, skeleton, &error);
   GAVEL_CHECK(U_SUCCESS(error), "ICU has its table of confusable letters");
   std::string bytes;
-  return digest_of(bare(skeleton).toUTF8String(bytes)).value;  // once more, for what only looks like a hyphen
+  // The skeleton turns look-alikes of a hyphen into real ones, so bare() runs again.
+  return digest_of(bare(skeleton).toUTF8String(bytes)).value;
 }
 
 }  // namespace

@@ -1,5 +1,5 @@
-// Names that a reader takes for the same: whatever their case, their hyphens, points and spaces, and whichever alphabet
-// their letters are from (the confusables of Unicode, UTS #39).
+// Detects names that look alike. It ignores case, hyphens, dots and spaces, and matches similar letters from different
+// alphabets (Unicode confusables, UTS #39).
 #pragma once
 
 #include <string_view>
@@ -8,10 +8,10 @@
 
 namespace gavel::access {
 
-/// Of the name as it is written, in small letters, and in capitals: "I" looks like "l", and "i" does not.
+/// Covers the name as written, in lower case and in upper case, because "I" looks like "l" but "i" does not.
 shop::Likeness likeness_of(std::string_view name);
 bool look_alike(const shop::Likeness& one, const shop::Likeness& other);
-/// Nobody is to be taken for the auctioneer.
+/// Whether the name looks like the auctioneer's, which no user may impersonate.
 bool is_reserved(std::string_view name);
 inline constexpr std::string_view kReservedName = "that name is reserved for the auctioneer; choose another";
 

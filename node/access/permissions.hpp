@@ -16,7 +16,7 @@ namespace gavel::access {
 using requests::Permission;
 using requests::Role;
 
-/// The account name under which a message is sent; null if its subject is no name.
+/// The account name under which a message is sent; null if its subject is not a name.
 template <class Message>
 std::string* name_in(Message& message) {
   const auto field = requests::row_of(Message::kKind).subject.name;
@@ -29,15 +29,15 @@ chat::Speaker* speaker_in(Message& message) {
   return field ? &field(&message) : nullptr;
 }
 
-/// Who sends a message, as far as a gateway can tell.
+/// What the gateway knows about a message's sender.
 struct Sender {
   bool operates = false;
   bool owns = false;
   const customers::SessionNow* log_in = nullptr;
-  bool needs_account = false;  ///< even where names are free
+  bool needs_account = false;  ///< Requires a login even if the cluster does not require accounts.
 };
 
-/// Why that sender may not, and who may; empty if they may.
+/// Explains why the sender is denied and who is allowed. Returns an empty string if the sender has permission.
 std::string objection_to(const Permission& permission, const Sender& sender, const directory::HouseRules& rules);
 /// The same, with the code of the refusal.
 Error denial_of(const Permission& permission, const Sender& sender, const directory::HouseRules& rules);
