@@ -1,5 +1,5 @@
-// What the house knows of accounts besides their passwords: role and limit, and the names that are theirs. A name, and
-// whatever looks like it, is given out once, to an account or as an alias, and is never free again.
+// Stores each account's role, bidding limit and aliases. An account name or alias is reserved permanently, together
+// with all names that look like it.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,7 @@
 
 namespace gavel::shop {
 
-/// An account without a row has the usual profile.
+/// An account without a row has the default profile.
 struct ProfileRow {
   static constexpr std::string_view kTable = "profiles";
   static constexpr std::size_t kKeys = 1;
@@ -69,9 +69,9 @@ class Profiles {
   std::vector<ProfileRow> admins() const { return with_role_.all(AccountRole::house); }
 
   std::optional<std::string> name_like(const Likeness& likeness) const;
-  /// That no name was given out which looks like this one.
+  /// Refuses a name that looks like a reserved one.
   Objection check_free(const std::string& name, const Likeness& likeness) const;
-  /// After check_free().
+  /// Call check_free() first.
   void reserve(const std::string& name, const Likeness& likeness);
 
   Objection take_alias(const std::string& account, const std::string& alias, const Likeness& likeness);

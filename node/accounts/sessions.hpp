@@ -1,6 +1,6 @@
-// Who may speak for an account: its password's hash, the sessions that a right password began, and how often somebody
-// was wrong. Wrong passwords are counted for each place from which they come, so whoever guesses makes nobody wait but
-// their own neighbours, and these for half a minute.
+// Stores accounts, their password hashes, their sessions and failed logins. Failures are counted for each account and
+// client address (`place`), so the 30-second wait affects only the guesser's address. FailureCap limits guesses from
+// many addresses.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +20,7 @@ struct AccountRow {
   static constexpr std::string_view kTable = "accounts";
   static constexpr std::size_t kKeys = 1;
   static constexpr std::size_t kFixed = 2;
-  /// Two names that differ only in upper and lower case are one.
+  /// Makes account names case-insensitive.
   std::string folded_name;
   std::string name;
   PasswordHash password;
@@ -43,9 +43,9 @@ struct WrongRow {
   std::string account;
   std::string place;
   std::uint32_t in_a_row = 0;
-  /// Nobody logs in from there before.
+  /// Logins from this address are refused until this time.
   WallTime wait;
-  /// When it is forgotten.
+  /// When this row expires.
   WallTime until;
   GAVEL_FIELDS(account, place, in_a_row, wait, until);
 };
@@ -88,7 +88,7 @@ class Sessions {
   Sessions(SQLite::Database& database, RowSum& sum);
 
   Objection create(const Context& context, const customers::CreateAccount& create);
-  /// In upper or lower case.
+  /// Ignores case.
   std::optional<AccountRow> account(const std::string& name) const { return accounts_.find(folded(name)); }
   std::vector<AccountRow> accounts_after(const std::string& name, std::size_t most) const {
     return after_.all(folded(name), most);
@@ -109,10 +109,10 @@ class Sessions {
   /// The owner has proved to be at this place, so earlier failures no longer block it.
   void trust(const Context& context, const std::string& account, const std::string& place);
 
-  /// What began, and which sessions had to end for it; or why not.
+  /// The session and those that were evicted for it, or the reason for a refusal.
   struct Begun {
     std::optional<SessionRow> session;
-    bool is_new = false;  ///< or it was there, and the log-in was said again
+    bool is_new = false;  ///< False if a retried login found its existing session.
     std::vector<SessionKey> ended;
     Objection objection;
   };
@@ -120,15 +120,16 @@ class Sessions {
               const std::string& place);
   bool is_taken(const SessionKey& session) const { return sessions_.find(session).has_value(); }
   std::optional<LoginRow> login(const SessionKey& session) const { return logins_.find(session); }
-  /// The caller's session, which goes on from now; nothing if it is over.
+  /// Records a use of the caller's session, which extends it unless it is remembered. Returns nothing if the session is
+  /// unknown or has expired.
   std::optional<SessionRow> use(const Context& context, const Caller& by);
-  /// As use(), but it changes nothing, and does not know the time.
+  /// Like use(), but changes nothing and does not check expiry.
   std::optional<SessionRow> find(const Caller& by) const;
   void end(const SessionRow& session);
   std::vector<SessionRow> of(const std::string& account) const { return of_account_.all(account); }
   customers::Password password(const std::string& name, const std::string& place) const;
 
-  /// Forgets what is over; the sessions that ended, at most some hundred at once.
+  /// Removes expired sessions and failure counts, a few hundred at a time. Returns the removed sessions.
   std::vector<SessionKey> sweep(const Context& context);
   std::optional<WallTime> next_sweep() const;
 
