@@ -22,7 +22,7 @@ wire::Answer busy(const wire::Call& call, std::string_view why) {
   return declined(call, wire::AnswerStatus::busy, std::string(why), LogIns::kMoment);
 }
 
-/// In the words of the service: of a reply to a command, or of an answer to a question, which are the same.
+/// Encodes a refusal as the service would. Commands and queries use the same message.
 template <class Refused>
 wire::Answer refused(const wire::Call& call, Refusal refusal, std::string why, RefusalCode code = {}) {
   wire::Answer answer;
@@ -31,7 +31,7 @@ wire::Answer refused(const wire::Call& call, Refusal refusal, std::string why, R
   return answer;
 }
 
-/// Nothing of what was in it is repeated: it may be a password.
+/// The message never quotes the body, which may contain a password.
 std::string not_understood(const wire::Call& call) {
   const auto document = wire::Document::parse(call.body);
   if (!document || document->root().elements() != 2) return "malformed message: expected [kind, body]";
@@ -54,7 +54,7 @@ std::vector<std::vector<std::string>> cases_for(std::string text, const std::vec
 
 }  // namespace
 
-// ---- which calls ------------------------------------------------------------------------------------------------
+// ---- routing ----------------------------------------------------------------------------------------------------
 
 ServiceKind Desk::service_of(GroupId group) const {
   const auto* hosted = replicas_.find(group);
@@ -73,7 +73,7 @@ bool Desk::serves(GroupId group) const {
 Desk::Seen Desk::look_at(Now now, wire::Call& call, Place place, host::NodeEffects& effects) {
   if (call.kind == wire::CallKind::local && wire::claims_to_be<rows::Question>(call.body)) return {};
   if (call.kind != wire::CallKind::command && !is_question(call)) {
-    call.body.clear();  // which says nothing, and would be ordered
+    call.body.clear();  // Other kinds of call do not use the body, so keep it out of the log.
     return {};
   }
   return service_of(call.group) == ServiceKind::customers ? look_at_customers(now, call, place, effects)
@@ -83,7 +83,7 @@ Desk::Seen Desk::look_at(Now now, wire::Call& call, Place place, host::NodeEffec
 Desk::Seen Desk::look_at_customers(Now now, wire::Call& call, Place place, host::NodeEffects& effects) {
   if (place != Place::at_the_client) correct_case(call);
   if (place == Place::at_the_replica) {
-    // A node asks that about whoever is connected to it, and so is active.
+    // A gateway sends AskSession only for an active client, so keep that session alive.
     if (const auto question = wire::decode_any<customers::Question>(call.body))
       if (const auto* ask = std::get_if<customers::AskSession>(&*question)) log_ins_.find(now, ask->by, effects);
     return {};
@@ -150,7 +150,7 @@ Desk::Seen Desk::look_at_products(Now now, wire::Call& call, Place place, host::
   return {refused<products::Refused>(call, Refusal::malformed, not_understood(call)), {}};
 }
 
-// ---- who is logged in -------------------------------------------------------------------------------------------
+// ---- logins -----------------------------------------------------------------------------------------------------
 
 Desk::Seen Desk::check(Now now, const wire::Call& call, shop::Caller& by, host::NodeEffects& effects) {
   const auto [session, doubt] = log_ins_.find(now, by, effects);

@@ -1,7 +1,7 @@
 // Checks and completes calls to the shop's two groups. It replaces a session's ID with its digest, checks the caller's
 // login and role for the products group, and adds what needs ICU. A request with a password continues in
-// password_requests.hpp. A call that is passed on to another node goes through two desks: the one at the client keeps
-// the secrets, and the one at the replica knows who is logged in.
+// password_requests.hpp. A call that is passed on to another node goes through two desks: the client's gateway removes
+// the secrets, and the replica's node checks the login.
 #pragma once
 
 #include <optional>
@@ -28,12 +28,12 @@ class Desk {
   /// Which of the two desks this is.
   enum class Place { both, at_the_client, at_the_replica };
   struct Seen {
-    /// The call goes no further.
+    /// If set, the client gets this response, and the call is not submitted.
     std::optional<wire::Answer> answer = {};
-    /// It has a password: PasswordRequests continues with it.
+    /// Set if the call contains a password. PasswordRequests then handles it.
     std::optional<desk::Request> request = {};
   };
-  /// Looks at a call to a group that it serves, and takes out of it what must not be ordered.
+  /// Checks a call to a group for which serves() is true, and removes the secrets that must not be replicated.
   Seen look_at(Now now, wire::Call& call, Place place, host::NodeEffects& effects);
 
   /// Removes from an account or a session in a response the fields that a client of this level cannot decode.
@@ -43,7 +43,8 @@ class Desk {
   ServiceKind service_of(GroupId group) const;
   Seen look_at_customers(Now now, wire::Call& call, Place place, host::NodeEffects& effects);
   Seen look_at_products(Now now, wire::Call& call, Place place, host::NodeEffects& effects);
-  /// Whether the caller is logged in, by what this node knows. Then the session is kept alive, and its key emptied.
+  /// Checks the caller's login and role, and keeps the session alive. On success, it clears `by.session`, or sets it to
+  /// kAdminSession for an admin.
   Seen check(Now now, const wire::Call& call, shop::Caller& by, host::NodeEffects& effects);
   /// Replaces an account's name in the call with the account's own spelling. This node must have a replica.
   void correct_case(wire::Call& call) const;

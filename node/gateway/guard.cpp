@@ -12,8 +12,8 @@
 namespace gavel::gateway {
 namespace {
 
-/// Under which word a client's sessions are kept: made of the key that it has shown and of its secret, either of which
-/// may be empty. It stands in the log and in every replica's state, and gives neither away.
+/// Hashes a client's key and secret into the owner ID of its sessions. Either may be empty. The ID is stored in the log
+/// and in every replica, so it must not reveal them.
 Bytes owner_of(BytesView key, BytesView secret) {
   const auto raw = [](BytesView bytes) { return reinterpret_cast<const unsigned char*>(bytes.data()); };
   Bytes word(crypto_generichash_BYTES_MIN, '\0');
@@ -27,10 +27,10 @@ std::optional<shop::Caller> caller_in(const wire::Credential& credential) {
   return shop::Caller{credential.account, digest_of_session({credential.log_in})};
 }
 
-/// Who share a key, or as visitors an address, may make as many calls as so many clients.
+/// Clients that share a key, or visitors that share an address, together get this many times one client's rate.
 constexpr std::uint32_t kClientsOfKey = 5;
 
-/// One, and one more for each KiB.
+/// A request counts once against the rate limit, plus once for each full KiB.
 std::size_t weight_of(std::size_t bytes) { return 1 + bytes / 1024; }
 /// A piece of a file does not enter the log, so it counts as one request.
 std::size_t weight_of(const wire::Call& call) {
@@ -40,7 +40,7 @@ std::size_t weight_of(const wire::Call& call) {
 
 }  // namespace
 
-// ---- who it is --------------------------------------------------------------------------------------------------
+// ---- identity ---------------------------------------------------------------------------------------------------
 
 void Guard::identify(Client& client) const {
   if (setup_.client_key) client.key = setup_.client_key();
@@ -66,7 +66,7 @@ bool Guard::may_serve_visitors() const {
 }
 
 void Guard::as_visitor(Client& client, const wire::Visitor& visitor, const std::function<void()>& calls) const {
-  // Without the server's key, so that a visitor's sessions hold at every server while the key is being changed.
+  // Omits the web server's key, so that a visitor's sessions stay valid on every server during a key rotation.
   auto owner = std::exchange(client.owner, owner_of({}, visitor.credential.secret));
   auto log_in = std::exchange(client.log_in, caller_in(visitor.credential));
   client.visitor = visitor.address;
@@ -83,7 +83,7 @@ std::string Guard::address_of(const Client& client) const {
 
 access::Sender Guard::sender_of(const Client& client) const {
   if (client.visitor) return {.needs_account = true};
-  // A web server shares what it reads with all its visitors, so it never counts as the house.
+  // A web server shares what it reads with all its visitors, so it never gets admin rights.
   return {client.is_operator || !setup_.key_required, client.is_operator, nullptr, client.for_visitors};
 }
 
@@ -97,13 +97,14 @@ void Guard::run(Now now, const Clients& clients, host::NodeEffects& effects) {
   std::erase_if(keys_, [&](const auto& each) { return each.second.is_whole(now.at); });
 }
 
-// ---- how much ---------------------------------------------------------------------------------------------------
+// ---- rate limits ------------------------------------------------------------------------------------------------
 
 bool Guard::is_limited(const Client& client) const {
   return setup_.client_rate != 0 && !client.is_operator && !client.for_visitors;
 }
 
-/// Who waits as told stays below it, with all calls refused that a client may have open.
+/// The rate above which frames are dropped unread. A client that obeys `retry_after` stays below it, even if all of its
+/// pending calls are refused.
 std::uint32_t Guard::heeded_rate() const {
   return 3 * setup_.client_rate + 4 * static_cast<std::uint32_t>(Calls::kMostOfOne);
 }
@@ -155,7 +156,7 @@ std::optional<wire::Answer> Guard::charge_visitor(TimePoint at, const Client& cl
                   1s);
 }
 
-// ---- what -------------------------------------------------------------------------------------------------------
+// ---- permissions ------------------------------------------------------------------------------------------------
 
 std::optional<wire::Answer> Guard::forbid(const Client& client, const wire::Call& call, RefusalCode code,
                                           std::string why, bool needs_log_in) {

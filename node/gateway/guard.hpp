@@ -1,6 +1,6 @@
-// What a client may do, and how much of it. The guard knows who a connection is (its key, its log-in), holds it to the
-// rates, asks the table of permissions, and has names put in (node/access). What it lets pass is believed by everything
-// behind it, on other nodes too.
+// Admission control for client requests. The guard identifies a connection by its key and login, enforces rate limits
+// and permissions, and fills in the sender's name (node/access). All later stages trust the requests that it admits,
+// including those on other nodes.
 #pragma once
 
 #include <functional>
@@ -27,26 +27,25 @@ class Guard {
         parties_(parties),
         counters_(counters) {}
 
-  // Of the frame that is being handled.
-  /// Notes by which key a new client has come.
+  /// Records a new client's key and address. Like the other identity checks, it uses the frame being handled.
   void identify(Client& client) const;
-  /// False: it has the client's routing id, and another key.
+  /// Returns false if the current frame has this client's routing ID but a different key.
   bool comes_from(const Client& client) const;
-  /// False: the client sends far more than it was told it may, and the frame is not worth reading.
+  /// Returns false if the client is so far above its rate limit that the frame should be dropped unread.
   bool heeds(TimePoint at, Client& client, std::size_t bytes);
 
   void on_credential(Now now, Client& client, const wire::Credential& credential, host::NodeEffects& effects);
 
-  /// Whether the sender of the frame may call for visitors.
+  /// Whether the current frame's sender may act on behalf of web visitors.
   bool may_serve_visitors() const;
-  /// The client is that visitor while `calls` runs.
+  /// Gives the client the visitor's identity while `calls` runs.
   void as_visitor(Client& client, const wire::Visitor& visitor, const std::function<void()>& calls) const;
-  /// Of who makes the call that is being handled; empty: not known.
+  /// The address of the current call's visitor or client, or empty if it is unknown.
   std::string address_of(const Client& client) const;
 
-  /// Each returns what the client is told instead; nothing: it passes. Of a request to the gateway itself:
+  /// Checks a request to the gateway itself. Returns the refusal, or nothing if the request is admitted.
   std::optional<wire::Answer> check(TimePoint at, Client& client, std::uint64_t kind, std::uint64_t id);
-  /// Of a call to a group, which may be rewritten.
+  /// The same for a call to a group, which it may rewrite.
   std::optional<wire::Answer> check(Now now, Client& client, wire::Call& call, host::NodeEffects& effects);
 
   /// Who sent the request that was checked last, if the staff log may record it.
@@ -61,7 +60,7 @@ class Guard {
   /// Whether the group is a draft sale that the client may not see, or whose login cannot be checked now.
   bool hides_draft(Now now, const Client& client, GroupId group, host::NodeEffects& effects);
 
-  /// Keeps the log-ins of those alive who are connected. Now and then.
+  /// Call it periodically. It keeps connected clients' logins alive, and drops idle logins and rate limits from memory.
   void run(Now now, const Clients& clients, host::NodeEffects& effects);
 
  private:
@@ -77,7 +76,7 @@ class Guard {
   std::optional<wire::Answer> forbid(const Client& client, const wire::Call& call, RefusalCode code, std::string why,
                                      bool needs_log_in = false);
   wire::Answer wait(const wire::Call& call, std::string_view why);
-  /// A node that has just started may not have applied yet that accounts are required.
+  /// A node that has just started may not yet have applied the rule that requires accounts.
   bool knows_rules(TimePoint at);
 
   // Archived sales (guard_archives.cpp).
@@ -106,7 +105,7 @@ class Guard {
   PartyLookups& parties_;
   host::Counters& counters_;
   access::NameMatcher names_;
-  std::map<Bytes, Allowances> keys_;  ///< Those of the last round, including visitors and addresses.
+  std::map<Bytes, Allowances> keys_;  ///< The rate limits in recent use, by client key, visitor or address.
   std::optional<Actor> actor_;
   bool knows_rules_ = false;
   TimePoint round_at_ = kLongAgo;

@@ -86,7 +86,7 @@ LogIns::Found LogIns::find_here(Now now, const host::Hosted& hosted, const shop:
   return {&*known.session};
 }
 
-/// The node that is asked keeps the session alive.
+/// The node that receives the query keeps the session alive.
 LogIns::Found LogIns::find_elsewhere(Now now, GroupId group, const shop::Caller& by, Known& known) {
   if (known.asked == kNever && now.at >= known.said + kBelieved / 2 && passing_.has_room()) {
     const auto id = ids_.next();

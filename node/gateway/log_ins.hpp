@@ -1,6 +1,6 @@
-// Who is logged in, as this gateway knows it: by its own replica of the customers, or, on a node without one, by what a
-// node that has one said at most kBelieved ago. Whoever is asked about counts as active, and their session goes on.
-// Bounded (invariant 10).
+// The gateway's cache of logins. It reads the local replica of the customers group. Without one, it queries another
+// node and trusts the response for kBelieved. Each lookup counts as activity, and keeps the session alive. The cache is
+// bounded (PROTOCOL.md, invariant 10).
 #pragma once
 
 #include <map>
@@ -14,20 +14,21 @@
 
 namespace gavel::gateway {
 
-/// What stands for a session wherever its id must not: 32 bytes of BLAKE2b.
+/// The 32-byte BLAKE2b digest that replaces a login token beyond the gateway.
 shop::SessionKey digest_of_session(const shop::SessionKey& id);
 
 class LogIns {
  public:
-  /// A session is kept alive so often at most.
+  /// The minimum interval between two Stay commands for a session.
   static constexpr Duration kStay = std::chrono::minutes(1);
   /// A remembered login needs no keeping alive. Its use is recorded this often, for the list of logins.
   static constexpr Duration kStayRemembered = std::chrono::hours(1);
-  /// For so long a session that is not known here may be one that this node has not heard of yet.
+  /// How long an unknown session is given to replicate to this node before it is refused.
   static constexpr Duration kUnheard = 250ms;
-  /// What another node said. It is asked again after half of this, so that who keeps bidding never waits for it.
+  /// How long another node's response is trusted. It is refreshed after half of this, so an active bidder does not
+  /// wait.
   static constexpr Duration kBelieved = 2s;
-  /// How long a client is to wait for what this node is about to hear.
+  /// The retry delay for a client while this node waits for information.
   static constexpr Duration kMoment = 20ms;
   static constexpr std::string_view kNoAccountsYet = "this node cannot read the accounts yet";
 
@@ -35,18 +36,18 @@ class LogIns {
       : replicas_(replicas), placement_(placement), passing_(passing), gathered_(gathered) {}
 
   struct Found {
-    /// Null: not logged in, or not known yet. It lasts until the next call here.
+    /// Null if the caller is not logged in, or if `doubt` is set. Valid until the next call to this object.
     const customers::SessionNow* session = nullptr;
-    /// Why it is not known yet; empty: it is.
+    /// Why the login cannot be checked yet, or empty if the result is certain.
     std::string_view doubt = {};
   };
-  /// `by`: with the digest of the session's id.
+  /// `by.session` must already be the token's digest.
   Found find(Now now, const shop::Caller& by, host::NodeEffects& effects);
-  /// The caller has just come: what another node said before counts no longer, and it is asked now.
+  /// Call it when a client presents a login. It discards any cached response from another node, and checks again.
   void expect(Now now, const shop::Caller& by, host::NodeEffects& effects);
-  /// False: it answers no question that was asked here.
+  /// Returns false if the response is not for one of this object's queries.
   bool on_answer(const wire::Answer& answer);
-  /// Forgets those whom nobody asks about. Now and then.
+  /// Call it periodically to evict logins that are no longer looked up.
   void forget_idle(TimePoint at);
 
  private:
@@ -55,11 +56,11 @@ class LogIns {
   struct Known {
     std::string account;
     std::optional<customers::SessionNow> session;
-    Slot slot;                  ///< of the replica here, when that was read
-    TimePoint said = kLongAgo;  ///< when another node was asked that has answered since
-    TimePoint asked = kNever;   ///< when one was that has not
-    TimePoint missed = kNever;  ///< since when it is not found
-    Slot awaited;               ///< how far the group was then: a replica that is behind may still come to it
+    Slot slot;                  ///< The local replica's commit index when `session` was read.
+    TimePoint said = kLongAgo;  ///< When the last successful query to another node was sent.
+    TimePoint asked = kNever;   ///< When the pending query was sent, or kNever.
+    TimePoint missed = kNever;  ///< When the session was first found missing, or kNever.
+    Slot awaited;               ///< The group's last known index then. A refusal waits until it commits here.
     TimePoint kept_alive = kLongAgo;
     TimePoint used;
   };

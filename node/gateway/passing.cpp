@@ -10,7 +10,7 @@
 namespace gavel::gateway {
 namespace {
 
-/// How long a client is to wait for a node to come back, or to get the group's state.
+/// The client's retry delay while no replica is reachable or ready.
 constexpr Duration kUntilOneComes = 100ms;
 
 std::size_t bytes_in(const wire::PassedCall& passed) {
@@ -26,7 +26,7 @@ wire::Answer answer_to(std::uint64_t id, wire::AnswerStatus status, std::string 
   return answer;
 }
 
-/// What goes to one node in this turn, in as few frames as it fits.
+/// Batches the calls to one node into as few frames as possible.
 class Outgoing {
  public:
   Outgoing(wire::Envelope from, Uid to, host::Counters& counters, host::NodeEffects& effects)
@@ -121,7 +121,7 @@ bool Passing::settles(TimePoint at, Uid from, wire::Answer& answer) {
   const bool elsewhere =
       answer.status == wire::AnswerStatus::unknown_group || answer.status == wire::AnswerStatus::lost;
   if (elsewhere) {
-    if (passed.to != from) return false;  // another one was asked meanwhile
+    if (passed.to != from) return false;  // The call has since been reassigned.
     if (!passed.asked_last) avoided_[from] = at + kAvoided;
     ++passed.refused;
     send_again(answer.id, passed);
@@ -179,7 +179,7 @@ Uid Passing::choose(TimePoint at, const std::vector<Uid>& members) {
       std::binary_search(members.begin(), members.end(), server_))
     return server_;
   Uid last_resort;
-  // Each node begins at another place, so that not all of them ask the same.
+  // Each gateway starts at a different member, which spreads the load.
   for (std::size_t i = 0; i < members.size(); ++i) {
     const Uid uid = members[(setup_.self.uid.value + i) % members.size()];
     if (!may(uid)) continue;

@@ -1,7 +1,7 @@
-// Calls to a group that has no replica on this node and is too large to be copied here for a client: they go to a node
-// that serves it, and its answers come back. One node serves them all, so that who reads sees what it wrote; another
-// one takes over when that one dies, has no state of the group, or is silent. What was under way goes there under the
-// same number, and counts once. Bounded (invariant 10).
+// Forwards calls to a group that has no replica on this node and is too large to copy here. It keeps using one peer, so
+// that clients read their own writes. It fails over if that peer dies, lacks the group's state or stops responding.
+// Pending calls are resent with the same request number, so they execute at most once. The queue is bounded
+// (PROTOCOL.md, invariant 10).
 #pragma once
 
 #include <cstddef>
@@ -23,26 +23,26 @@ class Passing {
       : setup_(setup), placement_(placement), mesh_(mesh) {}
 
   bool has_room() const { return bytes_ < kMostBytes; }
-  /// Leaves with the next send().
+  /// Queues a call for the next send().
   void take(TimePoint at, order::SubmitId id, wire::Call call, Bytes owner);
   bool anything_waits() const { return !waiting_.empty(); }
-  /// Returns the answers to what nobody takes now; their ids are the submissions'.
+  /// Sends the queued calls. Returns error responses, with the IDs from take(), for those that cannot be forwarded.
   std::vector<wire::Answer> send(Now now, host::Counters& counters, host::NodeEffects& effects);
-  /// Whether this is the last word on a call that is under way. Otherwise it is asked elsewhere, or nobody waits for
-  /// it. A refusal becomes `lost` if another replica may have executed the command.
+  /// Whether this is the final response to a pending call. If not, the call is retried elsewhere or is no longer
+  /// pending. A refusal becomes `lost` if another replica may have executed the command.
   bool settles(TimePoint at, Uid from, wire::Answer& answer);
   void on_peer_lost(Uid peer);
-  /// For who watches the group: events are not passed on.
+  /// Redirects a watcher to the group's replicas, because events are not forwarded.
   wire::Redirect way_to(TimePoint at, GroupId group) const;
-  /// Sees to those that got no answer. Now and then.
+  /// Call it periodically to retry or give up calls without a response.
   void run(TimePoint at);
   std::size_t size() const { return under_way_.size(); }
 
  private:
   static constexpr std::size_t kMostBytes = 64U << 20U;
-  /// A node that says nothing for so long is not asked (or for two suspicion times, where those are longer).
+  /// A node gets no calls once it has been silent for this long, or for two election timeouts if that is longer.
   static constexpr Duration kSilent = 1s;
-  /// One that is heard and does not answer may have lost its majority: another is asked.
+  /// A live node that does not respond within this time may have lost its quorum, so the call goes to another.
   static constexpr Duration kPatience = 2s;
   static constexpr Duration kArchivePatience = 10s;  ///< The node may have to download the archive first.
   static constexpr Duration kAvoided = 5s;
@@ -51,10 +51,10 @@ class Passing {
   struct Passed {
     wire::PassedCall passed;
     TimePoint since;
-    Uid to;  ///< 0: it waits to be sent
+    Uid to;  ///< 0 while the call is waiting to be sent.
     TimePoint sent;
-    std::size_t refused = 0;    ///< by nodes that have no state of the group
-    bool over = false;          ///< given up
+    std::size_t refused = 0;    ///< The number of `unknown_group` and `lost` responses.
+    bool over = false;          ///< The call is older than kGivenUp.
     Uid asked_last = {};        ///< For an archived sale.
     std::size_t uncertain = 0;  ///< The sends that no replica has refused.
 
@@ -63,7 +63,7 @@ class Passing {
   };
 
   bool is_there(TimePoint at, Uid uid) const;
-  /// Who is to answer calls to a group that these serve; 0: none of them is there.
+  /// Selects the member to forward to. Returns 0 if none is reachable.
   Uid choose(TimePoint at, const std::vector<Uid>& members);
   /// Any node may be the one that can read an archived sale, so each is asked in turn. 0: none is left.
   Uid next_for_archive(TimePoint at, Uid after) const;
@@ -77,7 +77,7 @@ class Passing {
   std::vector<std::uint64_t> waiting_;
   std::size_t bytes_ = 0;
   Uid server_;
-  std::map<Uid, TimePoint> avoided_;  ///< until when
+  std::map<Uid, TimePoint> avoided_;  ///< Nodes that failed a call, and until when they are a last resort.
 };
 
 }  // namespace gavel::gateway
