@@ -1,5 +1,5 @@
-// A service whose state stands in an SQLite file of the replica's own (common/database/state_database.hpp). The service
-// sees a database and knows nothing of transactions, repetitions, or copies for other replicas.
+// Runs a service whose state is in the replica's own SQLite file (common/database/state_database.hpp). This adapter
+// handles transactions, log replay and copies for other replicas, so the service sees only a database.
 #pragma once
 
 #include <concepts>
@@ -25,13 +25,13 @@ concept DatabaseService = std::constructible_from<S, SQLite::Database&> &&
   { view.query(bytes) } -> std::same_as<Bytes>;
   { view.next_deadline() } -> std::same_as<std::optional<WallTime>>;
   { view.deadline_command() } -> std::same_as<Bytes>;
-  /// Of all rows; costs no more than reading a number.
+  /// The stored digest of all rows. It must take constant time.
   { view.digest() } -> std::same_as<Digest>;
-  /// The same by a look at each row. It is asked of a service that may only read.
+  /// Recomputes the digest from the rows. It must work on a read-only connection.
   { view.count_digest() } -> std::same_as<Digest>;
 };
 
-/// What the files of a group's database are called, in the data directory.
+/// The base name of a group's database files in the data directory.
 inline std::string database_name(GroupId group) { return "group-" + std::to_string(group.value); }
 
 /// A database::RowCheck for the service's tables.
@@ -127,7 +127,8 @@ class DatabaseMachineOf final : public DatabaseMachine {
     return {};
   }
   Digest digest() const override { return digest_of(wire::encode(state_.place())); }
-  /// Not after each entry: a transaction writes every page that it touched, and the log holds what a crash takes.
+  /// Many entries share a transaction, because each commit writes every changed page. After a crash, the log replays
+  /// the entries that the file lacks.
   void write_out() const override { state_.settle_if_due(); }
   order::StateFile* file() override { return &state_; }
   bool keeps_file() const override { return true; }
@@ -191,11 +192,11 @@ class DatabaseMachineOf final : public DatabaseMachine {
 
   ServiceKind kind_;
   mutable database::StateDatabase state_;
-  std::optional<S> service_;  ///< ends before its database does
+  std::optional<S> service_;  ///< Declared after state_, so that it is destroyed before its database.
   mutable RowCount row_count_;
 };
 
-/// For the program's catalogue.
+/// The entry that registers the service in the Catalogue.
 template <DatabaseService S>
 Catalogue::Entry database_service(ServiceKind kind) {
   return {[kind](const MachineSetup& setup) { return std::make_unique<DatabaseMachineOf<S>>(kind, setup); },

@@ -1,6 +1,5 @@
-// What the host needs to know of a group: who founds and serves it, and whether it is over. It is read from the
-// directory here and nowhere else, so that the host need not know what the group's service is about, nor how many
-// auctions, lots or rooms live in it.
+// The host's view of a group in the directory: its initial voters, its members and whether it has ended. This one view
+// covers all services, so the host needs no knowledge of auctions, lots or rooms.
 #pragma once
 
 #include <optional>
@@ -17,37 +16,37 @@ struct ListedGroup {
   GroupId group;
   ServiceKind service{};
   std::string title;
-  Bytes terms;                ///< with which its machine is founded (Catalogue::Entry::founded)
-  std::vector<Uid> founders;  ///< its first voters, ascending
-  std::vector<Uid> members;   ///< who is to serve it now, ascending
-  WallTime begins;            ///< no entry is earlier
+  Bytes terms;                ///< The input for its initial state (Catalogue::Entry::founded).
+  std::vector<Uid> founders;  ///< The initial voters, sorted.
+  std::vector<Uid> members;   ///< The nodes that should host it now, sorted.
+  WallTime begins;            ///< The earliest time that an entry can have.
   wire::Policy order = wire::Policy::sequencer;
-  Level level = kFirstLevel;      ///< with which it is founded
-  bool standing = false;          ///< it never ends, and the directory's voters serve it
-  bool restored = false;          ///< it goes on from a backup: its founder alone holds the state
-  std::optional<WallTime> ended;  ///< when that happened
-  bool recent = true;             ///< it has not ended, or is one of the last that did (directory::kRecentlyEnded)
-  std::optional<Slot> led_since;  ///< of the view that the directory knows; nothing: it need not know who leads
+  Level level = kFirstLevel;  ///< The feature level at which it is created.
+  bool standing = false;      ///< A built-in group. It never ends, and the directory's voters host it.
+  bool restored = false;      ///< It resumes from a backup, whose state only its founder has at first.
+  std::optional<WallTime> ended;
+  bool recent = true;             ///< False for an ended auction beyond the last directory::kRecentlyEnded.
+  std::optional<Slot> led_since;  ///< The index of the last reported view. Absent if leaders are not reported.
 
-  /// Founded by that node, from its terms or from a state that it holds.
+  /// Whether that node creates the group, from its terms or from a state that it holds.
   bool is_founded_by(Uid uid) const;
-  /// That node is to have a durable replica, or may still be asked to vote: a founder that has nothing durable of the
-  /// group has promised nothing in it and may found it at any time, replaced or not; and it must, for the group counts
-  /// it as a voter until it agreed on its successor.
+  /// Whether that node must keep a durable replica, or may still have to vote. An initial voter without durable state
+  /// has never voted, so it can safely create its replica at any time. It must do so even after the directory has
+  /// replaced it, because the group counts it as a voter until it commits the replacement.
   bool belongs_to(Uid uid) const;
 };
 
-/// Nothing if the directory knows no such group (any more).
+/// Returns nothing if the directory does not list the group.
 std::optional<ListedGroup> listed_group(const DirectoryService& directory, GroupId group);
-/// By its title, which it keeps when it goes on in another group.
+/// Finds a group by its title, which stays the same when its state moves to a new group ID.
 std::optional<ListedGroup> listed_group(const DirectoryService& directory, const std::string& title);
 /// The groups that belong to that node.
 std::vector<GroupId> groups_of(const DirectoryService& directory, Uid uid);
-/// The directory gave that group out, and knows it no more.
+/// Whether the directory once assigned this group ID, but no longer lists it.
 bool is_given_up(const DirectoryService& directory, GroupId group);
-/// Something runs that ends at a time.
+/// Whether there is a running auction, or a sale that is not archived.
 bool anything_ends(const DirectoryService& directory);
-/// Tells the directory who leads a group, and since which view.
+/// The command that reports a group's leader, and the log index of its view, to the directory.
 directory::Command leadership(const ListedGroup& listed, Uid leader, Slot since);
 
 }  // namespace gavel::host

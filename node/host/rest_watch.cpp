@@ -24,7 +24,7 @@ void RestWatch::on_directory(Now now, const DirectoryService& directory, NodeEff
 }
 
 void RestWatch::run(Now now, NodeEffects& effects) {
-  // Longer than between two beats, and with time left to rouse a node that lives.
+  // Longer than a heartbeat interval, but short enough to wake a live node before the election timeout.
   const Duration patience = (setup_.options.suspicion + setup_.options.heartbeat) / 2;
   std::erase_if(beaten_, [&](const auto& each) {
     const bool silent = now.at - each.second > patience;

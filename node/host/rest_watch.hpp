@@ -1,6 +1,7 @@
-// Lets the idle groups of a large house rest, and keeps watch for them (PROTOCOL.md §2, "Rest"). Every node beats in
-// the directory, which never rests: a node that falls silent is suspected in all groups, as soon as without a
-// rest. In a pool, a node subscribes to those heartbeats only for its partners, with which it shares a resting group.
+// Slows the heartbeats of idle groups when many groups are open, and detects failures for them (PROTOCOL.md §2,
+// "Rest"). Every node sends heartbeats in the directory, which never rests, so all groups suspect a silent node as
+// quickly as usual. In a pool, a node subscribes to those heartbeats only for its partners, with which it shares a
+// resting group.
 #pragma once
 
 #include <map>
@@ -14,10 +15,10 @@ class RestWatch {
  public:
   RestWatch(const NodeSetup& setup, Replicas& replicas) : setup_(setup), replicas_(replicas) {}
 
-  /// In any group.
+  /// Call it for the heartbeats of every group.
   void on_beat(TimePoint at, GroupId group, Uid from, const wire::Beat& beat, NodeEffects& effects);
   void on_directory(Now now, const DirectoryService& directory, NodeEffects& effects);
-  /// About once a heartbeat.
+  /// Call it about once per heartbeat interval.
   void run(Now now, NodeEffects& effects);
 
  private:

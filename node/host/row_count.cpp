@@ -18,7 +18,7 @@ rows::RowsNow count(const std::string& file, database::PageChecksums& checksums,
   try {
     SQLite::Database database(file, SQLite::OPEN_READONLY, kWaitForOthers, checksums.vfs());
     const std::stop_callback interrupt(stop, [&database] { sqlite3_interrupt(database.getHandle()); });
-    database.exec("BEGIN");  // all of it at one moment
+    database.exec("BEGIN");  // Both checksums must come from the same snapshot.
     now = read(database);
     if (now.kept != now.counted) checksums.report("its rows do not match their digest");
   } catch (const SQLite::Exception& error) {
@@ -32,7 +32,7 @@ rows::RowsNow count(const std::string& file, database::PageChecksums& checksums,
 
 struct RowCount::Running {
   std::uint64_t count = 0;
-  rows::RowsNow now;  ///< the thread's until it is done
+  rows::RowsNow now;  ///< Only the worker may access it until `done` is set.
   std::atomic<bool> done = false;
 };
 

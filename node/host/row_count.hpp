@@ -1,5 +1,5 @@
-// Counts the rows of a database for who wants to know whether anybody changed them: in a thread, over a connection of
-// its own, as they were at one moment, while the replica goes on. One count at a time; the last few are remembered.
+// Recomputes a database's row checksum to detect corruption or outside edits. It reads a consistent snapshot on its own
+// thread and connection, while the replica continues. It runs one check at a time, and keeps the last few results.
 #pragma once
 
 #include <cstdint>
@@ -21,11 +21,11 @@ namespace gavel::host {
 
 class RowCount {
  public:
-  /// Reads both sums over that connection, which can do nothing else.
+  /// Reads the stored checksum and recomputes it, on a read-only connection.
   using Read = std::function<rows::RowsNow(SQLite::Database& database)>;
 
-  /// What is known of the count with that number; begins it if nobody has asked for it yet.
-  /// Rows that do not match their digest are reported to `checksums`, which makes the replica repair itself.
+  /// Returns the status of the check with this ID, and starts it if it is new and no other is running. Rows that do not
+  /// match their digest are reported to `checksums`, which makes the replica repair itself.
   rows::RowsNow ask(const rows::AskRows& ask, const std::string& file,
                     std::shared_ptr<database::PageChecksums> checksums, Read read);
 
@@ -33,7 +33,7 @@ class RowCount {
   struct Running;
   std::shared_ptr<Running> running_;
   std::deque<std::pair<std::uint64_t, rows::RowsNow>> known_;
-  WorkerPool worker_;  ///< last, so that it ends first
+  WorkerPool worker_;  ///< Declared last, so that it stops before the other members are destroyed.
 };
 
 }  // namespace gavel::host
