@@ -1,6 +1,6 @@
-// Argon2id on a thread of its own: at the interactive limits a password takes 64 MiB and some 60 ms of a processor, and
-// the reactor waits for none of it. The thread begins with the first password. Whoever owns it sleeps on fd(). What is
-// under way when it ends is not answered.
+// Runs Argon2id on a worker thread, so that the event loop never waits for it. At the interactive limits, a password
+// needs 64 MiB and about 60 ms of CPU time. The thread starts with the first password, and the owner polls fd() for
+// results. The destructor drops pending work.
 #pragma once
 
 #include <mutex>
@@ -11,7 +11,8 @@
 
 namespace gavel::node {
 
-/// What a hash, or a comparison, comes to. Takes as long whether there is something to compare with or not.
+/// Hashes or verifies a password. It takes equally long without a stored hash, so timing does not reveal unknown
+/// accounts.
 host::Hashed hashed(host::HashPassword work);
 
 class PasswordHashing {
@@ -21,12 +22,12 @@ class PasswordHashing {
   PasswordHashing& operator=(const PasswordHashing&) = delete;
 
   void give(host::HashPassword work);
-  /// Readable when there is something to take.
+  /// Readable when take() has results.
   int fd() const { return done_event_.fd; }
   std::vector<host::Hashed> take();
 
  private:
-  /// Counts what is done. The worker writes to it until it ends.
+  /// Signals finished work. It must outlive the worker, which writes to it.
   struct EventDescriptor {
     EventDescriptor();
     ~EventDescriptor();
@@ -40,7 +41,7 @@ class PasswordHashing {
   EventDescriptor done_event_;
   std::mutex mutex_;
   std::vector<host::Hashed> done_;
-  WorkerPool worker_;  ///< last, so that it ends first
+  WorkerPool worker_;  ///< Declared last, so that it stops before the other members are destroyed.
 };
 
 }  // namespace gavel::node

@@ -1,4 +1,4 @@
-// The faults that strike the whole process (wire::SetFaults). They wait a moment, in which the answer leaves.
+// Injected faults that kill or freeze the process (wire::SetFaults). A short delay lets the response be sent first.
 #pragma once
 
 #include <csignal>

@@ -1,5 +1,5 @@
-// The backup that a cluster is founded from. Its groups' states are read into memory, and its databases are put where
-// their groups will look for them.
+// Reads the backup from which a cluster is restored. It loads the groups' states into memory, and writes their
+// databases to the paths where the groups expect them.
 #pragma once
 
 #include <functional>
@@ -10,8 +10,8 @@
 
 namespace gavel::node {
 
-/// `directory`: the node's data, where databases go; empty if it keeps nothing on a disk. `tell` hears how it gets on
-/// with what takes long. Error: names the file; nothing of it is left behind.
+/// `directory` is the node's data directory, or empty if it has none. `tell` receives progress messages. An error names
+/// the backup file, and leaves no extracted files behind.
 Result<wire::Archive> read_backup(const std::string& path, const std::string& directory,
                                   const std::function<void(const std::string& note)>& tell);
 

@@ -1,6 +1,6 @@
-// The way from a node to the payment service of its cluster. Nothing here ever waits: whoever owns it sleeps elsewhere,
-// on fd() and until next(), and then calls turn(). What is not answered is asked for again, also after the service
-// was gone; the service makes each charge once (common/wire/payment.hpp). Not thread-safe.
+// A node's non-blocking client for the payment service. The owner waits for fd() or next(), and then calls turn(). The
+// client retries requests until they get a response, even across reconnections. That is safe because charges are
+// idempotent (common/wire/payment.hpp). Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -17,9 +17,9 @@ namespace gavel::node {
 
 struct PaymentService {
   std::string endpoint;  ///< "tcp://a.b.c.d:port"
-  std::string cluster;   ///< whose service it is
-  Uid self;              ///< who asks
-  /// How it may let in who asks, tried in turn: with a key, or without. One at least.
+  std::string cluster;   ///< The cluster's name.
+  Uid self;              ///< This node's ID.
+  /// The credentials to try in turn, at least one. std::nullopt means an unencrypted connection.
   std::vector<std::optional<bus::Pass>> ways = {std::nullopt};
 };
 
@@ -30,19 +30,19 @@ class PaymentClient final : private bus::ClientSink {
 
   PaymentClient(PaymentService service, std::uint64_t seed, outbox::PaymentOptions options = {});
 
-  /// False: as many as there may be are under way, and nothing was done. It leaves with the next turn().
+  /// Queues a request for the next turn(). Returns false, and does nothing, if too many are pending.
   [[nodiscard]] bool ask(Call call, TimePoint now);
 
   /// Readable when turn() has something to do.
   int fd() const { return socket_.fd(); }
-  /// When it has, even if nothing comes.
+  /// When turn() must run even if no message arrives.
   TimePoint next() const;
-  /// Sends what is due, and hands out what was answered: each call once, and each Provider that describes the service.
+  /// Sends the requests that are due. Returns the new responses, one for each request, and any Provider messages.
   std::vector<Outcome> turn(TimePoint now);
 
-  /// Something was asked and is not answered yet.
+  /// Whether a request is pending.
   bool waits() const { return calls_.under_way() > 0; }
-  /// Why nothing is answered, for people; empty while nothing is wrong.
+  /// Explains to operators why the service does not respond. Empty if there is no problem.
   const std::string& trouble() const { return trouble_; }
   /// What the service last reported about the account at its provider.
   const std::string& provider_trouble() const { return provider_trouble_; }
@@ -64,17 +64,17 @@ class PaymentClient final : private bus::ClientSink {
   std::vector<Outcome> outcomes_;
   std::string trouble_;
   std::string provider_trouble_;
-  TimePoint now_ = kLongAgo;         ///< of the present turn
-  TimePoint connect_at_ = kLongAgo;  ///< When to connect again. kNever: it is connected
+  TimePoint now_ = kLongAgo;         ///< The time of the current turn().
+  TimePoint connect_at_ = kLongAgo;  ///< When to reconnect, or kNever while connected.
   TimePoint silent_since_ = kNever;  ///< When the first request since the last answer was made.
   TimePoint probe_at_ = kNever;      ///< When to send the next AskProvider.
   TimePoint hold_until_ = kLongAgo;  ///< Calls wait for the first response to AskProvider, but only until then.
   std::size_t probes_ = 0;           ///< The number of AskProvider requests without a response.
   Level level_ = kFirstLevel;        ///< What the service understands.
   std::size_t way_ = 0;
-  bool open_ = false;     ///< connected, or about to be
-  bool is_lost_ = false;  ///< which is the trouble
-  bool came_ = false;     ///< something, since this was last set
+  bool open_ = false;     ///< The socket is connected or connecting.
+  bool is_lost_ = false;  ///< trouble_ describes a lost connection.
+  bool came_ = false;     ///< The last poll of the socket delivered an event.
 };
 
 }  // namespace gavel::node

@@ -1,5 +1,5 @@
-// The way of the running node to its payment service, which it may have been told by a name: found anew if that comes
-// to mean another machine. Without a service it does nothing.
+// Connects a running node to its payment service, and reconnects if the service's host name resolves to a new address.
+// It does nothing if no service is configured.
 #pragma once
 
 #include <cstdint>
@@ -18,23 +18,23 @@ namespace gavel::node {
 
 class Payments {
  public:
-  /// `place`: "host:port" as it was typed; empty: there is no service. `ways`: how the service may let it in.
+  /// `place` is the configured HOST:PORT, or empty if there is no service. `ways` lists the credentials to try.
   Payments(std::string place, std::string cluster, std::vector<std::optional<bus::Pass>> ways, Log& log);
 
-  /// Watches on the node's loop what it waits for.
+  /// Registers its descriptors with the node's event loop.
   void begin(bus::Bus& bus, Uid self);
   /// With --payment auto, uses this numeric HOST:PORT from now on. An empty one keeps the present address.
   void follow(const std::string& address);
   void add_counters(std::vector<wire::Counter>& counters) const;
-  /// False: that descriptor is somebody else's.
+  /// Returns false if the descriptor does not belong to this object.
   bool on_fd(int fd);
   /// When turn() is due at the latest.
   TimePoint next() const;
-  /// What the node wants asked. It leaves with the next turn().
+  /// Queues requests for the next turn().
   void ask(TimePoint now, std::vector<PaymentClient::Call> calls);
-  /// Sends what is due, and tells the node what was answered.
+  /// Sends the requests that are due, and passes responses to the node.
   void turn(Now now, host::Node& node, host::NodeEffects& effects);
-  /// What keeps purchases from being paid, and the refunds that have failed.
+  /// Reports problems that block payments, and failed refunds.
   void add_alarms(std::vector<wire::Alarm>& alarms, const host::Node& node) const;
 
  private:
@@ -50,12 +50,12 @@ class Payments {
   Uid self_;
   std::uint16_t port_ = 0;
   std::optional<bus::Resolver> resolver_;
-  std::string address_;                   ///< where the service is; empty: not known yet
-  std::optional<PaymentClient> client_;   ///< to that address
+  std::string address_;                   ///< The service's resolved address, or empty until it is known.
+  std::optional<PaymentClient> client_;   ///< The client for address_.
   std::set<std::string> logged_refunds_;  ///< The keys of the failed refunds that the log has reported.
   bool is_test_ = false;                  ///< The service last reported that it moves no money.
-  bool was_out_ = false;                  ///< as the log has it
-  bool came_ = false;                     ///< something, since the last turn
+  bool was_out_ = false;                  ///< The log last reported the service as unavailable.
+  bool came_ = false;                     ///< One of its descriptors has become readable since the last turn().
 };
 
 }  // namespace gavel::node

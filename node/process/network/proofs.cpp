@@ -12,7 +12,7 @@
 namespace gavel::node {
 namespace {
 
-/// Sets the signatures of these proofs to zeros, each where it stands.
+/// Overwrites the signatures with zeros, which restores the bytes that were signed.
 Bytes unsigned_form(Bytes datagram, const std::vector<wire::Proof>& proofs) {
   for (const auto& proof : proofs) {
     const auto at = proof.signature.size() == keys::kSignatureBytes ? datagram.rfind(proof.signature) : Bytes::npos;
@@ -59,7 +59,8 @@ Bytes Proofs::sign(Bytes datagram) const {
 Proofs::Objection Proofs::objection(BytesView datagram) const {
   const auto opened = wire::open(datagram, cluster_);
   const auto message = opened ? opened->body<wire::Discovery>() : fail(opened.error().message);
-  if (!message || std::holds_alternative<wire::Probe>(*message)) return {};  // the node counts what it does not take
+  // The node itself rejects and counts malformed datagrams.
+  if (!message || std::holds_alternative<wire::Probe>(*message)) return {};
   const auto* beacon = std::get_if<wire::Beacon>(&*message);
   if (beacon == nullptr)
     return {{}, required_ ? "ignored an unsigned discovery message, because this cluster requires a key" : ""};
@@ -80,7 +81,7 @@ Proofs::Objection Proofs::ask_seeds(std::vector<std::string> gateways) {
   try {
     if (inquiry_.valid()) said = inquiry_.get();
     inquiry_ = std::async(std::launch::async, keys::ask_for_key, cluster_, std::move(gateways));
-  } catch (const std::exception&) {  // no thread, or no descriptor: the next time, perhaps
+  } catch (const std::exception&) {  // The process is out of threads or descriptors. The next call retries.
     return {};
   }
   const auto is_theirs = [&](const keys::Key& key) { return key.open == said.key->open; };

@@ -1,6 +1,5 @@
-// What this node makes of keys, apart from its connections: it signs its beacons, judges those of others, and tells a
-// client that came without a key which one it needs. Without a key of its own it passes everything on as it is, but for
-// beacons of nodes that would never listen to it.
+// Uses the cluster key outside encrypted connections. It signs this node's beacons, verifies those of other nodes, and
+// shows clients which key they need. A node without a key rejects only the beacons of nodes that require one.
 #pragma once
 
 #include <future>
@@ -16,25 +15,25 @@ namespace gavel::node {
 
 class Proofs {
  public:
-  /// `keys`: what the node has, the one that it shows people first. `required`: nobody is heard without.
+  /// Messages to users name the first of `keys`. If `required` is set, peers without a key are rejected.
   Proofs(std::vector<keys::Key> keys, bool required, std::string cluster);
 
   std::vector<bus::Lock> locks() const;
   bool required() const { return required_; }
 
-  /// An encoded beacon of this node, signed by each key.
+  /// Signs this node's encoded beacon with each key.
   Bytes sign(Bytes datagram) const;
-  /// Why a datagram is not to be heeded, with the name of who sent it.
+  /// Why a datagram must be ignored, and which node sent it.
   struct Objection {
     std::string node;
-    std::string why;  ///< empty: there is none
+    std::string why;  ///< Empty if the datagram is acceptable.
   };
   Objection objection(BytesView datagram) const;
-  /// For a node that hears nobody, not even beacons: asks which key the nodes have that it is to join. It does not
-  /// wait: what it returns comes of the call before.
+  /// Checks whether the seed nodes use another key, for a node that receives no beacons. It does not block: each call
+  /// returns the result of the previous inquiry, if that has finished.
   Objection ask_seeds(std::vector<std::string> gateways);
 
-  /// The answer to whatever a client said that came without a key.
+  /// The response to any frame from a client without a key.
   Bytes refusal(BytesView frame) const;
 
  private:
