@@ -1,6 +1,6 @@
-// Deliberate mistakes of the marketplace, as common/order/mistakes.hpp has them of the ordering core: for proving that
-// the comparison with a plain model can fail. `broken(m)` is a constant false in every build but the one of that test
-// (GAVEL_MUTANTS), where it asks a switch: production code carries none of it.
+// Injected bugs for the shop and accounts, which prove that the model tests can fail (see also
+// common/order/mistakes.hpp). Without GAVEL_MUTANTS, `broken(m)` is a constant false, so the release build contains
+// none of them.
 #pragma once
 
 namespace gavel::shop {
@@ -18,7 +18,7 @@ namespace gavel::shop {
   X(locks_everybody, "wrong passwords from one place keep the owner out of the account as well") \
   X(forgets_saved_cart, "a session begins with an empty cart although one was saved")
 
-// Of card payments: tests/property/cards_model.cpp looks for them.
+// tests/property/cards_model.cpp looks for these.
 #define GAVEL_CARD_MISTAKES(X)                                                         \
   X(ignores_checkout, "a reservation ends while its checkout is still open")           \
   X(loses_late_payment, "money that arrives after a cancellation is not booked")       \
@@ -27,7 +27,7 @@ namespace gavel::shop {
   X(hides_excess, "the provider pays back more than was paid, and nothing is flagged") \
   X(ignores_receipts, "a payment that a restore has lost is not found again")
 
-// Of signing in: tests/property/sign_in_cases.cpp looks for them.
+// tests/property/sign_in_cases.cpp looks for these.
 #define GAVEL_SIGN_IN_MISTAKES(X)                 \
   X(accepts_used_code, "a TOTP code works again") \
   X(accepts_used_link, "a reset link works again")
@@ -40,7 +40,7 @@ enum class Mistake {
 };
 
 #ifdef GAVEL_MUTANTS
-/// The one mistake that is switched on in this thread.
+/// The injected bug that is active in this thread.
 inline Mistake& active_mistake() {
   static thread_local Mistake active = Mistake::none;
   return active;

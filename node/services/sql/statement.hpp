@@ -1,5 +1,5 @@
-// Prepared statements with typed values. Whatever a user typed is bound, and never part of a statement's text. An error
-// of SQLite is a failed disk: it is thrown on (SQLite::Exception), and nobody here catches it.
+// Prepared statements with typed values. User input is always bound, and never part of the SQL text. An SQLite error is
+// treated as a disk failure, so SQLite::Exception propagates to the host.
 #pragma once
 
 #include <SQLiteCpp/SQLiteCpp.h>
@@ -16,7 +16,7 @@
 
 namespace gavel::shop {
 
-/// Bytes that are no text.
+/// Binary data, which is stored as BLOB instead of TEXT.
 struct Blob {
   Bytes bytes;
   GAVEL_FIELDS(bytes);
@@ -54,7 +54,7 @@ void read(const SQLite::Column& column, T& out) {
   read(column, out.bytes);
 }
 
-/// What a column of that type is called in a strict table.
+/// The column type for T in a STRICT table.
 template <class T>
 constexpr const char* column_type() {
   if constexpr (std::same_as<T, std::string>)
@@ -65,12 +65,12 @@ constexpr const char* column_type() {
     return "INTEGER";
 }
 
-/// One statement, prepared once. Between two uses it holds no lock and no value.
+/// A statement that is prepared once. It is reset after each use, which releases its locks.
 class Statement {
  public:
   Statement(const SQLite::Database& database, const std::string& text) : prepared_(database, text) {}
 
-  /// Runs it, and calls visit(result) for each row that comes; `result` has getColumn().
+  /// Runs the statement, and calls visit(row) for each result. Read the values with row.getColumn().
   template <class Visit, class... Values>
   void each(Visit&& visit, const Values&... values) const {
     const Use use{prepared_};
@@ -84,7 +84,7 @@ class Statement {
   }
   /// Call it directly after run().
   int changed_rows() const { return prepared_.getChanges(); }
-  /// The first column of the only row; `otherwise` if there is none, or nothing in it.
+  /// Returns the first column of the only row, or `otherwise` if there is no row or the value is NULL.
   template <class T, class... Values>
   T value_or(T otherwise, const Values&... values) const {
     each(
@@ -101,7 +101,7 @@ class Statement {
     ~Use() { prepared.tryReset(); }
   };
 
-  /// Running a statement changes where it stands, and nothing that anybody sees.
+  /// Mutable because running it moves its cursor, which callers cannot observe.
   mutable SQLite::Statement prepared_;
 };
 

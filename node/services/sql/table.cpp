@@ -3,11 +3,11 @@
 namespace gavel::shop {
 namespace {
 
-/// The table of the sum, with its one row.
+/// Creates the sum's table and its only row, unless they exist.
 const SQLite::Database& with_sum(SQLite::Database& database) {
   database.exec(
       "CREATE TABLE IF NOT EXISTS row_sum (id INTEGER PRIMARY KEY CHECK (id = 1), sum INTEGER NOT NULL) STRICT");
-  // Not "INSERT OR IGNORE", which writes even so, and whoever only reads may not.
+  // "INSERT OR IGNORE" would fail on a read-only connection, even if the row exists.
   if (database.execAndGet("SELECT count(*) FROM row_sum").getInt() == 0)
     database.exec("INSERT INTO row_sum VALUES (1, 0)");
   return database;

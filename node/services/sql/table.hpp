@@ -1,7 +1,7 @@
-// Tables whose rows are aggregates with a field list: a column for each field, under its name, so that an operator
-// reads them with sqlite3. The first Row::kKeys fields are the key; there are no row ids. Each write keeps the sum of
-// the hashes of all rows, by which replicas are compared at any size; the sum is a row of the database too, so that it
-// is as old as they are, whatever becomes of a transaction.
+// Maps a struct to an SQL table. Each field becomes a column of the same name, so operators can read it with sqlite3.
+// The first Row::kKeys fields are the primary key, and there are no row IDs. Each write updates the sum of all row
+// hashes, so replicas can be compared in constant time. The sum is stored in the database, and therefore commits or
+// rolls back with the rows.
 #pragma once
 
 #include <cstdint>
@@ -17,12 +17,12 @@
 
 namespace gavel::shop {
 
-/// The sum that the database holds, and the present one while a command is applied.
+/// The sum of all row hashes. It is kept in memory while a command is applied.
 class RowSum {
  public:
   explicit RowSum(SQLite::Database& database);
 
-  /// Before and after each command that may write.
+  /// Call load() before each command that may write, and store() after it.
   void load() {
     if (!deferred_) now_ = before_ = stored();
   }
@@ -64,7 +64,8 @@ std::uint64_t hash_of(const Row& row) {
   return digest_of(digest_of(Row::kTable), wire::encode(row)).value;
 }
 
-/// Rows by a condition of its own: the text after "SELECT … FROM table ", with an ORDER BY wherever order shows.
+/// A prepared query for whole rows. `condition` follows "SELECT … FROM table". It needs an ORDER BY if the order is
+/// observable, so that all replicas agree.
 template <wire::Fielded Row>
 class Selection {
  public:
@@ -109,7 +110,7 @@ class Selection {
 template <wire::Fielded Row>
 class Table {
  public:
-  /// Makes the table if it is not there; `indexes`: more statements that may be said again.
+  /// Creates the table if it does not exist. `indexes` contains further SQL statements, which must be idempotent.
   Table(SQLite::Database& database, RowSum& sum, const std::string& indexes = {})
       : sum_(sum),
         find_(made(database, indexes), "WHERE " + key()),
@@ -126,7 +127,7 @@ class Table {
     static_assert(sizeof...(Key) == Row::kKeys);
     return find_.first(key...);
   }
-  /// There is no row with its key yet.
+  /// The row's key must be new.
   void insert(const Row& row) {
     insert_unsummed(row);
     sum_.add(hash_of(row));
@@ -136,7 +137,7 @@ class Table {
     row.visit_fields([this](const auto&... field) { insert_new_.run(field...); });
     if (insert_new_.changed_rows() > 0) sum_.add(hash_of(row));
   }
-  /// `before` is what stands there now, under the same key.
+  /// `before` must be the stored row with the same key. The first Row::kFixed fields must not change.
   void update(const Row& before, const Row& now) {
     update_unsummed(now);
     if (broken(Mistake::forgets_the_sum)) return;
@@ -155,7 +156,7 @@ class Table {
     update_by_key(row.fields(), std::make_index_sequence<kColumns<Row> - Row::kFixed>(),
                   std::make_index_sequence<Row::kKeys>());
   }
-  /// What the rows themselves add to the sum.
+  /// Recomputes this table's part of the sum from its rows.
   std::uint64_t count() const {
     std::uint64_t sum = 0;
     all_.each([&sum](const Row& row) { sum += hash_of(row); });
