@@ -26,7 +26,7 @@ Objection Carts::add(const SessionKey& session, const customers::CartLine& line)
     carts_.insert({session, line.item, line.units});
     return {};
   }
-  // Neither is more than kMaxUnits.
+  // Both terms are at most kMaxUnits, so the sum cannot overflow.
   const std::uint32_t units = before->units + line.units;
   if (auto wrong = check_number("units in the cart", units, 1, kMaxUnits)) return wrong;
   carts_.update(*before, {session, line.item, units});

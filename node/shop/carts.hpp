@@ -1,4 +1,4 @@
-// Carts: one for each session, and one that an account saved, with which its next sessions begin.
+// Shopping carts. Each session has its own, which starts as a copy of the account's saved cart.
 #pragma once
 
 #include <cstdint>
@@ -34,14 +34,14 @@ class Carts {
  public:
   Carts(SQLite::Database& database, RowSum& sum);
 
-  /// By item.
+  /// Sorted by item ID.
   std::vector<customers::CartLine> of(const SessionKey& session) const;
   Objection add(const SessionKey& session, const customers::CartLine& line);
   Objection remove(const SessionKey& session, const customers::CartLine& line);
   void clear(const SessionKey& session);
   void save(const SessionKey& session, const std::string& account);
   void forget_saved(const std::string& account);
-  /// A new session's, from the saved one.
+  /// Copies the account's saved cart to a new session.
   void begin(const SessionKey& session, const std::string& account);
 
   std::uint64_t count() const { return carts_.count() + saved_.count(); }

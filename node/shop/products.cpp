@@ -83,7 +83,7 @@ bool has_file(const Photos& photos, const files::Hash& hash) {
   return std::ranges::any_of(photos, [&](const Photo& photo) { return photo.has_file(hash); });
 }
 
-/// As many as one answer holds, of one more that were asked for.
+/// The caller fetches up to kPage + 1 purchases. The extra one shows that there is a next page.
 Purchases page_of(std::vector<Purchase> purchases) {
   Purchases page{std::move(purchases), {}};
   if (page.purchases.size() > kPage) {
@@ -420,7 +420,7 @@ Answer ProductsService::on(const AskSales& ask) const {
   auto page = is_admin(ask.by) ? purchases_before(book_, ask.before)
                                : page_of(book_.of_seller(ask.by.account, ask.before, kPage + 1));
   if (!is_admin(ask.by)) hide_lines(page, [this](const shop::Line& line) { return owners_.is_of_house(line.item); });
-  // Whoever knows a purchase's key may follow it; that is for the buyer. An auction's is known to all.
+  // A purchase's key gives access to its events, so only the buyer may see it. The key of an auction's order is public.
   for (auto& sale : page.purchases)
     if (!sale.key.starts_with(shop::kAuctionKey)) sale.key.clear();
   return page;

@@ -1,7 +1,7 @@
-// The products as a replicated service, whose state is a database: what is for sale, and purchases until they are paid
-// and recorded. The host opens a transaction around what it applies, and knows what the file has seen; unless it
-// calls defer_writes(), all state is in the database, so a rollback leaves nothing behind. SQLite errors propagate to
-// the host, so a disk failure never becomes a reply.
+// The state machine of the products group, which stores items and purchases in a database. The host manages the
+// transactions, and tracks which commands the file contains. Unless it calls defer_writes(), all state is in the
+// database, so a rollback leaves nothing behind. SQLite errors propagate to the host, so a disk failure never becomes a
+// reply.
 #pragma once
 
 #include <SQLiteCpp/SQLiteCpp.h>
@@ -22,15 +22,14 @@ namespace gavel {
 
 class ProductsService {
  public:
-  /// Makes the tables that are not there yet.
+  /// Creates any missing tables.
   explicit ProductsService(SQLite::Database& database);
-  /// Its parts know each other by their place.
+  /// Not copyable, because the members refer to each other.
   ProductsService(const ProductsService&) = delete;
   ProductsService& operator=(const ProductsService&) = delete;
 
-  /// Within a transaction that the host opened.
+  /// The host must have opened a transaction.
   Bytes apply(const Context& context, BytesView command, Events& events);
-  /// Reads only.
   Bytes query(BytesView question) const;
 
   /// See host::DefersWrites.
@@ -45,13 +44,13 @@ class ProductsService {
     sum_.flush();
   }
 
-  /// The first purchase whose time is over then.
+  /// When the next purchase times out.
   std::optional<WallTime> next_deadline() const { return book_.next_late(); }
   Bytes deadline_command() const { return wire::encode_any(products::Command{products::Expire{}}); }
 
-  /// Of all rows: as quick as reading a number.
+  /// The stored digest of all rows. It takes constant time.
   Digest digest() const;
-  /// The same from the rows themselves.
+  /// Recomputes the digest from the rows.
   Digest count_digest() const;
   /// After each deletion, the node erases the delivery addresses from its disk (node/host/erasure.hpp).
   std::uint64_t deletions() const { return deliveries_.erasures(); }

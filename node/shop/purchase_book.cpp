@@ -10,7 +10,7 @@ namespace {
 constexpr const char* kPurchaseIndexes =
     "CREATE UNIQUE INDEX IF NOT EXISTS purchases_by_key ON purchases (key);"
     "CREATE INDEX IF NOT EXISTS purchases_by_buyer ON purchases (buyer, number);"
-    // Not "state IN (1, 2, 3)", of which SQLite makes a table for each row that is written.
+    // With "state IN (1, 2, 3)", SQLite would build a temporary table for each written row.
     "DROP INDEX IF EXISTS purchases_waiting;"
     "CREATE INDEX IF NOT EXISTS purchases_under_way ON purchases (number) WHERE state BETWEEN 1 AND 3;"
     "CREATE INDEX IF NOT EXISTS purchases_late ON purchases (until, number) WHERE until > 0;";
@@ -32,7 +32,7 @@ LineRow line_row(const Purchase& purchase, std::uint32_t index) {
 
 bool is_pending(PurchaseState state) { return state >= PurchaseState::reserved && state <= PurchaseState::paid; }
 
-/// "before 0" means all: SQLite's numbers are signed.
+/// Converts a cursor to SQLite's signed range. 0 means no upper bound.
 std::int64_t bound(std::uint64_t before) {
   constexpr auto kMost = std::numeric_limits<std::int64_t>::max();
   return before == 0 || before > static_cast<std::uint64_t>(kMost) ? kMost : static_cast<std::int64_t>(before);

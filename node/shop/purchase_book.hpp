@@ -1,4 +1,4 @@
-// Purchases as both groups of the marketplace keep them: the products' until they are done, the customers' for ever.
+// Stores purchases. The products group uses it to process them, and the customers group for the buyers' history.
 #pragma once
 
 #include <cstdint>
@@ -62,20 +62,19 @@ class PurchaseBook {
 
   std::optional<Purchase> find(std::uint64_t number) const;
   std::optional<Purchase> find_key(const std::string& key) const;
-  /// One more than the highest.
   std::uint64_t next_number() const { return (deferred_ ? highest_ : last_.value_or(std::uint64_t{0})) + 1; }
-  /// Its number and its key are new.
+  /// The purchase's number and key must be new.
   void add(const Purchase& purchase);
   /// Only `state`, `until` and `attempt` may differ.
   void update(const Purchase& before, const Purchase& now);
 
-  /// Those of a buyer, the latest first, before the number `before` (0: all).
+  /// A buyer's purchases with numbers below `before`, newest first. 0 starts at the newest.
   std::vector<Purchase> of_buyer(const std::string& buyer, std::uint64_t before, std::size_t limit) const;
-  /// Those of a seller's items, with these lines alone and what they cost; the latest first.
+  /// The purchases of a seller's items, newest first. Their lines and totals cover only that seller.
   std::vector<Purchase> of_seller(const std::string& seller, std::uint64_t before, std::size_t limit) const;
-  /// Those that wait for the payment service or for the customers, by number.
+  /// The purchases that wait for the payment service or the customers group, sorted by number.
   std::vector<Purchase> waiting(std::uint64_t after, std::size_t limit) const;
-  /// Whose time is over, those first that waited longest.
+  /// The purchases that have timed out, earliest deadline first.
   std::vector<Purchase> late(WallTime now, std::size_t limit) const;
   std::optional<WallTime> next_late() const;
 

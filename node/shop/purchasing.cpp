@@ -16,9 +16,9 @@ using products::Charge;
 using products::PurchaseNow;
 using products::Refused;
 
-/// Purchases whose time one Expire ends; the next one goes on.
+/// The most purchases that one Expire handles. The next Expire continues with the rest.
 constexpr std::size_t kExpiredAtOnce = 256;
-/// Longest id of an auction: with what comes before and after it, it is a topic, and a key of a payment.
+/// The longest auction ID that, with its prefix and suffix, still fits into a topic and a payment key.
 constexpr std::size_t kMaxAuctionId = 45;
 
 Refused refused(Refusal refusal, std::string message) { return {refusal, std::move(message)}; }
@@ -33,7 +33,7 @@ bool says_the_same(const Purchase& purchase, const products::Buy& buy) {
                     });
 }
 
-/// Adds units * price to the total; false if that is more than a purchase may be.
+/// Adds units * price to the total. Returns false if the result would exceed kMaxAmount.
 bool add_to(Money& total, const products::Wanted& wanted) {
   std::int64_t cost = 0;
   if (__builtin_mul_overflow(wanted.price.minor, std::int64_t{wanted.units}, &cost)) return false;
@@ -179,7 +179,7 @@ products::Reply Purchasing::charged(const Context& context, const products::Char
   if (!purchase) return refused(Refusal::unknown_purchase, "there is no purchase " + std::to_string(charged.purchase));
   const bool open = purchase->state == PurchaseState::reserved || purchase->state == PurchaseState::cancelling;
   if (!open || purchase->attempt != charged.attempt) return products::Done{false};
-  // The refund may be on its way already, and gives back what this one says was taken.
+  // A refund may already be in flight, so a late approval must not complete the purchase.
   const bool too_late = purchase->state == PurchaseState::cancelling && charged.charge == Charge::approved;
   if (too_late && !broken(Mistake::pays_refunded)) return products::Done{false};
   // An expired checkout also ends as `undone`, but its key was not used up by an earlier charge.
@@ -261,7 +261,7 @@ void Purchasing::move(const Purchase& before, PurchaseState state, WallTime unti
 void Purchasing::come_to_nothing(const Context& context, const Purchase& purchase, PurchaseState state,
                                  Events& events) {
   if (purchase.due > context.time) {
-    // The winner may try again, with a charge of its own.
+    // An auction's winner may retry until the deadline, with a new payment key.
     Purchase now = purchase;
     ++now.attempt;
     now.state = PurchaseState::due;
@@ -277,7 +277,7 @@ void Purchasing::come_to_nothing(const Context& context, const Purchase& purchas
 void Purchasing::put_back(const Purchase& purchase) {
   for (const auto& line : purchase.lines) {
     const auto item = shelf_.find(line.item);
-    if (!item) continue;  // a lot, which is no item here
+    if (!item) continue;  // An auction's lot has no stock.
     products::ShopItem now = *item;
     now.units += line.units;
     shelf_.update(*item, now);

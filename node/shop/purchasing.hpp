@@ -1,4 +1,4 @@
-// How a purchase goes on, in steps that are ordered commands, so that whoever leads can go on where another one died:
+// The states of a purchase. Each transition is a replicated command, so a new leader can continue after a failover:
 //
 //   Buy -> reserved -> Charged(approved) -> paid -> Recorded -> done
 //                   -> Charged(declined) -> declined
@@ -7,9 +7,9 @@
 //   SettleAuction -> due -> Pay -> reserved -> as above, but declined and expired lead back to due, until that is over
 //                               -> Charged(next_key) -> reserved, under the next attempt's key
 //
-// Stock is taken when a purchase is reserved, and comes back only when the payment service has said that nothing is
-// charged and nothing will be. A refund is asked for only once the purchase is cancelling, and from there it is never
-// paid. So stock is never negative, nobody is charged without goods, and each step may be said again.
+// Reserving a purchase reduces the stock. It is released only when the payment service confirms that nothing is
+// charged and nothing will be. A refund is requested only once the purchase is cancelling, and from there it is never
+// paid. So stock is never negative, no buyer is charged without goods, and each step is idempotent.
 #pragma once
 
 #include <optional>
@@ -42,10 +42,10 @@ class Purchasing {
   products::Reply expire(const Context& context, Events& events);
 
  private:
-  /// The purchase that these wishes come to, or why not.
+  /// The purchase that a Buy would create, or the reason to refuse it.
   struct Draft {
     Purchase purchase;
-    std::vector<products::ShopItem> items;  ///< as they stand, in the order of the lines
+    std::vector<products::ShopItem> items;  ///< Before the reservation, in the order of the lines.
     Objection objection;
   };
   Draft draft(const products::Buy& buy) const;

@@ -1,4 +1,4 @@
-// What buyers thought of what they bought, once for each item, and what that makes of its seller.
+// Stores buyers' feedback, once for each item that they bought, and the resulting seller ratings.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +21,7 @@ struct BoughtRow {
   std::uint64_t item = 0;
   std::string seller;
   Thumb thumb = Thumb::none;
-  /// The products' group knows of it.
+  /// Whether the products group has counted this feedback.
   bool counted = false;
   GAVEL_FIELDS(buyer, item, seller, thumb, counted);
 };
@@ -41,7 +41,7 @@ class Ratings {
 
   void bought(const Purchase& purchase);
   Objection give(const std::string& buyer, std::uint64_t item, bool up);
-  /// False if that was known already.
+  /// Marks the feedback as counted. Returns false if nothing changed.
   bool counted(const std::string& buyer, std::uint64_t item);
   customers::Rating of(const std::string& seller) const;
   std::vector<customers::Feedback> uncounted(std::size_t limit) const;

@@ -8,13 +8,13 @@ namespace gavel::shop {
 
 std::uint64_t record_again(const std::string& products, const std::string& customers) {
   SQLite::Database database(products, SQLite::OPEN_READWRITE);
-  database.exec("PRAGMA journal_mode=DELETE");  // all of it is to be in the one file
+  database.exec("PRAGMA journal_mode=DELETE");  // The result must be one file, without a write-ahead log.
   RowSum sum(database);
   PurchaseBook book(database, sum, PurchaseBook::SellerIndex::yes);
   Statement(database, "ATTACH ? AS customers").run(customers);
   std::vector<std::uint64_t> numbers;
   {
-    // The customers record what was charged, and nothing else.
+    // The customers group records only paid purchases, so its record proves the payment.
     const Statement differing(database,
                               "SELECT number FROM purchases WHERE state != ? AND (state = ?) != EXISTS "
                               "(SELECT 1 FROM customers.purchases AS known WHERE known.key = purchases.key)");

@@ -1,5 +1,5 @@
-// The databases of the marketplace come from copies that were made one after the other: what was bought between the two
-// is done to the one, and the other knows nothing of it.
+// Reconciles the shop's two databases during a restore. A backup copies them at different times, so a purchase can be
+// complete in one and missing from the other.
 #pragma once
 
 #include <cstdint>
@@ -7,9 +7,8 @@
 
 namespace gavel::shop {
 
-/// Has the products record every purchase again, once they run, of which the customers know less or more than they do:
-/// nobody is charged for that. Both are files that nobody else uses. Returns how many there are. Throws
-/// SQLite::Exception.
+/// Sets each purchase on which the databases disagree to `paid`, so that the products group records it again without a
+/// charge. Returns the number of such purchases. Neither file may be in use. Throws SQLite::Exception.
 std::uint64_t record_again(const std::string& products, const std::string& customers);
 
 }  // namespace gavel::shop

@@ -1,5 +1,5 @@
-// What is for sale: items with their price, how many units can be bought, and what their buyers thought of them. An
-// item that is sold out keeps its row and is found by its id, but by no search.
+// Stores the shop's items with their prices, stock and feedback. A sold-out item can still be read by ID, but searches
+// omit it.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +23,7 @@ struct ItemRow {
   std::string seller;
   std::string name;
   std::string category;
-  /// With a space between them.
+  /// Separated by spaces.
   std::string keywords;
   products::Condition condition = products::Condition::as_new;
   std::int64_t price = 0;
@@ -65,13 +65,13 @@ class Shelf {
   void flush() const;
 
   std::optional<products::ShopItem> find(std::uint64_t id) const;
-  /// Gives it its id.
+  /// Assigns `item.id`.
   void add(products::ShopItem& item, ListingRow listing = {});
   ListingRow listing_of(std::uint64_t item) const { return listings_.find(item).value_or(ListingRow{item}); }
   std::optional<products::ShopItem> find_lot(const std::string& lot) const;
   /// Applies a command whose fields are valid, and returns the item after it.
   products::ShopItem edit(const products::ShopItem& before, const products::EditItem& edit);
-  /// `before` is what stands there now. Its words, its category and its seller stay. New stock of a delisted item is
+  /// `before` must be the stored item. Its words, category and seller must not change. New stock of a delisted item is
   /// withheld.
   void update(const products::ShopItem& before, const products::ShopItem& now);
   /// False if it was counted already.

@@ -14,7 +14,7 @@ namespace {
 
 std::string range(std::uint64_t min, std::uint64_t max) { return std::to_string(min) + " to " + std::to_string(max); }
 
-/// Code points of well-formed UTF-8: all bytes but those that go on with one.
+/// Counts the code points of valid UTF-8 by skipping continuation bytes.
 std::size_t characters(std::string_view text) {
   return static_cast<std::size_t>(
       std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; }));

@@ -1,5 +1,5 @@
-// What the marketplace takes as text, and in which words it refuses the rest: each names the field, what it may be, and
-// what was given.
+// Validates and normalizes input for the shop and accounts. A refusal names the field, the given value and what is
+// allowed.
 #pragma once
 
 #include <cstdint>
@@ -13,30 +13,28 @@
 
 namespace gavel::shop {
 
-/// Why something is refused, for whichever service refuses it.
+/// A refusal that each service converts to its own reply type.
 struct Reason {
   Refusal refusal = Refusal::bad_field;
   std::string message;
   std::string code = {};  ///< Needed if `refusal` is as general as `conflict`.
 };
-/// A reason, or nothing if all is well.
+/// Empty if the check passed.
 using Objection = std::optional<Reason>;
 
-/// In characters, as people count them, and not in bytes.
+/// `min` and `max` count Unicode code points, not bytes.
 Objection check_text(std::string_view field, std::string_view text, std::size_t min, std::size_t max);
-/// The name of an account.
 Objection check_account(std::string_view field, std::string_view name);
-/// A text of at least one character without a space in it.
+/// Requires at least one character, and no spaces.
 Objection check_word(std::string_view field, std::string_view text, std::size_t max);
 Objection check_number(std::string_view field, std::uint64_t value, std::uint64_t min, std::uint64_t max);
-/// Of one unit, or of a lot.
 Objection check_price(const Money& price);
-/// A purchase's, as a client drew it.
+/// Validates the key that a client generated for a purchase.
 Objection check_key(std::string_view key);
 
-/// The same for texts that differ only in upper and lower case (of Latin letters).
+/// Converts ASCII and Latin-1 letters to lower case.
 std::string folded(std::string_view text);
-/// Folded, ascending, without repeats.
+/// Returns the words folded, sorted and without duplicates.
 std::vector<std::string> folded_words(const std::vector<std::string>& words);
 
 /// Splits a text at spaces and punctuation, and returns the first `most` distinct words, folded. Chinese and Japanese

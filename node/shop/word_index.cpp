@@ -46,13 +46,13 @@ Members unpacked(BytesView packed) {
   return members;
 }
 
-/// The places whose bits are set in words[i], from i * 64 on.
+/// Visits the block offset of each set bit in `word`, which is element `index` of a bitmap.
 template <class Visit>
 void each_place(std::size_t index, std::uint64_t word, Visit&& visit) {
   for (; word != 0; word &= word - 1) visit(index * 64 + static_cast<std::size_t>(std::countr_zero(word)));
 }
 
-/// Always the same bytes for the same items, for the replicas' digests.
+/// The encoding is canonical, so that the replicas' digests agree.
 Bytes packed(const Members& members) {
   std::size_t count = 0;
   for (const auto word : members.bits) count += static_cast<std::size_t>(std::popcount(word));
@@ -69,7 +69,8 @@ Bytes packed(const Members& members) {
   return out;
 }
 
-/// How many words each item of a block has: a binary number whose digits lie in three planes, 64 items in each step.
+/// Counts the matching words of each item in a block. Each plane has one bit of every 3-bit counter, so one operation
+/// handles 64 items.
 struct Tally {
   std::array<std::array<std::uint64_t, kWords>, 3> planes{};
 
@@ -83,7 +84,7 @@ struct Tally {
       }
     }
   }
-  /// Those of 64 items that have exactly so many.
+  /// The mask of the items in element `i` that match exactly `count` words.
   std::uint64_t with(std::size_t i, std::uint32_t count) const {
     std::uint64_t found = ~std::uint64_t{0};
     for (std::size_t digit = 0; digit < planes.size(); ++digit)
@@ -94,7 +95,7 @@ struct Tally {
 static_assert(products::kMaxKeywords < 8, "a tally has three binary digits");
 using Tallies = std::map<std::uint64_t, Tally>;
 
-/// Adds the items after `beyond` that match exactly so many words, until there are `limit` in all.
+/// Appends the items with IDs above `beyond` that match exactly `matches` words, until `found` has `limit` items.
 void take(const Tallies& tallies, std::uint32_t matches, std::uint64_t beyond, std::size_t limit,
           std::vector<Rank>& found) {
   for (auto at = tallies.lower_bound(beyond / kBlock); at != tallies.end(); ++at)

@@ -1,7 +1,7 @@
-// Finds items by category and keywords: those that match most keywords first, then by id. For each word of a category
-// the items that have it stand in blocks of 4096 ids, a bit each (or a list while there are few), and a search adds up
-// the bits: it reads at most one small row for each word and 4096 items, however common its words are. Nothing that was
-// searched for is ever part of a query.
+// An inverted index that finds items by category and keywords, sorted by the number of matches and then by ID. Each row
+// covers one word of a category and a block of 4096 item IDs, as a bitmap or a short list. A search adds up the
+// bitmaps, so it reads one small row for each word and block, however common the word is. Search terms never become
+// part of the SQL text.
 //
 // The empty category holds the text index of feature level 3: all words of all items, in stock or not. Its empty word
 // marks the items in stock, so an item that sells out changes one row however long its description is.
@@ -23,15 +23,15 @@ struct WordRow {
   static constexpr std::size_t kKeys = 3;
   static constexpr std::size_t kFixed = 3;
   std::string category;
-  /// Empty: all items of the category.
+  /// The empty word lists all items of the category.
   std::string word;
   std::uint64_t block = 0;
-  /// Their places in the block: ascending, 2 bytes each, little end first; as bits from 256 items on.
+  /// The items' offsets in the block, as ascending 16-bit little-endian numbers. From 256 items on, it is a bitmap.
   Blob items;
   GAVEL_FIELDS(category, word, block, items);
 };
 
-/// Categories and words are folded (text.hpp), and each word comes once.
+/// Callers must pass folded categories and words (text.hpp), without duplicates.
 class WordIndex {
  public:
   WordIndex(SQLite::Database& database, RowSum& sum);
@@ -39,9 +39,9 @@ class WordIndex {
   void add(const std::string& category, const std::vector<std::string>& words, std::uint64_t item);
   void remove(const std::string& category, const std::vector<std::string>& words, std::uint64_t item);
 
-  /// At most `limit` items after that rank, each with how many words it matches; without words all of the category,
-  /// which match 1.
-  /// The index folds only Latin-1. `cases` (products::Search) says which other letters are the same.
+  /// search() returns at most `limit` items after the rank `after`, each with its number of matching words. Without
+  /// words, every item of the category has one match. The index folds only Latin-1, so `cases` (products::Search) lists
+  /// the other letters that are equivalent.
   using Cases = std::vector<std::vector<std::string>>;
   std::vector<products::Rank> search(const std::string& category, std::vector<std::string> words,
                                      const std::optional<products::Rank>& after, std::size_t limit,
