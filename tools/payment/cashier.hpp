@@ -1,5 +1,5 @@
-// Responds to requests from the journal: what was decided under a key stands, and what is new is decided now. The
-// simulator acts immediately. For a remote provider, the cashier only records what is wanted and wakes the entry.
+// Handles payment requests. A known key gets the result from the journal, and a new key gets a new entry. The simulator
+// acts immediately. For a remote provider, the cashier only records the request and marks the entry as due.
 #pragma once
 
 #include <functional>

@@ -1,5 +1,5 @@
-// Which charges are approved: decided by the seed and the key alone, so that neither their order nor a restart changes
-// it.
+// Decides which simulated charges are approved. The result depends only on the seed and the key, so request order and
+// restarts do not change it.
 #pragma once
 
 #include <array>
@@ -13,7 +13,7 @@ namespace gavel::payment {
 
 struct Chances {
   std::uint64_t seed = 1;
-  std::uint32_t percent = 90;  ///< of all keys, that are approved
+  std::uint32_t percent = 90;  ///< The share of keys that are approved.
 };
 
 inline bool approves(const Chances& chances, std::string_view key) {

@@ -24,7 +24,7 @@ namespace {
 /// A program refuses a file that a later one wrote. Format 2 adds pending charges and the table `details`. A journal
 /// keeps format 1 until it needs them.
 constexpr int kFormat = 2;
-/// How long somebody else may keep the file to themselves.
+/// How long to wait for another program's lock on the file.
 constexpr int kPatienceMs = 5'000;
 
 constexpr const char* kTable =
@@ -97,7 +97,7 @@ struct Journal::Open {
     if (format > kFormat)
       throw SQLite::Exception("a newer version of gavel-payment wrote this file; upgrade gavel-payment");
     database.exec("PRAGMA journal_mode = WAL");
-    database.exec("PRAGMA synchronous = FULL");  // what is committed is on the disk
+    database.exec("PRAGMA synchronous = FULL");  // Syncs every commit.
     database.exec(kTable);
     database.exec(kAddMissingReceipts);
     if (format == 0) database.exec("PRAGMA user_version = 1");
@@ -196,7 +196,7 @@ std::optional<Entry> Journal::find_remote(const std::string& name) {
 void Journal::add(const Entry& entry, WallTime now) {
   auto& row = *open_->add;
   row.reset();
-  row.clearBindings();  // what is not bound is null
+  row.clearBindings();  // Unbound parameters must be NULL.
   row.bind(1, entry.key);
   row.bind(2, name_of(entry.state));
   if (entry.amount) {

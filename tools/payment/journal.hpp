@@ -1,6 +1,6 @@
-// What was charged, by key: an SQLite file, one row a key, which is never removed. What is written together() is on the
-// disk when that returns, by one sync, or not there at all. Anybody may read the file meanwhile (`sqlite3`).
-// Threads take turns in together().
+// The payment journal: an SQLite file with one permanent entry for each key. together() runs an atomic transaction,
+// which is durable after one sync when it returns. Threads take turns in it. Other programs, such as `sqlite3`, may
+// read the file at any time.
 #pragma once
 
 #include <functional>
@@ -23,8 +23,8 @@ class Journal {
   Journal(const Journal&) = delete;
   Journal& operator=(const Journal&) = delete;
 
-  /// `work` reads and writes by the functions below, which are for it alone. After an error it is not known what the
-  /// disk has: nobody may be told what `work` found, until the file was opened anew.
+  /// Runs `work` in a transaction. Only `work` may call the read and write functions below. After an error, the state
+  /// on disk is unknown, so do not report any result until the file has been reopened.
   Result<void> together(const std::function<void()>& work);
   /// For other threads than the main one: exits with code 1 if the journal fails.
   void together_or_exit(const std::function<void()>& work);
@@ -32,7 +32,7 @@ class Journal {
   const std::string& id() const;
 
   std::optional<Entry> find(const std::string& key);
-  /// By the provider's name for the checkout session or for the payment.
+  /// Finds an entry by the provider's ID for its checkout session or payment.
   std::optional<Entry> find_remote(const std::string& name);
   /// The key must be new.
   void add(const Entry& entry, WallTime now);

@@ -1,4 +1,4 @@
-// The key of the payment service.
+// Loads the payment service's key.
 #pragma once
 
 #include <string>
@@ -8,7 +8,7 @@
 
 namespace gavel::payment {
 
-/// Of that file; an error if it holds another's.
+/// Fails if the file contains another kind of key.
 inline Result<keys::Key> payment_key(const std::string& path) {
   auto file = keys::read_key(path);
   if (!file) return fail("--key " + file.error().message);

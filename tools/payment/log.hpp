@@ -1,4 +1,4 @@
-// What the service says to people: lines on stderr that look like a node's.
+// Logs to stderr, in the same format as a node.
 #pragma once
 
 #include <iostream>

@@ -1,5 +1,5 @@
-// The program `gavel-payment`: charges for purchases, in a process of its own, until it is asked to go (SIGTERM,
-// SIGINT). However it ends, the next one goes on with what it charged.
+// `gavel-payment`, the payment service. It runs until SIGTERM or SIGINT. After a stop or a crash, it resumes from its
+// journal.
 #include <sys/signalfd.h>
 #include <unistd.h>
 
@@ -23,7 +23,8 @@ namespace {
 using namespace gavel;
 using namespace gavel::payment;
 
-/// To be called before there are other threads. Readable when the program is to end.
+/// Returns a descriptor that becomes readable on SIGTERM or SIGINT. Call it before starting threads, which inherit the
+/// signal mask.
 int end_signals() {
   for (const int ignored : {SIGPIPE, SIGXFSZ, SIGHUP}) std::signal(ignored, SIG_IGN);
   sigset_t set;
@@ -36,7 +37,7 @@ int end_signals() {
   return fd;
 }
 
-/// For tools: where this life of the service listens.
+/// Writes this process's ID and addresses to payment.json, so that tools can find it.
 Result<void> write_card(const std::string& directory, const Service& service) {
   const std::string http = service.http_url().empty() ? "" : R"(", "http": ")" + service.http_url();
   return store::replace_file(

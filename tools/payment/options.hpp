@@ -1,4 +1,4 @@
-// The command line of `gavel-payment`: a service to run, or faults for one that runs.
+// Parses the command line of `gavel-payment`, which either runs the service or injects faults into a running one.
 #pragma once
 
 #include <optional>
@@ -13,12 +13,12 @@ namespace gavel::payment {
 struct FaultsOrder {
   std::string address;
   std::string cluster;
-  std::string key;  ///< the service's, a file; empty: it has none
+  std::string key;  ///< The service's key file, or empty if it uses no key.
   SetFaults faults;
   std::optional<Simulate> incident;  ///< Sent instead of the faults.
 };
 
-/// Or, when there is nothing to do, the exit code.
+/// Returns an exit code if there is nothing to run, such as after --help or a usage error.
 std::variant<int, Settings, FaultsOrder> parse_options(int argc, char** argv);
 
 }  // namespace gavel::payment

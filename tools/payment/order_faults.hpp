@@ -1,11 +1,11 @@
-// Tells a payment service that runs which faults to show from now on.
+// Injects faults into a running payment service.
 #pragma once
 
 #include "tools/payment/options.hpp"
 
 namespace gavel::payment {
 
-/// The exit code; what went wrong is said on stderr.
+/// Returns the exit code, and prints errors to stderr.
 int order_faults(const FaultsOrder& order);
 
 }  // namespace gavel::payment

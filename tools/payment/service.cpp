@@ -152,7 +152,7 @@ void Service::on_fd(int fd) {
   }
 }
 
-/// A request that finds no room gets no response, and its node sends it again.
+/// If held_ is full, the request gets no response, and its node retries it.
 void Service::hold(const Caller& caller, const Request& request) {
   if (held_.size() < kMostLate) held_.insert_or_assign(place_of(request), std::pair(caller, request));
 }
@@ -174,7 +174,7 @@ void Service::on_message(BytesView routing_id, BytesView payload) {
   take(caller, *std::move(request), bus::steady_now());
 }
 
-/// An outage ends by SetFaults too, which therefore is heard in any.
+/// SetFaults is handled during every outage, because it must be able to end one.
 void Service::take(const Caller& caller, Request request, TimePoint now) {
   if (const auto* faults = std::get_if<SetFaults>(&request)) return answer(caller, set_faults(*faults, now));
   const bool simulates = std::holds_alternative<Simulate>(request);
@@ -240,7 +240,7 @@ Result<void> Service::serve() {
   return {};
 }
 
-/// Who gets none asks again.
+/// Dropping a response is safe, because the node retries.
 void Service::answer(const Caller& caller, const Answer& answer) {
   const Outage outage = troubles_.outage(bus::steady_now());
   const bool lost = outage == Outage::silent || outage == Outage::mute;

@@ -1,5 +1,5 @@
-// The payment service at work: it takes what is there, has the cashier answer all of it with one sync, and sends the
-// answers, later if it was told to be slow.
+// The payment service's event loop. It passes all waiting requests to the cashier as one batch with one sync, and sends
+// the responses after any injected delay.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +19,7 @@
 
 namespace gavel::payment {
 
-/// Late answers that wait at most; those beyond are lost, and asked for again.
+/// The most delayed responses, and the most held requests. Further ones are dropped, and their nodes retry.
 inline constexpr std::size_t kMostLate = 65'536;
 
 class Service final : private bus::ServerSink {
@@ -33,14 +33,14 @@ class Service final : private bus::ServerSink {
   std::string http_url() const { return http_ ? http_->url() : std::string(); }
   /// The provider and how it is set up, for the log.
   std::string description() const;
-  /// Readable: it is to end.
+  /// Stops the service when this descriptor becomes readable.
   void stop_at(int fd);
   bool stopped() const { return stopped_; }
-  /// Waits until something is to be done or the time has come, and does it. An error: the journal has failed.
+  /// Waits for work, at most until `until`, and does it. An error means that the journal has failed.
   Result<void> turn(TimePoint until);
 
  private:
-  /// Who asked, and the level that they speak.
+  /// A request's sender and its feature level.
   struct Caller {
     Bytes routing_id;
     Level level = kFirstLevel;
@@ -66,7 +66,7 @@ class Service final : private bus::ServerSink {
   const ProviderInfo provider_;
   Cashier cashier_;
   Troubles troubles_;
-  std::vector<Caller> callers_;  ///< of the requests
+  std::vector<Caller> callers_;  ///< Parallel to requests_.
   std::vector<Request> requests_;
   std::multimap<TimePoint, std::pair<Caller, Answer>> late_;
   /// Requests that wait for the provider, by payment key and by the request's own key.

@@ -1,4 +1,4 @@
-// What the payment service was told at its start.
+// The payment service's startup settings.
 #pragma once
 
 #include <string>
@@ -12,11 +12,11 @@ struct Settings {
   std::string data_directory;
   std::string listen = "127.0.0.1:7430";
   std::string cluster = "gavel";
-  std::string key;  ///< a file; empty: nodes come without
+  std::string key;  ///< The key file. If empty, connections are unencrypted.
   Chances chances;
-  SetFaults faults;           ///< from the start on
-  bool allow_faults = false;  ///< others while it runs, from whoever asks
-  bool verbose = false;       ///< a line for each answer
+  SetFaults faults;           ///< The faults that are active at startup.
+  bool allow_faults = false;  ///< Any client that can connect may inject faults.
+  bool verbose = false;       ///< Logs each response.
 
   std::string provider = "simulator";
   bool checkout = false;  ///< The simulator sends buyers to a page of its own.

@@ -6,7 +6,7 @@
 
 namespace gavel::payment {
 
-/// A delay, or the time until faults end.
+/// The upper limit for both a fault's delay and its duration.
 inline constexpr Duration kLongestFault = std::chrono::hours(24);
 
 class Troubles {
