@@ -45,7 +45,7 @@ async function allData() {
       ifThere(whole('/api/ledger/documents', 'documents', 'after')),
       gavel.get('/api/account/cart'),
       ifThere(whole('/api/shop/purchases', 'purchases', 'before')),
-      ifThere(whole(`/api/shop/sellers/${encodeURIComponent(account.me?.account ?? '')}`, 'items', 'after')),
+      ifThere(whole(`/api/shop/sellers/${encodeURIComponent(account.me?.account ?? '')}`, 'items', 'from')),
     ]);
   return {
     house: houseName,
