@@ -2,6 +2,8 @@
 import { hasEnded } from '../all/lots.js';
 import { gavel } from '../all/site.js';
 
+/** @import { Query } from '../all/api.js' */
+
 /** @typedef {import('../all/words.js').Api['AccountBids']} Bids @typedef {Bids['sales'][number]} Sale */
 
 const pageSize = 5;
@@ -19,7 +21,8 @@ export const isShown = (/** @type {Sale} */ sale) => sale.lots.length > 0 || !sa
 
 /**
  * Reads pages until it has the wanted number of sales, and has passed those that are still running.
- * @param {string} archived @param {Sale[]} [known] @param {number} [from] @returns {Promise<Bids>}
+ * @param {Query<'/api/account/bids'>['archived']} archived
+ * @param {Sale[]} [known] @param {number} [from] @returns {Promise<Bids>}
  */
 async function readPages(archived, known = [], from = 0) {
   const reading = readings;

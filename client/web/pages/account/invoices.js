@@ -42,9 +42,9 @@ async function readDocuments() {
   const own = await ifThere(whole('/api/ledger/documents', 'documents', 'after'));
   if (own) return own.documents.map(summaryOfDocument);
   const inSale = async (/** @type {Api['SaleView']} */ sale) =>
-    /** @type {Api['Invoices']} */ (await whole(`/api/sales/${sale.terms.sale}/invoices`, 'invoices')).invoices.map(
-      invoice => summaryOfInvoice(sale, invoice),
-    );
+    /** @type {Api['Invoices']} */ (
+      await whole(`/api/sales/${sale.terms.sale}/invoices`, 'invoices', 'from')
+    ).invoices.map(invoice => summaryOfInvoice(sale, invoice));
   return (await Promise.all(knownSales.map(inSale))).flat();
 }
 

@@ -69,4 +69,5 @@ export function addressFields(kind, legend, address) {
 }
 
 /** @param {string} kind @param {(name: string) => string} text reads a field */
-export const addressIn = (kind, text) => Object.fromEntries(addressParts.map(part => [part, text(`${kind}_${part}`)]));
+export const addressIn = (kind, text) =>
+  /** @type {Api['Address']} */ (Object.fromEntries(addressParts.map(part => [part, text(`${kind}_${part}`)])));

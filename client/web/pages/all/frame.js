@@ -154,7 +154,7 @@ function drawFooter() {
 
 /** Shows the footer's link to the cluster page if this visitor may open it. */
 export async function offerClusterPage() {
-  const { house: audience } = await gavel.get('/api/health').catch(() => ({}));
+  const { house: audience } = await gavel.get('/api/health').catch(() => ({ house: 'nobody' }));
   $('house').hidden = audience !== 'everybody' && !(audience === 'staff' && isStaff());
 }
 

@@ -6,6 +6,8 @@ import { account, ask, become, complain, gavel, hasLogin, inform, verdictOf } fr
 import { isGenerated } from './user_names.js';
 import { language, t } from './words.js';
 
+/** @import { Body, Exact, PostPath } from './api.js' */
+
 /** @typedef {'login' | 'create' | 'forgot'} Step */
 
 const verbatim = { autocapitalize: 'none', spellcheck: 'false' };
@@ -73,8 +75,9 @@ export function device() {
 
 /**
  * Uses the older request if the cluster is not upgraded.
- * @param {Promise<any>} request
- * @param {() => Promise<any>} older
+ * @template T, Older
+ * @param {Promise<T>} request
+ * @param {() => Promise<Older>} older
  */
 const orOlder = (request, older) =>
   request.catch(error => (verdictOf(error) === 'needs_upgrade' ? older() : Promise.reject(error)));
@@ -109,7 +112,9 @@ async function renewLogin() {
 
 /**
  * Sends a command that may need a recent login. If it does, asks for the password and sends the command again.
- * @param {string} path @param {object} fields @returns {Promise<boolean>} false if the visitor cancels
+ * @template {string} Path @template {Body<Path>} Given
+ * @param {PostPath<Path>} path @param {Exact<Given, Body<Path>>} fields
+ * @returns {Promise<boolean>} false if the visitor cancels
  */
 export async function commandWithRecentLogin(path, fields) {
   try {
@@ -247,7 +252,7 @@ export async function logInByLink(token) {
 function askForAccount(goTo) {
   let isCreated = false;
   const progress = set(el('p.small'), { role: 'status', hidden: '' });
-  /** When many guests sign up at once, they wait their turn. @param {Promise<any>} request */
+  /** When many guests sign up at once, they wait their turn. @template T @param {Promise<T>} request */
   const withProgress = request => {
     const timer = setTimeout(
       () =>

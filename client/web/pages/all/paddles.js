@@ -3,14 +3,14 @@ import { el, fill } from './dom.js';
 import { explain, gavel } from './site.js';
 import { t } from './words.js';
 
-/** @import { Api } from './words.js' */
+/** @import { SalePath } from './api.js' */
 
 export class PaddleNames {
   /** @type {Map<number, string>} */
   names = new Map();
   isCurrent = false;
 
-  /** @param {string} api the sale's address */
+  /** @param {SalePath} api */
   constructor(api) {
     this.api = api;
   }
@@ -19,7 +19,6 @@ export class PaddleNames {
   async refresh() {
     this.isCurrent = false;
     try {
-      /** @type {Api['PaddleNames']} */
       const { names } = await gavel.get(`${this.api}/paddles`);
       this.names = new Map(names.map(one => [one.paddle, one.name]));
       this.isCurrent = true;

@@ -25,7 +25,7 @@ export const testNotice = provider =>
 /**
  * Reads the payment provider, and shows its notice in the element `#test-mode`. A cluster that has not been upgraded
  * cannot name it.
- * @param {string} path @returns {Promise<Api['ProviderInfo'] | undefined>}
+ * @param {'/api/ledger/provider' | '/api/shop/provider'} path @returns {Promise<Api['ProviderInfo'] | undefined>}
  */
 export async function showProvider(path) {
   const provider = (await gavel.get(path).catch(() => null))?.provider;

@@ -5,18 +5,19 @@ import { complain, gavel, notice, verdictOf } from './site.js';
 import { isGenerated } from './user_names.js';
 import { t } from './words.js';
 
+/** @import { Query } from './api.js' */
 /** @import { Api } from './words.js' */
 
 /**
  * Resolves to null if the group that has the data does not exist yet, or if the cluster is not upgraded.
- * @param {Promise<any>} request
+ * @template T @param {Promise<T>} request
  */
 export const ifThere = request =>
   request.catch(error =>
     ['not_open', 'needs_upgrade', 'not_found'].includes(verdictOf(error)) ? null : Promise.reject(error),
   );
 
-/** @param {object} [query] @returns {Promise<Api['Person'] | undefined>} nothing if the account has no details yet */
+/** Returns nothing if the account has no details yet. @param {Query<'/api/person'>} [query] */
 export async function readPerson(query = {}) {
   const person = (await ifThere(gavel.get('/api/person', { ...query })))?.people[0];
   return person?.id ? person : undefined;
@@ -57,7 +58,6 @@ export const resendButton = (/** @type {string} */ email) =>
 
 /** Returns a list item for each requirement that the visitor has not met. */
 export async function missingFor() {
-  /** @type {Api['RegistrationRules']} */
   const rules = await gavel.get('/api/registration');
   if (!rules.email && !rules.address && !rules.approval) return [];
   const [person, { profile }] = await Promise.all([readPerson(), gavel.get('/api/account')]);

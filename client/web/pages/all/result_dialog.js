@@ -6,6 +6,7 @@ import { ask, gavel, isStaff } from './site.js';
 import { checkPrice } from './slips.js';
 import { bareAmount, money, priceIn, t } from './words.js';
 
+/** @import { SalePath } from './api.js' */
 /** @import { Api } from './words.js' */
 
 export const overrideLabel = () => t('Override the reserve, other bids and the bidding limit');
@@ -17,7 +18,7 @@ export function outcomeOf({ state, leader, price, offered_to }) {
   return state === 'passed' ? t('Unsold') : state === 'withdrawn' ? t('Withdrawn') : t('Still available');
 }
 
-/** @param {string} api the sale's address @param {Api['LotView']} view */
+/** @param {SalePath} api @param {Api['LotView']} view */
 export function correctResult(api, view) {
   const { number: lot, leader, price } = view;
   const checkState = stateCheck(view, outcomeOf);

@@ -8,7 +8,7 @@ import { money, t } from './words.js';
 /** @import { Api } from './words.js' */
 
 export const id = location.pathname.slice(url('/sales/').length).split('/')[0];
-export const api = `/api/sales/${id}`;
+export const api = /** @type {const} */ (`/api/sales/${id}`);
 
 /** Keeps trying during an outage, so that the visitor need not reload the page. */
 async function openBoard() {

@@ -5,9 +5,12 @@ import { reactionTime } from './display.js';
 import { $, button, el, fill, set } from './dom.js';
 import { t, wordsFor } from './words.js';
 
+/** @import { Client, Exact, GetPath, GetReply, Query } from './api.js' */
 /** @import { Api } from './words.js' @import { Child } from './dom.js' */
 
-export const gavel = new Gavel(location.origin + config.base, { cookie: true });
+/** Only for generic helpers, whose own signatures check the request. Everything else uses `gavel`. */
+export const untypedGavel = new Gavel(location.origin + config.base, { cookie: true });
+export const gavel = /** @type {Client} */ (/** @type {unknown} */ (untypedGavel));
 export const verdictOf = (/** @type {unknown} */ error) => (error instanceof Refusal ? error.verdict : '');
 
 export const account = {
@@ -202,15 +205,17 @@ export function inform(title, content) {
 
 /**
  * Reads a list page by page, and returns the first response with the entries of all pages.
- * @param {string} path
- * @param {string} list the field that continues on the next page
- * @param {string} [cursor] the parameter for that page
- * @param {Record<string, unknown>} [query]
+ * @template {string} Path @template {Query<Path>} Given
+ * @param {GetPath<Path>} path
+ * @param {keyof GetReply<Path>} list the field that continues on the next page
+ * @param {keyof Query<Path>} cursor the parameter for that page
+ * @param {Exact<Given, Query<Path>>} [query]
+ * @returns {Promise<GetReply<Path>>}
  */
-export async function whole(path, list, cursor = 'from', query = {}) {
-  const all = await gavel.get(path, query);
+export async function whole(path, list, cursor, query) {
+  const all = await untypedGavel.get(path, /** @type {{}} */ (query));
   for (let page = all; page.next;) {
-    page = await gavel.get(path, { ...query, [cursor]: page.next });
+    page = await untypedGavel.get(path, { ...query, [cursor]: page.next });
     all[list].push(...page[list]);
   }
   return all;

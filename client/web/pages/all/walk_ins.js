@@ -3,6 +3,7 @@ import { checkbox, el } from './dom.js';
 import { ask, gavel } from './site.js';
 import { t } from './words.js';
 
+/** @import { SalePath } from './api.js' */
 /** @import { Api } from './words.js' */
 
 const MOST_OFFERS = 8;
@@ -36,10 +37,9 @@ async function matchingRecords(name, email) {
   return [...new Map(found.flat().map(one => [one.id, one])).values()].slice(0, MOST_OFFERS);
 }
 
-/** @param {string} api the sale's address @param {Api['Person']} person */
+/** @param {SalePath} api @param {Api['Person']} person */
 async function describeRecord(api, { id, details }) {
   const name = details.name || details.company;
-  /** @type {Api['FoundBidders']} */
   const { bidders } = await gavel.get(`${api}/bidders/search`, { q: details.email || name });
   const paddle = bidders.find(one => one.person?.id === id)?.bidder.paddle;
   return [name, details.email, details.phone, details.billing.city, paddle && t('Paddle {0}', paddle)]
@@ -49,7 +49,7 @@ async function describeRecord(api, { id, details }) {
 
 /**
  * Asks staff whether the walk-in is one of the people with this name or address. It fails if they cancel.
- * @param {string} api the sale's address @param {string} name @param {string} [email]
+ * @param {SalePath} api @param {string} name @param {string} [email]
  * @returns {Promise<number>} the ID of the chosen record, or 0 for a new one
  */
 export async function existingRecord(api, name, email = '') {

@@ -14,7 +14,7 @@ export const watchlist = {
 let keys = new Set();
 /** Counts reads and changes, so that a slow response cannot undo a later one. */
 let version = 0;
-/** Changes are sent one at a time, in the order of the taps. */
+/** Changes are sent one at a time, in the order of the taps. @type {Promise<unknown>} */
 let queue = Promise.resolve();
 
 export const isWatched = (/** @type {string} */ sale, /** @type {string} */ lot) => keys.has(`${sale}/${lot}`);

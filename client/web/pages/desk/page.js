@@ -31,6 +31,7 @@ import { renewEndedLogin } from '../all/unsaved.js';
 import { existingRecord } from '../all/walk_ins.js';
 import { priceIn, t, time, translatePage } from '../all/words.js';
 
+/** @import { Body, Exact, Post, PostPath, SalePath } from '../all/api.js' */
 /** @import { Api } from '../all/words.js' */
 
 const isClerk = () => isStaff() || Boolean(account.me?.profile.clerk);
@@ -111,12 +112,12 @@ function holderOf(paddle) {
   return [bidderOf(paddle), paddles.names.get(paddle)].filter(Boolean).join(', ');
 }
 
-/** Shows that a slow request is still in flight. @param {string} path @param {object} fields */
+/** Shows that a slow request is still in flight. @type {Post} */
 async function send(path, fields) {
   const sent = performance.now();
   const timer = setTimeout(() => notice('watch', t('Sending…'), t('Do not press the key again.')), slowAfter);
   try {
-    return await gavel.command(api + path, fields);
+    return await gavel.command(path, fields);
   } finally {
     clearTimeout(timer);
     if (performance.now() - sent > slowAfter) slowUntil = performance.now();
@@ -125,13 +126,13 @@ async function send(path, fields) {
 }
 
 /**
- * @param {string} path
- * @param {object} fields
+ * @template {string} Path @template {Body<Path>} Given
+ * @param {PostPath<Path>} path @param {Exact<Given, Body<Path>>} fields
  * @param {(result: Api['LotView']) => boolean} [isExpected] whether the clerk can foresee this result
  */
 async function tell(path, fields, isExpected) {
   const before = { ...board.views };
-  const { lot, verdict } = await send(path, fields);
+  const { lot, verdict } = /** @type {Partial<Api['BidReply']>} */ (await send(path, fields));
   // The next key may come sooner than the board's news of this one.
   if (lot && board.views[lot.number] === before[lot.number]) board.views[lot.number] = lot;
   if (verdict === 'outbid') notice('out', t('Outbid by an earlier maximum bid'));
@@ -140,14 +141,14 @@ async function tell(path, fields, isExpected) {
   if (lot && isExpected?.(lot) && summaryOf(board.views[lot.number]) === summaryOf(lot)) display.markExpected();
 }
 
-/** @param {string} call @param {Api['LotView']} seen @param {number} [paddle] */
+/** @param {Body<`${SalePath}/desk`>['call']} call @param {Api['LotView']} seen @param {number} [paddle] */
 const callAt = (call, seen, paddle) =>
-  tell('/desk', { call, lot: seen.number, bids: seen.bids, amount: seen.price.minor, paddle }, hasEnded);
+  tell(`${api}/desk`, { call, lot: seen.number, bids: seen.bids, amount: seen.price.minor, paddle }, hasEnded);
 
-/** @param {string} via @param {Api['LotView']} view */
+/** @param {Api['Offer']['via']} via @param {Api['LotView']} view */
 const bidFrom = (via, view) =>
   tell(
-    `/lots/${view.number}/bids`,
+    `${api}/lots/${view.number}/bids`,
     { bidder: '', via, amount: { minor: view.enough, currency }, meant: true },
     result => result.leader === 0 && result.price.minor === view.enough,
   );
@@ -177,7 +178,11 @@ function askAnother(view) {
         if (!reason.trim()) throw new Error(t('Give a reason for opening below the start price.'));
         await putLot(api, view.number, lot => ({ ...lot, start_price: price }), reason);
       }
-      await tell('/desk', { call: 'ask', lot: view.number, amount: price.minor }, result => result.bids === view.bids);
+      await tell(
+        `${api}/desk`,
+        { call: 'ask', lot: view.number, amount: price.minor },
+        result => result.bids === view.bids,
+      );
     },
   );
 }
@@ -190,7 +195,7 @@ function askAnother(view) {
 async function knockDownAndAsk(view, ...[title, content, action, submit]) {
   // An older cluster cannot stop the bidding. It refuses the hammer if another bid arrives.
   const knocked = tell(
-    `/lots/${view.number}/knock-down`,
+    `${api}/lots/${view.number}/knock-down`,
     { bids: view.bids, amount: view.price.minor },
     isKnockedDown,
   ).catch(error => verdictOf(error) === 'needs_upgrade' || Promise.reject(error));
@@ -260,7 +265,7 @@ const sellBelowReserve = async view =>
 
 const jump = () =>
   ask(t('Go to a lot'), [field(t('Lot number'), { name: 'lot', autocomplete: 'off' })], t('Confirm'), ({ lot }) =>
-    tell('/desk', { call: 'next', lot: lot.trim() }),
+    tell(`${api}/desk`, { call: 'next', lot: lot.trim() }),
   );
 
 /** @param {Api['LotView'] | undefined} live */
@@ -272,12 +277,12 @@ const isPaused = live => board.sale.paused > 0 || (live?.state === 'paused' && !
  */
 function actions() {
   const { live, last, next } = atTheDesk();
-  const undo = () => tell('/desk', { call: 'undo' });
+  const undo = () => tell(`${api}/desk`, { call: 'undo' });
   if (!isClerk()) return {};
   if (isPaused(live))
     return {
       floor: () =>
-        tell('/intervene', {
+        tell(`${api}/intervene`, {
           lot: board.sale.paused ? '' : live?.number,
           action: 'resume',
           reason: 'resumed by the clerk',
@@ -286,7 +291,7 @@ function actions() {
   const correct = last?.state === 'sold' && (() => correctResult(api, last));
   if (!live)
     return {
-      floor: next.length > 0 && (() => tell('/desk', { call: 'next', lot: next[0].number })),
+      floor: next.length > 0 && (() => tell(`${api}/desk`, { call: 'next', lot: next[0].number })),
       jump: next.length > 0 && jump,
       correct,
       undo,

@@ -81,7 +81,7 @@ async function drawRegistration(sale, reading) {
   // The page after the last lot has only the paddle.
   // If the request fails, the offer stays: registering twice does no harm.
   const own = account.me && (await gavel.get(`/api/sales/${sale.sale}/mine`, { from: 2 ** 32 - 1 }).catch(() => null));
-  if (reading === readings) $('join').hidden = own?.paddle > 0;
+  if (reading === readings) $('join').hidden = Boolean(own?.paddle);
 }
 
 function drawPreview() {

@@ -31,7 +31,10 @@ fill(
         $('hurt'),
         node
           ? await gavel
-              .post('/api/house/faults', { node, fault: fault.toLowerCase() })
+              .post('/api/house/faults', {
+                node,
+                fault: /** @type {Lowercase<keyof outcomes>} */ (fault.toLowerCase()),
+              })
               .then(() => `${node} ${outcome}.`, explain)
           : 'Select a node first.',
       );

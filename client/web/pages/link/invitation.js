@@ -5,6 +5,7 @@ import { askForLogin, device, logInByLink } from '../all/login.js';
 import { become, confirmed, gavel, verdictOf } from '../all/site.js';
 import { t } from '../all/words.js';
 
+/** @import { SalePath } from '../all/api.js' */
 /** @import { Api } from '../all/words.js' */
 
 /** Reading does not use the link. @param {string} token @returns {Promise<Api['InvitedGuest']>} */
@@ -16,7 +17,7 @@ export async function readInvitation(token) {
 
 /**
  * The sale and the accounts learn of the new login a moment later. Registering before that would take a second paddle.
- * @param {string} api the sale's address @param {number} revision of the terms that the guest has seen
+ * @param {SalePath} api @param {number} revision of the terms that the guest has seen
  */
 async function acceptTerms(api, revision) {
   for (const until = Date.now() + 30000; Date.now() < until;) {

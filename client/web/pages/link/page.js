@@ -82,7 +82,7 @@ async function verify() {
 async function reset(values) {
   const {
     account: { name },
-  } = await gavel.post('/api/account/password/reset', { token, password: values.get('password') });
+  } = await gavel.post('/api/account/password/reset', { token, password: String(values.get('password')) });
   if (account.me?.account === name) await become(null);
   // A reset link goes to a verified address, which also works as the user name.
   const enter = async () => (await logIn(false, isGenerated(name) ? '' : name)) && location.assign(url('/account'));
@@ -124,8 +124,9 @@ async function offerInvitation() {
   );
   try {
     const guest = await readInvitation(token);
-    /** @type {import('../all/words.js').Api['SaleView']} */
-    const sale = (await gavel.get(`/api/sales/${guest.sale}`)).sale;
+    const sale = /** @type {import('../all/words.js').Api['SaleView']} */ (
+      (await gavel.get(`/api/sales/${guest.sale}`)).sale
+    );
     const { title, premium, conditions } = sale.terms;
     const progress = set(el('p.small'), { role: 'status' });
     const withOtherAccount = async () => {

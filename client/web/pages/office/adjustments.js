@@ -6,6 +6,7 @@ import { showBooked } from './booking.js';
 import { balanceCheck } from './data.js';
 import { amount, calendarDay, choice, doubleCheck, editMoney, required, text } from './forms.js';
 
+/** @import { Body } from '../all/api.js' */
 /** @import { Book } from './booking.js' @import { Api } from '../all/words.js' */
 /** @typedef {Api['DocumentSummary']} Issued */
 
@@ -119,7 +120,9 @@ export const cancelSettlement = ({ number }) =>
     },
   );
 
-/** @returns {[string, string][]} */
+/** @typedef {NonNullable<Body<'/api/ledger/payments'>['method']>} Method */
+
+/** @returns {[Method, string][]} */
 export const paymentMethods = () => [
   ['bank', t('Bank transfer')],
   ['cash', t('Cash')],
@@ -127,7 +130,7 @@ export const paymentMethods = () => [
   ['cheque', t('Cheque')],
 ];
 
-export const methodName = (/** @type {string} */ method) => new Map(paymentMethods()).get(method);
+export const methodName = (/** @type {string} */ method) => paymentMethods().find(([key]) => key === method)?.[1];
 
 /** The reference of a reversal in a cluster that has not been upgraded, which books it as a refund. */
 const reversalOf = (/** @type {{id: number}} */ payment) => `reversal-${payment.id}`;

@@ -186,7 +186,7 @@ async function distinctConsignors(sale, parties) {
 /** @param {Sale} sale */
 export async function consignorsSection(sale) {
   const [{ parties }, agreements] = await Promise.all([
-    whole(`${sale.api}/parties`, 'parties').catch(error =>
+    whole(`${sale.api}/parties`, 'parties', 'from').catch(error =>
       error.verdict === 'needs_upgrade' ? { parties: [] } : Promise.reject(error),
     ),
     readAgreements(sale),

@@ -8,6 +8,7 @@ import { editMoney, tick } from './forms.js';
 import { payoutNotes } from './payout_warnings.js';
 import { figures } from './view.js';
 
+/** @import { Query } from '../all/api.js' */
 /** @import { Api } from '../all/words.js' */
 /** @typedef {Api['DocumentSummary']} Issued @typedef {Api['OpenDocument']} Open */
 
@@ -15,7 +16,7 @@ import { figures } from './view.js';
 export const needsUpgrade = error =>
   verdictOf(error) === 'needs_upgrade' || /** @type {{code?: string}} */ (error).code === 'request_unknown';
 
-/** @param {{document: string} | {person: number}} customer @returns {Promise<Open[]>} */
+/** @param {Pick<Query<'/api/ledger/balance'>, 'document' | 'person'>} customer @returns {Promise<Open[]>} */
 export const readBalance = customer =>
   whole('/api/ledger/balance', 'documents', 'after', customer).then(
     all => all.documents,

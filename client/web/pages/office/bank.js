@@ -7,6 +7,7 @@ import { invoicePicker } from './invoice_picker.js';
 import { dropTarget, pickFiles } from './photos.js';
 import { ListState, action, h, heading, report, rowAction, runTask, screen, section, status, table } from './view.js';
 
+/** @import { Body } from '../all/api.js' */
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 /** @typedef {Api['BankPreviewLine']} Line */
 
@@ -186,7 +187,7 @@ class BankImport {
   isEdited = false;
   showsColumns = false;
 
-  /** The controls are disabled meanwhile, so responses cannot overtake each other. @returns {Promise<Api['BankPreview']>} */
+  /** The controls are disabled meanwhile, so responses cannot overtake each other. @param {Body<typeof PATH>} fields */
   async send(fields = {}) {
     this.isBusy = true;
     screen.draw();

@@ -14,16 +14,16 @@ import { RemoteList } from './remote.js';
 import { setBlocked } from './rights.js';
 import { action, h, rowAction, section, status, table } from './view.js';
 
+/** @import { Body, SalePath } from '../all/api.js' */
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
 /** @extends {RemoteList<Api['FoundBidder']>} */
 class BidderList extends RemoteList {
   registered = 0;
 
-  /** @param {string} api the sale's address */
+  /** @param {SalePath} api */
   constructor(api) {
     super(async (q, after) => {
-      /** @type {Api['FoundBidders']} */
       const page = await gavel.get(`${api}/bidders/search`, { q, after: Number(after) });
       this.registered = page.registered;
       return { rows: page.bidders, next: page.next };
@@ -35,7 +35,7 @@ class BidderList extends RemoteList {
 /** The list of the sale that was shown last. @type {BidderList | undefined} */
 let lastList;
 
-/** @param {Sale} sale @param {{person: number, paddle?: number, limit?: number | null}} request */
+/** @param {Sale} sale @param {Body<`${SalePath}/paddles`>} request */
 async function register(sale, request) {
   const { paddle } = await gavel.post(`${sale.api}/paddles`, request);
   notice('lead', t('Registered'), t('Paddle {0}', paddle));
@@ -43,7 +43,6 @@ async function register(sale, request) {
 
 /** @param {Sale} sale */
 async function registerWalkIn(sale) {
-  /** @type {Api['RegistrationRules']} */
   const rules = await gavel.get('/api/registration');
   const { name, email, phone, ...others } = personFields();
   const isRequired = (/** @type {string} */ key) => rules.address && addressParts.some(part => part === key);
@@ -51,11 +50,11 @@ async function registerWalkIn(sale) {
   const paddle = count(t('Paddle (empty: the next free one)'), 0);
   // If the registration fails, the next attempt must not add a second record.
   let added = 0;
-  return edit(t('Register a walk-in'), { name, email, phone, paddle, ...others }, async values => {
+  return edit(t('Register a walk-in'), { name, email, phone, paddle, ...others }, async ({ paddle, ...values }) => {
     let person = added ? 0 : await existingRecord(sale.api, values.name, values.email);
     if (!person)
       person = added = (await gavel.command('/api/people', { people: [{ id: added, ...recordIn(values) }] })).ids[0];
-    await register(sale, { person, paddle: values.paddle });
+    await register(sale, { person, paddle });
   });
 }
 
@@ -117,7 +116,11 @@ function absenteeBid(sale, bidder) {
       );
       if (verdict === 'outbid') notice('out', t('Outbid by an earlier maximum bid'));
       else
-        notice('lead', t('Bid placed'), `${t('Lot {0}', placed.number)}, ${current.terms.title}, ${sale.money(minor)}`);
+        notice(
+          'lead',
+          t('Bid placed'),
+          `${t('Lot {0}', placed?.number ?? lot)}, ${current.terms.title}, ${sale.money(minor)}`,
+        );
     },
   );
 }

@@ -1,8 +1,10 @@
 // Sends the money commands of one form, so that submitting the form again never books them twice.
 import { Refusal } from '../../../../client/js/src/gavel.js';
-import { explain, gavel, notice, verdictOf } from '../all/site.js';
+import { explain, notice, untypedGavel, verdictOf } from '../all/site.js';
 import { t } from '../all/words.js';
 import { condition } from './conflicts.js';
+
+/** @import { Body, BookingPath, Exact, PostReply } from '../all/api.js' */
 
 /** @typedef {Booking['withKey'] & Pick<Booking, 'withoutKey'>} Book */
 
@@ -41,11 +43,14 @@ export class Booking {
     return Object.assign(this.withKey.bind(this), { withoutKey: this.withoutKey.bind(this) });
   }
 
-  /** @param {string} path must accept an idempotency key @param {object} fields @returns {Promise<unknown>} */
+  /**
+   * @template {BookingPath} Path @template {Body<Path>} Given
+   * @param {Path} path @param {Exact<Given, Body<Path>>} fields @returns {Promise<PostReply<Path>>}
+   */
   async withKey(path, fields) {
     this.wasUsed = true;
     const key = await condition(`${this.key}-${this.position}`);
-    return this.send(() => gavel.command(path, { ...fields, idempotency_key: key }), Boolean(key));
+    return this.send(() => untypedGavel.command(path, { ...fields, idempotency_key: key }), Boolean(key));
   }
 
   /**

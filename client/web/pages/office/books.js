@@ -128,7 +128,6 @@ function cardActions(card) {
 }
 
 const cardList = new RemoteList(async (q, after) => {
-  /** @type {Api['FoundCardPayments']} */
   const { payments, next } = await gavel.get('/api/ledger/cards/search', { q, after: Number(after) });
   return { rows: payments.map(({ payment, name }) => ({ ...payment, name })), next };
 });

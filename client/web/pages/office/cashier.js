@@ -64,7 +64,7 @@ class CashiersDesk {
 
   /** @param {number} paddle */
   api(paddle) {
-    return `${this.sale.api}/cashier/${paddle}`;
+    return /** @type {const} */ (`${this.sale.api}/cashier/${paddle}`);
   }
 
   /** @param {number} paddle */
@@ -74,6 +74,7 @@ class CashiersDesk {
       // The outcome of the step before, such as the change to give, must stay on the screen.
       const outcome = this.isBusy && $('notice').textContent;
       notice('out', t('Error'), outcome ? `${explain(error)}\n${outcome}` : explain(error));
+      return undefined;
     };
     const buyer = await gavel.get(this.api(paddle), { all_sales: this.allSales }).catch(showError);
     // A step does not repeat a search that found nothing.

@@ -80,8 +80,7 @@ async function assign(sale, seen) {
     },
     async ({ to, keep_numbers }) => {
       const { lots } = await locate(sale, seen);
-      const lot_ids = sale.isDraft ? await condition(lots.map(lot => lot.id)) : undefined;
-      /** @type {Api['LotMoves']} */
+      const lot_ids = sale.isDraft ? await condition(/** @type {string[]} */ (lots.map(lot => lot.id))) : undefined;
       const { moves } = await runTask(`${sale.api}/moves`, { to, lots: numbersOf(lots), lot_ids, keep_numbers });
       notice('lead', t('Moved to {0}', to), moves.map(move => `${move.lot} → ${move.to.number}`).join(', '));
     },

@@ -4,6 +4,8 @@ import { gavel } from '../all/site.js';
 
 export { retryOnConflict } from '../all/conflicts.js';
 
+/** @import { Query } from '../all/api.js' */
+
 const CHECKED_EDITS_LEVEL = 5;
 const CLUSTER_RULES_LEVEL = 6;
 let level = 0;
@@ -23,6 +25,6 @@ export const hasClusterRules = () => hasLevel(CLUSTER_RULES_LEVEL);
 /** Returns the value for a command's `seen` or `lot_id`, if the cluster can check it. @template T @param {T} value */
 export const condition = async value => ((await checksEdits()) ? value : undefined);
 
-/** @param {string} path @returns {Promise<string | undefined>} */
+/** @param {'/api/settings/version' | '/api/ledger/terms-version'} path @param {Query<'/api/ledger/terms-version'>} query */
 export const readVersion = async (path, query = {}) =>
   (await checksEdits()) ? (await gavel.get(path, query)).version : undefined;

@@ -7,6 +7,7 @@ import { money, t, time } from '../all/words.js';
 import { choice, edit, moment, reason } from './forms.js';
 import { action, rowAction, status } from './view.js';
 
+/** @import { Body, SalePath } from '../all/api.js' */
 /** @import { Sale } from './data.js' @import { Api } from '../all/words.js' */
 
 /** @param {Api['LotView']} view */
@@ -44,7 +45,6 @@ async function isTimedLot(sale, lot) {
   const { terms } = await sale.current(lot);
   if (terms.live) return false;
   if (terms.kind !== 'english') return true;
-  /** @type {Api['Catalogue']} */
   const { timed } = await gavel.get(`${sale.api}/catalogue`, { lot: terms.number, alone: true });
   // A node that is not upgraded sends no list.
   return timed ? timed.length > 0 : sale.view.last_end > 0 || sale.lots.some(one => one.terms.live);
@@ -55,8 +55,8 @@ async function correct(sale, lot) {
   // The public board hides the price of an offer.
   const { view } = lot.view.offered_to ? await sale.current(lot) : lot;
   const checkState = stateCheck(view, outcomeOf);
-  /** @type {Api['Bids']} */
-  const book = isStaff() ? await whole(`${await sale.currentApi(lot)}/book`, 'bids') : { bids: [], voided: [] };
+  /** @type {Pick<Api['Bids'], 'bids' | 'voided'>} */
+  const book = isStaff() ? await whole(`${await sale.currentApi(lot)}/book`, 'bids', 'from') : { bids: [], voided: [] };
   /** @type {[string, string][]} */
   const voidable = book.bids
     .filter(bid => !book.voided.includes(bid.ordinal))
@@ -99,7 +99,8 @@ async function correct(sale, lot) {
         return gavel.command(`${sale.api}/intervene`, {
           lot: number,
           lot_id,
-          action: action === 'reopen_timed' ? 'reopen' : action,
+          action:
+            action === 'reopen_timed' ? 'reopen' : /** @type {Body<`${SalePath}/intervene`>['action']} */ (action),
           // A lot that is reopened without a closing time goes to the clerk's desk.
           until: needsTime(action) ? until : 0,
           reason,

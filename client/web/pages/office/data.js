@@ -26,16 +26,16 @@ export class Sale {
     this.lots = lots;
     this.isDraft = isDraft;
     this.id = view.terms.sale;
-    this.api = `/api/sales/${this.id}`;
+    this.api = /** @type {const} */ (`/api/sales/${this.id}`);
     this.currency = view.terms.limit.currency;
   }
 
   /** @param {string} id */
   static async load(id) {
-    const api = `/api/sales/${encodeURIComponent(id)}`;
+    const api = /** @type {const} */ (`/api/sales/${encodeURIComponent(id)}`);
     const [view, { sales: listed }] = await Promise.all([
       gavel.get(`${api}/terms`),
-      /** @type {Promise<Api['SaleList']>} */ (gavel.get('/api/sales', { sale: id })),
+      gavel.get('/api/sales', { sale: id }),
     ]);
     /** @type {Lot[]} */
     const lots = [];
@@ -107,7 +107,7 @@ export class Sale {
 
   /** @param {string} lot */
   lotApi(lot) {
-    return `${this.api}/lots/${encodeURIComponent(lot)}`;
+    return /** @type {const} */ (`${this.api}/lots/${encodeURIComponent(lot)}`);
   }
 
   /** A page also lists the unused numbers, without a name. @param {number} from @returns {Promise<Api['BidderEntry'][]>} */

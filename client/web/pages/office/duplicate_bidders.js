@@ -52,7 +52,6 @@ export async function duplicatesOfBuyer(sale, { person, email, name }) {
   if (!own) return [];
   const found = [];
   for (const other of [...holders.values()].filter(one => mayBeSame(own, one)).slice(0, MOST_AT_DESK)) {
-    /** @type {Api['CashierView']} */
     const { uninvoiced, balance, leading } = await gavel.get(`${sale.api}/cashier/${other.paddle}`);
     if (uninvoiced + balance > 0 || leading.length) found.push({ pair: [other, own], owed: uninvoiced + balance });
   }
@@ -62,7 +61,6 @@ export async function duplicatesOfBuyer(sale, { person, email, name }) {
 /** Lists the buyers who may be one person. @param {Sale} sale */
 export async function duplicateBuyers(sale) {
   if (sale.view.archived) return () => false;
-  /** @type {{extras: {paddle: number}[]}} */
   const { extras } = await orEmpty(whole('/api/ledger/entries', 'extras', 'from', { sale: sale.id }), { extras: [] });
   const paddles = [...sale.lots.map(lot => lot.view.leader), ...extras.map(one => one.paddle)];
   const wanted = new Set(paddles.filter(Boolean));

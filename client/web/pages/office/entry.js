@@ -10,6 +10,7 @@ import { base64Of } from './import.js';
 import { pickFiles } from './photos.js';
 import { ListState, action, h, rowAction, runTask, screen, section, status, table } from './view.js';
 
+/** @import { Body, SalePath } from '../all/api.js' */
 /** @import { Sale } from './data.js' @import { Draw, View } from './view.js' @import { Api } from '../all/words.js' */
 
 /** Enter moves from field to field, and saves in the last one, so that a number pad is enough. */
@@ -55,13 +56,13 @@ class TypedResults {
         price: priceIn(typed.price, sale.currency).minor,
       };
       if (seen) await checkBid(seen, result.price, sale.view.terms.factor);
-      const enter = (/** @type {object} */ entered) =>
+      const enter = (/** @type {NonNullable<Body<`${SalePath}/results`>['results']>[number]} */ entered) =>
         gavel.command(`${sale.api}/results`, { results: [entered], reason: typed.reason.trim(), force });
       const done =
         seen && sale.isDraft
           ? await sale.changeLot(seen, (now, lot_id) => enter({ ...result, lot: now.terms.number, lot_id }))
           : await enter(result);
-      for (const lot of sale.lots) if (lot.terms.number === done.lot.number) lot.view = done.lot;
+      for (const lot of sale.lots) if (lot.terms.number === done.lot?.number) lot.view = done.lot;
       if (!this.paddles.names.has(result.paddle)) void this.paddles.refresh().then(screen.draw);
     } catch (error) {
       this.typed = typed;

@@ -115,7 +115,7 @@ export function tick(label, value = false) {
 }
 
 /**
- * @template {string} T
+ * @template {string} const T
  * @param {string} label
  * @param {[T, string][]} options
  * @param {string} [value]
@@ -336,8 +336,9 @@ export function merged(seen, edited, current) {
 
 /**
  * For a command that keeps the fields that it does not name, so that another admin's change stays.
+ * @template {object} T
  * @param {Record<string, unknown>} seen
- * @param {Record<string, unknown>} values
+ * @param {T} values
  */
 export const onlyChanged = (seen, values) =>
-  Object.fromEntries(Object.entries(values).filter(([key, value]) => value !== seen[key]));
+  /** @type {Partial<T>} */ (Object.fromEntries(Object.entries(values).filter(([key, value]) => value !== seen[key])));

@@ -6,6 +6,7 @@ import { amount, choice, count, edit, text, tick } from './forms.js';
 import { dropTarget, pickFiles, uploadByName } from './photos.js';
 import { ListState, action, h, heading, report, runTask, screen, section, status, table } from './view.js';
 
+/** @import { Body, SalePath } from '../all/api.js' */
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
 /** @returns {Record<string, string>} */
@@ -104,8 +105,8 @@ class Import {
   #plans = 0;
 
   /**
-   * @param {string} path
-   * @param {object} fixed fields of every request
+   * @param {'/api/people/import' | `${SalePath}/import`} path
+   * @param {Body<'/api/people/import'>} fixed fields of every request
    * @param {string} back
    * @param {Sale} [sale] for an import of lots
    */
@@ -203,7 +204,6 @@ class Import {
     this.isBusy = true;
     screen.draw();
     try {
-      /** @type {Api['ImportPlan']} */
       const done = await runTask(this.path, { ...this.request, ...this.fixed, edition: plan.edition, commit: true });
       const rows = done.rows.filter(row => row.finding !== 'bad');
       if (this.sale && this.photos.length) await uploadByName(this.sale, this.photos, rows);

@@ -32,7 +32,6 @@ async function invite(sale, chosen, again = false) {
   const whom = chosen.length === 1 ? chosen[0].email : t('Guests: {0}', chosen.length);
   const warning = t('Anyone who has a guest’s link can bid in their name, so check the addresses first.');
   if (!(await confirmed(t('Send invitations'), [el('p', whom), el('p', warning)], t('Send')))) return false;
-  /** @type {Api['ListedGuests']} */
   const { guests } = await runTask(`${sale.api}/invitations`, { paddles: chosen.map(one => one.paddle), again });
   const queued = guests.filter(one => one.status === 'invited').length;
   notice(queued === chosen.length ? 'lead' : 'watch', t('Invitations on their way: {0} of {1}', queued, chosen.length));
@@ -41,7 +40,6 @@ async function invite(sale, chosen, again = false) {
 
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function invitationsTab(sale) {
-  /** @type {Api['ListedGuests']} */
   const { guests } = await runTask(`${sale.api}/invitations`, { dry_run: true });
   const [ready, pending] = ['ready', 'pending'].map(wanted =>
     guests.filter(one => one.status === wanted && !sale.isDraft),

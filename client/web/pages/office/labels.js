@@ -47,7 +47,6 @@ function labelView(label) {
 
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function labelsTab(sale) {
-  /** @type {Api['LotLabels']} */
   const { labels } = await gavel.get(`${sale.api}/labels`);
   let chosen = { sheet: usualSheet(), used: 0, lots: '' };
   const choose = async () => {

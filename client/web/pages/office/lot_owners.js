@@ -6,6 +6,7 @@ import { edit, required } from './forms.js';
 import { remoteChoice } from './remote.js';
 import { action, h, runTask, section } from './view.js';
 
+/** @import { Body, SalePath } from '../all/api.js' */
 /** @import { Sale } from './data.js' */
 
 /** @param {Sale} sale @param {string[]} numbers */
@@ -25,8 +26,11 @@ async function setOwner(sale, numbers) {
   return edit(t('Set the owner'), { lots: required(t('Lots'), numbers.join(', ')), owner }, values => {
     const lots = lotsIn(values.lots);
     if (!values.owner || !lots.length) throw new Error(t('Choose the lots and their owner.'));
-    const field = values.owner.startsWith('person:') ? 'seller' : 'ownership';
-    return runTask(`${sale.api}/owners`, { lots, [field]: values.owner });
+    if (values.owner.startsWith('person:')) return runTask(`${sale.api}/owners`, { lots, seller: values.owner });
+    return runTask(`${sale.api}/owners`, {
+      lots,
+      ownership: /** @type {Body<`${SalePath}/owners`>['ownership']} */ (values.owner),
+    });
   });
 }
 

@@ -34,7 +34,10 @@ export async function mailScreen() {
   /** @type {Api['ListedJob'][]} */
   const jobs = [];
   for (let more = true; more;) {
-    const page = await orEmpty(gavel.get('/api/people/mail/jobs', { after: jobs.at(-1)?.job.id }), { jobs: [] });
+    const page = await orEmpty(gavel.get('/api/people/mail/jobs', { after: jobs.at(-1)?.job.id }), {
+      jobs: [],
+      more: false,
+    });
     jobs.push(...page.jobs);
     more = page.more;
   }

@@ -259,7 +259,6 @@ const readExtras = async sale =>
 
 /** @param {Sale} sale */
 async function tellUnsettled(sale) {
-  /** @type {Api['BookTotals']} */
   const { totals } = await gavel.get('/api/ledger/summary', { sale: sale.id });
   for (const { unsettled } of totals.filter(one => one.unsettled))
     notice(

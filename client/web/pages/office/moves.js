@@ -9,7 +9,6 @@ import { rowAction, runTask, status } from './view.js';
 
 /** The moves that keep lots away, by lot number. @param {Sale} sale @returns {Promise<Map<string, Api['LotMove']>>} */
 export async function lotsAway(sale) {
-  /** @type {Api['LotMoves']} */
   const { moves } = await gavel.get(`${sale.api}/moves`);
   return new Map(
     moves.filter(({ state }) => state !== 'refused' && state !== 'recalled').map(move => [move.lot, move]),

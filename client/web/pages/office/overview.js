@@ -25,9 +25,10 @@ import { readLedgerSettings } from './tax.js';
 import { termFacts, termFields } from './terms.js';
 import { action, facts, h, runTask, section, status } from './view.js';
 
+/** @import { SalePath } from '../all/api.js' */
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
-/** @param {string} api @returns {Promise<Api['SaleView']>} */
+/** @param {SalePath} api @returns {Promise<Api['SaleView']>} */
 const readView = api => gavel.get(`${api}/terms`);
 
 /** @param {Sale} sale @param {Api['TaxTable']} tax */
@@ -124,10 +125,10 @@ function schedule(sale, again) {
     async ({ kind, end, every, ...rest }) => {
       checkTimes(await readView(sale.api));
       if (kind === 'timed' && !end) throw new Error(t('Enter when the first lot closes.'));
-      return gavel.command(
-        again ? `${sale.api}/reschedule` : `${sale.api}/schedule`,
-        kind === 'timed' ? { ...rest, end, every } : rest,
-      );
+      return gavel.command(again ? `${sale.api}/reschedule` : `${sale.api}/schedule`, {
+        ...rest,
+        ...(kind === 'timed' && { end, every }),
+      });
     },
     {
       action: again ? t('Reschedule') : t('Schedule'),

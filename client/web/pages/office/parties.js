@@ -63,8 +63,7 @@ export const reviewParties = async sale =>
 export async function identify(sale, { paddle, name }, account) {
   /** Returns who the party is now. */
   const readIdentity = async () => {
-    /** @type {Api['Parties']} */
-    const { parties } = await whole(`${sale.api}/parties`, 'parties');
+    const { parties } = await whole(`${sale.api}/parties`, 'parties', 'from');
     const { key } = existing(parties.find(one => one.paddle === paddle && one.name === name));
     const [person] = await readPeople([key.person]);
     return person
@@ -186,7 +185,6 @@ export async function merge(duplicate, into) {
 }
 
 export async function duplicates() {
-  /** @type {Api['LikelyDuplicates']} */
   const { duplicates: pairs } = await gavel.get('/api/people/duplicates');
   const latest = pairs.slice(-MOST_ROWS).reverse();
   const people = await readPeople(latest.flatMap(pair => [pair.id, pair.other_id]));

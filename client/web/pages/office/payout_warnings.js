@@ -37,7 +37,6 @@ export function describeFinding({ problem, transfer, message, warning }) {
 
 /** The paragraphs for a dialog that pays out this settlement. @param {string} number @returns {Promise<HTMLElement[]>} */
 export async function payoutNotes(number) {
-  /** @type {Api['SettlementWarnings']} */
   const { warnings } = await gavel.get(`/api/ledger/settlements/${encodeURIComponent(number)}/warnings`);
   return warnings.map(one => el('p.wrong', describeLots(one)));
 }

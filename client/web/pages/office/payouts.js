@@ -22,6 +22,7 @@ import {
   table,
 } from './view.js';
 
+/** @import { Body, Exact, PostPath } from '../all/api.js' */
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 /** @typedef {Api['DuePayout']} Due */
 
@@ -307,12 +308,14 @@ export async function payoutsScreen() {
 }
 
 /**
- * @param {import('./booking.js').Book} book @param {number} run @param {string} path @param {object} fields
+ * @template {string} Path @template {Body<Path>} Given
+ * @param {import('./booking.js').Book} book @param {number} run
+ * @param {PostPath<Path>} path @param {Exact<Given, Body<Path>>} fields
  * @param {(run: Api['PayoutRun']) => boolean} isChanged
  */
 const changeRun = (book, run, path, fields, isChanged) =>
   book.withoutKey(
-    () => gavel.command(path, fields),
+    () => /** @type {Promise<unknown>} */ (gavel.command(path, fields)),
     () => readRun(run).then(now => (isChanged(now) ? now : undefined)),
   );
 
@@ -348,7 +351,6 @@ function runActions({ run, sepa, total, state }) {
 
 /** The books may have changed since the page was drawn. @param {number} run @param {string} href */
 async function downloadChecked(run, href) {
-  /** @type {Api['OutdatedPayouts']} */
   const { findings } = await gavel.get(`/api/ledger/payout-runs/${run}/outdated`, { latest: true });
   const stops = findings.some(one => one.stops);
   const notes = [...findings.map(one => el('p.wrong', describeFinding(one))), el('p', outdatedText())];

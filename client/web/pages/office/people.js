@@ -59,7 +59,7 @@ export function personFields(person) {
   };
 }
 
-/** @param {Record<string, unknown>} values */
+/** @param {Record<string, string>} values */
 export function recordIn(values) {
   const address = (/** @type {string} */ prefix) => ({
     ...Object.fromEntries(addressParts.map(part => [part, values[prefix + part]])),
@@ -75,7 +75,7 @@ export function recordIn(values) {
 
 /** @param {string} title @param {Api['Person']} [person] absent for a new one */
 function editPerson(title, person) {
-  /** @param {Record<string, unknown>} values @param {Api['Person']} [current] */
+  /** @param {Record<string, string>} values @param {Api['Person']} [current] */
   const save = (values, current) =>
     gavel.command('/api/people', {
       people: [{ id: person?.id ?? 0, revision: current?.revision, ...recordIn(values) }],
@@ -129,7 +129,6 @@ async function invalidTaxValues(only) {
   // The server reads every record, so for one person it is asked only if a value has no number in it.
   if (only && ![only.details.vat_number, only.details.tax_exemption].some(value => /^[^1-9]+$/.test(value)))
     return () => null;
-  /** @type {Api['IgnoredTaxValues']} */
   const { values } = await gavel.get('/api/people/invalid-tax');
   const rows = values.filter(one => !only || one.person === only.id);
   const byId = new Map((await readPeople(rows.map(one => one.person))).map(person => [person.id, person]));

@@ -55,7 +55,7 @@ export async function personActions(person, registrations) {
   const isGuest = account?.profile.role === 'guest';
   const isCustomer = account && account.profile.role !== 'house' && !account.profile.clerk;
   const [blocked, free] = [true, false].map(state => registrations.filter(one => one.bidder.blocked === state));
-  const rights = (/** @type {string} */ role) => ({ name: person.account, role });
+  const rights = (/** @type {Api['Profile']['role']} */ role) => ({ name: person.account, role });
   const block = () => setBlocked(free, true, isCustomer ? rights('guest') : undefined);
   const unblock = () => setBlocked(blocked, false, isGuest ? rights(person.approved ? 'bidder' : 'usual') : undefined);
   const keep = () => gavel.command('/api/people/delete', { person: { id: person.id }, cancel: true });

@@ -21,7 +21,6 @@ export async function personLots(person) {
   let registrations = [];
   let [hasArchives, withArchives] = [false, false];
   const list = new RemoteList(async (q, page) => {
-    /** @type {Api['PersonLots']} */
     const found = await gavel.get(`/api/people/${person.id}/lots`, { q, page: Number(page) });
     if (!page) [registrations, hasArchives] = [found.registrations, found.next > 0];
     return { rows: found.lots, next: withArchives ? found.next : 0 };

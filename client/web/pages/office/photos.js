@@ -56,7 +56,7 @@ export async function upload(sale, lots, problems = [], seen = sale.lots) {
     const lot = sale.isDraft && seen.find(one => one.terms.number === number);
     if (!lot) return gavel.upload(`${sale.lotApi(number)}/photos`, file);
     return sale.changeLot(lot, (now, id) =>
-      gavel.upload(`${sale.lotApi(now.terms.number)}/photos${id ? `?lot_id=${id}` : ''}`, file),
+      gavel.upload(`${sale.lotApi(now.terms.number)}/photos${id ? /** @type {const} */ (`?lot_id=${id}`) : ''}`, file),
     );
   };
   const total = lots.flatMap(([, files]) => files).length;
@@ -105,7 +105,6 @@ export async function uploadByName(sale, files, rows = []) {
   const lots = new Map(rows.map(row => [row.lot, filesNamed(row.photos)]));
   const taken = new Set([...lots.values()].flat());
   const others = files.filter(file => !taken.has(file)).map(file => file.name);
-  /** @type {Api['MatchedPhotos']} */
   const matched = await gavel.post(`${sale.api}/photo-names`, { names: others });
   for (const { lot, names } of matched.lots) lots.set(lot, [...(lots.get(lot) ?? []), ...filesNamed(names)]);
   await upload(

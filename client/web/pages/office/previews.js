@@ -9,6 +9,7 @@ import { describeLots, lostCorrections } from './payout_warnings.js';
 import { render } from './preact.js';
 import { h, runTask, table } from './view.js';
 
+/** @import { Body, SalePath } from '../all/api.js' */
 /** @import { Sale } from './data.js' @import { Field } from './forms.js' @import { Api } from '../all/words.js' */
 /** @typedef {Api['DraftSummary']} Draft */
 
@@ -39,21 +40,22 @@ function draftTable(drafts) {
   ];
 }
 
+/** @typedef {Body<`${SalePath}/settle`>} Selection */
+
 /**
  * Returns false if the user cancels.
- * @param {string} title @param {string} path
+ * @param {string} title @param {`${SalePath}/${'bill' | 'settle'}` | '/api/ledger/shop/settle'} path
  * @param {object} [options]
- * @param {Record<string, Field<unknown>>} [options.selection] the fields that decide which documents are due
+ * @param {{[Name in keyof Selection]: Field<Selection[Name]>}} [options.selection] the fields that decide which documents are due
  * @param {(drafts: Draft[], leftOut: Api['LotWarning'][]) => string | false} [options.warning]
  */
 export async function issueWithPreview(title, path, { selection = {}, warning = () => false } = {}) {
   const valuesOf = (/** @type {Record<string, Field<unknown>>} */ fields) =>
-    Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, field.read()]));
+    /** @type {Selection} */ (Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, field.read()])));
   const preview = el('div.preview.stack');
   let shown = '';
-  /** Returns whether the same documents were already shown. @param {Record<string, unknown>} values */
+  /** Returns whether the same documents were already shown. @param {Selection} values */
   const refresh = async values => {
-    /** @type {Api['DraftSummaries']} */
     const { drafts, warnings: risks, left_out, credited_before_restore } = await runTask(`${path}/preview`, values);
     const findPerson = personFinder(await readPeople(drafts.map(one => one.person)));
     const lacking = drafts.filter(one => !one.corrects && !findPerson(`person:${one.person}`)?.details.billing.street);

@@ -40,10 +40,12 @@ const headings = () => ({
   held: t('Total'),
 });
 
-/** The days that the user has chosen for each report. @type {Record<string, Record<string, string>>} */
+/** @typedef {{from?: string, until?: string}} Period */
+
+/** The days that the user has chosen for each report. @type {Record<string, Period>} */
 const periods = {};
 
-/** @param {string} name @returns {Record<string, string>} */
+/** @param {string} name @returns {Period} */
 function usualPeriod(name) {
   const until = new Date().toLocaleDateString('sv');
   if (name === 'tax') return { from: `${until.slice(0, 8)}01`, until };
@@ -91,8 +93,7 @@ function reportTable(title, { columns, totals }, rows) {
 /** @returns {Promise<Draw>} */
 export async function reportScreen(name = 'takings') {
   const period = periods[name] ?? usualPeriod(name);
-  const path = `/api/ledger/reports/${encodeURIComponent(name)}`;
-  /** @type {Api['ReportTable']} */
+  const path = /** @type {const} */ (`/api/ledger/reports/${encodeURIComponent(name)}`);
   const report = await gavel.get(path, period);
   const list = new ListState();
   return () => [

@@ -36,7 +36,8 @@ const paddleName = ({ sale, bidder }) => `${sale.view.terms.title}, ${t('Paddle 
 
 /**
  * @param {Registration[]} registrations @param {boolean} blocked
- * @param {{name: string, role: string}} [rights] also changes this account, which decides about future sales
+ * @param {{name: string, role: Api['Profile']['role']}} [rights] also changes this account, which decides about future
+ *   sales
  */
 export async function setBlocked(registrations, blocked, rights) {
   const title = blocked ? t('Block') : t('Unblock');

@@ -100,7 +100,8 @@ const roles = () => [
   ['cashier', t('Clerk and cashier')],
   ['admin', t('Admin')],
 ];
-const rightsOf = (/** @type {string} */ role) => ({
+/** @param {string} role @returns {Pick<Api['Profile'], 'role' | 'clerk'>} */
+const rightsOf = role => ({
   role: role === 'admin' ? 'house' : 'bidder',
   clerk: role === 'clerk' || role === 'cashier',
 });
@@ -188,7 +189,6 @@ const editArchiving = after =>
   );
 
 async function editPolicy() {
-  /** @type {Api['SignInPolicy']} */
   const policy = await gavel.get('/api/account/policy');
   return editRecord(
     t('Login rules'),
@@ -217,7 +217,7 @@ export async function settingsScreen() {
     listAccounts(),
     gavel.get('/api/settings/nodes'),
     orEmpty(gavel.get('/api/people/mail'), { waiting: 0, failed: 0, sent: 0, last_taken: 0 }),
-    gavel.get('/api/people/mail/pause').catch(() => ({})),
+    gavel.get('/api/people/mail/pause').catch(() => null),
     gavel.get('/api/ledger/provider'),
   ]);
   const { gaps, problems = [] } = await readFindings();
@@ -299,7 +299,7 @@ export async function settingsScreen() {
           [t('Failed'), String(mail.failed)],
           [t('Mail service last seen'), mail.last_taken > 0 && date(mail.last_taken)],
         ]),
-        pause.paused && h('p', null, h('b', null, t('Paused')), ': ', pause.reason),
+        pause?.paused && h('p', null, h('b', null, t('Paused')), ': ', pause.reason),
       ),
       section(
         t('Payment'),

@@ -87,7 +87,6 @@ async function addSampleSale(currency) {
     runTask('/api/sales', { sale: 'sample', title: t('Sample sale'), currency }).then(() => Sale.load('sample')),
   );
   const request = { file: await base64Of(await sampleFile('lots.csv')), edition: sale.view.edition, commit: true };
-  /** @type {Api['ImportPlan']} */
   const { rows } = await runTask(`${sale.api}/import`, request);
   await uploadByName(sale, await Promise.all(rows.flatMap(row => row.photos).map(sampleFile)), rows);
 }

@@ -29,7 +29,10 @@ const taxIdLabel = (/** @type {{language: string}} */ house) =>
 /** Opening a session creates the ledger if it does not exist yet. @returns {Promise<Api['Settings']>} */
 export async function readLedgerSettings() {
   const read = () => gavel.get('/api/ledger/settings');
-  return ((await orEmpty(read(), null)) ?? (await gavel.post('/api/ledger/sessions', {}).then(read))).settings;
+  const existing = await orEmpty(read(), null);
+  if (existing) return existing.settings;
+  await gavel.post('/api/ledger/sessions', {});
+  return (await read()).settings;
 }
 
 /** The version of a sale's agreements, or else of the default and standing terms. @param {string} [sale] */

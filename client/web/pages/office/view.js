@@ -1,9 +1,11 @@
 // The parts that every screen of the back office is built from.
 import { Refusal } from '../../../../client/js/src/gavel.js';
 import { containsWords } from '../all/search_words.js';
-import { explain, gavel, notice, verdictOf } from '../all/site.js';
+import { explain, notice, untypedGavel, verdictOf } from '../all/site.js';
 import { t } from '../all/words.js';
 import { h as create } from './preact.js';
+
+/** @import { Post } from '../all/api.js' */
 
 /** @typedef {import('./preact.js').ComponentChildren} View */
 /** @typedef {() => View} Draw A screen loads its data, and returns the function that draws it. */
@@ -36,10 +38,9 @@ export function rethrowLost(error) {
 
 /**
  * Runs a task of several requests, such as an import, which can take minutes.
- * @param {string} path
- * @param {object} [fields]
+ * @type {Post}
  */
-export const runTask = (path, fields = {}) => gavel.post(path, fields, 30 * 60000).catch(rethrowLost);
+export const runTask = (path, fields) => untypedGavel.post(path, fields ?? {}, 30 * 60000).catch(rethrowLost);
 
 export const report = (/** @type {unknown} */ error) => notice('out', t('Error'), explain(error));
 
@@ -232,6 +233,10 @@ export class ListState {
   }
 }
 
-/** A built-in group exists only after its first write. @template T @param {Promise<T>} request @param {T} empty */
+/**
+ * A built-in group exists only after its first write.
+ * @template T @template {Partial<T> | null} Empty
+ * @param {Promise<T>} request @param {Empty} empty has the fields that the caller reads
+ */
 export const orEmpty = (request, empty) =>
   request.catch(error => (verdictOf(error) === 'not_open' ? empty : Promise.reject(error)));

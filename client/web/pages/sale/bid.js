@@ -12,6 +12,9 @@ import { bareAmount, number, readAmount, signOf, t } from '../all/words.js';
 import { additionsTo, totalOf } from './charges.js';
 import { fateAt, mine, offeredPrice, readMine, recordBid, register, showTerms, standingAt } from './mine.js';
 
+/** @import { Body, SalePath } from '../all/api.js' */
+/** @import { Api } from '../all/words.js' */
+
 /** The confirmation warns about a bid of this many times the minimum, unless the sale has a lower factor. */
 const highFactor = 3;
 /** When a lot closes while the visitor is bidding, the page stays on it for this many milliseconds to say so. */
@@ -107,7 +110,8 @@ const refresh = at => Promise.race([readMine([at], explain), new Promise(done =>
 
 /**
  * The visitor may be on another lot when the response comes.
- * @param {string} what @param {{amount?: {minor: number, currency: string}} & Record<string, unknown>} fields
+ * @param {'bids' | 'respond'} what
+ * @param {Body<`${SalePath}/lots/${string}/${'bids' | 'respond'}`> & {amount?: Api['Money']}} fields
  */
 async function send(what, fields) {
   const at = lot;
@@ -120,7 +124,8 @@ async function send(what, fields) {
   say('');
   mine.onchange();
   try {
-    const { verdict, lot: view } = await gavel.command(`${api}/lots/${at}/${what}`, fields);
+    /** @type {Partial<Api['BidReply']>} */
+    const { verdict, lot: view } = await gavel.command(`${api}/lots/${at}/${what}`, /** @type {{}} */ (fields));
     if (fields.amount && view) recordBid(view, fields.amount.minor);
     await refresh(at);
     if (at === lot) reset();

@@ -35,7 +35,7 @@ export { isBidding } from './bid.js';
 let read = { lot: '', state: '', revision: 0, story: /** @type {Api['Story'] | undefined} */ (undefined) };
 /**
  * The server's table of lot fields defines the details.
- * @type {{key: keyof Api['LotTerms'], money: boolean, label: Record<string, string>}[]}
+ * @type {(Api['LotFields']['fields'][number] & {key: keyof Api['LotTerms'], label: Record<string, string>})[]}
  */
 let fields = [];
 
@@ -48,7 +48,7 @@ async function readStory(lot, state) {
   if (again) await new Promise(resolve => setTimeout(resolve, 300 + 700 * Math.random()));
   [reading.story, { fields }] = await Promise.all([
     gavel.get(`${api}/lots/${lot}`),
-    fields.length ? { fields } : gavel.get('/api/lot-fields'),
+    fields.length ? { fields } : /** @type {Promise<{fields: typeof fields}>} */ (gavel.get('/api/lot-fields')),
   ]);
   if (again) ++reading.revision;
   mine.onchange();

@@ -42,9 +42,9 @@ export function readMine(lots, onerror = complain) {
 /** @param {number} reading @param {string[] | undefined} lots @param {(error: unknown) => void} onerror */
 async function readAndApply(reading, lots, onerror) {
   const began = performance.now();
-  /** @type {Api['Mine'] | undefined} */
+  /** @type {Omit<Api['Mine'], 'next'> | void} */
   const read = account.me
-    ? await whole(`${api}/mine`, 'lots', 'from', lots && { lots: String(lots) }).catch(lots ? () => {} : onerror)
+    ? await whole(`${api}/mine`, 'lots', 'from', { lots }).catch(lots ? () => {} : onerror)
     : { paddle: 0, limit: 0, committed: 0, lots: [] };
   // The caller relies on current data, so it waits for the read that has replaced this one.
   if (reading < wholeAsked) return wholeDone;

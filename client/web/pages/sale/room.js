@@ -6,6 +6,8 @@ import { account, complain, explain, gavel, verdictOf } from '../all/site.js';
 import { number, t } from '../all/words.js';
 import { mine } from './mine.js';
 
+/** @import { Post } from '../all/api.js' */
+
 /** Likes are anonymous counts, so only this browser knows which lots its visitor has liked. */
 const storage = navigator.cookieEnabled ? localStorage : undefined;
 const liked = new Set(storage?.getItem(`likes ${id}`)?.split(' '));
@@ -26,17 +28,17 @@ async function attempt(deed, onerror = error => fill($('unsaid'), explain(error)
   busy = false;
 }
 
-/** @param {string} what @param {object} fields */
-const inRoom = (what, fields) =>
-  gavel.command(`${api}/room/${what}`, fields).catch(async error => {
+/** @type {Post} */
+const inRoom = (path, fields) =>
+  gavel.command(path, fields).catch(async error => {
     if (verdictOf(error) !== 'not_present') throw error;
     await gavel.command(`${api}/room/enter`);
-    return gavel.command(`${api}/room/${what}`, fields);
+    return gavel.command(path, fields);
   });
 
 /** @param {string} text */
 async function say(text) {
-  const { number: line } = await inRoom('say', { text });
+  const { number: line } = await inRoom(`${api}/room/say`, { text });
   own = { ...own, account: account.me?.account ?? '', line };
   input('text').value = '';
   mine.onchange();
@@ -60,7 +62,7 @@ function lineOf({ kind, who, text }) {
     moderates &&
       who !== spared &&
       button('button.link.small', t('Mute for a day'), () =>
-        attempt(() => inRoom('mute', { name: who, length: 86400000 })),
+        attempt(() => inRoom(`${api}/room/mute`, { name: who, length: 86400000 })),
       ),
   );
 }

@@ -6,13 +6,14 @@ import { show } from '../all/photos.js';
 import { complain, gavel } from '../all/site.js';
 import { day, money, moneyRange, number, t } from '../all/words.js';
 
+/** @import { Query } from '../all/api.js' */
 /** @import { Api } from '../all/words.js' */
 
-const FIELDS = ['q', 'status', 'sort'];
+const FIELDS = /** @type {const} */ (['q', 'status', 'sort']);
 const MOST_COUNTED = 1000;
 const RETRY_AFTER = 4000;
 
-/** @type {Record<string, string>} */
+/** @type {Pick<Query<'/api/lots'>, (typeof FIELDS)[number]>} */
 let query = {};
 let next = '';
 let requests = 0;

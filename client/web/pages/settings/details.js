@@ -9,6 +9,7 @@ import { readPerson, resendButton, tellLinkSent } from '../all/person.js';
 import { complain, explain, gavel, markField } from '../all/site.js';
 import { language, t } from '../all/words.js';
 
+/** @import { Body } from '../all/api.js' */
 /** @import { Api } from '../all/words.js' */
 
 /** @param {HTMLFormElement} form @returns {Record<string, string>} */
@@ -117,7 +118,7 @@ export function detailsForm(person, onsaved, isSaved = false) {
       wordsIn(stored.querySelector(`label:has([name=${name}])`) ?? stored),
     );
     const details = detailsIn({ ...values, email: values.email ?? savedEmail });
-    const send = (/** @type {object | undefined} */ before) =>
+    const send = (/** @type {Body<'/api/person'>['seen']} */ before) =>
       commandWithRecentLogin('/api/person', { details, seen: before });
     return (await sendIfUnchanged(current?.details ?? {}, send)) ? values : null;
   };

@@ -18,11 +18,11 @@ const mailKinds = {
 /** Changes are sent one at a time, in the order of the taps. */
 let queue = Promise.resolve();
 
-/** @param {string} kind @param {HTMLInputElement} box */
+/** @param {keyof mailKinds} kind @param {HTMLInputElement} box */
 function save(kind, box) {
   const wanted = box.checked;
   queue = queue
-    .then(() => gavel.command('/api/person/notifications', { [wanted ? 'on' : 'off']: [kind] }))
+    .then(() => gavel.command('/api/person/notifications', wanted ? { on: [kind] } : { off: [kind] }))
     .then(
       () => notice('lead', t('Saved')),
       error => {
@@ -44,7 +44,7 @@ export async function drawNotifications(person) {
         checkbox(label, {
           name: kind,
           checked: chosen?.on.some(one => one === kind) && '',
-          onchange: (/** @type {any} */ event) => save(kind, event.target),
+          onchange: (/** @type {any} */ event) => save(/** @type {keyof mailKinds} */ (kind), event.target),
         }),
       ),
     ),

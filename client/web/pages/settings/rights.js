@@ -7,18 +7,20 @@ import { account, complain, confirmed, gavel, whole } from '../all/site.js';
 import { t } from '../all/words.js';
 import { rowOf } from './row.js';
 
+/** @import { Query } from '../all/api.js' */
 /** @import { Api } from '../all/words.js' */
 
 /** Reads the bids and invoices of all sales. It takes a few archived sales at a time, because a node must load each. */
 async function allBids() {
   /** @type {Map<string, object>} */
   const sales = new Map();
-  const add = async (/** @type {Record<string, unknown>} */ query) => {
-    /** @type {Api['AccountBids']} */
+  const add = async (/** @type {Query<'/api/account/bids'>} */ query) => {
     const page = await gavel.get('/api/account/bids', query);
     if (page.sales.some(sale => !sale.available))
       throw new Error(t('The service is temporarily unavailable. Try again in a moment.'));
-    const billed = await Promise.all(page.sales.map(({ sale }) => whole(`/api/sales/${sale}/invoices`, 'invoices')));
+    const billed = await Promise.all(
+      page.sales.map(({ sale }) => whole(`/api/sales/${sale}/invoices`, 'invoices', 'from')),
+    );
     page.sales.forEach((sale, i) => sales.set(sale.sale, { ...sale, invoices: billed[i].invoices }));
     return page;
   };

@@ -20,8 +20,8 @@ const changePassword = () =>
     t('Change your password'),
     [passwordField(t('Current password')), newPasswordField(t('New password'), 'next')],
     t('Save'),
-    async fields => {
-      await gavel.command('/api/account/password', fields);
+    async ({ password, next }) => {
+      await gavel.command('/api/account/password', { password, next });
       notice('lead', t('Password changed'), t('Your other devices are logged out.'));
     },
   );
@@ -37,7 +37,6 @@ function qrCode(rows) {
 }
 
 async function enableTotp() {
-  /** @type {Api['NewTotp']} */
   const { secret, uri, qr, recovery_codes } = await gavel.get('/api/account/totp/new');
   const isEnabled = await ask(
     t('Set up two-step login'),

@@ -1,30 +1,31 @@
 // Items of the shop, as buyers and sellers see them.
 import { el, set } from '../all/dom.js';
 import { photosAt, show } from '../all/photos.js';
-import { gavel, verdictOf } from '../all/site.js';
+import { gavel, untypedGavel, verdictOf } from '../all/site.js';
 import { money, number, t } from '../all/words.js';
 import { zoom } from '../all/zoom.js';
 
+/** @import { GetPath, GetReply, Query } from '../all/api.js' */
 /** @import { Api } from '../all/words.js' */
 
 /**
  * The first ten pages; none in a house without a shop.
- * @param {string} path
- * @param {string} list
- * @param {string} cursor
- * @returns {Promise<any[]>}
+ * @template {string} Path @template {keyof GetReply<Path>} List
+ * @param {GetPath<Path>} path
+ * @param {List} list
+ * @param {keyof Query<Path>} cursor
  */
 export async function listed(path, list, cursor) {
   const all = [];
   for (let next, pages = 0; pages === 0 || (next && pages < 10); ++pages) {
     /** @type {any} */
-    const page = await gavel
+    const page = await untypedGavel
       .get(path, { [cursor]: next })
       .catch(error => (verdictOf(error) === 'not_open' ? {} : Promise.reject(error)));
     all.push(...(page[list] ?? []));
     next = page.next;
   }
-  return all;
+  return /** @type {GetReply<Path>[List]} */ (all);
 }
 
 /** @param {Api['ShopItem']} item */
@@ -53,8 +54,9 @@ export const rowOf = (item, action) =>
  * @param {Api['ShopItem'][]} items
  */
 export async function photosOf(items, firstOnly = true) {
-  const ask = (options = {}) => gavel.get('/api/shop/photos', { items: items.map(item => item.id), ...options });
-  /** @type {{items?: {item: number, photos: {hash: string}[]}[]}} */
+  const ask = (/** @type {Query<'/api/shop/photos'>} */ options = {}) =>
+    gavel.get('/api/shop/photos', { items: items.map(item => item.id), ...options });
+  /** @type {Partial<Api['ItemPhotos']>} */
   const found = items.length
     ? await ask({ first_only: firstOnly })
         .catch(() => ask())

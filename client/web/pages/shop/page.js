@@ -9,6 +9,7 @@ import { deliveriesOf, deliveryLines, recipientForm } from './delivery.js';
 import { cardOf, listed, listingsOf, photosOf, rowOf } from './items.js';
 import { drawOwnItems } from './selling.js';
 
+/** @import { Body } from '../all/api.js' */
 /** @import { Api } from '../all/words.js' */
 
 /** @type {Api['CartLine'][]} */
@@ -38,8 +39,12 @@ async function findItems(next) {
   const [category, text] = [input('category').value, input('q').value];
   if (!input('category').childElementCount) return { items: [] };
   return isUpgraded
-    ? gavel.get('/api/shop/find', { category, text, before: next })
-    : gavel.get('/api/shop/search', { category, keywords: text.split(/[\s,]+/), after: next });
+    ? gavel.get('/api/shop/find', { category, text, before: /** @type {Api['Items']['next']} */ (next) })
+    : gavel.get('/api/shop/search', {
+        category,
+        keywords: text.split(/[\s,]+/),
+        after: /** @type {Api['Found']['next']} */ (next),
+      });
 }
 
 /** @param {unknown} [next] @param {HTMLElement[]} [before] the cards of earlier pages */
@@ -111,7 +116,6 @@ async function changeCart(how, item) {
 /** @param {Api['CartNow']} cart */
 async function drawCart({ lines }) {
   inCart = lines;
-  /** @type {Api['Items']} */
   const { items } = lines.length
     ? await gavel.get('/api/shop/items', { items: lines.map(line => line.item) })
     : { items: [] };
@@ -192,7 +196,7 @@ async function returnToCart({ key, lines }) {
 /**
  * Its key is kept until the cart is empty: so it is bought once, also after a reload.
  * @param {Api['Wanted'][]} wanted
- * @param {object | null} recipient
+ * @param {Body<'/api/shop/purchases'>['recipient']} recipient
  */
 async function buy(wanted, recipient) {
   const cart = `cart ${account.me?.account} ${JSON.stringify(wanted)}`;
@@ -277,7 +281,7 @@ async function declinesOf(purchases) {
     .filter(({ state }) => ['declined', 'due'].includes(state))
     .slice(0, 50)
     .map(({ key }) => key);
-  /** @type {{declines?: {key: string, reason: string}[]}} */
+  /** @type {Partial<Api['Declines']>} */
   const { declines = [] } = keys.length ? await gavel.get('/api/shop/declines', { keys }).catch(() => ({})) : {};
   return new Map(declines.map(({ key, reason }) => [key, reason]));
 }
@@ -290,7 +294,7 @@ async function declinesOf(purchases) {
  */
 function purchaseOf(purchase, reason, checkout, delivery) {
   const [shape, word] = stateOf(purchase, reason);
-  const path = `/api/shop/purchases/${encodeURIComponent(purchase.key)}`;
+  const path = /** @type {const} */ (`/api/shop/purchases/${encodeURIComponent(purchase.key)}`);
   const pay = () => {
     awaited = purchase.key;
     return gavel.command(`${path}/pay`).then(settle);

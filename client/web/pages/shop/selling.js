@@ -88,7 +88,7 @@ function offer() {
     async ({ condition, price, currency, units, ...texts }) => {
       const { item } = await gavel.command('/api/shop/items', {
         ...textsIn(texts),
-        condition,
+        condition: /** @type {Api['ShopItem']['condition']} */ (condition),
         price: priceIn(price, currency),
         units: Number(units),
       });
