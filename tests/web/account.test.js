@@ -209,6 +209,18 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     assert.equal(await german.innerText('#login-state'), '');
   });
 
+  await claim('the download has all of a seller’s items, even if they fill several pages', async () => {
+    const admin = await house.client(url, 'office');
+    await Promise.all(Array.from({ length: 51 }, (_, i) =>
+      admin.command('/api/shop/items', { name: `Lamp ${i}`, category: 'Lamps', price: eur(5), units: 1 })));
+    assert.ok((await admin.get('/api/shop/sellers/office')).next);
+    const seller = await open(`${url}/account/settings`);
+    await seller.getByRole('button', { name: 'Log in' }).first().click();
+    await logIn(seller, 'office');
+    const [download] = await Promise.all([seller.waitForEvent('download'), press(seller, 'Download')]);
+    assert.equal(JSON.parse(readFileSync(await download.path())).shop_items.length, 51);
+  });
+
   await claim('a clerk runs the desk, but cannot read other people’s invoices', async () => {
     await house.sale('live', 2);
     await house.gavel('sale start live --live');
