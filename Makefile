@@ -10,6 +10,7 @@ HOUSE   ?= $(HOME)/.local/share/gavel-house
 
 sources  = $(shell find common node client tools tests -name node_modules -prune -o -name '*.[ch]pp' -print)
 slow     = ^(sim|cluster|fuzz|toolchain)$$
+listed   = "$$(grep '^[[:alnum:]^]' tests/$(1)_tests.txt | paste -sd '|')"
 shipped  = gavel-node gavel gavel-web gavel-payment gavel-mail gavel-pdf gavel-sniff gavel-bench
 served   = $(filter-out gavel-sniff gavel-bench,$(shipped))
 cluster  = tools/cluster/cluster
@@ -166,7 +167,7 @@ bench-peers: deps-programs ## compare Gavel with the systems from deps-peers (AR
 	@build/bin/gavel-bench-peers $(ARGS)
 
 test: test-programs ## run the quick tests: unit, property, trace, architecture, installation
-	@GAVEL_FEWER_CASES=1 $(call ctest,build/quick) -LE '$(slow)'
+	@GAVEL_FEWER_CASES=1 $(call ctest,build/quick) -LE '$(slow)' -E $(call listed,slow)
 
 test-programs: deps-tests tests/web/node_modules
 	@$(call targets,quick,quick-tests $(filter-out gavel-bench,$(shipped)),$(with_tests))
@@ -174,7 +175,7 @@ test-programs: deps-tests tests/web/node_modules
 check long-tests: ## run all tests: more random cases, 2,000 simulator seeds, injected bugs, real clusters with faults, a browser
 	@$(MAKE) --no-print-directory --keep-going -j1 thorough-tests cluster-tests sim-tests
 
-# The parts of check, which .ci/run starts separately.
+# The parts of check.
 thorough-tests: test-programs
 	@$(call ctest,build/quick) -LE '$(slow)'
 
@@ -185,6 +186,18 @@ cluster-tests: deps modules build
 sim-tests: deps build
 	@cmake --build --preset release -j $(JOBS) --target sim-tests
 	@$(call ctest,build/release) -L '^(sim|toolchain)$$'
+
+# What .ci/run adds to test. None of it needs the optimized build.
+.PHONY: slow-tests quick-cluster-tests quick-sim-tests
+slow-tests: test-programs
+	@GAVEL_FEWER_CASES=1 $(call ctest,build/quick) -LE '$(slow)' -R $(call listed,slow)
+
+quick-cluster-tests: deps modules quick
+	@$(call ctest,build/quick,$$(($(JOBS) + 1))) -L '^cluster$$' -E $(call listed,speed)
+
+quick-sim-tests: deps quick
+	@$(call targets,quick,gavel-sim sim-tests,$(with_tests))
+	@$(call ctest,build/quick) -L '^(sim|toolchain)$$' -E $(call listed,speed)
 
 release-check: ## run or resume the checks for a release: packages, lintian, large trials, fuzzing and sanitizers (hours; needs root)
 	@tools/make-parts build/release-check lintian check-package serve-trials \

@@ -6,7 +6,7 @@
 
 namespace gavel {
 
-/// `make test` sets GAVEL_FEWER_CASES. Every other run, including `make check` and CI, has all cases.
+/// `make test` and CI set GAVEL_FEWER_CASES. `make check` runs all cases.
 inline bool runs_fewer_cases() { return std::getenv("GAVEL_FEWER_CASES") != nullptr; }
 
 /// Returns `all`, or a sixth of it in `make test`. Do not use it to limit the search for an injected bug.
