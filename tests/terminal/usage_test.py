@@ -67,6 +67,8 @@ class Usage(unittest.TestCase):
 
     def test_an_unknown_command(self):
         self.refused("bidd", "lot-7", "5", code=2, words=["gavel --help"])
+        self.refused("leader", code=2, words=["did you mean status?"])
+        self.refused("sniff", code=2, words=["gavel-sniff"])
 
     def test_a_missing_argument_names_it_and_the_help_to_read(self):
         self.refused("bid", "lot-7", code=2, words=["AMOUNT", "gavel bid --help"])

@@ -7,6 +7,7 @@
 
 Nodes are numbered from 1; node 1 founds the cluster, the others find it by beacon. Every cluster has a name and a beacon
 port of its own, so that several on one machine do not meet. Nodes listen on loopback, on ports they pick themselves.
+client/remote/checkout_cluster.cpp reads cluster.json too.
 """
 
 import dataclasses

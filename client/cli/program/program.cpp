@@ -11,6 +11,7 @@
 #include "client/cli/program/grammar.hpp"
 #include "client/cli/program/wrong_kind.hpp"
 #include "client/print/failure_report.hpp"
+#include "client/remote/checkout_cluster.hpp"
 #include "client/remote/pass.hpp"
 #include "common/base/version.hpp"
 #include "common/bus/standard_streams.hpp"
@@ -26,7 +27,8 @@ constexpr const char* kAboutProgram =
     "  gavel bid lot-7 25.00 --as ann\n"
     "  gavel sale import winter lots.xlsx";
 
-constexpr const char* kExitCodes =
+constexpr const char* kProgramFooter =
+    "To see the messages between the nodes, run the sniffer: gavel-sniff --screen\n\n"
     "Exit codes: 0 ok, 1 internal error, 2 usage, 3 rejected, 4 not found, 5 no quorum or no node, 6 outcome unknown, "
     "7 not authorized, 130 interrupted.";
 
@@ -58,7 +60,7 @@ int run_program(int argc, char** argv) {
   add_completion_command(app, context);
   add_help_command(app, context);
   add_version_command(app, context);
-  app.footer(kExitCodes);  // last, because commands inherit the footer
+  app.footer(kProgramFooter);  // last, because commands inherit the footer
 
   const Exit parsed = parse(app, {argv + 1, argv + argc});
   if (parsed != Exit::ok || !context.action) return static_cast<int>(parsed);
@@ -70,6 +72,8 @@ int run_program(int argc, char** argv) {
     const std::string command = current_spelling(path_of(app.chosen()));
     if (command == "cluster keygen" || command == "version" || command == "serve" || command == "cluster invite")
       context.settings.key.clear();  // GAVEL_KEY may name what it is to make
+    else if (command != "help" && command != "completion" && !names_cluster(app))
+      fall_back_to_checkout_cluster(context.settings, "gavel");
     if (const auto checked = check_key(context.settings); !checked) fail_with(checked.error());
     recall_log_in(context.settings);
     try {
