@@ -9,7 +9,7 @@ gavel_library(gavel_sniffer_core watch)
 get_target_property(rest gavel_sniffer SOURCES)
 set(core ${rest})
 list(FILTER core INCLUDE REGEX
-     "/(sniffing|(capture|watch)/[a-z_]+|message/(decode|names|shown)|stories/(causes|election|request))\\.cpp$")
+     "/(sniffing|(capture|watch)/[a-z_]+|message/(decode|names|open_calls|shown)|stories/(causes|election|request))\\.cpp$")
 list(FILTER core EXCLUDE REGEX "/secrets\\.cpp$")
 list(REMOVE_ITEM rest ${core})
 set_target_properties(gavel_sniffer_core PROPERTIES SOURCES "${core}")

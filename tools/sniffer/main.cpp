@@ -13,6 +13,7 @@
 #include "client/print/output.hpp"
 #include "client/print/paint.hpp"
 #include "client/print/rows.hpp"
+#include "client/remote/checkout_cluster.hpp"
 #include "client/remote/connection.hpp"
 #include "client/remote/pass.hpp"
 #include "client/screen/terminal.hpp"
@@ -350,12 +351,15 @@ int main(int argc, char** argv) {
   std::setlocale(LC_ALL, "");
   // Output goes to pipes and programs too: numbers look the same everywhere.
   std::setlocale(LC_NUMERIC, "C");
-  const auto parsed = parse_options(argc, argv);
+  auto parsed = parse_options(argc, argv);
   if (const int* code = std::get_if<int>(&parsed)) return *code;
   cli::catch_interrupts();
   std::signal(SIGPIPE, SIG_IGN);  // whoever reads may go; a recording goes on to its end
   try {
-    return run(std::get<SniffOptions>(parsed));
+    auto& options = std::get<SniffOptions>(parsed);
+    if (options.read.empty() && !options.names_cluster)
+      cli::fall_back_to_checkout_cluster(options.settings, "gavel-sniff");
+    return run(options);
   } catch (const cli::Failure& failure) {
     std::cerr << "gavel-sniff: " << failure.message << '\n';
     return static_cast<int>(failure.code);

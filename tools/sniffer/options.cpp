@@ -11,6 +11,7 @@
 #include "common/wire/envelope.hpp"
 #include "tools/sniffer/completion.hpp"
 #include "tools/sniffer/message/nearest.hpp"
+#include "tools/sniffer/screen/filter_line.hpp"
 
 namespace gavel::sniffer {
 namespace {
@@ -27,6 +28,8 @@ constexpr const char* kAbout =
     "  gavel-sniff type=Token,TokenAck --duration 10s\n"
     "  gavel-sniff --top                           show message and byte rates\n"
     "  gavel-sniff --follow next                   trace the next request, hop by hop\n"
+    "  gavel-sniff --follow next bidder=ann        trace ann's next bid\n"
+    "  gavel-sniff auction=lot-7 text=refused      show why bids are refused\n"
     "  gavel-sniff --ladder=svg --story election --out election.svg\n"
     "  gavel-sniff --record bus.gsniff             record to a file until Ctrl-C\n"
     "  gavel-sniff --record bus.gsniff --no-beats --rotate-size 100M --keep 24\n"
@@ -41,6 +44,8 @@ constexpr const char* kFooter =
     "  node, from, to     a node's name or uid (node matches sender or receiver)\n"
     "  group, auction     an auction ID, `directory`, or a group number\n"
     "  sale, lot          a sale's ID; a lot in a request: 12 or spring/12\n"
+    "  bidder             the name in a bid; add --follow next to see the response\n"
+    "  text               a part of the summary, in any case: refused\n"
     "  channel, lane      batch, order, ack, heartbeat (or beat), unicast, client,\n"
     "                     beacon, tap\n"
     "  type               a type's name or number: Heartbeat, Order, sale.Bid, ...\n"
@@ -205,7 +210,7 @@ Result<void> understand(const Typed& typed, SniffOptions& options) {
   auto filter = Filter::parse(typed.terms);
   if (!filter) return tl::unexpected<Error>(filter.error());
   options.filter = *std::move(filter);
-  options.filter_text = cli::joined(typed.terms, " ");
+  options.filter_text = filter_line_of(typed.terms);
   if (options.diagnose && options.read.empty()) options.time_limit = 5s;
 
   if (typed.format != "table" && typed.format != "json" && typed.format != "jsonl")
@@ -303,6 +308,7 @@ std::variant<SniffOptions, int> parse_options(int argc, char** argv) {
     std::cout << bash_completion(names_of_options(app));
     return 0;
   }
+  options.names_cluster = cli::names_cluster(app);
   auto understood = understand(typed, options);
   if (understood) understood = check_together(options, app);
   if (!understood) return refuse(understood.error().message);

@@ -20,6 +20,7 @@ enum class Colour : std::uint8_t { automatic, always, never };
 
 struct SniffOptions {
   cli::Settings settings;  ///< `timeout`: for finding the cluster
+  bool names_cluster = false;
   Filter filter;
   std::string filter_text;
 

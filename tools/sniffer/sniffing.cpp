@@ -109,6 +109,7 @@ void Sniffing::look(const Capture& capture) {
   if (options_.watches) watch(*seen);
   if (!seen->fault.empty()) ++not_understood_;
   if (!view_) return;
+  open_calls_.pair(*seen);
   if (options_.filters && options_.quiet && is_routine(*seen)) return;
   if (options_.filters && !wants(*seen)) return;
   show(*seen);

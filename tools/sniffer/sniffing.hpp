@@ -12,6 +12,7 @@
 #include "tools/sniffer/capture/losses.hpp"
 #include "tools/sniffer/message/decode.hpp"
 #include "tools/sniffer/message/names.hpp"
+#include "tools/sniffer/message/open_calls.hpp"
 #include "tools/sniffer/message/selection.hpp"
 #include "tools/sniffer/view/view.hpp"
 #include "tools/sniffer/watch/watch.hpp"
@@ -93,6 +94,7 @@ class Sniffing {
   std::ostream& messages_;
   Names names_;
   Decoder decoder_;
+  OpenCalls open_calls_;
   Losses losses_;
   Watch watch_;
   std::unique_ptr<View> view_;

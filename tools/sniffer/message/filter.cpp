@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <cstring>
 #include <limits>
 
 #include "client/print/output.hpp"
@@ -10,12 +11,15 @@
 #include "common/wire/kind_ranges.hpp"
 #include "tools/sniffer/message/contents.hpp"
 #include "tools/sniffer/message/nearest.hpp"
+#include "tools/sniffer/message/public_fields.hpp"
+#include "tools/sniffer/message/words.hpp"
 
 namespace gavel::sniffer {
 namespace {
 
-constexpr std::array<std::string_view, 13> kKeys{"node", "from",   "to",     "group", "auction", "lane", "type",
-                                                 "slot", "client", "number", "time",  "sale",    "lot"};
+constexpr std::array<std::string_view, 15> kKeys{"node", "from", "to",   "group",  "auction",
+                                                 "lane", "type", "slot", "client", "number",
+                                                 "time", "sale", "lot",  "bidder", "text"};
 /// Hexadecimal digits that a client's id has, and that are enough to name it.
 constexpr std::size_t kIdDigits = 16;
 constexpr std::size_t kFewestDigits = 4;
@@ -62,6 +66,27 @@ bool is_about_lot(const std::vector<std::string>& lots, const Seen& seen, const 
         for (const std::string& lot : lots)
           if (same_word(lot, number) || same_word(lot, names.group(seen.group) + "/" + number)) return true;
   return false;
+}
+
+/// Whether the frame carries a request that names one of these bidders in a public field.
+bool is_by_bidder(const std::vector<std::string>& bidders, const Seen& seen) {
+  return std::ranges::any_of(messages_in(seen), [&bidders](const Bytes& message) {
+    const Schema* schema = schema_claimed_by(message);
+    if (schema == nullptr || !is_public(*schema, "bidder")) return false;
+    const Bytes name = value_at(message, "bidder");
+    return std::ranges::any_of(bidders, [&name](const std::string& bidder) { return same_word(bidder, name); });
+  });
+}
+
+/// Also searches the requests that the summary of a long batch omits.
+bool summary_contains(const std::vector<std::string>& texts, const Seen& seen, const Names& names) {
+  const auto has_text = [&texts](const std::string& summary) {
+    return std::ranges::any_of(
+        texts, [&summary](const std::string& text) { return ::strcasestr(summary.c_str(), text.c_str()) != nullptr; });
+  };
+  return has_text(words_for(seen, names)) || std::ranges::any_of(messages_in(seen), [&](const Bytes& message) {
+           return !message.empty() && has_text(words_for_message(message, names));
+         });
 }
 
 std::string quoted(const std::string& text) { return "'" + cli::harmless(text.substr(0, 60)) + "'"; }
@@ -115,8 +140,9 @@ Result<Filter::Term> Filter::parse_term(const std::string& text) {
   const auto equals = text.find('=');
   if (equals == std::string::npos || equals == 0)
     return fail("invalid filter " + quoted(text) + ": expected KEY=VALUE or KEY!=VALUE" +
-                (text == "svg" || text == "mermaid" || text == "text" ? "; did you mean --ladder=" + text + "?"
-                                                                      : ", e.g. channel=order,ack or node!=n3"));
+                (text == "svg" || text == "mermaid" || text == "text"
+                     ? "; did you mean --ladder=" + text + "?"
+                     : ", e.g. channel=order,ack or node!=n3; text=WORD searches the summaries"));
   Term term;
   term.negated = text[equals - 1] == '!';
   const std::string key = text.substr(0, equals - (term.negated ? 1 : 0));
@@ -170,7 +196,7 @@ Result<void> Filter::take_value(Term& term, const std::string& value) {
       return {};
     }
     default:
-      term.looks_inside = term.key == Key::lot;
+      term.looks_inside = term.key == Key::lot || term.key == Key::bidder || term.key == Key::text;
       term.texts.push_back(value);
       return {};
   }
@@ -218,6 +244,10 @@ bool Filter::matches(const Term& term, const Seen& seen, const Names& names) {
       return term.groups.contains(seen.group);
     case Key::lot:
       return is_about_lot(term.texts, seen, names);
+    case Key::bidder:
+      return is_by_bidder(term.texts, seen);
+    case Key::text:
+      return summary_contains(term.texts, seen, names);
     case Key::lane:
       return term.lanes.contains(seen.lane);
     case Key::type:

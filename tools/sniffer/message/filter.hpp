@@ -32,7 +32,23 @@ class Filter final : public Selection {
   std::vector<std::string> unknown(const Names& names) override;
 
  private:
-  enum class Key : std::uint8_t { node, from, to, group, auction, lane, type, slot, client, number, time, sale, lot };
+  enum class Key : std::uint8_t {
+    node,
+    from,
+    to,
+    group,
+    auction,
+    lane,
+    type,
+    slot,
+    client,
+    number,
+    time,
+    sale,
+    lot,
+    bidder,
+    text
+  };
   /// Of slots or of messages' numbers, both ends included.
   struct Range {
     std::uint64_t first = 0;

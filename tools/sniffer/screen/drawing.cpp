@@ -18,7 +18,7 @@ Space, p       Pause or resume the messages. The diagnosis keeps running.
 Up Down, k j   Select a message, or scroll. PgUp, PgDn and Home move further.
 End            Return to the newest messages
 Enter          Open the selected message's fields
-/              Filter the messages, as in: type=Bid or (node=n2 channel=ack)
+/              Filter by words or keys, as in: refused or (type=Bid node=n2)
 h              Show or hide heartbeats and other routine messages
 f              Follow the selected request, or else the latest bid
 e              Draw the last election. Left and Right show the others.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/wire/services/kinds.hpp"
+#include "tools/sniffer/screen/filter_line.hpp"
 #include "tools/sniffer/screen/message_text.hpp"
 
 namespace gavel::sniffer {
@@ -128,7 +129,7 @@ void ScreenState::edit_filter(const screen::Key& key) {
 
 void ScreenState::set_filter(const std::string& text) {
   const bool blank = text.find_first_not_of(' ') == std::string::npos;
-  auto parsed = Filter::parse(blank ? std::vector<std::string>() : std::vector{text});
+  auto parsed = Filter::parse(arguments_of_filter_line(text));
   if (!parsed) {
     choices_.notice = parsed.error().message;
     return;

@@ -94,6 +94,8 @@ void RequestWay::on_client(const Seen& seen, const wire::TappedClient& client) {
     if (!known() && request_.next) {
       if (unpicked_.size() >= kBatches) unpicked_.clear();
       unpicked_.try_emplace({client.group, client.session, client.number}, seen);
+      if (const auto early = early_commands_.extract({client.group, client.session, client.number}))
+        return offer_with_command(early.key(), early.mapped());
     }
     const bool wanted =
         known() ? client.session == session_ && client.number == number_ && (!group_ || client.group == group_)
@@ -118,16 +120,26 @@ void RequestWay::on_client(const Seen& seen, const wire::TappedClient& client) {
     hop.refused = client.status != wire::AnswerStatus::ok || !client.refusal.empty();
     answered_ = answered_ || hop.settles;
     add(std::move(hop));
+  } else if (client.kind == wire::Answer::kKind && !known() && !unpicked_.empty()) {
+    if (early_answers_.size() >= kEarly) early_answers_.clear();
+    early_answers_.try_emplace(key, seen);
   }
 }
 
-void RequestWay::offer_with_command(GroupId group, const wire::Request& request) {
-  const auto call = unpicked_.find({group, request.session, request.number});
-  if (known() || call == unpicked_.end()) return;
-  Seen& seen = call->second;
-  seen.command = request.body;
-  if (picks_(seen)) on_client(seen, *seen.as<wire::TappedClient>());
-  unpicked_.erase(call);
+void RequestWay::offer_with_command(const std::tuple<GroupId, SessionId, RequestNumber>& request,
+                                    const Bytes& command) {
+  if (known() || !request_.next || !picks_) return;
+  auto call = unpicked_.extract(request);
+  if (!call) {
+    if (early_commands_.size() >= kEarly) early_commands_.clear();
+    early_commands_.try_emplace(request, command);
+    return;
+  }
+  Seen& seen = call.mapped();
+  seen.command = command;
+  if (!picks_(seen)) return;
+  take(seen);
+  for (const auto& [key, answer] : std::exchange(early_answers_, {})) take(answer);
 }
 
 void RequestWay::choose(GroupId group, SessionId session, RequestNumber number) {
@@ -150,7 +162,7 @@ void RequestWay::on_batch(const Seen& seen, const wire::Batch& batch, bool withi
     ++published.requests;
     if (request.kind != wire::RequestKind::command) continue;
     published.commands.emplace_back(request.session, request.number);
-    offer_with_command(seen.group, request);
+    offer_with_command({seen.group, request.session, request.number}, request.body);
   }
   if (known()) {
     if (published.group == group_) mine(published);

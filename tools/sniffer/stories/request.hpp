@@ -66,6 +66,7 @@ class RequestWay {
  private:
   static constexpr std::size_t kBatches = 4096;
   static constexpr std::size_t kHops = 256;
+  static constexpr std::size_t kEarly = 256;
 
   struct Published {
     GroupId group;
@@ -83,7 +84,7 @@ class RequestWay {
   };
 
   void on_client(const Seen& seen, const wire::TappedClient& client);
-  void offer_with_command(GroupId group, const wire::Request& request);
+  void offer_with_command(const std::tuple<GroupId, SessionId, RequestNumber>& request, const Bytes& command);
   void on_batch(const Seen& seen, const wire::Batch& batch, bool within_entries = false);
   void on_order(const Seen& seen, const wire::Order& order);
   void on_entries(const Seen& seen, const wire::Entries& entries);
@@ -119,6 +120,9 @@ class RequestWay {
   std::deque<Published> remembered_;
   /// Requests that `picks_` refused. It judges each again when the batch reveals the command.
   std::map<std::tuple<GroupId, SessionId, RequestNumber>, Seen> unpicked_;
+  /// A forwarded request's batch comes from another node, so it can arrive before the call or after the response.
+  std::map<std::tuple<GroupId, SessionId, RequestNumber>, Bytes> early_commands_;
+  std::map<std::tuple<Uid, ClientId, std::uint64_t>, Seen> early_answers_;
   std::map<Key, Ordered> orders_;  ///< of any batch, for orders that arrive before their batch
   std::deque<Key> orders_in_order_;
   std::set<wire::BatchRef> batches_;    ///< with this request

@@ -3,6 +3,7 @@
 #include "common/base/nearest.hpp"
 #include "tests/unit/tools/sniffer/sniffer_frames.hpp"
 #include "tools/sniffer/message/filter.hpp"
+#include "tools/sniffer/message/open_calls.hpp"
 
 namespace gavel::sniffer {
 namespace {
@@ -97,6 +98,29 @@ TEST_CASE("a group is named by its auction, by number, or as the directory") {
   CHECK(passes({"group=directory"}, kFetch));
   CHECK(passes({"group=directory,lot-7"}, kAck));
   CHECK_FALSE(passes({"group!=directory"}, kFetch));
+}
+
+TEST_CASE("a response belongs to the group of the call with its node, client and ID") {
+  OpenCalls calls;
+  const auto paired = [&calls](Uid node, std::uint64_t client, std::uint64_t id, GroupId group = {}) {
+    Seen message = call_of(client, static_cast<bool>(group));
+    auto& frame = std::get<wire::TappedClient>(message.body);
+    message.from = node;
+    message.group = frame.group = group;
+    frame.id = id;
+    calls.pair(message);
+    return message;
+  };
+  paired(kN1, 5, 1, kLot);
+  for (const Seen& other : {paired(kN2, 5, 1), paired(kN1, 6, 1), paired(kN1, 5, 2)}) CHECK_FALSE(other.group);
+  const Seen response = paired(kN1, 5, 1);
+  CHECK(passes({"auction=lot-7", "sale=lot-7", "group=7"}, response));
+  CHECK_FALSE(passes({"type=Call or to=n1"}, response));
+
+  Seen call = paired(kN1, 5, 1, kLot);
+  for (auto& id = std::get<wire::TappedClient>(call.body).id; id++ <= 2 * OpenCalls::kGeneration;) calls.pair(call);
+  CHECK_FALSE(paired(kN1, 5, 1).group);
+  CHECK(paired(kN1, 5, OpenCalls::kGeneration + 1).group == kLot);
 }
 
 TEST_CASE("a name that becomes known later matches from then on") {

@@ -61,6 +61,22 @@ struct Followed : MadeBus {
 
 }  // namespace
 
+TEST_CASE("a trace that is chosen by its command has the verdict, whenever the batch arrives") {
+  for (const std::string arrivals : {"cba", "bca", "cab"}) {
+    CAPTURE(arrivals);
+    FollowOptions options;
+    options.picks = [](const Seen& seen) { return seen.command == "bid"; };
+    Followed bus({}, options);
+    for (const char arrival : arrivals) {
+      if (arrival == 'c') bus.see(bus.call(1, 7, 21, 4));
+      if (arrival == 'b') bus.hear(2, MadeBus::batch(MadeBus::ref(2, 9), 21, 4));
+      if (arrival == 'a') bus.see(bus.answer(1, 7, 41, wire::AnswerStatus::ok, "too low"));
+    }
+    bus.view->end();
+    CHECK_THAT(bus.text(), Catch::Contains("batch n2:9") && Catch::Contains("response refused (too low)"));
+  }
+}
+
 TEST_CASE("a request is named as the client prints it, or is the next one") {
   CHECK(parse_follow("next")->next);
   const auto named = parse_follow("21/4");

@@ -4,6 +4,7 @@
 #include "common/wire/services/directory.hpp"
 #include "tests/unit/tools/sniffer/sniffer_mock_cluster.hpp"
 #include "tools/sniffer/screen/drawing.hpp"
+#include "tools/sniffer/screen/filter_line.hpp"
 
 namespace gavel::sniffer::screen_test {
 namespace {
@@ -65,6 +66,18 @@ TEST_CASE_METHOD(Screen, "the screen's filter applies to earlier messages, and a
   press({Code::backspace});
   CHECK_THAT(type("\n"), Contains("n2 → all") && !Contains("n1 → all") && !Contains("#1"));
   CHECK_THAT(press({Code::escape}), Contains("#1") && !Contains("Heartbeat"));
+}
+
+TEST_CASE_METHOD(Screen, "a word without a key in the screen's filter searches the summaries") {
+  bid(1);
+  listener.take(answer(1, 1, 41, wire::AnswerStatus::ok, "too low"));
+  for (const std::string filter : {"REFUSED", "too low", "node=n1 refused", "(piano or \"too low\")", "not session"}) {
+    CAPTURE(filter);
+    CHECK_THAT(type("/" + filter + "\n"), Contains("refused (too low)") && !Contains("#1"));
+    press({Code::escape});
+  }
+  const std::vector<std::string> arguments{"bidder=ann lee", "node=n1"};
+  CHECK(arguments_of_filter_line(filter_line_of(arguments)) == arguments);
 }
 
 TEST_CASE_METHOD(Screen, "the screen follows the next bid if it has seen none") {

@@ -246,6 +246,22 @@ TEST_CASE("filters select a sale, a lot and the type of a request") {
   }
 }
 
+TEST_CASE("filters select a bidder and words of the summary, but no private field") {
+  const Capture bid = carrying(maximum_bid_on("12A"));
+  for (const char* term : {"bidder=ann", "bidder=ben,Ann", "bidder!=an", "text=BY ann", "text!=7777", "text!=0"}) {
+    CAPTURE(term);
+    CHECK(selects(term, bid));
+  }
+  auto filter = Filter::parse({"bidder=marked-text,98765,0 or text=marked-text,98765"});
+  for (const Schema* schema : all_schemas()) {
+    if (schema == nullptr || is_frame(schema->kind)) continue;
+    CAPTURE(schema->name());
+    const Capture capture = carrying(sample_of(*schema));
+    CHECK_FALSE(filter->passes(seen(capture), {}));
+    CHECK_FALSE(filter->passes(seen(as_recorded(capture)), {}));
+  }
+}
+
 TEST_CASE("a name that a frame and a request share selects the frame, as it did in 1.0.0") {
   const Capture call = carrying(wire::encode_any(chat::Command{chat::Call{}}));
   CHECK_FALSE(selects("type=Call", call));
