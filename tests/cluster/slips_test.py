@@ -178,6 +178,45 @@ class Slips(ClusterTest):
         clerk.type("q")
         self.assertEqual(clerk.wait_for_exit(), 0)
 
+    def test_clerk_enter(self) -> None:
+        """after Enter the desk keeps a number, lets a new one replace it, and asks before it uses it as a paddle"""
+        self.sale("--live")
+        self.script("sale register winter --bidder cy --paddle 300")
+        clerk = self.screen("sale clerk winter")
+        clerk.wait_for("no lot is open")
+        for keys, shown in (("\r", "only after a paddle"), ("1\r", "press n to open lot 1"), ("n", "asking 200.00"),
+                            ("240\r", "not recorded.*\n> 240$"), ("f", "high bid 240.00"), ("26\r280f", "high bid 280.00"),
+                            ("300\rh", "is 300 the buyer's paddle"), ("h\rn", "not recorded.*\n> 300$"),
+                            ("\x7f0h", "is 300 the buyer's paddle"), ("y", "sold to paddle 300 for 280.00")):
+            clerk.type(keys)
+            clerk.wait_for(shown)
+            time.sleep(LOOK)
+
+    def test_paste(self) -> None:
+        """lines that are pasted into the shell or a chat wait for Enter, and stay separate"""
+        self.auction()
+        shell = self.screen("shell --as ann")
+        shell.wait_for("gavel>")
+        shell.paste("bid lot-7 200\n")
+        shell.wait_for("bid lot-7 200")
+        shell.press("C-c")
+        shell.wait_for(r"\^C\ngavel>")
+        shell.paste("bid lot-7 30\n")
+        shell.paste("bid lot-7 40\naccount create ann")
+        shell.press("Enter")
+        for prompt in ("new password for ann:", "repeat the password:"):
+            shell.wait_for(prompt)
+            shell.paste(PASSWORD)
+        shell.wait_for(r"gavel>\s*\Z")
+        self.assertEqual([bid["amount"] for bid in self.data("auction history lot-7")], ["30.00 EUR", "40.00 EUR"])
+        self.script("login ann", stdin=PASSWORD)
+        chat = self.screen("room chat lobby")
+        chat.wait_for("lobby>")
+        chat.paste("first\nsecond")
+        chat.wait_for("^lobby> first\nsecond")
+        chat.type(" line\r")
+        self.assertEqual(chat.wait_for("ann.* first\n.*ann.* second line").count("first"), 1)
+
     def test_clerk_input(self) -> None:
         """the desk takes no command from pasted text, Alt, Ctrl-Z or keys typed during a slow request, and works without a screen"""
         self.sale("--live")

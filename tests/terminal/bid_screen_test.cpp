@@ -107,6 +107,37 @@ TEST_CASE_METHOD(Keyboard, "a second bid stays in the line while the first is pe
   CHECK_THAT(draw(state, {}, {}).text(), Contains("too low") && !Contains("pending"));
 }
 
+TEST_CASE_METHOD(Keyboard, "an amount that was not sent can be sent, edited or replaced, but not extended by mistake") {
+  const std::map<std::string, std::string> requests{
+      {"", "lot-2 30"},      {"35", "lot-2 35"},       {"max 35", "lot-2 35"},   {"\033[200~35\033[201~", "lot-2 35"},
+      {"\1775", "lot-2 35"}, {"\033[B35", "lot-2 35"}, {"/10\r35", "lot-10 35"}, {"\0335", "lot-2 30?5"}};
+  for (const auto& [keys, request] : requests) {
+    CAPTURE(keys);
+    state = Keyboard().state;
+    state.set_progress({.pending = true});
+    CHECK(send("30\r").empty());
+    state.set_progress({.result = {"accepted"}});
+    CHECK_THAT(shown(), Contains("30  (not sent)"));
+    CHECK(send(keys + "\r") == request);
+    CHECK_THAT(shown(), !Contains("not sent"));
+  }
+}
+
+TEST_CASE_METHOD(Keyboard, "a chat message that was not sent keeps its text, even across a question") {
+  state.set_progress({.pending = true});
+  CHECK(send("\tI paid\r 2").empty());
+  state.set_progress({.pending = true, .question = "bid 2500.00 EUR anyway?"});
+  CHECK(enter("y").answer == true);
+  state.set_progress({});
+  CHECK(send("5\r") == "lot-2 I paid 25");
+}
+
+TEST_CASE_METHOD(Keyboard, "Enter on an empty line asks for an amount, and does not hide the last result") {
+  state.set_progress({.result = {"too low"}});
+  CHECK(send("\r").empty());
+  CHECK_THAT(shown(), Contains("too low") && Contains("type an amount"));
+}
+
 TEST_CASE_METHOD(Keyboard, "the bidding screen keeps the price and the input visible at every usable size") {
   state.snapshot.details = {state.snapshot.listings->front(), "25.00 EUR"};
   state.snapshot.details.bids.assign(50, {{}, std::string(64, 'x'), "92233720368547758.07 EUR"});

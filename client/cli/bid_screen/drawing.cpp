@@ -194,6 +194,13 @@ std::string prompt_of(const State& state, std::size_t columns) {
   return " Chat in " + screen::tail(state.selected.substr(0, state.selected.find('/')), columns / 2) + ": ";
 }
 
+/// This follows the input, so that it does not hide the result of the previous request.
+std::string unsent_note(const State& state) {
+  if (state.unsent == Unsent::none) return {};
+  if (state.unsent != Unsent::blank) return "  (not sent)";
+  return state.mode == Mode::chat ? "  (type a message)" : "  (type an amount)";
+}
+
 std::string key_summary(const State& state, bool scrolls) {
   if (!state.progress.question.empty())
     return std::string(" y Enter confirm   Esc cancel") + (scrolls ? "   Up/Down read more" : "");
@@ -238,7 +245,9 @@ screen::Frame draw(const State& state, screen::Size size, WallTime now) {
   lines.push_back(line(fit(" " + state.snapshot.connection.text, size.columns), state.snapshot.connection.ink));
   append_lines(lines, message);
   screen::Frame frame{std::move(lines)};
-  state.input.draw(frame, prompt_of(state, size.columns), size.columns);
+  const std::string note = unsent_note(state);
+  state.input.draw(frame, prompt_of(state, size.columns - note.size()), size.columns - note.size());
+  frame.lines.back().add(note, Ink::warning);
   frame.lines.push_back(line(key_summary(state, limit > 0)));
   frame.lines.back().highlighted = true;
   return frame;

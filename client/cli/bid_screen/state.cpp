@@ -153,6 +153,7 @@ Effect submit(State& state, Request::Kind kind, std::string text) {
     state.hint = "Not sent, because " + state.selected + " is not in this list. Press Esc, and select a lot with Down.";
     return {};
   }
+  state.unsent = Unsent::none;
   state.input.clear();
   state.sent_bid = is_bid ? describe_bid(state, kind, text) : "";
   return {.request = Request{kind, state.selected, std::move(text)}};
@@ -161,7 +162,9 @@ Effect submit(State& state, Request::Kind kind, std::string text) {
 Effect submit_input(State& state) {
   constexpr std::string_view kMaximum = "max ";
   const std::string& typed = state.input.text();
-  if (typed.find_first_not_of(' ') == std::string::npos) return {};
+  const bool is_blank = typed.find_first_not_of(' ') == std::string::npos;
+  state.unsent = is_blank ? Unsent::blank : state.mode == Mode::chat ? Unsent::message : Unsent::amount;
+  if (is_blank) return {};
   if (state.mode == Mode::chat) return submit(state, Request::Kind::say, typed);
   if (typed.starts_with(kMaximum) && typed != kMaximum)
     return submit(state, Request::Kind::maximum_bid, typed.substr(kMaximum.size()));
@@ -174,6 +177,7 @@ Effect answer_question(State& state, const screen::Key& key) {
   state.input.edit(key);
   if (key.code != Code::enter && key.code != Code::escape) return {};
   const std::string typed = state.input.take();
+  state.input = std::exchange(state.chat_draft, {});
   state.scroll = 0;
   return {.answer = key.code == Code::enter && (typed == "y" || typed == "Y" || typed == "yes")};
 }
@@ -192,7 +196,11 @@ void State::update(Snapshot latest) {
 }
 
 void State::set_progress(Progress latest) {
-  if (!latest.question.empty() && latest.question != progress.question) input.clear();
+  if (!latest.question.empty() && latest.question != progress.question) {
+    if (mode == Mode::chat) chat_draft = input;
+    input.clear();
+    unsent = Unsent::none;
+  }
   if (progress.pending && !latest.pending) hint.clear();
   progress = std::move(latest);
 }
@@ -213,6 +221,7 @@ Effect State::press(const screen::Key& key) {
   // Alt-2 arrives as Esc and 2. If that cleared the line, 1250 would become 250.
   if (key.may_be_alt && !input.empty()) {
     if (mode == Mode::bid) input.mark_slip();
+    unsent = Unsent::none;
     return {};
   }
   if (!progress.question.empty()) return answer_question(*this, key);
@@ -222,6 +231,9 @@ Effect State::press(const screen::Key& key) {
     edit_search(*this, key, previous_hint);
     return {};
   }
+  // Otherwise 30, Enter and 35 would bid 3035.
+  if (unsent == Unsent::amount && (key.code == Code::text || key.code == Code::paste)) input.clear();
+  if (input.empty() || key.code == Code::escape) unsent = Unsent::none;
   const bool chatting = mode == Mode::chat;
   // Other letters stay in the line. If they were dropped, "I paid 25" would become a bid.
   const bool accepts_shortcut = input.empty() && !chatting;
@@ -248,8 +260,8 @@ Effect State::press(const screen::Key& key) {
     mode = chatting ? Mode::bid : Mode::chat;
   else if (const auto distance = distance_of(key.code); distance != 0)
     move_selection(*this, distance);
-  else
-    input.edit(key);
+  else if (input.edit(key))
+    unsent = Unsent::none;
   return {};
 }
 

@@ -85,6 +85,9 @@ struct Effect {
 
 enum class Mode { bid, chat, search };
 
+/// What the line held when Enter could not send it. Typing replaces an amount, and continues a message.
+enum class Unsent { none, blank, amount, message };
+
 struct State {
   std::string selected = {};  ///< An ID and not a position, so that a change of the list cannot move it.
   Snapshot snapshot = {};
@@ -101,6 +104,8 @@ struct State {
   std::size_t match = 0;                  ///< During a search, the place in `visible` that Enter selects.
   Listings outbid = {};                   ///< The latest is first.
   std::string sent_bid = {};              ///< "a bid of 25.00 EUR on lot-7", for the questions about it.
+  Unsent unsent = Unsent::none;           ///< Lasts until the line is edited or sent.
+  screen::Input chat_draft = {};          ///< The message that a question has displaced.
 
   void update(Snapshot latest);
   /// A new question clears the line, so that text that was typed ahead cannot answer it.

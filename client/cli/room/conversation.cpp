@@ -76,7 +76,7 @@ bool Conversation::run_terminal() {
       return true;
     }
     // What was said shows as the room's line, in its place among the others.
-    if (room() != nullptr && !line->empty()) editor_->take_back(*line);
+    if (room() != nullptr && !line->empty()) editor_->take_back();
     if (*line == "exit" || *line == "quit") return true;
     on_typed(*line);
   }

@@ -108,6 +108,8 @@ class ClerksDesk {
 
  private:
   using KeyCode = screen::Key::Code;
+  /// The state of a number that stayed in the line after Enter. The clerk probably meant it as a bid.
+  enum class Kept { no, untouched, edited, confirming_paddle };
 
   void give_sign() {
     if (bus::steady_now() < sign_at_) return;
@@ -172,11 +174,52 @@ class ClerksDesk {
   /// A lot stays knocked down after a wrong paddle has been refused.
   bool awaits_paddle() const { return hammer_ || (lot_ && lot_->view.calls == sale::kKnockedDown); }
 
+  /// Enter must not clear the line, because f would then bid the asking price.
+  void explain_enter() {
+    if (entry_.empty()) {
+      if (message_.empty() && opened_.view.paused == WallTime{})
+        message_ = awaits_paddle() ? "type the buyer's paddle first, then Enter"
+                                   : "Enter is needed only after a paddle; the other keys act immediately";
+      return;
+    }
+    kept_ = Kept::untouched;
+    doubted_.reset();
+    message_ = opened_.view.live.empty()
+                   ? "no lot is open; press n to open lot " + entry_.text() + ", or Esc to clear"
+                   : "not recorded: press f (floor) or t (telephone) to bid " + entry_.text() + ", or Esc to clear";
+  }
+
+  /// Returns true if the key needs no further handling.
+  bool on_key_after_enter(const screen::Key& key) {
+    if (key.code == KeyCode::resize || key.is(' ')) return true;
+    const bool confirming = kept_ == Kept::confirming_paddle;
+    const bool hammers = key.is('h') || (key.code == KeyCode::enter && (confirming || awaits_paddle()));
+    if (hammers && !opened_.view.live.empty()) {
+      kept_ = Kept::confirming_paddle;
+      message_ = "is " + entry_.text() + " the buyer's paddle? press y to sell, n to go back, or Esc to clear";
+      return true;
+    }
+    if (confirming && (key.is('y') || key.is('n'))) {
+      key.is('y') ? run_command('h') : explain_enter();
+      return true;
+    }
+    const bool types = key.code == KeyCode::text || key.code == KeyCode::paste;
+    const bool edits = screen::Input().edit(key) || key.code == KeyCode::tab || key.may_be_alt;
+    if (!edits) return false;
+    if (types && kept_ != Kept::edited && !key.text.empty() && is_desk_entry(key.text)) entry_.clear();
+    kept_ = entry_.empty() ? Kept::no : Kept::edited;
+    message_.clear();
+    return false;
+  }
+
   void on_key(const screen::Key& key) {
+    if (entry_.empty()) kept_ = Kept::no;
+    if (kept_ != Kept::no && on_key_after_enter(key)) return;
     const bool at_terminal = ::isatty(STDIN_FILENO) != 0;
     if (entry_.empty() || !at_terminal) entry_lot_ = opened_.view.live;
     if (at_terminal && !entry_.empty() && (key.may_be_alt || key.code == KeyCode::tab)) return entry_.mark_slip();
     if (key.code == KeyCode::enter && awaits_paddle() && !entry_.empty()) return run_command('h');
+    if (key.code == KeyCode::enter && at_terminal) return explain_enter();
     if (key.code == KeyCode::escape) return run_command('\x1b');
     if (key.code == KeyCode::tab) return run_command('\t');
     if (key.code == KeyCode::paste && !is_desk_entry(key.text)) {
@@ -215,6 +258,7 @@ class ClerksDesk {
   /// Discarding continues until the clerk pauses. Otherwise the end of "1250f" could bid 250, or the asking price.
   void discard_key() {
     discard_until_ = bus::steady_now() + kReactionTime;
+    if (kept_ != Kept::no && !entry_.empty()) message_.clear();
     entry_.clear();
     if (message_.empty()) message_ = "the cluster was slow, so the keys that you typed meanwhile were ignored";
   }
@@ -385,6 +429,7 @@ class ClerksDesk {
   TimePoint standing_seen_at_ = kLongAgo;
   TimePoint asking_seen_at_ = kLongAgo;
   screen::Input entry_;
+  Kept kept_ = Kept::no;
   std::string entry_lot_;             ///< The lot that was open when the clerk began to type.
   std::optional<sale::Desk> hammer_;  ///< waits for a paddle
   std::optional<sale::Bid> doubted_;  ///< waits for a yes

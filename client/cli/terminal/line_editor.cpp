@@ -5,10 +5,15 @@
 #include <unistd.h>
 
 #include <cwchar>
+#include <deque>
 #include <iostream>
+#include <sstream>
+#include <utility>
 
+#include "client/cli/terminal/paste_mode.hpp"
 #include "client/print/output.hpp"
 #include "client/remote/connection.hpp"
+#include "client/screen/keyboard.hpp"
 
 namespace gavel::cli {
 
@@ -43,6 +48,9 @@ class LineEditor::Impl {
     for (const int key : {2, 5, 6, 11, 12, 13, 14, 15, 17, 18, 19, 20, 21, 23, 24})
       el_set(editor_, EL_BIND, ("\\e[" + std::to_string(key) + "~").c_str(), "ed-unassigned", nullptr);
     el_source(editor_, nullptr);
+    // This comes last, because a choice of key map in ~/.editrc resets all bindings.
+    el_wset(editor_, EL_ADDFN, L"gavel-paste", L"insert pasted text", &Impl::insert_paste);
+    el_set(editor_, EL_BIND, "\\e[200~", "gavel-paste", nullptr);
   }
   ~Impl() {
     HistEvent event{};
@@ -54,24 +62,23 @@ class LineEditor::Impl {
   Impl& operator=(const Impl&) = delete;
 
   std::optional<std::string> read() {
-    given_up_ = false;
-    editing_ = true;
-    int count = 0;
-    el_set(editor_, EL_PREP_TERM, 1);  // by itself it shows the prompt first, and a Ctrl-D in between is lost
-    const char* text = el_gets(editor_, &count);
-    editing_ = false;
-    if (given_up_) {
-      el_reset(editor_);
-      std::cout << (interrupted() ? "^C" : "") << std::endl;
-      return std::string();
+    if (entered_.empty()) {
+      const auto text = edit();
+      if (!text) return {};
+      std::istringstream lines(*text);
+      for (std::string line; std::getline(lines, line);)
+        if (!line.empty()) entered_.push_back(line);
+      if (entered_.empty()) return std::string();
+      entered_rows_ = rows_before_end_of(*text) + 1;
     }
-    if (text == nullptr || count <= 0) return {};
-    std::string line(text, static_cast<std::size_t>(count));
-    while (!line.empty() && (line.back() == '\n' || line.back() == '\r')) line.pop_back();
+    std::string line = std::move(entered_.front());
+    entered_.pop_front();
     HistEvent event{};
     if (line.find_first_not_of(' ') != std::string::npos) history(history_, &event, H_ENTER, line.c_str());
     return line;
   }
+
+  void discard_pasted_lines() { entered_.clear(); }
 
   void print_above(const std::string& text) {
     if (!editing_) {
@@ -91,14 +98,45 @@ class LineEditor::Impl {
     el_set(editor_, EL_REFRESH);
   }
 
-  void take_back(const std::string& line) {
-    std::cout << "\x1b[" << rows_before_end_of(line) + 1 << "A\r\x1b[J" << std::flush;
+  void take_back() {
+    if (entered_rows_ > 0) std::cout << "\x1b[" << std::exchange(entered_rows_, 0) << "A\r\x1b[J" << std::flush;
   }
 
  private:
+  static constexpr std::wstring_view kPasteStart = L"\x1b[200~";
+  static constexpr std::wstring_view kPasteEnd = L"\x1b[201~";
+  static constexpr std::size_t kLongestPaste = 65536;
+
+  /// Returns the text before Enter. Paste mode is on only meanwhile, because a command may prompt for a password.
+  std::optional<std::string> edit() {
+    given_up_ = false;
+    editing_ = true;
+    int count = 0;
+    el_set(editor_, EL_PREP_TERM, 1);  // by itself it shows the prompt first, and a Ctrl-D in between is lost
+    int edits = 0;
+    el_get(editor_, EL_EDITMODE, &edits);
+    std::optional<PasteMode> paste_mode;
+    if (edits != 0 && ::isatty(STDOUT_FILENO) != 0 && screen::understands_escapes()) paste_mode.emplace();
+    const char* typed = el_gets(editor_, &count);
+    editing_ = false;
+    if (given_up_) {
+      el_reset(editor_);
+      std::cout << (interrupted() ? "^C" : "") << std::endl;
+      return std::string();
+    }
+    if (typed == nullptr || count <= 0) return {};
+    std::string text(typed, static_cast<std::size_t>(count));
+    if (text.ends_with('\n')) text.pop_back();
+    if (text.ends_with('\r')) text.pop_back();
+    return text;
+  }
+
   /// Of the screen, from the prompt on.
   std::size_t rows_before_end_of(const std::string& typed) const {
-    return (width_of(prompt_) + width_of(typed)) / columns();
+    std::size_t rows = 0;
+    std::istringstream lines(prompt_ + typed + '\n');
+    for (std::string line; std::getline(lines, line);) rows += width_of(line) / columns() + 1;
+    return rows - 1;
   }
 
   static Impl& of(EditLine* editor) {
@@ -117,25 +155,64 @@ class LineEditor::Impl {
   /// libedit's way to read: one character, of as many bytes as it has. 1: read; 0: end; -1: error.
   static int next_key(EditLine* editor, wchar_t* out) {
     Impl& self = of(editor);
+    if (!self.read_character(*out)) return 0;
+    // The paste is read here, because a search in the history bypasses key bindings and would run the pasted lines.
+    if (self.last_keys_.size() == kPasteStart.size()) self.last_keys_.erase(0, 1);
+    self.last_keys_ += *out;
+    return self.last_keys_ != kPasteStart || self.read_paste() ? 1 : 0;
+  }
+
+  bool read_character(wchar_t& out) {
     std::mbstate_t state{};
     for (;;) {
-      if (!self.hooks_.wait_for_key()) {
-        self.given_up_ = true;
-        return 0;
+      if (!hooks_.wait_for_key()) {
+        given_up_ = true;
+        return false;
       }
       char byte = 0;
-      if (::read(STDIN_FILENO, &byte, 1) <= 0) return 0;
-      const std::size_t result = std::mbrtowc(out, &byte, 1, &state);
+      if (::read(STDIN_FILENO, &byte, 1) <= 0) return false;
+      const std::size_t result = std::mbrtowc(&out, &byte, 1, &state);
       if (result == static_cast<std::size_t>(-2)) continue;
-      if (result == static_cast<std::size_t>(-1)) *out = L'?';
-      return 1;
+      if (result == static_cast<std::size_t>(-1)) out = L'?';
+      return true;
     }
+  }
+
+  /// Keeps one character more than kLongestPaste, which shows that the paste was too long.
+  bool read_paste() {
+    pasted_.clear();
+    while (!pasted_.ends_with(kPasteEnd)) {
+      wchar_t character = 0;
+      if (!read_character(character)) return false;
+      if (pasted_.size() > kLongestPaste + kPasteEnd.size()) pasted_.erase(kLongestPaste, 1);
+      pasted_ += character;
+    }
+    pasted_.resize(pasted_.size() - kPasteEnd.size());
+    return true;
+  }
+
+  static unsigned char insert_paste(EditLine* editor, int /*key*/) {
+    Impl& self = of(editor);
+    if (self.pasted_.size() > kLongestPaste) {
+      self.print_above("gavel: ignored the pasted text, because it is too long; pipe it into the command instead");
+      return CC_REFRESH;
+    }
+    std::wstring text;
+    for (const wchar_t character : self.pasted_) {
+      if (character != L'\r' && character != L'\n')
+        text += character == L'\t' ? L' ' : character < L' ' ? L'?' : character;
+      else if (!text.ends_with(L'\n'))
+        text += L'\n';
+    }
+    el_winsertstr(editor, text.c_str());
+    return CC_REFRESH;
   }
 
   static unsigned char complete(EditLine* editor, int /*key*/) {
     Impl& self = of(editor);
     const LineInfo* line = el_line(editor);
-    const std::string text(line->buffer, static_cast<std::size_t>(line->cursor - line->buffer));
+    std::string text(line->buffer, static_cast<std::size_t>(line->cursor - line->buffer));
+    text.erase(0, text.rfind('\n') + 1);
     const auto space = text.find_last_of(' ');
     const std::string before = space == std::string::npos ? "" : text.substr(0, space + 1);
     const std::string word = text.substr(before.size());
@@ -164,6 +241,10 @@ class LineEditor::Impl {
   Hooks hooks_;
   EditLine* editor_;
   History* history_;
+  std::wstring last_keys_;
+  std::wstring pasted_;
+  std::deque<std::string> entered_;  ///< The lines that read() has yet to return.
+  std::size_t entered_rows_ = 0;     ///< The rows that take_back() erases.
   bool editing_ = false;
   bool given_up_ = false;
 };
@@ -174,6 +255,7 @@ LineEditor::~LineEditor() = default;
 std::optional<std::string> LineEditor::read() { return impl_->read(); }
 void LineEditor::print_above(const std::string& text) { impl_->print_above(text); }
 
-void LineEditor::take_back(const std::string& line) { impl_->take_back(line); }
+void LineEditor::discard_pasted_lines() { impl_->discard_pasted_lines(); }
+void LineEditor::take_back() { impl_->take_back(); }
 
 }  // namespace gavel::cli

@@ -25,11 +25,14 @@ class LineEditor {
   LineEditor& operator=(const LineEditor&) = delete;
 
   /// Without the newline; nothing at the end of the input.
+  /// Pasted lines wait for Enter, and are then returned one at a time.
   std::optional<std::string> read();
+  /// Drops the pasted lines that read() has not returned yet.
+  void discard_pasted_lines();
   /// Above the line that is being typed, if one is.
   void print_above(const std::string& text);
   /// The line that was read last goes from the screen again, if nothing was printed since.
-  void take_back(const std::string& line);
+  void take_back();
 
  private:
   class Impl;

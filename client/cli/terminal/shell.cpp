@@ -98,6 +98,7 @@ Exit Shell::run_terminal() {
     if (line->find_first_not_of(" \t") != std::string::npos) last = execute(*line);
     for (Echo& echo : echoes_)
       if (echo.expires == kNever) echo.expires = last == Exit::ok ? bus::steady_now() + 2s : kLongAgo;
+    if (interrupted() || last == Exit::interrupted) editor_->discard_pasted_lines();
     forget_interrupt();
   }
 }
