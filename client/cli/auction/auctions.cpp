@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <limits>
 
+#include "client/cli/auction/auction_list.hpp"
 #include "client/cli/backup/survivor.hpp"
 #include "client/cli/backup/unpacked_group.hpp"
 #include "client/cli/commands.hpp"
@@ -13,21 +14,6 @@
 
 namespace gavel::cli {
 namespace {
-
-void list_auctions(Context& context, directory::Which which) {
-  auto auctions = need(context.cluster().auctions(which));
-  Section section = auctions_section(need(context.cluster().now()));
-  std::sort(auctions.begin(), auctions.end(), [](const auto& a, const auto& b) { return counts_before(a.id, b.id); });
-  const Names names = need(context.cluster().names());
-  const auto put_off = need(context.cluster().put_off(auctions));
-  for (const auto& auction : auctions) {
-    Row one = row(auction, names);
-    one["announced_end"] = one["end"];
-    if (const auto later = put_off.find(auction.id); later != put_off.end()) one["end"] = iso(later->second);
-    section.rows.push_back(std::move(one));
-  }
-  context.output().list(section);
-}
 
 struct StartOptions {
   std::string item, duration = "60s", order = std::string(words_for(wire::Policy::sequencer));
