@@ -41,6 +41,12 @@ class MakeTargets(unittest.TestCase):
         bidding.wait_for(r"Failover: n\d replaced")
         bidding.wait_for(r"(?s)You were outbid by rival-.*\(you\) +25.00 EUR")
         sniffer.wait_for(f"{killed} .*frozen, down or unreachable")
+        setup, python = re.search(r"\$ (eval .*)\n *\$ (client/python/.*)", (ROOT / "README.md").read_text()).groups()
+        script = setup.replace(" env", f" env --dir {self.directory / 'cluster'}") + " && " + python
+        refused = subprocess.run(script, shell=True, cwd=ROOT, capture_output=True, text=True, timeout=90, check=False)
+        self.assertIn("refused (too low)", refused.stdout, refused.stderr)
+        sniffer.type("/refused auction=lamp-1\r")
+        sniffer.wait_for(r"(?s)filter: refused.*Answer +lamp-1 +refused \(too low\)")
         for screen in (bidding, sniffer):
             screen.press("q")
             self.assertEqual(screen.wait_for_exit(), 0)
