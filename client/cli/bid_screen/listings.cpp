@@ -34,7 +34,7 @@ WatchedSale::WatchedSale(Cluster& cluster, const directory::Sale& listed)
   };
 }
 
-// Each read adds a log entry. It is needed only for what no event shows, such as a maximum bid from another device.
+// A read is needed only for what no event shows, such as a maximum bid from another device.
 bool WatchedSale::own_lots_are_due(bool is_selected) const {
   const TimePoint now = bus::steady_now();
   if (board.changes() != own_read_changes) return now - 2s >= own_read_at;

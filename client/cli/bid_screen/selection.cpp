@@ -81,7 +81,8 @@ void SelectionWatch::arm(Trigger& trigger, GroupId group, Slot after, const Byte
   };
   const auto on_gap = [&trigger](const client::Resync& /*gap*/) { trigger.stale = true; };
   cluster_.connection().unwatch(trigger.watch);
-  trigger.watch = cluster_.connection().watch(group, after, client::kWholeSlot, topic, {on_event, on_gap});
+  // A bid can follow the query within one log entry. An event that is already known only causes another read.
+  trigger.watch = cluster_.connection().watch(group, after, 0, topic, {on_event, on_gap});
 }
 
 ClusterResult<void> SelectionWatch::catch_up(ListingWatch& listings) {

@@ -1,5 +1,5 @@
 // Finds groups that commit nothing although requests wait. That breaks no invariant, so it is not a violation.
-// Every unanswered call counts: a command, an ordered read or a new session. Gateways answer local reads immediately.
+// Every unanswered call counts: a command, a linearizable read or a new session. Local reads never wait.
 // A call stops counting when its group commits or its gateway falls silent. Bounded to the oldest kCalls calls.
 #pragma once
 
