@@ -202,7 +202,7 @@ class Slips(ClusterTest):
         shell.press("C-c")
         shell.wait_for(r"\^C\ngavel>")
         shell.paste("bid lot-7 30\n")
-        shell.paste("bid lot-7 40\naccount create ann")
+        shell.paste("bid lot-7 40 --yes\naccount create ann")
         shell.press("Enter")
         for prompt in ("new password for ann:", "repeat the password:"):
             shell.wait_for(prompt)
