@@ -19,12 +19,11 @@ std::vector<std::string> arguments_of_filter_line(const std::string& line) {
   std::vector<std::string> arguments(1);
   bool in_quotes = false;
   for (const char letter : line) {
-    if (letter == '"')
-      in_quotes = !in_quotes;
-    else if (letter == ' ' && !in_quotes)
-      arguments.emplace_back();
-    else
-      arguments.back() += letter;
+    if (letter == '"') in_quotes = !in_quotes;
+    const bool separates = !in_quotes && (letter == ' ' || letter == '"');
+    if (!separates && letter != '"') arguments.back() += letter;
+    // A parenthesis next to a quoted value must not become part of that value.
+    if (separates || (!in_quotes && arguments.back() == "(")) arguments.emplace_back();
   }
   std::erase(arguments, "");
   for (std::string& argument : arguments) add_text_key_if_bare(argument);
