@@ -47,7 +47,7 @@ void add_global_options(args::Command& app, Settings& settings) {
       ->delimiter(',')
       ->allow_extra_args(false)
       ->type_name("HOST:PORT");
-  app.add_option("--key", settings.key, "Use this public cluster key or operator key")
+  app.add_option("--key", settings.key, "Use this public key or operator key")
       ->envname("GAVEL_KEY")
       ->check(given)
       ->type_name("FILE");
@@ -58,7 +58,7 @@ void add_global_options(args::Command& app, Settings& settings) {
   add_output_option(app, settings);
   app.add_option_function<std::string>(
          "--timeout", [&settings](const std::string& text) { settings.timeout = *parse_timeout(text); },
-         "Time limit for a request, including retries (default: 5s)")
+         "Time limit per request, with retries (default: 5s)")
       ->check(timeout_given)
       ->type_name("DURATION");
   app.add_option("--beacon-port", settings.beacon_port, "UDP port for discovery")
@@ -74,6 +74,11 @@ void add_global_options(args::Command& app, Settings& settings) {
       ->capture_default_str()
       ->type_name("ADDRESS");
   app.add_flag("-v,--verbose", settings.verbose, "Log connections and sessions to stderr");
+}
+
+bool names_cluster(const args::Command& app) {
+  const auto options = {"--cluster", "--node", "--key", "--beacon-port", "--beacon-address", "--beacon-interface"};
+  return std::ranges::any_of(options, [&app](const char* name) { return app.count(name) > 0; });
 }
 
 std::vector<std::string> choices_of(const args::Option& option) {
@@ -159,6 +164,7 @@ std::string likely_meant(const std::string& typed, const std::vector<std::string
 /// The commands that the user may have meant. A verb without its noun gives each noun that has the verb.
 std::vector<std::string> commands_meant(const args::Command& parent, const std::string& typed) {
   const auto own = names_of_commands(parent);
+  if ((typed == "leader" || typed == "leaders") && std::ranges::count(own, "status") > 0) return {"status"};
   std::vector<std::string> all = own;
   for (const std::string& noun : own)
     for (const std::string& verb : names_of_commands(*parent.find_subcommand(noun))) all.push_back(verb);
@@ -201,6 +207,7 @@ std::string unknown_command(const args::Command& parent, const std::string& word
   const std::string typed = harmless(word.substr(0, 40));
   const bool is_top = parent.get_parent() == nullptr;
   const std::string unknown = "unknown command '" + (is_top ? "" : parent.get_name() + " ") + typed + "'";
+  if (is_top && typed.starts_with("sniff")) return unknown + "; did you mean the program gavel-sniff?";
   if (const auto meant = commands_meant(parent, typed); !meant.empty())
     return unknown + "; did you mean " + joined(meant, " or ") + "?";
   const auto names = names_of_commands(parent);

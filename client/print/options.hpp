@@ -13,6 +13,8 @@
 namespace gavel::cli {
 
 void add_global_options(args::Command& app, Settings& settings);
+/// Whether an option or an environment variable says which cluster to use, or where to look for it.
+bool names_cluster(const args::Command& app);
 void add_output_option(args::Command& app, Settings& settings);
 /// Has `app` parse the words of a line: help goes to stdout, what is wrong to stderr.
 Exit parse(args::Command& app, std::vector<std::string> words);

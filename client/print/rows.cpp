@@ -121,7 +121,7 @@ Section auctions_section(WallTime now) {
            {"state", "STATE"},
            {"end", "ENDS", until_in(now)},
            {"winner", "WINNER"},
-           {"price", "PRICE"},
+           {"current_price", "PRICE"},
            {"auctioneer", "AUCTIONEER"},
            {"served_by", "SERVED BY"}},
           {},
