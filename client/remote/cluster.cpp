@@ -360,35 +360,6 @@ ClusterResult<Slot> Cluster::mark(const Group& group) {
   return outcome->slot;
 }
 
-ClusterResult<std::map<std::string, WallTime>> Cluster::put_off(const std::vector<directory::Auction>& auctions) {
-  constexpr Duration kPatience = 500ms;
-  constexpr std::size_t kMost = 256;
-  const auto time = now();
-  if (!time) return fail(time.error());
-  const WallTime soon = *time + 60s;  // an end is put off when an outage reached it, or nearly
-  const Duration patience = std::min(settings_.timeout, kPatience);
-  const TimePoint until = bus::steady_now() + patience + client::kRoundTripsToRequest * measured_round_trip();
-  std::map<std::string, WallTime> ends;
-  std::vector<client::CallId> asked;
-  std::size_t answered = 0;
-  for (const auto& auction : auctions) {
-    if (auction.outcome || auction.terms.end > soon || asked.size() == kMost) continue;
-    asked.push_back(connection_->begin_query(auction.group, question(auction::AskShow{connection_->client().level()}),
-                                             patience,
-                                             [&ends, &answered, id = auction.id](const client::Outcome& outcome) {
-                                               ++answered;
-                                               if (outcome.kind != client::OutcomeKind::ok) return;
-                                               const wire::Decoded<auction::Answer> answer(outcome.body);
-                                               const auto* summary = answer.get_if<auction::Summary>();
-                                               if (summary != nullptr && summary->end != WallTime{})
-                                                 ends[id] = summary->end;
-                                             }));
-  }
-  while (answered < asked.size() && !interrupted() && bus::steady_now() < until) connection_->turn(until);
-  for (const client::CallId call : asked) connection_->forget(call);
-  return ends;
-}
-
 std::optional<ClusterError> Cluster::log_gone(const directory::Auction& auction) {
   const auto told = told_near<directory::Nodes>(*connection_, directory::AskNodes{});
   if (!told) return told.error();

@@ -88,9 +88,6 @@ class Cluster {
   ClusterResult<std::vector<directory::Item>> items();
   ClusterResult<bool> has_item(const std::string& id);
   ClusterResult<std::vector<directory::Auction>> auctions(directory::Which which);
-  /// To when the ends of those that run were put off, by id. The directory knows the announced ones only, so the
-  /// auctions are asked: at most 256, all at the same time, and for half a second.
-  ClusterResult<std::map<std::string, WallTime>> put_off(const std::vector<directory::Auction>& auctions);
   /// By group, as the gateway has them; none if nobody says.
   ClusterResult<std::map<GroupId, directory::Auction>> auctions_near();
   /// What the groups of the directory, of auctions and of sales are called.
