@@ -83,9 +83,9 @@ ClusterResult<void> ChatRoom::leave(Duration patience) {
 
 void ChatRoom::watch(Slot slot, const Bytes& topic) {
   if (watch_) cluster_.connection().unwatch(*watch_);
-  // The state was read at some slot; the events from the next slot on are all that it does not hold.
+  // The read may precede a line in the same log entry. on_line() skips the known ones.
   watch_ = cluster_.connection().watch(
-      place_.group, slot, client::kWholeSlot, topic,
+      place_.group, slot, 0, topic,
       {[this](const client::Event& event) { on_event(event); },
        [this](const client::Resync& resync) {
          recovered_ = resync.recovered;

@@ -11,6 +11,12 @@ constexpr std::size_t kMostTopics = 56;
 /// So many of them at most may be taken by what goes on around auctions: the auctions themselves come first.
 constexpr std::size_t kMostWithRooms = 32;
 
+/// Whether an event from the log entry of a read can be news. Bids and the close are checked for repeats later.
+bool may_follow_read(const auction::Event& event, WallTime known_end) {
+  if (const auto* extended = std::get_if<auction::PutOff>(&event)) return extended->end > known_end;
+  return std::holds_alternative<auction::NewHighest>(event) || std::holds_alternative<auction::Closed>(event);
+}
+
 }  // namespace
 
 Follower::Follower(Cluster& cluster, std::function<void(const Telling&)> tell, bool with_room_and_likes)
@@ -29,7 +35,6 @@ ClusterResult<void> Follower::follow(const directory::Auction& auction, bool wit
     return fail(ErrorKind::rejected, "cannot watch another auction: you are already watching " + std::to_string(open),
                 {Remedy::follow_fewer});
   }
-  // The state is read at some slot; the events from the next slot on are all that it does not hold.
   const auto summary = cluster_.show(auction);
   if (!summary) return fail(summary.error());
   Followed& followed = followed_[auction.group];
@@ -44,28 +49,28 @@ ClusterResult<void> Follower::follow(const directory::Auction& auction, bool wit
     on_closed(followed, {auction.id, *summary->value.outcome});
     return {};
   }
-  watch(followed, summary->outcome.slot);
+  watch(followed, *summary);
   return open_room_and_likes(followed);
 }
 
-void Follower::watch(Followed& followed, Slot slot) {
+// A read in the log can precede a bid in the same entry, so the watch starts at the beginning of that entry.
+void Follower::watch(Followed& followed, const Told<auction::Summary>& summary) {
   const GroupId group = followed.auction.group;
-  followed.watch = cluster_.connection().watch(group, slot, client::kWholeSlot, {},
-                                               {[this, group](const client::Event& event) {
-                                                  const auto at = followed_.find(group);
-                                                  const wire::Decoded<auction::Event> decoded(event.body);
-                                                  if (at != followed_.end() && !at->second.restored && decoded)
-                                                    on_auction_event(at->second, *decoded);
-                                                },
-                                                [this, group](const client::Resync& resync) {
-                                                  const auto at = followed_.find(group);
-                                                  if (at == followed_.end()) return;
-                                                  auto& missed = at->second;
-                                                  missed.recovered = resync.recovered;
-                                                  (resync.restored                      ? missed.restored
-                                                   : resync.slot == wire::kNoMoreEvents ? missed.given_up
-                                                                                        : missed.missed) = true;
-                                                }});
+  const Slot read_at = summary.outcome.slot;
+  const auto on_event = [this, group, read_at, end = summary.value.end](const client::Event& event) {
+    const auto at = followed_.find(group);
+    const wire::Decoded<auction::Event> decoded(event.body);
+    if (at == followed_.end() || at->second.restored || !decoded) return;
+    if (event.slot != read_at || may_follow_read(*decoded, end)) on_auction_event(at->second, *decoded);
+  };
+  const auto on_gap = [this, group](const client::Resync& resync) {
+    const auto at = followed_.find(group);
+    if (at == followed_.end()) return;
+    auto& missed = at->second;
+    missed.recovered = resync.recovered;
+    (resync.restored ? missed.restored : resync.slot == wire::kNoMoreEvents ? missed.given_up : missed.missed) = true;
+  };
+  followed.watch = cluster_.connection().watch(group, read_at, 0, {}, {on_event, on_gap});
 }
 
 ClusterResult<void> Follower::open_room_and_likes(Followed& followed) {
@@ -199,7 +204,7 @@ ClusterResult<void> Follower::go_on_restored(GroupId from) {
     on_closed(followed, {now->id, *summary->value.outcome});
     return {};
   }
-  watch(followed, summary->outcome.slot);
+  watch(followed, *summary);
   return in_room_and_likes(followed, [&](RoomAndLikes& room_and_likes) { return room_and_likes.go_on_restored(*now); });
 }
 

@@ -71,16 +71,17 @@ ClusterResult<void> JoinedRooms::listen_for_invitations() {
   for (const auto& room : told->value)
     if (room.invited) tell({room.room, {}, speaker->name});
   if (invitations_) return {};
-  invitations_ = cluster_.connection().watch(
-      lobby->group, told->outcome.slot, client::kWholeSlot, chat::topic_of_invitations(speaker->name),
-      {[this](const client::Event& event) {
-         const wire::Decoded<chat::Event> decoded(event.body);
-         const auto* invited = decoded.get_if<chat::Invited>();
-         if (invited == nullptr) return;
-         invited_to_.erase(invited->room);
-         tell(*invited);
-       },
-       [this](const client::Resync& /*resync*/) { invitations_missed_ = true; }});
+  invitations_ =
+      cluster_.connection().watch(lobby->group, told->outcome.slot, 0, chat::topic_of_invitations(speaker->name),
+                                  {[this, read_at = told->outcome.slot](const client::Event& event) {
+                                     const wire::Decoded<chat::Event> decoded(event.body);
+                                     const auto* invited = decoded.get_if<chat::Invited>();
+                                     if (invited == nullptr) return;
+                                     if (event.slot != read_at)
+                                       invited_to_.erase(invited->room);  // Otherwise the read may have shown it.
+                                     tell(*invited);
+                                   },
+                                   [this](const client::Resync& /*resync*/) { invitations_missed_ = true; }});
   return {};
 }
 

@@ -84,8 +84,8 @@ ClusterResult<void> CountWatch::begin() {
   if (restored) last_.reset();
   on_count(told->value, restored);
   if (watch_) return {};
-  // The count is of some slot; the events from the next slot on are all that it does not hold.
-  watch_ = cluster_.connection().watch(*group, told->outcome.slot, client::kWholeSlot, likes::topic_of(thing_),
+  // The read may precede a like in the same log entry. on_count() skips a known count.
+  watch_ = cluster_.connection().watch(*group, told->outcome.slot, 0, likes::topic_of(thing_),
                                        {[this](const client::Event& event) {
                                           const wire::Decoded<likes::Event> decoded(event.body);
                                           if (!decoded || restored_) return;

@@ -51,7 +51,7 @@ ClusterResult<void> RoomAndLikes::read_room(bool tell_it) {
   // Whoever is in the room hears it already.
   if (watch_ || cluster_.connection().is_watched(auction_.group, told->value.topic)) return {};
   watch_ = cluster_.connection().watch(
-      auction_.group, told->outcome.slot, client::kWholeSlot, told->value.topic,
+      auction_.group, told->outcome.slot, 0, told->value.topic,
       {[this](const client::Event& event) {
          const wire::Decoded<chat::Event> decoded(event.body);
          const auto* said = decoded.get_if<chat::Said>();

@@ -18,7 +18,7 @@ class HealthProbe {
     if (waiting_.size() > 1) return;
     commits_ = true;
     pending_ = bidding ? 3 : 1;
-    read(link, kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskHouseRules{}));
+    read(link, kDirectoryGroup);
     if (bidding) {
       link.find_standing(requests::Group::customers, false, [this, &link](const auto& accounts) {
         if (accounts) read(link, *accounts);
@@ -36,10 +36,10 @@ class HealthProbe {
  private:
   static constexpr Duration kValidFor = 2s;
 
-  /// A service refuses an empty query only after its group has ordered it.
-  void read(Link& link, GroupId group, Bytes query = {}) {
+  /// Unlike other reads, an empty query gets its response only after the group has committed it.
+  void read(Link& link, GroupId group) {
     ++pending_;
-    link.connection().begin_query(group, std::move(query), Link::kTimeout,
+    link.connection().begin_query(group, {}, Link::kTimeout,
                                   [this](const client::Outcome& outcome) { finish(!is_outage(outcome)); });
   }
 

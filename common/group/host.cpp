@@ -199,6 +199,7 @@ std::string Host::Impl::trouble() const {
 void Host::Impl::turn(TimePoint until) {
   calls_.tell_refused();
   submit_calls();
+  if (!effects_.answers.empty()) until = kLongAgo;  // A sole voter serves a read without waiting for any event.
   carry_out();
   until = std::min(until, attendance_.next_deadline());
   if (replica_) until = std::min(until, replica_->next_deadline());

@@ -66,7 +66,7 @@ class Host {
   /// Changes the state at all members, once. `then` is called by poll(), when a majority keeps it; without a majority
   /// that waits. An error says "busy" if 65,536 calls or 64 MiB of them wait already. A command has 64 KiB at most.
   void command(Bytes command, Then then = {});
-  /// Reads at a place in the order: it sees all that was answered to anybody before it was asked.
+  /// A linearizable read. It usually needs no disk, unless it is empty or the group was created below level 7.
   void query(Bytes question, Then then);
   /// This member's own state. It may be behind.
   const order::StateMachine& machine() const;

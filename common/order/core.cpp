@@ -90,7 +90,14 @@ bool Core::hears_leader() const {
 
 bool Core::idle() const {
   return hears_leader() && !log.blank() && !diverged && commit == log.last() && publisher.waiting() == 0 &&
-         streams.orderable(last_ordered()).batches == 0 && (goal.voters.empty() || goal == config());
+         reads.waiting() == 0 && streams.orderable(last_ordered()).batches == 0 &&
+         (goal.voters.empty() || goal == config());
+}
+
+bool Core::has_uncommitted_requests() const {
+  for (auto slot = commit.next(); slot <= log.last(); ++slot)
+    if (!log.at(slot).entry.batches.empty()) return true;
+  return false;
 }
 
 bool Core::connected_to(Uid uid) const {

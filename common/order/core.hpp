@@ -20,6 +20,7 @@
 #include "common/order/peers.hpp"
 #include "common/order/print.hpp"
 #include "common/order/publisher.hpp"
+#include "common/order/reads.hpp"
 #include "common/order/reliability.hpp"
 #include "common/order/replica.hpp"
 #include "common/order/rest.hpp"
@@ -62,6 +63,7 @@ struct Core {
   Reliability reliability{options, peers};
   Timeouts timeouts{options};
   Outages outages{*this};
+  Reads reads{*this};
   Pacer pacer;
 
   wire::Term promised;  ///< nobody learns of it before it is durable (PROTOCOL.md §4)
@@ -136,6 +138,7 @@ struct Core {
   bool hears_leader() const;
   /// It is led, and nothing waits.
   bool idle() const;
+  bool has_uncommitted_requests() const;
   /// A founder that has not seen a leader yet.
   bool founding() const { return candidacy.founding(now.at) && !hears_leader(); }
   Standing standing(Uid uid) const { return uid == self() ? Standing{rank, uid} : peers.standing(uid); }

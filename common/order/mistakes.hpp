@@ -60,7 +60,10 @@ namespace gavel::order {
   X(idle_uncompared, "the replicas of an idle group do not compare their digests")                       \
   X(stalls_unnoticed, "a leader that commits nothing counts as serving")                                 \
   X(floods_thin_links, "each repeated request for missing data gets another full response")              \
-  X(fixed_limits, "an election has a fixed time, however slow the voters are")
+  X(fixed_limits, "an election has a fixed time, however slow the voters are")                           \
+  X(read_without_quorum, "a leader serves a read without a quorum, although it may have been deposed")   \
+  X(read_before_applying, "a follower serves a read before it has applied the quorum's last index")      \
+  X(read_trusts_leader, "a leader serves a read at its own last index, behind a rotating owner")
 
 enum class Mistake {
 #define X(name, text) name,

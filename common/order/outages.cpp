@@ -30,8 +30,7 @@ bool Outages::idle() const {
   if (!available_ || !view.slot || view.term != core_.promised || core_.commit < view.slot) return false;
   if (broken(Mistake::stalls_unnoticed)) return true;
   // An entry without requests keeps no one waiting. On a slow disk, each declaration would otherwise cause the next.
-  for (auto slot = core_.commit.next(); slot <= core_.log.last(); ++slot)
-    if (!core_.log.at(slot).entry.batches.empty()) return false;
+  if (core_.has_uncommitted_requests()) return false;
   return core_.publisher.waiting() == 0 && core_.streams.orderable(core_.last_ordered()).batches == 0;
 }
 

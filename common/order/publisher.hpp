@@ -21,9 +21,14 @@ class Publisher {
 
   /// False: too many requests wait already.
   bool submit(Submission submission);
-  bool full() const {
-    return waiting_.size() >= options_.requests_waiting || waiting_bytes_ >= options_.request_bytes_waiting;
+  bool full() const { return full_with(0, 0); }
+  /// The same, if that many further requests and bytes were waiting.
+  bool full_with(std::size_t requests, std::size_t bytes) const {
+    return waiting_.size() + requests >= options_.requests_waiting ||
+           waiting_bytes_ + bytes >= options_.request_bytes_waiting;
   }
+  /// Every submitted request has been applied.
+  bool idle() const { return waiting_.empty() && in_flight_.empty(); }
   std::size_t waiting() const { return waiting_.size(); }
 
   /// The next batch to publish, if one should leave now.

@@ -83,11 +83,7 @@ struct Replica::Parts {
     core.say(NoteKind::storage_failed, "cannot write to its disk: it no longer acknowledges entries, votes or leads");
   }
   void on(Submit& submit) {
-    for (auto& one : submit.requests) {
-      const auto id = one.id;
-      if (core.diverged || !core.publisher.submit(std::move(one)))
-        core.out->answers.push_back({id, wire::AnswerStatus::busy, {}, {}, {}});
-    }
+    for (auto& one : submit.requests) core.reads.submit(std::move(one));
   }
   void on(const PeerLost& lost) {
     core.peers.lost(lost.uid, core.now.at);
@@ -158,8 +154,8 @@ struct Replica::Parts {
     if (!core.hears_leader()) election->consider();  // the gate may have opened
   }
   void on_message(const wire::Member& /*from*/, wire::Rouse& /*rouse*/) {}  // stir() did
-  void on_message(const wire::Member& /*from*/, wire::ReadIndex& /*request*/) {}
-  void on_message(const wire::Member& /*from*/, wire::ReadIndexReply& /*reply*/) {}
+  void on_message(const wire::Member& from, wire::ReadIndex& request) { core.reads.on_request(from, request); }
+  void on_message(const wire::Member& from, wire::ReadIndexReply& reply) { core.reads.on_reply(from.uid, reply); }
   void on_message(const wire::Member& from, wire::Missing& missing) { repair.on_missing(from, missing); }
   void on_message(const wire::Member& from, wire::Repair& repaired) {
     for (auto& batch : repaired.batches) on_message(from, batch);
@@ -250,6 +246,7 @@ struct Replica::Parts {
     begin_to_lead();
     for (bool more = true; more;) {
       more = commitment.advance(follower.hinted());
+      core.reads.advance();
       while (auto batch = core.publisher.next_batch(core.now.at)) {
         core.streams.hold(batch->ref, batch->payload, core.last_ordered());
         carrier->publish(std::move(*batch));
@@ -423,7 +420,7 @@ Uid Replica::leader(TimePoint at) const {
 
 bool Replica::retakes_state() const { return parts_->core.diverged; }
 bool Replica::disputed() const { return parts_->core.disputed; }
-bool Replica::accepts_requests() const { return !parts_->core.diverged && !parts_->core.publisher.full(); }
+bool Replica::accepts_requests() const { return !parts_->core.diverged && !parts_->core.reads.full(); }
 
 std::vector<Persist> Replica::durable_state() const {
   const auto& core = parts_->core;
@@ -440,7 +437,8 @@ std::vector<Persist> Replica::durable_state() const {
 const char* Replica::overfull() const {
   const auto& core = parts_->core;
   const auto& options = core.options;
-  if (core.publisher.waiting() > options.requests_waiting + options.batches_in_flight * wire::kMaxBatchRequests)
+  if (core.publisher.waiting() + core.reads.waiting() >
+      options.requests_waiting + options.batches_in_flight * wire::kMaxBatchRequests)
     return "requests waiting at the gateway";
   if (core.streams.fullest() > options.stream_window + options.batches_retained) return "batches held of one stream";
   if (parts_->follower.parked() > options.orders_parked) return "orders parked";

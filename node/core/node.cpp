@@ -209,7 +209,7 @@ void Node::end_turn(Now machine, NodeEffects& effects) {
     parts_->proposals.submit_gathered(now, effects);
     parts_->gateway.submit_gathered(now, effects);
     parts_->settle(now, effects);
-  } while (parts_->proposals.anything_due(now.at));
+  } while (parts_->proposals.anything_due(now.at) || parts_->gateway.has_reads_to_forward());
   parts_->gateway.send_gathered(effects);
 }
 

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/wire/family.hpp"
+#include "common/wire/shop/customers.hpp"
+
 namespace gavel::gateway {
 namespace {
 
@@ -49,7 +52,9 @@ bool AccountsWatch::can_read_from_peer(TimePoint now, GroupId accounts) {
   if (!pending_ && now >= asked_at_ + kAccountsReadInterval) {
     pending_ = ids_.next();
     asked_at_ = now;
-    passing_.take(now, pending_, {0, accounts, wire::CallKind::query, {}, {}, {}}, {});
+    // Any cheap query will do. An empty one would enter the log, where keeps_up() would see it waiting.
+    Bytes query = wire::encode_as<customers::Question>(customers::AskRating{});
+    passing_.take(now, pending_, {0, accounts, wire::CallKind::query, {}, {}, std::move(query)}, {});
   }
   return !failed_ && now < asked_at_ + kAccountsReadInterval;
 }

@@ -17,7 +17,7 @@ class AccountsWatch {
   bool on_answer(const wire::Answer& answer);
 
  private:
-  /// `closes_soon`: a deadline is close enough to be worth a read from a peer, which adds a log entry.
+  /// `closes_soon`: a deadline is close enough to be worth a read from a peer.
   bool can_read(TimePoint now, bool closes_soon);
   bool keeps_up(TimePoint now, const order::Replica& accounts);
   bool can_read_from_peer(TimePoint now, GroupId accounts);

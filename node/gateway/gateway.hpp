@@ -57,6 +57,8 @@ class Gateway {
   void on_group_changed(Now now, GroupId group, host::NodeEffects& effects);
   // Calls gather until the loop's turn ends, and so do answers.
   bool anything_gathered() const { return gathered_.any() || passing_.anything_waits() || ledger_.is_due(); }
+  /// A sole voter serves a read as it is submitted, and a sale's response can refer to the ledger.
+  bool has_reads_to_forward() const { return ledger_.is_due(); }
   void submit_gathered(Now now, host::NodeEffects& effects);
   void send_gathered(host::NodeEffects& effects);
   /// Goes on with watchers that are behind, or that were not to be told yet; due at next_push().

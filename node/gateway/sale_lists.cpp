@@ -106,7 +106,9 @@ void SaleLists::wait_for_barrier(TimePoint at, GroupId group, std::uint64_t requ
   if (!barriers_.contains(id)) {
     id = barrier_ids_.next();
     barriers_[id] = {group, at};
-    gathered_.add(group, {id, {wire::RequestKind::query, {}, {}, {}}});
+    // The response is unused, but an empty query would enter the log.
+    Bytes query = wire::encode_as<sale::Question>(sale::Query{wire::encode_as<sale::Question>(sale::AskMine{})});
+    gathered_.add(group, {id, {wire::RequestKind::query, {}, {}, std::move(query)}});
   }
   barriers_[id].requests.push_back(request);
 }

@@ -1,7 +1,7 @@
 // Responds to AskSaleSummaries and AskOwnSales from this node's replicas, so that a list costs a client one request.
 //
 // A replica may lack a paddle that another gateway has just acknowledged. Before AskOwnSales omits a sale that can
-// still accept bids, it therefore waits for a barrier: an empty query through that sale's log. All requests of one
+// still accept bids, it therefore waits for a barrier: a linearizable read of that sale. All requests of one
 // turn share it. Sales that have ended need none, and keep resting.
 #pragma once
 
@@ -26,7 +26,7 @@ class SaleLists {
   /// Returns the response, unless the request has to wait for barriers.
   std::optional<wire::Answer> take(Now now, BytesView routing_id, const Client& client, const wire::Call& call,
                                    host::NodeEffects& effects);
-  /// The barriers are entering the logs, so later requests need new ones.
+  /// The barriers are being submitted, so later requests need new ones.
   void on_submitted() { unsent_.clear(); }
 
   struct Finished {

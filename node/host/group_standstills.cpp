@@ -14,6 +14,9 @@ void GroupStandstills::look(Now now, const std::map<GroupId, TimePoint>& waiting
     const auto before = waited_.find(group);
     const bool still = before != waited_.end() && before->second.commit == commit;
     auto& state = waited[group] = still ? before->second : Waited{commit, before == waited_.end() ? since : now.at};
+    // Reads are served without a commit, so only a request that is still waiting shows a stall.
+    state.since = std::max(state.since, since);
+    state.told = state.told && now.at - state.since >= patience_;
     if (state.told || now.at - state.since < patience_) continue;
     state.told = true;
     effects.notes.push_back({group, {}, "stalled: requests are waiting, but no entries are being committed"});

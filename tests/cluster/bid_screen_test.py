@@ -8,6 +8,7 @@ from advice_test import FAKETIME
 from faults import inject
 from harness import ClusterTest
 from tmux import Tmux
+from zmtp import Gateway
 
 
 class BiddingClient(ClusterTest):
@@ -144,8 +145,11 @@ class BiddingClient(ClusterTest):
 
         self.start("lot-8")
         screen.wait_for("lot-8")
+        call, mark, group = 63, 5, next(row["group"] for row in self.client.auctions() if row["id"] == "lot-8")
         for node in self.cluster.nodes:
-            inject(node, sync_delay=1200)
+            inject(node, sync_delay=6000)
+        # A read waits for the disks only behind an uncommitted entry, such as this mark.
+        self.enterContext(Gateway(self.cluster.node(1).address(), self.cluster.name))._send(call, [1, group, mark, 0, 0, b""])
         screen.press("Down")
         screen.wait_for("May be out of date")
         screen.wait_for("No bids yet", 90)

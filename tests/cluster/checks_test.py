@@ -8,6 +8,7 @@ import harness  # noqa: F401 (finds the tools)
 from account import Account
 from checks import compare, failover_milliseconds
 from closings import LastBid
+from readers import ReadRecord
 
 
 def answer(number, verdict="accepted", **other):
@@ -79,3 +80,16 @@ class Checks(unittest.TestCase):
         told = [answer(1, sent=0.9, acked=1.1), answer(2, sent=1.2, acked=1.3), answer(3, "too low", sent=1.15, acked=1.2)]
         self.assertAlmostEqual(failover_milliseconds(told, killed=1.0, dead=1.05), 300)
         self.assertIsNone(failover_milliseconds(told, killed=2.0, dead=2.0))
+
+
+class StaleReads(unittest.TestCase):
+    def test_stale_reads(self) -> None:
+        """chaos reports a read that lacks a bid that was acknowledged, or that an earlier read showed"""
+        record = ReadRecord()
+        record.check("n1", 2, 3, lambda: 5)
+        record.check("n1", 3, 0, lambda: 0)
+        record.check("n1", 2, 9, lambda: None)
+        self.assertEqual((record.checked, record.problems), (2, []))
+        record.check("n2", 2, 3, lambda: 4)
+        record.check("n3", 2, 6, lambda: 5)
+        self.assertEqual([problem.split()[0] for problem in record.problems], ["n2", "n3"])

@@ -10,11 +10,11 @@ from bidders import Bidders
 from harness import AUCTION_SECONDS, ClusterTest
 from measures import answers_per_second
 from processes import wait_until
-from zmtp import Gateway, pack
+from zmtp import Gateway
 
 LEAST = 0.6  # of the throughput with all members; measured on a quiet machine it is above 0.8
-CALL, ANSWER, ASK_RESULT = 63, 64, 182
-QUERY = 3  # a kind of call: ordered, and without effect
+CALL, ANSWER = 63, 64
+MARK = 5  # a kind of call: ordered, and without effect
 
 
 class Slow(ClusterTest):
@@ -46,7 +46,7 @@ class Slow(ClusterTest):
         group = wait_until(f"{node.name} responds", lambda: self.client.members(auction).get(node.name), 20)["id"]
         with Gateway(node.address(), self.cluster.name, timeout=30) as gateway:
             for _ in range(64):
-                gateway.ask(CALL, ANSWER, group, QUERY, 0, 0, pack([ASK_RESULT, [bytes(60_000)]]))
+                gateway.ask(CALL, ANSWER, group, MARK, 0, 0, bytes(60_000))
 
     def test_stopped(self):
         """a follower that is stopped slows nobody, and catches up from a snapshot when the log it needs is gone"""

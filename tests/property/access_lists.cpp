@@ -70,6 +70,16 @@ TEST_CASE("lists across sales show only the login's own paddles, and no draft") 
     CHECK(house.ask(house.visit(2, 'e', forged), directory::AskOwnSales{}).status == wire::AnswerStatus::needs_log_in);
 }
 
+TEST_CASE("lists across sales add no entry to the log of a sale that they omit") {
+  ListedHouse house;
+  const Visitor ann = house.visit(2, 'a', house.account("ann"));
+  const GroupId winter = house.add_sale("winter");
+  house.world.run(1s);
+  const Slot before = house.world.node(2).replica(winter)->last();
+  CHECK(house.own_sales(ann).empty());
+  CHECK(house.world.node(2).replica(winter)->last() == before);
+}
+
 TEST_CASE("lists across sales keep a paddle that the gateway's replica has not received") {
   ListedHouse house;
   const auto login = house.account("ann");

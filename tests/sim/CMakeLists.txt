@@ -5,7 +5,7 @@ add_library(gavel_simulator_parts OBJECT
   group_world_nodes.cpp group_world_return.cpp group_world_step.cpp lasting_faults.cpp ledger.cpp ledger_file.cpp membership_faults.cpp network.cpp partial_partition.cpp plan.cpp run.cpp scenario.cpp
   statistics.cpp cluster/cluster_moments.cpp
   checkers/boundedness.cpp checkers/durability.cpp checkers/election_safety.cpp checkers/exactly_once.cpp
-  checkers/fifo.cpp checkers/leader_completeness.cpp checkers/linearizability.cpp checkers/liveness.cpp
+  checkers/fifo.cpp checkers/fresh_reads.cpp checkers/leader_completeness.cpp checkers/linearizability.cpp checkers/liveness.cpp
   checkers/log_matching.cpp checkers/total_order.cpp checkers/violation.cpp thin_link.cpp message_filter.cpp)
 target_link_libraries(gavel_simulator_parts PUBLIC gavel_wire)
 

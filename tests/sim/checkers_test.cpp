@@ -6,6 +6,7 @@
 #include "tests/sim/checkers/election_safety.hpp"
 #include "tests/sim/checkers/exactly_once.hpp"
 #include "tests/sim/checkers/fifo.hpp"
+#include "tests/sim/checkers/fresh_reads.hpp"
 #include "tests/sim/checkers/leader_completeness.hpp"
 #include "tests/sim/checkers/linearizability.hpp"
 #include "tests/sim/checkers/liveness.hpp"
@@ -177,6 +178,23 @@ TEST_CASE("P8 linearizability fires on operations that look back, and on reads o
   fires(Invariant::linearizability, [&] { check.command_ends("op 3", late, 2); });
   fires(Invariant::linearizability, [&] { check.read_ends(late, 1, 2); });
   fires(Invariant::linearizability, [&] { check.read_ends(late, 4, 3); });
+}
+
+TEST_CASE("P8 fresh reads fires on a read that misses an applied command, or that names the wrong log index") {
+  FreshReads check;
+  const auto answer = [&check](std::uint64_t id, std::uint64_t slot, const char* seen) {
+    check.answered(kA, {{id}, wire::AnswerStatus::ok, {slot}, {}, seen});
+  };
+  check.applied(Slot{1}, 1);
+  for (const std::uint64_t id : {1U, 2U, 3U, 4U}) check.submitted({id});
+  check.applied(Slot{2}, 2);
+  check.applied(Slot{3}, 0);
+  check.submitted({5});
+  answer(1, 1, "1");
+  answer(2, 2, "2");
+  fires(Invariant::linearizability, [&] { answer(3, 3, "1"); });
+  fires(Invariant::linearizability, [&] { answer(4, 1, "3"); });
+  fires(Invariant::linearizability, [&] { answer(5, 1, "1"); });
 }
 
 TEST_CASE("P9 liveness fires when something is missing for too long, and not before") {

@@ -177,8 +177,13 @@ void GroupChecks::follow_commit(SimNode& node, Slot installed, Found& found) {
     total_order.executed(node.uid, slot, commands);
     if (!corrupt) follow_mark(node, slot);
     if (known) continue;
-    for (const auto& command : commands)
-      if (command.session) exactly_once.executed(command.command, slot, command.reply);
+    std::uint64_t from_clients = 0;
+    for (const auto& command : commands) {
+      if (!command.session) continue;
+      exactly_once.executed(command.command, slot, command.reply);
+      ++from_clients;
+    }
+    fresh_reads.applied(slot, from_clients);
   }
   if (!corrupt && commit != node.before.commit && commit == node.replica->commit())
     total_order.state(node.uid, commit, node.replica->machine().digest());
@@ -200,6 +205,7 @@ Found GroupChecks::stepped(SimNode& node, const order::Effects& effects) {
   found.own_entries = std::exchange(appended_, {});
   follow_commit(node, installed_, found);
   check_silent_while_repairing(node, effects, installed);
+  for (const auto& answer : effects.answers) fresh_reads.answered(node.uid, answer);
   for (const auto& event : effects.events) total_order.happened(node.uid, event.slot, event.index, event.event.body);
   const auto leads = node.replica->leads() ? node.replica->promised() : wire::Term{};
   if (leads && leads != node.before.led) {

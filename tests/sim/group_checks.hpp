@@ -13,6 +13,7 @@
 #include "tests/sim/checkers/election_safety.hpp"
 #include "tests/sim/checkers/exactly_once.hpp"
 #include "tests/sim/checkers/fifo.hpp"
+#include "tests/sim/checkers/fresh_reads.hpp"
 #include "tests/sim/checkers/leader_completeness.hpp"
 #include "tests/sim/checkers/linearizability.hpp"
 #include "tests/sim/checkers/log_matching.hpp"
@@ -47,6 +48,7 @@ class GroupChecks {
   Durability durability;
   ExactlyOnce exactly_once;
   Linearizability linearizability;
+  FreshReads fresh_reads;
   Boundedness boundedness;
 
  private:

@@ -35,7 +35,7 @@ GroupWorld::GroupWorld(const RunOptions& run, const Plan& the_plan, Random the_r
 void GroupWorld::found(const std::vector<Index>& founders) {
   for (const auto i : founders) goal_.voters.push_back(nodes[i].uid);
   std::sort(goal_.voters.begin(), goal_.voters.end());
-  const auto level = plan.policy == wire::Policy::sequencer && !plan.filed ? kFirstLevel : kLevel;
+  const auto level = plan.policy == wire::Policy::sequencer && !plan.filed && !plan.newest_level ? kFirstLevel : kLevel;
   LedgerFile blank;
   genesis_ = plan.filed ? order::genesis(goal_, FiledLedger(blank), level, {}, plan.policy)
                         : order::genesis(goal_, Ledger(), level, {}, plan.policy);
@@ -71,6 +71,7 @@ void GroupWorld::submit(SimNode& node, const wire::Request& request, const SimNo
   step_later(node, Duration(0), [this, &node, id, request, from = origin ? std::optional(*origin) : std::nullopt] {
     if (from) node.submitted.emplace(id, *from);
     if (from && onlooker_) onlooker_->called(timeline.now(), node.uid, from->client, from->call, request);
+    if (request.kind == wire::RequestKind::query) checks.fresh_reads.submitted(id);
     return order::Submit{{{id, request}}};
   });
 }

@@ -207,6 +207,7 @@ Plan plan_of(const RunOptions& run, Random& random) {
   if (plan.mode == Mode::slow) use_default_limits(plan);
   plan.asks = plan.mode == Mode::copies || plan.mode == Mode::outage;
   plan.filed = !plan.asks && !plan.scripted() && run.seed % 8 == 5;
+  plan.newest_level = run.seed % 5 != 0;
   draw_connections(plan, Random(~run.seed));
   plan.policy = run.policy.value_or(drawn_policy(plan.mode, run.seed));
   if (run.nodes) plan.founders = *run.nodes;

@@ -113,8 +113,10 @@ struct Plan {
   double keeps_replica = 1;  ///< the share of nodes whose replicas follow on when they are removed
   bool bursts = false;       ///< clients that send more than the gateways take
   bool filed = false;        ///< the state stands in a file beside the log
-  bool asks = false;         ///< who starts again asks the others whether its data are current (order::Admission)
-  bool abandons = false;     ///< the whole group is put back, and meets its other history (abandoned.hpp)
+  /// Otherwise a group with the fixed sequencer and no file runs at level 1, where every read is in the log.
+  bool newest_level = false;
+  bool asks = false;      ///< who starts again asks the others whether its data are current (order::Admission)
+  bool abandons = false;  ///< the whole group is put back, and meets its other history (abandoned.hpp)
 
   bool hot() const { return mode == Mode::safety || mode == Mode::member || mode == Mode::figure8; }
   /// Some faults never end.

@@ -150,6 +150,7 @@ class Player {
     if (via != "via" || one == nullptr) return false;
     wire::Request request{kind, {}, {}, {}};
     if (kind == wire::RequestKind::command) request = {kind, session_, {++number_}, "bid " + std::to_string(number_)};
+    if (kind == wire::RequestKind::query) request.body = "read";
     world_.narrator.say("a client, through " + show(one->uid) + ": " + (request.body.empty() ? "open" : request.body));
     world_.submit(*one, request);
     return true;
@@ -266,6 +267,7 @@ class Player {
       {"pass", filter(&MessageFilter::pass)},
       {"set", [this](Words& w) { return set_option(w); }},
       {"state_file", [this](Words&) { return world_.plan.filed = true; }},
+      {"newest_level", [this](Words&) { return world_.plan.newest_level = true; }},
       {"settle", [this](Words&) { return settle(); }},
       {"serve", [this](Words& w) { return require_service(w); }},
       {"mute", [this](Words& w) { return mute(w); }},
@@ -275,6 +277,7 @@ class Player {
       {"drain", [this](Words& w) { return draining(w, true); }},
       {"undrain", [this](Words& w) { return draining(w, false); }},
       {"open", [this](Words& w) { return submit(w, wire::RequestKind::open); }},
+      {"read", [this](Words& w) { return submit(w, wire::RequestKind::query); }},
       {"bid", [this](Words& w) { return submit(w, wire::RequestKind::command); }},
   };
 };

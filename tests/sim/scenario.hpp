@@ -3,6 +3,7 @@
 //
 //   # A comment, kept with the scenario.
 //   order raft             how the group orders: sequencer (unless it is said), rotating or raft; before its nodes
+//   newest_level           runs the sequencer at the newest feature level instead of level 1; before `nodes`
 //   nodes 1 2 3            the founding voters
 //   run 400 ms             time passes (us, ms, s)
 //   crash 3 / restart 3    pause 2 300 ms / drain 3 / undrain 3 / hint 1 3 (1 finds its connection to 3 reset)
@@ -11,6 +12,7 @@
 //   mute 3 order 50 ms     what it publishes on that lane is lost
 //   start 4                a new node, blank; `want 2 3 4` makes them the voters wanted
 //   open via 2             a client's session; then, as often as wanted: `bid via 1`
+//   read via 2             a linearizable read of the number of bids
 //   quiet / tell           what happens in between is not told
 //   messages               from here on, messages are told too, beats and acks apart
 //   ---                    what follows is the narration

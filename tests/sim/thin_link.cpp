@@ -15,7 +15,7 @@ Duration catch_up_over_thin_link(GroupWorld& world) {
   const auto request = [&](SimNode& gateway, std::int64_t bytes, Duration bound) {
     const TimePoint began = world.timeline.now();
     ++*pending;
-    world.submit(gateway, {wire::RequestKind::query, {}, {}, Bytes(static_cast<std::size_t>(bytes), 'x')});
+    world.submit(gateway, {wire::RequestKind::mark, {}, {}, Bytes(static_cast<std::size_t>(bytes), 'x')});
     for (; *pending > 0; run_for(1ms))
       if (world.timeline.now() - began > bound)
         throw Violation(Invariant::liveness, "a request has no response after " + std::to_string(bound / 1s) + " s");

@@ -2,7 +2,7 @@
 
 It goes in rounds. In the first part of a round faults come one after another, up to two nodes at a time, each for a moment;
 in the second everything is healed, and every sale that ended is checked (account.py). A seed chooses the faults; when they
-strike is up to the machine.
+strike is up to the machine. Readers check all the time that no node serves a stale read (readers.py).
 
 In every other round, starting with the first, one node's disk and another node's link stay slow while all the other faults
 happen. A restart does not cure them.
@@ -21,6 +21,7 @@ from collections.abc import Callable
 
 import closings
 import faults
+import readers
 from account import Account
 from checks import failover_milliseconds
 from client import DIRECTORY, ClientError
@@ -47,6 +48,7 @@ class Chaos:
         self.trade = Trade(cluster, lanes, seed=seed)
         self.account = Account(cluster)
         self.account.invariants["closings"] = closings.PROMISE
+        self.account.invariants["reads"] = readers.PROMISE
         self.closings = 0
         self.wrong = {}            # node -> (until, how it is put right)
         self.slow = {}             # node -> its lasting faults in this round
@@ -66,6 +68,7 @@ class Chaos:
         """True if nothing was broken."""
         end = time.monotonic() + seconds
         with_slow_nodes = itertools.cycle((True, False))
+        reading = readers.Readers(self.cluster, lambda: {int(sale.group): sale for sale in self.trade.now_running()})
         try:
             while time.monotonic() < end:
                 if next(with_slow_nodes):
@@ -82,9 +85,13 @@ class Chaos:
             self.account.blame("closed", f"the cluster did not recover: {failure}")
         finally:
             self.trade.abandon()
+            reads = reading.stop()
+        self.account.checked["reads"] = reads.checked
+        for problem in reads.problems:
+            self.account.blame("reads", problem)
         if reports := self.corruption.unexpected():
             self.say(reports)
-        return not reports and self.account.clean and self.account.acknowledged > 0
+        return not reports and self.account.clean and self.account.acknowledged > 0 and reads.checked > 0
 
     def report(self):
         for line in self.account.lines():

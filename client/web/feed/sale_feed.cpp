@@ -149,7 +149,8 @@ void SaleFeed::put_lot(const sale::LotEntry& lot, Slot begun, Slot read_at) {
     return touch("views", number, begun);
   }
   put("lots", number, listed_lot_json(lot), begun);
-  if (changed >= read_at) return;
+  // At the same index, a read outside the log has seen the whole entry, but a read in the log may precede a bid.
+  if (changed > read_at || (changed == read_at && lot.view.bids < views_[number].bids)) return;
   take(lot.view, begun);
   as_read_[number] = digest;
 }

@@ -166,7 +166,7 @@ Result<void> Indexer::index_sale(const directory::Sale& listed, std::string& ver
   const auto seen = seen_.find(listed.id);
   sale.keeps_texts = seen != seen_.end() && sale.version == version;
   if (sale.keeps_texts && seen->second.view == outcome.body) {
-    // Bids and photographs change only the log index. So do visitors' reads, which makes it a weak sign of a change.
+    // Bids and photographs change only the log index. So do health checks, which makes it a weak sign of a change.
     const bool takes_bids = sale.view.lots.at(static_cast<std::size_t>(sale::State::open)) > 0;
     if (seen->second.slot == outcome.slot || takes_bids == thorough) return {};
   }

@@ -60,7 +60,7 @@ class BidsInSale : public std::enable_shared_from_this<BidsInSale> {
     describe({});
   }
 
-  /// This query goes through the sale's log, so it sees every acknowledged bid.
+  /// This query is linearizable, so it sees every acknowledged bid.
   void read(std::uint32_t from) {
     Reader{reader_.link, reader_.group, {}, bidder_}.ask(
         wire::encode_as<sale::Question>(sale::AskMine{bidder_.credential.account, from}),
@@ -103,7 +103,7 @@ class BidsInSale : public std::enable_shared_from_this<BidsInSale> {
     for (const sale::MyLot& lot : page_.lots)
       if (!terms->contains(lot.view.number)) missing.lots.push_back(lot.view.number);
     if (missing.lots.empty()) return add_lots(*terms);
-    // The gateway's replica has just applied the previous query, so a second log entry would add nothing.
+    // The gateway's replica has just served the previous query, so a local read is as fresh.
     reader_.ask_locally(wire::encode_as<sale::Question>(missing),
                         [self = shared_from_this(), terms](const client::Outcome& outcome) {
                           if (const auto listed = answer_in<sale::Lots, sale::Answer>(outcome))

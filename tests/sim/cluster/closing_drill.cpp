@@ -120,7 +120,9 @@ class ClosingDrill {
         throw Violation(Invariant::one_time,
                         "a bidder who began " + std::to_string(early / 1ms) + " ms before the end was too late");
     };
-    calls_.query(client, group_, {}, [this, &client, judge](const client::Outcome& /*read*/) {
+    const Bytes query = is_lot_ ? wire::encode_any(sale::Question{sale::AskSale{}})
+                                : wire::encode_any(auction::Question{auction::AskShow{}});
+    calls_.query(client, group_, query, [this, &client, judge](const client::Outcome& /*read*/) {
       calls_.command(client, group_, next_bid(), judge);
     });
   }

@@ -83,7 +83,7 @@ TEST_CASE("calls that make no sense are answered, each in its words") {
 
 TEST_CASE("P10 boundedness: a client over its window is told to wait, and every call is answered") {
   SmallWorld world;
-  found_one(world);
+  host::found_three(world);  // A sole voter would serve each read before the next one arrives.
   world.client_sends(1, "ann", wire::Hello{{8}, "ann"});
   world.received("ann");
   constexpr std::uint64_t kCalls = 2000;

@@ -174,7 +174,7 @@ void SmallWorld::write(Member& m, const NodeEffects& effects) {
   for (const auto& write : effects.writes) operations.push_back(write.operation);
   if (!m.disk.write(operations)) return;
   const auto last = effects.writes.back().ticket;
-  after(1ms, m.uid, [this, &m, last](Node& n, NodeEffects& e) {
+  after(m.sync_time, m.uid, [this, &m, last](Node& n, NodeEffects& e) {
     if (m.disk.sync()) n.on_durable(now(), last, e);
   });
 }

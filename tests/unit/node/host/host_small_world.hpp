@@ -29,6 +29,7 @@ class SmallWorld {
     std::unique_ptr<Node> node;
     store::MemoryStore disk;
     bool disk_fails = false;
+    Duration sync_time = 1ms;
     bool cut_off = false;        ///< nothing reaches it, and nothing that it says reaches others
     Duration off{};              ///< by which its machine's clock is ahead
     bool stopped = false;        ///< its process stands still, and what is sent to it meanwhile is lost

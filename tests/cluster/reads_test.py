@@ -1,0 +1,166 @@
+"""Linearizable reads outside the log: what they cost, what still needs a commit, and an upgrade that turns them on.
+
+The upgrade starts from 1.2.0, the newest release whose programs are in the repository. To start from a later release, set
+GAVEL_RELEASED_BIN to a folder with its programs.
+"""
+
+import os
+import pathlib
+import urllib.error
+import urllib.request
+
+import faults
+import web_server
+from client import DIRECTORY, EXIT_NO_QUORUM, Client
+from harness import ClusterTest
+from local_cluster import LocalCluster, Node
+from processes import wait_until
+from readers import ANSWER, CALL, Readers, read_bids
+from tmux import Tmux
+from upgrade_test import MixedCluster, MixedClusterTest, released
+from zmtp import Gateway, pack
+
+QUORUM_READS = 7  # The feature level.
+PATIENCE = 60
+# A read enters the log after an election timeout without a quorum, which a busy machine must not cause.
+PATIENT_NODES = (*ClusterTest.OPTIONS, "--suspect", "2000")
+
+
+def replicas(client: Client, group: str) -> list[dict]:
+    return [row for row in client.ask("status")["groups"] if row["group"] == group]
+
+
+def last_index(client: Client, group: str) -> int:
+    return max(row["last"] for row in replicas(client, group))
+
+
+def read_through(cluster: LocalCluster, node: Node, group: int, times: int = 1) -> set[int | None]:
+    with Gateway(node.address(), cluster.name, timeout=PATIENCE) as gateway:
+        return {read_bids(gateway, group) for _ in range(times)}
+
+
+class Reads(ClusterTest):
+    LANE = "patient"
+    OPTIONS = PATIENT_NODES
+
+    def test_no_entries(self) -> None:
+        """reads through voters and observers add no log entry under any policy, and gavel bid at a terminal adds two"""
+        for policy in ("sequencer", "rotating", "raft"):
+            auction = self.auction(policy, policy)
+            group = replicas(self.client, auction)[0]["id"]
+            self.client.ask("bid", auction, "11.00", "--as", "ann")
+            for node in self.cluster.nodes:  # A new observer's first read uses the log.
+                wait_until(f"{node.name} serves", lambda: read_through(self.cluster, node, group) == {1}, PATIENCE)
+            before = replicas(self.client, auction)
+            self.assertIn("observer", [row["role"] for row in before])
+            for node in self.cluster.nodes:
+                self.assertEqual(read_through(self.cluster, node, group, 20), {1})
+            self.assertEqual(last_index(self.client, auction), max(row["last"] for row in before), policy)
+
+        self.client.ask("sale", "add", "winter", "Winter sale")
+        self.client.ask("lot", "add", "winter/1", "--title", "A vase", "--start", 100)
+        self.client.ask("sale", "register", "winter", "--accept", "--as", "ann")
+        self.client.ask("sale", "start", "winter", "--duration", "1h")
+        wait_until("the lot is open", lambda: self.client.ask("lot", "show", "winter/1")["state"] == "open", PATIENCE)
+        voter = next(row["node"] for row in replicas(self.client, "winter") if row["role"] == "follower")
+        bidder = self.cluster.client([self.cluster.node(voter)])
+        entries = last_index(self.client, "winter") + last_index(self.client, DIRECTORY)
+        with Tmux(bidder.command("bid", "winter/1", 100, "--as", "ann"), {"XDG_STATE_HOME": str(self.directory / "ann")}) as terminal:
+            self.assertEqual(terminal.wait_for_exit(), 0, terminal.text())
+        self.assertEqual(last_index(self.client, "winter") + last_index(self.client, DIRECTORY), entries + 2)
+
+
+class HangingDisks(ClusterTest):
+    LANE = "idle"
+    NODES = 3
+    OPTIONS = PATIENT_NODES
+
+    def test_health(self) -> None:
+        """while all disks hang, reads succeed, but gavel health and /api/health fail"""
+        auction = self.auction()
+        self.client.ask("bid", auction, "11.00", "--as", "ann")
+        server, address = web_server.launch(self.cluster, picture=False)
+        self.addCleanup(server.kill)
+
+        def web_health() -> int:
+            try:
+                with urllib.request.urlopen(f"{address}/api/health", timeout=PATIENCE) as response:
+                    return int(response.status)
+            except urllib.error.HTTPError as error:
+                return error.code
+        wait_until("/api/health succeeds", lambda: web_health() == 200, PATIENCE, 0.2)
+        self.client.ask("health", "--wait", "20s")
+        for node in self.cluster.nodes:
+            faults.inject(node, sync_delay=60000)
+        for node in self.cluster.nodes:
+            self.assertEqual(len(self.cluster.client([node]).ask("history", auction)), 1)
+        # This comes first, because the entries of `gavel health` would stall any kind of read.
+        wait_until("/api/health fails", lambda: web_health() == 503, 30, 0.5)
+        code, output, _ = self.client.run("health", "--timeout", "1s", timeout=PATIENCE)
+        self.assertEqual(code, EXIT_NO_QUORUM, output)
+
+
+class ReadBeforeBid(ClusterTest):
+    LANE = "idle"
+    NODES = 1
+
+    def test_watch(self) -> None:
+        """a shell that starts to watch an auction shows a bid that follows its read in the same log entry"""
+        open_session, command, mark, bid = 1, 2, 5, 152
+        auction, node = self.auction(), self.cluster.node(1)
+        group = replicas(self.client, auction)[0]["id"]
+        other = self.enterContext(Gateway(node.address(), self.cluster.name, timeout=PATIENCE))
+        session = other.ask(CALL, ANSWER, group, open_session, 0, 0, b"")[4]
+        shell = self.enterContext(Tmux(self.client.command("--as", "ann", "--timeout", "30s", "shell"), columns=160))
+        shell.wait_for("gavel>")
+        # The shell reads the auction before it bids. That read waits for this mark, until the other bid takes it into the log.
+        faults.inject(node, sync_delay=2000)
+        other._send(CALL, [0, group, mark, 0, 0, b""])
+        shell.type(f"bid {auction} 11\n")
+        wait_until("the shell has sent its read", lambda: any(
+            row["name"] == "ann" and (row["calls"] or auction in row["watches"]) for row in self.client.ask("clients")), PATIENCE)
+        faults.heal(self.cluster)
+        other.ask(CALL, ANSWER, group, command, session, 1, pack([bid, [b"ben", [4200, b"EUR"]]]))
+        shell.wait_for(rf"\d  {auction}: .*42\.00")
+
+
+class UpgradeWhileReading(MixedClusterTest):
+    LANE = "patient"
+
+    def make_cluster(self) -> MixedCluster:
+        cluster = MixedCluster(self.directory, self.OPTIONS, released.FORMAT_4)
+        cluster.released = pathlib.Path(os.environ.get("GAVEL_RELEASED_BIN", cluster.released))
+        return cluster
+
+    def test_node_by_node(self) -> None:
+        """reads stay fresh while nodes are upgraded one by one under bids, and leave the log only after the last one"""
+        old_client = self.cluster.released_client()
+        auction, quiet = self.auction(), self.auction("a vase")
+        group = replicas(self.client, auction)[0]["id"]
+        load = self.load(auction, count=1, client=old_client)
+        readers = Readers(self.cluster, lambda: {group: load})
+        self.addCleanup(readers.stop)
+
+        def read_is_logged(node: Node) -> bool:
+            client = self.cluster.client([node])
+            client.program = old_client.program
+            before = last_index(self.client, quiet)
+            client.ask("history", quiet)
+            return last_index(self.client, quiet) > before
+
+        def read_and_bid() -> None:
+            wanted = readers.record.checked + 30
+            self.bids(load, 20)
+            wait_until("further reads are served", lambda: readers.record.checked >= wanted, PATIENCE)
+
+        for node in self.cluster.nodes:
+            self.assertTrue(read_is_logged(self.cluster.node(1)))
+            read_and_bid()
+            self.upgrade(node)
+        wait_until("all groups have the new level",
+                   lambda: all(row["level"] >= QUORUM_READS for row in self.client.ask("status")["groups"]), PATIENCE, 0.2)
+        read_and_bid()
+        for node in self.cluster.nodes:
+            wait_until(f"{node.name} serves a read outside the log", lambda: not read_is_logged(node), PATIENCE)
+        self.assertEqual(readers.stop().problems, [])
+        self.assert_nothing_lost(auction, load)
