@@ -8,6 +8,12 @@
 #include "common/order/mistakes.hpp"
 
 namespace gavel::order {
+namespace {
+
+/// In election timeouts. A replica that reaches its leader but no quorum must not make every read wait for a timeout.
+constexpr int kReadSuspension = 10;
+
+}  // namespace
 
 Reads::Reads(Core& core) : core_(core), round_timeout_(core.alarms) {}
 
@@ -29,6 +35,7 @@ void Reads::submit(Submission submission) {
 // A committed view means that this replica has applied everything that earlier terms committed.
 bool Reads::can_bypass_log() const {
   if (!has(core_.applier.level(), Feature::quorum_reads) || core_.held || core_.diverged) return false;
+  if (core_.now.at < suspended_until_) return false;
   const Derived& derived = core_.log.derived();
   return core_.hears_leader() && derived.view.term == core_.promised && derived.view.slot <= core_.commit &&
          derived.config_slot <= core_.commit;
@@ -58,15 +65,14 @@ void Reads::on_reply(Uid from, const wire::ReadIndexReply& reply) {
 
 void Reads::advance() {
   if (waiting_.empty()) return;
-  if (!can_bypass_log() || !basis_holds() || round_timeout_.due(core_.now.at)) return move_into_log();
+  if (round_timeout_.due(core_.now.at)) suspended_until_ = core_.now.at + kReadSuspension * core_.options.suspicion;
+  if (!can_bypass_log() || !basis_holds()) return move_into_log();
   if (round_.reads == 0 && indexed_ < waiting_.size() && core_.publisher.idle()) start_round();
   serve();
   if (waits_for_empty_entries()) move_into_log();
 }
 
 void Reads::start_round() {
-  // In a partial partition, each of this voter's rounds would time out, while the log still works through the leader.
-  if (!core_.observer() && core_.is_voter() && !core_.mutually_heard()) return move_into_log();
   ++round_.number;
   round_.reads = waiting_.size() - indexed_;
   round_.replied.clear();

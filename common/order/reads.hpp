@@ -73,6 +73,7 @@ class Reads {
   Basis basis_;
   Round round_;
   Alarm round_timeout_;
+  TimePoint suspended_until_ = kLongAgo;  ///< After a timeout, reads use the log until then.
 };
 
 }  // namespace gavel::order

@@ -10,7 +10,6 @@ from contextlib import closing
 
 from advice_nodes_test import NodeAdviceTest
 from advice_test import PATIENCE
-from corruption_test import ASK_ITEMS_OF
 from databases_test import database_of, log_in, open_shop, put_on_sale
 from desk_test import Visitor
 from local_cluster import Node
@@ -108,7 +107,7 @@ class Replicas(NodeAdviceTest):
         products, customers = open_shop(visitor)
         put_on_sale(visitor, products, log_in(visitor, customers, b"selma"), b"A lamp")
         for _ in range(60):  # After a snapshot, the node cannot rebuild the database from its log.
-            visitor.ask(products, ASK_ITEMS_OF, b"selma", 0)
+            visitor.add_log_entry(products)
         self.assert_healthy()
         self.kill(*others)
         path = database_of(victim, products)

@@ -123,7 +123,7 @@ class Corruption(ClusterTest):
         self.assert_nothing_lost(auction, load, timeout=60)
 
         for count, kind in enumerate((ENTRY, SNAPSHOT), start=1):
-            visitor.ask(self.products, ASK_ITEMS_OF, b"selma", 0)
+            visitor.add_log_entry(self.products)
             self.flip_in_log(kind)
             self.expect_repair("log", count)
         self.kill(self.victim)

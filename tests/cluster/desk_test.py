@@ -45,6 +45,9 @@ class Visitor:
         self.number += 1
         return self.call(group, COMMAND, self.sessions[group], self.number, pack([kind, list(fields)]))
 
+    def add_log_entry(self, group: int) -> None:
+        self.call(group, OPEN)
+
     def ask(self, group, kind, *fields):
         return self.call(group, QUERY, body=pack([kind, list(fields)]))
 

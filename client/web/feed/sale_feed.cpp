@@ -149,8 +149,8 @@ void SaleFeed::put_lot(const sale::LotEntry& lot, Slot begun, Slot read_at) {
     return touch("views", number, begun);
   }
   put("lots", number, listed_lot_json(lot), begun);
-  // At the same index, a read outside the log has seen the whole entry, but a read in the log may precede a bid.
-  if (changed > read_at || (changed == read_at && lot.view.bids < views_[number].bids)) return;
+  // At the same index, the read has seen the whole entry, or else its response has arrived before the entry's events.
+  if (changed > read_at) return;
   take(lot.view, begun);
   as_read_[number] = digest;
 }

@@ -136,6 +136,16 @@ TEST_CASE_METHOD(Group, "P8 only voters' replies to this round in this term coun
   CHECK(answer(1, id, 1s).slot == (has_quorum ? start_index : start_index.next()));
 }
 
+TEST_CASE_METHOD(Group, "after a round has timed out, reads use the log at once for a few seconds") {
+  lose_to<wire::ReadIndexReply>(5);
+  answer(5, read(5), 1s);
+  answer(5, read(5), 10ms);
+  heal();
+  run(3s);
+  answer(5, read(5));
+  CHECK(new_entries() == 2);
+}
+
 TEST_CASE_METHOD(Group, "P8 a restarted voter reports the entries that it acknowledged before the restart") {
   isolate(1);
   answer(3, write(3));

@@ -5,7 +5,7 @@
 #include "node/gateway/clients.hpp"
 #include "node/gateway/watches.hpp"
 #include "node/host/event_history.hpp"
-#include "tests/unit/node/host/host_small_world.hpp"
+#include "tests/unit/node/host/host_cluster.hpp"
 
 namespace gavel::gateway {
 namespace {
