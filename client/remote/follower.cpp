@@ -11,9 +11,8 @@ constexpr std::size_t kMostTopics = 56;
 /// So many of them at most may be taken by what goes on around auctions: the auctions themselves come first.
 constexpr std::size_t kMostWithRooms = 32;
 
-/// Whether an event from the log entry of a read can be news. Bids and the close are checked for repeats later.
-bool may_follow_read(const auction::Event& event, WallTime known_end) {
-  if (const auto* extended = std::get_if<auction::PutOff>(&event)) return extended->end > known_end;
+/// Only these events of a read's own log entry are shown, because a repeat of them is recognized.
+bool is_bid_or_close(const auction::Event& event) {
   return std::holds_alternative<auction::NewHighest>(event) || std::holds_alternative<auction::Closed>(event);
 }
 
@@ -49,19 +48,18 @@ ClusterResult<void> Follower::follow(const directory::Auction& auction, bool wit
     on_closed(followed, {auction.id, *summary->value.outcome});
     return {};
   }
-  watch(followed, *summary);
+  watch(followed, summary->outcome.slot);
   return open_room_and_likes(followed);
 }
 
 // A read in the log can precede a bid in the same entry, so the watch starts at the beginning of that entry.
-void Follower::watch(Followed& followed, const Told<auction::Summary>& summary) {
+void Follower::watch(Followed& followed, Slot slot) {
   const GroupId group = followed.auction.group;
-  const Slot read_at = summary.outcome.slot;
-  const auto on_event = [this, group, read_at, end = summary.value.end](const client::Event& event) {
+  const auto on_event = [this, group, slot](const client::Event& event) {
     const auto at = followed_.find(group);
     const wire::Decoded<auction::Event> decoded(event.body);
     if (at == followed_.end() || at->second.restored || !decoded) return;
-    if (event.slot != read_at || may_follow_read(*decoded, end)) on_auction_event(at->second, *decoded);
+    if (event.slot != slot || is_bid_or_close(*decoded)) on_auction_event(at->second, *decoded);
   };
   const auto on_gap = [this, group](const client::Resync& resync) {
     const auto at = followed_.find(group);
@@ -70,7 +68,7 @@ void Follower::watch(Followed& followed, const Told<auction::Summary>& summary) 
     missed.recovered = resync.recovered;
     (resync.restored ? missed.restored : resync.slot == wire::kNoMoreEvents ? missed.given_up : missed.missed) = true;
   };
-  followed.watch = cluster_.connection().watch(group, read_at, 0, {}, {on_event, on_gap});
+  followed.watch = cluster_.connection().watch(group, slot, 0, {}, {on_event, on_gap});
 }
 
 ClusterResult<void> Follower::open_room_and_likes(Followed& followed) {
@@ -204,7 +202,7 @@ ClusterResult<void> Follower::go_on_restored(GroupId from) {
     on_closed(followed, {now->id, *summary->value.outcome});
     return {};
   }
-  watch(followed, *summary);
+  watch(followed, summary->outcome.slot);
   return in_room_and_likes(followed, [&](RoomAndLikes& room_and_likes) { return room_and_likes.go_on_restored(*now); });
 }
 

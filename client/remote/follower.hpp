@@ -58,7 +58,7 @@ class Follower {
     bool with_room_and_likes = true;
     std::unique_ptr<RoomAndLikes> room_and_likes;
   };
-  void watch(Followed& followed, const Told<auction::Summary>& summary);
+  void watch(Followed& followed, Slot slot);
   void watch_directory(Slot slot, std::uint32_t index);
   ClusterResult<void> open_room_and_likes(Followed& followed);
   static ClusterResult<void> in_room_and_likes(Followed& followed,
