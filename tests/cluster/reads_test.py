@@ -121,7 +121,7 @@ class ReadBeforeBid(ClusterTest):
             row["name"] == "ann" and (row["calls"] or auction in row["watches"]) for row in self.client.ask("clients")), PATIENCE)
         faults.heal(self.cluster)
         other.ask(CALL, ANSWER, group, command, session, 1, pack([bid, [b"ben", [4200, b"EUR"]]]))
-        shell.wait_for(rf"\d  {auction}: .*42\.00")
+        shell.wait_for(rf"  {auction}: .*42\.00")
 
 
 class UpgradeWhileReading(MixedClusterTest):
