@@ -22,24 +22,26 @@ TEST_CASE("a steady stream of reads commits nothing, and is not reported as a st
   CHECK(world.node(1).replica(kDirectoryGroup)->last() == before);
 }
 
-TEST_CASE("a stalled command of the accounts extends an auction, but the probes for that stall cause no further one") {
+TEST_CASE("a stalled command of the accounts is an outage of an auction, but the probes for it cause no other") {
   gateway::Market market(3, [](NodeSetup& setup) { setup.client_is_local = [] { return true; }; });
   auto& world = market.world;
   market.greet(1, "ann");
   market.enrol(1, "ann");
-  const auto auction = start_auction(world, 1, 12s);
+  const auto auction = start_auction(world, 1, 50s);
   const auto session = world.open_session(1, "opener", kDirectoryGroup);
   const Bytes require_accounts = wire::encode_any(directory::Command{directory::SetHouseRules{true}});
   world.call(1, "opener", command(kDirectoryGroup, session, 1, require_accounts));
-  world.run(9s);
-  const auto book = [&]() -> const AuctionBook& { return world.node(3).auction(auction.group)->book(); };
-  const WallTime end = book().end();
+  world.run(5s);
+  const order::Replica& bidding = *world.node(3).replica(auction.group);
   const Slot before = world.node(1).replica(market.people)->last();
 
   for (const auto uid : {1U, 2U, 3U}) world.at(uid).sync_time = 2s;
   world.client_sends(1, "ann", asking(market.people, wire::CallKind::open, {}));
-  CHECK(world.run_until([&] { return book().outcome().has_value(); }, 30s));
-  CHECK(book().end() > end);
+  world.run(6s);
+  const Slot declared = bidding.last();
+  CHECK(bidding.entry(declared).outage >= 1s);
+  world.run(6s);
+  CHECK(bidding.last() == declared);
   CHECK(world.node(1).replica(market.people)->last() == before.next());
 }
 
