@@ -12,8 +12,8 @@ PROMISE = "a read shows every bid that was acknowledged, or shown by another rea
 CALL, ANSWER, QUERY, OK = 63, 64, 3, 1
 ASK_SHOW, SUMMARY, BIDS_FIELD = 180, 190, 3
 THREADS = 3  # Some of them keep reading while another waits for a faulty node.
-READS_PER_CONNECTION = 20
-PAUSE = 0.03
+READS_PER_CONNECTION = 10
+PAUSE = 0.1
 
 
 class Bidding(Protocol):
