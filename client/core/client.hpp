@@ -66,7 +66,8 @@ class Client {
   void set_log_in(std::string account, Bytes id);
 
   /// Events after (`slot`, `index`), each once and in order. {0, 0}: from now on, where "now" is when the gateway hears
-  /// of it. To miss nothing, read the state first and watch from the slot of that answer, with kWholeSlot as index.
+  /// of it. To miss nothing, read the state first and watch from the slot of that answer, with index 0, and skip
+  /// the events that the state includes. A query can precede commands in its log entry.
   /// A group's topics are the service's to name; the main one is empty.
   void watch(TimePoint now, GroupId group, Slot slot = {}, std::uint32_t index = 0, Bytes topic = {});
   void unwatch(GroupId group, const Bytes& topic = {});

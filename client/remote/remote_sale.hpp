@@ -51,7 +51,7 @@ class RemoteSale {
                              const Progress& progress = {});
   ClusterResult<void> put_picture(const Bytes& hash, const Bytes& picture);
 
-  /// For reading a whole sale. Only the next query goes through the log. Later ones read a replica that has applied at
+  /// For reading a whole sale. Only the next query is linearizable. Later ones read a replica that has applied at
   /// least as much, so they reflect every command that was acknowledged before this call.
   void read_in_bulk() { bulk_floor_ = Slot{}; }
 
