@@ -11,6 +11,11 @@ constexpr std::size_t kMostTopics = 56;
 /// So many of them at most may be taken by what goes on around auctions: the auctions themselves come first.
 constexpr std::size_t kMostWithRooms = 32;
 
+/// Only these events of a read's own log entry are shown, because a repeat of them is recognized.
+bool is_bid_or_close(const auction::Event& event) {
+  return std::holds_alternative<auction::NewHighest>(event) || std::holds_alternative<auction::Closed>(event);
+}
+
 }  // namespace
 
 Follower::Follower(Cluster& cluster, std::function<void(const Telling&)> tell, bool with_room_and_likes)
@@ -29,7 +34,6 @@ ClusterResult<void> Follower::follow(const directory::Auction& auction, bool wit
     return fail(ErrorKind::rejected, "cannot watch another auction: you are already watching " + std::to_string(open),
                 {Remedy::follow_fewer});
   }
-  // The state is read at some slot; the events from the next slot on are all that it does not hold.
   const auto summary = cluster_.show(auction);
   if (!summary) return fail(summary.error());
   Followed& followed = followed_[auction.group];
@@ -48,24 +52,23 @@ ClusterResult<void> Follower::follow(const directory::Auction& auction, bool wit
   return open_room_and_likes(followed);
 }
 
+// A read in the log can precede a bid in the same entry, so the watch starts at the beginning of that entry.
 void Follower::watch(Followed& followed, Slot slot) {
   const GroupId group = followed.auction.group;
-  followed.watch = cluster_.connection().watch(group, slot, client::kWholeSlot, {},
-                                               {[this, group](const client::Event& event) {
-                                                  const auto at = followed_.find(group);
-                                                  const wire::Decoded<auction::Event> decoded(event.body);
-                                                  if (at != followed_.end() && !at->second.restored && decoded)
-                                                    on_auction_event(at->second, *decoded);
-                                                },
-                                                [this, group](const client::Resync& resync) {
-                                                  const auto at = followed_.find(group);
-                                                  if (at == followed_.end()) return;
-                                                  auto& missed = at->second;
-                                                  missed.recovered = resync.recovered;
-                                                  (resync.restored                      ? missed.restored
-                                                   : resync.slot == wire::kNoMoreEvents ? missed.given_up
-                                                                                        : missed.missed) = true;
-                                                }});
+  const auto on_event = [this, group, slot](const client::Event& event) {
+    const auto at = followed_.find(group);
+    const wire::Decoded<auction::Event> decoded(event.body);
+    if (at == followed_.end() || at->second.restored || !decoded) return;
+    if (event.slot != slot || is_bid_or_close(*decoded)) on_auction_event(at->second, *decoded);
+  };
+  const auto on_gap = [this, group](const client::Resync& resync) {
+    const auto at = followed_.find(group);
+    if (at == followed_.end()) return;
+    auto& missed = at->second;
+    missed.recovered = resync.recovered;
+    (resync.restored ? missed.restored : resync.slot == wire::kNoMoreEvents ? missed.given_up : missed.missed) = true;
+  };
+  followed.watch = cluster_.connection().watch(group, slot, 0, {}, {on_event, on_gap});
 }
 
 ClusterResult<void> Follower::open_room_and_likes(Followed& followed) {

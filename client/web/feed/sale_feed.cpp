@@ -149,7 +149,8 @@ void SaleFeed::put_lot(const sale::LotEntry& lot, Slot begun, Slot read_at) {
     return touch("views", number, begun);
   }
   put("lots", number, listed_lot_json(lot), begun);
-  if (changed >= read_at) return;
+  // At the same index, the read has seen the whole entry, or else its response has arrived before the entry's events.
+  if (changed > read_at) return;
   take(lot.view, begun);
   as_read_[number] = digest;
 }
