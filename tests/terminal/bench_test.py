@@ -269,6 +269,23 @@ class Bench(BenchTest):
             self.assertEqual(running.returncode, 130, errors)
         self.assertEqual(list(self.place.iterdir()), [])
 
+    def test_reads_of_one_lot_report_the_syncs_that_they_cause(self) -> None:
+        [row] = self.ask("reads", "--for", "1s", "--warm-up", "100ms", "--in-flight", 1, "--sync-delay", "10ms")
+        self.check_load(row)
+        self.assertEqual((row["in_flight"], row["sync_delay_us"], row["refused"]), (1, 10_000, 0))
+        self.assertLess(row["syncs_per_read"], 2, "a read in the log needs a sync on two nodes")
+
+    def test_reads_refuse_a_sync_delay_that_cannot_apply(self) -> None:
+        self.assertIn("at most 2s", self.run_bench("reads", "--sync-delay", "3s", code=2).stderr)
+        self.assertIn("omit --durability", self.run_bench("reads", "--sync-delay", "1ms", "--durability", "memory", code=2).stderr)
+
+    def test_each_ordering_policy_gets_a_row(self) -> None:
+        rows = self.ask("policies", "--runs", 1, "--for", "500ms")
+        self.assertEqual([(row["policy"], row["failed"]) for row in rows], [("sequencer", 0), ("rotating", 0), ("raft", 0)])
+        for row in rows:
+            self.assertGreater(row["per_second"], 0)
+            self.assertGreater(row["single_p50_us"], 0)
+
     def test_keys_are_measured_beside_none(self) -> None:
         rows = self.ask("keys", "--lots", 5, "--runs", 1, "--for", "200ms")
         self.assertEqual(rows[0]["what"], "bids a second, 512 in flight")

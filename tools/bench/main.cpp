@@ -25,6 +25,7 @@ constexpr const char* kAbout =
     "  gavel-bench bids                               bid throughput, latency and CPU time\n"
     "  gavel-bench bids --in-flight 1 --clients 1     one bid at a time\n"
     "  gavel-bench bids --sweep auto --plot bids.svg  latency at different rates\n"
+    "  gavel-bench reads                              read throughput, latency and disk syncs\n"
     "  gavel-bench limits                             bids compared with raw messages and disk syncs\n"
     "  gavel-bench failover                           time from a leader's failure to the next bid\n"
     "  gavel-bench shop                               sellers and buyers, with node failures\n"
@@ -91,6 +92,8 @@ int main(int argc, char** argv) {
   app.remove_option("--output");
   add_output_option(app, context);
   add_bids_command(app, context);
+  add_reads_command(app, context);
+  add_policies_command(app, context);
   add_likes_command(app, context);
   add_limits_command(app, context);
   add_failover_command(app, context);

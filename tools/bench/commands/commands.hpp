@@ -34,8 +34,12 @@ args::Option* add_placement_option(args::Command& app, bool& spread);
 void add_cluster_options(args::Command& command, Context& context, std::size_t nodes);
 /// A length of time as it was typed for that option; more than nothing. Throws Failure{usage}.
 Duration length_option(const std::string& option, const std::string& text);
+/// The same for --sync-delay, which nodes limit.
+Duration sync_delay_option(const std::string& text);
 
 void add_bids_command(args::Command& app, Context& context);
+void add_reads_command(args::Command& app, Context& context);
+void add_policies_command(args::Command& app, Context& context);
 void add_likes_command(args::Command& app, Context& context);
 void add_limits_command(args::Command& app, Context& context);
 void add_failover_command(args::Command& app, Context& context);

@@ -65,13 +65,6 @@ FailoverFigures run_failovers(Context& context, const FailoverOptions& options) 
   return measure_failover(target, options, say);
 }
 
-Duration sync_delay_option(const std::string& text) {
-  const Duration delay = length_option("--sync-delay", text);
-  if (delay > 2s)
-    cli::fail_with(cli::Exit::usage, "--sync-delay: the delay must be at most 2s, such as --sync-delay 400ms");
-  return delay;
-}
-
 cli::Exit failover(Context& context, const FailoverOptions& options) {
   if (context.target.given)
     cli::fail_with(

@@ -66,6 +66,14 @@ void add_load_options(args::Command& command, TypedLoad& typed) {
       ->type_name("DURATION");
 }
 
+void add_through_option(args::Command& command, TypedLoad& typed, const std::string& help) {
+  command.add_option("--through", typed.through, help)
+      ->check([](const std::string& text) {
+        return kGateways.contains(text) ? "" : "invalid value '" + text + "': expected all, one or leader";
+      })
+      ->type_name("WHICH");
+}
+
 void add_bid_options(args::Command& command, TypedLoad& typed) {
   command.add_option("--size", typed.size, "Pad each bid to this size, as far as its fields allow")
       ->check(args::Range(1, 65'536).description(""))
@@ -78,15 +86,9 @@ void add_bid_options(args::Command& command, TypedLoad& typed) {
       })
       ->capture_default_str()
       ->type_name("HOW");
-  command
-      .add_option(
-          "--through", typed.through,
-          "Connect to all nodes, to one, or to the leader of the first auction (default: all, or one if several "
-          "clients send rising bids to an auction)")
-      ->check([](const std::string& text) {
-        return kGateways.contains(text) ? "" : "invalid value '" + text + "': expected all, one or leader";
-      })
-      ->type_name("WHICH");
+  add_through_option(command, typed,
+                     "Connect to all nodes, to one, or to the leader of the first auction (default: all, or one if "
+                     "several clients send rising bids to an auction)");
   command.add_option("--auctions", typed.auctions, "Spread the clients evenly over N auctions")
       ->check(args::Range(1, 900).description(""))
       ->capture_default_str()

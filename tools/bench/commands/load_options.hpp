@@ -25,6 +25,7 @@ struct TypedLoad {
 };
 
 void add_load_options(args::Command& command, TypedLoad& typed);
+void add_through_option(args::Command& command, TypedLoad& typed, const std::string& help);
 void add_bid_options(args::Command& command, TypedLoad& typed);
 /// Throws Failure{usage}.
 BidsOptions understand(TypedLoad typed);

@@ -121,4 +121,11 @@ Duration length_option(const std::string& option, const std::string& text) {
   return length;
 }
 
+Duration sync_delay_option(const std::string& text) {
+  const Duration delay = length_option("--sync-delay", text);
+  if (delay > 2s)
+    cli::fail_with(cli::Exit::usage, "--sync-delay: the delay must be at most 2s, such as --sync-delay 400ms");
+  return delay;
+}
+
 }  // namespace gavel::bench

@@ -17,6 +17,7 @@ class Work {
   struct Request {
     GroupId group;
     Bytes body;
+    bool is_query = false;
   };
   virtual Request next(std::size_t client) = 0;
   virtual Judged judge(std::size_t client, const client::Outcome& outcome) = 0;

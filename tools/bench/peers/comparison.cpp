@@ -33,9 +33,9 @@ std::string text(double value) {
 
 std::string range(const Spread& spread) { return text(spread.least) + " to " + text(spread.most); }
 
-std::string figure_name(const std::string& figure) {
-  if (figure == "per_second") return "writes/s";
-  return figure == "p50_us" ? "median us" : "p99 us";
+std::string figure_name(const Pairing& pairing) {
+  if (pairing.figure == "per_second") return is_read(pairing.load) ? "reads/s" : "writes/s";
+  return pairing.figure == "p50_us" ? "median us" : "p99 us";
 }
 
 const char* durability(bool durable) { return durable ? "fsync" : "memory"; }
@@ -49,7 +49,8 @@ const std::vector<Pairing>& pairings() {
       {"zookeeper", LoadKind::single, true, "p50_us", 0.6},  {"nats", LoadKind::full, false, "per_second", 10},
       {"corosync", LoadKind::full, false, "per_second", 25}, {"postgresql", LoadKind::full, true, "per_second", 5},
       {"postgresql", LoadKind::full, true, "p50_us", 0.5},   {"postgresql", LoadKind::single, true, "p50_us", 0.5},
-      {"etcd", LoadKind::best, true, "per_second", 30},
+      {"etcd", LoadKind::best, true, "per_second", 30},      {"etcd", LoadKind::full_reads, true, "per_second", 1},
+      {"etcd", LoadKind::single_read, true, "p50_us", 1},
   };
   return kAll;
 }
@@ -86,6 +87,10 @@ std::string described(LoadKind load, std::size_t in_flight) {
       return "one at a time";
     case LoadKind::best:
       return "at its best depth";
+    case LoadKind::full_reads:
+      return std::to_string(in_flight) + " reads in flight";
+    case LoadKind::single_read:
+      return "one read at a time";
     case LoadKind::half:
       break;
   }
@@ -123,7 +128,7 @@ cli::Row Comparison::pair_row(const Pairing& pairing, const Judged& judged, bool
   cli::Row row{{"peer", pairing.peer},
                {"setting", described(pairing.load, in_flight_)},
                {"durability", durability(pairing.durable)},
-               {"figure", for_people ? figure_name(pairing.figure) : pairing.figure},
+               {"figure", for_people ? figure_name(pairing) : pairing.figure},
                {"rounds", judged.rounds}};
   const std::pair<const char*, const Spread&> spreads[] = {
       {"theirs", judged.theirs}, {"ours", judged.ours}, {"ratio", judged.ratio}};
@@ -202,12 +207,17 @@ std::vector<cli::Section> Comparison::sections(bool for_people) const {
                       {"node_cpu_us", "NODE CPU us/op"}},
                      {},
                      ""};
+  cli::Section reads = loads;
+  reads.name = "reads";
+  *std::ranges::find(reads.columns, std::string_view("per_second"), &cli::Column::key) = {"per_second", "READS/S"};
   for (const auto& [key, rounds] : rounds_) {
-    loads.rows.push_back(load_row(std::get<0>(key), key, rounds, &Round::theirs));
-    loads.rows.push_back(load_row("gavel", key, rounds, &Round::ours));
+    auto& rows = is_read(std::get<1>(key)) ? reads.rows : loads.rows;
+    rows.push_back(load_row(std::get<0>(key), key, rounds, &Round::theirs));
+    rows.push_back(load_row("gavel", key, rounds, &Round::ours));
   }
   std::vector<cli::Section> all{std::move(pairs)};
   if (!loads.rows.empty()) all.push_back(std::move(loads));
+  if (!reads.rows.empty()) all.push_back(std::move(reads));
   if (!failures_.empty())
     all.push_back({"failures", {{"peer", "FAILED"}, {"round", "ROUND"}, {"reason", "REASON"}}, failures_, ""});
   return all;

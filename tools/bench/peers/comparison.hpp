@@ -14,11 +14,15 @@ namespace gavel::peers {
 
 /// Loads that both sides are put under.
 enum class LoadKind : std::uint8_t {
-  full,    ///< so many in flight as the run says: the most that it takes
-  single,  ///< one at a time
-  half,    ///< at a constant rate, half of the full load's of the same side in the same round
-  best     ///< the depth of kDepths at which that side takes the most
+  full,        ///< so many in flight as the run says: the most that it takes
+  single,      ///< one at a time
+  half,        ///< at a constant rate, half of the full load's of the same side in the same round
+  best,        ///< the depth of kDepths at which that side takes the most
+  full_reads,  ///< Like `full`, with linearizable reads of one value.
+  single_read  ///< Like `single`, with the same reads.
 };
+
+constexpr bool is_read(LoadKind load) { return load == LoadKind::full_reads || load == LoadKind::single_read; }
 
 inline constexpr std::size_t kDepths[] = {512, 2048, 4096};
 

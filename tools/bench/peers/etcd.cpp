@@ -34,6 +34,7 @@ grpc::ByteBuffer buffer(const std::string& bytes) {
 /// One call, from its beginning to the answer. Its address is its tag.
 struct Call {
   std::uint64_t token = 0;
+  std::size_t least_bytes = 0;  ///< A shorter response lacks the value, and counts as a failure.
   grpc::ClientContext context;
   grpc::ByteBuffer answer;
   grpc::Status status;
@@ -73,12 +74,12 @@ class Etcd final : public Peer {
 
   bool put(std::uint64_t token) override {
     const std::uint64_t n = next_.fetch_add(1, std::memory_order_relaxed);
-    char key[24];
-    std::snprintf(key, sizeof key, "bench/%010u", static_cast<unsigned>(n % kKeys));
-    auto* call = new Call;  // complete() has it next
-    call->token = token;
-    under_way_.fetch_add(1, std::memory_order_relaxed);
-    call->begin(*stubs_[n % stubs_.size()], etcd::kPut, etcd::put_request(key, value_), *queue_);
+    send(n, token, etcd::kPut, etcd::put_request(key_of(n), value_), 0);
+    return true;
+  }
+
+  bool get(std::uint64_t token) override {
+    send(next_.fetch_add(1, std::memory_order_relaxed), token, etcd::kRange, range_, kValueSize);
     return true;
   }
 
@@ -98,6 +99,21 @@ class Etcd final : public Peer {
   std::vector<pid_t> nodes() override { return nodes_.pids(); }
 
  private:
+  static std::string key_of(std::uint64_t n) {
+    char key[24];
+    std::snprintf(key, sizeof key, "bench/%010u", static_cast<unsigned>(n % kKeys));
+    return key;
+  }
+
+  void send(std::uint64_t n, std::uint64_t token, const char* method, const std::string& request,
+            std::size_t least_bytes) {
+    auto* call = new Call;  // complete() has it next
+    call->token = token;
+    call->least_bytes = least_bytes;
+    under_way_.fetch_add(1, std::memory_order_relaxed);
+    call->begin(*stubs_[n % stubs_.size()], method, request, *queue_);
+  }
+
   static std::string name(std::size_t node) { return "e" + std::to_string(node + 1); }
   std::uint16_t client_port(std::size_t node) const { return ports_[node]; }
   std::uint16_t peer_port(std::size_t node) const { return ports_[kNodes + node]; }
@@ -175,7 +191,7 @@ class Etcd final : public Peer {
     bool ok = false;
     while (queue_->Next(&tag, &ok)) {
       const std::unique_ptr<Call> call(static_cast<Call*>(tag));
-      completions_->on_done(call->token, ok && call->status.ok());
+      completions_->on_done(call->token, ok && call->status.ok() && call->answer.Length() >= call->least_bytes);
       under_way_.fetch_sub(1, std::memory_order_relaxed);
     }
   }
@@ -185,6 +201,7 @@ class Etcd final : public Peer {
   std::uint16_t leader_ = 0;
 
   const std::string value_ = std::string(kValueSize, 'v');
+  const std::string range_ = etcd::range_request(key_of(0));
   Completions* completions_ = nullptr;
   std::unique_ptr<grpc::CompletionQueue> queue_;
   std::vector<std::unique_ptr<grpc::GenericStub>> stubs_;

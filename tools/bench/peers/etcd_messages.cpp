@@ -92,6 +92,12 @@ std::string put_request(std::string_view key, std::string_view value) {
   return out;
 }
 
+std::string range_request(std::string_view key) {
+  std::string out;
+  append_bytes(out, 1, key);
+  return out;
+}
+
 std::optional<Status> read_status(std::string_view bytes) {
   const auto leader = find_number(bytes, 4);
   if (!leader) return std::nullopt;

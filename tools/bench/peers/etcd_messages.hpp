@@ -1,4 +1,4 @@
-// The two messages of etcd's API (etcdserverpb, version 3) that writing to it takes, in protobuf's wire format.
+// The messages of etcd's API (etcdserverpb, version 3) that the comparison needs, in protobuf's wire format.
 #pragma once
 
 #include <cstdint>
@@ -9,10 +9,14 @@
 namespace gavel::peers::etcd {
 
 inline constexpr const char* kPut = "/etcdserverpb.KV/Put";
+inline constexpr const char* kRange = "/etcdserverpb.KV/Range";
 inline constexpr const char* kStatus = "/etcdserverpb.Maintenance/Status";
 
 /// PutRequest {bytes key = 1; bytes value = 2}
 std::string put_request(std::string_view key, std::string_view value);
+
+/// RangeRequest {bytes key = 1}. The read is linearizable, because `serializable` is not set.
+std::string range_request(std::string_view key);
 
 /// Of StatusResponse {ResponseHeader header = 1 {uint64 member_id = 2}; uint64 leader = 4}; StatusRequest is empty.
 struct Status {

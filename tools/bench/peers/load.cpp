@@ -86,7 +86,7 @@ class Running : public Completions {
 
   bool in_window(Instant now) const { return now >= begin_ && now < end_; }
   void begin_one(std::uint64_t token) {
-    if (peer_.put(token)) return;
+    if (load_.reads ? peer_.get(token) : peer_.put(token)) return;
     const std::lock_guard lock(mutex_);
     ++failed_;
     --under_way_;
@@ -100,10 +100,11 @@ class Running : public Completions {
     stop();
     const bool drained = wait_until(kDrain, [this] { return idle(); });
     const std::lock_guard lock(mutex_);
-    if (failed_ > 0) cli::fail_with(cli::Exit::internal, std::to_string(failed_) + " writes failed");
-    if (!drained) cli::fail_with(cli::Exit::internal, std::to_string(under_way_) + " writes were not answered in time");
+    if (failed_ > 0) cli::fail_with(cli::Exit::internal, std::to_string(failed_) + " requests failed");
+    if (!drained)
+      cli::fail_with(cli::Exit::internal, std::to_string(under_way_) + " requests were not answered in time");
     measured_->writes = measured_->latencies.count();
-    if (measured_->writes == 0) cli::fail_with(cli::Exit::internal, "no write was answered in that time");
+    if (measured_->writes == 0) cli::fail_with(cli::Exit::internal, "no request was answered in that time");
   }
 
   Peer& peer_;

@@ -15,6 +15,7 @@ struct Load {
   double rate = 0;  ///< writes a second; 0: closed
   Duration warm_up = 1s;
   Duration measured = 5s;
+  bool reads = false;  ///< Send reads instead of writes.
 };
 
 struct Measured {

@@ -60,14 +60,13 @@ std::size_t clients_for(std::size_t in_flight) {
 
 cli::Row measure_ours(const std::string& program, const Place& place, const Load& load, bool durable) {
   std::vector<std::string> command{
-      program,        "bids",
-      "--lots",       "500",
-      "--amounts",    "rising",
+      program,        load.reads ? "reads" : "bids",
       "--durability", durable ? "fsync" : "memory",
       "--clients",    std::to_string(load.rate > 0 ? kClientsOfRate : clients_for(load.in_flight)),
-      "--size",       std::to_string(kValueSize),
       "--for",        milliseconds(load.measured),
       "--warm-up",    milliseconds(load.warm_up)};
+  if (!load.reads)
+    command.insert(command.end(), {"--lots", "500", "--amounts", "rising", "--size", std::to_string(kValueSize)});
   if (load.in_flight == 1 && load.rate == 0) command.insert(command.end(), {"--through", "leader"});  // as the peers'
   if (load.rate > 0)
     command.insert(command.end(), {"--rate", std::to_string(load.rate)});
@@ -76,7 +75,7 @@ cli::Row measure_ours(const std::string& program, const Place& place, const Load
   const cli::Row read = measure_by(std::move(command), place, load);
   const cli::Row row = read.is_array() && !read.empty() ? read.front() : read;
   if (const auto failed = row.value("failed", 0) + row.value("unanswered", 0) + row.value("refused", 0); failed > 0)
-    cli::fail_with(cli::Exit::internal, std::to_string(failed) + " bids failed or were refused");
+    cli::fail_with(cli::Exit::internal, std::to_string(failed) + " requests failed or were refused");
   return row;
 }
 

@@ -39,6 +39,8 @@ class Peer {
   /// Begins one write, which Completions hears of under this token. From any thread, that of a completion too.
   /// False: it did not begin, and nobody will hear of it.
   virtual bool put(std::uint64_t token) = 0;
+  /// Like put(), but begins a linearizable read of the first value that was written. Only etcd is compared on reads.
+  virtual bool get(std::uint64_t /*token*/) { return false; }
   /// Closes the connections, if there are any; nobody hears of anything after that. If writes are still under way after
   /// some seconds, it ends the nodes: such a peer is of no more use.
   virtual void disconnect() = 0;

@@ -30,8 +30,8 @@ void warm_up(const Known& known, Peer& peer, std::size_t in_flight) {
 /// `before`: rows of the same side, of which the first is under the full load.
 cli::Row measure_under(const Needed& needed, const RunOptions& options, const std::vector<cli::Row>& before,
                        const std::function<cli::Row(const Load&)>& measure_side) {
-  Load load{options.in_flight, 0, options.warm_up, options.measured};
-  if (needed.load == LoadKind::single) load.in_flight = 1;
+  Load load{options.in_flight, 0, options.warm_up, options.measured, is_read(needed.load)};
+  if (needed.load == LoadKind::single || needed.load == LoadKind::single_read) load.in_flight = 1;
   if (needed.load == LoadKind::half) load.rate = before.front().value("per_second", 0.0) / 2;
   if (needed.load != LoadKind::best) return measure_side(load);
   cli::Row best = before.front();

@@ -80,6 +80,16 @@ TEST_CASE("a load of which two figures are compared runs once, and gives both") 
   CHECK(pairs[1]["reached"] == false);
 }
 
+TEST_CASE("reads are reported apart from writes") {
+  Comparison comparison(512);
+  comparison.add("etcd", {LoadKind::full_reads, true}, rate(10'000), rate(20'000));
+  const auto sections = comparison.sections(true);
+  CHECK(only_pair(sections)["figure"] == "reads/s");
+  CHECK(only_pair(sections)["setting"] == "512 reads in flight");
+  REQUIRE(sections.size() == 2);
+  CHECK(sections.back().name == "reads");
+}
+
 TEST_CASE("a round that failed is told of with its reason, beside what was measured") {
   Comparison comparison(512);
   comparison.add("nats", {LoadKind::full, false}, rate(10'000), rate(70'000));

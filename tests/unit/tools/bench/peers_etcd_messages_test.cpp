@@ -11,6 +11,10 @@ TEST_CASE("a write to etcd is two fields of bytes, each with its length before i
   CHECK(etcd::put_request("", "") == "\x0a\x00\x12\x00"s);
 }
 
+TEST_CASE("a read from etcd has only a key, so it is linearizable") {
+  CHECK(etcd::range_request("key") == "\x0a\x03key");
+}
+
 TEST_CASE("a length that needs more than seven bits goes low bits first") {
   const std::string value(300, 'v');
   CHECK(etcd::put_request("k", value) == "\x0a\x01k\x12\xac\x02"s + value);
