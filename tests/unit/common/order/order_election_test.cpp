@@ -200,6 +200,48 @@ TEST_CASE("P3: a candidate that cut its tail while restoring goes by the log tha
   CHECK(to_itself == 0);
 }
 
+TEST_CASE("P3: a late recovery response cannot remove a committed entry from the winner's log") {
+  Pipe pipe;
+  pipe.found({1, 2, 3});
+  const auto old_term = term(1, 4);
+  const auto new_term = term(2, 5);
+  for (const std::uint64_t uid : {1, 2, 3}) {
+    pipe.crash(uid);
+    pipe[uid].disk.promised = new_term;
+  }
+  // Node 3 has missed two new voters. They and node 1 have committed index 4, where node 2 has an older entry.
+  pipe[1].disk.entries = {viewing(term(1, 2)), configuring(term(1, 2), voters({1, 2, 3, 4})),
+                          configuring(term(1, 2), voters({1, 2, 3, 4, 5}))};
+  pipe[2].disk.entries = pipe[1].disk.entries;
+  pipe[1].disk.entries.push_back(viewing(new_term));
+  pipe[2].disk.entries.push_back(viewing(old_term));
+
+  wire::Token token;
+  pipe.watch([&](std::uint64_t to, const wire::OrderMessage& message) {
+    if (const auto* seen = std::get_if<wire::Token>(&message); seen != nullptr && to == 3) token = *seen;
+  });
+  pipe.lose([](std::uint64_t, std::uint64_t, const wire::OrderMessage& message) {
+    const auto* fetch = std::get_if<wire::Fetch>(&message);
+    return fetch != nullptr && !fetch->recovery;
+  });
+  for (const std::uint64_t uid : {1, 2, 3}) pipe.start(uid);
+  pipe.slow_disk(3, 5ms);
+  REQUIRE(pipe.until([&] { return pipe[3].noted("adopts the log of n1"); }));
+
+  // While node 3 syncs those entries, a copy of its token arrives, and then a response from node 2.
+  pipe.step(3, Received{pipe[2].self, token});
+  wire::Entries late;
+  late.term = token.term;
+  late.entries = pipe[2].disk.entries;
+  late.recovery = true;
+  pipe.step(3, Received{pipe[2].self, late});
+  REQUIRE(pipe.at(3).entry(Slot{4}).term == old_term);
+
+  REQUIRE(pipe.until([&] { return pipe.leader() == 3; }));
+  CHECK(pipe.at(3).entry(Slot{4}).term == new_term);
+  CHECK(pipe.at(3).promised() == token.term);
+}
+
 TEST_CASE("P2: a leader that was cut off steps down, and what only it had ordered is replaced, not lost") {
   Pipe pipe;
   pipe.found({1, 2, 3});
