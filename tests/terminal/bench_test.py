@@ -270,7 +270,8 @@ class Bench(BenchTest):
         self.assertEqual(list(self.place.iterdir()), [])
 
     def test_reads_of_one_lot_report_the_syncs_that_they_cause(self) -> None:
-        [row] = self.ask("reads", "--for", "1s", "--warm-up", "100ms", "--in-flight", 1, "--sync-delay", "10ms")
+        patient = "--node-option=--suspect=2000"  # After an election timeout, reads use the log.
+        [row] = self.ask("reads", "--for", "1s", "--warm-up", "100ms", "--in-flight", 1, "--sync-delay", "10ms", patient)
         self.check_load(row)
         self.assertEqual((row["in_flight"], row["sync_delay_us"], row["refused"]), (1, 10_000, 0))
         self.assertLess(row["syncs_per_read"], 2, "a read in the log needs a sync on two nodes")
