@@ -215,9 +215,14 @@ void RingElection::recover(bool first_check) {
     return;
   }
   ballot->fetch.clear();
-  core_.run_when_durable([this, term = ballot->term] {
+  core_.run_when_durable([this, term = ballot->term, checked = std::pair(core_.log.last_term(), core_.log.last())] {
     auto* running = core_.ballot();
-    if (running != nullptr && running->term == term && running->home) running->won = true;
+    if (running == nullptr || running->term != term || !running->home) return;
+    running->won = checked == std::pair(core_.log.last_term(), core_.log.last());
+    if (running->won) return;
+    // I3: a late response has changed the log during the sync, and may have replaced committed entries.
+    running->best = {};
+    recover(false);
   });
 }
 

@@ -225,8 +225,11 @@ TEST_CASE("P3: a late recovery response cannot remove a committed entry from the
     return fetch != nullptr && !fetch->recovery;
   });
   for (const std::uint64_t uid : {1, 2, 3}) pipe.start(uid);
+  for (const std::uint64_t uid : {1, 2}) pipe.step(uid, SetDraining{true});  // Node 3 must be the candidate.
   pipe.slow_disk(3, 5ms);
-  REQUIRE(pipe.until([&] { return pipe[3].noted("adopts the log of n1"); }));
+  pipe.until([&] { return pipe[3].noted("adopts the log of n1"); });
+  CAPTURE(pipe[1].notes, pipe[2].notes, pipe[3].notes);
+  REQUIRE(pipe.at(3).last() == Slot{4});
 
   // While node 3 syncs those entries, a copy of its token arrives, and then a response from node 2.
   pipe.step(3, Received{pipe[2].self, token});
