@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
-"""Tests the scripts behind `make demo`, `make release-check` and .ci/run on small projects."""
+"""Tests the scripts behind `make demo`, `make package`, `make image`, `make release-check` and .ci/run on small projects."""
 
 import os
 import pathlib
+import shutil
 import subprocess
 import sys
 import tarfile
@@ -23,6 +24,10 @@ class BuildScripts(unittest.TestCase):
     def write(self, name: str, text: str = "") -> None:
         (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
         (self.folder / name).write_text(text)
+
+    def write_program(self, name: str, body: str) -> None:
+        self.write(name, f"#!/bin/sh\n{body}\n")
+        (self.folder / name).chmod(0o755)
 
     def output(self, *command: str | pathlib.Path, code: int = 0) -> str:
         done = subprocess.run(command, cwd=self.folder, env={"PATH": os.environ["PATH"]}, capture_output=True, text=True, timeout=60)
@@ -50,6 +55,31 @@ class BuildScripts(unittest.TestCase):
             self.write(name)
             shown = self.output(*command)
             self.assertEqual(("ran package" in shown, "ran tsan" in shown), (True, repeated), name)
+
+    def test_each_package_version_upgrades_the_previous_one(self) -> None:
+        versions = ["1.4.0"]  # The released packages have no suffix.
+        for version, revision, debian in (("1.4.0", "1", 12), ("1.4.0", "1", 13), ("1.4.0", "2", 12), ("1.5.0", "1", 12)):
+            self.write("os-release", f'ID=debian\nVERSION_ID="{debian}"\n')
+            versions.append(self.output(ROOT / "tools/package/version", version, revision, "./os-release").strip())
+            self.assertRegex(versions[-1], f"~deb{debian}$")
+            if shutil.which("dpkg"):
+                self.output("dpkg", "--compare-versions", versions[-2], "lt", versions[-1])
+
+    def test_the_image_is_built_by_the_first_engine_that_responds(self) -> None:
+        command = ("env", f"PATH={self.folder}:{os.environ['PATH']}", "BASE=my-base", ROOT / "tools/package/build-image")
+        for engine in ("docker", "podman", "buildah"):
+            self.write_program(engine, "exit 1")
+        self.output(*command, code=1)
+        for engine in ("buildah", "podman", "Docker"):
+            self.write_program(engine.lower(), f'echo {engine} "$@"')
+            shown = self.output(*command)
+            self.assertRegex(shown, f"^{engine} build .*--build-arg BASE=my-base")
+            self.assertEqual("--format docker" in shown, engine != "Docker")
+
+    def test_outside_linux_the_demo_prints_only_the_command_for_containers(self) -> None:
+        self.write_program("uname", "echo Darwin")
+        shown = self.output("sh", "-c", 'make=$(command -v make); PATH=$PWD "$make" -s -C "$0" demo 2>&1', ROOT, code=2)
+        self.assertRegex(shown, r"^.*make image && docker compose -f tools/package/cluster/compose.yaml run --rm bid.*\n$")
 
     def test_the_estimate_follows_the_speed_of_the_machine(self) -> None:
         self.assertEqual(progress.estimate(40, 25, 100), "about 2 min left")
