@@ -8,7 +8,7 @@ COPY tools/install-packages tools/packages.txt tools/
 RUN tools/install-packages tools/packages.txt programs documents package
 COPY . .
 # A desktop's virtual machine often has many cores and little memory, so by default each compiler gets 2.5 GB.
-ARG JOBS
+ARG JOBS=""
 RUN --mount=type=cache,id=gavel-ccache,target=/var/cache/ccache \
     jobs=$(awk -v cores="$(nproc)" '/^MemTotal/ { n = int($2 / 2500000); print (n < 1 ? 1 : n < cores ? n : cores) }' /proc/meminfo) && \
     CCACHE_DIR=/var/cache/ccache make package JOBS="${JOBS:-$jobs}" && \

@@ -52,10 +52,10 @@ services:
       - |
         gavel health --wait 60s --expect 5 || true
         if ! gavel auction show lamp >/dev/null 2>&1; then
-          gavel auction item add "A lamp" --start 20 --id lamp || true
-          gavel auction start lamp --duration 7d
+          gavel auction item add "A lamp" --start 20 --id lamp --as seller || true
+          gavel auction start lamp --duration 7d --as seller
         fi
-        exec gavel bid --screen lamp
+        exec gavel bid --screen lamp --as ann
   sniff:
     <<: *client
     command: [gavel-sniff, --screen]
