@@ -18,6 +18,11 @@ install  = tools/install-packages tools/packages.txt
 ctest    = ctest --test-dir $(1) -j $(or $(2),$(JOBS)) --output-on-failure --no-tests=error \
            --output-junit $(CURDIR)/build/results/$@-$(notdir $(1)).xml
 
+# Every target that compiles first installs its packages, so this stops all of them.
+ifneq ($(shell uname -s),Linux)
+install = $(error Gavel needs Linux, so run it in containers with "make image && docker compose -f tools/package/cluster/compose.yaml run --rm bid")
+endif
+
 # The quick build prefers clang, which is faster without optimization. Each build directory remembers its compiler, WERROR and UNITS.
 chosen_cxx     = $(filter-out default undefined,$(origin CXX))
 quick_compiler = $(if $(chosen_cxx),,quick-compiler)
@@ -199,8 +204,8 @@ quick-sim-tests: deps quick
 	@$(call targets,quick,gavel-sim sim-tests,$(with_tests))
 	@$(call ctest,build/quick) -L '^(sim|toolchain)$$' -E $(call listed,speed)
 
-release-check: ## run or resume the checks for a release: packages, lintian, large trials, fuzzing and sanitizers (hours; needs root)
-	@tools/make-parts build/release-check lintian check-package serve-trials \
+release-check: ## run or resume the checks for a release: packages, lintian, the image, large trials, fuzzing and sanitizers (hours; needs root)
+	@tools/make-parts build/release-check lintian check-package check-image serve-trials \
 	  --ignore-manual 'house-trials SEEDS=$(SEEDS)' 'fuzz SECONDS=$(or $(SECONDS),120)' asan tsan
 
 trials: serve-trials house-trials ## run serve-trials, and the model test of the whole house over SEEDS (default 1..2000: about ten minutes)
@@ -225,6 +230,7 @@ screenshots: deps modules ## take the screenshots of the README and the manual a
 	@for test in tutorial sample bank office_payouts gala; do SCREENSHOTS=tools/docs node tests/web/$$test.test.js || exit; done
 
 lintian: package
+	@$(install) lintian
 	@lintian --allow-root --fail-on error,warning build/package/*.deb
 
 sim: build ## run the simulator over SEEDS (default 1..2000)
@@ -290,9 +296,17 @@ package: ## build the Debian packages into build/package/ (REVISION=2 for a rebu
 	@$(call targets,release,$(shipped) gavel_group)
 	@tools/package/build $(REVISION)
 
-check-package: package ## install, use, upgrade and remove the packages in Debian 12 containers (five minutes; needs root)
+check-package: package ## install, use, upgrade and remove the packages in Debian containers (five minutes; needs root)
 	@$(install) check-package
 	@tests/install/packages_test
+
+.PHONY: image check-image
+image: ## build the container image localhost/gavel with Docker, Podman or Buildah (BASE= names another Debian image)
+	@tools/package/build-image
+
+check-image: package ## build the image from the packages, and run both Compose files in network namespaces (needs root)
+	@$(install) check-image
+	@tests/install/check_image
 
 clean: ## remove all build output
 	@rm -rf build $(modules)
