@@ -43,7 +43,7 @@ help: ## list the targets
 	@awk -f tools/make-help.awk Makefile
 
 deps: ## install the packages for development (tools/packages.txt); other targets install only what they need
-	@$(install) programs $(quick_compiler) documents test-libraries quick-tests long-tests lint
+	@$(install) programs $(quick_compiler) documents test-libraries quick-tests long-tests lint model
 
 deps-programs:
 	@$(install) programs
@@ -206,7 +206,7 @@ quick-sim-tests: deps quick
 
 release-check: ## run or resume the checks for a release: packages, lintian, the image, large trials, fuzzing and sanitizers (hours; needs root)
 	@tools/make-parts build/release-check lintian check-package check-image serve-trials \
-	  --ignore-manual 'house-trials SEEDS=$(SEEDS)' 'fuzz SECONDS=$(or $(SECONDS),120)' asan tsan
+	  --ignore-manual model 'house-trials SEEDS=$(SEEDS)' 'fuzz SECONDS=$(or $(SECONDS),120)' asan tsan
 
 trials: serve-trials house-trials ## run serve-trials, and the model test of the whole house over SEEDS (default 1..2000: about ten minutes)
 
@@ -236,6 +236,12 @@ lintian: package
 sim: build ## run the simulator over SEEDS (default 1..2000)
 	@build/bin/gavel-sim --seeds $(SEEDS) --jobs $(JOBS)
 	@build/bin/gavel-sim --seeds $(SEEDS) --jobs $(JOBS) --mode slow
+
+.PHONY: model
+model: ## check the ordering protocol's model with Spin (QUICK=1 omits the large configurations)
+	@$(install) model
+	@python3 -B tests/model/check_test.py
+	@python3 -B tests/model/check.py --jobs $(JOBS) $(if $(filter-out 0,$(QUICK)),--quick)
 
 fuzz-programs:
 	@$(install) programs fuzz
