@@ -186,7 +186,7 @@ class ClerksDesk {
     doubted_.reset();
     message_ = opened_.view.live.empty()
                    ? "no lot is open; press n to open lot " + entry_.text() + ", or Esc to clear"
-                   : "not recorded: press f (floor) or t (telephone) to bid " + entry_.text() + ", or Esc to clear";
+                   : "not recorded: press f or t to bid " + entry_.text() + ", h if it is a paddle, or Esc to clear";
   }
 
   /// Returns true if the key needs no further handling.

@@ -1,6 +1,7 @@
 #include "client/cli/terminal/question.hpp"
 
 #include <strings.h>
+#include <termios.h>
 #include <unistd.h>
 
 #include <iostream>
@@ -34,7 +35,9 @@ bool agrees(Context& context, const std::string& question) {
   std::string word;
   std::string rest;
   answer >> word >> rest;
-  return rest.empty() && (strcasecmp(word.c_str(), "y") == 0 || strcasecmp(word.c_str(), "yes") == 0);
+  if (rest.empty() && (strcasecmp(word.c_str(), "y") == 0 || strcasecmp(word.c_str(), "yes") == 0)) return true;
+  ::tcflush(STDIN_FILENO, TCIFLUSH);  // The remaining lines of a paste must not run as commands.
+  return false;
 }
 
 bool needs_confirmation(const Context& context) { return !context.assume_yes && somebody_is_there(context); }

@@ -95,10 +95,12 @@ Exit Shell::run_terminal() {
     const auto line = editor_->read();
     forget_interrupt();
     if (!line || is_exit(*line)) return last;
-    if (line->find_first_not_of(" \t") != std::string::npos) last = execute(*line);
+    if (line->find_first_not_of(" \t") == std::string::npos || line->front() == '#') continue;
+    last = execute(*line);
     for (Echo& echo : echoes_)
       if (echo.expires == kNever) echo.expires = last == Exit::ok ? bus::steady_now() + 2s : kLongAgo;
-    if (interrupted() || last == Exit::interrupted) editor_->discard_pasted_lines();
+    // After a failed login, for example, the next pasted line would bid as the previous user.
+    if (interrupted() || last != Exit::ok) editor_->discard_pasted_lines();
     forget_interrupt();
   }
 }
