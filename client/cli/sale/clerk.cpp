@@ -177,9 +177,8 @@ class ClerksDesk {
   /// Enter must not clear the line, because f would then bid the asking price.
   void explain_enter() {
     if (entry_.empty()) {
-      if (message_.empty() && opened_.view.paused == WallTime{})
-        message_ = awaits_paddle() ? "type the buyer's paddle first, then Enter"
-                                   : "Enter is needed only after a paddle; the other keys act immediately";
+      hint_ = awaits_paddle() ? "type the buyer's paddle first, then Enter"
+                              : "Enter is needed only after a paddle; the other keys act immediately";
       return;
     }
     kept_ = Kept::untouched;
@@ -213,6 +212,7 @@ class ClerksDesk {
   }
 
   void on_key(const screen::Key& key) {
+    hint_.clear();
     if (entry_.empty()) kept_ = Kept::no;
     if (kept_ != Kept::no && on_key_after_enter(key)) return;
     const bool at_terminal = ::isatty(STDIN_FILENO) != 0;
@@ -360,6 +360,7 @@ class ClerksDesk {
 
   void print_news() {
     if (!message_.empty()) std::cerr << "gavel: " << harmless(std::exchange(message_, {})) << '\n';
+    if (!hint_.empty()) std::cerr << "gavel: " << std::exchange(hint_, {}) << '\n';
     if (lot_ && standing() != shown_)
       context_.output().line(lot_row(opened_.id(), lot_->view, lot_->terms.title).row, shown_ = standing());
   }
@@ -404,9 +405,10 @@ class ClerksDesk {
     line(next == board_.lots().end() ? "" : "next: " + next->terms.number + "  " + next->terms.title, Ink::faint);
     const std::string& outage = context_.cluster().connection().outage();
     const bool shows_pause = message_.empty() && opened_.view.paused != WallTime{};
-    const std::string notice = !outage.empty() ? "NOT CONNECTED: " + outage
-                               : shows_pause   ? "the sale is paused"
-                                               : message_;
+    const std::string notice = !outage.empty()    ? "NOT CONNECTED: " + outage
+                               : shows_pause      ? "the sale is paused"
+                               : message_.empty() ? hint_
+                                                  : message_;
     for (const std::string& part : screen::wrap(notice, extent.columns)) line(part, Ink::bad);
     while (!frame.lines.empty() && frame.lines.size() >= extent.rows) frame.lines.erase(frame.lines.begin());
     entry_.draw(frame, "> ", extent.columns);
@@ -435,6 +437,7 @@ class ClerksDesk {
   std::optional<sale::Bid> doubted_;  ///< waits for a yes
   std::vector<staff::Buyer> buyers_;
   std::string message_;
+  std::string hint_;  ///< Shown until the next key, unless there is a warning.
   TimePoint discard_until_ = kLongAgo;
   bool quitting_ = false;
   bool refused_ = false;
