@@ -23,3 +23,4 @@ services:
 
 volumes:
   data:
+    name: gavel-house  # The default includes this folder's name, so renaming the folder would start an empty house.
