@@ -100,7 +100,7 @@ class Manual(unittest.TestCase):
     def test_a_cluster_test_causes_every_code(self) -> None:
         codes = finding_codes()
         tests = "".join(path.read_text() for path in (ROOT / "tests/cluster").glob("*_test.py"))
-        # Only an injected bug causes this finding, and the programs that the cluster tests run have none.
+        # Only an injected bug causes this finding, and a cluster test cannot turn one on.
         codes.remove("document_unbalanced")
         self.assertIn('"document_unbalanced"', (ROOT / "tests/unit/node/ledger/sale_corrections_test.cpp").read_text())
         self.assertEqual([code for code in codes if not re.search(rf'["\[]{code}\\?["\]]', tests)], [])
