@@ -121,6 +121,14 @@ function(gavel_add_tests_by_layer label)
   endforeach()
 endfunction()
 
+# Gives the current folder's tests more time if the programs are unoptimized or run under a sanitizer.
+function(gavel_allow_for_slow_programs)
+  if(GAVEL_QUICK OR GAVEL_SANITIZE)
+    get_property(tests DIRECTORY PROPERTY TESTS)
+    set_tests_properties(${tests} PROPERTIES TIMEOUT 900)
+  endif()
+endfunction()
+
 gavel_add_directories(unit property sim trace cluster terminal web released fuzz lint install)
 gavel_merge_tests()
 

@@ -71,8 +71,4 @@ set(name "terminal: gavel-bench and gavel-sim have the commands and flags that t
 add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/manual_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} --tools)
 set_tests_properties(${name} PROPERTIES LABELS sim TIMEOUT 120)
 
-# These tests start the programs hundreds of times, which takes longer without optimization or under a sanitizer.
-if(GAVEL_QUICK OR GAVEL_SANITIZE)
-  get_property(tests DIRECTORY PROPERTY TESTS)
-  set_tests_properties(${tests} PROPERTIES TIMEOUT 900)
-endif()
+gavel_allow_for_slow_programs()

@@ -12,9 +12,10 @@ foreach(test IN LISTS tests)
   if(NOT test MATCHES "/(words|story|openapi|invoice|failover)\\.")
     set_tests_properties(${name} PROPERTIES LABELS cluster RESOURCE_LOCK "cluster-timed;cluster-patient;cluster-idle")
     if(GAVEL_SANITIZE STREQUAL "asan" AND test MATCHES "/(${server_tests})\\.test\\.js$")
-      set_tests_properties(${name} PROPERTIES LABELS services TIMEOUT 900 COST 2)  # They run one at a time, so they start first.
+      set_tests_properties(${name} PROPERTIES LABELS services COST 2)  # They run one at a time, so they start first.
     elseif(TARGET threads-tests AND test MATCHES "/(${threaded_web_tests})\\.test\\.js$")
-      set_tests_properties(${name} PROPERTIES LABELS "cluster;threads" TIMEOUT 900)
+      set_tests_properties(${name} PROPERTIES LABELS "cluster;threads")
     endif()
   endif()
 endforeach()
+gavel_allow_for_slow_programs()
