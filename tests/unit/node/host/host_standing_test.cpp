@@ -159,14 +159,16 @@ TEST_CASE("P10 boundedness: many groups together hold little more of their logs 
     const auto* replica = world.node(1).replica(group);
     return kBody * (replica->last().value + 1 - replica->first().value);
   };
+  wire::Call command;
+  command.kind = wire::CallKind::command;
+  command.group = group;
+  command.session = world.open_session(1, "fan", group);
+  command.body = Bytes(kBody, 'x');
   const auto held_most = [&] {
     std::size_t most = 0;
     for (int i = 0; i < 250; ++i) {
-      wire::Call question;
-      question.kind = wire::CallKind::query;
-      question.group = group;
-      question.body = Bytes(kBody, 'x');
-      static_cast<void>(world.call(1, "fan", question));
+      ++command.number.value;
+      static_cast<void>(world.call(1, "fan", command));
       most = std::max(most, held());
     }
     return most;
