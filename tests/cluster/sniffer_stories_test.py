@@ -64,6 +64,7 @@ class Stories(ClusterTest):
         everybody = {node.name for node in self.cluster.nodes}
         wait_until("every node is heard", lambda: {row["from"] for row in sniffer.rows() if row["lane"] == "beat"} >= everybody, 10)
         auction = self.auction(order="raft")
+        wait_until("the sniffer has learned the auction's name", lambda: any(row["auction"] == auction for row in sniffer.rows()), 20)
         for price in (12, 14, 16):
             self.client.ask("bid", auction, f"{price}.00", "--as", "ann")
         leader = self.leader(auction)
