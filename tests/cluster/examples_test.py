@@ -77,9 +77,10 @@ class Examples(ManualTest):
 
     def test_sniffer(self) -> None:
         """the flags in the table of the sniffer's page show something of a recording, as far as they stand alone"""
-        self.load(self.auction())
+        load = self.load(self.auction())
         self.kill(self.manager())
         self.client.wait_for_leader("directory", other_than=[node.name for node in self.cluster.nodes if node not in self.cluster.live()])
+        load.end()  # Otherwise each command has a longer recording to read.
         table = (ROOT / SNIFFER).read_text().split("| To see | Use |")[1].split("\n\n")[0]
         ways = [way for way in re.findall(r"`(-[^`]*)`", table) if not re.search("FILE|SESSION|--story|--nth", way)]
         self.assertGreater(len(ways), 10)
