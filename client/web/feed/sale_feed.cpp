@@ -126,7 +126,8 @@ void SaleFeed::read_lots(Slot begun, std::vector<std::string> order) {
   ask(question, [this, begun, order = std::move(order)](const client::Outcome& outcome) mutable {
     const auto page = answer_in<sale::Lots, sale::Answer>(outcome);
     if (!page) return end_reading(&outcome);
-    if (order.empty()) heard_ = std::max(heard_, outcome.slot);
+    // A read may add no log entry. The position must still pass `begun`, or each visitor would get all lots twice.
+    if (order.empty()) heard_ = std::max({heard_, outcome.slot, begun.next()});
     for (const auto& lot : page->lots) {
       order.push_back(lot.terms.number);
       put_lot(lot, begun, outcome.slot);
