@@ -42,6 +42,15 @@ enum class Feature : Level {
   forgiving_guests = 6,    ///< An invited guest who signs up or resets a password keeps one paddle and one bill.
   gala_corrections = 6,    ///< Silent lots end alone, donors bid on their gifts, and staff cancel pledges.
   quorum_reads = 7,        ///< A replica serves a linearizable read outside the log, after it has asked a quorum.
+  person_bids = 7,         ///< Bids, limits and standings cover all paddles of one person.
+  confirmed_guests = 7,    ///< An invitation asks before it merges two names, and links are mailed first.
+  joined_wins = 7,         ///< A buyer's later wins in a timed sale share a message.
+  site_outages = 7,        ///< A site's outage extends lots, a long one postpones them, and an admin reopens many.
+  bank_layouts = 7,        ///< The ledger stores the staff's answers about each bank's files.
+  closed_periods = 7,      ///< No entry is dated in a closed period, and an offset has the date of its payment.
+  stored_tax_facts =
+      7,             ///< Standing terms decide a consignor's VAT, and a margin lot's credit lowers its premium first.
+  waiting_lots = 7,  ///< A settlement names the sold lots that wait for a later one.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }
