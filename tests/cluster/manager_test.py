@@ -7,6 +7,7 @@ from processes import wait_until
 from trade import Sale, Trade
 
 ROUNDS = 6
+LANES = 4
 
 
 class ManagerDeath(ClusterTest):
@@ -21,12 +22,15 @@ class ManagerDeath(ClusterTest):
 
     def test_while_auctions_start(self):
         """the manager is killed again and again while auctions start: no item is sold twice, forgotten or left in between"""
-        trade = Trade(self.cluster, lanes=4, seconds=(1.5, 3), bidders=1, seed=1)
+        # The final check reads each auction's replicas, and the nodes keep those of only the last 32 auctions.
+        trade = Trade(self.cluster, lanes=LANES, seconds=(1.5, 3), bidders=1, seed=1, most_unchecked=31 - ROUNDS * LANES)
         self.addCleanup(trade.abandon)
         sold = []
         for _ in range(ROUNDS):
             more = self.wait_for_sales(trade, 3)
             sold += more
+            for _ in range(LANES):
+                trade.checked()
             dead = self.manager()
             self.kill(dead)
             successor = self.client.wait_for_leader(DIRECTORY, other_than=[dead.name])
