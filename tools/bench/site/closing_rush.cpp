@@ -17,6 +17,7 @@ namespace {
 
 constexpr std::size_t kViewersOfLot = 4;
 constexpr std::size_t kCatalogueShare = 5;  ///< Every fifth visitor is on the catalogue.
+constexpr std::size_t kAccountShare = 10;   ///< Every tenth bidder is on the account page.
 // These are as in client/web/pages and client/js.
 constexpr std::size_t kCardsOnPhone = 20;
 constexpr std::size_t kLotsClosingFirst = 8;
@@ -60,13 +61,13 @@ class ClosingRush {
       const TimePoint due = begun + length * turn / bids;
       clients_.at(due, [this, due] { bid(due); });
     }
-    const auto poll = [&](const std::string& path, Duration interval) {
+    const auto poll = [&](Duration interval, const std::function<void(std::size_t)>& read) {
       for (std::size_t bidder = 0; bidder < pages_.size(); ++bidder)
         for (Duration after = random_.between(Duration{}, interval); after < length; after += interval)
-          clients_.at(begun + after, [this, bidder, path] { get(bidder, path); });
+          clients_.at(begun + after, [read, bidder] { read(bidder); });
     };
-    poll("/api/account", kLoginInterval);
-    poll(api_ + "/mine", kStandingInterval);
+    poll(kLoginInterval, [this](std::size_t bidder) { get(bidder, "/api/account"); });
+    poll(kStandingInterval, [this](std::size_t bidder) { read_standings(bidder); });
     run_to(begun + length / 2);
     // Finding the leader takes a few requests, which must not hold up the bidders.
     auto leader = std::async(std::launch::async, [this] { return site_.leader_of(sale_); });
@@ -120,10 +121,10 @@ class ClosingRush {
   }
 
   bool is_bidder(std::size_t visitor) const { return visitor < pages_.size(); }
-  /// The catalogue's visitors start at different lots in each round, so that every lot's page has viewers.
-  bool uses_catalogue(std::size_t visitor) const {
-    return (visitor % lots_.size() + visitor / lots_.size()) % kCatalogueShare == 0;
-  }
+  /// The visitors of the other pages start at different lots in each round, so that every lot's page has viewers.
+  std::size_t rank_of(std::size_t visitor) const { return visitor % lots_.size() + visitor / lots_.size(); }
+  bool uses_catalogue(std::size_t visitor) const { return rank_of(visitor) % kCatalogueShare == 0; }
+  bool uses_account(std::size_t visitor) const { return is_bidder(visitor) && rank_of(visitor) % kAccountShare == 1; }
 
   /// Viewers have no login, and share the addresses of a second range for benchmarks.
   std::string headers_of(std::size_t visitor) const {
@@ -134,8 +135,8 @@ class ClosingRush {
   void arrive(std::size_t visitor, const std::string& place) {
     const std::size_t lot = visitor % lots_.size();
     feeds_.emplace_back(clients_, pages_.size() + visitor);
-    clients_.watch(pages_.size() + visitor, api_ + "?feed=selective&from=" + place, headers_of(visitor),
-                   [this, visitor](const HttpResponse& update) {
+    clients_.watch(pages_.size() + visitor, api_ + "?feed=selective&from=" + (uses_account(visitor) ? "now" : place),
+                   headers_of(visitor), [this, visitor](const HttpResponse& update) {
                      if (update.status != HttpsClients::kUpgraded) require_success(update);
                      feeds_[visitor].on_message(update.body);
                    });
@@ -143,7 +144,7 @@ class ClosingRush {
       pages_[visitor].lot = lot;
       get(visitor, api_ + "/mine");
     }
-    uses_catalogue(visitor) ? show_catalogue(visitor) : show_lot(visitor, lot);
+    show_usual_page(visitor, lot);
   }
 
   std::string lot_path(std::size_t lot) const { return api_ + "/lots/" + std::to_string(lot + 1); }
@@ -182,6 +183,12 @@ class ClosingRush {
     get(bidder, api_ + "/mine" + (reads_one_lot_ ? "?lots=" + std::to_string(lot + 1) : ""));
   }
 
+  void read_standings(std::size_t bidder) {
+    if (!uses_account(bidder)) return get(bidder, api_ + "/mine");
+    get(bidder, "/api/account/bids?archived=exclude&limit=5&from=0&q=");
+    get(bidder, "/api/account/watchlist");
+  }
+
   void read_history(std::size_t visitor, std::size_t lot) {
     if (feeds_[visitor].is_selective()) return;
     const TimePoint now = bus::steady_now();
@@ -197,16 +204,22 @@ class ClosingRush {
     return is_bidder(visitor) ? pages_[visitor].own_lots : std::set<std::size_t>();
   }
 
+  void show_usual_page(std::size_t visitor, std::size_t lot) {
+    if (uses_catalogue(visitor)) return show_catalogue(visitor, PageFeed::kNoLot);
+    if (!uses_account(visitor)) return show_lot(visitor, lot);
+    read_standings(visitor);
+    feeds_[visitor].follow(own_lots(visitor), PageFeed::kNoLot);
+  }
+
   void show_lot(std::size_t visitor, std::size_t lot) {
-    for (std::size_t card = 0; card < kCardsOnPhone; ++card)
-      lots_[(visitor + card) % lots_.size()].cards.erase(visitor);
     lots_[lot].viewers.insert(visitor);
     feeds_[visitor].follow(own_lots(visitor), lot);
     if (is_bidder(visitor)) get(visitor, lot_path(lot));
     if (lots_[lot].bids != 0) read_history(visitor, lot);
   }
 
-  void show_catalogue(std::size_t visitor) {
+  /// `open` is the lot whose bid form covers the list.
+  void show_catalogue(std::size_t visitor, std::size_t open) {
     std::set<std::size_t> followed = own_lots(visitor);
     for (std::size_t lot = 0; lot < std::min(kLotsClosingFirst, lots_.size()); ++lot) followed.insert(lot);
     for (std::size_t card = 0; card < kCardsOnPhone; ++card) {
@@ -214,7 +227,7 @@ class ClosingRush {
       followed.insert(lot);
       lots_[lot].cards.insert(visitor);
     }
-    feeds_[visitor].follow(followed, PageFeed::kNoLot);
+    feeds_[visitor].follow(followed, open);
   }
 
   /// All amounts rise, so a price identifies a bid.
@@ -270,11 +283,12 @@ class ClosingRush {
            pages_[bidder].lot = (lot + 1) % lots_.size();
            pages_[bidder].own_lots.insert(lot);
            lots_[lot].viewers.erase(bidder);
-           uses_catalogue(bidder) ? show_catalogue(bidder) : show_lot(bidder, pages_[bidder].lot);
+           show_usual_page(bidder, pages_[bidder].lot);
            pages_[bidder].is_bidding = false;
          });
     // A real bidder opens the lot seconds earlier, so the bid must not wait behind these requests.
-    if (uses_catalogue(bidder)) show_lot(bidder, lot);
+    if (uses_catalogue(bidder)) show_catalogue(bidder, lot);
+    if (uses_account(bidder)) show_lot(bidder, lot);
   }
 
   /// The responses for one lot may arrive in any order.

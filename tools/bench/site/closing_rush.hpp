@@ -1,4 +1,5 @@
-// The last minute of a sale: a crowd of visitors, each of whom makes the requests of a lot's page or the catalogue.
+// The last minute of a sale: a crowd of visitors, each of whom makes the requests of a lot's page, the catalogue or
+// the account page.
 #pragma once
 
 #include "tools/bench/figures/latencies.hpp"
