@@ -16,7 +16,9 @@ struct NewSale {
   std::string currency = {};
   std::string copy_of = {};  ///< Takes the terms and the currency of this sale.
   bool with_unsold = false;  ///< Also moves its unsold lots to the new sale.
-  GAVEL_FIELDS(sale, title, currency, copy_of, with_unsold);
+  /// The soft close, in place of the default terms'. A copy ignores it.
+  std::optional<Duration> window = {};
+  GAVEL_FIELDS(sale, title, currency, copy_of, with_unsold, window);
 };
 struct SaleChanged {
   std::string sale = {};
@@ -41,6 +43,7 @@ SaleChanged add_draft(TaskCall& call, const NewSale& wanted) {
   sale::Terms terms = terms_for_new_sale(call, {wanted.currency});
   terms.sale = wanted.sale;
   terms.title = wanted.title;
+  terms.window = wanted.window.value_or(terms.window);
   return {must(staff::add_sale(call.cluster, std::move(terms), true)).id()};
 }
 
