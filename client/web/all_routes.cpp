@@ -70,7 +70,9 @@ void serve_picture(const Call& call) {
 
 void add_sale_routes(Routes& routes) {
   static constexpr Parameter kOfBoard[]{
-      {"from", kStringSchema, "Resume the WebSocket from the last `place` that you received from any server"},
+      {"from", kStringSchema,
+       "Resume the WebSocket from the last `place` that you received from any server. With `now`, a selective "
+       "WebSocket omits the catalogue."},
       {"feed", R"({"type": "string", "enum": ["whole", "selective"], "default": "whole"})",
        "A selective WebSocket carries only the bids on the lots that you select"}};
   static constexpr Parameter kOfInvoice[]{{"invoice", kIntegerSchema},

@@ -50,7 +50,8 @@ void SaleFeed::serve_when_read(const Visit& visit) {
 
 void SaleFeed::respond(const Visit& visit) {
   if (!visit->request.upgrades || visit->request.query["feed"] != "selective") return serve(visit);
-  const Slot from{number_in(visit->request.query["from"]).value_or(0)};
+  const std::string& given = visit->request.query["from"];
+  const Slot from = given == "now" ? Board::kUnplaced : Slot{number_in(given).value_or(0)};
   visit->upgrade([this, self = shared_from_this(), from](const auto& channel) { add_follower(channel, from); });
 }
 
@@ -59,7 +60,7 @@ void SaleFeed::add_follower(const std::shared_ptr<Channel>& channel, Slot from) 
   if (from && board().count_from(from, true) <= kMostOwnPieces)
     return followers_.join(channel, head(place) + board().broadcast_from(from), {}, board().broadcast_version());
   const SharedBytes everything = whole(false).plain;
-  followers_.join(channel, head(from), everything, whole_version());
+  followers_.join(channel, head(from == Board::kUnplaced ? Slot{} : from), everything, whole_version());
 }
 
 void SaleFeed::read_open_history(const std::string& lot, const Followers::HistoryRead& done) {
