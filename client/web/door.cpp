@@ -15,6 +15,14 @@ namespace {
 constexpr std::uint32_t kWeightOfPassword = 100;
 /// A sign-up guesses no password, so an address may use a minute's worth at once. That is 300 at the default rate.
 constexpr Duration kSignUpBurst = 60s;
+/// The guests of a venue share one address, and open the catalogue together. At the default rate, each of 300 phones
+/// gets 25 reads and 100 photographs at once.
+constexpr Duration kReadBurst = 15s;
+constexpr Duration kPhotoBurst = 60s;
+
+Response address_over_limit(const std::string& reason) {
+  return refusal(429, "busy", "rate limit exceeded: your address " + reason, "rate_limited"_code);
+}
 
 std::string unmapped(std::string_view address) {
   constexpr std::string_view kMapped = "::ffff:";
@@ -46,7 +54,7 @@ Door::Place& Door::place_of(TimePoint now, const std::string& address) {
     std::erase_if(places_, [now](const auto& each) {
       const Place& place = each.second;
       return place.seat.use_count() == 1 && place.reads.is_whole(now) && place.writes.is_whole(now) &&
-             place.passwords.is_whole(now) && place.sign_ups_paid_until <= now;
+             place.passwords.is_whole(now) && place.photos.is_whole(now) && place.sign_ups.is_whole(now);
     });
   }
   return places_[address];
@@ -74,38 +82,38 @@ tl::expected<Seat, Response> Door::admit(TimePoint now, const std::string& peer)
   });
 }
 
+bool Door::spend(TimePoint now, Allowance& allowance, std::size_t weight, Duration burst) const {
+  if (allowance.is_spent(now + (burst - Allowance::kSaved))) return false;
+  allowance.spend(now, std::min<std::size_t>(weight, options_.rate), options_.rate);
+  return true;
+}
+
 std::optional<Response> Door::charge(TimePoint now, const Request& request, std::size_t weight) {
   if (bus::is_loopback(request.address)) return {};
   Place& place = place_of(now, request.address);
-  Allowance& allowance = request.method == "GET" ? place.reads : place.writes;
-  if (allowance.is_spent(now))
-    return refusal(429, "busy",
-                   "rate limit exceeded: your address is limited to " + std::to_string(options_.rate) +
-                       " requests per second; retry in a moment",
-                   "rate_limited"_code);
-  allowance.spend(now, std::min<std::size_t>(weight, options_.rate), options_.rate);
-  return {};
+  if (request.method == "GET" ? spend(now, place.reads, weight, kReadBurst) : spend(now, place.writes, weight))
+    return {};
+  return address_over_limit("is limited to " + std::to_string(options_.rate) +
+                            " requests per second; retry in a moment");
+}
+
+std::optional<Response> Door::charge_photo(TimePoint now, const Request& request) {
+  if (bus::is_loopback(request.address)) return {};
+  if (spend(now, place_of(now, request.address).photos, 1 + request.body.size() / 1024, kPhotoBurst)) return {};
+  return address_over_limit("is limited to " + std::to_string(options_.rate) +
+                            " photographs per second; retry in a moment");
 }
 
 std::optional<Response> Door::charge_password(TimePoint now, const Request& request) {
   if (bus::is_loopback(request.address)) return {};
-  Allowance& allowance = place_of(now, request.address).passwords;
-  if (allowance.is_spent(now))
-    return refusal(429, "busy",
-                   "rate limit exceeded: your address has sent too many passwords or links; retry in a moment",
-                   "rate_limited"_code);
-  allowance.spend(now, std::min(kWeightOfPassword, options_.rate), options_.rate);
-  return {};
+  if (spend(now, place_of(now, request.address).passwords, kWeightOfPassword)) return {};
+  return address_over_limit("has sent too many passwords or links; retry in a moment");
 }
 
 std::optional<Response> Door::charge_sign_up(TimePoint now, const Request& request) {
   if (bus::is_loopback(request.address)) return {};
-  TimePoint& paid_until = place_of(now, request.address).sign_ups_paid_until;
-  if (paid_until >= now + kSignUpBurst)
-    return refusal(429, "busy", "rate limit exceeded: your address has created too many accounts; retry in a minute",
-                   "rate_limited"_code);
-  paid_until = std::max(paid_until, now) + Duration(1s) * std::min(kWeightOfPassword, options_.rate) / options_.rate;
-  return {};
+  if (spend(now, place_of(now, request.address).sign_ups, kWeightOfPassword, kSignUpBurst)) return {};
+  return address_over_limit("has created too many accounts; retry in a minute");
 }
 
 std::optional<Response> Door::check(TimePoint now, Exchange& exchange) {

@@ -20,6 +20,8 @@ class Door {
   std::optional<Response> check(TimePoint now, Exchange& exchange);
   /// Counts as `weight` requests. Reads have a limit of their own, so that they never use up the allowance for bids.
   std::optional<Response> charge(TimePoint now, const Request& request, std::size_t weight);
+  /// A catalogue shows dozens of photographs, so they have a limit of their own too.
+  std::optional<Response> charge_photo(TimePoint now, const Request& request);
   /// Passwords and sign-ups have limits of their own, so that they cannot keep an address from loading pages.
   std::optional<Response> charge_password(TimePoint now, const Request& request);
   std::optional<Response> charge_sign_up(TimePoint now, const Request& request);
@@ -30,9 +32,12 @@ class Door {
     Allowance reads;
     Allowance writes;
     Allowance passwords;
-    TimePoint sign_ups_paid_until = kLongAgo;  ///< As in Allowance, but with a longer burst.
+    Allowance photos;
+    Allowance sign_ups;
   };
 
+  /// Returns false, and spends nothing, if the allowance is already used for `burst` ahead.
+  bool spend(TimePoint now, Allowance& allowance, std::size_t weight, Duration burst = Allowance::kSaved) const;
   Place& place_of(TimePoint now, const std::string& address);
   tl::expected<Seat, Response> seat_for(TimePoint now, const std::string& address);
   bool is_proxy(const std::string& peer) const;

@@ -21,7 +21,7 @@ struct WebOptions {
   std::string search_index;  ///< A directory. Empty for a temporary file.
   std::vector<std::string> origins;
   std::uint32_t connections = 20'000;
-  std::uint32_t per_address = 2'000;
+  std::uint32_t per_address = 4'000;  ///< A phone opens up to six connections and three WebSockets.
   std::uint32_t rate = 500;
   std::uint32_t photo_cache = 256;  ///< In MiB.
   std::string house = "nobody";

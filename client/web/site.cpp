@@ -5,6 +5,15 @@
 #include "common/bus/clock.hpp"
 
 namespace gavel::web {
+namespace {
+
+std::optional<Response> charge_for_route(Door& door, TimePoint now, const Request& request, const Route& route) {
+  if (route.access == Access::anyone && route.reply.media_types.starts_with("image/"))
+    return door.charge_photo(now, request);
+  return door.charge(now, request, route.weight + request.body.size() / 1024);
+}
+
+}  // namespace
 
 Site::Site(const WebOptions& options, Loop& loop, Door& door, Link* link, House* house)
     : door_(door),
@@ -55,8 +64,7 @@ void Site::handle(const Visit& visit) {
     if (!named) continue;
     allowed.append(allowed.empty() ? "" : ", ").append(route.method);
     if (route.method != request.method) continue;
-    if (auto refused = door_.charge(now, request, route.weight + request.body.size() / 1024))
-      return visit->answer(*std::move(refused));
+    if (auto refused = charge_for_route(door_, now, request, route)) return visit->answer(*std::move(refused));
     const Call call{services_, route, *std::move(named), visit};
     if (route.access < Access::clerk) return route.handle(call);
     return require_staff(call.link(), visit, route.access, [call] { call.route.handle(call); });

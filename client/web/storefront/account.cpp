@@ -2,10 +2,12 @@
 #include <map>
 
 #include "client/web/api/log_in.hpp"
+#include "client/web/door.hpp"
 #include "client/web/feed/lot_json.hpp"
 #include "client/web/gather.hpp"
 #include "client/web/reader.hpp"
 #include "client/web/storefront/routes.hpp"
+#include "common/bus/clock.hpp"
 
 namespace gavel::web {
 namespace {
@@ -51,9 +53,10 @@ void read_watched(const Reader& reader, const Bytes& question, const TextReady& 
   reader.archived ? reader.look(question, Reader::kArchiveAge, done) : reader.ask(question, done);
 }
 
-void send_watchlist(Link& link, const Visit& visit, const customers::Watchlist& watchlist) {
+void send_watchlist(Link& link, Door& door, const Visit& visit, const customers::Watchlist& watchlist) {
   std::map<std::string, sale::AskListedLots> by_sale;
   for (const customers::WatchedLot& watched : watchlist.lots) by_sale[watched.sale].lots.push_back(watched.lot);
+  charge_for_sales(door, visit, by_sale.size());
   auto next = by_sale.begin();
   const auto read_sale = [&](std::size_t /*at*/, const TextReady& ready) {
     const auto one = next++;
@@ -70,9 +73,9 @@ void serve_watchlist(const Call& call) {
   const Visit& visit = call.visit;
   const auto log_in = LogIn::of(visit->request);
   if (!log_in) return visit->answer(without_log_in());
-  const auto done = [&link, visit](const client::Outcome& outcome) {
+  const auto done = [&link, &door = call.services.door, visit](const client::Outcome& outcome) {
     if (const auto watchlist = answer_in<customers::Watchlist, customers::Answer>(outcome))
-      return send_watchlist(link, visit, *watchlist);
+      return send_watchlist(link, door, visit, *watchlist);
     if (is_outage(outcome)) return visit->answer(refusal_for(outcome));
     // Either the login has ended, or the cluster has no watchlists yet.
     find_session(link, visit->request, or_refuse(visit, [visit](const customers::SessionNow&) {
@@ -105,6 +108,11 @@ void find_sale_for_preview(const Call& call) {
 
 }  // namespace
 
+void charge_for_sales(Door& door, const Visit& visit, std::size_t sales) {
+  // This request has been admitted, so the charge can only delay later ones.
+  door.charge(bus::steady_now(), visit->request, sales);
+}
+
 void add_account_routes(Routes& routes) {
   add_own_bids_route(routes);
   routes.push_back({.method = "GET",
@@ -113,7 +121,7 @@ void add_account_routes(Routes& routes) {
                     .summary = "List the lots on your watchlist",
                     .handle = serve_watchlist,
                     .reply = json_body("Watchlist"),
-                    .weight = kWeightOfAccount});
+                    .weight = kWeightOfBoard});
   routes.push_back({.method = "GET",
                     .path = "/api/sales/{sale}/preview",
                     .access = Access::anyone,

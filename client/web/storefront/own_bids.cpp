@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "client/web/api/log_in.hpp"
+#include "client/web/door.hpp"
 #include "client/web/feed/lot_json.hpp"
 #include "client/web/gather.hpp"
 #include "client/web/reader.hpp"
@@ -168,6 +169,7 @@ class OwnBids : public std::enable_shared_from_this<OwnBids> {
  public:
   OwnBids(const Call& call, ListQuery query)
       : link_(call.link()),
+        door_(call.services.door),
         terms_(call.services.state<TermsCache>()),
         visit_(call.visit),
         metadata_{&link_, kDirectoryGroup, {}, visitor_of(visit_->request)},
@@ -250,6 +252,7 @@ class OwnBids : public std::enable_shared_from_this<OwnBids> {
 
   void read(std::span<const Reader> batch, std::size_t positions, bool is_last) {
     position_ += positions;
+    charge_for_sales(door_, visit_, batch.size());
     const auto self = shared_from_this();
     const auto read_sale = [&](std::size_t at, const TextReady& ready) {
       std::make_shared<BidsInSale>(terms_, batch[at], visitor_of(visit_->request), query_,
@@ -273,6 +276,7 @@ class OwnBids : public std::enable_shared_from_this<OwnBids> {
   }
 
   Link& link_;
+  Door& door_;
   TermsCache& terms_;
   const Visit visit_;
   const Reader metadata_;
@@ -304,7 +308,7 @@ void add_own_bids_route(Routes& routes) {
                     .handle = serve_own_bids,
                     .reply = json_body("AccountBids"),
                     .parameters = kParameters,
-                    .weight = kWeightOfAccount});
+                    .weight = kWeightOfBoard});
 }
 
 }  // namespace gavel::web

@@ -6,8 +6,8 @@
 
 namespace gavel::web {
 
-/// The weight of a request that reads several sales for one bidder.
-inline constexpr std::size_t kWeightOfAccount = 4 * kWeightOfBoard;
+/// A bidder's list counts as a board for the rate limit, and as one more request for each sale that it reads.
+void charge_for_sales(Door& door, const Visit& visit, std::size_t sales);
 
 /// The list of sales.
 void add_sale_list_route(Routes& routes);
