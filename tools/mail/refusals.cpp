@@ -30,6 +30,11 @@ class RefusalText {
     return code_ == "530" || code_ == "534" || code_ == "535" ||
            mentions({"authentication required", "not authenticated"});
   }
+  /// Microsoft 365 also uses 5.7.139 for a wrong password, so that status proves nothing.
+  bool refuses_all_passwords(SmtpStep step) const {
+    return (step == SmtpStep::login && has_status({"7.30"})) ||
+           mentions({"basic authentication", "smtpclientauthentication is disabled", "security defaults"});
+  }
   bool is_about_quota() const {
     return has_status({"4.5"}) || (!is_about_full_mailbox() && !is_about_size() &&
                                    mentions({"quota", "sending limit", "daily", "hourly", "rate limit", "ratelimit",
@@ -86,6 +91,9 @@ class RefusalText {
 
 /// What the response finds wrong with the account. Null if it names nothing.
 const char* account_problem(SmtpStep step, const RefusalText& text) {
+  if (text.refuses_all_passwords(step))
+    return "the provider has turned off password logins, and gavel-mail does not support OAuth; send through a relay "
+           "or another provider";
   if (step == SmtpStep::login || text.is_about_login())
     return "the SMTP server requires a valid login, or TLS; check --smtp-user, the password and --no-tls";
   if (text.is_about_quota())
