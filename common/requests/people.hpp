@@ -34,7 +34,8 @@ GAVEL_REQUEST(people::IssueInvitation, people::LinkOutcome, Group::people, needs
               kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(people::AcceptInvitation, people::LinkOutcome, Group::people, needs(Role::guest, "using an account"),
               kSubject<&people::AcceptInvitation::account>, kNotLogged, kAllSecret,
-              post("/api/person/invitation", "Accept an invitation with a new account"));
+              post("/api/person/invitation",
+                   "Accept an invitation; after names_differ, ask the user and set same_person"));
 GAVEL_REQUEST(people::PutPeople, people::Saved, Group::people, needs(Role::staff, "managing people"), kNoSubject,
               log_as("save_people", person_name(request.people.size() == 1 ? request.people.front().id : 0)),
               kAllSecret, post("/api/people", "Add people, or replace their details"));
@@ -102,6 +103,9 @@ GAVEL_REQUEST(people::AskInvitees, people::Invitees, Group::people, needs(Role::
 GAVEL_REQUEST(people::AskInvitation, people::InvitedGuest, Group::people, needs(Role::everybody, "logging in"),
               kNoSubject, kNotLogged, kAllSecret,
               public_get("/api/person/invitation", "Read an invitation with the token from its link"));
+GAVEL_REQUEST(people::AskInvitedAccount, people::InvitedAccount, Group::people, needs(Role::everybody, "logging in"),
+              kNoSubject, kNotLogged, kAllSecret,
+              public_get("/api/person/invitation/account", "Check whether an account has the invited address"));
 GAVEL_REQUEST(people::AskPeople, people::People, Group::people, needs(Role::staff, "managing people"), kNoSubject,
               kNotLogged, kAllSecret, get("/api/people", "List bidders and consignors"));
 GAVEL_REQUEST(people::AskListedPeople, people::People, Group::people, needs(Role::staff, "managing people"), kNoSubject,

@@ -41,6 +41,12 @@ Duration longest_mail_wait(const mail::MailStatus& status, WallTime now) {
   return status.waiting == 0 ? Duration{} : std::max(Duration{}, now - status.oldest);
 }
 
+/// A buyer's later wins wait on purpose until they are due.
+bool is_job_late(const mail::Job& job, WallTime now) {
+  const bool joins_wins = job.kind == mail::Kind::won && job.attempts == 0;
+  return now - (joins_wins ? std::max(job.queued, job.due) : job.queued) > kMailLate;
+}
+
 /// Tells a late queue from a message that waits for its own recipient. A status of the class 4.2 or 5.2 blames the
 /// mailbox (RFC 3463). Any other deferral may concern all messages, once a second person has it too.
 bool is_mail_late(const order::Replica& replica, const mail::MailStatus& status, bool paused, WallTime now) {
@@ -55,10 +61,10 @@ bool is_mail_late(const order::Replica& replica, const mail::MailStatus& status,
     if (unlisted > 0) --unlisted;
     const bool blames_mailbox =
         one.reason.find(" 4.2.") != std::string::npos || one.reason.find(" 5.2.") != std::string::npos;
-    if (!blames_mailbox && now - one.job.queued > kMailLate) people.insert(one.job.person);
+    if (!blames_mailbox && is_job_late(one.job, now)) people.insert(one.job.person);
   }
   // The page ends before the late messages do, so the others are unknown.
-  const bool is_incomplete = page->more && unlisted > 1 && now - page->jobs.back().job.queued > kMailLate;
+  const bool is_incomplete = page->more && unlisted > 1 && is_job_late(page->jobs.back().job, now);
   return people.size() > 1 || is_incomplete;
 }
 

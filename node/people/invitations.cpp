@@ -6,6 +6,7 @@
 #include "common/text/link_keys.hpp"
 #include "common/text/person_details.hpp"
 #include "common/text/text.hpp"
+#include "common/wire/family.hpp"
 #include "common/wire/people/invitations.hpp"
 #include "common/wire/people/notices.hpp"
 #include "node/people/invited_sales.hpp"
@@ -34,6 +35,28 @@ struct InvitationLinkRow {
 };
 
 namespace {
+
+const std::string& name_or_company(const Details& details) {
+  return details.name.empty() ? details.company : details.name;
+}
+
+/// Ignores only spaces and the case of ASCII letters. The account's owner judges any other difference.
+std::string guest_name_key(const Details& details) {
+  std::string key = email_key(name_or_company(details));
+  std::erase(key, ' ');
+  return key;
+}
+
+Bytes invitation_reply(const LinkOutcome& outcome) { return wire::encode_any(LinkReply(outcome)); }
+
+/// Older clients cannot decode a further LinkVerdict. Replies are stored, so this one contains neither name.
+Bytes refuse_other_name() {
+  return wire::encode_as<Reply>(with_code(
+      "names_differ"_code,
+      Refused{Refusal::conflict,
+              "your account's name is not the invited guest's. If you are that guest, open the link in a browser and "
+              "confirm it. Otherwise, use your own e-mail address, or ask staff for your own invitation"}));
+}
 
 class GuestInvitations final : public Part, public OpenInvitations {
  public:
@@ -73,8 +96,7 @@ class GuestInvitations final : public Part, public OpenInvitations {
       return wire::encode_any(InvitationAnswer(on(context, *invite)));
     }
     const auto* issue = std::get_if<IssueInvitation>(&*decoded);
-    return wire::encode_any(
-        LinkReply(issue != nullptr ? on(context, *issue) : on(context, std::get<AcceptInvitation>(*decoded))));
+    return issue != nullptr ? invitation_reply(on(context, *issue)) : on(context, std::get<AcceptInvitation>(*decoded));
   }
 
   std::optional<Bytes> query(BytesView question) const override {
@@ -83,6 +105,8 @@ class GuestInvitations final : public Part, public OpenInvitations {
     if (!decoded) return {};
     if (const auto* link = std::get_if<AskInvitation>(&*decoded))
       return wire::encode_any(InvitationAnswer(guest_with(link->token)));
+    if (const auto* link = std::get_if<AskInvitedAccount>(&*decoded))
+      return wire::encode_any(InvitationAnswer(InvitedAccount{!signed_up_account(link->token).account.empty()}));
     const auto& ask = std::get<AskInvitees>(*decoded);
     if (ask.people.size() > kPage) return {};
     Invitees found;
@@ -193,18 +217,21 @@ class GuestInvitations final : public Part, public OpenInvitations {
     const auto listed = sales_.of_link(token);
     // Below feature level 6, an account that has verified the address cannot accept, and no other account may.
     if (!listed && !addresses_.owner_of(details.email).empty()) return {};
-    return {listed ? listed->sale : invitation->sale, details.name.empty() ? details.company : details.name,
-            details.email};
+    return {listed ? listed->sale : invitation->sale, name_or_company(details), details.email};
   }
 
   Invitees on(const Context& context, const InviteGuests& invite) {
     Invitees outcome;
+    std::vector<PersonId> invited;
     for (const PersonId id : invite.people) {
       const Person person = person_with(id);
       Invitee& one = outcome.people.emplace_back(invitee(person, invite.sale));
       if (one.status == InviteeStatus::ready || (one.status == InviteeStatus::pending && invite.again))
         one = send(context.time, person.id, invite.sale);
+      if (one.status == InviteeStatus::invited) invited.push_back(person.id);
     }
+    if (invited.size() == 1 && has(context.level, Feature::confirmed_guests))
+      mail_.expedite_invitation(invited.front());
     return outcome;
   }
 
@@ -263,19 +290,32 @@ class GuestInvitations final : public Part, public OpenInvitations {
     sales_.remove_link(link.hash);
   }
 
-  LinkOutcome on(const Context& context, const AcceptInvitation& accept) {
+  LinkOutcome check_acceptance(const Context& context, const AcceptInvitation& accept,
+                               const std::optional<Person>& own) const {
     const auto link = links_.find(accept.token);
     if (!link || link->until <= context.time || guest_with(accept.token).sale.empty())
       return {LinkVerdict::link_invalid, "this invitation has expired or was already used. Ask for a new one"};
-    const auto own = records_.of_account(accept.account);
     if (accept.account.empty() || (own && !forgives_) || records_.is_being_removed(accept.account))
       return {LinkVerdict::no_address,
               "this account already has personal details. Use a new account, or ask staff to merge the two records"};
-    Person person = person_with(link->person);
+    const Person person = person_with(link->person);
     if (const std::string owner = addresses_.owner_of(person.details.email); !owner.empty() && owner != accept.account)
       return {LinkVerdict::address_taken,
               "another account has verified the invited address. Accept the invitation with that account"};
-    if (own) return merge_account(context, *own, std::move(person));
+    return {};
+  }
+
+  Bytes on(const Context& context, const AcceptInvitation& accept) {
+    const auto own = records_.of_account(accept.account);
+    if (const LinkOutcome checked = check_acceptance(context, accept, own); checked.verdict != LinkVerdict::ok)
+      return invitation_reply(checked);
+    Person person = person_with(links_.find(accept.token).value_or(InvitationLinkRow{}).person);
+    // A link may have been forwarded, or have gone to a mailbox that two people share.
+    const std::string own_name = own ? guest_name_key(own->details) : "";
+    if (has(context.level, Feature::confirmed_guests) && !accept.same_person && !own_name.empty() &&
+        own_name != guest_name_key(person.details))
+      return refuse_other_name();
+    if (own) return invitation_reply(merge_account(context, *own, std::move(person)));
     addresses_.add_verified(accept.account, person.details.email);
     // A person without an account gets no e-mail about the approval.
     person.approved = true;
@@ -283,7 +323,7 @@ class GuestInvitations final : public Part, public OpenInvitations {
     person.account = accept.account;
     person.email_verified = true;
     records_.save(context, std::move(person));
-    return {};
+    return invitation_reply({});
   }
 
   /// The details that staff have entered come first, but an account keeps an address that it has verified.

@@ -16,15 +16,32 @@ namespace {
 struct StoredLots {
   std::vector<LotId> lots = {};
   std::string address = {};
-  GAVEL_FIELDS(lots, address);
-  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::account_safeguards) ? 2 : 1; }
+  bool expedited = false;
+  GAVEL_FIELDS(lots, address, expedited);
+  static constexpr std::size_t fields_at(Level level) {
+    return has(level, Feature::confirmed_guests) ? 3 : has(level, Feature::account_safeguards) ? 2 : 1;
+  }
 };
+
+/// The condition for links that a person is waiting for. A `verify` job with a document is a notice.
+constexpr const char* kAwaitedLinks = " WHERE priority = 0 AND (kind = 1 OR (kind = 0 AND length(document) = 0))";
+static_assert(Kind::verify == Kind{0} && Kind::reset == Kind{1});
+
+std::string among_awaited_links(const char* rest) {
+  return std::string("INDEXED BY mail_links_by_due") + kAwaitedLinks + rest;
+}
+
+/// Invitations come in hundreds, but a guest waits for one that is resent or is sent alone.
+bool is_bulk_invitation(const JobRow& row) {
+  if (!is_invitation(row)) return false;
+  const StoredLots stored = wire::decode<StoredLots>(row.lots.bytes).value_or(StoredLots{});
+  return stored.address.empty() && !stored.expedited;
+}
 
 std::uint8_t priority_of(const JobRow& row) {
   if (row.state == State::failed) return kPriorities;
   if (row.priority == kHeld) return kHeld;
-  // Invitations come in hundreds, but a visitor waits for one that is resent.
-  if (is_invitation(row) && fixed_address_in(row).empty()) return kPriorities - 1;
+  if (is_bulk_invitation(row)) return kPriorities - 1;
   if (row.kind == Kind::verify || row.kind == Kind::reset || row.kind == Kind::outbid) return 0;
   return row.document.empty() ? 1 : 2;
 }
@@ -83,7 +100,9 @@ JobTable::JobTable(SQLite::Database& database, shop::RowSum& sum)
     : jobs_(database, sum,
             "CREATE INDEX IF NOT EXISTS mail_jobs_by_person ON mail_jobs (person, kind);"
             "CREATE INDEX IF NOT EXISTS mail_jobs_by_due ON mail_jobs (priority, due);"
-            "CREATE INDEX IF NOT EXISTS mail_jobs_by_priority ON mail_jobs (priority, id)"),
+            "CREATE INDEX IF NOT EXISTS mail_jobs_by_priority ON mail_jobs (priority, id);"
+            "CREATE INDEX IF NOT EXISTS mail_links_by_due ON mail_jobs (due)" +
+                std::string(kAwaitedLinks)),
       totals_(database, sum),
       keys_(database, sum, "CREATE INDEX IF NOT EXISTS mail_keys_by_expiry ON mail_keys (expires)"),
       unattempted_(database, "WHERE person = ? AND kind = ? AND attempts = 0 ORDER BY id DESC LIMIT 1"),
@@ -99,7 +118,9 @@ JobTable::JobTable(SQLite::Database& database, shop::RowSum& sum)
       held_sales_(database, "WHERE held ORDER BY sale"),
       count_of_priority_(database, "SELECT count(*) FROM mail_jobs WHERE priority = ?"),
       series_(database, sum),
-      all_unattempted_(database, "WHERE person = ? AND kind = ? AND attempts = 0 ORDER BY id") {}
+      all_unattempted_(database, "WHERE person = ? AND kind = ? AND attempts = 0 ORDER BY id"),
+      first_link_(database, among_awaited_links(" ORDER BY due, id LIMIT 1")),
+      count_expedited_(database, "SELECT count(*) FROM mail_jobs " + among_awaited_links(" AND lots = ?")) {}
 
 void JobTable::hold_if_restored(Slot slot, WallTime now) {
   const auto before = hold_.find(0);
@@ -148,7 +169,9 @@ std::uint64_t JobTable::release(WallTime now, bool discard) {
 
 std::uint64_t JobTable::held() const { return count_of_priority_.value_or(std::uint64_t{0}, kHeld); }
 
-std::optional<JobRow> JobTable::most_urgent(WallTime now) const {
+std::optional<JobRow> JobTable::most_urgent(WallTime now, Level level) const {
+  if (has(level, Feature::confirmed_guests))
+    if (auto link = first_link_.first(); link && link->due <= now) return link;
   for (std::uint8_t priority = 0; priority < kPriorities; ++priority)
     if (auto row = first_due_.first(priority); row && row->due <= now) return row;
   return {};
@@ -208,12 +231,29 @@ void JobTable::save(const TotalsRow& totals) {
     totals_.insert(totals);
 }
 
+void JobTable::expedite(const JobRow& invitation) {
+  JobRow expedited = invitation;
+  expedited.lots.bytes = wire::encode(StoredLots{.expedited = true});
+  if (count_expedited_.value_or(std::uint64_t{0}, expedited.lots) < kMaxExpedited)
+    update(invitation, std::move(expedited));
+}
+
 bool JobTable::record_key(WallTime now, std::uint64_t person, const std::string& key) {
   if (keys_.find(person, key)) return false;
   // Each new key removes two expired ones, which bounds the table without a timer.
   for (const KeyRow& expired : expired_keys_.all(now)) keys_.remove(expired);
   keys_.insert({person, key, now + kKeyLifetime});
   return true;
+}
+
+std::optional<WallTime> JobTable::key_time(std::uint64_t person, const std::string& key) const {
+  const auto row = keys_.find(person, key);
+  return row ? std::optional(row->expires + -kKeyLifetime) : std::nullopt;
+}
+
+void JobTable::renew_key(WallTime time, std::uint64_t person, const std::string& key) {
+  if (const auto row = keys_.find(person, key); row && row->expires < time + kKeyLifetime)
+    keys_.update(*row, {person, key, time + kKeyLifetime});
 }
 
 std::uint64_t JobTable::advance_series(const std::string& series, std::uint64_t notice) {

@@ -13,6 +13,7 @@
 namespace gavel::mail {
 
 /// Jobs are taken in the order of their priority, so that a thousand invoices do not delay a password reset.
+/// Links share the first priority with outbid messages. From feature level 7, they are taken before those.
 inline constexpr std::uint8_t kPriorities = 3;
 /// The priority of a job that waits for staff after a restore. No adapter takes it.
 inline constexpr std::uint8_t kHeld = kPriorities + 1;
@@ -105,6 +106,8 @@ Job job_from(const JobRow& row);
 class JobTable {
  public:
   static constexpr Duration kKeyLifetime = std::chrono::hours(24 * 7);
+  /// A script that invites hundreds of guests one by one must not delay outbid messages.
+  static constexpr std::uint64_t kMaxExpedited = 10;
 
   JobTable(SQLite::Database& database, shop::RowSum& sum);
 
@@ -116,7 +119,7 @@ class JobTable {
     return all_unattempted_.all(person, kind);
   }
   std::vector<JobRow> of_person(std::uint64_t person) const { return of_person_.all(person); }
-  std::optional<JobRow> most_urgent(WallTime now) const;
+  std::optional<JobRow> most_urgent(WallTime now, Level level) const;
   /// The due job that best shows whether a pause can end. Jobs take turns, and documents go first, because a visitor
   /// cannot queue those.
   std::optional<JobRow> least_attempted(WallTime now) const { return least_attempted_.first(kPriorities, now); }
@@ -130,6 +133,8 @@ class JobTable {
   void update(const JobRow& before, JobRow after);
   void remove(const JobRow& row);
   void save(const TotalsRow& totals);
+  /// Gives an invitation from staff the priority of a link, unless kMaxExpedited others have it.
+  void expedite(const JobRow& invitation);
 
   /// If the group was restored since the last call, holds the backup's jobs about sales and documents.
   void hold_if_restored(Slot slot, WallTime now);
@@ -143,6 +148,10 @@ class JobTable {
 
   /// Returns false if the key has been recorded for this person before.
   bool record_key(WallTime now, std::uint64_t person, const std::string& key);
+  /// When the key was recorded or last renewed.
+  std::optional<WallTime> key_time(std::uint64_t person, const std::string& key) const;
+  /// Moves the key's time forward. It does nothing if the key is not recorded.
+  void renew_key(WallTime time, std::uint64_t person, const std::string& key);
   /// Gives the person's keys to another person, or removes them if `into` is 0.
   void move_keys(std::uint64_t person, std::uint64_t into);
   /// Raises the highest accepted notice of the series, and returns the previous one.
@@ -170,6 +179,8 @@ class JobTable {
   shop::Statement count_of_priority_;
   shop::Table<SeriesRow> series_;
   shop::Selection<JobRow> all_unattempted_;
+  shop::Selection<JobRow> first_link_;
+  shop::Statement count_expedited_;
 };
 
 }  // namespace gavel::mail

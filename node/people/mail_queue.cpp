@@ -42,6 +42,10 @@ std::uint32_t domain_hash(const std::string& email) {
   return static_cast<std::uint32_t>(digest_of(people::email_key(email.substr(email.rfind('@') + 1))).value);
 }
 
+/// This key has the time of the person's latest message about timed wins in the sale. Like any key, it follows a merge
+/// and expires.
+std::string timed_wins_key(const std::string& sale) { return "wins/" + sale; }
+
 }  // namespace
 
 bool Queue::receives(const std::optional<people::Person>& person, Kind kind) const {
@@ -64,7 +68,7 @@ bool Queue::add(WallTime now, const Request& request) {
            add_for_address(now, person->id, person->details.email, request.document, held);
 
   const LotId lot{request.sale, request.lot, request.kind == Kind::closing ? "" : request.account};
-  const auto open = request.document.empty() ? jobs_.unattempted(person->id, request.kind) : std::nullopt;
+  const auto open = job_to_join(now, person->id, request);
   if (open && !is_about_reserve(*open) && (open->priority == kHeld) == held) {
     auto lots = lots_in(*open);
     if (lot.lot.empty() || std::ranges::count(lots, lot) != 0) return true;
@@ -82,8 +86,30 @@ bool Queue::add(WallTime now, const Request& request) {
   set_lots(row, lot.lot.empty() ? std::vector<LotId>() : std::vector{lot});
   row.due = lot.lot.empty() ? now : happened + kBurst;
   if (request.kind == Kind::outbid) row.due = std::max(row.due, choices_.last_outbid(person->id) + kOutbidGap);
+  if (request.timed_win && !held) row.due = schedule_wins(now, person->id, request.sale, row.due);
   jobs_.add(held ? on_hold(std::move(row)) : std::move(row));
   return true;
+}
+
+std::optional<JobRow> Queue::job_to_join(WallTime now, people::PersonId person, const Request& request) const {
+  if (!request.document.empty()) return {};
+  if (request.kind != Kind::won || !has(level_, Feature::joined_wins)) return jobs_.unattempted(person, request.kind);
+  // Neither the first win in another sale nor the summary of a live sale waits with a sale's later wins.
+  std::optional<JobRow> newest;
+  for (JobRow& row : jobs_.all_unattempted(person, Kind::won))
+    if (request.timed_win ? std::ranges::count(lots_in(row), request.sale, &LotId::sale) != 0 : row.due <= now + kBurst)
+      newest = std::move(row);
+  return newest;
+}
+
+WallTime Queue::schedule_wins(WallTime now, people::PersonId person, const std::string& sale, WallTime earliest) {
+  if (cluster::broken(cluster::Mistake::mail_hurries_wins)) return earliest;
+  const std::string key = timed_wins_key(sale);
+  const auto last = jobs_.key_time(person, key);
+  const WallTime due = last ? std::max(earliest, *last + kWinGap) : earliest;
+  if (!last) jobs_.record_key(now, person, key);
+  jobs_.renew_key(due, person, key);
+  return due;
 }
 
 bool Queue::add_outbid(WallTime now, const std::string& sale_id, const OutbidBidder& bidder, std::uint64_t accepted) {
@@ -151,6 +177,10 @@ void Queue::resend_invitation(WallTime now, const people::Person& guest, const s
              .started = now,
              .due = now};
   add_fixed(std::move(row), guest.details.email, false);
+}
+
+void Queue::expedite_invitation(people::PersonId person) {
+  if (const auto invitation = jobs_.unattempted(person, Kind::reset)) jobs_.expedite(*invitation);
 }
 
 void Queue::drop_invitation(people::PersonId person, const std::string& sale) {
@@ -234,12 +264,15 @@ Reply Queue::on(WallTime now, const TakeMail& take) {
   jobs_.save(totals);
   TroubleRow trouble = pauses_.trouble();
   if (now < trouble.next_attempt) return MailTaken{{}, now};
-  const auto row = trouble.is_paused() ? jobs_.least_attempted(now) : jobs_.most_urgent(now);
+  const auto row = trouble.is_paused() ? jobs_.least_attempted(now) : jobs_.most_urgent(now, level_);
   if (!row) return MailTaken{{}, now};
   if (trouble.is_paused()) {
     trouble.next_attempt = now + bounded_lease(take.lease);  // Other adapters wait for the result.
     pauses_.save(trouble);
   }
+  // In a backlog, a message goes out later than it was due. The gap to the next one begins now.
+  if (row->kind == Kind::won && has(level_, Feature::joined_wins))
+    for (const LotId& lot : lots_in(*row)) jobs_.renew_key(now, row->person, timed_wins_key(lot.sale));
   JobRow taken = *row;
   taken.state = State::sending;
   ++taken.attempts;

@@ -18,6 +18,8 @@ namespace gavel::mail {
 inline constexpr Duration kBurst = std::chrono::seconds(3);
 /// The minimum time between two outbid messages to one person.
 inline constexpr Duration kOutbidGap = std::chrono::seconds(30);
+/// The minimum time between two messages about one person's timed wins in one sale.
+inline constexpr Duration kWinGap = std::chrono::minutes(10);
 /// The delay after a temporary failure doubles from the first value up to the second.
 inline constexpr Duration kFirstRetry = std::chrono::seconds(2);
 inline constexpr Duration kLongestRetry = std::chrono::minutes(5);
@@ -43,6 +45,8 @@ class Queue final : public people::Part {
                        bool held = false);
   /// Adds an invitation that a visitor has caused. Only such an invitation has a fixed address.
   void resend_invitation(WallTime now, const people::Person& guest, const std::string& sale);
+  /// Moves the invitation that was just added ahead of outbid messages.
+  void expedite_invitation(people::PersonId person);
   /// Removes the person's invitations to this sale, or to all sales.
   void drop_invitation(people::PersonId person, const std::string& sale = {});
   /// The person's invitation that an adapter has taken last, if it is still being sent.
@@ -74,6 +78,10 @@ class Queue final : public people::Part {
   Answer on(const AskMailPreferences& ask) const;
   Answer on(const AskMailRecipient& ask) const;
 
+  /// The waiting job to which the request's lot can be added.
+  std::optional<JobRow> job_to_join(WallTime now, people::PersonId person, const Request& request) const;
+  /// Returns the first time from `earliest` on that keeps kWinGap, and reserves it.
+  WallTime schedule_wins(WallTime now, people::PersonId person, const std::string& sale, WallTime earliest);
   /// Adds the bidder's notices after the number `accepted`. Returns false if there is nothing to send.
   bool add_outbid(WallTime now, const std::string& sale_id, const OutbidBidder& bidder, std::uint64_t accepted);
   /// Adds a job for a fixed address, which replaces an equal one that has not been attempted.

@@ -189,6 +189,8 @@ class NoticeBatch {
                               .lot = book_.lot(item.lot).terms().number,
                               .time = is_live_result ? std::max(item.time, live_.due) : item.time});
     if (item.occasion == Occasion::revoked) queue.requests.back().document = mail::kVoidedBid;
+    queue.requests.back().timed_win =
+        kind == mail::Kind::won && has(level_, Feature::joined_wins) && !book_.lot(item.lot).record().live;
     return true;
   }
 
@@ -485,11 +487,16 @@ Reply SaleService::on(const Context& /*context*/, const MailQueued& queued, Even
 Mine mail_lots(const SaleBook& book, const AskMailLots& ask) {
   Mine mine;
   mine.paddle = book.paddle_of(ask.bidder);
+  // Staff may have merged the bidder's records while the message waited.
+  const std::uint64_t person = mine.paddle == 0 ? 0 : holder_of(book, mine.paddle).key.person;
+  const std::vector<Paddle> paddles = person == 0 ? std::vector<Paddle>() : book.paddles_held_by(person);
   for (const std::string& number : ask.lots) {
     const auto index = book.find(number);
     if (!index || mine.lots.size() == kMaxPage) continue;
     const Lot& lot = book.lot(*index);
-    const Fate fate = mine.paddle == 0 ? Fate::waits : lot.fate_of(mine.paddle);
+    Fate fate = mine.paddle == 0 ? Fate::waits : lot.fate_of(mine.paddle);
+    for (const Paddle other : paddles)
+      if (fate == Fate::outbid || fate == Fate::lost) fate = lot.fate_of(other);
     const bool is_own_price = fate == Fate::offered || fate == Fate::won;
     mine.lots.push_back({lot.terms().title, lot.terms().taxed,
                          is_own_price ? lot.view(book.now()) : public_view(lot, book.now()), fate});

@@ -62,6 +62,7 @@ namespace gavel::cluster {
 // Of e-mail: tests/sim/mail_test.cpp looks for them.
 #define GAVEL_MAIL_MISTAKES(X)                                                      \
   X(mail_leaves_when_taken, "a job leaves the mail queue when an adapter takes it") \
+  X(mail_hurries_wins, "a buyer's later wins do not wait for each other")           \
   X(mail_skips_a_notice, "a sale counts the last notice of a batch as queued without sending it")
 
 // Of the pool of idle nodes: tests/sim/pool_test.cpp looks for them.

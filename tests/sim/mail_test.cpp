@@ -21,6 +21,10 @@ std::optional<Outcome> first_mail_violation(cluster::Mistake mistake, std::uint6
   return found;
 }
 
+const char* symptom_of(cluster::Mistake mistake) {
+  return mistake == cluster::Mistake::mail_hurries_wins ? "within ten minutes" : "was not delivered";
+}
+
 }  // namespace
 
 TEST_CASE("every due message is delivered although nodes, adapters and the SMTP server fail") {
@@ -29,12 +33,12 @@ TEST_CASE("every due message is delivered although nodes, adapters and the SMTP 
   CHECK_FALSE(found.has_value());
 }
 
-#define X(name, text)                                                    \
-  TEST_CASE("the checker of e-mail fires on " #name ": " text) {         \
-    const auto found = first_mail_violation(cluster::Mistake::name, 20); \
-    REQUIRE(found);                                                      \
-    INFO("seed " << found->seed);                                        \
-    CHECK_THAT(found->what, Catch::Contains("was not delivered"));       \
+#define X(name, text)                                                             \
+  TEST_CASE("the checker of e-mail fires on " #name ": " text) {                  \
+    const auto found = first_mail_violation(cluster::Mistake::name, 20);          \
+    REQUIRE(found);                                                               \
+    INFO("seed " << found->seed);                                                 \
+    CHECK_THAT(found->what, Catch::Contains(symptom_of(cluster::Mistake::name))); \
   }
 GAVEL_MAIL_MISTAKES(X)
 #undef X

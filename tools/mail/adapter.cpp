@@ -92,7 +92,6 @@ cli::ClusterResult<bool> Adapter::send_next() {
     if (!found->has_value()) return false;
     queue_ = *found;
     next_due_ = {};
-    links_ = {};
     can_pause_ = false;
   }
   if (!was_busy_) {
@@ -131,26 +130,8 @@ void Adapter::send(const Job& job, WallTime taken_at) {
   }
   const auto delivery = deliver(job, taken_at);
   if (!delivery) shared_ = {};  // A sale may have been archived or restored.
-  if (job.kind == Kind::outbid && delivery && delivery->outcome == Outcome::sent)
-    send_waiting_links(job, taken_at + (bus::steady_now() - now));
   report(job, delivery ? *delivery
                        : Delivery{Outcome::deferred, "cannot read the message's content: " + delivery.error().message});
-}
-
-void Adapter::send_waiting_links(const Job& leased, WallTime now) {
-  // The last link needs time too, and the lease must not end before the report.
-  const TimePoint until = bus::steady_now() + (leased.due - now) + -(lease() / 2);
-  for (const ListedJob& link : links_.find(cluster_, leased, now)) {
-    if (cli::interrupted() || bus::steady_now() >= until) return;
-    links_.pass(link.job.id);
-    const auto delivery = deliver(link.job, now);
-    if (!delivery || delivery->outcome != Outcome::sent) return;
-    // A job without a lease absorbs new requests, so it must stay if the person has corrected the address meanwhile.
-    const auto current = cluster_.call(AskMailRecipient{link.job.id});
-    if (!current || current->recipient.value_or(Recipient{}).email != link.email) continue;
-    log_line("message " + std::to_string(link.job.id) + " (" + std::string(template_of(link.job)) + ") sent");
-    if (!cluster_.call(ReportMail{link.job.id, 0, Outcome::sent, {}})) return;
-  }
 }
 
 cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {

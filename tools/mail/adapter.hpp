@@ -11,7 +11,6 @@
 #include "tools/mail/options.hpp"
 #include "tools/mail/templates.hpp"
 #include "tools/mail/transport.hpp"
-#include "tools/mail/waiting_links.hpp"
 
 namespace gavel::mail {
 
@@ -30,8 +29,6 @@ class Adapter {
   /// Returns true if it took a job, so that another may be due.
   cli::ClusterResult<bool> send_next();
   void send(const Job& job, WallTime taken_at);
-  /// Call it before `leased` is reported. `now` is the queue's time.
-  void send_waiting_links(const Job& leased, WallTime now);
   cli::ClusterResult<Delivery> deliver(const Job& job, WallTime now);
   /// Renews the job's lease while the server works.
   Delivery transmit(const Job& job, const Message& message);
@@ -49,7 +46,6 @@ class Adapter {
   documents::IssuedFiles files_{options_.settings, documents::Access::operator_key};
   std::optional<GroupId> queue_;
   std::string trouble_;  ///< Why the queue is unreachable, as last logged.
-  WaitingLinks links_;
   SharedContent shared_;
   TimePoint shared_since_ = kLongAgo;
   TimePoint last_taken_ = kLongAgo;

@@ -53,16 +53,26 @@ std::string picture_url_of(const Gathering& from, const std::string& sale_id,
   return lot.terms.picture.starts_with("https://") ? lot.terms.picture : "";
 }
 
-/// Adds the sale to `shared`, unless it is archived or deleted.
-ClusterResult<void> share_sale(cli::Cluster& cluster, const std::string& id, SharedContent& shared) {
-  if (shared.sales.contains(id)) return {};
+/// Adds the sale to `shared`, unless it is deleted, or is archived and the message does not need it.
+ClusterResult<void> share_sale(cli::Cluster& cluster, const std::string& id, Kind kind, SharedContent& shared) {
+  if (const auto known = shared.sales.find(id); known != shared.sales.end() && !known->second.archived) return {};
+  shared.sales.erase(id);
   auto remote = cli::RemoteSale::open(cluster, id);
-  if (remote ? remote->listed().archived.has_value() : remote.error().kind == cli::ErrorKind::not_found) return {};
+  if (!remote && remote.error().kind == cli::ErrorKind::not_found) return {};
   if (!remote) return cli::fail(remote.error());
+  const bool archived = remote->listed().archived.has_value();
+  if (archived) {
+    // While a win waited, staff may have corrected the result and then archived the sale.
+    if (kind != Kind::won) return {};
+    const auto level = cluster.level();
+    if (!level) return cli::fail(level.error());
+    if (!has(*level, Feature::stored_archives)) return {};
+  }
   const auto view = remote->view();
   if (!view) return cli::fail(view.error());
   shared.sales[id] = {remote->listed().group, view->terms.title,
                       view->terms.zone.empty() ? cluster.house_rules_near().value_or({}).zone : view->terms.zone};
+  shared.sales[id].archived = archived;
   return {};
 }
 
@@ -82,7 +92,7 @@ RequestedContent::Sale request_sale(cli::Cluster& cluster, const std::string& id
 ClusterResult<void> add_sale(const Gathering& from, const RequestedContent::Sale& requested, Content& content) {
   const std::string& sale_id = requested.id;
   if (!requested.lots) {
-    // The result of an archived sale is final, and its titles and prices can no longer be read.
+    // The result of an archived sale is final, so the message goes out without titles and prices.
     if (from.job.kind == Kind::won || (from.job.kind == Kind::withdrawn && !is_about_reserve(from.job)))
       for (const std::string& number : requested.ask.lots)
         content.values.lots.push_back(lot_id_fields(from, sale_id, number));
@@ -297,7 +307,7 @@ ClusterResult<RequestedContent> request_content(cli::Cluster& cluster, GroupId q
     ask.lots.push_back(lot.lot);
   }
   for (const auto& [key, ask] : asks) {
-    if (const auto read = share_sale(cluster, key.first, shared); !read) return cli::fail(read.error());
+    if (const auto read = share_sale(cluster, key.first, job.kind, shared); !read) return cli::fail(read.error());
     requested.sales.push_back(request_sale(cluster, key.first, ask, shared));
   }
   // If the message turns out to be obsolete, no one learns this token, and the link expires unused.

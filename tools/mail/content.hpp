@@ -31,6 +31,7 @@ struct SharedContent {
     std::string title = {};
     std::string zone = {};
     std::map<std::string, std::string> picture_urls = {};  ///< By lot number.
+    bool archived = false;
   };
   std::optional<directory::HouseProfile> house = {};
   std::map<std::string, Sale> sales = {};
@@ -42,7 +43,7 @@ struct RequestedContent {
   struct Sale {
     std::string id = {};
     sale::AskMailLots ask = {};
-    std::optional<Pending<sale::AskMailLots>> lots = {};          ///< Empty if the sale is archived or deleted.
+    std::optional<Pending<sale::AskMailLots>> lots = {};          ///< Empty if the sale is not read.
     std::map<std::string, Pending<sale::AskStory>> stories = {};  ///< Of the lots whose picture is not known yet.
   };
   std::vector<Sale> sales = {};

@@ -7,6 +7,7 @@
 
 #include "client/cli/account/accounts.hpp"
 #include "client/cli/terminal/password.hpp"
+#include "client/cli/terminal/question.hpp"
 #include "client/print/times.hpp"
 #include "common/totp/totp.hpp"
 
@@ -61,9 +62,34 @@ void redeem_verification_link(Context& context, const std::string& token) {
       "verified the e-mail address of " + harmless(context.settings.account) + "; you can now log in with it");
 }
 
-void accept_guest_invitation(Context& context, const std::string& link) {
+/// Throws Failure{rejected} unless the user is at a terminal and confirms.
+void confirm_being_guest(Context& context, const people::LinkToken& token) {
+  const people::Details own = need(context.cluster().call(people::AskOwnPerson{})).people.at(0).details;
+  const std::string guest = harmless(need(context.cluster().call(people::AskInvitation{token})).name);
+  const std::string names = "this invitation is for " + guest + ", but your account has the name " +
+                            harmless(own.name.empty() ? own.company : own.name);
+  const std::string advice = "use your own e-mail address, or ask staff for your own invitation";
+  ClusterError refusal{ErrorKind::rejected,
+                       "nothing was changed, and the link still works for " + guest + ". To bid, " + advice};
+  refusal.code = "names_differ"_code;
+  if (!somebody_is_there(context))
+    refusal.message = names + ". If these are one person, add --same-person. Otherwise, " + advice;
+  else if (agrees(context, names + ".\nAccepting merges your bids and invoices under the guest's name. That cannot be "
+                                   "undone.\nare these one person?"))
+    return;
+  fail_with(refusal);
+}
+
+void accept_guest_invitation(Context& context, const std::string& link, bool same_person) {
   const std::string account = Shopping(context).by().account;
-  need(context.cluster().call(people::AcceptInvitation{account, {token_in(link)}}));
+  const people::LinkToken token{token_in(link)};
+  // The first request has no confirmation, because an older cluster cannot decode one.
+  auto accepted = context.cluster().call(people::AcceptInvitation{account, token});
+  if (!accepted && accepted.error().code == "names_differ"_code) {
+    if (!same_person) confirm_being_guest(context, token);
+    accepted = context.cluster().call(people::AcceptInvitation{account, token, true});
+  }
+  need(std::move(accepted));
   context.output().record({{"account", account}},
                           harmless(account) + " now has the invited guest's details and paddle");
 }
@@ -235,10 +261,14 @@ void add_link_commands(args::Command& account, Context& context) {
   auto* accept = account.add_subcommand("accept",
                                         "Accept an invitation, and merge the guest's record with your account's\n\n"
                                         "Examples:\n"
-                                        "  gavel account accept 'https://example.org/account/invitation?token=9f2c'");
+                                        "  gavel account accept 'https://example.org/account/invitation?token=9f2c'\n\n"
+                                        "If your account has another name, Gavel asks whether you are the guest.");
   auto* invitation = accept->keep<std::string>();
   accept->add_option("LINK", *invitation, "The link from the e-mail")->required()->check(given);
-  accept->callback(context.deferred([&context, invitation] { accept_guest_invitation(context, *invitation); }));
+  auto* same_person = accept->keep<bool>(false);
+  accept->add_flag("--same-person", *same_person, "Confirm that you are the guest, although the names differ");
+  accept->callback(context.deferred(
+      [&context, invitation, same_person] { accept_guest_invitation(context, *invitation, *same_person); }));
 
   auto* recover = account.add_subcommand("recover",
                                          "Reset a forgotten password by e-mail\n\n"

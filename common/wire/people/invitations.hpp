@@ -34,14 +34,16 @@ struct IssueInvitation {
   LinkToken token = {};
   GAVEL_FIELDS(person, email, token);
 };
-/// Links the guest to this account, which must have no person. It also verifies the address and approves the guest.
-/// The reply is LinkOutcome.
+/// Links the guest to this account, and merges the account's person into the guest. It also verifies the address and
+/// approves the guest. The reply is LinkOutcome, or Refused with the code `names_differ`.
 struct AcceptInvitation {
   static constexpr std::uint64_t kKind = 6622;
   static constexpr Level kSince = level_of(Feature::guest_invitations);
   std::string account = {};
   LinkToken token = {};
-  GAVEL_FIELDS(account, token);
+  bool same_person = false;  ///< The account's owner confirms that they are the guest, although the names differ.
+  GAVEL_FIELDS(account, token, same_person);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::confirmed_guests) ? 3 : 2; }
 };
 using InvitationCommand = std::variant<InviteGuests, IssueInvitation, AcceptInvitation>;
 
@@ -60,7 +62,14 @@ struct AskInvitation {
   LinkToken token = {};
   GAVEL_FIELDS(token);
 };
-using InvitationQuestion = std::variant<AskInvitees, AskInvitation>;
+/// Has an account signed up with the invited address? The response is InvitedAccount.
+struct AskInvitedAccount {
+  static constexpr std::uint64_t kKind = 6627;
+  static constexpr Level kSince = level_of(Feature::confirmed_guests);
+  LinkToken token = {};
+  GAVEL_FIELDS(token);
+};
+using InvitationQuestion = std::variant<AskInvitees, AskInvitation, AskInvitedAccount>;
 
 enum class InviteeStatus : std::uint8_t {
   ready = 0,
@@ -95,7 +104,7 @@ struct Invitees {
   std::vector<Invitee> people = {};
   GAVEL_FIELDS(people);
 };
-/// All that the holder of a link may read. Every field is empty if the link does not work.
+/// The details that the holder of a link may read. Every field is empty if the link does not work.
 struct InvitedGuest {
   static constexpr std::uint64_t kKind = 6631;
   static constexpr Level kSince = level_of(Feature::guest_invitations);
@@ -104,6 +113,12 @@ struct InvitedGuest {
   std::string email = {};
   GAVEL_FIELDS(sale, name, email);
 };
-using InvitationAnswer = std::variant<Invitees, InvitedGuest>;
+struct InvitedAccount {
+  static constexpr std::uint64_t kKind = 6632;
+  static constexpr Level kSince = level_of(Feature::confirmed_guests);
+  bool exists = false;  ///< False if the link does not work.
+  GAVEL_FIELDS(exists);
+};
+using InvitationAnswer = std::variant<Invitees, InvitedGuest, InvitedAccount>;
 
 }  // namespace gavel::people

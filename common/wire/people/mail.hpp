@@ -58,7 +58,9 @@ struct Request {
   std::string lot = {};
   std::string document = {};  ///< The ID of a document in the ledger.
   WallTime time = {};         ///< When the event happened. 0: now.
-  GAVEL_FIELDS(key, kind, person, account, sale, lot, document, time);
+  bool timed_win = false;     ///< The lot was not sold live, so the message may wait for the buyer's next wins.
+  GAVEL_FIELDS(key, kind, person, account, sale, lot, document, time, timed_win);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::joined_wins) ? 9 : 8; }
   bool operator==(const Request&) const = default;
 };
 

@@ -209,7 +209,7 @@ std::string ClusterMail::missing() const {
   WallTime now;
   const auto queue = status(now);
   if (!queue) return "the mail queue has no leader";
-  // An outbid message may wait longer than a cluster has to settle. The run then skips over that wait.
+  // An outbid message or a later win may wait longer than a cluster has to settle. The run then skips over that wait.
   return queue->waiting != 0 && queue->next_due < now + 10s ? "a message is due" : "";
 }
 
@@ -217,6 +217,15 @@ void ClusterMail::end() const {
   if (is_lost()) {
     ++world_.statistics.orphans;
     return;
+  }
+  // A retry may come closer to the next message, so only first attempts count.
+  std::map<std::uint64_t, WallTime> last_win;
+  for (const auto& [id, message] : delivered_) {
+    if (message.job.kind != mail::Kind::won || message.job.attempts != 1) continue;
+    const WallTime last = std::exchange(last_win[message.job.person], message.taken);
+    if (last != WallTime{} && message.taken < last + 10min)
+      throw Violation(Invariant::contract, "person " + std::to_string(message.job.person) +
+                                               " got two messages about wins within ten minutes");
   }
   std::map<Topic, std::vector<WallTime>> sent;
   for (const auto& [id, message] : delivered_)

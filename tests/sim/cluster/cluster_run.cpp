@@ -190,7 +190,7 @@ void play(ClusterWorld& world, ClusterWorld* other, const RunOptions& options, S
     come_to_rest(world, after_drill, missing);
   }
   // Those who have said nothing for long are to be gone then, and all who watch are to know.
-  world.skip(kSilence);
+  world.skip(world.plan.mode == Mode::mail ? kSilence + 10min : kSilence);  // Later wins wait for ten minutes.
   if (other != nullptr) other->skip(kSilence);
   Liveness after(kLivenessBound, 200ms);
   after.healed(world.timeline.now());
