@@ -32,20 +32,25 @@ Bytes hash(BytesView key, std::initializer_list<BytesView> parts) {
   return out;
 }
 
+Standing replay_valid_bids(const Outcome& outcome, const std::vector<Offer>& offers, const Steps& steps) {
+  const auto reckoning = begin_reckoning(outcome.terms, steps, outcome.opened);
+  for (const Offer& offer : offers)
+    if (!std::ranges::binary_search(outcome.voided, offer.ordinal)) reckoning->take(offer);
+  return reckoning->standing();
+}
+
 /// Checks the buyer and the price against the bids. After a second-chance offer, the buyer only needs a valid bid at
 /// that price. Unsold lots and results that staff entered are not checked.
 Result<void> verify_outcome(const Outcome& outcome, const std::vector<Offer>& offers, const Steps& steps) {
   if (outcome.state != State::sold || outcome.entered) return {};
-  const auto reckoning = begin_reckoning(outcome.terms, steps, outcome.opened);
-  bool has_bid = false;
-  for (const auto& offer : offers) {
-    if (std::binary_search(outcome.voided.begin(), outcome.voided.end(), offer.ordinal)) continue;
-    reckoning->take(offer);
-    has_bid = has_bid || (offer.paddle == outcome.buyer && offer.amount == outcome.price);
-  }
-  if (outcome.offered_on)
+  if (outcome.offered_on) {
+    const bool has_bid = std::ranges::any_of(offers, [&outcome](const Offer& offer) {
+      return offer.paddle == outcome.buyer && offer.amount == outcome.price &&
+             !std::ranges::binary_search(outcome.voided, offer.ordinal);
+    });
     return has_bid ? Result<void>() : fail("the recorded buyer has no valid bid at the recorded price");
-  const auto standing = reckoning->standing();
+  }
+  const Standing standing = replay_valid_bids(outcome, offers, steps);
   if (!standing.met || (standing.leader != 0 && standing.leader != outcome.buyer))
     return fail("the recorded buyer is not the winner that the bids produce");
   if (standing.price != outcome.price) return fail("the recorded price is not the price that the bids produce");
@@ -108,6 +113,10 @@ Result<void> verify_lot(const Story& story, const std::vector<Offer>& offers, co
   if (story.notes.back().outcome != outcome_hash(story.keys[story.notes.back().round], *story.outcome))
     return fail("the outcome does not match its recorded hash");
   return verify_outcome(*story.outcome, offers, steps);
+}
+
+bool has_winning_bid(const Outcome& outcome, const std::vector<Offer>& offers, const Steps& steps) {
+  return replay_valid_bids(outcome, offers, steps).met;
 }
 
 }  // namespace gavel::sale

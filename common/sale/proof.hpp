@@ -36,4 +36,7 @@ Result<void> walk_chain(const Story& story, const std::vector<Offer>& offers,
 /// the sale's increment table. An error describes the first mismatch.
 Result<void> verify_lot(const Story& story, const std::vector<Offer>& offers, const Steps& steps);
 
+/// Whether the valid bids of a verified lot produce a winner. Staff can leave a lot unsold although they do.
+bool has_winning_bid(const Outcome& outcome, const std::vector<Offer>& offers, const Steps& steps);
+
 }  // namespace gavel::sale

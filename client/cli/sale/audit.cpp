@@ -12,6 +12,7 @@ struct AuditedLot {
   sale::Story story;
   sale::Bids bids;
   std::string fault;
+  bool is_unsold_despite_bids = false;
 
   bool has_proof() const { return has_ended(story.lot.view.state); }
   /// The sale did not show this user the amounts and keys that the proof needs.
@@ -43,9 +44,22 @@ AuditedLot audit_lot(OpenedSale& opened, const std::string& number) {
            proven.state != view.state ||
            (view.state == sale::State::sold && (proven.buyer != view.leader || proven.price != view.price.minor)))
     lot.fault = "the displayed result differs from the verified one";
+  else if (proven.state != sale::State::sold)
+    lot.is_unsold_despite_bids = sale::has_winning_bid(proven, lot.bids.bids, opened.view.terms.steps);
   if (!lot.fault.empty() && story().chain != lot.story.chain)
     fail_with(Exit::rejected, "lot " + number + " changed during the audit. Try again");
   return lot;
+}
+
+/// Completes the sentence about a verified hash chain.
+std::string what_the_bids_prove(const AuditedLot& lot) {
+  if (lot.is_entered()) return ". Staff entered this result, so it was not checked against the recorded bids";
+  if (lot.story.lot.view.state == sale::State::withdrawn)
+    return ". Staff withdrew the lot, which voids the recorded bids";
+  if (lot.is_unsold_despite_bids) return ". The lot was left unsold, although the recorded bids produce a winner";
+  if (lot.story.lot.view.state == sale::State::sold && lot.story.outcome && lot.story.outcome->offered_on)
+    return ". The buyer accepted a second-chance offer at the amount of one of their recorded bids";
+  return ", and the recorded bids produce this result";
 }
 
 /// Returns an empty string if the lot's hash chain includes the receipt's bid.
@@ -109,6 +123,7 @@ void audit_whole_sale(Context& context, OpenedSale& opened, const std::string& e
   std::size_t proven = 0;
   std::size_t entered = 0;
   std::vector<std::string> broken;
+  std::vector<std::string> left_unsold;
   std::vector<LotRecordForAudit> exported;
   {
     ProgressLine progress("auditing");
@@ -119,11 +134,13 @@ void audit_whole_sale(Context& context, OpenedSale& opened, const std::string& e
       section.rows.push_back(lot_row(opened.id(), lot.story.lot.view)
                                  .text("chain", in_hex(lot.story.chain))
                                  .text("proof", lot.verdict())
+                                 .flag("unsold_despite_bids", lot.is_unsold_despite_bids)
                                  .row);
       seal = sale::hash_of(seal.append(lot.story.chain));
       if (!lot.fault.empty()) broken.push_back(entry.terms.number);
       if (lot.fault.empty() && lot.has_proof()) ++proven;
       if (lot.is_entered()) ++entered;
+      if (lot.is_unsold_despite_bids) left_unsold.push_back(entry.terms.number);
       progress.show(section.rows.size(), lots.size());
     }
   }
@@ -131,6 +148,9 @@ void audit_whole_sale(Context& context, OpenedSale& opened, const std::string& e
   std::string text = "verified " + std::to_string(proven) + " of " + plural(lots.size(), "lot");
   if (entered > 0)
     text += "\nstaff entered the result of " + plural(entered, "lot") + ", where only the hash chain can be verified";
+  if (!left_unsold.empty())
+    text += "\nthese lots were withdrawn or left unsold, although their bids produce a winner: " +
+            harmless(joined(left_unsold));
   if (!seal.empty()) text += "\nseal (a hash of all lots' hash chains): " + in_hex(seal);
   if (!export_to.empty()) {
     sale::SaleView exported_view = opened.view;
@@ -174,16 +194,15 @@ void run_audit(Context& context, const TypedWords& typed) {
         "not "
         "verified";
   else if (lot.fault.empty())
-    text +=
-        "\nverified: the hash chain is intact" +
-        std::string(lot.is_entered() ? ". Staff entered this result, so it was not checked against the recorded bids"
-                                     : ", and the recorded bids produce this result") +
-        (typed.has("--receipt") ? ". They include the receipt's bid" : "") + "\nhash chain: " + in_hex(lot.story.chain);
+    text += "\nverified: the hash chain is intact" + what_the_bids_prove(lot) +
+            (typed.has("--receipt") ? ". They include the receipt's bid" : "") +
+            "\nhash chain: " + in_hex(lot.story.chain);
   tell_audit(context, opened,
              lot_row(opened.id(), lot.story.lot.view, lot.story.lot.terms.title)
                  .money_if_any("reserve_price", reserve)
                  .text("chain", in_hex(lot.story.chain))
                  .text("proof", lot.verdict())
+                 .flag("unsold_despite_bids", lot.is_unsold_despite_bids)
                  .row,
              story_of(opened, lot), text);
   if (!lot.fault.empty()) fail_with(Exit::internal, harmless(typed["LOT"]) + " failed verification: " + lot.fault);
