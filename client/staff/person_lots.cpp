@@ -33,6 +33,7 @@ cli::ClusterResult<void> add_lots_in(cli::Cluster& cluster, cli::RemoteSale remo
     const auto mine = remote.mine(bidder.name);
     if (!mine) return cli::fail(mine.error());
     if (!listed.insert(mine->paddle).second) continue;
+    listed.insert(mine->other_paddles.begin(), mine->other_paddles.end());
     for (const sale::MyLot& lot : mine->lots) found.lots.push_back({remote.id(), title, lot.title, lot.view, lot.fate});
   }
   const auto catalogue = remote.catalogue();

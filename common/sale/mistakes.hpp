@@ -67,10 +67,16 @@ namespace gavel::sale {
   X(ignores_reservations, "a settlement in a payout run can be paid again")              \
   X(trusts_namesakes, "an account gets a typed namesake's documents")
 
+// The comparison of a merged person with a single paddle looks for these.
+#define GAVEL_PADDLE_MISTAKES(X)                                                 \
+  X(paddles_compete, "a bid is stored under the paddle that the request names")  \
+  X(limits_one_paddle, "a limit from before a merge covers only its own paddle") \
+  X(sums_one_paddle, "the bids of a person's other paddles do not count against the limit")
+
 enum class Mistake {
 #define X(name, text) name,
   GAVEL_SALE_MISTAKES(X) GAVEL_BILLING_MISTAKES(X) GAVEL_PARTY_MISTAKES(X) GAVEL_HANDOVER_MISTAKES(X)
-      GAVEL_CORRECTION_MISTAKES(X)
+      GAVEL_CORRECTION_MISTAKES(X) GAVEL_PADDLE_MISTAKES(X)
 #undef X
           none
 };

@@ -4,6 +4,7 @@
 
 #include "common/sale/parties.hpp"
 #include "common/text/text.hpp"
+#include "node/sale/participant.hpp"
 #include "node/sale/parties.hpp"
 #include "node/sale/party_keys.hpp"
 #include "node/sale/sale_service.hpp"
@@ -11,18 +12,17 @@
 namespace gavel::sale {
 namespace {
 
-bool has_sealed_bid(const SaleBook& book, Paddle paddle) {
-  return std::ranges::any_of(book.lots_of(paddle), [&book](LotIndex index) { return book.lot(index).is_sealed(); });
+/// Refused bids would show how much of a chosen limit the sealed bids use.
+bool could_reveal_sealed_bids(const SaleBook& book, const Participant& person, std::optional<Amount> limit) {
+  return limit && *limit != person.staff_limit() &&
+         std::ranges::any_of(person.lots(), [&book](LotIndex index) { return book.lot(index).is_sealed(); });
 }
 
 /// Includes the paddle itself. After a merge, a person can have several.
 std::vector<Paddle> paddles_of_same_person(const SaleBook& book, Paddle paddle) {
-  const std::uint64_t person = person_behind(book, book.bidder(paddle));
-  if (person == 0) return {paddle};
-  std::vector<Paddle> paddles;
-  for (Paddle other = 1; other <= book.bidders(); ++other)
-    if (person_behind(book, book.bidder(other)) == person) paddles.push_back(other);
-  return paddles;
+  if (person_behind(book, book.bidder(paddle)) == 0) return {paddle};
+  const auto paddles = book.paddles_with_same_owner(paddle);
+  return {paddles.begin(), paddles.end()};
 }
 
 void set_blocked(SaleBook& book, const std::vector<Paddle>& paddles, bool blocked) {
@@ -41,7 +41,7 @@ void share_block(SaleBook& book, Paddle paddle) {
     set_blocked(book, paddles, true);
 }
 
-Result<Admission> admission_for(SaleBook& book, const Register& registration) {
+Result<Admission> admission_for(SaleBook& book, const Register& registration, Level level) {
   const auto& [entered, links, by_clerk] = registration.identified;
   if (!entered.is_set()) return Admission{registration.bidder, registration.person};
   follow_person(book, links);
@@ -52,8 +52,7 @@ Result<Admission> admission_for(SaleBook& book, const Register& registration) {
   const Bidder& bidder = book.bidder(paddle);
   const SaleParty holder = holder_of(book, paddle);
   const std::string which = "paddle " + std::to_string(paddle);
-  // Refused bids would show how much of a chosen limit the sealed bids use.
-  if (by_clerk && registration.limit.value_or(bidder.limit) != bidder.limit && has_sealed_bid(book, paddle))
+  if (by_clerk && could_reveal_sealed_bids(book, Participant(book, paddle, level), registration.limit))
     return fail("admin_required"_code,
                 "a clerk cannot change the limit of " + which + " while it has sealed bids. Ask an admin to change it");
   const bool changes_login = registration.without_account.value_or(bidder.without_account) != bidder.without_account;

@@ -6,8 +6,8 @@
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "node/sale/legacy/released_words.hpp"
+#include "node/sale/participant.hpp"
 #include "node/sale/parties.hpp"
-#include "node/sale/privacy.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {
@@ -174,7 +174,9 @@ Result<void> SaleService::call(const Context& context, LotIndex index, const Des
       if (!standing.met)
         return fail("reserve_not_met"_code, "the reserve is not met: pass the lot, or lower its reserve");
       if (auto checked = check_floor(lot, standing, desk, context.level); !checked) return checked;
-      book_->change(index, [&](Lot& one) { one.close(context.time, desk.paddle); });
+      // The high bidder may have raised their other paddle. The audit expects the one that has the bid.
+      const Paddle buyer = desk.paddle != 0 && standing.leader != 0 ? standing.leader : desk.paddle;
+      book_->change(index, [&](Lot& one) { one.close(context.time, buyer); });
       break;
     }
     case Call::pass:
@@ -192,8 +194,9 @@ Result<void> SaleService::call(const Context& context, LotIndex index, const Des
 /// Whether this is the paddle of who leads, if that is somebody on the floor.
 Result<void> SaleService::check_floor(const Lot& lot, const Standing& standing, const Desk& desk, Level level) const {
   const Paddle paddle = desk.paddle;
+  const Participant buyer(*book_, paddle, level);
   if (standing.leader != 0) {
-    if (paddle == 0 || paddle == standing.leader) return {};
+    if (paddle == 0 || buyer.holds(standing.leader)) return {};
     return fail("wrong_paddle"_code,
                 worded(released::kWrongPaddle, "that paddle is not the high bidder; check the paddle number"));
   }
@@ -204,13 +207,11 @@ Result<void> SaleService::check_floor(const Lot& lot, const Standing& standing, 
   if (paddle == 0)
     return fail("paddle_required"_code,
                 worded(released::kPaddleRequired, "the high bid came from the floor; enter the buyer's paddle number"));
-  if (book_->bidder(paddle).blocked)
+  if (buyer.is_blocked())
     return fail("bidder_blocked"_code,
                 "paddle " + std::to_string(paddle) + " is blocked; check the number, or ask an admin to unblock it");
-  if (is_own_lot(*book_, paddle, lot.terms(), level)) return fail("own_item"_code, "the seller cannot buy the lot");
-  const Amount limit = book_->limit(paddle);
-  const Amount others = desk.by_clerk ? committed_for_clerk(*book_, paddle, lot) : book_->committed(paddle);
-  if (limit != 0 && others + standing.price > limit)
+  if (buyer.sells(lot.terms(), level)) return fail("own_item"_code, "the seller cannot buy the lot");
+  if (buyer.exceeds_limit(lot, standing.price, desk.by_clerk))
     return fail("bidding_limit_exceeded"_code,
                 worded(released::kHammerOverLimit,
                        "the price would exceed the buyer's bidding limit; raise the limit or undo the bid"));

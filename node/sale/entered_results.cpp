@@ -3,6 +3,7 @@
 #include <set>
 
 #include "common/text/text.hpp"
+#include "node/sale/participant.hpp"
 #include "node/sale/parties.hpp"
 #include "node/sale/privacy.hpp"
 #include "node/sale/sale_service.hpp"
@@ -43,11 +44,11 @@ class ResultChecks {
     if (!book_.has_paddle(result.paddle))
       return fail("unknown_paddle"_code, "paddle " + std::to_string(result.paddle) +
                                              " is not registered; check the number or register the bidder");
-    if (book_.bidder(result.paddle).blocked && result.paddle != lot.record().buyer)
+    const Participant buyer(book_, result.paddle, level_);
+    if (buyer.is_blocked() && !buyer.holds(lot.record().buyer))
       return fail("bidder_blocked"_code, "the buyer is blocked; check the paddle, or ask an admin to unblock it");
-    if (is_own_lot(book_, result.paddle, lot.terms(), level_))
-      return fail("own_item"_code, "the seller cannot buy the lot");
-    return command_.force ? Result<void>() : check_price(lot, result);
+    if (buyer.sells(lot.terms(), level_)) return fail("own_item"_code, "the seller cannot buy the lot");
+    return command_.force ? Result<void>() : check_price(lot, buyer, result);
   }
 
  private:
@@ -82,7 +83,7 @@ class ResultChecks {
     return check_clerk_may_change(book_, lot);
   }
 
-  Result<void> check_price(const Lot& lot, const EnteredResult& result) {
+  Result<void> check_price(const Lot& lot, const Participant& buyer, const EnteredResult& result) {
     const std::string remedy = "; check the result, or have an admin override this check";
     const LotTerms& terms = lot.terms();
     // An auctioneer may open below the start price. The reserve is what the seller has agreed to.
@@ -91,19 +92,15 @@ class ResultChecks {
     if (result.price < least && result.price != lot.record().price)
       return fail("reserve_not_met"_code,
                   money(result.price) + " is below the reserve or start price of " + money(least) + remedy);
-    const Amount beaten = result.paddle == lot.record().buyer ? result.price : result.price - 1;
+    const Amount beaten = buyer.holds(lot.record().buyer) ? result.price : result.price - 1;
     for (const Offer& bid : lot.offers())
-      if (bid.paddle != 0 && bid.paddle != result.paddle && bid.amount > beaten && !lot.is_voided(bid.ordinal))
+      if (bid.paddle != 0 && !buyer.holds(bid.paddle) && bid.amount > beaten && !lot.is_voided(bid.ordinal))
         return fail("higher_bid_exists"_code,
                     "paddle " + std::to_string(bid.paddle) + " has bid at least as much" + remedy);
-    const Amount limit = book_.limit(result.paddle);
-    if (limit == 0) return {};
-    const Amount others = command_.by_clerk ? committed_for_clerk(book_, result.paddle, lot)
-                                            : book_.committed(result.paddle) - lot.claim(result.paddle);
-    Amount& added = added_[result.paddle];
-    if (others + added + result.price > limit)
+    Amount& added = added_[buyer.paddles().front()];
+    if (buyer.exceeds_limit(lot, added + result.price, command_.by_clerk))
       return fail("bidding_limit_exceeded"_code, "the price would exceed the buyer's bidding limit" + remedy);
-    added += result.price - lot.claim(result.paddle);
+    added += result.price - buyer.claim(lot);
     return {};
   }
 

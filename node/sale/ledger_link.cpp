@@ -12,6 +12,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/services/refusals.hpp"
+#include "node/sale/participant.hpp"
 #include "node/sale/parties.hpp"
 #include "node/sale/sale_service.hpp"
 
@@ -51,7 +52,7 @@ constexpr const char* kSaleCancelled = "sale cancelled";
 
 /// The back office sends the paddle of the invoice, which can be another paddle of the lot's buyer.
 bool is_paddle_of_buyer(const SaleBook& book, Paddle paddle, Paddle buyer, Level level) {
-  if (paddle == buyer) return true;
+  if (Participant(book, buyer, level).holds(paddle)) return true;
   if (!has(level, Feature::forgiving_guests) || !book.has_paddle(paddle) || !book.has_paddle(buyer)) return false;
   const auto person = holder_of(book, paddle).key.person;
   return person != 0 && person == holder_of(book, buyer).key.person;
@@ -144,7 +145,9 @@ Reply SaleService::on_billing(const Context& context, const Command& command, Ev
       return refused(checked.error());
     Reply reply = is_own ? Reply(Done{}) : enqueue(*book_, CancelSale{lot.terms().number, cancel->reason}, 0);
     if (lot.state() == State::sold && (is_own || std::holds_alternative<Deferred>(reply))) {
-      if (!broken(Mistake::bills_cancelled_lot)) book_->change(*index, [](Lot& one) { one.cancel_sale(); });
+      const Participant buyer(*book_, lot.record().buyer, context.level);
+      if (!broken(Mistake::bills_cancelled_lot))
+        book_->change(*index, [&](Lot& one) { one.cancel_sale(buyer.paddles()); });
       tell(context, *index, events, Note{context.slot, context.time, kSaleCancelled, cancel->reason});
     }
     return reply;

@@ -188,15 +188,12 @@ Fate Lot::fate_of(Paddle paddle) const {
   return reckoning_->standing().leader == paddle ? Fate::leads : Fate::outbid;
 }
 
-std::optional<std::pair<Paddle, Amount>> Lot::next_bidder() const {
+std::optional<std::pair<Paddle, Amount>> Lot::next_bidder(std::span<const Paddle> out) const {
   // As if those who are out had never bid, and without the house's conditions.
   LotTerms terms = record_.terms;
   terms.buy_now = 0;
   const auto others = begin_reckoning(terms, sale_->steps, record_.start);
-  const auto is_out = [this](Paddle paddle) {
-    return paddle == 0 || paddle == record_.buyer || paddle == record_.offered_to ||
-           std::find(record_.out.begin(), record_.out.end(), paddle) != record_.out.end();
-  };
+  const auto is_out = [out](Paddle paddle) { return paddle == 0 || std::ranges::count(out, paddle) > 0; };
   for (const auto& offer : offers())
     if (!is_voided(offer.ordinal) && !is_out(offer.paddle)) others->take(offer);
   const auto standing = others->standing();
@@ -364,12 +361,12 @@ void Lot::withdraw(WallTime now) {
   reckon();
 }
 
-void Lot::cancel_sale() {
+void Lot::cancel_sale(std::span<const Paddle> buyers_paddles) {
   auto& record = touch();
   std::vector<std::uint64_t> voided;
   for (const Offer& offer : offers()) {
     const Paddle bidder = offer.ordinal == record.floor_bid ? record.floor : offer.paddle;
-    if (bidder == record.buyer || is_voided(offer.ordinal)) voided.push_back(offer.ordinal);
+    if (std::ranges::count(buyers_paddles, bidder) > 0 || is_voided(offer.ordinal)) voided.push_back(offer.ordinal);
   }
   record.voided = std::move(voided);
   record.unsold = true;
@@ -422,9 +419,7 @@ void Lot::shift(Duration by) {
   if (falls) reckon();
 }
 
-void Lot::offer_to_next(WallTime until) {
-  const auto next = next_bidder();
-  GAVEL_CHECK(next.has_value(), "a lot is offered to somebody");
+void Lot::offer_to(Paddle next, Amount price, WallTime until) {
   auto& record = touch();
   for (const Paddle paddle : {record.buyer, record.offered_to})
     if (paddle != 0) record.out.push_back(paddle);
@@ -432,8 +427,8 @@ void Lot::offer_to_next(WallTime until) {
   record.buyer = 0;
   record.offered_on = true;
   record.entered = false;
-  record.offered_to = next->first;
-  record.price = next->second;
+  record.offered_to = next;
+  record.price = price;
   record.until = until;
 }
 

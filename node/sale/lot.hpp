@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -120,8 +121,8 @@ class Lot {
   /// The bidder's highest bid that counts, of sealed ones the last; 0: none.
   Amount highest_of(Paddle paddle) const;
   Fate fate_of(Paddle paddle) const;
-  /// Who is next to be offered the lot, and that bidder's highest bid.
-  std::optional<std::pair<Paddle, Amount>> next_bidder() const;
+  /// Who is next to be offered the lot, and that bidder's highest bid. It skips the paddles in `out`.
+  std::optional<std::pair<Paddle, Amount>> next_bidder(std::span<const Paddle> out) const;
   LotView view(WallTime now) const;
   Outcome outcome() const;
   /// For the house: with the reserve and the keys of the proof, once it has ended.
@@ -148,7 +149,7 @@ class Lot {
   /// All bids lapse.
   void withdraw(WallTime now);
   /// The lot must be sold. It becomes passed, and the buyer's bids become void so that they cannot win it again.
-  void cancel_sale();
+  void cancel_sale(std::span<const Paddle> buyers_paddles);
   void mark_billed() { touch().billed = true; }
   void set_identity(std::uint64_t identity) { touch().identity = identity; }
   /// Sells a lot that is planned, sold or passed, whatever its bids are.
@@ -162,8 +163,8 @@ class Lot {
   void count(const BiddingOutage& outage, Duration extension, bool closing) {
     (closing ? touch().short_outages : touch().early_outages).add(outage, extension);
   }
-  /// There is a next bidder. Who had it or was asked before is out.
-  void offer_to_next(WallTime until);
+  /// The buyer, or the bidder who had the previous offer, gets no further offer.
+  void offer_to(Paddle next, Amount price, WallTime until);
   void answer(bool takes);
   void ask(Amount amount);
   void set_calls(std::uint32_t calls);

@@ -17,6 +17,7 @@
 #include "common/wire/people/notices.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "node/sale/live_session.hpp"
+#include "node/sale/participant.hpp"
 #include "node/sale/parties.hpp"
 #include "node/sale/privacy.hpp"
 #include "node/sale/sale_service.hpp"
@@ -153,9 +154,9 @@ class NoticeBatch {
 
   bool has_won_live(Paddle paddle) {
     const auto [entry, is_new] = live_buyers_.try_emplace(paddle);
-    if (is_new)
-      entry->second = std::ranges::any_of(book_.lots_of(paddle), [&](LotIndex index) {
-        return book_.lot(index).record().live && book_.lot(index).record().buyer == paddle;
+    if (const Participant person(book_, paddle, level_); is_new)
+      entry->second = std::ranges::any_of(person.lots(), [&](LotIndex index) {
+        return book_.lot(index).record().live && person.holds(book_.lot(index).record().buyer);
       });
     return entry->second;
   }
@@ -488,15 +489,12 @@ Mine mail_lots(const SaleBook& book, const AskMailLots& ask) {
   Mine mine;
   mine.paddle = book.paddle_of(ask.bidder);
   // Staff may have merged the bidder's records while the message waited.
-  const std::uint64_t person = mine.paddle == 0 ? 0 : holder_of(book, mine.paddle).key.person;
-  const std::vector<Paddle> paddles = person == 0 ? std::vector<Paddle>() : book.paddles_held_by(person);
+  const Participant person(book, mine.paddle, kLevel);
   for (const std::string& number : ask.lots) {
     const auto index = book.find(number);
     if (!index || mine.lots.size() == kMaxPage) continue;
     const Lot& lot = book.lot(*index);
-    Fate fate = mine.paddle == 0 ? Fate::waits : lot.fate_of(mine.paddle);
-    for (const Paddle other : paddles)
-      if (fate == Fate::outbid || fate == Fate::lost) fate = lot.fate_of(other);
+    const Fate fate = mine.paddle == 0 ? Fate::waits : lot.fate_of(person.paddle_on(lot));
     const bool is_own_price = fate == Fate::offered || fate == Fate::won;
     mine.lots.push_back({lot.terms().title, lot.terms().taxed,
                          is_own_price ? lot.view(book.now()) : public_view(lot, book.now()), fate});

@@ -12,6 +12,7 @@
 #include "common/text/wording.hpp"
 #include "common/wire/people/person.hpp"
 #include "node/sale/legacy/released_words.hpp"
+#include "node/sale/participant.hpp"
 #include "node/sale/parties.hpp"
 #include "node/sale/party_keys.hpp"
 #include "node/sale/sale_service.hpp"
@@ -81,6 +82,32 @@ Done admit(SaleBook& book, const Result<Admission>& admission, Paddle wanted, co
   return {Verdict::accepted, {}, {}, paddle};
 }
 
+/// Gives the limits of a registration to all paddles of the person.
+void share_limits(SaleBook& book, Paddle paddle, const Register& registration, Level level) {
+  const Participant person(book, paddle, level);
+  for (const Paddle other : person.paddles()) {
+    if (other == paddle) continue;
+    Bidder bidder = book.bidder(other);
+    bidder.limit = registration.limit.value_or(bidder.limit);
+    // The gateway has looked up the account's limit only if it knew whose paddle this is.
+    if (current_key(book, registration.identified.key) == holder_of(book, other).key)
+      bidder.cover = book.bidder(paddle).cover;
+    book.set_bidder(other, std::move(bidder));
+  }
+}
+
+/// The paddles of everyone who has bought the lot or has had an offer for it.
+std::vector<Paddle> paddles_without_second_chance(const SaleBook& book, const LotRecord& lot, Level level) {
+  std::vector<Paddle> asked = lot.out;
+  asked.insert(asked.end(), {lot.buyer, lot.offered_to});
+  std::vector<Paddle> all;
+  for (const Paddle paddle : asked) {
+    const Participant person(book, paddle, level);
+    all.insert(all.end(), person.paddles().begin(), person.paddles().end());
+  }
+  return all;
+}
+
 }  // namespace
 
 std::string reason_required() {
@@ -88,20 +115,23 @@ std::string reason_required() {
                 "a reason is required; give one line of at most {0} bytes, which will be public", {kMaxReason});
 }
 
-Reply SaleService::on(const Context& /*context*/, const Register& registration, Events& /*events*/) {
+Reply SaleService::on(const Context& context, const Register& registration, Events& /*events*/) {
   if (const auto& seen = registration.seen;
-      seen &&
-      (seen->paddle == 0 || book_->paddle_of(seen->name) != seen->paddle || book_->limit(seen->paddle) != seen->limit))
+      seen && (seen->paddle == 0 || book_->paddle_of(seen->name) != seen->paddle ||
+               Participant(*book_, seen->paddle, context.level).limit() != seen->limit))
     return refused("edit_conflict"_code, kEditConflict);
   if (registration.limit.value_or(0) < 0 || registration.limit > kMaxAmount)
     return refused("bidding_limit_invalid"_code,
                    worded(released::kInvalidBidderLimit, "the bidding limit must be between 0 and {0}",
                           {format({kMaxAmount, book_->terms().limit.currency})}));
-  return admit(*book_, admission_for(*book_, registration), registration.paddle, [&](Bidder& bidder) {
+  const auto admission = admission_for(*book_, registration, context.level);
+  Done admitted = admit(*book_, admission, registration.paddle, [&](Bidder& bidder) {
     bidder.limit = registration.limit.value_or(bidder.limit);
     bidder.cover = book_->cover_of(registration.cover);
     bidder.without_account = registration.without_account.value_or(bidder.without_account);
   });
+  if (admitted.verdict == Verdict::accepted) share_limits(*book_, admitted.paddle, registration, context.level);
+  return admitted;
 }
 
 Reply SaleService::on(const Context& context, const Enrol& enrolment, Events& /*events*/) {
@@ -293,10 +323,11 @@ Result<void> SaleService::act(const Context& context, LotIndex index, const Inte
       if (!is_ahead(intervene.until, now))
         return fail("schedule_invalid"_code, worded(released::kInvalidOfferTime,
                                                     "the offer's deadline must be in the future, and within a year"));
-      if (!lot.next_bidder())
+      const auto next = lot.next_bidder(paddles_without_second_chance(*book_, lot.record(), context.level));
+      if (!next)
         return fail("no_next_bidder"_code,
                     worded(released::kNoNextBidder, "cannot offer the lot: no other bidder is left to offer it to"));
-      book_->change(index, [&](Lot& one) { one.offer_to_next(intervene.until); });
+      book_->change(index, [&](Lot& one) { one.offer_to(next->first, next->second, intervene.until); });
       return {};
   }
   return fail("malformed"_code, "unknown");
@@ -329,22 +360,18 @@ Reply SaleService::on(const Context& context, const Respond& response, Events& e
   const auto index = book_->find(response.lot);
   if (!index) return refused(unknown(response.lot), Verdict::unknown_lot);
   const auto& lot = book_->lot(*index).record();
-  Paddle paddle = book_->paddle_of(response.bidder);
-  // A login reaches only one paddle, but the offer is mailed to the person.
-  if (paddle != 0 && has(context.level, Feature::forgiving_guests) &&
-      std::ranges::count(other_used_paddles(*book_, paddle), lot.offered_to) > 0)
-    paddle = lot.offered_to;
-  if (paddle == 0 || lot.offered_to != paddle)
+  const Paddle named = book_->paddle_of(response.bidder);
+  if (named == 0 || !is_same_bidder(*book_, named, lot.offered_to, context.level))
     return refused("not_offered"_code, "the lot is not offered to " + gavel::quoted(response.bidder));
   // The offer may have expired since the backup, and the lot may have another buyer.
   if (book_->is_held())
     return refused("sale_paused"_code, "the sale is paused; respond when the auction house resumes it");
-  if (response.takes && book_->bidder(paddle).blocked)
+  const Participant buyer(*book_, lot.offered_to, context.level);
+  if (response.takes && buyer.is_blocked())
     return refused("bidder_blocked"_code, "this paddle is blocked; contact the auction house");
-  if (response.takes && has(context.level, Feature::party_ids) && is_own_lot(*book_, paddle, lot.terms, context.level))
+  if (response.takes && has(context.level, Feature::party_ids) && buyer.sells(lot.terms, context.level))
     return refused("the seller cannot buy the lot", Verdict::own_item);
-  const Amount limit = book_->limit(paddle);
-  if (response.takes && limit != 0 && book_->committed(paddle) + lot.price > limit)
+  if (response.takes && buyer.exceeds_limit(book_->lot(*index), lot.price, false))
     return refused(worded(released::kOfferOverLimit,
                           "accepting the offer would exceed your bidding limit; ask the auction house to raise it"),
                    Verdict::limit_exceeded);

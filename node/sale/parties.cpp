@@ -38,10 +38,11 @@ std::uint64_t person_behind(const SaleBook& book, const Bidder& bidder) {
   return person == 0 ? 0 : book.record().parties.resolve(person);
 }
 
-std::vector<Paddle> other_used_paddles(const SaleBook& book, Paddle paddle) {
-  std::vector<Paddle> others = book.paddles_held_by(person_behind(book, book.bidder(paddle)));
-  std::erase_if(others, [&](Paddle other) { return other == paddle || book.lots_of(other).empty(); });
-  return others;
+bool is_same_bidder(const SaleBook& book, Paddle paddle, Paddle other, Level level) {
+  if (paddle == other) return true;
+  if (!has(level, Feature::forgiving_guests) || std::ranges::count(book.paddles_with_same_owner(paddle), other) == 0)
+    return false;
+  return has(level, Feature::person_bids) || book.bidder(paddle).holder() != 0;
 }
 
 void assign_paddle(SaleBook& book, Paddle paddle, const PartyKey& key) {

@@ -39,7 +39,7 @@ struct Admission {
   bool is_new = false;
 };
 /// Each fails if the command would take a paddle from another party.
-Result<Admission> admission_for(SaleBook& book, const Register& registration);
+Result<Admission> admission_for(SaleBook& book, const Register& registration, Level level);
 Result<Admission> admission_for(SaleBook& book, const Enrol& enrolment);
 /// Call it once the bidder has the paddle.
 void complete_admission(SaleBook& book, Paddle paddle, const Admission& admission);

@@ -12,17 +12,6 @@
 namespace gavel::sale {
 namespace {
 
-void record_merges(PartyRecord& record, const PersonLinks& links) {
-  const std::uint64_t into = record.resolve(links.person);
-  for (const std::uint64_t merged : links.merged_ids) {
-    const std::uint64_t id = record.resolve(merged);
-    if (id == into) continue;
-    for (MergedId& earlier : record.merges)
-      if (earlier.into == id) earlier.into = into;
-    record.merges.insert(std::ranges::lower_bound(record.merges, id, {}, &MergedId::id), MergedId{id, into});
-  }
-}
-
 void remember_account(PartyRecord& record, const PersonLinks& links) {
   std::erase_if(record.recent, [&](const PersonLinks& one) { return record.resolve(one.person) == links.person; });
   for (PersonLinks& one : record.recent)
@@ -142,7 +131,7 @@ void block_deleted_person(SaleBook& book, std::uint64_t person) {
 void follow_person(SaleBook& book, const PersonLinks& links) {
   PartyRecord& record = book.record().parties;
   record.keyed = true;
-  record_merges(record, links);
+  book.record_merges(links);
   if (links.person == 0 || record.resolve(links.person) != links.person) return;
   if (!links.account.empty()) absorb_account(book, links);
   std::vector<Paddle> own;

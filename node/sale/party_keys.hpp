@@ -41,8 +41,8 @@ bool rests_on_name(const Bidder& bidder);
 /// A registration from before level 4 has no key, so its other fields decide.
 PartyKey stored_key(const Bidder& bidder);
 std::uint64_t person_behind(const SaleBook& book, const Bidder& bidder);
-/// The other paddles of this paddle's person that have a bid or a result.
-std::vector<Paddle> other_used_paddles(const SaleBook& book, Paddle paddle);
+/// For the rules that have covered a person's other paddles since level 6.
+bool is_same_bidder(const SaleBook& book, Paddle paddle, Paddle other, Level level);
 /// Bidder::person is unique in a sale, so only the first of a person's paddles has it.
 void assign_paddle(SaleBook& book, Paddle paddle, const PartyKey& key);
 void rename_paddle(SaleBook& book, Paddle paddle, const std::string& name, bool is_account);

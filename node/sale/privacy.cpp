@@ -5,7 +5,6 @@
 
 #include "common/sale/mistakes.hpp"
 #include "common/sale/public_fields.hpp"
-#include "node/sale/sale_book.hpp"
 
 namespace gavel::sale {
 namespace {
@@ -78,16 +77,6 @@ Bids public_history(const Lot& lot, std::uint64_t from, std::uint32_t most) {
     if (effect.outbid) page.outbid.push_back(ordinal);
   }
   return page;
-}
-
-Amount committed_for_clerk(const SaleBook& book, Paddle paddle, const Lot& except) {
-  Amount sum = 0;
-  for (const LotIndex index : book.lots_of(paddle)) {
-    const Lot& lot = book.lot(index);
-    const Amount claim = &lot == &except ? 0 : lot.claim(paddle);
-    sum += lot.is_sealed() ? std::min(claim, lot.terms().start_price.minor) : claim;
-  }
-  return sum;
 }
 
 }  // namespace gavel::sale

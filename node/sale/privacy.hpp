@@ -21,9 +21,4 @@ Story public_story(const Lot& lot);
 /// Each bid at the price that it produced, from the bid with the ordinal `from` on.
 Bids public_history(const Lot& lot, std::uint64_t from, std::uint32_t most);
 
-class SaleBook;
-/// How much of a bidder's limit the lots other than `except` use, when a clerk acts for that bidder. A sealed bid
-/// counts at its lot's start price, because a refusal would otherwise reveal its amount.
-Amount committed_for_clerk(const SaleBook& book, Paddle paddle, const Lot& except);
-
 }  // namespace gavel::sale

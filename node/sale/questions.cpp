@@ -2,6 +2,7 @@
 // decides what the public sees. Every answer fits into a frame.
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <set>
 #include <span>
 #include <string>
@@ -17,8 +18,8 @@
 #include "node/sale/mail_jobs.hpp"
 #include "node/sale/moves.hpp"
 #include "node/sale/obligations.hpp"
+#include "node/sale/participant.hpp"
 #include "node/sale/parties.hpp"
-#include "node/sale/party_keys.hpp"
 #include "node/sale/privacy.hpp"
 #include "node/sale/sale_service.hpp"
 
@@ -252,8 +253,9 @@ Answer answer_of_lot(const SaleBook& book, const Query& reader, const Lot& lot, 
 
 Answer answer_of_lot(const SaleBook& book, const Query& /*reader*/, const Lot& lot, const AskReceipt& ask) {
   const Paddle paddle = book.paddle_of(ask.bidder);
+  const Participant person(book, paddle, kLevel);
   const auto bid = std::find_if(lot.offers().rbegin(), lot.offers().rend(), [&](const Offer& one) {
-    return one.paddle == paddle && (ask.ordinal == 0 || one.ordinal == ask.ordinal);
+    return person.holds(one.paddle) && (ask.ordinal == 0 || one.ordinal == ask.ordinal);
   });
   if (bid == lot.offers().rend() || (paddle == 0 && !ask.bidder.empty()))
     return with_code("unknown_bid"_code, Refused{"lot " + lot.terms().number + " has no such bid by " +
@@ -291,61 +293,49 @@ Answer answer(const SaleBook& book, const Query& reader, const Ask& ask) {
   return answer_of_lot(book, reader, book.lot(*index), ask);
 }
 
-/// The lots of all paddles of this paddle's person, in ascending order, each with the paddle that is doing best on it.
-std::vector<std::pair<LotIndex, Paddle>> lots_of_holder(const SaleBook& book, Paddle paddle, Level level) {
-  std::vector<std::pair<LotIndex, Paddle>> lots;
-  lots.reserve(book.lots_of(paddle).size());
-  for (const LotIndex index : book.lots_of(paddle)) lots.emplace_back(index, paddle);
-  if (!has(level, Feature::forgiving_guests)) return lots;
-  for (const Paddle other : other_used_paddles(book, paddle)) {
-    for (const LotIndex index : book.lots_of(other)) {
-      const Lot& lot = book.lot(index);
-      // Clients offer to edit a waiting bid, but the new bid would compete with that of the other paddle.
-      if (lot.fate_of(other) == Fate::waits) continue;
-      const auto rank = [&lot](Paddle one) {
-        return std::pair(lot.fate_of(one) != Fate::outbid && lot.fate_of(one) != Fate::lost, lot.highest_of(one));
-      };
-      const auto at = std::ranges::lower_bound(lots, index, {}, &std::pair<LotIndex, Paddle>::first);
-      if (at == lots.end() || at->first != index)
-        lots.emplace(at, index, other);
-      else if (rank(other) > rank(at->second))
-        at->second = other;
-    }
-  }
-  return lots;
-}
-
 Answer answer(const SaleBook& book, const Query& reader, const AskMine& ask) {
   Mine mine;
   mine.paddle = book.paddle_of(ask.bidder);
   if (mine.paddle == 0) return mine;
-  mine.limit = book.limit(mine.paddle);
-  mine.committed = book.committed(mine.paddle);
+  const Participant person(book, mine.paddle, kLevel);
+  mine.limit = person.limit();
+  mine.committed = person.committed();
+  std::ranges::remove_copy(person.paddles(), std::back_inserter(mine.other_paddles), mine.paddle);
   std::set<LotIndex> named;
   for (const std::string& number : ask.lots)
     if (const auto index = book.find(number)) named.insert(*index);
   if (ask.lots.empty() && ask.from == 0)
     mine.lots.reserve(std::min<std::size_t>(book.lots_of(mine.paddle).size(), kMaxPage));
-  for (const auto& [index, paddle] : lots_of_holder(book, mine.paddle, reader.level)) {
+  for (const LotIndex index : person.lots()) {
     const Lot& lot = book.lot(index);
     const bool hidden = !ask.vouched && is_sealed_for(reader, lot);
-    if (hidden) mine.committed -= lot.claim(mine.paddle);
+    if (hidden) mine.committed -= person.claim(lot);
     if (index < ask.from || mine.next || (!ask.lots.empty() && !named.contains(index))) continue;
-    const Fate fate = lot.fate_of(paddle);
+    const Fate fate = lot.fate_of(person.paddle_on(lot));
     if (mine.lots.size() == kMaxPage)
       mine.next = index;
     else
       mine.lots.push_back(
           {lot.terms().title, lot.terms().taxed,
            fate == Fate::offered && (ask.vouched || !reader.clerk) ? lot.view(book.now()) : view_for(book, reader, lot),
-           fate, hidden ? 0 : lot.highest_of(paddle)});
+           fate, hidden ? 0 : person.highest_bid_on(lot)});
   }
   return mine;
+}
+
+bool is_notice_for(const Participant& person, const NoticeBoard::Entry& entry, const Lot& lot) {
+  if (entry.to == 0) return person.has_bid_on(lot);
+  if (!person.holds(entry.to)) return false;
+  if (entry.occasion != Occasion::outbid || lot.is_sealed() || lot.state() == State::planned) return true;
+  // Bids from before a merge still compete, but the person has not lost the lead.
+  const Paddle leader = lot.standing().leader;
+  return leader == entry.to || !person.holds(leader);
 }
 
 Answer answer(const SaleBook& book, const Query& reader, const AskNotices& ask) {
   const NoticeBoard& board = book.notices();
   const Paddle only = book.paddle_of(ask.bidder);
+  const Participant person(book, only, kLevel);
   Notices page;
   page.paddle = only;
   page.missed = board.gone() - std::min(ask.after, board.gone());
@@ -353,8 +343,8 @@ Answer answer(const SaleBook& book, const Query& reader, const AskNotices& ask) 
   for (std::size_t told = 0; page.upto < board.last() && told < kMaxList;) {
     const auto& entry = board.at(++page.upto);
     const Lot& lot = book.lot(entry.lot);
-    if (only != 0 && (entry.to != 0 ? entry.to != only : !std::ranges::binary_search(lot.paddles(), only))) continue;
-    const Paddle to = only != 0 ? only : entry.to;
+    if (only != 0 && !is_notice_for(person, entry, lot)) continue;
+    const Paddle to = entry.to != 0 ? entry.to : only;
     // When a lot is taken from a bidder, its price may be that of an offer to the next one.
     const bool hides_price = !reader.house && entry.occasion != Occasion::won && entry.occasion != Occasion::offered &&
                              (entry.occasion == Occasion::revoked || !lot.shows_prices());
@@ -402,7 +392,8 @@ Answer answer(const SaleBook& book, const Query& /*reader*/, const AskBidders& a
   for (Paddle paddle = std::max<Paddle>(ask.from, 1); paddle <= book.bidders() && page.bidders.size() < kMaxPage;
        ++paddle) {
     const Bidder& bidder = book.bidder(paddle);
-    page.bidders.push_back({paddle, bidder.name, book.limit(paddle), bidder.accepted, bidder.person});
+    page.bidders.push_back(
+        {paddle, bidder.name, Participant(book, paddle, kLevel).limit(), bidder.accepted, bidder.person});
     page.bidders.back().blocked = bidder.blocked;
     if (!book.record().parties.keyed || !book.has_paddle(paddle)) continue;
     if (SaleParty holder = holder_of(book, paddle); !holder.unconfirmed)

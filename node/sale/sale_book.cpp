@@ -121,28 +121,30 @@ Paddle SaleBook::paddle_of_person(std::uint64_t person) const {
   return found == paddles_of_people_.end() ? 0 : found->second;
 }
 
-std::vector<Paddle> SaleBook::paddles_held_by(std::uint64_t person) const {
-  std::vector<Paddle> paddles;
-  const auto add = [&](std::uint64_t id) {
-    for (auto one = held_.lower_bound({id, 0}); one != held_.end() && one->first == id; ++one)
-      paddles.push_back(one->second);
-  };
-  add(person);
-  for (const MergedId& merged : record_.parties.merges)
-    if (merged.into == person) add(merged.id);
-  return paddles;
+void SaleBook::record_merges(const PersonLinks& links) {
+  PartyRecord& parties = record_.parties;
+  const std::uint64_t into = parties.resolve(links.person);
+  for (const std::uint64_t merged : links.merged_ids) {
+    const std::uint64_t id = parties.resolve(merged);
+    if (id == into) continue;
+    for (MergedId& earlier : parties.merges)
+      if (earlier.into == id) earlier.into = into;
+    parties.merges.insert(std::ranges::lower_bound(parties.merges, id, {}, &MergedId::id), MergedId{id, into});
+    owners_.merge(id, into);
+  }
+}
+
+void SaleBook::index_owner(Paddle paddle) {
+  const Bidder& one = bidder(paddle);
+  if (one.holder() != 0)
+    owners_.assign(paddle, {record_.parties.resolve(one.holder()), {}});
+  else
+    owners_.assign(paddle, {0, one.key.kind == PartyKind::account ? one.key.name : std::string()});
 }
 
 bool SaleBook::is_in_use(Paddle paddle) const {
   return !lots_of(paddle).empty() ||
          std::ranges::any_of(lots_, [paddle](const auto& lot) { return lot->record().floor == paddle; });
-}
-
-Amount SaleBook::limit(Paddle paddle) const {
-  const Bidder& one = bidder(paddle);
-  if (one.limit != 0) return one.limit;
-  const auto [lower, higher] = std::minmax(one.cover, terms().limit.minor);
-  return lower != 0 ? lower : higher;
 }
 
 Paddle SaleBook::put_bidder(Bidder bidder) {
@@ -162,9 +164,8 @@ void SaleBook::set_bidder(Paddle paddle, Bidder bidder) {
   Bidder& stored = bidders_[paddle - 1];
   paddles_.erase(stored.name);
   paddles_of_people_.erase(stored.person);
-  held_.erase({stored.holder(), paddle});
   stored = std::move(bidder);
-  if (stored.holder() != 0) held_.emplace(stored.holder(), paddle);
+  index_owner(paddle);
   if (!stored.name.empty()) paddles_[stored.name] = paddle;
   if (stored.person != 0) paddles_of_people_[stored.person] = paddle;
   lowest_free_ = std::min(lowest_free_, paddle);
@@ -234,6 +235,8 @@ Result<std::unique_ptr<SaleBook>> SaleBook::read_from(RecordReader& reader) {
   // The lots look at the terms, which therefore stay where they are.
   record->terms = book->record_.terms;
   book->record_ = *std::move(record);
+  // The merges were not known when the bidders were added.
+  for (Paddle paddle = 1; paddle <= book->bidders(); ++paddle) book->index_owner(paddle);
   return book;
 }
 

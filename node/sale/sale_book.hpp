@@ -20,6 +20,7 @@
 #include "node/sale/lot.hpp"
 #include "node/sale/moves.hpp"
 #include "node/sale/notice_board.hpp"
+#include "node/sale/paddle_index.hpp"
 #include "node/sale/party_record.hpp"
 #include "node/sale/pictures.hpp"
 
@@ -167,8 +168,9 @@ class SaleBook {
   Paddle paddle_of(const std::string& name) const;
   /// Follows merges. A person with several paddles has one that this returns.
   Paddle paddle_of_person(std::uint64_t person) const;
-  /// All paddles of this person and of those who were merged into them.
-  std::vector<Paddle> paddles_held_by(std::uint64_t person) const;
+  /// Includes the paddle itself, but is empty for a typed name. The rules of bidding use Participant instead.
+  std::span<const Paddle> paddles_with_same_owner(Paddle paddle) const { return owners_.with_same_owner(paddle); }
+  void record_merges(const PersonLinks& links);
   /// The name is that of a bidder whom the house has registered without an account.
   bool has_no_account(const std::string& name) const {
     const Paddle paddle = paddle_of(name);
@@ -180,9 +182,8 @@ class SaleBook {
   }
   /// 1 to bidders().
   const Bidder& bidder(Paddle paddle) const { return bidders_[paddle - 1]; }
-  /// What the bidder may have to pay in all, and at most; 0 for the latter: any amount.
+  /// The most that this paddle may have to pay for all lots.
   Amount committed(Paddle paddle) const { return committed_[paddle]; }
-  Amount limit(Paddle paddle) const;
   /// For which the bidder has ever bid, or was given the hammer on the floor; ascending.
   const std::vector<LotIndex>& lots_of(Paddle paddle) const { return lots_of_[paddle]; }
   /// There is room.
@@ -200,6 +201,7 @@ class SaleBook {
  private:
   void forget(LotIndex index);
   void note(LotIndex index);
+  void index_owner(Paddle paddle);
 
   SaleRecord record_;
   Bytes signer_;
@@ -214,7 +216,7 @@ class SaleBook {
   std::unordered_map<std::string, LotIndex> by_key_;
   std::unordered_map<std::string, Paddle> paddles_;
   std::unordered_map<std::uint64_t, Paddle> paddles_of_people_;
-  std::set<std::pair<std::uint64_t, Paddle>> held_;  ///< Every paddle of a person, by their ID before any merge.
+  PaddleIndex owners_;
   Paddle lowest_free_ = 1;
   std::set<std::pair<WallTime, LotIndex>> due_;
   std::vector<Bidder> bidders_;

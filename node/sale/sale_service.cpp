@@ -11,9 +11,9 @@
 #include "common/text/wording.hpp"
 #include "common/wire/sale/bid_codec.hpp"
 #include "common/wire/services/refusals.hpp"
+#include "node/sale/legacy/own_rival.hpp"
 #include "node/sale/legacy/released_words.hpp"
-#include "node/sale/parties.hpp"
-#include "node/sale/party_keys.hpp"
+#include "node/sale/participant.hpp"
 #include "node/sale/privacy.hpp"
 #include "node/services/serving.hpp"
 
@@ -67,30 +67,14 @@ bool has_current_cover(const Bid& bid, const Bidder& bidder) {
   return bid.via == Via::online || (bid.cover_known && !bidder.without_account);
 }
 
-/// After a merge, a person can have two paddles. Returns the other one if its hidden bid would raise the price against
-/// this one, and otherwise 0.
-Paddle own_rival(const SaleBook& book, const Lot& lot, Paddle paddle) {
-  const std::uint64_t person = person_behind(book, book.bidder(paddle));
-  if (person == 0 || lot.terms().kind == Kind::sealed) return 0;
-  if (lot.state() == State::planned || lot.is_sealed()) {
-    // A sealed bid that was placed before the merge can still be replaced.
-    if (lot.is_sealed() && lot.highest_of(paddle) > 0) return 0;
-    for (const Paddle other : other_used_paddles(book, paddle))
-      if (lot.highest_of(other) > 0) return other;
-    return 0;
-  }
-  const Paddle leader = lot.standing().leader;
-  if (leader == 0 || leader == paddle || person_behind(book, book.bidder(leader)) != person) return 0;
-  return lot.highest_of(leader) > lot.standing().price ? leader : 0;
-}
-
 struct Judged {
   Verdict verdict = Verdict::accepted;
   std::string message;
   RefusalCode code = {};
 };
 
-Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& offer, Level level) {
+Judged judge(const SaleBook& book, const Lot& lot, const Participant& person, const Bid& bid, const Offer& offer,
+             Level level) {
   const auto money = [&](Amount amount) { return format({amount, book.terms().limit.currency}); };
   if (const Verdict verdict = check_state(book, lot, bid); verdict != Verdict::accepted) return {verdict, {}};
   if (bid.bidder.empty() && (!lot.record().live || bid.maximum))
@@ -101,11 +85,11 @@ Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& 
   if (!bid.bidder.empty() && offer.paddle == 0)
     return {Verdict::not_registered,
             worded(released::kNotRegistered, "you must register for the sale before you can bid")};
-  if (offer.paddle != 0 && book.bidder(offer.paddle).blocked)
+  if (offer.paddle != 0 && person.is_blocked())
     return {Verdict::refused, "this paddle is blocked; contact the auction house", "bidder_blocked"_code};
-  if (!bid.bidder.empty() && is_own_lot(book, offer.paddle, lot.terms(), level)) return {Verdict::own_item, {}};
+  if (!bid.bidder.empty() && person.sells(lot.terms(), level)) return {Verdict::own_item, {}};
   // Only the bidder's own login may learn of their hidden bid.
-  if (bid.vouched && offer.paddle != 0 && has(level, Feature::forgiving_guests))
+  if (bid.vouched && offer.paddle != 0 && has(level, Feature::forgiving_guests) && !has(level, Feature::person_bids))
     if (const Paddle other = own_rival(book, lot, offer.paddle); other != 0)
       return {Verdict::refused,
               "you would bid against your own paddle " + std::to_string(other) +
@@ -138,22 +122,19 @@ Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& 
     return {Verdict::far_above, worded(released::kFarAbove, "the minimum bid is only {0}", {least})};
   }
   if (offer.paddle == 0) return {};
-  if (bid.cover.minor != 0 && bid.cover.currency != bid.amount.currency && book.bidder(offer.paddle).limit == 0)
+  if (bid.cover.minor != 0 && bid.cover.currency != bid.amount.currency && person.staff_limit() == 0)
     return {
         Verdict::limit_exceeded,
         worded(
             released::kLimitInOtherCurrency,
             "your account's bidding limit is in another currency; ask the auction house to set a limit for this sale"),
         "bidding_limit_currency"_code};
-  const Amount limit = book.limit(offer.paddle);
-  const Amount others = bid.by_clerk && !bid.vouched ? committed_for_clerk(book, offer.paddle, lot)
-                                                     : book.committed(offer.paddle) - lot.claim(offer.paddle);
-  if (limit != 0 && others + claim_with(lot, offer) > limit)
+  if (person.exceeds_limit(lot, claim_with(lot, offer), bid.by_clerk && !bid.vouched))
     return {Verdict::limit_exceeded,
             worded(released::kBidOverLimit,
                    "the bid would exceed your bidding limit of {0}, which covers the lots that you won and your "
                    "maximum bids on the lots that you lead; ask the auction house to raise it",
-                   {money(limit)}),
+                   {money(person.limit())}),
             "bidding_limit_exceeded"_code};
   return {};
 }
@@ -301,22 +282,24 @@ bool SaleService::place_bid(const Context& context, const Bid& bid, Events& even
     return false;
   }
   const Lot& lot = book_->lot(*index);
+  const Paddle named = book_->paddle_of(bid.bidder);
+  const Participant person(*book_, named, context.level);
   const Offer offer{0,
                     context.slot,
                     context.time,
-                    book_->paddle_of(bid.bidder),
+                    person.paddle_on(lot),
                     bid.amount.minor,
                     bid.maximum,
                     context.session,
                     context.number,
                     bid.bidder.empty() && bid.via != Via::telephone ? Via::floor : bid.via};
-  if (offer.paddle != 0 && has_current_cover(bid, book_->bidder(offer.paddle)) &&
-      book_->bidder(offer.paddle).cover != book_->cover_of(bid.cover)) {
-    Bidder bidder = book_->bidder(offer.paddle);
+  if (named != 0 && has_current_cover(bid, book_->bidder(named)) &&
+      book_->bidder(named).cover != book_->cover_of(bid.cover)) {
+    Bidder bidder = book_->bidder(named);
     bidder.cover = book_->cover_of(bid.cover);
     book_->put_bidder(std::move(bidder));
   }
-  auto judged = judge(*book_, lot, bid, offer, context.level);
+  auto judged = judge(*book_, lot, person, bid, offer, context.level);
   // An ordinary pause still accepts maximum bids for lots that have not opened.
   if (book_->is_held() && lot.state() == State::planned) judged = {Verdict::paused, {}};
   reply.verdict = judged.verdict;

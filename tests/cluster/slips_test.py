@@ -309,20 +309,18 @@ class Slips(ClusterTest):
         self.check_other_paddle(screen)
 
     def check_other_paddle(self, screen: Tmux) -> None:
-        """The screen treats a paddle from staff as the user's own, and asks before they bid against it."""
+        """The screen treats a paddle from staff as the user's own, and a bid raises its maximum but not the price."""
         for line in ("lot add winter/3 --title Rug --start 100", "sale start winter --duration 10m",
                      "person add --name Ann --sale winter --paddle 50", "bid winter/3 --max 300 --bidder person:1", "person link 1 ann"):
             self.script(line)
         screen.type("/3")
         screen.wait_for("winter/3")
         screen.type("\rmax 400\r")
-        screen.wait_for(r"competes\s+with")
-        screen.type("n\r")
-        screen.wait_for(r"(?s) 100.00 EUR +You are the high bidder.*paddle 50 \(you\).*ask the auction house")
+        screen.wait_for(r"(?s) 100.00 EUR +You are the high bidder.*paddle 50 \(you\).*accepted.*400.00")
         for line in ("sale register winter --bidder bob", "bid winter/3 500 --bidder bob", "lot end winter/3 --reason early",
                      "lot offer winter/3 --duration 1h --reason unpaid"):
             self.script(line)
-        screen.wait_for("(?s) 300.00 EUR +Offered to you.*gavel lot accept winter/3")
+        screen.wait_for("(?s) 400.00 EUR +Offered to you.*gavel lot accept winter/3")
 
     def test_screen_lots(self) -> None:
         """the bidding screen says what a bid does, and reports that you are outbid on a lot or auction that is not selected"""

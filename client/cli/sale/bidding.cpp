@@ -92,27 +92,16 @@ void register_bidder(Context& context, const TypedWords& typed) {
           (mine.limit == 0 ? ", without a limit" : ", with a limit of " + opened.money(mine.limit)));
 }
 
-/// The high bidder raises their own price with an exact bid, or with any bid if their other paddle leads.
+/// An exact bid raises the high bidder's own price.
 void ask_who_leads(Context& context, OpenedSale& opened, const sale::Bid& bid) {
   const auto mine = need(opened.sale.mine(bid.bidder));
-  for (const auto& lot : mine.lots) {
-    if (lot.fate != sale::Fate::leads || sale::lot_key(lot.view.number) != sale::lot_key(bid.lot) ||
-        bid.amount.minor < lot.view.enough)
-      continue;
-    const bool competes = lot.view.leader != mine.paddle;
-    if (bid.maximum && !competes) return;
-    const std::string paddle = "paddle " + std::to_string(lot.view.leader);
-    const std::string warning =
-        competes ? ", with " + paddle + ". This bid competes with that paddle and raises your price" : "";
-    if (agrees(context, "you are already the high bidder on " + opened.id() + "/" + lot.view.number + ", at " +
-                            format(lot.view.price) + warning + "; bid " + (bid.maximum ? "up to " : "") +
-                            format(bid.amount) + " anyway?"))
-      return;
-    if (competes)
-      fail_with(Exit::rejected, "no bid was placed; ask the auction house to raise the maximum bid of " + paddle);
-    fail_with(Exit::rejected, std::string("no bid was placed; use ") + (context.ask ? "max AMOUNT" : "--max") +
-                                  " to raise your maximum bid without raising the price");
-  }
+  for (const auto& lot : mine.lots)
+    if (lot.fate == sale::Fate::leads && sale::lot_key(lot.view.number) == sale::lot_key(bid.lot) &&
+        bid.amount.minor >= lot.view.enough &&
+        !agrees(context, "you are already the high bidder on " + opened.id() + "/" + lot.view.number + ", at " +
+                             format(lot.view.price) + "; bid " + format(bid.amount) + " anyway?"))
+      fail_with(Exit::rejected, std::string("no bid was placed; use ") + (context.ask ? "max AMOUNT" : "--max") +
+                                    " to raise your maximum bid without raising the price");
 }
 
 /// At or above the buy-now price, any bid buys the lot, also a maximum bid.
@@ -246,7 +235,7 @@ void bid_for_lot(Context& context, const BidOptions& options) {
                 options.meant,
                 is_own ? sale::Via::online : sale::Via::absentee};
   const bool asks = !options.meant && somebody_is_there(context);
-  if (asks && is_own) ask_who_leads(context, opened, bid);
+  if (asks && is_own && !bid.maximum) ask_who_leads(context, opened, bid);
   if (asks) confirm_buy_now(context, opened, bid);
   auto reply = need(opened.sale.call(bid));
   if (asks && reply.verdict == sale::Verdict::far_above) {

@@ -94,14 +94,15 @@ void bill_sale(Context& context, const TypedWords& typed) {
   if (buyer.empty() && !typed.has("--preview")) note_what_is_not_billed(context, opened);
 }
 
-/// The invoices of the paddle's holder, whichever of their paddles they show. A bidder knows only their login's paddle,
-/// so for any other the result is not set.
+/// The invoices of the paddle's holder, whichever of their paddles they show. The result is not set if a bidder
+/// asks for a paddle that is not known to be theirs.
 std::optional<std::vector<sale::Invoice>> invoices_of_holder(Context& context, OpenedSale& opened,
                                                              sale::Paddle paddle) {
   auto page = opened.sale.call(sale::AskBidders{paddle});
   if (!page && page.error().kind == ErrorKind::not_allowed) {
     const std::string own = own_bidder(context);
-    if (need(opened.sale.call(sale::AskMine{own})).paddle != paddle) return std::nullopt;
+    const auto mine = need(opened.sale.call(sale::AskMine{own}));
+    if (mine.paddle != paddle && std::ranges::count(mine.other_paddles, paddle) == 0) return std::nullopt;
     return need(opened.sale.invoices(own));
   }
   const auto bidders = need(std::move(page)).bidders;

@@ -18,9 +18,11 @@ ClusterResult<void> OwnLots::read(Cluster& cluster, RemoteSale& remote, const st
   if (!mine) return {};
   paddle_ = mine->paddle;
   paddles_ = {paddle_};
+  paddles_.insert(mine->other_paddles.begin(), mine->other_paddles.end());
   for (const sale::MyLot& lot : mine->lots) {
     lots_[lot.view.number] = lot;
     if (has_only_voided_bids(cluster, bidder, lot)) voided_.insert(lot.view.number);
+    // A node of version 1.4.0 does not list the other paddles.
     if (lot.fate == sale::Fate::offered) paddles_.insert(lot.view.offered_to);
     if (lot.fate == sale::Fate::leads || lot.fate == sale::Fate::won) paddles_.insert(lot.view.leader);
   }

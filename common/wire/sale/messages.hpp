@@ -679,8 +679,10 @@ struct Mine {
   Amount limit = 0;      ///< 0: none
   Amount committed = 0;  ///< that lots won and led take of it; bids under seal only if vouched for
   std::vector<MyLot> lots;
-  std::optional<std::uint32_t> next;  ///< ask again from there
-  GAVEL_FIELDS(paddle, limit, committed, lots, next);
+  std::optional<std::uint32_t> next;       ///< ask again from there
+  std::vector<Paddle> other_paddles = {};  ///< Of the same person. The limit and the lots cover them too.
+  GAVEL_FIELDS(paddle, limit, committed, lots, next, other_paddles);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::person_bids) ? 6 : 5; }
 };
 struct Bidders {
   static constexpr std::uint64_t kKind = 560;

@@ -1113,8 +1113,6 @@ export default {
     'Ein Teil dieser Seite wurde nicht geladen. Prüfen Sie Ihre Verbindung und laden Sie die Seite neu.',
   'You already have a bid on this lot with another paddle. To change it, contact the auction house.':
     'Sie haben auf dieses Los bereits mit einer anderen Bieternummer geboten. Wenden Sie sich an das Auktionshaus, um das Gebot zu ändern.',
-  'You are leading with paddle {0}, and this bid would compete with it. To raise that maximum bid, contact the auction house.':
-    'Sie führen mit der Bieternummer {0} und würden gegen sich selbst bieten. Um Ihr Maximalgebot zu erhöhen, wenden Sie sich an das Auktionshaus.',
   'Register for {0}': 'Für {0} registrieren',
   'Register to bid': 'Zum Bieten registrieren',
   'Registered': 'Registriert',

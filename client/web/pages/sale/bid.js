@@ -126,7 +126,7 @@ async function send(what, fields) {
   try {
     /** @type {Partial<Api['BidReply']>} */
     const { verdict, lot: view } = await gavel.command(`${api}/lots/${at}/${what}`, /** @type {{}} */ (fields));
-    if (fields.amount && view) recordBid(view, fields.amount.minor);
+    if (fields.amount && view) recordBid(view, fields.amount.minor, verdict);
     await refresh(at);
     if (at === lot) reset();
     if (at === lot && wasConfirmed) $('standing').focus({ preventScroll: true });
@@ -333,11 +333,6 @@ function warningFor(now) {
     );
   if (price)
     return t('{0} reaches the buy-now price. You buy this lot immediately for {1}.', amount(reviewed), amount(price));
-  if (fateAt(view) === 'leads' && view.leader !== mine.paddle)
-    return t(
-      'You are leading with paddle {0}, and this bid would compete with it. To raise that maximum bid, contact the auction house.',
-      view.leader,
-    );
   const isHigh =
     (isEnglish && reviewed >= highFactor * asking && reviewed > terms.estimate_high) ||
     (factor > 0 && reviewed > factor * asking);

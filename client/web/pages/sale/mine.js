@@ -10,6 +10,8 @@ import { duration, rate, t } from '../all/words.js';
 
 export const mine = {
   paddle: 0,
+  /** @type {number[]} */
+  other_paddles: [],
   limit: 0,
   committed: 0,
   /** @type {Map<string, Api['MyLot']>} */
@@ -45,7 +47,7 @@ async function readAndApply(reading, lots, onerror) {
   /** @type {Omit<Api['Mine'], 'next'> | void} */
   const read = account.me
     ? await whole(`${api}/mine`, 'lots', 'from', { lots }).catch(lots ? () => {} : onerror)
-    : { paddle: 0, limit: 0, committed: 0, lots: [] };
+    : { paddle: 0, other_paddles: [], limit: 0, committed: 0, lots: [] };
   // The caller relies on current data, so it waits for the read that has replaced this one.
   if (reading < wholeAsked) return wholeDone;
   // A node of version 1.1.0 cannot read single lots.
@@ -63,23 +65,27 @@ async function readAndApply(reading, lots, onerror) {
 
 /**
  * Records an accepted bid from its response, because the next read can take long on a weak connection.
- * @param {Api['LotView']} view @param {number} minor
+ * @param {Api['LotView']} view @param {number} minor @param {string} [verdict]
  */
-export function recordBid(view, minor) {
+export function recordBid(view, minor, verdict) {
+  // Staff may have merged the visitor's records since the last read.
+  if (verdict === 'accepted' && view.leader && !isListed(view.leader)) mine.other_paddles.push(view.leader);
   const terms = board.lots[view.number];
   const highest = isSealed(terms) ? minor : Math.max(minor, mine.lots.get(view.number)?.highest ?? 0);
   readAt.set(view.number, ++readings);
   mine.lots.set(view.number, { title: terms.title, taxed: terms.taxed, view, fate: fateIn(view), highest });
 }
 
+const isListed = (/** @type {number} */ paddle) => paddle === mine.paddle || mine.other_paddles.includes(paddle);
+
 /**
- * The visitor may also have a paddle from staff. Its number is known on a lot that it leads, has won or is offered.
+ * A node of version 1.4.0 lists no other paddles, so the visitor's standing on the lot counts too.
  * @param {number} paddle @param {string} lot
  */
 export function isOwnPaddle(paddle, lot) {
   const own = mine.lots.get(lot);
   const holder = own && ['leads', 'won', 'offered'].includes(own.fate) && (own.view.offered_to || own.view.leader);
-  return paddle > 0 && (paddle === mine.paddle || paddle === holder);
+  return paddle > 0 && (isListed(paddle) || paddle === holder);
 }
 
 /** The visitor has bid on this lot. @param {Api['LotView']} view @returns {Api['MyLot']['fate']} */
@@ -93,7 +99,7 @@ function fateIn(view) {
 function fateOnBoard(view) {
   if (!mine.paddle) return undefined;
   if (isOwnPaddle(view.offered_to, view.number)) return 'offered';
-  if (view.leader !== mine.paddle && !mine.lots.has(view.number)) return undefined;
+  if (!isListed(view.leader) && !mine.lots.has(view.number)) return undefined;
   // Until the page follows the lot, the board may lack its latest bids.
   return hasEnded(view) || watch.follows(view.number) ? fateIn(view) : mine.lots.get(view.number)?.fate;
 }

@@ -89,8 +89,9 @@ TEST_CASE("a login sees the lots of its person's other paddle, and accepts an of
   CHECK(room.view("1").leader == 101);
 }
 
-TEST_CASE("a login does not bid against the maximum bid of its person's other paddle") {
+TEST_CASE("level 6 refuses a login's bid against the maximum bid of its person's other paddle") {
   Saleroom room;
+  room.level = 6;
   for (const char* number : {"1", "2"}) room.put_up(lot_from(number, 10));
   room.done(PutLot{lot_from("3", 10), {}});
   room.done(person_with(1, 101));
