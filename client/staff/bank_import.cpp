@@ -1,5 +1,6 @@
 #include "client/staff/bank_import.hpp"
 
+#include "client/office/bank/stored_layouts.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/pages.hpp"
 #include "client/remote/remote_sale.hpp"
@@ -33,6 +34,11 @@ cli::ClusterResult<std::optional<Currency>> currency_before_billing(cli::Cluster
 
 }  // namespace
 
+cli::ClusterResult<std::vector<ledger::BankLayout>> read_bank_layouts(cli::Cluster& cluster) {
+  return cli::empty_before_upgrade(cli::read_pages(cluster, ledger::AskBankLayouts{}, &ledger::AskBankLayouts::after,
+                                                   &ledger::StoredBankLayouts::layouts));
+}
+
 cli::ClusterResult<bank::LedgerView> read_ledger_view(cli::Cluster& cluster) {
   // The documents come first, so that the later lists cover all of their payments.
   auto issued = cli::read_statements(cluster, {});
@@ -44,6 +50,9 @@ cli::ClusterResult<bank::LedgerView> read_ledger_view(cli::Cluster& cluster) {
       cli::read_pages(cluster, ledger::AskBankLines{}, &ledger::AskBankLines::after, &ledger::KnownBankLines::lines));
   if (!known) return cli::fail(known.error());
   bank::LedgerView books{*std::move(issued), *std::move(transfers), *std::move(known)};
+  auto layouts = read_bank_layouts(cluster);
+  if (!layouts) return cli::fail(layouts.error());
+  books.layouts = *std::move(layouts);
   if (!books.documents.empty()) return books;
   const auto currency = currency_before_billing(cluster);
   if (!currency) return cli::fail(currency.error());
@@ -79,6 +88,20 @@ cli::ClusterResult<void> book_bank_lines(cli::Cluster& cluster, const std::vecto
     in_step(progress, "booking the payments")(++done, batches.size());
   }
   return {};
+}
+
+cli::ClusterResult<bool> store_bank_layout(cli::Cluster& cluster, bank::StatementFile& file,
+                                           const std::vector<bank::Proposal>& results) {
+  auto layout = bank::layout_to_store(file, results);
+  if (!layout) return false;
+  if (auto stored = cluster.call(ledger::StoreBankLayout{*layout}); !stored) {
+    if (cli::needs_upgrade(stored.error())) return false;
+    stored.error().message.insert(0, "could not store your answers for this bank's next file: ");
+    return cli::fail(stored.error());
+  }
+  ++layout->revision;
+  file.stored_layout = std::move(layout);
+  return true;
 }
 
 }  // namespace gavel::staff

@@ -10,11 +10,18 @@ namespace gavel::staff {
 /// Everything that an import needs from the ledger.
 cli::ClusterResult<bank::LedgerView> read_ledger_view(cli::Cluster& cluster);
 
-/// Uses the books and today's date to rule out readings of an ambiguous file.
+cli::ClusterResult<std::vector<ledger::BankLayout>> read_bank_layouts(cli::Cluster& cluster);
+
+/// Applies the stored layout. Uses the books and today's date to rule out readings of an ambiguous file.
 bank::StatementFile read_bank_file(BytesView bytes, const bank::ReadOptions& options, const bank::LedgerView& books);
 
 /// Updates the status of each line that it sends. After a failure, it is safe to import the file again.
 cli::ClusterResult<void> book_bank_lines(cli::Cluster& cluster, const std::vector<bank::Batch>& batches,
                                          std::vector<bank::Proposal>& proposals, const StepProgress& progress = {});
+
+/// Call it after booking. Returns whether it has stored new answers, which are then in `file.stored_layout`. A failure
+/// leaves the lines booked, so show it as a warning.
+cli::ClusterResult<bool> store_bank_layout(cli::Cluster& cluster, bank::StatementFile& file,
+                                           const std::vector<bank::Proposal>& results);
 
 }  // namespace gavel::staff

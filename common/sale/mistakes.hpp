@@ -58,6 +58,7 @@ namespace gavel::sale {
   X(reversal_keeps_offsets, "a reversal leaves the money on a reissued invoice")         \
   X(names_span_sales, "a typed name has one balance in all sales")                       \
   X(cashier_misses_sales, "the cashier does not see the uninvoiced lots of other sales") \
+  X(stores_outdated_layout, "a bank layout overwrites a colleague's change")             \
   X(forgets_bank_lines, "a line of a bank statement is booked again")                    \
   X(books_outdated_preview, "a bank line is booked although its invoice was paid since") \
   X(counts_credits_as_money, "a lot is paid out of a credited amount")                   \

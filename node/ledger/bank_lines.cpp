@@ -23,11 +23,16 @@ BankLines::BankLines(SQLite::Database& database, shop::RowSum& sum, Store& store
       rows_(database, sum, "CREATE INDEX IF NOT EXISTS bank_lines_by_line ON bank_lines (line)"),
       of_line_(database, "WHERE line = ? ORDER BY id"),
       page_(database, "WHERE id > ? ORDER BY id LIMIT ?"),
-      last_id_(database, "SELECT max(id) FROM bank_lines") {}
+      last_id_(database, "SELECT max(id) FROM bank_lines"),
+      layouts_(database, sum) {}
 
 std::optional<Bytes> BankLines::apply(const Context& context, BytesView bytes) {
-  if (wire::claimed_kind(bytes) != BookBankLines::kKind) return {};
+  if (!wire::claims_to_be<BankCommand>(bytes)) return {};
   const wire::Decoded<BankCommand> decoded_command(bytes, context.level);
+  if (const auto* store = decoded_command.get_if<StoreBankLayout>())
+    return wire::encode_any(layouts_.store(store->layout));
+  if (const auto* forget = decoded_command.get_if<ForgetBankLayout>())
+    return wire::encode_any(layouts_.forget(forget->id));
   const auto* command = decoded_command.get_if<BookBankLines>();
   if (command == nullptr) return {};
   std::size_t parts = 0;
@@ -102,8 +107,10 @@ Result<void> BankLines::book(const Context& context, const BankBooking& line, co
 }
 
 std::optional<Bytes> BankLines::query(BytesView bytes) const {
-  if (wire::claimed_kind(bytes) != AskBankLines::kKind) return {};
+  if (!wire::claims_to_be<BankQuestion>(bytes)) return {};
   const wire::Decoded<BankQuestion> question(bytes);
+  if (const auto* list = question.get_if<AskBankLayouts>())
+    return wire::encode_as<BankAnswer>(layouts_.page(list->after));
   const auto* ask = question.get_if<AskBankLines>();
   if (ask == nullptr) return {};
   KnownBankLines page;

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "common/wire/ledger/bank.hpp"
+#include "node/ledger/bank_layouts.hpp"
 #include "node/ledger/transfers.hpp"
 
 namespace gavel::ledger {
@@ -14,11 +15,11 @@ class BankLines {
  public:
   BankLines(SQLite::Database& database, shop::RowSum& sum, Store& store, Transfers& transfers);
 
-  /// Both return nothing for another message.
+  /// Both also handle the messages about layouts, and return nothing for another message.
   std::optional<Bytes> apply(const Context& context, BytesView bytes);
   std::optional<Bytes> query(BytesView bytes) const;
 
-  std::uint64_t count() const { return rows_.count(); }
+  std::uint64_t count() const { return rows_.count() + layouts_.count(); }
 
  private:
   struct Row {
@@ -43,6 +44,7 @@ class BankLines {
   shop::Selection<Row> of_line_;
   shop::Selection<Row> page_;
   shop::Statement last_id_;
+  BankLayouts layouts_;
 };
 
 }  // namespace gavel::ledger

@@ -2,6 +2,7 @@
 #include <charconv>
 #include <iostream>
 
+#include "client/cli/ledger/bank_layouts.hpp"
 #include "client/cli/ledger/commands.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/sale/step_line.hpp"
@@ -122,13 +123,14 @@ Bytes read_typed_bank_file(const TypedWords& typed) {
   return *std::move(bytes);
 }
 
-std::vector<bank::Line> read_bank_lines(BytesView bytes, const TypedWords& typed, const bank::LedgerView& books) {
+bank::StatementFile read_bank_lines(BytesView bytes, const TypedWords& typed, const bank::LedgerView& books) {
   bank::StatementFile file = staff::read_bank_file(
       bytes,
       {typed["--currency"], typed_list(typed, "--map"), typed["--date-order"], typed["--decimal"], typed["--encoding"]},
       books);
+  if (file.stored_layout) report_bank_layout("using", *file.stored_layout);
   if (file.choices.empty()) describe_bank_file(file);
-  if (file.problem.empty()) return std::move(file.lines);
+  if (file.problem.empty()) return file;
   std::string message = harmless("cannot read " + typed["FILE"] + ": " + file.problem);
   if (!file.choices.empty()) message += " by adding its options:";
   for (const bank::ReadingChoice& choice : file.choices) message += "\n  " + describe_bank_choice(choice, file.columns);
@@ -200,7 +202,8 @@ void list_suggestion_groups(const std::vector<bank::Proposal>& proposals) {
         return one.status == bank::Status::suggestion && !one.line.unknown_words.empty();
       }))
     std::cerr << "gavel: an unknown word may mark a debit, or a transfer that the bank has not booked. Accept its "
-                 "lines only if the money has arrived\n";
+                 "lines only if it means that the money has arrived, because later imports can then trust it. To book "
+                 "just one line, use --assign. To ignore a harmless column, use --map COLUMN=none\n";
 }
 
 void summarize_bank_lines(const std::vector<bank::Proposal>& proposals) {
@@ -244,11 +247,20 @@ void refuse_early_matches(std::vector<bank::Proposal>& proposals, const bank::Ch
   }
 }
 
+void remember_bank_layout(Context& context, bank::StatementFile& file, const std::vector<bank::Proposal>& results) {
+  const auto stored = staff::store_bank_layout(context.cluster(), file, results);
+  if (!stored)
+    std::cerr << "gavel: warning: " << stored.error().message << '\n';
+  else if (*stored && file.stored_layout)
+    report_bank_layout("stored", *file.stored_layout);
+}
+
 void import_bank_statement(Context& context, const TypedWords& typed) {
   const bank::Assignments assignments = typed_bank_assignments(typed);
   const Bytes bytes = read_typed_bank_file(typed);
   const bank::LedgerView books = need(staff::read_ledger_view(context.cluster()));
-  auto proposals = typed_right("", bank::match_lines(read_bank_lines(bytes, typed, books), books, assignments));
+  bank::StatementFile file = read_bank_lines(bytes, typed, books);
+  auto proposals = typed_right("", bank::match_lines(file.lines, books, assignments));
   const std::string fingerprint = bank::fingerprint_of(proposals);
   if (typed.has("--preview") && typed["--preview"] != fingerprint)
     fail_with(Exit::rejected,
@@ -270,7 +282,10 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
     confirm(context, "import " + plural(count, "matching or accepted line") + "?");
   }
   if (will_book) need(staff::book_bank_lines(context.cluster(), batches, proposals, step_line()));
-  if (!typed.has("--dry-run")) refuse_early_matches(proposals, choices);
+  if (!typed.has("--dry-run")) {
+    remember_bank_layout(context, file, proposals);
+    refuse_early_matches(proposals, choices);
+  }
   if (!prompts) list_bank_lines(context, proposals);
   summarize_bank_lines(proposals);
   if (typed.has("--dry-run") && !proposals.empty())
@@ -308,6 +323,7 @@ void add_ledger_bank(args::Command& ledger, Context& context) {
       .takes("--encoding NAME", "Read a CSV file in this encoding (default: Unicode or Windows-1252)");
   for (const char* repeatable : {"--accept", "--assign", "--skip", "--map"})
     noun.find_subcommand("import")->find_option(repeatable)->join('\n');
+  add_bank_layouts(noun, context);
 }
 
 }  // namespace gavel::cli

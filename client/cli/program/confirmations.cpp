@@ -33,6 +33,7 @@ constexpr auto kConfirmations = std::to_array<Confirmation>({
     {"lot withdraw", "withdraw {} and cancel all its bids?"},
     {"lot cancel", "cancel the sale of {}, credit its buyer and correct its settlement?"},
     {"lot decline", "decline the offer of {}?"},
+    {"ledger bank forget", "forget the options and words of bank layout {}?"},
     {"ledger payouts confirm", "has your bank paid the transfers of payout run {}?"},
     {"ledger payouts cancel", "This does not stop a file that your bank already has.\ncancel payout run {}?"},
     {"ledger payouts return", "reverse this transfer of payout run {}, so that its settlements are due again?"},

@@ -4,6 +4,7 @@
 
 #include "client/office/bank/csv_amounts.hpp"
 #include "client/office/bank/csv_labels.hpp"
+#include "client/office/bank/readers.hpp"
 #include "client/office/bank/values.hpp"
 #include "client/print/output.hpp"
 
@@ -12,6 +13,8 @@ namespace {
 
 constexpr std::size_t kMaxChoices = 24;
 constexpr std::size_t kMaxExampleRows = 4;
+/// Banks list transfers ahead of their booking day, for example over a weekend.
+constexpr Day kDaysListedAhead = 7;
 /// Bounds the memory for the evidence.
 constexpr std::size_t kMaxTableCells = 10'000'000;
 
@@ -92,9 +95,7 @@ class ReadingChooser {
     if (!columns.empty()) use(columns.front(), field);
   }
 
-  static std::string mapping(const ColumnEvidence& column, Field field) {
-    return std::to_string(column.index + 1) + '=' + std::string(kFieldNames[static_cast<std::size_t>(field)]);
-  }
+  static std::string mapping(const ColumnEvidence& column, Field field) { return Mapping{column.index, field}.text(); }
 
   /// Rules a column out. A column of text stays one, because the keys of the lines depend on it.
   std::string exclusion(const ColumnEvidence& column) const {
@@ -113,7 +114,8 @@ class ReadingChooser {
   }
 
   std::vector<DateReading> date_orders(const ColumnEvidence& column) const {
-    if (!options_.date_order.empty()) return {read_dates(column, options_.date_order)};
+    if (!options_.date_order.empty() && !options_.stored.has_date_order)
+      return {read_dates(column, options_.date_order)};
     const DateReading day_first = read_dates(column, "dmy");
     const DateReading month_first = read_dates(column, "mdy");
     const DateReading year_first = read_dates(column, "ymd");
@@ -130,13 +132,21 @@ class ReadingChooser {
         table_.cell(0, column).substr(0, 6).find_first_not_of("0123456789-/") == std::string_view::npos;
     if (distance < day_first.distance_from(house_.today) - kHalfYear && (is_plain || distance <= 2 * kHalfYear))
       readings.push_back(year_first);
+    if (options_.stored.has_date_order && std::ranges::count(readings, options_.date_order, &DateReading::order) == 0)
+      readings.push_back(read_dates(column, options_.date_order));
     const std::ptrdiff_t fewest = std::ranges::min(readings, {}, &DateReading::invalid).invalid();
     prefer(readings, [fewest](const DateReading& one) { return one.invalid() == fewest; });
     return readings;
   }
 
   void discard_impossible(std::vector<DateReading>& readings) const {
-    prefer(readings, [this](const DateReading& one) { return std::ranges::max(one.days) <= house_.today; });
+    prefer(readings,
+           [this](const DateReading& one) { return std::ranges::max(one.days) - kDaysListedAhead <= house_.today; });
+    // Between columns, any future date counts, because value dates lie ahead far more often than booking dates.
+    std::set<const ColumnEvidence*> past;
+    for (const DateReading& one : readings)
+      if (std::ranges::max(one.days) <= house_.today) past.insert(one.column);
+    prefer(readings, [&past](const DateReading& one) { return past.contains(one.column); });
     if (readings.size() < 2) return;
     std::vector<Day> issued(table_.rows.size());
     for (std::size_t row = 0; row < issued.size(); ++row)
@@ -145,6 +155,14 @@ class ReadingChooser {
     prefer(readings, [&issued](const DateReading& one) {
       return std::ranges::equal(one.days, issued, [](Day day, Day first) { return day == 0 || day >= first; });
     });
+  }
+
+  /// Keeps the readings in the stored order. If the dates have ruled those out, it adds one again and returns false.
+  bool keep_stored_order(std::vector<DateReading>& readings) const {
+    prefer(readings, [this](const DateReading& one) { return one.order == options_.date_order; });
+    if (readings.front().order == options_.date_order) return true;
+    readings.push_back(read_dates(*readings.front().column, options_.date_order));
+    return false;
   }
 
   Result<void> choose_dates() {
@@ -159,16 +177,20 @@ class ReadingChooser {
     for (const ColumnEvidence* column : columns) std::ranges::move(date_orders(*column), std::back_inserter(readings));
     prefer(readings, [](const DateReading& one) { return 2 * one.invalid() <= std::ssize(one.days); });
     discard_impossible(readings);
+    const bool is_contradicted = options_.stored.has_date_order && !keep_stored_order(readings);
     DistinctReadings distinct;
     for (const DateReading& reading : readings) {
       ReadingChoice choice;
       if (columns.size() > 1) choice.columns = {mapping(*reading.column, Field::date)};
-      if (std::ranges::count(readings, reading.column, &DateReading::column) > 1) choice.date_order = reading.order;
+      if (is_contradicted || std::ranges::count(readings, reading.column, &DateReading::column) > 1)
+        choice.date_order = reading.order;
       std::vector<std::string> results;
       for (const Day day : reading.days) results.push_back(day == 0 ? "-" : print_day(day));
       distinct.add(std::move(choice), std::move(results));
     }
-    return distinct.require_one("booking dates", table_, choices_).map([&] {
+    auto one = distinct.require_one("booking dates", table_, choices_);
+    if (!one && is_contradicted) return fail(contradiction_of("dates"));
+    return one.map([&] {
       use(readings.front().column, Field::date);
       options_.date_order = readings.front().order;
       row_order_ = readings.front().row_order();
@@ -215,7 +237,8 @@ class ReadingChooser {
     use(reading.balance, Field::balance);
     if (!reading.balance) use(table_.best_for(Field::balance), Field::balance);
     layout_.debit_word = reading.debit_word;
-    layout_.unknown_words = unknown_words_of_credits(table_, layout_, reading);
+    layout_.labels = check_labels(table_, layout_, reading);
+    layout_.amount_mappings = choice_for(reading, {}).columns;
     if (reading.is_in_cents) options_.decimal_mark = "cents";
     return choose_currency(reading);
   }

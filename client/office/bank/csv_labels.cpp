@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/office/bank/readers.hpp"
 #include "client/office/bank/values.hpp"
 #include "client/sheet/text_file.hpp"
 
@@ -77,11 +78,23 @@ bool header_mentions_status(const std::string& header) {
 }
 
 /// A payment service lists a refund or a dispute in the row of the payment, whose status can still be "Paid".
-bool header_mentions_refund(const std::string& header) {
-  if (letters_in(header).find("refundable") != std::string::npos) return false;
+bool mentions_refund(const std::string& text) {
+  if (letters_in(text).find("refundable") != std::string::npos) return false;
   return std::ranges::any_of(
       sheet::split_at("refund disput chargeback revers returned erstatt rembours reembols rimbors", " "),
-      [name = letters_in(header)](const std::string& part) { return name.find(part) != std::string::npos; });
+      [name = letters_in(text)](const std::string& part) { return name.find(part) != std::string::npos; });
+}
+
+/// Staff may accept one row that is marked as pending, refunded or a debit. That says nothing about the next one.
+bool may_mean_booked(const std::string& label) {
+  return is_label(label) && booking_status(label) != BookingStatus::not_booked && !suggests_debit(label) &&
+         !mentions_refund(label) && !mentions_return(label);
+}
+
+std::string stored_form(std::string_view label) {
+  std::string word;
+  append_text(word, label);
+  return word.empty() ? "-" : word;
 }
 
 /// Some banks number their statuses or their signs.
@@ -138,28 +151,40 @@ class LabelCheck {
                    std::ranges::any_of(reading.amounts, [](const ColumnEvidence* one) { return one->negative > 0; })),
         has_status_(layout.has(Field::status) && !table.columns[layout.column_of(Field::status)].is_empty) {}
 
-  std::map<std::size_t, std::string> run() const {
-    std::map<std::size_t, std::string> words;
-    for (const ColumnEvidence& column : table_.columns) {
-      const std::set<std::string> unknown = unknown_labels(column);
-      const std::string& header = layout_.columns[column.index].header;
-      for (std::size_t row = 0; row < values_.size() && !unknown.empty(); ++row) {
-        const std::string label(table_.cell(row, column));
-        if (values_[row] <= 0 || !unknown.contains(label)) continue;
-        std::string& text = words[table_.rows[row]->number];
-        if (!text.empty()) text += ',';
-        append_text(
-            text, (header.empty() ? std::to_string(column.index + 1) : header) + ": " + (label.empty() ? "-" : label));
-      }
-    }
+  LabelFindings run() const {
+    LabelFindings found;
+    for (const ColumnEvidence& column : table_.columns) check_column(column, found);
     // Without signs, only the header says which way the money went.
     if (const std::string header = unknown_amount_header(); !header.empty())
       for (std::size_t row = 0; row < values_.size(); ++row)
-        if (values_[row] > 0 && !is_in_balance_[row]) words.try_emplace(table_.rows[row]->number, header);
-    return words;
+        if (values_[row] > 0 && !is_in_balance_[row]) found.unknown_words.try_emplace(table_.rows[row]->number, header);
+    return found;
   }
 
  private:
+  void check_column(const ColumnEvidence& column, LabelFindings& found) const {
+    const CsvColumn& given = layout_.columns[column.index];
+    const bool has_deductions = given.field == Field::none && !column.is_mapped &&
+                                (mentions_refund(given.header) || may_be_deducted_fee(column));
+    const std::set<std::string> unknown = has_deductions ? marks_of_deductions(column) : unknown_labels(column);
+    const bool has_debit_word = given.field == Field::sign && given.is_mapped && !reading_.debit_word.empty();
+    if (unknown.empty() && !has_debit_word && !given.marks_no_debit) return;
+    for (std::size_t row = 0; row < values_.size(); ++row) {
+      if (values_[row] <= 0) continue;
+      const std::string label(table_.cell(row, column));
+      const ledger::BankWord word{static_cast<std::uint32_t>(column.index + 1), stored_form(label)};
+      if ((given.marks_no_debit || (has_debit_word && !unknown.contains(label))) && is_label(label) &&
+          !given.credit_words.contains(word.word))
+        found.credit_words.push_back(word);
+      if (!unknown.contains(label)) continue;
+      const std::size_t number = table_.rows[row]->number;
+      std::string& text = found.unknown_words[number];
+      if (!text.empty()) text += ',';
+      append_text(text, (given.header.empty() ? std::to_string(word.column) : given.header) + ": " + word.word);
+      if (!has_deductions && may_mean_booked(label)) found.new_words[number].push_back(word);
+    }
+  }
+
   std::string unknown_amount_header() const {
     if (has_signs_ || reading_.balance != nullptr || !reading_.amounts.front()->is_unknown()) return {};
     return layout_.columns[reading_.amounts.front()->index].header;
@@ -170,9 +195,6 @@ class LabelCheck {
 
   std::set<std::string> unknown_labels(const ColumnEvidence& column) const {
     const Field field = layout_.columns[column.index].field;
-    if (field == Field::none && !column.is_mapped &&
-        (header_mentions_refund(layout_.columns[column.index].header) || may_be_deducted_fee(column)))
-      return marks_of_deductions(column);
     const bool is_unused = column.has_labels && (field == Field::none || field == Field::text);
     if (!is_unused && field != Field::status && field != Field::sign) return {};
     CreditLabels labels;
@@ -188,7 +210,8 @@ class LabelCheck {
                                                       : (column.may_be_status || is_label(label)) &&
                                                             ((!is_in_balance && may_mark_debit(column, label)) ||
                                                              may_mark_unbooked(column, label, labels));
-      if (is_doubtful) unknown.insert(label);
+      if (is_doubtful && !layout_.columns[column.index].booked_words.contains(stored_form(label)))
+        unknown.insert(label);
     }
     return unknown;
   }
@@ -218,11 +241,14 @@ class LabelCheck {
   /// One word for debits does not show that all other words mark credits.
   bool is_unknown_sign(const ColumnEvidence& column, const std::string& label, const CreditLabels& labels) const {
     if (reading_.debit_word.empty() || sign_of_marker(label) > 0 || is_credit_label(label)) return false;
-    return labels.size() > 1 || (!column.is_mapped && !is_blank_label(label));
+    const CsvColumn& given = layout_.columns[column.index];
+    if (given.credit_words.contains(stored_form(label))) return false;
+    return labels.size() > 1 || given.has_stored_mapping || (!column.is_mapped && !is_blank_label(label));
   }
 
   bool may_mark_debit(const ColumnEvidence& column, const std::string& label) const {
-    if (layout_.columns[column.index].marks_no_debit) return false;
+    const CsvColumn& given = layout_.columns[column.index];
+    if (given.marks_no_debit || given.credit_words.contains(stored_form(label))) return false;
     if (has_signs_) return column.may_be_sign && label != "-" && sign_of_marker(label) < 0;
     if (!column.may_be_sign) return label != "-" && suggests_debit(label);
     if (is_credit_label(label)) return false;
@@ -285,8 +311,25 @@ bool resembles_signs(const ColumnEvidence& column, std::size_t rows) {
          (rows > column.values.size() || std::ranges::all_of(column.values, is_one_word));
 }
 
-std::map<std::size_t, std::string> unknown_words_of_credits(const TableEvidence& table, const CsvLayout& layout,
-                                                            const AmountReading& reading) {
+void add_stored_words(CsvLayout& layout, const std::vector<sheet::SheetRow>& rows, const ReadOptions& options) {
+  for (const std::string& text : std::span(options.columns).first(options.stored.mappings))
+    if (const auto mapping = parse_mapping(layout, text)) layout.columns[mapping->column].has_stored_mapping = true;
+  for (std::size_t i = 0; i < layout.columns.size(); ++i) {
+    CsvColumn& column = layout.columns[i];
+    for (const ledger::BankWord& one : options.stored.booked_words)
+      if (one.column == i + 1) column.booked_words.insert(one.word);
+    column.credit_words = column.booked_words;
+    for (const ledger::BankWord& one : options.stored.credit_words)
+      if (one.column == i + 1) column.credit_words.insert(one.word);
+    if (column.credit_words.empty() || column.is_mapped || column.marks_no_debit) continue;
+    column.marks_no_debit =
+        std::ranges::all_of(std::span(rows).subspan(layout.first_row), [&](const sheet::SheetRow& row) {
+          return column.credit_words.contains(stored_form(row.cells.text(i))) || !looks_like_transfer(row);
+        });
+  }
+}
+
+LabelFindings check_labels(const TableEvidence& table, const CsvLayout& layout, const AmountReading& reading) {
   return LabelCheck(table, layout, reading).run();
 }
 

@@ -16,8 +16,10 @@ void judge_labels(ColumnEvidence& column, const CsvColumn& given, std::span<cons
 /// Whether the column's two labels look so much like signs that Gavel asks about them.
 bool resembles_signs(const ColumnEvidence& column, std::size_t rows);
 
-/// The labels of each credit that nothing explains, by the number of its row.
-std::map<std::size_t, std::string> unknown_words_of_credits(const TableEvidence& table, const CsvLayout& layout,
-                                                            const AmountReading& reading);
+/// Gives each column the words that staff have explained in earlier files.
+void add_stored_words(CsvLayout& layout, const std::vector<sheet::SheetRow>& rows, const ReadOptions& options);
+
+/// Finds the labels of each credit that nothing explains.
+LabelFindings check_labels(const TableEvidence& table, const CsvLayout& layout, const AmountReading& reading);
 
 }  // namespace gavel::bank

@@ -323,29 +323,44 @@ CsvLayout detect_layout(const std::vector<sheet::SheetRow>& rows) {
   return layout;
 }
 
-Result<void> correct_layout(CsvLayout& layout, const std::string& mapping) {
-  if (const std::size_t sign = mapping.find("=sign:"); sign != std::string::npos) {
-    const std::size_t colon = mapping.find(':', sign);
-    if (mapping.substr(colon + 1) == "+")
-      return column_named(layout, mapping.substr(0, sign)).map([&](std::size_t i) {
-        layout.columns[i].marks_no_debit = true;
-      });
-    return correct_layout(layout, mapping.substr(0, colon)).map([&] { layout.debit_word = mapping.substr(colon + 1); });
-  }
-  const std::size_t equals = mapping.rfind('=');
-  const auto named = std::ranges::find(kFieldNames, mapping.substr(equals + 1));
+bool Mapping::displaces(Field other) const {
+  const auto is_side = [](Field one) { return one == Field::debit || one == Field::credit; };
+  return (other == field && field != Field::text && field != Field::none && debit_word != "+") ||
+         (is_side(field) && other == Field::amount) || (field == Field::amount && is_side(other));
+}
+
+std::string Mapping::text() const {
+  return std::to_string(column + 1) + '=' + std::string(kFieldNames[static_cast<std::size_t>(field)]) +
+         (debit_word.empty() ? "" : ':' + debit_word);
+}
+
+Result<Mapping> parse_mapping(const CsvLayout& layout, const std::string& text) {
+  if (const std::size_t sign = text.find("=sign:"); sign != std::string::npos)
+    return column_named(layout, text.substr(0, sign)).map([&](std::size_t i) {
+      return Mapping{i, Field::sign, text.substr(text.find(':', sign) + 1)};
+    });
+  const std::size_t equals = text.rfind('=');
+  const auto named = std::ranges::find(kFieldNames, text.substr(equals + 1));
   if (equals == std::string::npos || named == kFieldNames.end())
-    return fail("invalid mapping " + gavel::quoted(mapping) + ": expected COLUMN=FIELD with one of these fields: " +
+    return fail("invalid mapping " + gavel::quoted(text) + ": expected COLUMN=FIELD with one of these fields: " +
                 cli::joined(std::vector<std::string>(kFieldNames.begin(), kFieldNames.end())));
-  const auto field = static_cast<Field>(named - kFieldNames.begin());
-  return column_named(layout, mapping.substr(0, equals)).map([&](std::size_t i) {
-    const auto is_side = [](Field one) { return one == Field::debit || one == Field::credit; };
+  return column_named(layout, text.substr(0, equals)).map([&](std::size_t i) {
+    return Mapping{i, static_cast<Field>(named - kFieldNames.begin())};
+  });
+}
+
+Result<void> correct_layout(CsvLayout& layout, const std::string& text) {
+  return parse_mapping(layout, text).map([&](const Mapping& mapping) {
+    CsvColumn& column = layout.columns[mapping.column];
+    if (mapping.debit_word == "+") {
+      column.marks_no_debit = true;
+      return;
+    }
     for (CsvColumn& other : layout.columns)
-      if ((other.field == field && field != Field::text && field != Field::none) ||
-          (is_side(field) && other.field == Field::amount) || (field == Field::amount && is_side(other.field)))
-        other = {other.header, other.sample};
-    layout.columns[i].field = field;
-    layout.columns[i].is_mapped = true;
+      if (mapping.displaces(other.field)) other = {other.header, other.sample};
+    column.field = mapping.field;
+    column.is_mapped = true;
+    if (!mapping.debit_word.empty()) layout.debit_word = mapping.debit_word;
   });
 }
 

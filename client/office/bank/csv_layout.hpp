@@ -9,13 +9,21 @@
 
 namespace gavel::bank {
 
+/// What the labels of the credits say. The maps have the fields of Line, by the number of the row.
+struct LabelFindings {
+  std::map<std::size_t, std::string> unknown_words = {};
+  std::map<std::size_t, std::vector<ledger::BankWord>> new_words = {};
+  std::vector<ledger::BankWord> credit_words = {};  ///< As in StatementFile.
+};
+
 struct CsvLayout {
   std::size_t first_row = 0;  ///< The index of the row after the titles and the header.
   bool has_header = false;
   std::vector<CsvColumn> columns = {};
   std::string debit_word = {};  ///< Marks a debit in the column of signs. Other unknown words then mark credits.
   std::vector<std::size_t> date_columns = {};
-  std::map<std::size_t, std::string> unknown_words = {};  ///< As in Line, by the number of the row.
+  LabelFindings labels = {};
+  std::vector<std::string> amount_mappings = {};  ///< As in StatementFile.
 
   /// The first column with this field, or the number of columns.
   std::size_t column_of(Field field) const;
@@ -37,7 +45,18 @@ bool looks_like_transfer(const sheet::SheetRow& row);
 char detect_separator(const std::string& text);
 /// Uses the headers that it knows, and the values for the other columns.
 CsvLayout detect_layout(const std::vector<sheet::SheetRow>& rows);
-/// Applies one of ReadOptions::columns.
-Result<void> correct_layout(CsvLayout& layout, const std::string& mapping);
+
+/// One of ReadOptions::columns.
+struct Mapping {
+  std::size_t column = 0;
+  Field field = Field::none;
+  std::string debit_word = {};  ///< "+" if nothing in the column marks a debit.
+
+  /// Whether another column loses this field.
+  bool displaces(Field other) const;
+  std::string text() const;
+};
+Result<Mapping> parse_mapping(const CsvLayout& layout, const std::string& text);
+Result<void> correct_layout(CsvLayout& layout, const std::string& text);
 
 }  // namespace gavel::bank

@@ -5,11 +5,13 @@
 
 #include "client/office/bank/csv_choices.hpp"
 #include "client/office/bank/csv_evidence.hpp"
+#include "client/office/bank/csv_labels.hpp"
 #include "client/office/bank/csv_sections.hpp"
 #include "client/office/bank/readers.hpp"
 #include "client/office/bank/values.hpp"
 #include "client/print/output.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/text/bank_details.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::bank {
@@ -56,6 +58,15 @@ std::optional<Currency> currency_of_code(std::string code) {
 }
 
 bool has_digit(std::string_view text) { return text.find_first_of("0123456789") != std::string_view::npos; }
+
+std::optional<std::string> iban_in_title(std::string text) {
+  std::erase(text, ' ');
+  if (text.starts_with("IBAN")) text.erase(0, 4);
+  const bool starts_like_one =
+      text.size() > 4 && is_letter(text[0]) && is_letter(text[1]) && is_digit(text[2]) && is_digit(text[3]);
+  if (!starts_like_one || people::is_mistyped_iban(text)) return {};
+  return text;
+}
 
 /// An account's lines, with the balance after each of them.
 struct CsvAccount {
@@ -124,6 +135,21 @@ class CsvStatementReader {
         money_columns_.emplace(i, currency_of_header(layout.columns[i].header));
   }
 
+  /// Notes the accounts and the likely currency, so that even an unreadable file finds its stored layout.
+  void note_origin(const ReadOptions& options, const HouseFacts& house) {
+    if (const auto currency = usual_currency(options, house)) file_.currencies.emplace(currency->code());
+    for (const sheet::SheetRow& row : body_) {
+      std::string account;
+      append_text(account, layout_.cell(row, Field::account));
+      if (!account.empty() && !file_.accounts.contains(account) && looks_like_transfer(row))
+        file_.accounts.insert(account);
+    }
+    for (const sheet::SheetRow& row : titles_)
+      for (const std::size_t column : row.cells.filled())
+        for (const std::string& part : sheet::split_at(row.cells.text(column), ":/,()"))
+          if (const auto iban = iban_in_title(part)) file_.accounts.insert(*iban);
+  }
+
   Result<void> read(const ReadOptions& options, const HouseFacts& house) {
     if (sections_.other_table != 0)
       return fail(
@@ -132,13 +158,8 @@ class CsvStatementReader {
     if (sections_.earlier_table != 0)
       file_.warnings.push_back("skipped the table that starts in row " + std::to_string(sections_.earlier_table) +
                                ". If it has booked transfers, save it as its own file");
-    currency_ = currency_of_file();
-    if (!currency_) currency_ = currency_in(options.currency);
-    if (!currency_ && house.currency && may_be_in(*house.currency)) currency_ = house.currency;
-    is_in_cents_ = options.decimal_mark == "cents";
-    decimal_mark_ = options.decimal_mark.empty() || is_in_cents_ ? detect_decimal_mark()
-                    : options.decimal_mark == "comma"            ? ','
-                                                                 : '.';
+    currency_ = usual_currency(options, house);
+    if (auto chosen = choose_unit(options); !chosen) return chosen;
     date_order_ = options.date_order;
     for (const sheet::SheetRow& row : titles_) read_balance(row);
     for (const sheet::SheetRow& row : body_) {
@@ -156,7 +177,9 @@ class CsvStatementReader {
     if (!incomplete_.empty())
       file_.remarks.push_back("skipped " + cli::plural(incomplete_.size(), "row") +
                               " without a date or an amount, starting with row " + std::to_string(incomplete_.front()));
+    file_.currencies.clear();
     for (auto& [name, account] : accounts_) {
+      file_.currencies.emplace(name.second.code());
       AccountStatement& statement = account.statement;
       const Day span = statement.lines.back().day - statement.lines.front().day;
       if (const std::size_t removed = account.remove_summary_lines(); removed > 0)
@@ -173,6 +196,29 @@ class CsvStatementReader {
   }
 
  private:
+  std::optional<Currency> usual_currency(const ReadOptions& options, const HouseFacts& house) const {
+    if (const auto named = currency_of_file()) return named;
+    if (const auto given = currency_in(options.currency)) return given;
+    return house.currency && may_be_in(*house.currency) ? house.currency : std::nullopt;
+  }
+
+  Result<void> choose_unit(const ReadOptions& options) {
+    const std::string& wanted = options.decimal_mark;
+    is_in_cents_ = wanted == "cents";
+    decimal_mark_ = detect_decimal_mark({Field::amount, Field::credit, Field::debit, Field::balance});
+    file_.may_be_in_cents = wanted.empty() && decimal_mark_ == 0 && currency_ && currency_->scale() > 1 &&
+                            std::ranges::any_of(body_, looks_like_transfer);
+    if (options.stored.has_decimal_mark && is_in_cents_ &&
+        detect_decimal_mark({Field::amount, Field::credit, Field::debit}) != 0)
+      return fail(
+          "the stored layout has amounts in cents, but this file has decimals. Choose how to read them in the import "
+          "options, or use --decimal");
+    // A stored mark may only have meant that whole numbers are not cents, so a mark that the file proves outranks it.
+    if (!wanted.empty() && !is_in_cents_ && (decimal_mark_ == 0 || !options.stored.has_decimal_mark))
+      decimal_mark_ = wanted == "comma" ? ',' : '.';
+    return {};
+  }
+
   std::optional<Currency> currency_of_row(const sheet::SheetRow& row) const {
     if (const auto currency = currency_of_code(std::string(layout_.cell(row, Field::currency)))) return currency;
     for (const auto& [column, of_header] : money_columns_) {
@@ -227,9 +273,9 @@ class CsvStatementReader {
     return {};
   }
 
-  char detect_decimal_mark() const {
+  char detect_decimal_mark(std::initializer_list<Field> fields) const {
     for (const sheet::SheetRow& row : body_)
-      for (const Field field : {Field::amount, Field::credit, Field::debit, Field::balance})
+      for (const Field field : fields)
         if (const char mark = decimal_mark_in(layout_.cell(row, field));
             mark != 0 && is_date(layout_.cell(row, Field::date)))
           return mark;
@@ -380,8 +426,10 @@ class CsvStatementReader {
     }
     identify_line(line, account, key_fields_);
     if (line.name.empty()) append_text(line.name, layout_.cell(row, Field::name));
-    if (const auto words = layout_.unknown_words.find(row.number); words != layout_.unknown_words.end())
+    if (const auto words = layout_.labels.unknown_words.find(row.number); words != layout_.labels.unknown_words.end())
       line.unknown_words = words->second;
+    if (layout_.labels.new_words.contains(row.number)) line.new_words = layout_.labels.new_words.at(row.number);
+    line.row = row.number;
     if (line.amount.minor > 0) note_if_pending(line, row);
     if (line.amount.minor > 0 && row.is_struck) add_unknown_word(line, "struck through");
     for (const std::size_t column : layout_.date_columns)
@@ -400,6 +448,7 @@ class CsvStatementReader {
   }
 
   static void add_unknown_word(Line& line, const std::string& mark) {
+    line.new_words.clear();  // The other words of such a row may mean the same as its mark.
     if (line.unknown_words.find(mark) != std::string::npos) return;
     if (!line.unknown_words.empty()) line.unknown_words += ',';
     append_text(line.unknown_words, mark);
@@ -504,9 +553,13 @@ Result<void> read_bank_table(const sheet::Sheet& table, ReadOptions options, con
     // Only a file with debits needs their word, so that word must not change the keys of the credits.
     if (mapping.find("=sign:") == std::string::npos) std::ignore = correct_layout(key_layout, mapping);
   }
+  add_stored_words(layout, table.lines, options);
+  CsvStatementReader(table.lines, layout, key_layout, file).note_origin(options, house);
   auto chosen = choose_reading(table.lines, house, layout, options, file.choices);
   file.columns = layout.columns;
   if (!chosen) return chosen;
+  file.amount_mappings = layout.amount_mappings;
+  file.credit_words = layout.labels.credit_words;
   if (!layout.has(Field::date) || std::ranges::none_of(kAmountFields, [&](Field field) { return layout.has(field); }))
     return fail(std::string("found no column with the ") + (layout.has(Field::date) ? "amount" : "date") +
                 ". Map the columns, or download the statement as CAMT.053");

@@ -20,6 +20,7 @@ struct CompactText {
       if (is_digit(c) || is_letter(c)) {
         characters += static_cast<char>(c | ' ');
         starts_word.push_back(is_digit(c) ? !is_digit(last) : !is_letter(last));
+        follows_digit.push_back(is_digit(last));
       }
       last = c;
     }
@@ -27,6 +28,7 @@ struct CompactText {
   }
   std::string characters;
   std::vector<bool> starts_word;
+  std::vector<bool> follows_digit;
 };
 
 struct NumberHit {
@@ -52,7 +54,8 @@ void add_hits(std::vector<NumberHit>& hits, const CompactText& text, std::size_t
     serial = 10 * serial + (c == 'o' ? 0 : static_cast<std::uint64_t>(c - '0'));
     const bool is_full = length == kSerialDigits || (length > kSerialDigits && text.characters[first] != '0');
     const bool ends_word = text.starts_word[first + length];
-    if (!is_full && !(ends_word && text.starts_word[begin])) continue;
+    // A short serial must stand apart, or the date 14MAY27 would name may-0027.
+    if (!is_full && (!ends_word || !text.starts_word[begin] || text.follows_digit[begin])) continue;
     for (auto [one, last] = serials.equal_range(serial); one != last; ++one)
       hits.push_back({begin, first + length, one->second, is_clean && is_full && ends_word, text.starts_word[begin]});
   }

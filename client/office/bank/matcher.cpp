@@ -27,7 +27,12 @@ constexpr std::size_t kMaxCandidates = 20;
 class Matcher {
  public:
   Matcher(const std::vector<Line>& lines, const LedgerView& books) : books_(books) {
-    for (const Line& line : lines) proposals_.push_back({line});
+    for (const Line& line : lines) {
+      proposals_.push_back({line});
+      auto& [first, last] = periods_.try_emplace(line.source, line.day, line.day).first->second;
+      first = std::min(first, line.day);
+      last = std::max(last, line.day);
+    }
     for (const ledger::KnownBankLine& line : books.known) known_.emplace(line.key, line.transfer);
   }
 
@@ -168,12 +173,16 @@ class Matcher {
 
   // Lines whose money is already in the books, or has left again.
 
-  static bool may_be_same(const ReceivedTransfer& transfer, const Line& line) {
+  bool may_be_same(const ReceivedTransfer& transfer, const Line& line) const {
     if (transfer.is_taken || transfer.amount.currency != line.amount.currency) return false;
     if (transfer.sources.empty()) return !transfer.is_reversed && transfer.day >= line.day - kDaysTypedEarly;
     // An earlier import may have used another column of dates, or another date order.
-    return std::abs(transfer.day - line.day) <= kDaysApart || transfer.day == with_day_and_month_swapped(line.day) ||
-           std::ranges::count(line.other_days, transfer.day) > 0;
+    if (transfer.day == with_day_and_month_swapped(line.day) || std::ranges::count(line.other_days, transfer.day) > 0)
+      return true;
+    // In the same account and format, a payment outside this file's period is another instalment.
+    const auto [first, last] = periods_.at(line.source);
+    if (transfer.sources.contains(line.source) && (transfer.day < first || transfer.day > last)) return false;
+    return std::abs(transfer.day - line.day) <= kDaysApart;
   }
 
   std::size_t buyer_of(const ReceivedTransfer& transfer) const {
@@ -346,7 +355,32 @@ class Matcher {
   }
 
   void suggest(Credit& credit, Reason reason, const InvoiceList& invoices) {
-    if (!link_imported(credit, invoices)) propose(credit.proposal, Status::suggestion, reason, invoices);
+    if (!link_imported(credit, invoices)) suggest_unless_shared(credit, reason, invoices);
+  }
+
+  /// An excess may be another buyer's share of a collective credit. If the line names several buyers, staff assign it.
+  void suggest_unless_shared(Credit& credit, Reason reason, const InvoiceList& invoices) {
+    if (invoices.empty()) return;
+    Amount excess = credit.line().amount.minor;
+    for (const std::size_t i : invoices) excess -= std::max<Amount>(books_.invoices[i].left, 0);
+    const auto others =
+        excess > 0 ? other_buyers_in(credit, books_.invoices[invoices.back()].buyer) : std::set<std::size_t>();
+    if (others.empty()) return propose(credit.proposal, Status::suggestion, reason, invoices);
+    InvoiceList listed = invoices;
+    for (const std::size_t buyer : others)
+      for (const std::size_t i : open_among(books_.buyers[buyer].invoices, credit.line())) add_once(listed, i);
+    credit.proposal.reason = Reason::several_buyers;
+    mention(credit.proposal, listed);
+  }
+
+  /// The buyers whose names or invoices the line has, apart from this one and any namesakes.
+  std::set<std::size_t> other_buyers_in(const Credit& credit, std::size_t buyer) const {
+    std::set<std::size_t> others = books_.buyers_named_in(credit.words);
+    for (const std::size_t i : credit.named.invoices) others.insert(books_.invoices[i].buyer);
+    for (const Words& name : books_.buyers[buyer].names)
+      std::erase_if(others, [&](std::size_t other) { return books_.buyers[other].is_named_in(name); });
+    others.erase(buyer);
+    return others;
   }
 
   /// Suggests the invoices if they belong to one buyer. Otherwise it lists them all, and staff choose.
@@ -413,7 +447,7 @@ class Matcher {
     if (!chosen.empty()) return suggest(credit, reason, chosen);
     if (!credit.named.is_exact) return;
     if (first.document->currency == credit.line().amount.currency)
-      return propose(credit.proposal, Status::suggestion, Reason::already_paid, {named.front()});
+      return suggest_unless_shared(credit, Reason::already_paid, {named.front()});
     credit.proposal.reason = Reason::other_currency;
     mention(credit.proposal, named);
   }
@@ -532,6 +566,7 @@ class Matcher {
 
   Receivables books_;
   std::vector<Proposal> proposals_;
+  std::map<std::string, std::pair<Day, Day>> periods_;  ///< The first and last day of each source's lines.
   std::vector<Credit> credits_;
   std::vector<Debit> debits_;
   std::set<std::size_t> debited_;  ///< The invoices that debits name.

@@ -15,6 +15,7 @@ struct LedgerView {
   std::vector<ledger::KnownBankLine> known = {};
   /// The currency to use until the ledger has documents. Empty if the house has several.
   std::optional<Currency> usual_currency = {};
+  std::vector<ledger::BankLayout> layouts = {};
 };
 
 /// `books` must outlive the result.

@@ -22,5 +22,7 @@ void merge_statements(StatementFile& file);
 bool mentions_return(std::string_view text);
 
 tl::unexpected<Error> too_many_lines();
+/// The question for a file whose dates or balances do not fit its stored layout.
+std::string contradiction_of(const std::string& what);
 
 }  // namespace gavel::bank

@@ -38,7 +38,7 @@ HouseFacts facts_of(const LedgerView& books, WallTime now) {
     if (!document.zone.empty()) zone = document.zone;
     if (document.kind == ledger::DocumentKind::invoice) numbers.add(document.number, i);
   }
-  HouseFacts facts{day_in_zone(now, zone)};
+  HouseFacts facts{.today = day_in_zone(now, zone), .layouts = books.layouts};
   if (currencies.size() == 1) facts.currency = *currencies.begin();
   if (currencies.empty()) facts.currency = books.usual_currency;
   // Most files never need this index.

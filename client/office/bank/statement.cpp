@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/office/bank/readers.hpp"
+#include "client/office/bank/stored_layouts.hpp"
 #include "client/office/bank/values.hpp"
 #include "client/print/output.hpp"
 #include "client/sheet/text_file.hpp"
@@ -62,6 +63,11 @@ bool is_workbook(BytesView zip) {
          (archive.contains("content.xml") && archive.contains("mimetype"));
 }
 
+bool is_unicode_file(BytesView bytes) {
+  const auto text = sheet::decode_text(bytes);
+  return text && !text->guessed;
+}
+
 Result<void> read_any_format(BytesView bytes, const ReadOptions& options, const HouseFacts& house,
                              StatementFile& file) {
   if (bytes.size() > kMaxFileBytes)
@@ -70,9 +76,14 @@ Result<void> read_any_format(BytesView bytes, const ReadOptions& options, const 
   const bool is_zip = bytes.starts_with("PK\3\4");
   if (const std::string name = unsupported_format(bytes); !is_zip && !name.empty()) return refuse_format(name);
   if (is_zip ? is_workbook(bytes) : !looks_like_xml(bytes)) {
-    const auto table = is_zip ? sheet_with_transfers(bytes) : table_in_csv(bytes, options.encoding);
-    if (!table) return fail(table.error().message);
-    return read_bank_table(*table, options, house, file);
+    const auto table = [&](const std::string& encoding) {
+      if (is_zip) return sheet_with_transfers(bytes);
+      // A stored encoding does not apply to a file that was saved again as Unicode.
+      return table_in_csv(bytes, encoding != options.encoding && is_unicode_file(bytes) ? "" : encoding);
+    };
+    file = read_with_stored_layout(table, options, house);
+    if (!file.problem.empty()) return fail(file.problem);
+    return {};
   }
   std::size_t lines_left = kMaxFileLines;
   auto read = is_zip ? read_zip(bytes, file, lines_left) : read_camt(bytes, file, lines_left);
@@ -105,10 +116,17 @@ tl::unexpected<Error> too_many_lines() {
               ". Download a shorter period");
 }
 
+std::string contradiction_of(const std::string& what) {
+  return "the " + what + " contradict the stored layout. Compare these readings with your account, and choose one";
+}
+
 StatementFile read_statement_file(BytesView bytes, const ReadOptions& options, const HouseFacts& house) {
   StatementFile file;
   if (const auto read = read_any_format(bytes, options, house, file); !read)
-    return {.columns = std::move(file.columns), .problem = read.error().message, .choices = std::move(file.choices)};
+    return {.columns = std::move(file.columns),
+            .problem = read.error().message,
+            .choices = std::move(file.choices),
+            .stored_layout = std::move(file.stored_layout)};
   merge_statements(file);
   for (Line& line : file.lines) line.is_in_future = line.day > house.today;
   if (file.pending > 0)

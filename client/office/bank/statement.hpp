@@ -5,12 +5,14 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "common/base/bytes.hpp"
 #include "common/base/money.hpp"
+#include "common/wire/ledger/bank.hpp"
 
 namespace gavel::bank {
 
@@ -38,6 +40,8 @@ struct Line {
   /// The cells that may mark this credit as a debit or as not booked, each as "HEADER: WORD".
   std::string unknown_words = {};
   bool is_in_future = false;
+  std::size_t row = 0;                           ///< In a table.
+  std::vector<ledger::BankWord> new_words = {};  ///< The unknown words that staff can confirm for later files too.
 };
 
 /// One period of one account.
@@ -80,6 +84,18 @@ struct CsvColumn {
   Field field = Field::none;
   bool is_mapped = false;       ///< Staff have set the field.
   bool marks_no_debit = false;  ///< Staff have said that none of its words marks a debit.
+  bool has_stored_mapping = false;
+  std::set<std::string> booked_words = {};  ///< As in ledger::BankLayout.
+  std::set<std::string> credit_words = {};  ///< Includes the booked words.
+};
+
+/// The part of the ReadOptions that comes from a stored layout.
+struct StoredAnswers {
+  std::size_t mappings = 0;  ///< How many of the first ReadOptions::columns.
+  bool has_date_order = false;
+  bool has_decimal_mark = false;
+  std::vector<ledger::BankWord> booked_words = {};
+  std::vector<ledger::BankWord> credit_words = {};
 };
 
 /// Corrects how a CSV file is read. Gavel detects whatever is empty.
@@ -89,6 +105,7 @@ struct ReadOptions {
   std::string date_order = {};            ///< "dmy", "mdy" or "ymd".
   std::string decimal_mark = {};          ///< "comma", "point", or "cents" for whole minor units.
   std::string encoding = {};
+  StoredAnswers stored = {};
 };
 
 struct NamedInvoice {
@@ -103,6 +120,7 @@ struct HouseFacts {
   std::function<std::vector<NamedInvoice>(std::string_view text)> invoices_named_in = {};
   /// Whether the text names a buyer or resembles an invoice's number.
   std::function<bool(std::string_view text)> recognizes = {};
+  std::vector<ledger::BankLayout> layouts = {};
 };
 
 /// One way to read an ambiguous file. To choose it, add its options to the ReadOptions.
@@ -120,9 +138,18 @@ struct StatementFile {
   std::vector<CsvColumn> columns = {};
   std::vector<std::string> remarks = {};
   std::vector<std::string> warnings = {};  ///< About missing days and pages.
-  /// Why the file cannot be read. Only `columns` and `choices` are set then, so that staff can correct the options.
+  /// Why the file cannot be read. Only `columns`, `choices` and `stored_layout` are set then.
   std::string problem = {};
   std::vector<ReadingChoice> choices = {};
+  std::optional<ledger::BankLayout> stored_layout = {};  ///< The one that has completed the options.
+  std::optional<ledger::BankLayout> next_layout = {};    ///< With the answers for this file. Nothing for CAMT.
+
+  // What a table shows about its layout.
+  std::set<std::string> accounts = {};
+  std::set<std::string> currencies = {};
+  std::vector<std::string> amount_mappings = {};    ///< They would choose the amounts as they were read.
+  std::vector<ledger::BankWord> credit_words = {};  ///< Those that an answer about the signs covers.
+  bool may_be_in_cents = false;
 };
 
 StatementFile read_statement_file(BytesView bytes, const ReadOptions& options = {}, const HouseFacts& house = {});

@@ -34,7 +34,9 @@ struct BankColumn {
   std::string header = {};
   std::string sample = {};
   std::string field = {};
-  GAVEL_FIELDS(header, sample, field);
+  bool is_mapped = false;
+  GAVEL_FIELDS(header, sample, field, is_mapped);
+  static constexpr FieldNote kNotes[]{{"is_mapped", "The request or the stored layout has set the field"}};
 };
 struct BankBalanceCheck {
   std::string account = {};
@@ -97,9 +99,14 @@ struct BankPreview {
   std::vector<std::string> warnings = {};
   std::vector<BankReading> choices = {};
   std::vector<BankOpenInvoice> open_invoices = {};
-  GAVEL_FIELDS(problem, remarks, columns, statements, lines, fingerprint, warnings, choices, open_invoices);
+  std::optional<ledger::BankLayout> layout = {};
+  std::string layout_problem = {};
+  GAVEL_FIELDS(problem, remarks, columns, statements, lines, fingerprint, warnings, choices, open_invoices, layout,
+               layout_problem);
   static constexpr FieldNote kNotes[]{
       {"problem", "Why the file cannot be read"},
+      {"layout", "The stored answers for this bank. The options of the request outrank them"},
+      {"layout_problem", "Why the answers were not stored after booking"},
       {"warnings", "About missing days and pages"},
       {"choices", "The readings of an ambiguous file. Add the options of one to the request"}};
 };
@@ -124,18 +131,20 @@ BankPreviewLine bank_preview_line(std::size_t number, const bank::Proposal& prop
 
 BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
   const bank::LedgerView books = must(staff::read_ledger_view(call.cluster));
-  const bank::StatementFile file = staff::read_bank_file(
+  bank::StatementFile file = staff::read_bank_file(
       call.file, {request.currency, request.columns, request.date_order, request.decimal_mark, request.encoding},
       books);
-  BankPreview preview{.problem = file.problem, .remarks = file.remarks, .warnings = file.warnings};
+  BankPreview preview{
+      .problem = file.problem, .remarks = file.remarks, .warnings = file.warnings, .layout = file.stored_layout};
   for (const bank::ReadingChoice& choice : file.choices) {
     preview.choices.push_back({choice.columns, choice.date_order, choice.decimal_mark});
     for (const auto& [row, value] : choice.examples)
       preview.choices.back().examples.push_back({static_cast<std::uint32_t>(row), value});
   }
   for (const bank::CsvColumn& column : file.columns)
-    preview.columns.push_back(
-        {column.header, column.sample, std::string(bank::kFieldNames[static_cast<std::size_t>(column.field)])});
+    preview.columns.push_back({column.header, column.sample,
+                               std::string(bank::kFieldNames[static_cast<std::size_t>(column.field)]),
+                               column.is_mapped});
   if (!file.problem.empty()) {
     if (!request.confirm.empty()) throw TaskFailure(cli::ErrorKind::misused, file.problem);
     return preview;
@@ -162,6 +171,9 @@ BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
     const bank::Choices choices{{request.accept.begin(), request.accept.end()},
                                 {request.skip.begin(), request.skip.end()}};
     must(staff::book_bank_lines(call.cluster, must(bank::batches_for(proposals, choices)), proposals));
+    if (const auto stored = staff::store_bank_layout(call.cluster, file, proposals); !stored)
+      preview.layout_problem = stored.error().message;
+    preview.layout = file.stored_layout;
   }
   for (const bank::Proposal& proposal : proposals)
     preview.lines.push_back(bank_preview_line(preview.lines.size() + 1, proposal));

@@ -1,4 +1,4 @@
-// The ledger's messages for the lines of bank statements. Kinds 7140 to 7159. A refusal is Refused.
+// The ledger's messages for bank statements. Kinds 7140 to 7159. A refusal is Refused.
 #pragma once
 
 #include <cstdint>
@@ -41,7 +41,53 @@ struct BookBankLines {
   std::string recorded_by = {};  ///< The gateway fills it in.
   GAVEL_FIELDS(lines, recorded_by);
 };
-using BankCommand = std::variant<BookBankLines>;
+
+struct BankWord {
+  std::uint32_t column = 0;  ///< Counts from 1.
+  std::string word = {};
+  GAVEL_FIELDS(column, word);
+  bool operator==(const BankWord&) const = default;
+};
+
+/// The answers of staff about one bank's CSV files or workbooks.
+struct BankLayout {
+  std::uint32_t id = 0;
+  std::uint64_t revision = 0;  ///< 0 until it is stored.
+
+  // The files to which it applies.
+  std::vector<std::string> headers = {};
+  std::string shape = {};  ///< Without headers, a letter for each column: d (date), n (number), t (text) or ?.
+  std::vector<std::string> currencies = {};
+  std::vector<std::string> accounts = {};
+
+  // The options of the import.
+  std::string currency = {};
+  std::vector<std::string> columns = {};
+  std::string date_order = {};
+  std::string decimal_mark = {};
+  std::string encoding = {};
+
+  std::vector<BankWord> booked_words = {};  ///< They mean that the money has arrived.
+  std::vector<BankWord> credit_words = {};  ///< They mark no debit, but may still be a status.
+  GAVEL_FIELDS(id, revision, headers, shape, currencies, accounts, currency, columns, date_order, decimal_mark,
+               encoding, booked_words, credit_words);
+  bool operator==(const BankLayout&) const = default;
+};
+
+/// Adds a layout, or replaces the one with its ID and revision. The reply is Done.
+struct StoreBankLayout {
+  static constexpr std::uint64_t kKind = 7141;
+  static constexpr Level kSince = level_of(Feature::bank_layouts);
+  BankLayout layout = {};
+  GAVEL_FIELDS(layout);
+};
+struct ForgetBankLayout {
+  static constexpr std::uint64_t kKind = 7142;
+  static constexpr Level kSince = level_of(Feature::bank_layouts);
+  std::uint32_t id = 0;
+  GAVEL_FIELDS(id);
+};
+using BankCommand = std::variant<BookBankLines, StoreBankLayout, ForgetBankLayout>;
 
 struct RefusedBankLine {
   std::uint32_t index = 0;  ///< In BookBankLines::lines.
@@ -63,7 +109,13 @@ struct AskBankLines {
   std::uint64_t after = 0;
   GAVEL_FIELDS(after);
 };
-using BankQuestion = std::variant<AskBankLines>;
+struct AskBankLayouts {
+  static constexpr std::uint64_t kKind = 7151;
+  static constexpr Level kSince = level_of(Feature::bank_layouts);
+  std::uint64_t after = 0;
+  GAVEL_FIELDS(after);
+};
+using BankQuestion = std::variant<AskBankLines, AskBankLayouts>;
 
 /// Links a line to one of its transfers.
 struct KnownBankLine {
@@ -80,7 +132,14 @@ struct KnownBankLines {
   std::uint64_t next = 0;  ///< The `after` of the next page, or 0 if this is the last one.
   GAVEL_FIELDS(lines, next);
 };
-using BankAnswer = std::variant<KnownBankLines>;
+struct StoredBankLayouts {
+  static constexpr std::uint64_t kKind = 7156;
+  static constexpr Level kSince = level_of(Feature::bank_layouts);
+  std::vector<BankLayout> layouts = {};
+  std::uint64_t next = 0;  ///< As in KnownBankLines.
+  GAVEL_FIELDS(layouts, next);
+};
+using BankAnswer = std::variant<KnownBankLines, StoredBankLayouts>;
 
 }  // namespace gavel::ledger
 
