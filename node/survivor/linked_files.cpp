@@ -75,6 +75,12 @@ Result<void> write_linked_file(const std::string& backup, BytesView hash, BytesV
   out << contents;
   out.close();
   if (!out) return linked_write_failure(path, errno);
+  // If gigabytes waited for the final sync, it would stall the log of a node on the same disk. That sync reports
+  // errors.
+  if (const int fd = ::open(path.c_str(), O_WRONLY | O_CLOEXEC); fd >= 0) {
+    ::sync_file_range(fd, 0, 0, SYNC_FILE_RANGE_WRITE | SYNC_FILE_RANGE_WAIT_AFTER);
+    ::close(fd);
+  }
   return {};
 }
 

@@ -2,11 +2,13 @@
 #include <algorithm>
 #include <filesystem>
 #include <optional>
+#include <utility>
 
 #include "client/cli/backup/archive_file.hpp"
 #include "client/cli/backup/archived_sales.hpp"
 #include "client/cli/backup/disk_room.hpp"
 #include "client/cli/backup/live_backup.hpp"
+#include "client/cli/backup/low_priority.hpp"
 #include "client/cli/backup/stored_files.hpp"
 #include "client/cli/backup/survivor.hpp"
 #include "client/cli/backup/unpacked_group.hpp"
@@ -21,6 +23,7 @@ struct BackupOptions {
   std::vector<std::string> groups, previous;
   std::string file, data_dir;
   bool leave_room = false;
+  bool low_priority = false;
   bool separate_files = false;
 };
 
@@ -54,7 +57,9 @@ bool write_backup(const std::string& file, wire::Archive& archive, const Databas
   out.begin(archive.cluster, archive.made, extended);
   for (const auto& group : archive.groups)
     out.add(group, has_database(group) ? databases.at(group.group).get() : nullptr);
+  bool must_yield = options.low_priority;
   write_files(files, archive, [&](BytesView hash, BytesView contents) {
+    if (archive.file_bytes > kBytesAtFullPriority && std::exchange(must_yield, false)) lower_own_priority();
     const bool is_shared =
         options.separate_files && survivor::link_previous_file(file, options.previous, hash, contents);
     check_room(is_shared ? 0 : contents.size());
@@ -220,6 +225,8 @@ void add_backup_commands(args::Command& app, Context& context) {
           "With --separate-files, share unchanged files with this backup, and repair the store from it; repeatable")
       ->allow_extra_args(false)
       ->type_name("FILE");
+  make->add_flag("--low-priority", options->low_priority,
+                 "Let other programs go first while copying a large file store");
   make->add_flag("--leave-room", options->leave_room,
                  "Stop before the disk has less than 1 GiB or a tenth free, whichever is smaller");
   make->callback(context.deferred([&context, options] {

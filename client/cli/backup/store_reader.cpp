@@ -1,6 +1,7 @@
 #include "client/cli/backup/store_reader.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <iostream>
 #include <iterator>
 #include <random>
@@ -15,6 +16,20 @@ namespace gavel::cli {
 namespace {
 
 constexpr std::size_t kFilesPerSampledFile = 50;
+
+/// Hourly backups together download about as much as one daily backup.
+std::size_t bucket_sample_size(std::size_t files, const std::vector<std::string>& previous) {
+  constexpr std::chrono::minutes kDay = 24h;
+  auto age = kDay;
+  for (const std::string& backup : previous) {
+    std::error_code error;
+    const auto written = std::filesystem::last_write_time(backup, error);
+    if (error) continue;
+    const auto since = std::filesystem::file_time_type::clock::now() - written;
+    age = std::min(age, std::chrono::ceil<std::chrono::minutes>(std::chrono::abs(since)));
+  }
+  return 1 + static_cast<std::size_t>(age * files / kDay) / kFilesPerSampledFile;
+}
 
 }  // namespace
 
@@ -53,7 +68,7 @@ std::set<files::Hash> StoreReader::list(bool is_bucket) {
   }
   if (sample_.empty())
     std::sample(hashes.begin(), hashes.end(), std::inserter(sample_, sample_.end()),
-                1 + hashes.size() / kFilesPerSampledFile, std::mt19937_64(bus::random_seed()));
+                bucket_sample_size(hashes.size(), previous_), std::mt19937_64(bus::random_seed()));
   return hashes;
 }
 
