@@ -101,6 +101,10 @@ class Agent {
     back_up_at_ = kNever;
     Program job{"backup", {find_program("gavel", "gavel"), "serve", house_.root, "--back-up"}};
     job.environment = {std::string(kScheduledBackup) + "=1"};
+    job.on_line = [](const std::string& line) {
+      constexpr std::string_view kError = "gavel: ";
+      line.starts_with(kError) ? log_warning("backup", line.substr(kError.size())) : log("backup", line);
+    };
     job.on_exit = [this](int code) {
       back_up_at_ = kLongAgo;
       if (code == 0) {
@@ -108,7 +112,7 @@ class Agent {
       } else {
         retry_delay_ = next_backup_retry(retry_delay_, house_.config.duration("backups.every"));
         retry_at_ = bus::steady_now() + retry_delay_;
-        log("backup", "failed; retrying in " + std::to_string(retry_delay_ / 1min) + " minutes");
+        log_warning("backup", "failed; retrying in " + std::to_string(retry_delay_ / 1min) + " minutes");
       }
       return false;
     };

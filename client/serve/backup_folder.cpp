@@ -65,13 +65,8 @@ bool is_backup_disk_missing(const House& house) {
 }
 
 StoredBackups surplus_of_complete_backups(const House& house) {
-  StoredBackups backups = backups_in(house.backups(), kCompletePrefix);
-  for (StoredBackup& backup : backups) {
-    backup.interval = house.config.duration("backups.every");  // In case its own settings are unreadable.
-    const fs::path file = house.backups() / backup.name / "house.toml";
-    failure_of([&] { backup.interval = Config(read_file(file), file).duration("backups.every"); });
-  }
-  return surplus_backups(std::move(backups), house.config.number("backups.keep"), bus::wall_now());
+  return surplus_backups(backups_in(house.backups(), kCompletePrefix), house.config.number("backups.keep"),
+                         bus::wall_now());
 }
 
 void delete_stored_backup(const fs::path& backup) {
@@ -218,7 +213,7 @@ bool make_room_for_backup(const House& house) {
       continue;
     }
     delete_stored_backup(house.backups() / backup.name);
-    log("backup", "deleted " + backup.name + ", because the disk is full and has more backups than backups.keep");
+    log("backup", "deleted " + backup.name + ", because it has expired and the disk is full");
     has_deleted = true;
   }
   return has_deleted;

@@ -15,7 +15,7 @@ inline constexpr const char* kMissingParts = "missing-parts";
 
 /// The time in a name such as backup-20261229T030000Z.
 std::optional<WallTime> date_of_backup(const std::string& name);
-/// The backups whose names begin with `prefix`, without their intervals.
+/// The backups whose names begin with `prefix`.
 StoredBackups backups_in(const fs::path& folder, const std::string& prefix = {});
 /// Adds checksums to the backup in the subfolder `work`, and gives it its name. Returns the new path.
 fs::path publish_backup(const fs::path& work, const std::string& prefix);

@@ -1,37 +1,26 @@
 #include "client/serve/backup_retention.hpp"
 
 #include <algorithm>
+#include <map>
+#include <set>
 
 namespace gavel::serve {
 namespace {
 
 constexpr Duration kBackupClockTolerance = 1min;
 constexpr std::size_t kLatestBackupsSpared = 2;
-/// Without a schedule, backups expire as on the default one. Otherwise the oldest could stay forever.
-constexpr Duration kIntervalOfManualBackups = 24h;
 
-bool has_outlived_schedule(const StoredBackup& backup, std::size_t keep, WallTime now) {
-  const Duration interval = backup.interval > Duration{} ? backup.interval : kIntervalOfManualBackups;
-  return (now - backup.date) / static_cast<Duration::rep>(keep) > interval;  // The product could overflow.
-}
-
-Duration gap_to_next_backup(const StoredBackups& backups, const StoredBackup& backup) {
-  Duration gap = Duration::max();
-  for (const StoredBackup& other : backups)
-    if (&other != &backup && other.date >= backup.date) gap = std::min(gap, other.date - backup.date);
-  return gap;
-}
-
-StoredBackups::const_iterator next_backup_to_delete(const StoredBackups& backups, std::size_t keep, WallTime now) {
-  const auto first = backups.begin();
-  const auto spared = backups.end() - static_cast<std::ptrdiff_t>(std::min(keep, kLatestBackupsSpared));
-  const auto future = std::find_if(first, spared, [now](const auto& one) { return is_dated_in_future(one.date, now); });
-  if (future != spared) return future;
-  const auto old = std::find_if(first, spared, [&](const auto& one) { return has_outlived_schedule(one, keep, now); });
-  if (old != spared) return old;
-  std::vector<Duration> gaps;
-  for (auto at = first; at != spared; ++at) gaps.push_back(gap_to_next_backup(backups, *at));
-  return first + (std::ranges::min_element(gaps) - gaps.begin());
+std::set<const StoredBackup*> latest_and_daily_backups(const StoredBackups& backups, std::size_t keep, WallTime now) {
+  std::set<const StoredBackup*> kept;
+  std::map<std::int64_t, const StoredBackup*> last_of_day;
+  for (auto at = backups.rbegin(); at != backups.rend(); ++at) {
+    if (is_dated_in_future(at->date, now)) continue;
+    if (kept.size() < keep) kept.insert(&*at);
+    last_of_day.try_emplace((at->date - WallTime{}) / 24h, &*at);
+    if (last_of_day.size() > keep) last_of_day.erase(last_of_day.begin());
+  }
+  for (const auto& day : last_of_day) kept.insert(day.second);
+  return kept;
 }
 
 }  // namespace
@@ -42,14 +31,17 @@ WallTime order_after(const StoredBackups& backups, WallTime date) {
   return backups.empty() ? date : std::max(date, backups.back().order + 1us);
 }
 
-StoredBackups surplus_backups(StoredBackups backups, std::size_t keep, WallTime now) {
+StoredBackups surplus_backups(const StoredBackups& backups, std::size_t keep, WallTime now) {
   keep = std::max<std::size_t>(keep, 1);
+  if (backups.size() <= keep) return {};
+  const auto is_future = [now](const StoredBackup& one) { return is_dated_in_future(one.date, now); };
+  const auto spared = backups.end() - static_cast<std::ptrdiff_t>(std::min(keep, kLatestBackupsSpared));
   StoredBackups surplus;
-  while (backups.size() > keep) {
-    const auto next = next_backup_to_delete(backups, keep, now);
-    surplus.push_back(*next);
-    backups.erase(next);
-  }
+  if (const auto future = std::find_if(backups.begin(), spared, is_future); future != spared)
+    surplus.push_back(*future);
+  const auto kept = latest_and_daily_backups(backups, keep, now);
+  for (const StoredBackup& backup : backups)
+    if (!is_future(backup) && !kept.contains(&backup)) surplus.push_back(backup);
   return surplus;
 }
 

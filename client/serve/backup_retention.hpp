@@ -14,8 +14,6 @@ struct StoredBackup {
   WallTime date;
   /// Rises with each backup that is written to the folder. It equals `date`, unless a clock was set back.
   WallTime order;
-  /// The value of backups.every when it was taken.
-  Duration interval = {};
 };
 /// Sorted by `order`, so the last one was written last.
 using StoredBackups = std::vector<StoredBackup>;
@@ -26,10 +24,10 @@ bool is_dated_in_future(WallTime date, WallTime now);
 /// The `order` for a new backup.
 WallTime order_after(const StoredBackups& backups, WallTime date);
 
-/// The backups beyond `keep`, in the order in which to delete them. The two written last stay, if `keep` allows.
-/// Those dated in the future go first, and then those older than `keep` times their interval. After that, the older of
-/// the two closest in time goes, so that a series of extra backups replaces itself and not the history.
-StoredBackups surplus_backups(StoredBackups backups, std::size_t keep, WallTime now);
+/// The backups to delete. The latest `keep` stay, and so does the last of each of the latest `keep` days (UTC) that
+/// have one. Backups that are dated in the future count for neither rule. Only one of those expires at a time, because
+/// it may be the present clock that is wrong.
+StoredBackups surplus_backups(const StoredBackups& backups, std::size_t keep, WallTime now);
 
 /// If the dates cast doubt on which backup is the latest, returns the other candidate besides the last one.
 const StoredBackup* rival_of_latest(const StoredBackups& backups, WallTime now);

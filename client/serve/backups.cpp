@@ -33,8 +33,8 @@ void append_backup_reason(std::string& text, std::string_view line) {
 
 /// Returns why the backup is partial, or an empty string. Fails if there is no verified backup.
 std::string back_up_cluster(const House& house, const fs::path& file, std::string& missing_parts) {
-  Program command =
-      operator_command(house, "backup", {"cluster", "backup", "--to", file, "--separate-files", "--leave-room"});
+  Program command = operator_command(
+      house, "backup", {"cluster", "backup", "--to", file, "--separate-files", "--leave-room", "--low-priority"});
   // Any backup that is about to expire may have the last copy of a file.
   const StoredBackups previous = backups_in(house.backups());
   for (auto at = previous.rbegin(); at != previous.rend(); ++at)
@@ -160,7 +160,7 @@ bool is_lack_of_space(const std::string& failure) {
 void expire_and_report(const House& house, const fs::path& latest) {
   const std::string why = failure_of([&] { expire_backups(house, latest); });
   if (why.empty()) return clear_finding(house, wire::finding::kBackupFailed, "expiry");
-  log("backup", "cannot delete an expired backup: " + why);
+  log_warning("backup", "cannot delete an expired backup: " + why);
   raise_finding(house, wire::finding::kBackupFailed, "cannot delete an expired backup: " + why, "expiry");
 }
 
@@ -196,8 +196,8 @@ fs::path back_up_and_copy(const House& house, bool only_if_due) {
   else if (!backup.partial.empty())
     raise_finding(house, wire::finding::kBackupFailed, "the latest backup is partial: " + backup.partial);
 
-  const bool copies = !backup.path.empty() || (lock && only_if_due && is_off_site_copy_due(house, bus::wall_now()));
-  const bool is_copy_recorded = !copies || copy_off_site(house);
+  const bool copies = !backup.path.empty() || (lock && only_if_due);
+  const bool is_copy_recorded = !copies || copy_off_site(house, !backup.path.empty());
   if (!failure.empty()) fail_with(Exit::no_quorum, "the backup failed: " + failure);
   if (!backup.partial.empty())
     fail_with(Exit::no_quorum, "the backup " + backup.path.string() + " is partial: " + backup.partial);
@@ -223,6 +223,21 @@ void resume_backups(const House& house) {
   resume_off_site_copy(house);
 }
 
+std::string latest_backup_of(const StoredBackups& complete, const StoredBackups& partial, const std::string& prefix) {
+  const StoredBackup& latest = complete.back();
+  // An outage can make every backup partial for weeks, and the complete one then lacks all of those weeks.
+  if (!partial.empty() && partial.back().order > latest.order)
+    fail_with(Exit::rejected, "the latest backup is partial. Name either " + prefix + partial.back().name +
+                                  " or the older, complete " + prefix + latest.name);
+  if (const StoredBackup* rival = rival_of_latest(complete, bus::wall_now()))
+    fail_with(Exit::rejected,
+              "cannot tell which backup is the latest, because a clock is or was wrong. Name either " + prefix +
+                  latest.name +
+                  (rival->date > latest.date ? ", which was written last," : ", which is dated in the future,") +
+                  " or " + prefix + rival->name);
+  return latest.name;
+}
+
 fs::path find_backup(const fs::path& place) {
   if (fs::is_regular_file(place)) {
     const fs::path file = fs::canonical(place);
@@ -233,21 +248,9 @@ fs::path find_backup(const fs::path& place) {
   const StoredBackups complete = backups_in(place, kCompletePrefix);
   if (complete.empty())
     fail_with(Exit::not_found, "there is no complete backup in " + place.string() +
-                                   "; name a backup, or the folder that contains it, after --restore");
-  const std::string latest = place / complete.back().name;
-  // An outage can make every backup partial for weeks, and the complete one then lacks all of those weeks.
-  if (const StoredBackups partial = backups_in(place, kPartialPrefix);
-      !partial.empty() && partial.back().order > complete.back().order)
-    fail_with(Exit::rejected, "the latest backup is partial. Name either " + (place / partial.back().name).string() +
-                                  " or the older, complete " + latest);
-  const WallTime now = bus::wall_now();
-  if (const StoredBackup* rival = rival_of_latest(complete, now))
-    fail_with(
-        Exit::rejected,
-        "cannot tell which backup is the latest, because a clock is or was wrong. Name either " + latest +
-            (rival->date > complete.back().date ? ", which was written last," : ", which is dated in the future,") +
-            " or " + (place / rival->name).string());
-  return fs::canonical(latest);
+                                   "; name a backup, or the folder that contains it, after --restore. For an off-site "
+                                   "copy, export RESTIC_REPOSITORY instead");
+  return fs::canonical(place / latest_backup_of(complete, backups_in(place, kPartialPrefix), place / ""));
 }
 
 std::string cluster_backup_in(const std::string& place) {

@@ -1,6 +1,7 @@
 // The backups of a house. Each is a folder with the cluster's backup, the payment journals, the settings and the key.
 #pragma once
 
+#include "client/serve/backup_retention.hpp"
 #include "client/serve/house.hpp"
 
 namespace gavel::serve {
@@ -13,7 +14,7 @@ inline constexpr const char* kBackupFilesSuffix = ".files";
 inline constexpr const char* kScheduledBackup = "GAVEL_SCHEDULED_BACKUP";
 
 /// Backs up the running house, deletes the surplus, and returns the new backup. A partial backup is kept under another
-/// name, and is a failure. It then runs machine.backup-command, and updates the findings about backups. With
+/// name, and is a failure. It then copies the backup off site, and updates the findings about backups. With
 /// kScheduledBackup, the result is empty if no new backup was due.
 fs::path take_backup(const House& house);
 /// Whether a scheduled take_backup() has work to do, which may be only the off-site copy.
@@ -21,6 +22,9 @@ bool is_backup_due(const House& house, WallTime now);
 /// Call it when the house starts. It clears the findings and delays that belong to the previous settings.
 void resume_backups(const House& house);
 
+/// The name of the last of `complete`, which must not be empty. It fails if a partial backup is later, or if the order
+/// is in doubt. The error writes `prefix` before each name.
+std::string latest_backup_of(const StoredBackups& complete, const StoredBackups& partial, const std::string& prefix);
 /// `place` is a backup, a folder of backups, or a file from `gavel cluster backup`. Of several, it returns the latest,
 /// and fails if that is partial or in doubt.
 fs::path find_backup(const fs::path& place);

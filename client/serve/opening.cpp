@@ -11,6 +11,7 @@
 #include "client/serve/backup_checks.hpp"
 #include "client/serve/backups.hpp"
 #include "client/serve/invitation.hpp"
+#include "client/serve/restic_download.hpp"
 #include "client/serve/restore_report.hpp"
 #include "client/serve/settings_check.hpp"
 #include "client/serve/supervisor.hpp"
@@ -41,7 +42,7 @@ void check_folder(const House& house) {
     fail_with(Exit::usage,
               root + " belongs to another user; start gavel serve as that user, or take the folder over with chown -R");
   if (fs::exists(house.settings_file())) return;
-  const std::set<std::string> harmless{"backups", "lost+found", ".lock", "keys"};
+  const std::set<std::string> harmless{"backups", "lost+found", ".lock", "keys", kDownloadFolder};
   for (const auto& entry : fs::directory_iterator(house.root))
     if (!harmless.contains(entry.path().filename()) &&
         !entry.path().filename().string().starts_with(kCheckFolderPrefix))
@@ -92,6 +93,15 @@ void leave_shared_backups(House& house) {
   log("serve", "the restore omits backups.folder, because the old house may still use " +
                    cli::harmless(house.backups().string()) + ". Unless this is a rehearsal, set it again");
   house.config.set("backups.folder", "");
+}
+
+/// The setting comes from another machine, so this one may lack the disk.
+void warn_of_unmounted_backups(const House& house) {
+  if (is_within(house.backups(), house.root) || has_backups(house)) return;
+  log_warning("serve",
+              "backups.folder is " + cli::harmless(house.backups().string()) +
+                  ", which is missing or has no backups on this machine. If it belongs on a shared or separate "
+                  "disk, mount that disk. Otherwise Gavel writes the backups to the disk that is there now");
 }
 
 /// A machine that cannot reach the cluster, or whose name is taken, must not start a node.
@@ -163,6 +173,7 @@ void join_house(House& house, const Opening& opening) {
     house.config.set("machine.address",
                      address_towards(or_fail(bus::parse_address(invitation.nodes.front()), Exit::usage)));
   check_admission(house, invitation);
+  warn_of_unmounted_backups(house);
   save_settings(house);
   fs::remove(house.bootstrap_file());
   write_file(house.peers_file(), cli::joined(invitation.nodes, "\n") + "\n");
@@ -198,20 +209,34 @@ void refuse_broken_data_link(const House& house, Exit code) {
                       "remove the link, and run the command again");
 }
 
-[[noreturn]] void refuse_to_replace_data(const House& house, const fs::path& place) {
+/// Both ways keep the folder's path, because the packaged service starts only that one.
+[[noreturn]] void refuse_to_replace_data(const House& house, std::string source) {
+  const std::string root = house.root;
   const std::string data = house.data();
+  if (source.empty()) source = environment_names_repository() ? kLatestResticBackup : house.backups().string();
+  if (const fs::path place = fs::weakly_canonical(fs::absolute(source));
+      !source.starts_with(kResticPrefix) && is_within(place, house.root))
+    source = fs::path(root + ".old") / place.lexically_relative(house.root);
   fail_with(Exit::rejected,
             "this house has data, and a restore never replaces it. To continue with it, omit --restore.\n"
-            "To restore the backup with its own settings and key, use a new folder: gavel serve " +
-                house.root.string() + "-restored --restore " + place.string() +
-                "\nTo restore it here, with this folder's settings and key, first run: mv " + data + " " + data +
-                ".old\nIf the data folder is a mount point or a link, move its contents instead");
+            "To restore the backup with its own settings and key, run: mv -T " +
+                root + " " + root + ".old && gavel serve " + root + " --restore " + source +
+                "\nTo restore it with this folder's settings and key, first run: mv " + data + " " + data +
+                ".old\nIf the folder is a mount point or a link, move its contents instead");
+}
+
+fs::path place_to_restore(const House& house, const std::string& source) {
+  if (source.starts_with(kResticPrefix)) return download_backup(house, source);
+  if (!source.empty()) return source;
+  if (!environment_names_repository()) return house.backups();
+  if (!has_backups(house)) return download_backup(house, kLatestResticBackup);
+  log_warning("serve", "the restore uses this house's own backups. For the off-site copy, use --restore restic:latest");
+  return house.backups();
 }
 
 void restore_house(House& house, const Opening& opening) {
-  const fs::path place = opening.backup.empty() ? house.backups() : fs::path(opening.backup);
-  if (has_data(house) && !fs::exists(house.bootstrap_file())) refuse_to_replace_data(house, place);
-  const fs::path backup = find_backup(place);
+  if (has_data(house) && !fs::exists(house.bootstrap_file())) refuse_to_replace_data(house, opening.backup);
+  const fs::path backup = find_backup(place_to_restore(house, opening.backup));
   refuse_links_in(backup);
   report_chosen_backup(backup);
   const bool has_settings = fs::exists(house.settings_file());
@@ -225,10 +250,13 @@ void restore_house(House& house, const Opening& opening) {
   for (const auto& setting : opening.settings) chosen.push_back(setting.first);
   if (has_settings) report_kept_settings(house, backup, chosen);
   report_kept_key(house, backup);
+  warn_of_unmounted_backups(house);
   plan_bootstrap(house, backup);
 }
 
 void create_or_continue(House& house, const Opening& opening) {
+  // Existing files leave the default commented out, so a new default would change their schedule too.
+  if (!fs::exists(house.settings_file())) house.config.set("backups.every", "1h");
   configure(house, opening);
   if (has_data(house) || fs::exists(house.peers_file())) return;
   if (fs::exists(house.bootstrap_file())) {
@@ -248,6 +276,7 @@ void create_or_continue(House& house, const Opening& opening) {
 void remove_unused_folder(const House& house) {
   std::error_code ignored;
   if (fs::exists(house.settings_file(), ignored)) return;
+  fs::remove_all(house.root / kDownloadFolder, ignored);
   for (const fs::path& path : {house.keys(), house.root / ".lock", house.root}) fs::remove(path, ignored);
 }
 

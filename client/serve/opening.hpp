@@ -10,7 +10,7 @@ struct Opening {
   std::vector<std::pair<std::string, std::string>> settings;  ///< To be saved in house.toml.
   std::string invitation;
   bool restore = false;
-  std::string backup;  ///< Empty for the house's own backups.
+  std::string backup;  ///< A path or restic:ID. Empty for the house's own backups, or else restic's latest.
   bool check = false;  ///< The house will not be started, so it may be running.
 };
 

@@ -59,7 +59,7 @@ void create_folders(const House& house) {
     if (disk_responds(house.backups())) create_folder_for(house, "node", house.backups());
   });
   if (!trouble.empty()) {
-    log("serve", "backups cannot start: " + trouble);
+    log_warning("serve", "backups cannot start: " + trouble);
     raise_finding(house, wire::finding::kBackupFailed,
                   "backups cannot start; correct the cause and restart. " + advice_to_check(house), "start");
   }

@@ -3,14 +3,15 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <iostream>
 
 #include "client/remote/interrupts.hpp"
 #include "client/serve/agent.hpp"
 #include "client/serve/backups.hpp"
 #include "client/serve/findings.hpp"
 #include "client/serve/journals.hpp"
+#include "client/serve/off_site_copy.hpp"
 #include "client/serve/programs.hpp"
+#include "client/serve/restic_download.hpp"
 #include "client/serve/service_manager.hpp"
 #include "client/serve/start_alert.hpp"
 #include "common/bus/clock.hpp"
@@ -73,6 +74,7 @@ void bootstrap(const House& house) {
               "the cluster was not created; correct any error above, and run the command again");
   fs::remove(house.bootstrap_file());
   or_fail(store::sync_directory(house.root));
+  if (is_within(backup, house.root / kDownloadFolder)) discard_downloaded_data(house);
 }
 
 void report_alert_settings(const House& house) {
@@ -82,6 +84,13 @@ void report_alert_settings(const House& house) {
       "a setting for alerts or the monitor is ignored, but bidding continues. Correct it and restart: " + error;
   log("serve", text);
   raise_finding(house, wire::finding::kSettingInvalid, text, "alerts");
+}
+
+void report_missing_safeguards(const House& house) {
+  if (!has_off_site_copy(house))
+    raise_finding(house, wire::finding::kNoOffSiteCopy, "this machine copies no backup off site", "settings");
+  if (!house.config.has("machine.monitor-url"))
+    raise_finding(house, wire::finding::kNoMonitor, "this machine reports to no outside monitor", "settings");
 }
 
 bool accepts_visitors(const Config& config) {
@@ -99,13 +108,14 @@ void run_house(const House& house, const std::function<void(const std::string&)>
     if (line == kAgentReady || line == kAgentReadyForSetup)
       agent_state = line;
     else
-      std::cerr << line + "\n";  // The agent names the sources of its lines itself.
+      write_log_line(line);  // The agent names the sources of its lines itself.
   };
   std::vector<Program> programs{node_program(house), agent, web_program(house)};
   if (house.config.has("site.domain")) programs.push_back(caddy_program(house));
   check_ports(house.config);
   prepare_findings(house);
   report_alert_settings(house);
+  report_missing_safeguards(house);
   prepare_programs(house);
   fs::current_path(house.root);
   if (fs::exists(house.bootstrap_file())) {

@@ -8,6 +8,7 @@
 #include "client/print/output.hpp"
 #include "client/remote/interrupts.hpp"
 #include "client/serve/programs.hpp"
+#include "client/serve/restic_copy.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
 
@@ -202,6 +203,7 @@ std::vector<SettingsProblem> check_settings(const House& house) {
     config.validate("backups");
     check_folder_setting(house, "backups.folder", "node");
   });
+  check("backups", [&] { check_restic_settings(house); });
   if (config["files.store"].starts_with('/'))
     check("files", [&] { check_folder_setting(house, "files.store", "node"); });
   return problems;
@@ -216,6 +218,9 @@ Words settings_warnings(const House& house, bool is_running) {
   for (const char* name : {"site.certificate", "site.certificate-key", "site.options", "mail.options",
                            "payment.options", "machine.options", "machine.backup-command"})
     warn_of_hidden_paths(house, name, false, warnings);
+  warn_of_hidden_paths(house, "machine.restic-repository", true, warnings);
+  if (house.config.has("machine.restic-repository") && !is_restic_set_up(house))
+    warnings.emplace_back(kKeepResticSecrets);
   std::set<std::uint16_t> own_ports;
   const auto read_own_ports = [&] {
     for (const auto& entry : listening_addresses(started_house(house.root).config)) own_ports.insert(entry.second.port);

@@ -5,6 +5,7 @@
 #include <poll.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -48,6 +49,8 @@ Words environment_for(const Program& program) {
     const std::string_view variable(*entry);
     // These open the file store, which has invoices and archived bids.
     if (variable.starts_with("AWS_") && program.name != "node") continue;
+    // An inherited password file would override the password in the settings.
+    if (variable.starts_with("RESTIC_") && program.name == "restic") continue;
     if (!variable.starts_with("GAVEL_") && !variable.starts_with("XDG_") && !variable.starts_with("HOME="))
       variables.emplace_back(variable);
   }
@@ -73,11 +76,27 @@ bool drop_privileges(const Program& program) {
          ::prctl(PR_CAP_AMBIENT, long{PR_CAP_AMBIENT_RAISE}, long{CAP_NET_BIND_SERVICE}, 0L, 0L) == 0;
 }
 
+/// Children inherit the variable, so it counts only if it names this process's stderr. See systemd.exec(5).
+bool logs_to_journal() {
+  const char* stream = std::getenv("JOURNAL_STREAM");
+  struct stat status {};
+  return stream != nullptr && ::fstat(STDERR_FILENO, &status) == 0 &&
+         stream == std::to_string(status.st_dev) + ':' + std::to_string(status.st_ino);
+}
+
 }  // namespace
 
-void log(const std::string& source, const std::string& text) {
-  static_cast<void>(std::fprintf(stderr, "%-7s | %s\n", source.c_str(), text.c_str()));
+void write_log_line(const std::string& line) {
+  const bool has_priority = line.find("| warning: ") != std::string::npos && logs_to_journal();
+  static_cast<void>(std::fprintf(stderr, "%s%s\n", has_priority ? "<4>" : "", line.c_str()));
 }
+
+void log(const std::string& source, const std::string& text) {
+  constexpr std::size_t kSourceWidth = 7;
+  write_log_line(source + std::string(kSourceWidth - std::min(source.size(), kSourceWidth), ' ') + " | " + text);
+}
+
+void log_warning(const std::string& source, const std::string& text) { log(source, "warning: " + text); }
 
 Supervisor::~Supervisor() {
   for (; !children_.empty(); children_.pop_back()) terminate(children_.back());
@@ -116,7 +135,8 @@ void Supervisor::spawn(Child& child) {
     ::dup2(ends[1], STDOUT_FILENO);
     ::dup2(ends[1], STDERR_FILENO);
     // A change of user clears the death signal, so it comes first.
-    if (drop_privileges(program) && ::prctl(PR_SET_PDEATHSIG, long{SIGTERM}) == 0 && ::getppid() == parent)
+    if (drop_privileges(program) && ::prctl(PR_SET_PDEATHSIG, long{SIGTERM}) == 0 && ::getppid() == parent &&
+        (program.folder.empty() || ::chdir(program.folder.c_str()) == 0))
       ::execve(arguments.front(), arguments.data(), environment.data());
     ::_exit(::write(STDERR_FILENO, complaint.data(), complaint.size()) < 0 ? 126 : 127);
   }

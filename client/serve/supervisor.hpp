@@ -12,6 +12,10 @@ struct House;
 
 /// Writes one line to stderr, behind the name of its source.
 void log(const std::string& source, const std::string& text);
+/// Starts the text with "warning: ".
+void log_warning(const std::string& source, const std::string& text);
+/// Writes a line that already names its source. In systemd's journal, a warning of any child gets that priority.
+void write_log_line(const std::string& line);
 
 struct Program {
   std::string name;
@@ -26,6 +30,7 @@ struct Program {
   std::string input = {};  ///< Its standard input.
   /// For a program without a bus::Watchdog: where it responds to HTTP unless it hangs.
   std::optional<bus::Address> http_probe = {};
+  fs::path folder = {};  ///< Its working directory, if that differs from this process's.
 
   void add(const Words& words) { command.insert(command.end(), words.begin(), words.end()); }
 };

@@ -47,6 +47,8 @@ ClusterResult<void> add_production_findings(Cluster& cluster, const Sight& sight
     const char* kind = gap.code == wire::finding::kNoPaymentService ? "alarm" : "production";
     findings.push_back({Health::degraded, kind, "", "", gap.message, gap.code});
   }
+  for (const staff::ProductionGap& advice : staff::production_advice(sight.nodes))
+    findings.push_back({Health::healthy, "production", "", "", advice.message, advice.code});
   return {};
 }
 

@@ -14,10 +14,18 @@ constexpr Duration kRecentBackup = 26h;
 
 bool uses_key(const cli::Cluster& cluster) { return cli::key_for(cluster.settings()).value_or({}).has_value(); }
 
-bool any_node_reports(const std::vector<cli::NodeAnswer>& nodes, std::string_view flag) {
+bool node_reports(const cli::NodeAnswer& node, std::string_view flag) {
   const auto is_set = [flag](const wire::Counter& counter) { return counter.name == flag && counter.value != 0; };
-  return std::ranges::any_of(
-      nodes, [&](const auto& node) { return node.report && std::ranges::any_of(node.report->counters, is_set); });
+  return node.report && std::ranges::any_of(node.report->counters, is_set);
+}
+
+bool any_node_reports(const std::vector<cli::NodeAnswer>& nodes, std::string_view flag) {
+  return std::ranges::any_of(nodes, [flag](const auto& node) { return node_reports(node, flag); });
+}
+
+bool every_running_node_reports(const std::vector<cli::NodeAnswer>& nodes, std::string_view flag) {
+  return any_node_reports(nodes, flag) &&
+         std::ranges::all_of(nodes, [flag](const auto& node) { return !node.report || node_reports(node, flag); });
 }
 
 ProductionGap optional_accounts_gap() {
@@ -102,6 +110,19 @@ cli::ClusterResult<std::vector<ProductionGap>> production_gaps(cli::Cluster& clu
     gaps.push_back({finding::kFileStoreLocal,
                     "photographs and documents are kept on one machine. Move them to S3 or a shared folder"});
   return gaps;
+}
+
+std::vector<ProductionGap> production_advice(const std::vector<cli::NodeAnswer>& nodes) {
+  std::vector<ProductionGap> advice;
+  if (every_running_node_reports(nodes, wire::finding::kNoOffSiteCopy))
+    advice.push_back({wire::finding::kNoOffSiteCopy,
+                      "no running machine copies its backups off site, so they can be lost with the server. Set "
+                      "machine.restic-repository in house.toml"});
+  if (every_running_node_reports(nodes, wire::finding::kNoMonitor))
+    advice.push_back({wire::finding::kNoMonitor,
+                      "no running machine reports to an outside monitor, so an outage of the whole house sends no "
+                      "alert. Set machine.monitor-url in house.toml"});
+  return advice;
 }
 
 std::optional<ProductionGap> open_despite_key(cli::Cluster& cluster) {

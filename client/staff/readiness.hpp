@@ -14,6 +14,8 @@ struct ProductionGap {
 /// Needs the operator key or an admin's login.
 cli::ClusterResult<std::vector<ProductionGap>> production_gaps(cli::Cluster& cluster,
                                                                const std::vector<cli::NodeAnswer>& nodes);
+/// Safeguards that no machine of gavel serve has. They fail no check, because an operator may provide them otherwise.
+std::vector<ProductionGap> production_advice(const std::vector<cli::NodeAnswer>& nodes);
 /// A key without required accounts looks secure and is not, so plain `gavel health` mentions this gap too.
 std::optional<ProductionGap> open_despite_key(cli::Cluster& cluster);
 

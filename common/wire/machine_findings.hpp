@@ -15,23 +15,30 @@ inline constexpr const char* kCannotStart = "cannot_start";
 inline constexpr const char* kFileMissing = "file_missing";
 inline constexpr const char* kBackupFailed = "backup_failed";
 inline constexpr const char* kBackupCommandFailed = "backup_command_failed";
+inline constexpr const char* kOffSiteCopyFailed = "off_site_copy_failed";
 inline constexpr const char* kCertificateMissing = "certificate_missing";
 inline constexpr const char* kCertificateExpiring = "certificate_expiring";
 inline constexpr const char* kSettingsDiffer = "settings_differ";
 inline constexpr const char* kSettingInvalid = "setting_invalid";
 inline constexpr const char* kSiteDown = "site_down";
-/// This is standing advice, so a node reports it as a counter of this name, and not as an alarm.
 inline constexpr const char* kNoAlertRecipient = "no_alert_recipient";
+inline constexpr const char* kNoOffSiteCopy = "no_off_site_copy";
+inline constexpr const char* kNoMonitor = "no_monitor";
 /// Only alerts have this code.
 inline constexpr const char* kBiddingStopped = "bidding_stopped";
 
 inline constexpr std::size_t kLongestText = 1000;
 
+/// These are standing advice, so a node reports each as a counter of that name, and not as an alarm.
+constexpr bool is_counter(std::string_view code) {
+  return code == kNoAlertRecipient || code == kNoOffSiteCopy || code == kNoMonitor;
+}
+
 /// These fail only `gavel health --production`, so a node reports them as notices.
 constexpr bool is_for_production(std::string_view code) {
   return code == kBackupFailed || code == kBackupCommandFailed || code == kCertificateMissing ||
          code == kCertificateExpiring || code == kSettingsDiffer || code == kSettingInvalid || code == kChildCrashing ||
-         code == kSiteDown;
+         code == kSiteDown || code == kOffSiteCopyFailed;
 }
 
 }  // namespace gavel::wire::finding

@@ -52,12 +52,12 @@ void MachineFindings::refresh() {
 
 void MachineFindings::add_alarms(std::vector<wire::Alarm>& alarms) const {
   for (const wire::Alarm& one : found_)
-    if (one.code != wire::finding::kNoAlertRecipient) alarms.push_back(one);
+    if (!wire::finding::is_counter(one.code)) alarms.push_back(one);
 }
 
 void MachineFindings::add_counters(std::vector<wire::Counter>& counters) const {
   for (const wire::Alarm& one : found_)
-    if (one.code == wire::finding::kNoAlertRecipient) counters.push_back({one.code, 1});
+    if (wire::finding::is_counter(one.code)) counters.push_back({one.code, 1});
 }
 
 }  // namespace gavel::node

@@ -177,16 +177,17 @@ void add_serve_command(args::Command& app, Context& context) {
       "  gavel serve house --domain bid.example.org   serve HTTPS to the public\n"
       "  gavel serve house --join house.invite        add this machine to a house\n"
       "  gavel serve house --test-alert               check that alerts reach the admins\n"
-      "  gavel serve house --restore /mnt/backups     restore the latest backup\n\n"
+      "  gavel serve house --restore /mnt/backups     restore the latest backup\n"
+      "  gavel serve house --restore restic:latest    restore the off-site copy in $RESTIC_REPOSITORY\n\n"
       "The first run creates the keys, the cluster and DIR/house.toml, and prints a link to the set-up. Options that "
       "change a setting are saved in that file. "
       "The command runs the node, the web server, mail, payment and backups until SIGTERM or Ctrl-C.");
   auto* options = app.keep<ServeOptions>();
   serve::Opening& opening = options->opening;
   command->add_option("DIR", opening.folder, "Keep the house in this folder")->required()->check(given);
-  auto* backup =
-      command->add_option("BACKUP", opening.backup,
-                          "With --restore, use this backup, or the latest in this folder (default: the house's own)");
+  auto* backup = command->add_option("BACKUP", opening.backup,
+                                     "With --restore, use this backup, the latest in this folder, or restic:ID "
+                                     "(default: the house's own, or else restic:latest)");
   const auto setting = [&](const char* option, const char* name, const char* type, const char* help) {
     return command
         ->add_option_function<std::string>(

@@ -35,7 +35,7 @@ Readiness check_readiness(TaskCall& call, const NoFields& /*none*/) {
   const cli::HealthReport report = must(cli::check_health(call.cluster, {.production = true}));
   Readiness readiness;
   for (const cli::Finding& one : report.findings)
-    if (one.health != cli::Health::healthy)
+    if (one.health != cli::Health::healthy || one.kind == "production")
       (one.kind == "production" ? readiness.gaps : readiness.problems).push_back({one.code, cli::with_subject(one)});
   return readiness;
 }

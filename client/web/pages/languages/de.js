@@ -1778,6 +1778,9 @@ export default {
   'Alerts reach no one, because no admin has a verified e-mail address.':
     'Warnungen erreichen niemanden, weil kein Admin eine bestätigte E-Mail-Adresse hat.',
   'The web server can read the cluster key.': 'Der Webserver kann den Cluster-Schlüssel lesen.',
+  'Gavel does not copy the backups to another place.': 'Gavel kopiert die Sicherungen an keinen anderen Ort.',
+  'Gavel does not report to an outside monitor, which would notice an outage.':
+    'Gavel meldet sich bei keiner externen Überwachung, die einen Ausfall bemerken würde.',
   'There is no backup from the last 26 hours.': 'Es gibt keine Sicherung aus den letzten 26 Stunden.',
   'Photographs and documents are kept on only one machine.': 'Fotos und Dokumente liegen nur auf einem Rechner.',
   'Your server’s operator sees how to fix these with {0}.':

@@ -14,6 +14,8 @@ const explanations = () => ({
   no_alert_recipient: t('Alerts reach no one, because no admin has a verified e-mail address.'),
   one_user: t('The web server can read the cluster key.'),
   backup_old: t('There is no backup from the last 26 hours.'),
+  no_off_site_copy: t('Gavel does not copy the backups to another place.'),
+  no_monitor: t('Gavel does not report to an outside monitor, which would notice an outage.'),
   file_store_local: t('Photographs and documents are kept on only one machine.'),
 });
 

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <catch2/catch.hpp>
 
+#include "client/print/output.hpp"
+#include "client/serve/restic_snapshots.hpp"
 #include "common/base/random.hpp"
 #include "tests/random_cases.hpp"
 
@@ -15,7 +17,6 @@ using BackupNames = std::vector<std::string>;
 /// A folder in which each backup is followed by the expiry. The backups are named "1", "2" and so on.
 struct RetainedFolder {
   std::size_t keep = 14;
-  Duration interval = 24h;
   WallTime now = WallTime{} + 20'000 * 24h;
   StoredBackups backups = {};
   int written = 0;
@@ -23,7 +24,7 @@ struct RetainedFolder {
   /// Returns the backups that expire.
   BackupNames back_up_after(Duration wait) {
     now = now + wait;
-    backups.push_back({std::to_string(++written), now, order_after(backups, now), interval});
+    backups.push_back({std::to_string(++written), now, order_after(backups, now)});
     BackupNames expired;
     for (const StoredBackup& one : surplus_backups(backups, keep, now)) expired.push_back(one.name);
     std::erase_if(backups, [&](const StoredBackup& one) { return std::ranges::count(expired, one.name) > 0; });
@@ -43,28 +44,27 @@ struct RetainedFolder {
 };
 
 TEST_CASE("on a steady schedule, the oldest backup expires") {
-  RetainedFolder folder{.keep = GENERATE(1U, 2U, 3U, 14U), .interval = GENERATE(Duration(24h), Duration{})};
+  RetainedFolder folder{.keep = GENERATE(1U, 2U, 3U, 14U)};
   folder.fill();
   for (int oldest = 1; oldest < 40; ++oldest)
     REQUIRE(folder.back_up_after(24h + oldest % 3 * 1s) == BackupNames{std::to_string(oldest)});
 }
 
-TEST_CASE("retries replace each other, and cost one backup of the history") {
+TEST_CASE("extra backups after a mistake leave that morning's backup and the history") {
   RetainedFolder folder;
   folder.fill();
-  for (int retry = 0; retry < 100; ++retry) folder.back_up_after(1min);
-  CHECK(folder.count_up_to(13) == 12);
-  CHECK((folder.has(113) && folder.has(114)));
+  CHECK(folder.back_up_after(10h).empty());
+  for (int extra = 0; extra < 12; ++extra) CHECK(folder.back_up_after(1min).empty());
+  for (int extra = 0; extra < 100; ++extra) folder.back_up_after(1min);
+  CHECK(folder.count_up_to(13) == 13);
+  CHECK(folder.backups.size() == 27);
 }
 
-TEST_CASE("after a change to a shorter interval, the earlier backups last as long as they were meant to") {
-  RetainedFolder folder;
-  folder.fill();
-  folder.interval = 1h;
-  for (int hour = 0; hour < 20; ++hour) folder.back_up_after(1h);
-  CHECK(folder.count_up_to(14) == 12);
-  for (int hour = 0; hour < 14 * 24; ++hour) folder.back_up_after(1h);
-  CHECK(folder.now - folder.backups.front().date == 13h);
+TEST_CASE("hourly backups leave the latest hours and the last of each day") {
+  RetainedFolder folder{.keep = 3};
+  for (int hour = 1; hour <= 4 * 24 + 10; ++hour) folder.back_up_after(1h);
+  CHECK(folder.backups.size() == 5);
+  for (const int hour : {71, 95, 104, 105, 106}) CHECK(folder.has(hour));
 }
 
 TEST_CASE("old backups stay while there is no surplus") {
@@ -89,7 +89,7 @@ TEST_CASE("a backup from the future expires first, and casts doubt on the order 
   CHECK(folder.rival().empty());
 }
 
-TEST_CASE("a backup from a clock that is behind is spared as the latest, and casts doubt on the order") {
+TEST_CASE("a backup from a clock that is behind stays, costs only one other, and casts doubt on the order") {
   RetainedFolder folder{.keep = 3};
   folder.fill();
   CHECK(folder.back_up_after(-1000 * 24h) == BackupNames{"1"});
@@ -97,24 +97,16 @@ TEST_CASE("a backup from a clock that is behind is spared as the latest, and cas
   CHECK(folder.rival() == "3");
 }
 
-TEST_CASE("the largest settings do not overflow") {
-  RetainedFolder folder{.keep = 3, .interval = Duration::max()};
-  folder.fill();
-  folder.back_up_after(1min);
-  CHECK(folder.back_up_after(1min) == BackupNames{"3"});
-}
-
-TEST_CASE("with any clock and settings, only the surplus expires, and the backups written last stay") {
+TEST_CASE("with any clock and settings, the backups written last stay") {
   for (std::uint64_t seed = 1; seed <= random_cases(300); ++seed) {
     CAPTURE(seed);
     Random random(seed);
     RetainedFolder folder;
     for (int step = 0; step < 60; ++step) {
       if (random.chance(0.1)) folder.keep = static_cast<std::size_t>(random.between(1, 16));
-      if (random.chance(0.1)) folder.interval = random.between(0, 48) * 1h;
       const std::size_t before = folder.backups.size();
       folder.back_up_after(random.chance(0.1) ? random.between(-900, 900) * 24h : random.between(0, 30) * 1h);
-      REQUIRE(folder.backups.size() == std::min(before + 1, folder.keep));
+      REQUIRE(folder.backups.size() >= std::min(before + 1, folder.keep));
       REQUIRE(folder.has(folder.written));
       REQUIRE((step == 0 || folder.keep == 1 || folder.has(folder.written - 1)));
       REQUIRE(std::ranges::adjacent_find(folder.backups, std::greater_equal(), &StoredBackup::order) ==
@@ -125,22 +117,75 @@ TEST_CASE("with any clock and settings, only the surplus expires, and the backup
   }
 }
 
-TEST_CASE("extra backups on any days leave a history that spans most of the schedule") {
+TEST_CASE("exactly the latest backups and the last of each of the latest days stay") {
   for (std::uint64_t seed = 1; seed <= random_cases(120); ++seed) {
     CAPTURE(seed);
     Random random(seed);
-    RetainedFolder folder{.keep = static_cast<std::size_t>(random.between(7, 16))};
-    const Duration schedule = static_cast<int>(folder.keep) * 24h;
-    folder.fill();
-    for (int day = 0; day < 40; ++day) {
-      folder.back_up_after(24h);
+    const int keep = static_cast<int>(random.between(1, 16));
+    RetainedFolder folder{.keep = static_cast<std::size_t>(keep)};
+    std::vector<int> last_of_days;
+    for (int day = 0; day < 30; ++day) {
+      folder.back_up_after(random.between(1, 3) * 24h);
       for (auto extra = random.chance(0.3) ? random.between(1, 20) : 0; extra > 0; --extra)
         folder.back_up_after(random.between(1s, 1min));
-      const Duration span = folder.now - folder.backups.front().date;
-      REQUIRE(span >= schedule / 2);
-      REQUIRE(span <= schedule + 24h);
+      last_of_days.push_back(folder.written);
+      std::set<int> expected(last_of_days.end() - std::min(keep, day + 1), last_of_days.end());
+      for (int number = std::max(1, folder.written - keep + 1); number <= folder.written; ++number)
+        expected.insert(number);
+      std::set<int> kept;
+      for (const StoredBackup& one : folder.backups) kept.insert(std::stoi(one.name));
+      REQUIRE(kept == expected);
     }
   }
+}
+
+/// The output of `restic snapshots --json`. The IDs are "1", "2" and so on, and each has another host and path.
+struct ListedRepository {
+  WallTime now = WallTime{} + 20'000 * 24h;
+  cli::Row list = cli::Row::array();
+
+  ResticSnapshots read() const { return read_restic_snapshots(list.dump()); }
+  void copy_after(Duration wait, const std::string& kind = "backup") {
+    now = now + wait;
+    const std::string id = std::to_string(list.size() + 1);
+    const std::string tags = next_snapshot_tags(read(), "ours", now);
+    list.push_back({{"short_id", id},
+                    {"hostname", id},
+                    {"paths", Words{"/" + id + "/" + kind + "-" + time_stamp(now)}},
+                    {"tags", Words{tags.substr(0, tags.find(',')), tags.substr(tags.find(',') + 1)}}});
+  }
+};
+
+TEST_CASE("snapshots expire across hosts and paths, but never those that Gavel did not write") {
+  ListedRepository repository;
+  for (int day = 0; day < 4; ++day) repository.copy_after(24h);
+  repository.copy_after(1h);
+  repository.list.at(0).erase("tags");
+  CHECK(expired_snapshots(repository.read(), 2, repository.now) == Words{"2"});
+  CHECK(repository.read().houses == std::set<std::string>{"ours"});
+}
+
+TEST_CASE("partial snapshots push out no complete one, and expire with the complete ones") {
+  ListedRepository repository;
+  repository.copy_after(0s);
+  for (int day = 0; day < 3; ++day) repository.copy_after(24h, "partial");
+  CHECK(expired_snapshots(repository.read(), 2, repository.now) == Words{"2"});
+  for (int day = 0; day < 2; ++day) repository.copy_after(24h);
+  CHECK(expired_snapshots(repository.read(), 2, repository.now) == Words{"1", "2", "3", "4"});
+}
+
+TEST_CASE("a snapshot from the future does not push out the one that was written last") {
+  ListedRepository repository;
+  repository.copy_after(400 * 24h);
+  repository.copy_after(-400 * 24h);
+  CHECK(repository.read().complete.back().name == "2");
+  CHECK(expired_snapshots(repository.read(), 1, repository.now) == Words{"1"});
+}
+
+TEST_CASE("an unreadable list of snapshots is not taken for an empty repository") {
+  CHECK(read_restic_snapshots("[]a warning").houses.empty());
+  for (const char* text : {"", "[{", R"([{"tags": ["gavel-house=ours"]}])"})
+    CHECK_THROWS_AS(read_restic_snapshots(text), cli::Failure);
 }
 
 }  // namespace

@@ -1,0 +1,68 @@
+#include "client/serve/restic_snapshots.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <sstream>
+
+#include "client/print/output.hpp"
+#include "client/serve/backup_folder.hpp"
+
+namespace gavel::serve {
+namespace {
+
+constexpr const char* kSnapshotHouseTag = "gavel-house=";
+constexpr const char* kSnapshotOrderTag = "gavel-order=";
+
+std::string snapshot_tag(const cli::Row& snapshot, std::string_view prefix) {
+  for (const std::string& tag : snapshot.value("tags", Words()))
+    if (tag.starts_with(prefix)) return tag.substr(prefix.size());
+  return {};
+}
+
+void add_restic_snapshot(ResticSnapshots& snapshots, const cli::Row& snapshot) {
+  const std::string house = snapshot_tag(snapshot, kSnapshotHouseTag);
+  if (house.empty()) return;
+  const std::string name = fs::path(snapshot.at("paths").at(0).get<std::string>()).filename();
+  const auto date = date_of_backup(name);
+  if (!date) return;
+  StoredBackup backup{.name = snapshot.at("short_id").get<std::string>(), .date = *date, .order = *date};
+  const std::string order = snapshot_tag(snapshot, kSnapshotOrderTag);
+  std::from_chars(order.data(), order.data() + order.size(), backup.order.micros);
+  (name.starts_with(kCompletePrefix) ? snapshots.complete : snapshots.partial).push_back(std::move(backup));
+  snapshots.houses.insert(house);
+}
+
+}  // namespace
+
+ResticSnapshots read_restic_snapshots(const std::string& json) {
+  ResticSnapshots snapshots;
+  try {
+    cli::Row list;
+    std::istringstream in(json);
+    in >> list;  // A warning may follow it.
+    for (const cli::Row& snapshot : list) add_restic_snapshot(snapshots, snapshot);
+  } catch (const cli::Row::exception&) {
+    fail_with(Exit::internal, "cannot read the output of restic snapshots; use restic 0.14 or later");
+  }
+  std::ranges::stable_sort(snapshots.complete, {}, &StoredBackup::order);
+  std::ranges::stable_sort(snapshots.partial, {}, &StoredBackup::order);
+  return snapshots;
+}
+
+std::string next_snapshot_tags(const ResticSnapshots& snapshots, const std::string& house, WallTime date) {
+  const WallTime order = order_after(snapshots.partial, order_after(snapshots.complete, date));
+  return kSnapshotHouseTag + house + ',' + kSnapshotOrderTag + std::to_string(order.micros);
+}
+
+Words expired_snapshots(const ResticSnapshots& snapshots, std::size_t keep, WallTime now) {
+  std::set<std::string> expired;
+  for (const StoredBackups* kind : {&snapshots.complete, &snapshots.partial})
+    for (const StoredBackup& backup : surplus_backups(*kind, keep, now)) expired.insert(backup.name);
+  const auto oldest =
+      std::ranges::find_if(snapshots.complete, [&](const StoredBackup& one) { return !expired.contains(one.name); });
+  for (const StoredBackup& backup : snapshots.partial)
+    if (oldest != snapshots.complete.end() && backup.order < oldest->order) expired.insert(backup.name);
+  return {expired.begin(), expired.end()};
+}
+
+}  // namespace gavel::serve
