@@ -23,12 +23,15 @@ struct WatchedHeading {
   std::int64_t decimals = 0;
   std::string zone = {};
   std::string lot = {};
-  GAVEL_FIELDS(sale, sale_title, decimals, zone, lot);
+  WallTime paused = {};
+  GAVEL_FIELDS(sale, sale_title, decimals, zone, lot, paused);
 };
 
-std::string watched_json(const Reader& reader, const sale::Terms& terms, const sale::Lots& listed) {
+std::string watched_json(const Reader& reader, const sale::SaleView& view, const sale::Lots& listed) {
+  const sale::Terms& terms = view.terms;
   WatchedHeading heading{reader.sale, terms.title.empty() ? reader.sale : terms.title, terms.limit.currency.exponent(),
                          reader.link->zone_of(terms.zone)};
+  heading.paused = view.paused;
   std::string json;
   for (const sale::LotEntry& lot : listed.lots) {
     if (!json.empty()) json += ',';
@@ -46,9 +49,8 @@ void read_watched(const Reader& reader, const Bytes& question, const TextReady& 
   const auto done = [reader, ready](const client::Outcome& outcome) {
     const auto listed = answer_in<sale::Lots, sale::Answer>(outcome);
     if (!listed) return ready({});
-    reader.view([reader, ready, lots = *listed](const auto& view) {
-      ready(view ? watched_json(reader, view->terms, lots) : "");
-    });
+    reader.view(
+        [reader, ready, lots = *listed](const auto& view) { ready(view ? watched_json(reader, *view, lots) : ""); });
   };
   reader.archived ? reader.look(question, Reader::kArchiveAge, done) : reader.ask(question, done);
 }
@@ -95,7 +97,7 @@ void serve_preview(Link& link, const Visit& visit, const Reader& reader) {
     const auto listed = answer_in<sale::Lots, sale::Answer>(outcome);
     if (!listed) return visit->answer(refusal_for(outcome));
     reader.view(or_refuse(visit, [&link, visit, reader, lots = *listed](const sale::SaleView& view) {
-      send_lots(link, visit, watched_json(reader, view.terms, lots));
+      send_lots(link, visit, watched_json(reader, view, lots));
     }));
   };
   reader.look(wire::encode_as<sale::Question>(sale::AskLots{"", kPreviewedLots}), 1s, send);

@@ -27,7 +27,8 @@ struct BidsHeading {
   sale::Amount committed = 0;
   std::vector<sale::Restore> restores = {};
   bool archived = false;
-  GAVEL_FIELDS(sale, title, available, currency, decimals, zone, paddle, limit, committed, restores, archived);
+  WallTime paused = {};
+  GAVEL_FIELDS(sale, title, available, currency, decimals, zone, paddle, limit, committed, restores, archived, paused);
 };
 
 /// Each lot of a sale::Mine as the response encodes it, from which its JSON is written.
@@ -75,6 +76,7 @@ class BidsInSale : public std::enable_shared_from_this<BidsInSale> {
     heading_.decimals = view.terms.limit.currency.exponent();
     heading_.zone = reader_.link->zone_of(view.terms.zone);
     heading_.restores = view.restores;
+    heading_.paused = view.paused;
   }
 
   void on_page(const client::Outcome& outcome) {
