@@ -158,6 +158,7 @@ class Secrets(ClusterTest):
         self.typed("office", "audit winter --export winter.audit")
         self.assertIn("verified 6 of 6", self.typed("auditor", "audit winter --file winter.audit"))
         self.assertIn("They include the receipt's bid", self.typed("auditor", f"audit winter/1 --file winter.audit --receipt {receipt}"))
+        self.assertIn("Staff withdrew the lot", self.typed("auditor", "audit winter/3 --file winter.audit"))
         audit = (self.directory / "winter.audit").read_bytes()
         self.assertNotRegex(audit, f"{WINNER}|{SELLER}".encode())
         (self.directory / "forged.audit").write_bytes(audit.replace((2601357).to_bytes(4, "big"), (2601358).to_bytes(4, "big")))

@@ -78,4 +78,17 @@ TEST_CASE("the proof of a lot shows whatever was left out, added or changed") {
   }
 }
 
+TEST_CASE("an audit tells a missed reserve from a lot that the clerk passed over a winning bid") {
+  Saleroom room;
+  LotTerms lot = lot_from("1", 10);
+  lot.reserve = 5'000;
+  room.done(PutLot{lot, {}});
+  room.done(clerk(Call::next));
+  const Amount amount = GENERATE(40, 50);
+  room.bid("1", "ann", amount);
+  room.done(clerk(Call::pass, "1"));
+  const Lot& passed = room.sale.book().lot(0);
+  CHECK(has_winning_bid(passed.outcome(), passed.offers(), winter_sale().steps) == (amount == 50));
+}
+
 }  // namespace gavel::sale

@@ -1,0 +1,35 @@
+// A bidder who has an online paddle and one from staff.
+import assert from 'node:assert/strict';
+import { browserFor, goToLot, logIn, look, placeBid, shows } from './browser.js';
+import { eur, inHouse, until } from './house.js';
+
+const winter = '/api/sales/winter';
+
+await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
+  await house.saleWithoutGuests('winter', 2);
+  await house.gavel('sale start winter --for 1h');
+  const { url } = await house.web();
+  const [ann, ben] = [await house.client(url, 'ann', 'winter'), await house.client(url, 'ben', 'winter')];
+  await house.gavel('person add --name Ann --sale winter --paddle 50');
+  await house.gavel('bid winter/1 --max 150 --bidder person:1');
+  await ben.command(`${winter}/lots/1/bids`, { amount: eur(200) });
+  await ann.command(`${winter}/lots/2/bids`, { amount: eur(100) });
+  await house.gavel('person link 1 ann');
+  await until(async () => (await ann.get(`${winter}/mine`)).other_paddles.includes(50));
+
+  await claim('a bid under the other paddle shows as leading before the page has read the bids again', async () => {
+    const open = await browserFor(house);
+    const page = await open(`${url}/sales/winter`);
+    await page.click('#me button');
+    await logIn(page, 'ann');
+    await goToLot(page, '1');
+    await shows(page, '#standing', /outbid/i);
+    await page.route(/\/mine\b/, route => route.abort());
+    await page.fill('#amount', '300');
+    await placeBid(page);
+    await shows(page, '#standing', /leading/i);
+    await look(page, 'two-paddles');
+    const { lots } = await ann.get(`${winter}/mine`);
+    assert.deepEqual([lots[0].view.leader, lots[0].fate, lots[0].highest], [50, 'leads', 30000]);
+  });
+});
