@@ -9,8 +9,8 @@
 
 #include "client/office/recipient_name.hpp"
 #include "client/print/zones.hpp"
+#include "common/ledger/payment_kinds.hpp"
 #include "common/ledger/released.hpp"
-#include "common/ledger/reversals.hpp"
 #include "common/ledger/standing_lines.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/sale/charges.hpp"
@@ -73,6 +73,7 @@ class Layout {
     add_lines();
     add_totals();
     if (!is_correction_) add_balance();
+    add_waiting_lots();
     if (is_invoice) add_payment_panels();
     if (is_for_consignor_ && balance_ < 0) add_bank_panel();
     if (source_.issuer.charity && !is_for_consignor_)
@@ -337,6 +338,12 @@ class Layout {
       out_.notes.push_back(say(is_for_consignor_ ? "rates_of_consignor" : "rates_of_buyer"));
   }
 
+  void add_waiting_lots() {
+    std::string lots;
+    for (const std::string& lot : source_.waiting) add_part(lots, ", ", lot);
+    if (!lots.empty()) out_.notes.push_back(say(source_.waiting.size() == 1 ? "waiting_lot" : "waiting_lots", {lots}));
+  }
+
   void add_totals() {
     const ledger::Totals totals = ledger::totals_of(source_);
     const bool is_self_billed = std::ranges::any_of(totals.by_rate, &ledger::TaxTotal::is_input);
@@ -364,14 +371,13 @@ class Layout {
   }
 
   std::string label_of(const ledger::Payment& payment) const {
-    if (payment.is_write_off()) return say("write_off", {date(payment.time)});
-    if (ledger::is_reversal(payment)) return say("reversal", {date(payment.time)});
+    const ledger::PaymentFacts facts = ledger::classify(payment);
+    if (facts.kind == ledger::PaymentKind::write_off) return say("write_off", {date(payment.time)});
+    if (facts.kind == ledger::PaymentKind::reversal) return say("reversal", {date(payment.time)});
     const bool is_back = payment.amount < 0;
-    if (payment.method == ledger::Method::offset || payment.method == ledger::Method::netting) {
+    if (facts.links_documents()) {
       const std::string label = say(words_for(payment.method), {date(payment.time)});
-      // The reference is in English, and ends with the other document's number.
-      const std::string other = payment.reference.substr(payment.reference.rfind(' ') + 1);
-      return other.empty() ? label : label + " (" + other + ')';
+      return facts.counterpart.empty() ? label : label + " (" + facts.counterpart + ')';
     }
     if (is_for_consignor_) return say(is_back ? "repayment" : "payout", {date(payment.time)});
     return say(is_back ? "refund" : "payment", {date(payment.time)});

@@ -140,6 +140,10 @@ ClusterResult<void> read_reply(const requests::Row& row, const client::Outcome& 
   if (const auto error = error_in(outcome, shows_in)) return fail(*error);
   if (auto refusal = refusal_in(row, outcome.body)) {
     refusal->code = wire::refusal_code_in(outcome.body);
+    if (refusal->code == "sale_archived"_code && row.permission.role == requests::Role::house)
+      refusal->message +=
+          ". To reopen the sale, an operator runs gavel cluster backup SALE --to FILE, then gavel cluster restore FILE "
+          "SALE";
     return fail(*refusal);
   }
   if (const auto kind = wire::claimed_kind(outcome.body); kind && *kind != row.reply_kind)

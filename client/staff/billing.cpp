@@ -8,6 +8,7 @@
 #include "common/ledger/drafts.hpp"
 #include "common/ledger/lot_funds.hpp"
 #include "common/ledger/released.hpp"
+#include "common/ledger/standing_terms.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/wire/people/person.hpp"
 
@@ -233,6 +234,16 @@ ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale,
   if (!in_shop) return fail(in_shop.error());
   for (ledger::Statement& one : *in_shop) settled->settlements.push_back(std::move(one));
   return settled;
+}
+
+std::vector<UnconfirmedVat> unconfirmed_vat_in(const Statements& statements) {
+  std::vector<UnconfirmedVat> found;
+  for (const auto& [document, credited, payments] : statements)
+    if (const sale::Amount tax = ledger::unconfirmed_vat_of(document); tax != 0)
+      found.push_back({.person = document.party.person,
+                       .name = ledger::display_name(document.party),
+                       .tax = {tax, document.currency}});
+  return found;
 }
 
 bool lacks_vat_id(const ledger::Document& document) {

@@ -47,6 +47,15 @@ struct Settled {
 cli::ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,
                                         const StepProgress& progress = {});
 
+/// VAT that a settlement pays out only because of a VAT ID, which consignors can enter themselves.
+struct UnconfirmedVat {
+  std::uint64_t person = 0;
+  std::string name = {};
+  Money tax = {};
+  GAVEL_FIELDS(person, name, tax);
+};
+std::vector<UnconfirmedVat> unconfirmed_vat_in(const Statements& statements);
+
 /// Whether this invoice exempts an intra-EU supply, but does not show the buyer's VAT ID.
 bool lacks_vat_id(const ledger::Document& document);
 

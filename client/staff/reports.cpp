@@ -107,7 +107,7 @@ cli::ClusterResult<office::Book> make_report(cli::Cluster& cluster, const Report
   const auto statements = cli::read_statements(cluster, {});
   if (!statements) return cli::fail(statements.error());
   const office::Journal journal = office::journal_in(*statements, request.period);
-  if (request.name == "tax") return office::tax_report(journal);
+  if (request.name == "tax") return office::tax_report(journal, request.by_treatment);
   if (request.name == "open-items") return office::open_items_report(journal, *statements);
   if (request.name == "takings") {
     const auto cashiers = read_cashiers(cluster);
@@ -137,6 +137,8 @@ cli::ClusterResult<Export> export_report(cli::Cluster& cluster, cli::FileClient&
                                                   {"consignors", "Money held for consignors"}};
   if (!titles.contains(request.name))
     return cli::fail(cli::ErrorKind::not_found, "there is no such report. Use takings, tax, open-items or consignors");
+  if (request.by_treatment && request.name != "tax")
+    return cli::fail(cli::ErrorKind::misused, "only the tax report can be split by treatment");
   office::Period& period = request.period;
   if (!period.from.empty() && request.name != "takings" && request.name != "tax")
     return cli::fail(cli::ErrorKind::misused, "this report shows balances at a date, so it has no first day");

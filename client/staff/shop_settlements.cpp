@@ -9,6 +9,7 @@
 #include "client/staff/lot_moves.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/shop_documents.hpp"
+#include "common/ledger/standing_terms.hpp"
 #include "common/sale/parties.hpp"
 #include "common/text/tax_ids.hpp"
 
@@ -99,7 +100,10 @@ cli::ClusterResult<std::vector<ledger::Statement>> preview_shop(cli::Cluster& cl
   if (!settings) return cli::fail(settings.error());
   const auto level = cluster.level();
   if (!level) return cli::fail(level.error());
-  const auto drafts = ledger::shop_settlements(*due, settings->settings, bus::now().wall, *level);
+  const auto standing = cli::empty_before_upgrade(cluster.call(ledger::AskStandingTerms{}));
+  if (!standing) return cli::fail(standing.error());
+  const auto drafts =
+      ledger::shop_settlements(*due, settings->settings, ledger::vat_choices_in(*standing), bus::now().wall, *level);
   if (!drafts)
     return cli::fail(drafts.error().refusal, cli::ErrorKind::rejected, cli::harmless(drafts.error().message));
   std::vector<ledger::Statement> statements;

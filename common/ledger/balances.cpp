@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "common/ledger/payment_kinds.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::ledger {
@@ -48,11 +49,10 @@ std::array<Payment, 2> offset_rows(const Document& one, const Document& other, A
 std::vector<TransferPart> offsets_by_counterpart(const Statement& statement) {
   std::vector<TransferPart> sums;
   for (auto row = statement.payments.rbegin(); row != statement.payments.rend(); ++row) {
-    if (row->method != Method::offset && row->method != Method::netting) continue;
-    if (!row->reference.starts_with("to ") && !row->reference.starts_with("from ")) continue;
-    const std::string number = row->reference.substr(row->reference.rfind(' ') + 1);
-    auto sum = std::ranges::find(sums, number, &TransferPart::document);
-    if (sum == sums.end()) sum = sums.insert(sums.end(), {number, 0});
+    const PaymentFacts facts = classify(*row);
+    if (!facts.links_documents()) continue;
+    auto sum = std::ranges::find(sums, facts.counterpart, &TransferPart::document);
+    if (sum == sums.end()) sum = sums.insert(sums.end(), {facts.counterpart, 0});
     sum->amount += row->amount;
   }
   std::erase_if(sums, [](const TransferPart& one) { return one.amount == 0; });

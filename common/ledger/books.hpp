@@ -13,6 +13,9 @@
 
 namespace gavel::ledger {
 
+/// Whether a consignor charges VAT, for each person whose standing terms state it.
+using VatChoices = std::map<std::uint64_t, bool>;
+
 /// Everything that the ledger holds about one sale.
 struct Books {
   Settings settings = {};
@@ -27,6 +30,7 @@ struct Books {
   std::map<std::uint32_t, TaxTable> tax_tables = {};
   Disputes disputes = {};                       ///< Only `paid_only` and the checks of payouts need them.
   std::map<Paddle, std::uint64_t> people = {};  ///< The person who holds each paddle. identify() fills it in.
+  VatChoices vat = {};
 };
 
 /// Whether the paddles are equal, or share their invoices because one person holds both.
@@ -54,7 +58,7 @@ std::set<DocumentId> outdated_invoices(const Books& books);
 struct SettleOptions {
   std::optional<Party> only = {};
   bool paid_only = false;  ///< Leaves out lots whose invoice is not paid (received_money.hpp).
-  bool reissue = false;    ///< Applies today's commissions and tax table, also to issued settlements.
+  bool reissue = false;    ///< Applies today's commissions, VAT choices and tax table, also to issued settlements.
 };
 /// Corrections for lots whose hammer price, consignor or tax treatment has changed, and then settlements for invoiced
 /// lots that are not settled. A lot without a consignor stays unsettled.

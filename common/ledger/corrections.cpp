@@ -134,7 +134,7 @@ Result<Document> correction_of(const Books& books, DocumentId document, const Cr
                                                   format({std::max<Amount>(left, 0), original.currency}) +
                                                   " that can still be credited");
   Document draft = draft_correction(original, options.reason, now);
-  draft.lines = granted.spread({.kind = LineKind::allowance, .amount = options.amount}, lines);
+  draft.lines = granted.spread({.kind = LineKind::allowance, .amount = options.amount}, lines, books.level);
   if (has(books.level, Feature::ledger_corrections)) round_tax(draft, books.statements);
   return draft;
 }

@@ -81,6 +81,7 @@ Document draft_correction(const Document& original, const std::string& reason, W
   draft.issued = now;
   draft.due = {};
   draft.lines.clear();
+  draft.waiting.clear();
   return draft;
 }
 

@@ -4,6 +4,7 @@
 
 #include "common/ledger/drafts.hpp"
 #include "common/ledger/lines.hpp"
+#include "common/ledger/standing_terms.hpp"
 #include "common/sale/mistakes.hpp"
 
 namespace gavel::ledger {
@@ -142,9 +143,10 @@ Result<Line> FixedTerms::proceeds_of(const LotResult& lot) const {
   auto terms =
       commission_terms(agreed, agreed_commission(books_.standing, lot.consignor), books_.terms.commission, earlier);
   if (!terms) return fail(terms.error().refusal, terms.error().message);
+  terms->vat = vat_choice_for(books_.vat, lot.consignor);
   const Tax tax = tax_of(lot);
   auto line = Pricing(*tax.table, books_.terms, {}, language_of(lot.consignor, books_.settings))
-                  .proceeds(lot, terms->commission.value());
+                  .proceeds(lot, terms->commission.value(), terms->vat);
   if (line && tax.terms) {
     terms->tax_revision = tax.terms->tax_revision;
     line->terms = *std::move(terms);

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "common/ledger/parties.hpp"
+#include "common/ledger/payment_kinds.hpp"
 #include "common/ledger/reversals.hpp"
 #include "common/ledger/totals.hpp"
 
@@ -45,10 +46,10 @@ Account account_of(Method method) {
 }
 
 Account account_of(const Payment& payment) {
-  if (payment.is_write_off()) return Account::write_offs;
-  // An offset that names an account rebooks a lot whose ownership was corrected.
+  const PaymentFacts facts = classify(payment);
+  if (facts.kind == PaymentKind::write_off) return Account::write_offs;
   for (const Account account : {Account::unsettled, Account::shop, Account::own_lots, Account::donated_lots})
-    if (payment.method == Method::offset && payment.reference == words_for(account)) return account;
+    if (facts.kind == PaymentKind::rebooking && facts.counterpart == words_for(account)) return account;
   return account_of(payment.method);
 }
 
@@ -93,7 +94,8 @@ void post_statement(std::vector<JournalRow>& rows, const Statement& statement) {
                         .description = document.reason,
                         .currency = document.currency,
                         .original = document.corrects_number.empty() ? document.number : document.corrects_number,
-                        .is_consignors = is_consignors};
+                        .is_consignors = is_consignors,
+                        .supplied = document.supplied};
   post(rows, head, personal, debit * total_of(document));
   for (const Line& line : document.lines) {
     JournalRow row = head;
@@ -119,6 +121,7 @@ void post_statement(std::vector<JournalRow>& rows, const Statement& statement) {
     if (payment.state != PaymentState::made) continue;
     JournalRow row = head;
     row.time = payment.time;
+    row.supplied = {};
     row.payment = payment.id;
     row.transaction += "/" + std::to_string(position);
     row.description = payment.is_write_off() ? payment.reason : payment.reference;

@@ -66,6 +66,7 @@ struct JournalRow {
   bool is_consignors = false;    ///< That document is a settlement.
   std::uint64_t extra = 0;       ///< Line::extra.
   std::uint64_t payment = 0;     ///< Payment::id.
+  WallTime supplied = {};        ///< The date of supply that the document prints. 0 for a payment.
 };
 /// In the order of time.
 std::vector<JournalRow> journal_of(const std::vector<Statement>& statements);

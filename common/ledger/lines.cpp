@@ -100,12 +100,12 @@ Result<Line> Pricing::purchase(const LotResult& lot) const {
   return line;
 }
 
-Result<Line> Pricing::proceeds(const LotResult& lot, const Bands& commission) const {
+Result<Line> Pricing::proceeds(const LotResult& lot, const Bands& commission, std::optional<bool> vat) const {
   auto treatment = treatment_of(lot);
   if (!treatment) return fail(treatment.error().refusal, treatment.error().message);
   Line line = line_of_lot(LineKind::lot, lot);
   line.treatment = *std::move(treatment);
-  line.treatment.set_line_rates(lot.consignor.vat_id.empty() ? TaxRate() : line.treatment.payout_tax(),
+  line.treatment.set_line_rates(vat.value_or(!lot.consignor.vat_id.empty()) ? line.treatment.payout_tax() : TaxRate(),
                                 line.treatment.commission_tax());
   line.amount = lot.hammer;
   line.amount_tax = tax_on(lot.hammer, line.treatment.hammer_tax());

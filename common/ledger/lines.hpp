@@ -24,8 +24,8 @@ class Pricing {
 
   /// The hammer price and the buyer's premium.
   Result<Line> purchase(const LotResult& lot) const;
-  /// The hammer price less the commission. Who bought the lot does not affect it.
-  Result<Line> proceeds(const LotResult& lot, const Bands& commission) const;
+  /// The hammer price less the commission. Who bought the lot does not affect it. `vat` is as in LineTerms.
+  Result<Line> proceeds(const LotResult& lot, const Bands& commission, std::optional<bool> vat) const;
   /// These two are positive if the party pays.
   Result<Line> royalty(const LotResult& lot) const;
   Result<Line> extra(const Extra& extra) const;

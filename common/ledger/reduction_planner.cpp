@@ -69,7 +69,7 @@ class ReductionPlanner {
           const Amount amount = std::min(size_for(was.kind, was), granted.room_for(was.kind, {&line}));
           append(reduced,
                  granted.spread({.id = was.extra, .kind = was.kind, .description = was.description, .amount = amount},
-                                {&line}));
+                                {&line}, books_.level));
         }
         append(invoice, reduced.lines);
       }
@@ -127,12 +127,12 @@ class ReductionPlanner {
   std::vector<Line> on_lots(const Extra& discount, const Document& invoice, const std::string& treatment) const {
     const Reductions granted(invoice, statements_);
     const auto lots = lots_on(invoice, treatment);
-    return discount.amount <= granted.room_for(discount.kind, lots) ? granted.spread(discount, lots)
+    return discount.amount <= granted.room_for(discount.kind, lots) ? granted.spread(discount, lots, books_.level)
                                                                     : std::vector<Line>();
   }
 
   /// A discount on shipping and fees is an ordinary extra line with their treatment.
-  static std::vector<Line> on_services(const Extra& discount, const Document& invoice, const std::string& treatment) {
+  std::vector<Line> on_services(const Extra& discount, const Document& invoice, const std::string& treatment) const {
     std::map<std::string, Line> sums;
     for (const Line& line : invoice.lines) {
       if (!line.lot.empty() || line.kind == LineKind::royalty || line.kind == LineKind::donation) continue;
@@ -141,7 +141,7 @@ class ReductionPlanner {
     }
     for (const auto& [name, sum] : sums)
       if ((treatment.empty() || name == treatment) && discount.amount <= size_for(discount.kind, sum))
-        return Reductions(Document()).spread(discount, {&sum});
+        return Reductions(Document()).spread(discount, {&sum}, books_.level);
     return {};
   }
 

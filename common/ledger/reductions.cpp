@@ -26,6 +26,17 @@ bool counts_tax(LineKind reduction, const Line& line) {
 /// The house bears a reduction, so it does not lower a royalty.
 bool is_reducible(const Line& line) { return line.kind != LineKind::royalty && line.total() > 0; }
 
+/// The consignor still gets the whole hammer price, so a reduction lowers the house's taxed margin. `rest` is what is
+/// left of the lot. The share keeps its total.
+void take_premium_first(Line& share, const Line& rest) {
+  const Amount total = share.total();
+  const Amount gross = std::min(total, rest.premium + rest.premium_tax);
+  const Amount tax = sale::tax_within(gross, rest.treatment.premium_tax());
+  share.premium_tax = std::min(std::max(tax, gross - rest.premium), rest.premium_tax);
+  share.premium = gross - share.premium_tax;
+  share.amount = total - gross;
+}
+
 }  // namespace
 
 void add_amounts(Line& sum, const Line& one) {
@@ -77,7 +88,7 @@ Amount Reductions::room_for(LineKind kind, const std::vector<const Line*>& lines
   return room;
 }
 
-std::vector<Line> Reductions::spread(const Extra& reduction, const std::vector<const Line*>& lines) const {
+std::vector<Line> Reductions::spread(const Extra& reduction, const std::vector<const Line*>& lines, Level level) const {
   Amount amount = reduction.amount;
   Amount room = room_for(reduction.kind, lines);
   // Each part takes its share of what remains, so the parts add up to the amount exactly.
@@ -87,7 +98,8 @@ std::vector<Line> Reductions::spread(const Extra& reduction, const std::vector<c
   };
   std::vector<Line> shares;
   for (const Line* line : lines) {
-    Line share = rest_of(*line);
+    const Line rest = rest_of(*line);
+    Line share = rest;
     share.kind = reduction.kind;
     if (reduction.kind == LineKind::discount) {
       share.description = reduction.description;
@@ -95,6 +107,8 @@ std::vector<Line> Reductions::spread(const Extra& reduction, const std::vector<c
     }
     if (counts_tax(reduction.kind, share)) {
       for (Amount* part : {&share.amount, &share.amount_tax, &share.premium, &share.premium_tax}) take_share(*part);
+      if (has(level, Feature::stored_tax_facts) && rest.treatment.included && rest.amount_tax == 0)
+        take_premium_first(share, rest);
     } else {
       for (Amount* part : {&share.amount, &share.premium}) take_share(*part);
       share.amount_tax = sale::tax_on(share.amount, share.treatment.hammer_tax());

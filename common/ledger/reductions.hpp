@@ -22,8 +22,8 @@ class Reductions {
   /// How much of these lines an allowance or a discount can still take.
   Amount room_for(LineKind kind, const std::vector<const Line*>& lines) const;
   /// Spreads `reduction.amount`, which must fit, over what is left of the lines in proportion. An allowance includes
-  /// tax. A discount includes only tax that is not shown.
-  std::vector<Line> spread(const Extra& reduction, const std::vector<const Line*>& lines) const;
+  /// tax. A discount includes only tax that is not shown. A margin lot's share comes off its premium first.
+  std::vector<Line> spread(const Extra& reduction, const std::vector<const Line*>& lines, Level level) const;
 
  private:
   Line rest_of(const Line& line) const;

@@ -17,5 +17,7 @@ bool is_reversed(const Statement& statement, const Payment& payment);
 /// Below feature level 5, the back office undoes a payment with a refund whose reference names it. This is true for
 /// both.
 bool is_refunded_as_reversal(const Statement& statement, const Payment& payment);
+/// Whether staff have recorded this row, and it neither undoes another one nor is undone.
+bool is_reversible(const Statement& statement, const Payment& payment);
 
 }  // namespace gavel::ledger

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "common/ledger/journal.hpp"
+#include "common/ledger/payment_kinds.hpp"
 #include "common/ledger/standing_lines.hpp"
 
 namespace gavel::ledger {
@@ -26,7 +27,7 @@ bool has_no_consignors(const Books& books) {
 bool belongs_to_house(const LotResult& lot) { return lot.billing.ownership != Ownership::consigned; }
 
 std::vector<Payment> rebookings_due(const Books& books, WallTime now) {
-  std::map<std::pair<DocumentId, std::string_view>, Amount> debits;
+  std::map<std::pair<DocumentId, std::string>, Amount> debits;
   const StandingLines invoiced = standing_lines(books.statements, DocumentKind::invoice);
   for (const LotResult& lot : books.results) {
     const auto billed = invoiced.find({LineKind::lot, lot.lot, 0});
@@ -34,20 +35,18 @@ std::vector<Payment> rebookings_due(const Books& books, WallTime now) {
     const auto& [invoice, line] = billed->second;
     if (line->ownership != Ownership::consigned) continue;
     const Account income = lot.billing.ownership == Ownership::own ? Account::own_lots : Account::donated_lots;
-    debits[{invoice->document.id, words_for(Account::unsettled)}] += line->amount;
-    debits[{invoice->document.id, words_for(income)}] -= line->amount;
+    debits[{invoice->document.id, std::string(words_for(Account::unsettled))}] += line->amount;
+    debits[{invoice->document.id, std::string(words_for(income))}] -= line->amount;
   }
   for (const Statement& one : books.statements)
     for (const Payment& earlier : one.payments)
-      if (earlier.is_rebooking()) debits[{one.document.id, std::string_view(earlier.reference)}] -= earlier.amount;
+      if (const PaymentFacts facts = classify(earlier); facts.kind == PaymentKind::rebooking)
+        debits[{one.document.id, facts.counterpart}] -= earlier.amount;
   std::vector<Payment> due;
   for (const auto& [key, amount] : debits)
     if (amount != 0)
-      due.push_back({.document = key.first,
-                     .time = now,
-                     .amount = amount,
-                     .method = Method::offset,
-                     .reference = std::string(key.second)});
+      due.push_back(
+          {.document = key.first, .time = now, .amount = amount, .method = Method::offset, .reference = key.second});
   return due;
 }
 

@@ -75,6 +75,8 @@ class Settler {
       Document head = draft_for(books_, DocumentKind::settlement, *party, now);
       head.supplied = supplied == WallTime{} ? now : supplied;
       append_drafts(drafts, head, lines);
+      for (const LotResult* lot : unsettled_)
+        if (is_same_consignor(lot->consignor, *party)) drafts.back().waiting.push_back(lot->lot);
     }
     for (Document& draft : drafts) {
       if (draft.corrects != 0 || !has(books_.level, Feature::ledger_corrections)) continue;
@@ -101,7 +103,8 @@ class Settler {
     return {*tax.table, books_.terms, {}, language_of(party, books_.settings)};
   }
 
-  /// Whether a settled line is still right. A change to the consignor's details corrects nothing.
+  /// Whether a settled line is still right. A change to the consignor's details corrects nothing, and a change
+  /// to their standing terms needs a reissue.
   bool is_current(const StandingLine& settled, LotResult lot) const {
     const Line& was = *settled.line;
     const Document& settlement = settled.statement->document;
@@ -120,7 +123,8 @@ class Settler {
       return true;
     const Treatment& invoiced = billed->second.line->treatment;
     if (invoiced.name.empty() && invoiced.commission_tax() == was.treatment.premium_tax()) return true;
-    const auto is = pricing_for(lot.consignor, fixed_.tax_of(lot)).proceeds(lot, {});
+    const auto is =
+        pricing_for(lot.consignor, fixed_.tax_of(lot)).proceeds(lot, {}, was.terms ? was.terms->vat : std::nullopt);
     return is && has_same_tax_rates(was, *is);
   }
 
@@ -161,6 +165,7 @@ class Settler {
         if (const auto old = take(one); old && !(waits && was_paid_out)) cancel(*old);
       if (waits) {
         if (options_.paid_only && has(books_.level, Feature::fixed_terms)) waiting_.push_back(&lot.consignor);
+        if (!was_paid_out && has(books_.level, Feature::waiting_lots)) unsettled_.push_back(&lot);
         return {};
       }
     }
@@ -228,7 +233,8 @@ class Settler {
   StandingLines settled_;  ///< What remains here after all lots and extras is outdated.
   std::map<const Statement*, std::vector<const Line*>> to_cancel_;
   Consignors consignors_;
-  std::vector<const Party*> waiting_;  ///< The consignors of the lots that `paid_only` leaves out.
+  std::vector<const Party*> waiting_;        ///< The consignors of the lots that `paid_only` leaves out.
+  std::vector<const LotResult*> unsettled_;  ///< The sold lots that will be on no settlement after these drafts.
 };
 
 }  // namespace

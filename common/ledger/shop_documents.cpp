@@ -5,6 +5,7 @@
 
 #include "common/ledger/drafts.hpp"
 #include "common/ledger/lines.hpp"
+#include "common/ledger/standing_terms.hpp"
 #include "common/ledger/tax_rounding.hpp"
 #include "common/sale/charges.hpp"
 
@@ -12,7 +13,7 @@ namespace gavel::ledger {
 namespace {
 
 Result<std::vector<Line>> shop_settlement_lines(const consigned::ShopProceeds& sold, const Settings& settings,
-                                                Level level) {
+                                                std::optional<bool> vat, Level level) {
   const SaleTerms& terms = sold.goods.terms;
   LotResult lot = sold.goods.lot;
   lot.billing.tax_treatment = sold.treatment.name;
@@ -30,9 +31,9 @@ Result<std::vector<Line>> shop_settlement_lines(const consigned::ShopProceeds& s
   single_rate.tax_treatment.clear();
   const Pricing pricing(table, single_rate, {}, language_of(lot.consignor, settings));
   const Bands commission = lot.billing.commission.value_or(terms.commission);
-  auto proceeds = pricing.proceeds(lot, commission);
+  auto proceeds = pricing.proceeds(lot, commission, vat);
   if (!proceeds) return fail(proceeds.error().refusal, proceeds.error().message);
-  if (has(level, Feature::fixed_terms)) proceeds->terms = LineTerms{.commission = commission};
+  if (has(level, Feature::fixed_terms)) proceeds->terms = LineTerms{.commission = commission, .vat = vat};
   proceeds->ownership = lot.billing.ownership;
   std::vector<Line> lines{*std::move(proceeds)};
   // The shop adds nothing to its price, so a royalty comes out of the proceeds even if the buyer was to pay it.
@@ -60,10 +61,11 @@ void tax_as_lot(Line& line, const handover::Consignment& goods, const Settings& 
 }
 
 Result<std::vector<Document>> shop_settlements(const std::vector<consigned::ShopProceeds>& proceeds,
-                                               const Settings& settings, WallTime now, Level level) {
+                                               const Settings& settings, const VatChoices& vat, WallTime now,
+                                               Level level) {
   std::vector<Document> drafts;
   for (const consigned::ShopProceeds& sold : proceeds) {
-    const auto lines = shop_settlement_lines(sold, settings, level);
+    const auto lines = shop_settlement_lines(sold, settings, vat_choice_for(vat, sold.goods.lot.consignor), level);
     if (!lines) return fail(lines.error().refusal, lines.error().message);
     const SaleTerms& terms = sold.goods.terms;
     auto draft = std::ranges::find_if(drafts, [&](const Document& one) {

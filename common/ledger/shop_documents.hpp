@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "common/base/result.hpp"
+#include "common/ledger/books.hpp"
 #include "common/wire/ledger/consigned.hpp"
 
 namespace gavel::ledger {
@@ -14,7 +15,8 @@ void tax_as_lot(Line& line, const handover::Consignment& goods, const Settings& 
 
 /// One settlement for each owner and currency. Each line's `extra` is the ID of its proceeds.
 Result<std::vector<Document>> shop_settlements(const std::vector<consigned::ShopProceeds>& proceeds,
-                                               const Settings& settings, WallTime now, Level level);
+                                               const Settings& settings, const VatChoices& vat, WallTime now,
+                                               Level level);
 
 /// The part of each line that `amount` pays back. The amount includes tax, and must not exceed the lines' total. If it
 /// equals the total of exactly one line, it is for that line. Otherwise it is spread in proportion.

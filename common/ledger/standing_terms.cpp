@@ -4,11 +4,37 @@
 #include <set>
 
 namespace gavel::ledger {
+namespace {
+
+std::uint64_t current_person_of(const Party& party) { return party.key.is_set() ? party.key.person : party.person; }
+
+}  // namespace
+
+VatChoices vat_choices_in(const StandingTermsList& standing) {
+  VatChoices choices;
+  for (const StandingTerms& terms : standing.terms)
+    if (terms.vat) choices[terms.person] = terms.vat == ConsignorVat::yes;
+  return choices;
+}
+
+std::optional<bool> vat_choice_for(const VatChoices& choices, const Party& consignor) {
+  const auto found = choices.find(current_person_of(consignor));
+  return found == choices.end() ? std::nullopt : std::optional(found->second);
+}
+
+Amount unconfirmed_vat_of(const Document& document) {
+  if (document.kind != DocumentKind::settlement) return 0;
+  Amount tax = 0;
+  for (const Line& line : document.lines)
+    if (line.kind == LineKind::lot && !(line.terms && line.terms->vat.has_value())) tax += line.amount_tax;
+  return tax;
+}
 
 void add_standing_terms(Books& books, const StandingTermsList& standing) {
+  books.vat = vat_choices_in(standing);
   std::set<std::uint64_t> seen;
   for (const LotResult& lot : books.results) {
-    const std::uint64_t person = lot.consignor.key.is_set() ? lot.consignor.key.person : lot.consignor.person;
+    const std::uint64_t person = current_person_of(lot.consignor);
     const auto found = std::ranges::lower_bound(standing.terms, person, {}, &StandingTerms::person);
     if (found == standing.terms.end() || found->person != person || !seen.insert(person).second) continue;
     const auto& commission = found->commission;

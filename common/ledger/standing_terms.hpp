@@ -6,7 +6,13 @@
 
 namespace gavel::ledger {
 
-/// Fills in Books::standing. The parties must have their keys.
+/// Fills in Books::standing and Books::vat. The parties must have their keys.
 void add_standing_terms(Books& books, const StandingTermsList& standing);
+
+VatChoices vat_choices_in(const StandingTermsList& standing);
+/// Nothing if staff have not chosen. The consignor's VAT ID then decides.
+std::optional<bool> vat_choice_for(const VatChoices& choices, const Party& consignor);
+/// The tax that a settlement pays out only because its consignor has a VAT ID.
+Amount unconfirmed_vat_of(const Document& document);
 
 }  // namespace gavel::ledger

@@ -95,7 +95,12 @@ GAVEL_REQUEST(ledger::SetDefaultTerms, ledger::OfficeDone, Group::ledger, needs(
               post("/api/ledger/default-terms", "Set the terms that a new sale starts with"));
 GAVEL_REQUEST(ledger::SetStandingTerms, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, log_as("change_standing_terms", person_name(request.terms.person)), kAllSecret,
-              post("/api/ledger/standing-terms", "Set a consignor's commission for all sales"));
+              post("/api/ledger/standing-terms", "Set a consignor's commission and VAT for all sales"));
+GAVEL_REQUEST(ledger::SetClosingDate, ledger::OfficeDone, Group::ledger, needs(Role::house, "keeping the books"),
+              kNoSubject,
+              log_as(request.closed.last_day.empty() ? "remove_closing_date" : "set_closing_date",
+                     request.closed.last_day),
+              kAllSecret, kNoRoute);
 
 // Queries.
 
@@ -157,6 +162,8 @@ GAVEL_REQUEST(ledger::AskStandingTerms, ledger::StandingTermsList, Group::ledger
 GAVEL_REQUEST(ledger::AskTermsVersion, ledger::TermsVersion, Group::ledger, needs(Role::house, "keeping the books"),
               kNoSubject, kNotLogged, kAllSecret,
               get("/api/ledger/terms-version", "Get the version of the terms or of a sale's agreements"));
+GAVEL_REQUEST(ledger::AskClosingDate, ledger::ClosingDate, Group::ledger, needs(Role::house, "keeping the books"),
+              kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 
 // Requests that only nodes send.
 

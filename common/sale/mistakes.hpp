@@ -64,6 +64,8 @@ namespace gavel::sale {
   X(counts_credits_as_money, "a lot is paid out of a credited amount")                   \
   X(forgets_earlier_payouts, "a lot is paid out again after its seller is corrected")    \
   X(overlooks_reversals, "a run's file leaves after a payment was taken back")           \
+  X(books_in_closed_period, "a typed date in the closed period is accepted")             \
+  X(keeps_closed_dates, "a bank line or a payout run keeps its closed date")             \
   X(ignores_merges, "the ledger ignores a merge")                                        \
   X(ignores_reservations, "a settlement in a payout run can be paid again")              \
   X(trusts_namesakes, "an account gets a typed namesake's documents")

@@ -5,6 +5,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
+#include "common/wire/ledger/payouts.hpp"
 #include "common/wire/sale/messages.hpp"
 
 namespace gavel::gateway {
@@ -35,12 +36,14 @@ std::optional<wire::Answer> standing_for(const DirectoryState& directory, Slot a
 }
 
 void fit_documents_to_level(Bytes& response, Level level) {
-  if (has(level, Feature::fixed_terms)) return;
+  if (has(level, Feature::waiting_lots)) return;
   const std::uint64_t kind = wire::claimed_kind(response).value_or(0);
   if (kind == ledger::Documents::kKind) {
     if (const wire::Decoded<ledger::Answer> page(response); page) response = wire::encode_any_at(*page, level);
-  } else if (kind == ledger::SaleEntries::kKind) {
+  } else if (kind == ledger::SaleEntries::kKind || kind == ledger::StandingTermsList::kKind) {
     if (const wire::Decoded<ledger::OfficeAnswer> page(response); page) response = wire::encode_any_at(*page, level);
+  } else if (kind == payouts::PayoutRun::kKind) {
+    if (const wire::Decoded<payouts::Reply> run(response); run) response = wire::encode_any_at(*run, level);
   } else if (kind == filing::FoundDocument::kKind) {
     if (const wire::Decoded<filing::Answer> found(response); found) response = wire::encode_any_at(*found, level);
   } else if (kind == sale::ArchivedDocuments::kKind) {

@@ -43,17 +43,22 @@ std::optional<Bytes> BankLines::apply(const Context& context, BytesView bytes) {
                   Refused{"cannot book more than " + std::to_string(kMaxBankParts) + " payments in one request"}));
   BankLinesBooked reply;
   std::set<std::string> overpaid_sales;
+  PaymentTimes causes;
   for (std::uint32_t index = 0; index < command->lines.size(); ++index) {
     const BankBooking& line = command->lines[index];
     if (const auto booked = book(context, line, command->recorded_by); !booked) {
       reply.refused.push_back({index, booked.error().message, booked.error().refusal.name});
       continue;
     }
-    for (const BankPart& part : line.parts)
-      if (part.amount > part.open) overpaid_sales.insert(store_.documents().row(part.invoice).value().sale);
+    for (const BankPart& part : line.parts) {
+      if (part.amount <= part.open) continue;
+      const DocumentRow invoice = store_.documents().row(part.invoice).value();
+      overpaid_sales.insert(invoice.sale);
+      causes[invoice.id] = store_.closing().open_time(line.date, context.time);
+    }
   }
   for (const std::string& id : overpaid_sales)
-    if (!id.empty()) store_.offset(context, id);
+    if (!id.empty()) store_.offset(context, id, causes);
   return wire::encode_as<BankReply>(reply);
 }
 
@@ -85,7 +90,8 @@ Result<Payment> BankLines::check_part(const Context& context, const BankBooking&
                 "the balance of " + invoice.number + " has changed since the preview. Import the file again");
   return booking_time(invoice, line.date, context.time).and_then([&](WallTime time) {
     return store_.check_payment(context, *statement,
-                                {.amount = part.amount, .reference = line.reference, .allow_excess = true}, time);
+                                {.amount = part.amount, .reference = line.reference, .allow_excess = true},
+                                store_.closing().open_time(time, context.time));
   });
 }
 

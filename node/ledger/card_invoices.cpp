@@ -3,13 +3,14 @@
 #include <algorithm>
 
 #include "common/ledger/balances.hpp"
+#include "common/ledger/payment_kinds.hpp"
 #include "common/ledger/totals.hpp"
 #include "node/ledger/numbering.hpp"
 
 namespace gavel::ledger {
 namespace {
 
-/// The reference of an offset and the description of a card payment both end with an invoice's number.
+/// The description of a card payment ends with an invoice's number.
 std::string invoice_named_in(const std::string& text) { return text.substr(text.rfind(' ') + 1); }
 
 }  // namespace
@@ -23,11 +24,11 @@ std::vector<cards::InvoiceFunds> linked_invoices(const DocumentTable& documents,
     numbers[i] = invoice->document.number;
     linked.push_back({numbers[i], invoice->document.currency, paid_of(*invoice), balance_of(*invoice)});
     for (const Payment& payment : invoice->payments) {
-      std::string other = invoice_named_in(payment.reference);
-      if (payment.method != Method::offset || std::ranges::count(numbers, other) != 0) continue;
+      const PaymentFacts facts = classify(payment);
+      const std::string& other = facts.counterpart;
+      if (facts.kind != PaymentKind::offset || std::ranges::count(numbers, other) != 0) continue;
       // Only staff move money between sales, so an excess or a refund stays in the sale that the card paid.
-      if (const auto row = documents.row(other); !row || row->sale == invoice->document.sale)
-        numbers.push_back(std::move(other));
+      if (const auto row = documents.row(other); !row || row->sale == invoice->document.sale) numbers.push_back(other);
     }
   }
   return linked;

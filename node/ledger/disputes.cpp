@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "common/ledger/payment_kinds.hpp"
+
 namespace gavel::ledger {
 
 Amount disputed_amount(const Store& store, DocumentId invoice, payment::DisputeState state, Level level) {
@@ -14,7 +16,8 @@ Amount disputed_amount(const Store& store, DocumentId invoice, payment::DisputeS
       for (const payment::DisputeStatus& dispute : card.disputes) sum += dispute.state == state ? dispute.amount : 0;
     std::map<std::string, Amount> received;
     for (const Payment& one : documents.payments_of(row.id))
-      if (one.method == Method::offset) received[one.reference.substr(one.reference.rfind(' ') + 1)] += one.amount;
+      if (const PaymentFacts facts = classify(one); facts.kind == PaymentKind::offset)
+        received[facts.counterpart] += one.amount;
     for (const auto& [number, amount] : received) {
       const auto other = documents.row(number);
       if (!other || std::ranges::count(sources, other->id) > 0) continue;

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "common/ledger/standing_terms.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/ledger/write_offs.hpp"
 #include "common/text/text.hpp"
@@ -114,7 +115,8 @@ Bytes LedgerService::execute_consigned(const Context& context, BytesView bytes) 
   if (const auto* sold = command.get_if<consigned::RecordShopSales>())
     return wire::encode_any(shop_.on(context, sold->record, office_.settings(), sold->owners));
   if (const auto* issue = command.get_if<consigned::IssueShopSettlements>())
-    return wire::encode_any(proceeds_.on(context, *issue, office_.settings()));
+    return wire::encode_any(
+        proceeds_.on(context, *issue, office_.settings(), vat_choices_in(office_.standing_terms())));
   proceeds_.on(std::get<consigned::ReturnReported>(*command));
   return wire::encode_as<Reply>(Done{});
 }
@@ -186,6 +188,7 @@ Reply LedgerService::record_payment(const Context& context, const RecordPayment&
   if (payment.by_clerk && (is_for_consignor(document.kind) || document.sale.empty()))
     return with_code("admin_required"_code,
                      Refused{"a cashier can only take payments for a sale's invoices. Ask an admin"});
+  if (const auto open = store_.closing().check_open(payment.date); !open) return refusal_from<Refused>(open.error());
   const auto time = booking_time(document, payment.date, context.time);
   if (!time) return refusal_from<Refused>(time.error());
   const auto checked = store_.check_payment(
@@ -203,7 +206,7 @@ Reply LedgerService::record_payment(const Context& context, const RecordPayment&
   if (payment.refund) credits_.on_refund(context, document.number, -checked->amount);
   store_.reverse_write_off(context, document.number);
   if (is_current && payment.allow_excess && !payment.refund && !document.sale.empty())
-    store_.offset(context, document.sale);
+    store_.offset(context, document.sale, {{document.id, *time}});
   return Done{};
 }
 
@@ -224,6 +227,7 @@ Reply LedgerService::write_off(const Context& context, const WriteOff& command) 
                      Refused{"there is no invoice or settlement " + gavel::quoted(command.document), true});
   if (const auto unreserved = store_.reservations().check_unreserved(statement->document); !unreserved)
     return refusal_from<Refused>(unreserved.error());
+  if (const auto open = store_.closing().check_open(command.date); !open) return refusal_from<Refused>(open.error());
   const auto entry = write_off_for(*statement, command, context.time);
   if (!entry) return refusal_from<Refused>(entry.error());
   store_.add_payment(*entry);

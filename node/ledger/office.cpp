@@ -180,7 +180,7 @@ void Office::complete(Books& books) const {
       !store_.results().sale(books.terms.sale).value_or(SaleState()).epoch.empty())
     postpone_orphaned_extras(books, roster, resolve);
   identify(books, roster, resolve);
-  add_standing_terms(books, std::get<StandingTermsList>(on(AskStandingTerms{})));
+  add_standing_terms(books, standing_terms());
   for (const std::uint32_t revision : earlier_tax_revisions(books)) books.tax_tables[revision] = tax_table_at(revision);
 }
 
@@ -492,10 +492,14 @@ OfficeReply Office::on(const Context& /*context*/, const SetStandingTerms& set) 
   terms.person = resolve(PartyKey::of_person(terms.person)).person;
   if (!set.seen.empty() && (set.seen != terms_version({}) || terms.person != set.terms.person))
     return with_code("edit_conflict"_code, OfficeRefused{kEditConflict});
+  if (const auto stored = standing_terms(terms.person).terms; !terms.vat && !stored.empty())
+    terms.vat = stored.front().vat;
+  if (terms.vat == ConsignorVat::by_vat_id) terms.vat.reset();
+  if (!terms.commission) terms.currency.clear();
   for (const StandingTerms& earlier : tables_->all<StandingTerms>("standing", ""))
     if (resolve(PartyKey::of_person(earlier.person)).person == terms.person)
       tables_->remove("standing", "", std::to_string(earlier.person));
-  if (!terms.commission) return OfficeDone{};
+  if (!terms.commission && !terms.vat) return OfficeDone{};
   if (tables_->count("standing", "") >= kMaxStandingTerms)
     return with_code("too_many_agreements"_code,
                      OfficeRefused{"at most " + std::to_string(kMaxStandingTerms) +
@@ -504,15 +508,23 @@ OfficeReply Office::on(const Context& /*context*/, const SetStandingTerms& set) 
   return OfficeDone{};
 }
 
-OfficeAnswer Office::on(const AskStandingTerms& ask) const {
+OfficeAnswer Office::on(const AskStandingTerms& ask) const { return standing_terms(ask.person); }
+
+StandingTermsList Office::standing_terms(std::uint64_t only) const {
   const ResolveKey resolve = store_.parties().resolver();
   std::map<std::uint64_t, StandingTerms> by_person;
   for (StandingTerms& terms : tables_->all<StandingTerms>("standing", "")) {
     const std::uint64_t person = resolve(PartyKey::of_person(terms.person)).person;
-    if (ask.person != 0 && person != resolve(PartyKey::of_person(ask.person)).person) continue;
+    if (only != 0 && person != resolve(PartyKey::of_person(only)).person) continue;
     // After a merge, the remaining record's own terms take precedence over those of its duplicates.
-    if (std::exchange(terms.person, person) == person || !by_person.contains(person))
-      by_person[person] = std::move(terms);
+    const bool is_own = terms.person == person;
+    StandingTerms& merged = by_person[person];
+    merged.person = person;
+    if (terms.vat && (is_own || !merged.vat)) merged.vat = terms.vat;
+    if (terms.commission && (is_own || !merged.commission)) {
+      merged.commission = std::move(terms.commission);
+      merged.currency = std::move(terms.currency);
+    }
   }
   StandingTermsList list;
   for (auto& [person, terms] : by_person) list.terms.push_back(std::move(terms));
@@ -529,6 +541,13 @@ std::string Office::terms_version(const std::string& sale) const {
     digest = digest_of(digest, wire::encode(agreement));
   return std::to_string(digest.value);
 }
+
+OfficeReply Office::on(const Context& context, const SetClosingDate& set) {
+  if (const auto done = store_.closing().set(set, context.time); !done) return refusal(done.error());
+  return OfficeDone{};
+}
+
+OfficeAnswer Office::on(const AskClosingDate& /*ask*/) const { return ClosingDate{store_.closing().period()}; }
 
 OfficeAnswer Office::on(const AskTermsVersion& ask) const { return TermsVersion{terms_version(ask.sale)}; }
 

@@ -22,6 +22,8 @@ class Office {
   Bytes query(BytesView question) const;
 
   Settings settings() const;
+  /// Those of one person, or of all.
+  StandingTermsList standing_terms(std::uint64_t only = 0) const;
   std::vector<Delivery> deliveries(const std::string& sale) const;
   /// Adds the settings, and the extra lines and agreements of the books' sale.
   void complete(Books& books) const;
@@ -50,6 +52,8 @@ class Office {
   OfficeReply on(const Context& context, const SetAccountNumbers& set);
   OfficeReply on(const Context& context, const SetDefaultTerms& set);
   OfficeReply on(const Context& context, const SetStandingTerms& set);
+  OfficeReply on(const Context& context, const SetClosingDate& set);
+  OfficeAnswer on(const AskClosingDate& ask) const;
   OfficeAnswer on(const AskDefaultTerms& ask) const;
   OfficeAnswer on(const AskTermsVersion& ask) const;
   OfficeAnswer on(const AskStandingTerms& ask) const;

@@ -124,20 +124,24 @@ class PayoutBook::Runs {
     if (!run || run->state != RunState::cancelled || !is_current)
       run = find_in_state(confirm.run, RunState::open, "confirm");
     if (!run) return run;
+    if (const auto open = store_.closing().check_open(confirm.date); !open) return tl::unexpected(open.error());
     const WallTime date = is_current && confirm.date == WallTime{} ? time_of_payment(*run, context.time) : confirm.date;
     const auto time = booking_time({.number = run->reference, .issued = run->created}, date, context.time);
     if (!time) return tl::unexpected(time.error());
     // A date stands for noon in the user's time zone, which can differ from the sale's.
     if (*time + std::chrono::days(1) <= run->created)
       return fail("payment_date_invalid"_code, "the date is before the run was created. Choose a later day");
+    const WallTime paid = store_.closing().open_time(*time, context.time);
+    PaymentTimes causes;
     std::set<std::string> sales;
     for (const PayoutRow& row : of_run_.all(run->run)) {
       std::vector<Payment> payments;
       for (const payouts::PayoutPart& part : run->transfers.at(row.number - 1).parts) {
         const DocumentRow settlement = settlement_of(part);
         sales.insert(settlement.sale);
+        causes[settlement.id] = paid;
         payments.push_back({.document = settlement.id,
-                            .time = *time,
+                            .time = paid,
                             .amount = part.amount,
                             .reference = run->reference_of(row.number)});
       }
@@ -145,8 +149,11 @@ class PayoutBook::Runs {
       booked.transfer = transfers_.add(context, payments, confirm.recorded_by).transfer;
       payouts_.update(row, booked);
     }
-    for (const std::string& id : sales) id.empty() ? proceeds_.offset_settlements(context) : store_.offset(context, id);
-    return close(*std::move(run), RunState::confirmed);
+    for (const std::string& id : sales)
+      id.empty() ? proceeds_.offset_settlements(context, causes) : store_.offset(context, id, causes);
+    auto confirmed = close(*std::move(run), RunState::confirmed);
+    if (confirmed && paid != *time) confirmed->moved_to = store_.closing().period().first_open_day;
+    return confirmed;
   }
 
   Result<PayoutRun> on(const Context& /*context*/, const payouts::CancelPayoutRun& cancel) {

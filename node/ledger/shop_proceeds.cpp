@@ -8,6 +8,7 @@
 #include "common/ledger/fixed_terms.hpp"
 #include "common/ledger/journal.hpp"
 #include "common/ledger/lines.hpp"
+#include "common/ledger/payment_kinds.hpp"
 #include "common/ledger/shop_documents.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/sale/mistakes.hpp"
@@ -149,7 +150,7 @@ void ProceedsBook::rebook_own_lots(const Context& context, DocumentId id) {
         row && row->state == ProceedsState::own && invoice.document.lines[line].ownership == Ownership::consigned)
       due += row->amount;
   for (const Payment& earlier : invoice.payments)
-    if (earlier.method == Method::offset && earlier.reference == words_for(Account::unsettled)) due -= earlier.amount;
+    if (classify(earlier).counterpart == words_for(Account::unsettled)) due -= earlier.amount;
   if (due == 0) return;
   for (const Account account : {Account::unsettled, Account::shop})
     store_.documents().put(Payment{.document = id,
@@ -222,13 +223,14 @@ Reply ProceedsBook::on(const Context& context, const consigned::SettleShop& sett
   for (consigned::ShopProceeds& sold : due)
     if (const auto terms = apply_standing_terms(sold, cache, corrected); !terms)
       return refusal_from<Refused>(terms.error());
-  if (const auto drafts = shop_settlements(due, settings, context.time, context.level); !drafts)
+  if (const auto drafts = shop_settlements(due, settings, {}, context.time, context.level); !drafts)
     return refusal_from<Refused>(drafts.error());
   for (const consigned::ShopProceeds& sold : due) set_state(sold.id, ProceedsState::settling);
   return Done{};
 }
 
-Reply ProceedsBook::on(const Context& context, const consigned::IssueShopSettlements& issue, const Settings& settings) {
+Reply ProceedsBook::on(const Context& context, const consigned::IssueShopSettlements& issue, const Settings& settings,
+                       const VatChoices& vat) {
   SaleBooks cache;
   PartiesNeeded needed;
   std::vector<consigned::ShopProceeds> ready;
@@ -254,9 +256,9 @@ Reply ProceedsBook::on(const Context& context, const consigned::IssueShopSettlem
     }
   }
   for (Document& draft :
-       shop_settlements(ready, settings, context.time, context.level).value_or(std::vector<Document>())) {
+       shop_settlements(ready, settings, vat, context.time, context.level).value_or(std::vector<Document>())) {
     for (Line& line : draft.lines)
-      if (line.terms) line.terms = fixed.at(line.extra);
+      if (line.terms) line.terms->standing = fixed.at(line.extra).standing;
     if (const auto issued = store_.issue(context, std::move(draft)))
       for (const Line& line : issued->lines) set_state(line.extra, ProceedsState::settled, issued->id);
   }
@@ -266,7 +268,7 @@ Reply ProceedsBook::on(const Context& context, const consigned::IssueShopSettlem
 }
 
 /// Takes what a seller has received in excess off their other settlements.
-void ProceedsBook::offset_settlements(const Context& context) {
+void ProceedsBook::offset_settlements(const Context& context, const PaymentTimes& causes) {
   const std::vector<DocumentRow> rows = settlements_.all();
   const auto is_overpaid = [this](const DocumentRow& row) {
     return row.credited != 0 && balance_of(store_.documents().statement(row)) < 0;
@@ -275,7 +277,7 @@ void ProceedsBook::offset_settlements(const Context& context) {
   std::vector<Statement> statements;
   statements.reserve(rows.size());
   for (const DocumentRow& row : rows) statements.push_back(store_.documents().statement(row));
-  for (const Payment& payment : offsets_due(statements, context.time)) store_.add_payment(payment);
+  store_.add_offsets(context, offsets_due(statements, context.time), causes);
 }
 
 // Corrections.

@@ -34,13 +34,14 @@ class ProceedsBook {
   Result<Document> cancel(const Context& context, const Document& settlement, const std::string& reason);
 
   Reply on(const Context& context, const consigned::SettleShop& settle, const Settings& settings);
-  Reply on(const Context& context, const consigned::IssueShopSettlements& issue, const Settings& settings);
+  Reply on(const Context& context, const consigned::IssueShopSettlements& issue, const Settings& settings,
+           const VatChoices& vat);
   void on(const consigned::ReturnReported& reported);
   Bytes query(BytesView question) const;
 
   /// Why this settlement should not be paid out now. Empty if it can be.
   std::string hold_on_payout(const Document& settlement, Level level) const;
-  void offset_settlements(const Context& context);
+  void offset_settlements(const Context& context, const PaymentTimes& causes = {});
   /// The first proceeds that still need a settlement with this person. Empty if there are none.
   std::string first_obligation(const CheckUnpaid& check) const;
 

@@ -66,6 +66,7 @@ std::optional<Payment> unpaid_attempt(const std::vector<Payment>& payments, cons
 
 Store::Store(SQLite::Database& database, shop::RowSum& sum)
     : numbering_(database, sum),
+      closing_(database, sum),
       documents_(database, sum),
       balance_guard_(database, sum),
       reservations_(database, sum, documents_),
@@ -77,7 +78,7 @@ Store::Store(SQLite::Database& database, shop::RowSum& sum)
 
 std::uint64_t Store::count() const {
   return numbering_.count() + documents_.count() + balance_guard_.count() + results_.count() + cards_.count() +
-         files_.count() + reservations_.count();
+         files_.count() + reservations_.count() + closing_.count();
 }
 
 std::optional<Books> Store::books_of(const std::string& sale, Level level, Paddle only) const {
@@ -96,7 +97,7 @@ Documents Store::page_of(const std::vector<DocumentRow>& rows) const {
   for (const DocumentRow& row : rows) {
     if (size >= kMaxLines) break;
     Statement statement = documents_.statement(row);
-    size += statement.document.lines.size() + statement.payments.size();
+    size += statement.document.lines.size() + statement.document.waiting.size() + statement.payments.size();
     page.documents.push_back({std::move(statement), files_.file_of(row.number)});
   }
   if (page.documents.size() < rows.size() || rows.size() == DocumentTable::kPage)
@@ -172,9 +173,23 @@ std::uint64_t Store::add_payment(const Payment& payment) {
   return documents_.put(payment);
 }
 
-void Store::reverse_write_off(const Context& context, const std::string& number) {
-  if (const auto statement = find(number))
-    if (const auto reversal = write_off_reversal(*statement, context.time)) documents_.put(*reversal);
+void Store::reverse_write_off(const Context& context, const std::string& number, std::optional<WallTime> paid) {
+  const auto statement = find(number);
+  auto reversal = statement ? write_off_reversal(*statement, context.time) : std::nullopt;
+  if (!reversal) return;
+  if (paid && has(context.level, Feature::closed_periods)) {
+    // The reversal must not precede the write-off, or any other row of the balance that it clears.
+    WallTime time = std::max(*paid, after_issue_of(documents_, reversal->document));
+    for (const Payment& one : statement->payments)
+      if (one.state == PaymentState::made) time = std::max(time, one.time);
+    reversal->time = std::min(time, context.time);
+  }
+  documents_.put(*reversal);
+}
+
+void Store::add_offsets(const Context& context, std::vector<Payment> rows, const PaymentTimes& causes) {
+  if (has(context.level, Feature::closed_periods)) rows = dated_by_cause(std::move(rows), causes, documents_);
+  for (const Payment& row : rows) add_payment(row);
 }
 
 /// The drafts for which the money of a corrected document may have to wait.
@@ -195,7 +210,7 @@ std::vector<Document> Store::replacements_due(const Context& context, const std:
   return drafts;
 }
 
-void Store::offset(const Context& context, const std::string& sale) {
+void Store::offset(const Context& context, const std::string& sale, const PaymentTimes& causes) {
   // An excess that is on its way back to a card counts as refunded.
   const auto read = [&] {
     std::vector<Statement> all = documents_.of_sale(sale);
@@ -213,7 +228,7 @@ void Store::offset(const Context& context, const std::string& sale) {
   std::vector<Payment> offsets = offsets_due(statements, context.time);
   if (!offsets.empty() && has(context.level, Feature::received_money))
     offsets = offsets_following_lines(statements, replacements_due(context, sale, statements), context.time);
-  for (const Payment& payment : offsets) add_payment(payment);
+  add_offsets(context, std::move(offsets), causes);
   if (!has(context.level, Feature::ledger_corrections) || netting_reversals_due(statements, context.time).empty())
     return;
   statements = read();
@@ -228,7 +243,7 @@ void Store::offset(const Context& context, const std::string& sale) {
     return one.document.kind == DocumentKind::invoice && excess > 0 &&
            cards_.left_to_pay_back(one.document.number) < excess;
   });
-  for (const Payment& payment : netting_reversals_due(statements, context.time)) add_payment(payment);
+  add_offsets(context, netting_reversals_due(statements, context.time), causes);
 }
 
 // Card payments. Each attempt also has a row among the document's payments, which follows its state.

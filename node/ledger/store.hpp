@@ -11,9 +11,11 @@
 #include "common/ledger/books.hpp"
 #include "node/ledger/balance_guard.hpp"
 #include "node/ledger/card_payments.hpp"
+#include "node/ledger/closing.hpp"
 #include "node/ledger/document_table.hpp"
 #include "node/ledger/files.hpp"
 #include "node/ledger/numbering.hpp"
+#include "node/ledger/offset_dates.hpp"
 #include "node/ledger/reservations.hpp"
 #include "node/ledger/results.hpp"
 
@@ -41,10 +43,12 @@ class Store final : private cards::Invoices {
   /// Stores a payment that does not come from the payment service, and cancels the document's pending card payment.
   /// Returns the payment's ID.
   std::uint64_t add_payment(const Payment& payment);
-  /// Reverses a write-off that a later credit or payment has made unnecessary.
-  void reverse_write_off(const Context& context, const std::string& number);
+  /// Reverses a write-off that a later credit or payment has made unnecessary. `paid` is that payment's time.
+  void reverse_write_off(const Context& context, const std::string& number, std::optional<WallTime> paid = {});
   /// Moves what a party has paid in excess to its open documents. Call it after issuing the documents of a sale.
-  void offset(const Context& context, const std::string& sale);
+  void offset(const Context& context, const std::string& sale, const PaymentTimes& causes = {});
+  /// Stores pairs of rows, with the dates of the payments that caused them.
+  void add_offsets(const Context& context, std::vector<Payment> rows, const PaymentTimes& causes);
 
   /// Stores an invoice that was issued by a sale, with its payments. It already has its number.
   void adopt(const Context& context, Statement statement, bool without_account);
@@ -69,6 +73,8 @@ class Store final : private cards::Invoices {
   const BalanceGuard& balance_guard() const { return balance_guard_; }
   const Reservations& reservations() const { return reservations_; }
   Reservations& reservations() { return reservations_; }
+  const Closing& closing() const { return closing_; }
+  Closing& closing() { return closing_; }
   Numbering& numbering() { return numbering_; }
   const cards::Cards& cards() const { return cards_; }
   cards::Cards& cards() { return cards_; }
@@ -92,6 +98,7 @@ class Store final : private cards::Invoices {
   RefundListener on_refund_;
   std::function<void(Books&)> complete_;
   Numbering numbering_;
+  Closing closing_;
   DocumentTable documents_;
   BalanceGuard balance_guard_;
   Reservations reservations_;

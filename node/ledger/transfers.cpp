@@ -158,7 +158,7 @@ TransferBooked Transfers::add(const Context& context, const std::vector<Payment>
     note_document(booked, store_.documents().row(row.document).value().number);
   }
   for (const std::string& number : booked.documents) {
-    store_.reverse_write_off(context, number);
+    store_.reverse_write_off(context, number, rows.front().time);
     store_.files().on_payment(context, number);
   }
   return booked;
@@ -166,6 +166,7 @@ TransferBooked Transfers::add(const Context& context, const std::vector<Payment>
 
 Result<TransferBooked> Transfers::record(const Context& context, const RecordTransfer& command) {
   if (const auto valid = check_transfer_parts(command.parts); !valid) return tl::unexpected(valid.error());
+  if (const auto open = store_.closing().check_open(command.date); !open) return tl::unexpected(open.error());
   TransferDocuments named;
   std::vector<Payment> rows;
   for (const TransferPart& part : command.parts) {
@@ -240,6 +241,7 @@ Result<TransferBooked> Transfers::reverse(const Context& context, TransferId tra
                                           const std::string& recorded_by) {
   if (is_reversed(transfer))
     return fail("already_reversed"_code, "this payment is already reversed, so nothing was booked");
+  if (const auto open = store_.closing().check_open(date); !open) return tl::unexpected(open.error());
   std::vector<Payment> opposite;
   for (const Payment& row : rows_of(transfer)) {
     const Statement statement = statement_of(row.document);
@@ -264,9 +266,14 @@ Result<TransferBooked> Transfers::reverse(const Context& context, TransferId tra
   if (!sale::broken(sale::Mistake::reversal_keeps_offsets))
     for (const Payment& row : opposite) unwind(context, row.document, -row.amount, state);
   std::set<std::string> sales;
-  for (const std::string& number : state.booked.documents) sales.insert(store_.documents().row(number).value().sale);
+  PaymentTimes causes;
+  for (const std::string& number : state.booked.documents) {
+    const DocumentRow row = store_.documents().row(number).value();
+    sales.insert(row.sale);
+    causes[row.id] = state.time;
+  }
   for (const std::string& id : sales)
-    if (!id.empty()) store_.offset(context, id);
+    if (!id.empty()) store_.offset(context, id, causes);
   return std::move(state.booked);
 }
 
@@ -282,7 +289,7 @@ void Transfers::unwind(const Context& context, DocumentId document, Amount chang
     const auto pair =
         offset_rows(statement.document, other->document, amount, std::max(state.time, other->document.issued));
     for (const Payment& row : pair) store_.add_payment(row);
-    store_.reverse_write_off(context, other->document.number);
+    store_.reverse_write_off(context, other->document.number, pair[1].time);
     note_document(state.booked, other->document.number);
     missing -= amount;
     unwind(context, other->document.id, -pair[1].amount, state);
@@ -315,6 +322,9 @@ Result<TransferBooked> Transfers::offset(const Context& context, const OffsetBal
   if (!own) return tl::unexpected(own.error());
   const DocumentTable& documents = store_.documents();
   const Document& document = own->document;
+  if (const auto open = store_.closing().check_open(command.date); !open) return tl::unexpected(open.error());
+  const auto time = booking_time(document, command.date, context.time);
+  if (!time) return tl::unexpected(time.error());
   const Amount sign = as_open_document(*own).owed < 0 ? -1 : 1;
   TransferDocuments named;
   std::ignore = named.admit(document);
@@ -332,6 +342,7 @@ Result<TransferBooked> Transfers::offset(const Context& context, const OffsetBal
     const Amount amount = balance_of(*own) < 0 ? -part.amount : part.amount;
     for (Payment& row : offset_rows(document, other->document, amount, context.time)) rows.push_back(std::move(row));
   }
+  if (command.date != WallTime{}) rows = dated_by_cause(std::move(rows), {{document.id, *time}}, documents);
   return check_offset(context, *own, sign * sum_of(command.against)).map([&] { return add(context, rows, {}); });
 }
 

@@ -282,6 +282,7 @@ ArchivedDocuments archived_documents(const SaleBook& book, std::uint64_t after) 
       return false;
     }
     lines += 1 + view.statement.document.lines.size() + view.statement.payments.size();
+    lines += view.statement.document.waiting.size();
     page.documents.push_back(std::move(view));
     return true;
   });

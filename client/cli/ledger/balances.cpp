@@ -12,6 +12,7 @@
 #include "client/remote/pages.hpp"
 #include "client/remote/people_queries.hpp"
 #include "common/ledger/balances.hpp"
+#include "common/ledger/payment_kinds.hpp"
 #include "common/ledger/reversals.hpp"
 #include "common/ledger/write_offs.hpp"
 #include "common/requests/transfers.hpp"
@@ -120,11 +121,11 @@ std::string describe_payment_to_reverse(Context& context, const ledger::ReverseT
   for (std::size_t i = 0; i < numbers.size() && matches.empty(); ++i) {
     const ledger::Statement one = need(find_statement(context.cluster(), numbers[i]));
     for (const ledger::Payment& row : one.payments) {
-      if (row.method == ledger::Method::offset && row.reference.starts_with("from "))
-        if (auto source = row.reference.substr(row.reference.rfind(' ') + 1); std::ranges::count(numbers, source) == 0)
-          numbers.push_back(std::move(source));
-      if (ledger::is_recorded_by_staff(row.method) && !ledger::is_reversal(row) && !ledger::is_reversed(one, row) &&
-          !ledger::is_refunded_as_reversal(one, row) && (command.payment == 0 || command.payment == row.id) &&
+      const ledger::PaymentFacts facts = ledger::classify(row);
+      if (facts.kind == ledger::PaymentKind::offset && row.amount > 0 &&
+          std::ranges::count(numbers, facts.counterpart) == 0)
+        numbers.push_back(facts.counterpart);
+      if (ledger::is_reversible(one, row) && (command.payment == 0 || command.payment == row.id) &&
           (command.reference.empty() || command.reference == row.reference))
         matches.push_back(format({row.amount, one.document.currency}) + " (" + std::string(words_for(row.method)) +
                           ") on " + one.document.number);
@@ -180,17 +181,18 @@ bool offer_deduction(Context& context, const TypedWords& typed, const ledger::St
   const auto parts = ledger::possible_offsets(own, open);
   if (parts.empty()) return false;
   // A mistyped date or reference must fail before the deduction is booked.
+  const WallTime date = typed_date(typed, settlement.document);
   const auto payout =
-      ledger::booking_time(settlement.document, typed_date(typed, settlement.document), need(context.cluster().now()))
-          .and_then([&](WallTime time) {
-            return ledger::payment_for(settlement, {.reference = typed["--reference"]}, time);
-          });
+      ledger::booking_time(settlement.document, date, need(context.cluster().now())).and_then([&](WallTime time) {
+        return ledger::payment_for(settlement, {.reference = typed["--reference"]}, time);
+      });
   if (!payout) fail_with(Exit::rejected, payout.error().message);
   const std::string debts = describe_offsets(parts, own.currency);
   const std::string rest = format({-own.owed - ledger::sum_of(parts), own.currency});
   if (!is_asked && !agrees(context, "this consignor owes " + debts + "; deduct it, and pay out " + rest + "?"))
     return false;
-  book_offsets(context, {own.number, parts});
+  const bool accepts_date = has(need(context.cluster().level()), Feature::closed_periods);
+  book_offsets(context, {.document = own.number, .against = parts, .date = accepts_date ? date : WallTime()});
   std::cerr << "gavel: deducted " << debts << ", so the payout is " << rest << '\n';
   return true;
 }

@@ -6,7 +6,10 @@
 #include "client/cli/ledger/balances.hpp"
 #include "client/cli/ledger/repeats.hpp"
 #include "client/cli/sale/export.hpp"
+#include "client/cli/terminal/question.hpp"
+#include "client/office/books/booking_days.hpp"
 #include "client/office/books/books.hpp"
+#include "client/office/books/ledger_books.hpp"
 #include "client/print/zones.hpp"
 #include "client/remote/people_queries.hpp"
 #include "client/sheet/text_file.hpp"
@@ -88,6 +91,18 @@ WallTime typed_date(const TypedWords& typed, const ledger::Document& document) {
   const auto noon = parse_time(typed["--date"] + (document.zone.empty() ? " 12:00 +00:00" : " 12:00"), document.zone);
   if (!noon) fail_with(Exit::usage, "--date: " + gavel::quoted(typed["--date"]) + " is not a date such as 2026-12-20");
   return *noon;
+}
+
+void check_for_early_date(Context& context, const TypedWords& typed, const ledger::Document& document) {
+  if (!typed.has("--date")) return;
+  const std::string day = office::day_of(typed_date(typed, document), document.zone);
+  const std::string sold = office::sale_day_of(document);
+  if (day >= sold) return;
+  const std::string early = day + " is before the sale on " + sold;
+  if (needs_confirmation(context))
+    confirm(context, early + "; book it on that earlier day?");
+  else
+    std::cerr << "gavel: warning: " << early << ". Check the day and the year\n";
 }
 
 void check_before_payout(Context& context, const std::string& settlement, const std::string& sale, bool force) {
@@ -184,6 +199,7 @@ void add_ledger_commands(args::Command& app, Context& context) {
   add_document_commands(ledger, context);
   add_ledger_reports(ledger, context);
   add_ledger_accounts(ledger, context);
+  add_ledger_closing(ledger, context);
 }
 
 }  // namespace gavel::cli

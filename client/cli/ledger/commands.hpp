@@ -18,6 +18,7 @@ void add_ledger_settlements(args::Command& ledger, Context& context);
 void add_ledger_payout_runs(args::Command& ledger, Context& context);
 void add_ledger_accounts(args::Command& ledger, Context& context);
 void add_ledger_bank(args::Command& ledger, Context& context);
+void add_ledger_closing(args::Command& ledger, Context& context);
 void add_ledger_reports(args::Command& ledger, Context& context);
 void add_ledger_cards(args::Command& ledger, Context& context);
 void add_ledger_pickup(args::Command& ledger, Context& context);
@@ -38,6 +39,8 @@ ledger::Party consignor_named(Context& context, OpenedSale& opened, const std::s
 
 /// Noon of the day in --date, in the document's time zone. 0 if the option was not given.
 WallTime typed_date(const TypedWords& typed, const ledger::Document& document);
+/// Warns, or prompts at a terminal, if --date is before the document's sale.
+void check_for_early_date(Context& context, const TypedWords& typed, const ledger::Document& document);
 /// Warns of the settlement's unpaid lots. Unless `force` is set, it first waits for the sale's latest results.
 void check_before_payout(Context& context, const std::string& settlement, const std::string& sale, bool force = false);
 

@@ -50,6 +50,7 @@ void print_statement(Context& context, const ledger::Statement& statement) {
   Row all = office::document_row(statement);
   all["lines"] = lines.rows;
   all["payments"] = payments.rows;
+  if (!document.waiting.empty()) all["waiting_lots"] = document.waiting;
   if (document.issuer.charity && !is_for_consignor(document.kind))
     all.update(SaleRow(document.currency).money("deductible", ledger::charity_receipt_of(document).deductible).row);
   Output output = context.output();
@@ -60,6 +61,8 @@ void print_statement(Context& context, const ledger::Statement& statement) {
     std::cout << '\n';
     output.list(*section);
   }
+  if (output.for_people() && !document.waiting.empty())
+    output.text("\nsold lots left for a later settlement: " + harmless(joined(document.waiting)));
 }
 
 void show_document(Context& context, const TypedWords& typed) {
@@ -102,6 +105,7 @@ void write_off_balance(Context& context, const TypedWords& typed) {
                                  typed["--reason"],      typed.has("--undo"),
                                  typed[kIdempotencyKey], typed_date(typed, document)};
   if (typed.has("AMOUNT") && command.amount == 0) fail_with(Exit::usage, "the amount must be above 0");
+  check_for_early_date(context, typed, document);
   check_for_repeat(context, typed, wire::encode_as<ledger::Command>(command), command.amount == 0);
   need(context.cluster().call(command, {Remedy::see_document, document.number}));
   const Row row = office::document_row(need(find_statement(context.cluster(), document.number)));

@@ -212,9 +212,12 @@ void confirm_payout_run(Context& context, const TypedWords& typed) {
   staff::RunFindings findings = need(staff::check_payout_run(context.cluster(), run, false));
   std::erase_if(findings, [](const staff::RunFinding& one) { return !one.stops; });
   print_run_findings(findings);
-  print_payout_run(
-      context,
-      need(context.cluster().call(payouts::ConfirmPayoutRun{run.run, typed_payout_date(context, typed, run)})));
+  const auto confirmed =
+      need(context.cluster().call(payouts::ConfirmPayoutRun{run.run, typed_payout_date(context, typed, run)}));
+  print_payout_run(context, confirmed);
+  if (!confirmed.moved_to.empty())
+    std::cerr << "gavel: the run's day is in the closed period, so its payouts are booked on " << confirmed.moved_to
+              << '\n';
   if (run.state == payouts::RunState::cancelled)
     std::cerr << "gavel: this run had been cancelled. If another run pays the same settlements, cancel that one and "
                  "stop its file at your bank\n";

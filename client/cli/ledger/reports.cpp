@@ -20,8 +20,8 @@ void write_ledger_report(Context& context, const TypedWords& typed) {
   confirm_replacing(context, typed["TO"]);
   FileClient files(context.settings);
   const bool is_table = !typed.has("TO") && context.output().for_people();
-  const staff::Export made =
-      need(staff::export_report(context.cluster(), files, {name, period, file.is_printed(), is_table}));
+  const staff::Export made = need(staff::export_report(
+      context.cluster(), files, {name, period, file.is_printed(), is_table, typed.has("--by-treatment")}));
   if (is_table) context.output().text(made.title);
   file.write(context, made);
 }
@@ -39,6 +39,7 @@ void add_ledger_reports(args::Command& ledger, Context& context) {
       .takes("--date DATE", "Report this day, or the balances at its end (default: today, and all days for tax)")
       .takes("--from DATE", "Start the takings or the tax with this day")
       .takes("--until DATE", "End with this day")
+      .flag("--by-treatment", "Split the tax report by treatment, for example to separate two states")
       .takes("--decimal MARK", "Decimal mark for CSV. With a comma, semicolons separate the cells")
       .one_of({"comma", "point"});
 }

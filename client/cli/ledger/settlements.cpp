@@ -38,6 +38,10 @@ void print_settlements(Context& context, const std::vector<ledger::Statement>& s
   for (const ledger::Statement& statement : statements) section.rows.push_back(office::settlement_row(statement));
   context.output().list(section);
   warn_about_drafts(context, statements);
+  for (const staff::UnconfirmedVat& one : staff::unconfirmed_vat_in(statements))
+    std::cerr << "gavel: warning: " << harmless(one.name) << " gets " << format(one.tax)
+              << " of VAT only because they have a VAT number. Record whether it applies with gavel person terms "
+              << one.person << " --vat yes or --vat no\n";
 }
 
 void set_lot_owner(Context& context, const TypedWords& typed) {
@@ -104,6 +108,7 @@ void record_payout(Context& context, const TypedWords& typed) {
     fail_with(Exit::rejected, document.number + " is not a settlement. Record a buyer's payment with gavel sale paid");
   if (!typed.has("--refund") && ledger::balance_of(before) > 0)
     check_before_payout(context, document.number, document.sale, typed.has("--force"));
+  check_for_early_date(context, typed, document);
   std::optional<ledger::Statement> now;
   if (offer_deduction(context, typed, before)) now = need(find_statement(context.cluster(), document.number));
   if (!now || ledger::balance_of(*now) > 0) now = record_typed_payment(context, typed, document, false);
@@ -127,7 +132,8 @@ void add_ledger_settlements(args::Command& ledger, Context& context) {
       .takes("--consignor NAME", "Settle only with this seller, given by name or by the person's ID")
       .flag("--paid-only", "Leave out lots whose buyer has not paid in full, and list them")
       .flag("--net", "Pay the consignors' own open invoices in this sale out of their settlements")
-      .flag("--reissue", "Apply today's commissions and tax table, and replace issued settlements that differ")
+      .flag("--reissue",
+            "Apply today's commissions, VAT choices and tax table, and replace issued settlements that differ")
       .flag("--preview", "Show the settlements without issuing them");
   SaleCommand(ledger, context, set_lot_owner, "owner", "Set the owner of sold lots that have no seller",
               "ledger owner winter --ownership donated\nledger owner winter 12 14 --seller person:4")

@@ -96,7 +96,7 @@ constexpr const char* kWordsOfSales = R"bash(  case $whole in
     "ledger accounts") words+=" $(gavel --timeout 1 ledger accounts -o jsonl 2>/dev/null | cut -d'"' -f4 | tr ' ' -)" ;;
     "ledger card "*) words+=" $(gavel --timeout 1 ledger card list -o jsonl 2>/dev/null | cut -d'"' -f4) $(gavel --timeout 1 ledger list -o jsonl 2>/dev/null | cut -d'"' -f4)" ;;
     "ledger report") words+=" takings tax open-items consignors" ;;
-    "ledger house"|"ledger bank"*|"ledger tax"*|"ledger journal") ;;
+    "ledger house"|"ledger close"|"ledger bank"*|"ledger tax"*|"ledger journal") ;;
     "ledger "*|"sale "*|"lot "*|"receipt get"|view|clerk|mine|audit|bid|show|history|watch|result|bidders|members|verify|backup|transfer-leader|ring)
       if [[ $word == */* ]]; then
         words+=" $(gavel --timeout 1 lot list "${word%%/*}" -o jsonl 2>/dev/null | sed -n 's|^{"sale":"\([^"]*\)","lot":"\([^"]*\)".*|\1/\2|p')"

@@ -51,6 +51,7 @@ constexpr auto kConfirmations = std::to_array<Confirmation>({
     {"sale bill"},
     {"sale paid"},
     {"ledger payout"},
+    {"ledger close"},
     {"ledger credit"},
     {"ledger write-off"},
     {"ledger offset"},

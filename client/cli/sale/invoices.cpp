@@ -14,6 +14,7 @@
 #include "client/staff/billing.hpp"
 #include "client/staff/cashier.hpp"
 #include "common/bus/clock.hpp"
+#include "common/ledger/payment_kinds.hpp"
 #include "common/ledger/reductions.hpp"
 #include "common/ledger/released.hpp"
 #include "common/ledger/totals.hpp"
@@ -205,7 +206,7 @@ void tell_payment(Context& context, const TypedWords& typed, const ledger::State
               << format({ledger::balance_of(*now), now->document.currency}) << " now\n";
   for (std::size_t i = before.payments.size(); i < now->payments.size(); ++i)
     if (const ledger::Payment& one = now->payments[i];
-        one.method == ledger::Method::offset && !one.is_write_off() && one.amount < 0)
+        ledger::classify(one).kind == ledger::PaymentKind::offset && one.amount < 0)
       std::cerr << "gavel: moved " << format({-one.amount, now->document.currency}) << ' ' << one.reference << '\n';
   tell_invoice(context, *now);
 }
@@ -213,6 +214,7 @@ void tell_payment(Context& context, const TypedWords& typed, const ledger::State
 void enter_in_ledger(Context& context, const TypedWords& typed, const ledger::Statement& before) {
   if (is_for_consignor(before.document.kind))
     fail_with(Exit::rejected, before.document.number + " is a settlement. Record a payout with gavel ledger payout");
+  check_for_early_date(context, typed, before.document);
   tell_payment(context, typed, before, record_typed_payment(context, typed, before.document, typed.has("--excess")));
 }
 

@@ -61,32 +61,60 @@ std::vector<std::string> sales_awaiting_settlement(Context& context, const peopl
   return sales;
 }
 
-void show_or_set_standing_terms(Context& context, const TypedWords& typed) {
-  if (typed.has("--currency") && !typed.has("--commission")) fail_with(Exit::usage, "--currency requires --commission");
-  const people::Person person = need(find_person(context.cluster(), person_named(typed["PERSON"])));
-  ledger::StandingTerms terms{person.id};
+ledger::StandingTerms stored_standing_terms(Context& context, const people::Person& person) {
+  const auto stored = need(context.cluster().call(ledger::AskStandingTerms{person.id})).terms;
+  return stored.empty() ? ledger::StandingTerms{person.id} : stored.front();
+}
+
+void set_standing_terms(Context& context, const TypedWords& typed, const people::Person& person) {
+  ledger::SetStandingTerms command{{person.id}};
+  std::vector<std::string> unsettled;
   if (typed.has("--commission")) {
     const Currency currency = typed.has("--currency") ? typed_right("--currency", Currency::parse(typed["--currency"]))
                                                       : need(staff::default_terms(context.cluster())).limit.currency;
-    terms.currency = currency.code();
+    command.terms.currency = currency.code();
     if (typed["--commission"] != "default")
-      terms.commission = typed_right("--commission", office::parse_bands(typed["--commission"], currency));
-    const std::vector<std::string> unsettled = sales_awaiting_settlement(context, person);
-    need(context.cluster().call(ledger::SetStandingTerms{terms}));
-    if (!unsettled.empty())
-      std::cerr << "gavel: this also applies to lots that are sold but not settled in: " << harmless(joined(unsettled))
-                << ". To keep their commission, set it for each of those sales with gavel ledger consignor\n";
-  } else if (const auto stored = need(context.cluster().call(ledger::AskStandingTerms{person.id})).terms;
-             !stored.empty()) {
-    terms = stored.front();
+      command.terms.commission = typed_right("--commission", office::parse_bands(typed["--commission"], currency));
+    unsettled = sales_awaiting_settlement(context, person);
+  } else {
+    // The command repeats the stored commission, so it must fail if a colleague changes that meanwhile.
+    command.seen = need(context.cluster().call(ledger::AskTermsVersion{})).version;
+    command.terms = stored_standing_terms(context, person);
   }
+  if (typed.has("--vat"))
+    command.terms.vat = static_cast<ledger::ConsignorVat>(
+        std::ranges::find(ledger::kConsignorVatNames, typed["--vat"]) - ledger::kConsignorVatNames.begin());
+  need(context.cluster().call(command));
+  if (!unsettled.empty())
+    std::cerr << "gavel: this also applies to lots that are sold but not settled in: " << harmless(joined(unsettled))
+              << ". To keep their commission, set it for each of those sales with gavel ledger consignor\n";
+  if (typed.has("--vat"))
+    std::cerr << "gavel: issued settlements keep their VAT until you run gavel ledger settle SALE --reissue\n";
+  if (typed["--vat"] == "yes" && person.details.vat_number.empty())
+    std::cerr << "gavel: warning: a settlement with VAT should show the consignor's VAT number. Add it with gavel "
+                 "person set "
+              << person.id << " --vat-number NUMBER\n";
+}
+
+void show_or_set_standing_terms(Context& context, const TypedWords& typed) {
+  if (typed.has("--currency") && !typed.has("--commission")) fail_with(Exit::usage, "--currency requires --commission");
+  const people::Person person = need(find_person(context.cluster(), person_named(typed["PERSON"])));
+  if (typed.has("--commission") || typed.has("--vat")) set_standing_terms(context, typed, person);
+  const ledger::StandingTerms terms = stored_standing_terms(context, person);
   const std::string bands = !terms.commission ? ""
                             : terms.commission->empty()
                                 ? "0"
                                 : print_bands(*terms.commission, Currency::parse(terms.currency).value_or(Currency()));
-  context.output().record(SaleRow().number("id", person.id).text("commission", bands).row,
-                          describe_person(person) + (terms.commission ? " pays a commission of " + bands
-                                                                      : " pays the commission of each sale"));
+  std::string text = describe_person(person) +
+                     (terms.commission ? " pays a commission of " + bands : " pays the commission of each sale");
+  if (terms.vat)
+    text += terms.vat == ledger::ConsignorVat::yes ? ", and gets VAT on top of the hammer price" : ", and gets no VAT";
+  context.output().record(SaleRow()
+                              .number("id", person.id)
+                              .text("commission", bands)
+                              .text("vat", terms.vat ? words_for(*terms.vat) : "")
+                              .row,
+                          text);
 }
 
 void show_or_set_bank_account(Context& context, const TypedWords& typed) {
@@ -137,11 +165,13 @@ void add_preparation_commands(args::Command& app, Context& context) {
       .takes("--before NUMBER", "Place them before this lot (default: at the end)");
   args::Command& person = *app.find_subcommand("person");
   SaleCommand(person, context, show_or_set_standing_terms, "terms",
-              "Show or set a consignor's commission for all sales (admin)",
-              "person terms 17\nperson terms 17 --commission 12")
+              "Show or set a consignor's commission and VAT for all sales (admin)",
+              "person terms 17\nperson terms 17 --commission 12\nperson terms 17 --vat no")
       .needs("PERSON", "The person's ID or account name")
       .takes("--commission BANDS", "Charge this percentage, such as \"15 10000:10\". With default, each sale's applies")
-      .takes("--currency CODE", "Read the bands in this currency (default: as in gavel sale defaults)");
+      .takes("--currency CODE", "Read the bands in this currency (default: as in gavel sale defaults)")
+      .takes("--vat CHOICE", "Add VAT to the payouts of taxed lots, or not. With default, a VAT number adds it")
+      .one_of({"yes", "no", "default"});
   SaleCommand(person, context, show_or_set_bank_account, "bank", "Show or change a consignor's bank account (admin)",
               "person bank 17\nperson bank 17 --holder \"Sue Miller\" --number DE89370400440532013000")
       .needs("PERSON", "The person's ID or account name")

@@ -56,7 +56,7 @@ Book journal_book(const Statements& statements, const Period& period,
                   const std::vector<ledger::AccountNumber>& numbers) {
   Book book{"journal",
             "date document entry account debit credit currency sale lot description party vat_id treatment tax_rate "
-            "transaction party_id account_number tax_code supply_code",
+            "transaction party_id account_number tax_code supply_code supply_date",
             "the journal has no entries"};
   for (const ledger::JournalRow& row : journal_in(statements, period)) {
     const std::string tax_code = tax_code_of(row);
@@ -81,6 +81,7 @@ Book journal_book(const Statements& statements, const Period& period,
                                                                                tax_code, row.supply_code))
                             .text("tax_code", tax_code)
                             .text("supply_code", row.supply_code)
+                            .text("supply_date", row.supplied == WallTime{} ? "" : day_of(row.supplied, row.zone))
                             .row);
   }
   return book;

@@ -35,26 +35,25 @@ Book takings_report(const Journal& journal, const std::map<std::uint64_t, std::s
   return book;
 }
 
-Book tax_report(const Journal& journal) {
+Book tax_report(const Journal& journal, bool by_treatment) {
   struct Taxed {
     sale::Amount base = 0;
     sale::Amount tax = 0;
   };
-  std::map<std::tuple<Currency, std::string, std::string>, Taxed> groups;
+  std::map<std::tuple<Currency, std::string, std::string, std::string>, Taxed> groups;
   for (const ledger::JournalRow& row : journal) {
     if (row.supply_code.empty() && row.account != ledger::Account::tax) continue;
-    Taxed& sum = groups[{row.currency, row.supply_code, tax_code_of(row)}];
+    Taxed& sum = groups[{row.currency, row.supply_code, tax_code_of(row), by_treatment ? row.treatment : ""}];
     (row.account == ledger::Account::tax ? sum.tax : sum.base) -= row.amount;
   }
   Book book{"tax", "supply_code tax_code base tax currency", "no documents were issued"};
+  if (by_treatment) book.columns = "supply_code tax_code treatment base tax currency";
   for (const auto& [key, sum] : groups) {
-    const auto& [currency, supply_code, tax_code] = key;
-    book.rows.push_back(SaleRow(currency)
-                            .text("supply_code", supply_code)
-                            .text("tax_code", tax_code)
-                            .money("base", sum.base)
-                            .money("tax", sum.tax)
-                            .row);
+    const auto& [currency, supply_code, tax_code, treatment] = key;
+    SaleRow row(currency);
+    row.text("supply_code", supply_code).text("tax_code", tax_code);
+    if (by_treatment) row.text("treatment", treatment);
+    book.rows.push_back(row.money("base", sum.base).money("tax", sum.tax).row);
   }
   return book;
 }

@@ -13,7 +13,7 @@ using Journal = std::vector<ledger::JournalRow>;
 
 /// `cashiers` are by the ID of the payment.
 Book takings_report(const Journal& journal, const std::map<std::uint64_t, std::string>& cashiers);
-Book tax_report(const Journal& journal);
+Book tax_report(const Journal& journal, bool by_treatment = false);
 
 // These two need the journal from its beginning.
 Book open_items_report(const Journal& journal, const Statements& statements);

@@ -1,8 +1,9 @@
-// The totals of the books, archiving a sale, and a person's data download.
+// The totals and the closing date of the books, archiving a sale, and a person's data download.
 #include "client/documents/issued_files.hpp"
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/people_queries.hpp"
 #include "client/staff/archiving.hpp"
+#include "client/staff/closing.hpp"
 #include "client/staff/person_data.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/ledger/journal.hpp"
@@ -51,6 +52,24 @@ BookTotals book_totals(TaskCall& call, const TotalsRequest& request) {
   return all;
 }
 
+struct ClosingRequest {
+  std::optional<std::string> last_day = {};
+  std::optional<std::string> seen = {};
+  GAVEL_FIELDS(last_day, seen);
+  static constexpr FieldNote kNotes[]{{"last_day", "Such as 2026-12-31. An empty text removes the closing date"},
+                                      {"seen", "If set, the request fails unless this is still the last day"}};
+};
+
+ledger::ClosedPeriod get_closing_date(TaskCall& call, const NoFields& /*none*/) {
+  return must(staff::closed_period(call.cluster));
+}
+
+ledger::ClosedPeriod set_closing_date(TaskCall& call, const ClosingRequest& request) {
+  if (!request.last_day)
+    throw TaskFailure(cli::ErrorKind::misused, "last_day is required. To remove the closing date, send an empty text");
+  return must(staff::close_books(call.cluster, *request.last_day, request.seen));
+}
+
 struct ArchiveRequest {
   bool unsettled = false;  ///< As in sale::Archive.
   GAVEL_FIELDS(unsettled);
@@ -77,6 +96,10 @@ Response download_person(TaskCall& call, const NoFields& /*none*/) {
 void add_books_tasks(Routes& routes) {
   routes.push_back(task<book_totals>("GET", "/api/ledger/summary", Access::admin,
                                      "Add up all documents, or those of one `sale`; an empty `sale` is the shop"));
+  routes.push_back(
+      task<get_closing_date>("GET", "/api/ledger/closing-date", Access::admin, "Get the closing date of the books"));
+  routes.push_back(task<set_closing_date>("POST", "/api/ledger/closing-date", Access::admin,
+                                          "Set, move or remove the closing date of the books"));
   routes.push_back(task<archive_with_files>("POST", "/api/sales/{sale}/archive", Access::admin,
                                             "Close a sale's books and make it read-only"));
   routes.push_back(file_task<download_person>("/api/people/{person}/export", kJson, Access::admin,

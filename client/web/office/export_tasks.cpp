@@ -65,17 +65,28 @@ Response journal_file(TaskCall& call, const JournalRequest& request) {
       "journal", '.' + request.format);
 }
 
-Response report_file(TaskCall& call, const JournalRequest& request) {
+struct ReportFileRequest {
+  std::string format = {};
+  std::string from = {};
+  std::string until = {};
+  bool by_treatment = false;
+  GAVEL_FIELDS(format, from, until, by_treatment);
+};
+
+Response report_file(TaskCall& call, const ReportFileRequest& request) {
   const std::string& name = call.named.at("report");
-  return export_response(
-      must(staff::export_report(call.cluster, call.files, {name, checked_period(request), request.format == "pdf"})),
-      name, '.' + request.format);
+  const staff::ReportRequest report{.name = name,
+                                    .period = checked_period({request.format, request.from, request.until}),
+                                    .printed = request.format == "pdf",
+                                    .by_treatment = request.by_treatment};
+  return export_response(must(staff::export_report(call.cluster, call.files, report)), name, '.' + request.format);
 }
 
 struct ReportPeriod {
   std::string from = {};
   std::string until = {};
-  GAVEL_FIELDS(from, until);
+  bool by_treatment = false;
+  GAVEL_FIELDS(from, until, by_treatment);
 };
 struct ReportRow {
   std::vector<std::string> texts = {};
@@ -94,8 +105,9 @@ struct ReportTable {
 ReportTable report_table(TaskCall& call, const ReportPeriod& request) {
   const office::Period period{request.from, request.until};
   must(office::check_period(period));
-  office::Book book =
-      must(staff::export_report(call.cluster, call.files, {call.named.at("report"), period})).book.make(0);
+  const staff::ReportRequest report{
+      .name = call.named.at("report"), .period = period, .by_treatment = request.by_treatment};
+  office::Book book = must(staff::export_report(call.cluster, call.files, report)).book.make(0);
   const std::size_t rows = book.rows.size();
   office::add_totals(book);
   ReportTable table{sheet::split_at(book.columns, " ")};

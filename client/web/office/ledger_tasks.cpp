@@ -1,6 +1,7 @@
 // Issues and lists invoices and settlements, and offers the example tax tables.
 #include <set>
 
+#include "client/office/books/booking_days.hpp"
 #include "client/office/books/ledger_books.hpp"
 #include "client/office/books/tax_tables.hpp"
 #include "client/office/recipient_name.hpp"
@@ -11,6 +12,8 @@
 #include "client/staff/uninvoiced.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/bus/clock.hpp"
+#include "common/ledger/payment_kinds.hpp"
+#include "common/ledger/reversals.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::web {
@@ -19,6 +22,11 @@ namespace {
 struct DocumentsIssued {
   bool issued = false;  ///< False if nothing was due.
   GAVEL_FIELDS(issued);
+};
+struct SettlementsIssued {
+  bool issued = false;
+  std::vector<staff::UnconfirmedVat> unconfirmed_vat = {};
+  GAVEL_FIELDS(issued, unconfirmed_vat);
 };
 struct BillingRequest {
   bool reissue = false;
@@ -37,10 +45,14 @@ DocumentsIssued bill_sale(TaskCall& call, const BillingRequest& request) {
   return {!must(staff::bill_sale(call.cluster, sale, {.reissue = request.reissue})).empty()};
 }
 
-DocumentsIssued settle_sale(TaskCall& call, const SettlementRequest& request) {
+SettlementsIssued summarize_settling(const staff::Statements& issued) {
+  return {.issued = !issued.empty(), .unconfirmed_vat = staff::unconfirmed_vat_in(issued)};
+}
+
+SettlementsIssued settle_sale(TaskCall& call, const SettlementRequest& request) {
   cli::RemoteSale sale = call.open_sale();
   const staff::SettleRequest settle{request.consignor, request.paid_only, request.net, false, request.reissue};
-  return {!must(staff::settle_sale(call.cluster, sale, settle)).settlements.empty()};
+  return summarize_settling(must(staff::settle_sale(call.cluster, sale, settle)).settlements);
 }
 
 staff::AssignedLots assign_lot_owner(TaskCall& call, const staff::OwnerAssignment& request) {
@@ -48,8 +60,8 @@ staff::AssignedLots assign_lot_owner(TaskCall& call, const staff::OwnerAssignmen
   return must(staff::assign_owner(sale, request));
 }
 
-DocumentsIssued settle_shop_sales(TaskCall& call, const NoFields& /*none*/) {
-  return {!must(staff::settle_shop(call.cluster, {})).empty()};
+SettlementsIssued settle_shop_sales(TaskCall& call, const NoFields& /*none*/) {
+  return summarize_settling(must(staff::settle_shop(call.cluster, {})));
 }
 
 consigned::ProceedsPage open_shop_proceeds(TaskCall& call, const NoFields& /*none*/) {
@@ -76,6 +88,12 @@ struct InvoicedDonation {
   sale::Amount amount = 0;
   GAVEL_FIELDS(id, amount);
 };
+struct ClassifiedPayment {
+  ledger::PaymentKind kind = ledger::PaymentKind::recorded;
+  std::string counterpart = {};
+  bool reversible = false;
+  GAVEL_FIELDS(kind, counterpart, reversible);
+};
 /// A document without its lines.
 struct DocumentSummary {
   std::string number = {};
@@ -92,14 +110,24 @@ struct DocumentSummary {
   std::vector<InvoicedDonation> donations = {};
   std::string zone = {};  ///< The time zone in which the document prints its dates.
   bool overdue = false;
+  std::string sale_day = {};
+  std::vector<ClassifiedPayment> payment_kinds = {};
   GAVEL_FIELDS(number, kind, sale, recipient, paddle, issued, due, total, balance, payments, lots, donations, zone,
-               overdue);
-  static constexpr FieldNote kNotes[]{{"donations", "The pledges and donations of an invoice that are not credited"}};
+               overdue, sale_day, payment_kinds);
+  static constexpr FieldNote kNotes[]{{"donations", "The pledges and donations of an invoice that are not credited"},
+                                      {"sale_day", "A payment before this day probably has a wrong date"},
+                                      {"payment_kinds", "One entry for each of `payments`"}};
 };
 struct DocumentSummaries {
   std::vector<DocumentSummary> documents = {};
   GAVEL_FIELDS(documents);
 };
+
+ClassifiedPayment classified_payment(const ledger::Statement& statement, const ledger::Payment& payment) {
+  const ledger::PaymentFacts facts = ledger::classify(payment);
+  return {
+      .kind = facts.kind, .counterpart = facts.counterpart, .reversible = ledger::is_reversible(statement, payment)};
+}
 
 DocumentSummaries without_lines(const std::vector<ledger::Statement>& statements) {
   std::set<std::pair<ledger::DocumentId, std::uint64_t>> credited;
@@ -115,6 +143,9 @@ DocumentSummaries without_lines(const std::vector<ledger::Statement>& statements
                              Money{ledger::balance_of(one), document.currency}, one.payments});
     all.documents.back().zone = document.zone;
     all.documents.back().overdue = office::is_overdue(one, bus::wall_now());
+    all.documents.back().sale_day = office::sale_day_of(document);
+    for (const ledger::Payment& payment : one.payments)
+      all.documents.back().payment_kinds.push_back(classified_payment(one, payment));
     for (const ledger::Line& line : document.lines) {
       if (line.kind == ledger::LineKind::lot) all.documents.back().lots.push_back(line.lot);
       if (line.kind == ledger::LineKind::donation && document.kind == ledger::DocumentKind::invoice &&

@@ -24,7 +24,8 @@ struct DraftSummaries {
   std::vector<payouts::LotWarning> warnings = {};  ///< This and `left_out` are set only for the settlements of a sale.
   std::vector<payouts::LotWarning> left_out = {};
   std::vector<std::string> credited_before_restore = {};  ///< Lots whose correction a restore may have undone.
-  GAVEL_FIELDS(drafts, warnings, left_out, credited_before_restore);
+  std::vector<staff::UnconfirmedVat> unconfirmed_vat = {};
+  GAVEL_FIELDS(drafts, warnings, left_out, credited_before_restore, unconfirmed_vat);
 };
 struct BillingPreview {
   bool reissue = false;
@@ -39,7 +40,7 @@ struct SettlementPreview {
 };
 
 DraftSummaries summarize_drafts(const staff::Statements& statements) {
-  DraftSummaries all;
+  DraftSummaries all{.unconfirmed_vat = staff::unconfirmed_vat_in(statements)};
   for (const ledger::Statement& one : statements) {
     const ledger::Document& draft = one.document;
     all.drafts.push_back({draft.kind,
@@ -72,7 +73,10 @@ DraftSummaries preview_settling(TaskCall& call, const SettlementPreview& request
                                     .preview = true,
                                     .reissue = request.reissue};
   const staff::Settled settled = must(staff::settle_sale(call.cluster, sale, settle));
-  return {summarize_drafts(settled.settlements).drafts, settled.warnings, settled.left_out};
+  DraftSummaries all = summarize_drafts(settled.settlements);
+  all.warnings = settled.warnings;
+  all.left_out = settled.left_out;
+  return all;
 }
 
 DraftSummaries preview_shop_settling(TaskCall& call, const NoFields& /*none*/) {

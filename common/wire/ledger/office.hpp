@@ -9,6 +9,7 @@
 
 #include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
+#include "common/wire/ledger/closing.hpp"
 #include "common/wire/ledger/pledges.hpp"
 #include "common/wire/ledger/records.hpp"
 #include "common/wire/ledger/standing_terms.hpp"
@@ -107,7 +108,7 @@ struct SetAccountNumbers {
 };
 using OfficeCommand =
     std::variant<PutSettings, AddExtra, RemoveExtra, PutAgreement, CorrectDocument, MarkLots, SetAccountNumbers,
-                 SetDefaultTerms, SetStandingTerms, AddPledge, RemovePledge, CancelPledge>;
+                 SetDefaultTerms, SetStandingTerms, AddPledge, RemovePledge, CancelPledge, SetClosingDate>;
 
 // Replies.
 
@@ -166,7 +167,7 @@ struct AskBuyerAccount {
   GAVEL_FIELDS(sale, paddle, tax_exemption);
 };
 using OfficeQuestion = std::variant<AskSettings, AskTaxTable, AskSaleEntries, AskAccountNumbers, AskBuyerAccount,
-                                    AskDefaultTerms, AskStandingTerms, AskPledges, AskTermsVersion>;
+                                    AskDefaultTerms, AskStandingTerms, AskPledges, AskTermsVersion, AskClosingDate>;
 
 // Responses.
 
@@ -208,7 +209,7 @@ struct BuyerAccount {
   GAVEL_FIELDS(documents, drafts, deliveries);
 };
 using OfficeAnswer = std::variant<OfficeRefused, SettingsNow, TaxTableNow, SaleEntries, AccountNumbers, BuyerAccount,
-                                  DefaultTerms, StandingTermsList, Pledges, TermsVersion>;
+                                  DefaultTerms, StandingTermsList, Pledges, TermsVersion, ClosingDate>;
 
 }  // namespace gavel::ledger
 

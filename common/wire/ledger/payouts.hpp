@@ -102,9 +102,12 @@ struct PayoutRun {
   HouseAccount house = {};
   std::uint32_t count = 0;
   std::vector<Payout> transfers = {};  ///< Numbered from 1.
+  /// Only in the reply to ConfirmPayoutRun: the day of the payouts, if the closing date has moved them.
+  std::string moved_to = {};
   /// Both the file and the booked payments have this reference.
   std::string reference_of(std::size_t transfer) const { return reference + "-" + std::to_string(transfer); }
-  GAVEL_FIELDS(run, reference, state, created, day, total, sepa, house, count, transfers);
+  GAVEL_FIELDS(run, reference, state, created, day, total, sepa, house, count, transfers, moved_to);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::closed_periods) ? 11 : 10; }
 };
 
 // Commands.

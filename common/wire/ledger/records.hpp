@@ -92,7 +92,7 @@ struct Treatment {
   bool included = false;
   bool gross_premium = false;  ///< The premium that the sale quotes already contains the tax.
   Rate commission_rate = 0;    ///< The tax on the consignor's commission.
-  Rate payout_rate = 0;        ///< The tax on the hammer price that is paid to a consignor who has a VAT ID.
+  Rate payout_rate = 0;        ///< The tax on the hammer price that is paid to a consignor who charges VAT.
   std::string wording = {};    ///< The notice that the law requires, such as "Margin scheme - Works of art".
   std::vector<Translation> translations =
       {};  ///< Of the wording. A line's copy has the right wording and none of these.
@@ -244,7 +244,10 @@ struct LineTerms {
   std::uint32_t tax_revision = 0;        ///< The Settings::revision of its tax table. 0: the oldest known table.
   std::optional<Bands> commission = {};  ///< Set exactly for the sold lots of a settlement.
   std::optional<Bands> standing = {};    ///< The consignor's standing commission, even if another one applied.
-  GAVEL_FIELDS(tax_revision, commission, standing);
+  /// Whether the consignor's standing terms added tax to the hammer price. Absent if the VAT ID decided that.
+  std::optional<bool> vat = {};
+  GAVEL_FIELDS(tax_revision, commission, standing, vat);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::stored_tax_facts) ? 4 : 3; }
   bool operator==(const LineTerms&) const = default;
 };
 
@@ -302,8 +305,10 @@ struct Document {
   Party party = {};  ///< The buyer or the consignor.
   Paddle paddle = 0;
   std::vector<Line> lines = {};
+  std::vector<std::string> waiting = {};  ///< The numbers of the sold lots that a settlement leaves for a later one.
   GAVEL_FIELDS(id, number, position, kind, corrects, corrects_number, reason, sale, sale_title, letterhead, zone,
-               currency, issued, supplied, due, issuer, party, paddle, lines);
+               currency, issued, supplied, due, issuer, party, paddle, lines, waiting);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::waiting_lots) ? 20 : 19; }
   bool operator==(const Document&) const = default;
 };
 

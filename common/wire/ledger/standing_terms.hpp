@@ -2,9 +2,11 @@
 // the families of office.hpp.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "common/base/features.hpp"
@@ -37,14 +39,22 @@ struct DefaultTerms {
   GAVEL_FIELDS(terms);
 };
 
-/// A consignor's commission in every sale. A lot's own commission and an agreement for one sale take precedence.
+/// Whether a settlement adds the treatment's payout rate to the hammer price.
+enum class ConsignorVat : std::uint8_t { by_vat_id = 0, yes = 1, no = 2 };
+constexpr bool is_known(ConsignorVat vat) { return vat <= ConsignorVat::no; }
+inline constexpr std::array<std::string_view, 3> kConsignorVatNames{"default", "yes", "no"};
+constexpr std::string_view words_for(ConsignorVat vat) { return kConsignorVatNames[static_cast<std::size_t>(vat)]; }
+
+/// A consignor's terms in every sale. A lot's own commission and an agreement for one sale take precedence.
 struct StandingTerms {
   std::uint64_t person = 0;
   std::optional<sale::Bands> commission = {};
-  std::string currency = {};  ///< A commission of several bands applies only to sales in this currency.
-  GAVEL_FIELDS(person, commission, currency);
+  std::string currency = {};             ///< A commission of several bands applies only to sales in this currency.
+  std::optional<ConsignorVat> vat = {};  ///< The ledger stores `by_vat_id` as no value.
+  GAVEL_FIELDS(person, commission, currency, vat);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::stored_tax_facts) ? 4 : 3; }
 };
-/// Terms without a commission remove the person's standing terms.
+/// Terms without a commission remove the stored one. Terms without `vat` keep it, because older clients omit it.
 struct SetStandingTerms {
   static constexpr std::uint64_t kKind = 7433;
   static constexpr Level kSince = level_of(Feature::sale_preparation);

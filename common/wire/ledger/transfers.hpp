@@ -59,7 +59,9 @@ struct OffsetBalances {
   std::string document = {};
   std::vector<TransferPart> against = {};  ///< Documents that are open in the other direction. Amounts are above 0.
   std::string idempotency_key = {};
-  GAVEL_FIELDS(document, against, idempotency_key);
+  WallTime date = {};  ///< Of the payout from which the debts are deducted. 0: now.
+  GAVEL_FIELDS(document, against, idempotency_key, date);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::closed_periods) ? 4 : 3; }
 };
 /// As sale::Pay, but it also works after the sale is archived. The reply is Done.
 struct PayOwnInvoice {
