@@ -90,6 +90,10 @@ CallId Client::set_log_level(TimePoint now, const std::string& level, Duration t
   return operate(now, wire::SetLogLevel{0, level}, timeout);
 }
 
+CallId Client::report_site_down(TimePoint now, Uid node, Duration timeout) {
+  return operate(now, wire::ReportSiteDown{0, node}, timeout);
+}
+
 CallId Client::sync_time(TimePoint now, Duration timeout) { return operate(now, wire::SyncTime{}, timeout); }
 
 CallId Client::begin(TimePoint now, wire::CallKind kind, GroupId group, Bytes body, Duration timeout) {

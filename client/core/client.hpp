@@ -56,6 +56,7 @@ class Client {
   CallId recover(TimePoint now, const wire::RecoverGroup& request, Duration timeout);  ///< wire::Operated
   CallId restore(TimePoint now, wire::RestorePiece piece, Duration timeout);           ///< wire::Operated
   CallId sync_time(TimePoint now, Duration timeout);                                   ///< wire::Operated
+  CallId report_site_down(TimePoint now, Uid node, Duration timeout);                  ///< wire::Operated
   CallId set_log_level(TimePoint now, const std::string& level, Duration timeout);     ///< wire::Operated
 
   /// Completes the call as cancelled if it is still open.
@@ -143,7 +144,7 @@ class Client {
   void on(TimePoint, const wire::BackupPiece& piece) { on_operated<wire::BackupQuery>(piece); }
   void on(TimePoint, const wire::Operated& operated) {
     on_operated<wire::TransferLead, wire::SetFaults, wire::RestorePiece, wire::SetLogLevel, wire::RecoverGroup,
-                wire::SyncTime>(operated);
+                wire::SyncTime, wire::ReportSiteDown>(operated);
   }
   /// An answer of the gateway itself, if it is to one of these.
   template <class... Operation, class Message>

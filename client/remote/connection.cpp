@@ -190,6 +190,9 @@ client::Outcome Connection::recover(const wire::RecoverGroup& request) {
   return wait(client_.recover(bus::steady_now(), request, settings_.timeout));
 }
 client::Outcome Connection::sync_time() { return wait(client_.sync_time(bus::steady_now(), settings_.timeout)); }
+client::Outcome Connection::report_site_down(Uid node) {
+  return wait(client_.report_site_down(bus::steady_now(), node, settings_.timeout));
+}
 client::Outcome Connection::set_log_level(const std::string& level) {
   return wait(client_.set_log_level(bus::steady_now(), level, settings_.timeout));
 }

@@ -50,6 +50,7 @@ class Connection final : private bus::ClientSink {
   client::Outcome status();
   client::Outcome clients();
   client::Outcome sync_time();
+  client::Outcome report_site_down(Uid node);
   client::Outcome transfer(GroupId group, Uid to);
   client::Outcome set_faults(const wire::SetFaults& faults);
   client::Outcome backup(const wire::BackupQuery& query);

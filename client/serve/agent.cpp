@@ -7,6 +7,7 @@
 #include "client/serve/backups.hpp"
 #include "client/serve/payment_role.hpp"
 #include "client/serve/programs.hpp"
+#include "client/serve/site_watch.hpp"
 #include "client/serve/store_setting.hpp"
 #include "common/bus/clock.hpp"
 #include "common/bus/watchdog.hpp"
@@ -125,6 +126,7 @@ class Agent {
   Alerts alerts_;
   PeerServer server_;
   PaymentRole payment_;
+  SiteWatch site_watch_{house_};
   bool is_ready_ = false;
   StoreMove store_move_{house_, cluster_, supervisor_};
   TimePoint back_up_at_ = bus::steady_now() + 3s;  ///< The other programs start first.

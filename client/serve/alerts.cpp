@@ -194,9 +194,7 @@ class Alerts::Watch {
     const std::string failure = should_work ? probe_bidding(house_, certificates_) : "";
     accepts_bids_ = should_work && failure.empty();
     if (failure.empty()) return clear_finding(house_, wire::finding::kSiteDown, "site");
-    raise_finding(house_, wire::finding::kSiteDown,
-                  "bidders cannot bid through this machine, because " + failure +
-                      ". Read the log lines that start with web or caddy",
+    raise_finding(house_, wire::finding::kSiteDown, "bidders cannot bid through this machine, because " + failure,
                   "site");
   }
 

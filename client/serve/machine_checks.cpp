@@ -11,6 +11,7 @@
 
 #include "client/print/times.hpp"
 #include "client/serve/findings.hpp"
+#include "client/serve/public_address.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::serve {
@@ -46,10 +47,9 @@ TlsHandshake start_tls(const Descriptor& socket, std::string name) {
 }
 
 /// 0 if there is no response.
-int bidding_status(const bus::Address& server, const std::string& name, bool uses_tls) {
-  const std::string request =
-      "GET /api/health?bidding HTTP/1.1\r\nHost: " + (name.empty() ? bus::to_text(server) : name) +
-      "\r\nConnection: close\r\n\r\n";
+int http_status(const bus::Address& server, const std::string& target, const std::string& name, bool uses_tls) {
+  const std::string request = "GET " + target + " HTTP/1.1\r\nHost: " + (name.empty() ? bus::to_text(server) : name) +
+                              "\r\nConnection: close\r\n\r\n";
   const Descriptor socket = connect_to(server);
   std::string response(std::string_view("HTTP/1.1 200").size(), '\0');
   if (uses_tls) {
@@ -136,22 +136,30 @@ SiteCertificates check_certificates(const House& house, CertificateState elsewhe
           has_domain || (has_alias && has_other_machines)};
 }
 
+bool site_responds(const House& house) {
+  const Config& config = house.config;
+  // The web server refuses this path without asking the cluster. Caddy's HTTP port needs no certificate.
+  constexpr const char* kTarget = "/api/are-you-there";
+  return http_status(config.web_address(), kTarget, "", web_server_has_tls(config)) != 0 &&
+         (!config.has("site.domain") || http_status(config.caddy_address("site.http-port"), kTarget, "", false) != 0);
+}
+
 std::string probe_bidding(const House& house, const SiteCertificates& certificates) {
   const Config& config = house.config;
+  constexpr const char* kTarget = "/api/health?bidding";
   int status = 0;
   if (config.has("site.domain")) {
     const bool needs_alias = certificates.domain == CertificateState::missing && config.has("machine.alias");
     const char* name = needs_alias ? "machine.alias" : "site.domain";
-    status = bidding_status(config.caddy_address("site.https-port"), config[name], true);
+    status = http_status(config.caddy_address("site.https-port"), kTarget, config[name], true);
   } else {
-    const auto is_certificate = [](const std::string& option) { return option.starts_with("--certificate"); };
-    status = bidding_status(
-        config.web_address(), "",
-        config.has("site.certificate") || std::ranges::any_of(config.list("site.options"), is_certificate));
+    status = http_status(config.web_address(), kTarget, "", web_server_has_tls(config));
   }
-  if (status == 0) return "its site does not respond";
+  const std::string advice = ". Read the log lines that start with web or caddy";
+  if (status == 0) return "its site does not respond" + advice;
   // A rate limit for this one address says nothing about other visitors.
-  return status == 200 || status == 429 ? "" : "its site responds with status " + std::to_string(status);
+  if (status == 200 || status == 429) return probe_public_address(house);
+  return "its site responds with status " + std::to_string(status) + advice;
 }
 
 Words shared_settings(const House& house) {

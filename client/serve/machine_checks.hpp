@@ -18,8 +18,11 @@ struct SiteCertificates {
 /// certificate that another machine has for the main domain.
 SiteCertificates check_certificates(const House& house, CertificateState elsewhere, bool has_other_machines);
 
-/// Requests /api/health?bidding as a visitor would, through Caddy if there is a domain. Returns why bidders cannot bid,
-/// or an empty string.
+/// Whether this machine's web server and Caddy send any response. It needs no cluster.
+bool site_responds(const House& house);
+
+/// Requests /api/health?bidding as a visitor would, through Caddy if there is a domain, and then checks site.url.
+/// Returns why bidders cannot bid and what to do, or an empty string.
 std::string probe_bidding(const House& house, const SiteCertificates& certificates);
 
 /// NAME=HASH for each setting that all machines must share. The cluster key salts the hashes, because some are secrets.

@@ -8,6 +8,7 @@
 #include "client/print/output.hpp"
 #include "client/remote/interrupts.hpp"
 #include "client/serve/programs.hpp"
+#include "client/serve/public_address.hpp"
 #include "client/serve/restic_copy.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
@@ -210,7 +211,7 @@ std::vector<SettingsProblem> check_settings(const House& house) {
 }
 
 Words settings_warnings(const House& house, bool is_running) {
-  Words warnings;
+  Words warnings = public_address_warnings(house.config);
   for (const char* name : {"backups.folder", "files.store", "site.certificates"}) {
     warn_of_hidden_paths(house, name, true, warnings);
     warn_of_missing_folder(house, name, warnings);

@@ -386,6 +386,16 @@ struct SyncTime {
   std::uint64_t id = 0;
   GAVEL_FIELDS(id);
 };
+/// From `gavel serve` to every node: the web server or Caddy on the machine of `node` does not respond. The report
+/// expires unless it is repeated. The response is Operated.
+struct ReportSiteDown {
+  static constexpr std::uint64_t kKind = 1021;
+  static constexpr Level kSince = level_of(Feature::site_outages);
+  static constexpr Duration kValidFor = std::chrono::seconds(3);
+  std::uint64_t id = 0;
+  Uid node = {};
+  GAVEL_FIELDS(id, node);
+};
 /// Faults to inject from now on, all others end; only a node that was started with --allow-faults takes it.
 struct SetFaults {
   static constexpr std::uint64_t kKind = 78;
@@ -477,7 +487,7 @@ struct SetLogLevel {
 
 using FromClient = std::variant<Hello, Call, Watch, Unwatch, Ping, StatusQuery, Bye, ClientsQuery, TransferLead,
                                 SetFaults, BackupQuery, RestorePiece, SetLogLevel, Calls, Credential, VisitorCall,
-                                SyncTime, RecoverGroup, VisitorCalls>;
+                                SyncTime, RecoverGroup, VisitorCalls, ReportSiteDown>;
 using ToClient = std::variant<Welcome, Refused, Answer, Pushed, PushedGap, Pong, StatusReport, Redirect, ClientList,
                               Operated, BackupPiece, Answers, WatchStalled>;
 

@@ -21,6 +21,7 @@ inline constexpr const char* kCertificateExpiring = "certificate_expiring";
 inline constexpr const char* kSettingsDiffer = "settings_differ";
 inline constexpr const char* kSettingInvalid = "setting_invalid";
 inline constexpr const char* kSiteDown = "site_down";
+inline constexpr const char* kSiteUnconfirmed = "site_unconfirmed";  ///< This advice fails no check.
 inline constexpr const char* kNoAlertRecipient = "no_alert_recipient";
 inline constexpr const char* kNoOffSiteCopy = "no_off_site_copy";
 inline constexpr const char* kNoMonitor = "no_monitor";

@@ -15,10 +15,11 @@ constexpr Duration kClosesSoon = 60s;
 
 }  // namespace
 
-void AccountsWatch::run(Now now, host::NodeEffects& effects) {
+void AccountsWatch::run(Now now, bool sites_down, host::NodeEffects& effects) {
   for (const auto& [group, hosted] : replicas_.in_upkeep()) {
-    const bool available =
-        !has_closing(hosted) || can_read(now.at, *hosted.machine().next_deadline() - now.wall < kClosesSoon);
+    const bool has_site = !sites_down || !has(hosted.replica->level(), Feature::site_outages);
+    const bool available = !has_closing(hosted) ||
+                           (has_site && can_read(now.at, *hosted.machine().next_deadline() - now.wall < kClosesSoon));
     if (available == hosted.available) continue;
     replicas_.find(group)->available = available;
     replicas_.step(now, group, order::SetAvailable{available}, effects);

@@ -12,7 +12,8 @@ class AccountsWatch {
   AccountsWatch(host::Replicas& replicas, const host::Placement& placement, Passing& passing)
       : replicas_(replicas), placement_(placement), passing_(passing) {}
 
-  void run(Now now, host::NodeEffects& effects);
+  /// `sites_down`: no machine serves visitors (site_reports.hpp), which is an outage too.
+  void run(Now now, bool sites_down, host::NodeEffects& effects);
   /// Returns false unless this is the response to the watch's own read.
   bool on_answer(const wire::Answer& answer);
 

@@ -216,6 +216,11 @@ void Gateway::on(Now now, BytesView routing_id, const wire::Credential& credenti
   guard_.on_credential(now, *clients_.find(routing_id), credential, effects);
 }
 
+void Gateway::on(Now now, BytesView routing_id, const wire::ReportSiteDown& report, host::NodeEffects& effects) {
+  const bool is_known = site_reports_.add(now.at, report.node);
+  send(routing_id, wire::Operated{report.id, is_known, is_known ? "" : "unknown node"}, effects);
+}
+
 void Gateway::on(Now now, BytesView routing_id, wire::Call& call, host::NodeEffects& effects) {
   take(now, routing_id, *clients_.find(routing_id), call, effects);
 }
@@ -757,7 +762,7 @@ void Gateway::run(Now now, host::NodeEffects& effects) {
   end_watches(effects);
   report_slow_disks(now, effects);
   passing_.run(now.at);
-  accounts_watch_.run(now, effects);
+  accounts_watch_.run(now, site_reports_.all_down(now.at), effects);
   ledger_.tick();
   finish_lists(sale_lists_.run(now.at));
   staff_log_.run(now, effects);

@@ -23,6 +23,7 @@
 #include "node/gateway/passing.hpp"
 #include "node/gateway/password_requests.hpp"
 #include "node/gateway/sale_lists.hpp"
+#include "node/gateway/site_reports.hpp"
 #include "node/gateway/staff_log.hpp"
 #include "node/gateway/watches.hpp"
 #include "node/host/counters.hpp"
@@ -96,6 +97,7 @@ class Gateway {
   void on(Now now, BytesView routing_id, wire::Calls& gathered, host::NodeEffects& effects);
   void on(Now now, BytesView routing_id, const wire::Watch& watch, host::NodeEffects& effects);
   void on(Now now, BytesView routing_id, const wire::Unwatch& unwatch, host::NodeEffects& effects);
+  void on(Now now, BytesView routing_id, const wire::ReportSiteDown& report, host::NodeEffects& effects);
   void on(Now now, BytesView routing_id, const wire::Ping& ping, host::NodeEffects& effects);
   void on(Now now, BytesView routing_id, const wire::StatusQuery& query, host::NodeEffects& effects);
 
@@ -190,6 +192,7 @@ class Gateway {
   Gathered gathered_;
   Passing passing_;
   LogIns log_ins_;
+  SiteReports site_reports_{setup_, mesh_};
   AccountsWatch accounts_watch_{replicas_, placement_, passing_};
   PartyLookups parties_{replicas_, placement_, passing_, gathered_};
   Guard guard_;

@@ -10,7 +10,7 @@ import time
 
 from alerted import ADMIN, AlertTest, wait_for_finding
 from processes import Process
-from served import DOMAIN, Served, until
+from served import Served, until
 
 
 class Alerts(AlertTest):
@@ -19,7 +19,7 @@ class Alerts(AlertTest):
         (self.directory / "index").write_text("")
         (self.directory / "ca.conf").write_text("[own]\ndatabase=index\nserial=serial\npolicy=names\n[names]\ncommonName=supplied\n")
         start, end = (time.strftime("%y%m%d%H%M%SZ", time.gmtime(time.time() + 86400 * day)) for day in (first_day, last_day))
-        for line in (f"req -newkey ed25519 -nodes -subj /CN={DOMAIN} -keyout key -out request",
+        for line in ("req -newkey ed25519 -nodes -subj /CN=localhost -keyout key -out request",
                      "ca -batch -config ca.conf -name own -selfsign -keyfile key -in request -out signed -outdir . -rand_serial"
                      f" -md default -notext -startdate {start} -enddate {end}"):
             subprocess.run(["openssl", *line.split()], cwd=self.directory, check=True, capture_output=True)
@@ -31,7 +31,7 @@ class Alerts(AlertTest):
         house = self.with_smtp("north")
         house.authority = self.certificate(-80, 10)
         house.start(f"--set alerts.after=3s --set backups.every=0 --set site.certificate={house.authority}"
-                    f" --set site.url=https://{DOMAIN}:{house.port + 13}")
+                    f" --set site.url=https://localhost:{house.port + 13}")
         admin = house.open_sale()
         house.refuses(f"serve {house.folder} --test-alert", 4, "no admin has a verified e-mail address")
         self.assertEqual([wait_for_finding(house, "certificate_expiring", options)["health"] for options in ("", "--production")],

@@ -155,10 +155,10 @@ keep = 2
 
         north.ask(f"cluster invite {north.folder}")
         south.authority = self.directory / "site.pem"
-        subprocess.run([*f"openssl req -x509 -newkey ed25519 -nodes -subj /CN={DOMAIN}".split(), "-keyout", south.authority,
+        subprocess.run([*"openssl req -x509 -newkey ed25519 -nodes -subj /CN=localhost".split(), "-keyout", south.authority,
                         "-out", south.authority], check=True, capture_output=True)
         south.start(f"--join {self.directory}/house.invite --set site.certificate={south.authority}"
-                    f" --set site.url=https://{DOMAIN}:{south.port + 13}")
+                    f" --set site.url=https://localhost:{south.port + 13}")
         north.ask(f"cluster keygen new.key --after {north.folder}/keys/cluster.key")
         for machine in (north, south, north, south):
             machine.ask("health --wait 100s --expect 2")

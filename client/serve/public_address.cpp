@@ -1,0 +1,137 @@
+#include "client/serve/public_address.hpp"
+
+#include <algorithm>
+
+#include "client/print/output.hpp"
+#include "client/serve/findings.hpp"
+#include "client/serve/run_once.hpp"
+
+namespace gavel::serve {
+namespace {
+
+constexpr const char* kProxyAdvice = R"(set site.options = ["--proxy", "ADDRESS"] with the address of your proxy)";
+
+bool has_web_option(const Config& config, std::string_view name) {
+  return std::ranges::any_of(config.list("site.options"), [name](const auto& word) { return word.starts_with(name); });
+}
+
+struct PublicAddress {
+  bool is_https = false;
+  std::string host = {};
+  std::string origin = {};  ///< As a browser writes it: in lower case, and without a default port.
+  std::string path = {};
+};
+
+PublicAddress public_address_in(const Config& config) {
+  std::string url = config.site_url();
+  for (char& c : url) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  const bool is_https = url.starts_with("https:");
+  const std::size_t start = std::min(url.find(':') + 3, url.size());
+  const std::size_t path = std::min(url.find('/', start), url.size());
+  std::string origin = url.substr(0, path);
+  if (origin.ends_with(is_https ? ":443" : ":80")) origin.resize(origin.rfind(':'));
+  const std::string authority = origin.substr(start);
+  const auto numeric = bus::parse_address(authority);
+  return {is_https, numeric ? numeric->host : authority.substr(0, authority.find(':')), origin,
+          config.site_url().substr(path)};
+}
+
+struct PublicResponse {
+  std::string text = {};
+  std::string status = {};
+  std::string error = {};  ///< Why there is no response.
+
+  bool contains(const char* part) const { return text.find(part) != std::string::npos; }
+};
+
+PublicResponse request_public_health(const Config& config) {
+  constexpr std::size_t kMostBytes = 4096;
+  const PublicAddress address = public_address_in(config);
+  Program curl{"curl", {find_program("curl", "curl"), "--disable", "--silent", "--show-error", "--globoff"}};
+  curl.add({"--noproxy", "*", "--max-time", "10", "--write-out", R"(\n%{http_code}\n)"});
+  // A bid carries this header, and the web server refuses it if a proxy hides the scheme or the host.
+  curl.add({"--header", "Origin: " + address.origin});
+  curl.add({"--url", address.origin + address.path + "/api/health"});
+  PublicResponse response;
+  curl.on_line = [&response](const std::string& line) {
+    if (response.text.size() < kMostBytes) response.text += line;
+    if (!line.empty()) (line.starts_with("curl: ") ? response.error : response.status) = line;
+  };
+  if (const int code = run_once(std::move(curl)); code != 0 && response.error.empty())
+    response.error = "curl " + describe_exit(code);
+  return response;
+}
+
+std::string public_failure_in(const PublicResponse& response) {
+  if (!response.error.empty()) return "cannot be reached (" + cli::harmless(response.error) + ")";
+  if (response.status != "200") return "responds with status " + cli::harmless(response.status);
+  return response.contains(R"({"house":)") ? "" : "shows another site";
+}
+
+}  // namespace
+
+bool web_server_has_tls(const Config& config) {
+  return config.has("site.certificate") || has_web_option(config, "--certificate");
+}
+
+Words public_address_warnings(const Config& config) {
+  if (!config.has("site.url")) return {};
+  const PublicAddress address = public_address_in(config);
+  const bool has_tls = web_server_has_tls(config);
+  const bool has_domain = config.has("site.domain");
+  const bool has_proxy = has_web_option(config, "--proxy");
+  const bool is_local = address.host == "localhost" || bus::is_loopback(address.host);
+  Words warnings;
+  if (has_domain && !has_proxy && address.host != config["site.domain"] && address.host != config["machine.alias"])
+    warnings.emplace_back("site.url: Caddy serves only site.domain, so links lead elsewhere; remove site.url");
+  if (!address.path.empty() && !has_web_option(config, "--base-path"))
+    warnings.emplace_back("site.url: the pages do not work below a path unless site.options has --base-path");
+  if (has_domain || has_proxy) return warnings;
+  if (has_tls && !address.is_https)
+    warnings.emplace_back("site.url: the web server accepts only HTTPS; begin the address with https://");
+  if (!has_tls && address.is_https)
+    warnings.push_back(std::string("site.url: browsers cannot log in or bid over HTTPS; set site.certificate, or ") +
+                       kProxyAdvice);
+  else if (!is_local && bus::is_loopback(config.web_address().host))
+    warnings.push_back(std::string("site.url: the web server accepts only local visitors; change site.listen, or ") +
+                       kProxyAdvice);
+  return warnings;
+}
+
+std::string probe_public_address(const House& house) {
+  if (!house.config.has("site.url")) return {};
+  const std::string url = house.config.site_url();
+  PublicResponse response;
+  if (auto error = failure_of([&] { response = request_public_health(house.config); }); !error.empty())
+    response.error = std::move(error);
+  // A rate limit for this one address says nothing about other visitors.
+  if (cli::interrupted() || response.status == "429") return {};
+  const fs::path record = house.data() / "site-reached";
+  bool was_reached = false;
+  failure_of([&] { was_reached = read_file(record) == url; });
+  // These refusals come from Gavel, which proves that this machine reaches its own address.
+  const bool is_refused = response.contains("host_not_allowed") || response.contains("origin_not_allowed");
+  const std::string failure = public_failure_in(response);
+  if (!failure.empty() && !was_reached && !is_refused) {
+    const Words warnings = public_address_warnings(house.config);
+    raise_finding(
+        house, wire::finding::kSiteUnconfirmed,
+        "from this machine, " + url + " " + failure +
+            ". Open it in a browser. If it works there, use an outside monitor, because Gavel cannot watch it" +
+            (warnings.empty() ? "" : ". Also check " + warnings.front()),
+        "site");
+    return {};
+  }
+  clear_finding(house, wire::finding::kSiteUnconfirmed, "site");
+  if (is_refused)
+    return "its web server refuses browsers that come through " + url +
+           ". Make your proxy send Host and X-Forwarded-Proto, and " + kProxyAdvice;
+  if (!failure.empty())
+    return url + " " + failure +
+           ". Check your proxy, its certificate and the DNS record. Lots are not extended, so pause any sale that is "
+           "closing";
+  if (!was_reached) failure_of([&] { write_file(record, url); });  // The next probe tries again.
+  return {};
+}
+
+}  // namespace gavel::serve

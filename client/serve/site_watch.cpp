@@ -1,0 +1,58 @@
+#include "client/serve/site_watch.hpp"
+
+#include <algorithm>
+
+#include "client/remote/interrupts.hpp"
+#include "client/remote/node_answers.hpp"
+#include "client/serve/machine_checks.hpp"
+#include "client/serve/supervisor.hpp"
+#include "common/bus/clock.hpp"
+
+namespace gavel::serve {
+namespace {
+
+constexpr Duration kSiteWatchInterval = 500ms;
+constexpr Duration kSiteSilence = 2s;
+
+void report_site_to_nodes(const House& house) {
+  const cli::Settings settings = cli::settings_for_one_node(house.operator_settings());
+  cli::Cluster cluster = cli::need(cli::Cluster::at(settings));
+  const wire::StatusReport own = cli::need(cli::report_of(cluster.connection()));
+  cli::need(cluster.require_level(wire::ReportSiteDown::kSince));
+  const auto nodes = cli::need(cluster.nodes());
+  // A node that misses this report gets the next one.
+  cli::at_once(nodes.size(), [&](std::size_t i) {
+    failure_of([&] { cli::Connection(settings, nodes[i].endpoints.client).report_site_down(own.node); });
+  });
+}
+
+}  // namespace
+
+SiteWatch::SiteWatch(const House& house)
+    : house_(house),
+      prober_([this](const std::stop_token& stop) { probe(stop); }),
+      reporter_([this](const std::stop_token& stop) { report(stop); }) {}
+
+void SiteWatch::probe(const std::stop_token& stop) {
+  for (; !stop.stop_requested() && !cli::interrupted(); std::this_thread::sleep_for(kSiteWatchInterval)) {
+    waiting_since_ = std::min(waiting_since_.load(), bus::steady_now());
+    if (site_responds(house_)) waiting_since_ = kNever;
+  }
+}
+
+void SiteWatch::report(const std::stop_token& stop) const {
+  bool was_down = false;
+  std::string last_failure;
+  for (; !stop.stop_requested() && !cli::interrupted(); std::this_thread::sleep_for(kSiteWatchInterval)) {
+    const bool is_down = waiting_since_.load() <= bus::steady_now() - kSiteSilence;
+    if (std::exchange(was_down, is_down) != is_down)
+      log("serve", is_down
+                       ? "this machine's site does not respond; lots are extended while that is true of every machine"
+                       : "this machine's site responds");
+    const std::string failure = is_down ? failure_of([this] { report_site_to_nodes(house_); }) : "";
+    if (std::exchange(last_failure, failure).empty() && !failure.empty() && !cli::interrupted())
+      log("serve", "cannot report the site's outage to the cluster: " + failure);
+  }
+}
+
+}  // namespace gavel::serve
