@@ -107,6 +107,10 @@ GAVEL_REQUEST(sale::SetCurrency, sale::Done, Group::sale, needs(Role::house, "ru
 GAVEL_REQUEST(sale::Reschedule, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
               log_as("reschedule"), secret_except("start end every length"),
               post("/api/sales/{sale}/reschedule", "Change the times of all lots that have not ended"));
+GAVEL_REQUEST(sale::ReopenLots, sale::Done, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
+              log_as("reopen"), secret_except("since end through count"),
+              post("/api/sales/{sale}/reopen-lots",
+                   "Reopen the unbilled English lots that closed by the clock since a time"));
 
 // Queries.
 
@@ -149,6 +153,11 @@ GAVEL_REQUEST(sale::AskListedLots, sale::Lots, Group::sale, kPublic, kNoSubject,
 GAVEL_REQUEST(sale::AskPhoto, sale::PhotoFound, Group::sale, kPublic, kNoSubject, kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(sale::AskMailLots, sale::Mine, Group::sale, needs(Role::owners, "sending e-mail"), kNoSubject, kNotLogged,
               kAllSecret, kNoRoute);
+GAVEL_REQUEST(sale::AskReopenable, sale::Reopenable, Group::sale, needs(Role::house, "running a sale"), kNoSubject,
+              kNotLogged, secret_except("since"),
+              get("/api/sales/{sale}/reopen-lots", "Preview which lots would reopen"));
+GAVEL_REQUEST(sale::AskReopened, sale::Reopened, Group::sale, needs(Role::owners, "sending e-mail"), kNoSubject,
+              kNotLogged, kAllSecret, kNoRoute);
 GAVEL_REQUEST(sale::AskArchivedDocuments, sale::ArchivedDocuments, Group::sale, needs(Role::house, "keeping the books"),
               kNoSubject, kNotLogged, secret_except("after"), kNoRoute);
 GAVEL_REQUEST(sale::AskParties, sale::Parties, Group::sale, needs(Role::house, "identifying bidders and sellers"),

@@ -47,6 +47,10 @@ namespace gavel::sale {
   X(drops_reductions, "a reissued invoice loses its reductions")                  \
   X(ignores_idempotency_key, "a command is booked again although it has the same idempotency key")
 
+#define GAVEL_OUTAGE_MISTAKES(X)                                                                \
+  X(postpones_extended_end, "a postponement adds its days to a closing time that was extended") \
+  X(reopens_billed_lots, "a lot is reopened with others although it has an invoice")
+
 #define GAVEL_HANDOVER_MISTAKES(X)                                                      \
   X(moved_lot_stays, "a moved lot stays for sale at its source")                        \
   X(recall_needs_no_reply, "a recall frees a lot before the target has withdrawn it")   \
@@ -79,7 +83,7 @@ namespace gavel::sale {
 enum class Mistake {
 #define X(name, text) name,
   GAVEL_SALE_MISTAKES(X) GAVEL_BILLING_MISTAKES(X) GAVEL_PARTY_MISTAKES(X) GAVEL_HANDOVER_MISTAKES(X)
-      GAVEL_CORRECTION_MISTAKES(X) GAVEL_PADDLE_MISTAKES(X)
+      GAVEL_CORRECTION_MISTAKES(X) GAVEL_PADDLE_MISTAKES(X) GAVEL_OUTAGE_MISTAKES(X)
 #undef X
           none
 };

@@ -46,9 +46,7 @@ std::uint8_t priority_of(const JobRow& row) {
   return row.document.empty() ? 1 : 2;
 }
 
-bool is_about_account(const JobRow& row) {
-  return row.kind <= Kind::approved && !row.document.starts_with(kRescheduled);
-}
+bool is_about_account(const JobRow& row) { return row.kind <= Kind::approved && !is_sale_notice(row.document); }
 
 std::uint64_t& total_for(TotalsRow& totals, const JobRow& row) {
   return row.state == State::failed ? totals.failed : totals.waiting;

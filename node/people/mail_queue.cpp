@@ -64,7 +64,7 @@ bool Queue::add(WallTime now, const Request& request) {
   // Only nodes at level 4 request notices. An unverified address may be a stranger's, so it gets none about the
   // account.
   if (is_notice(request))
-    return (person->email_verified || request.document.starts_with(kRescheduled)) &&
+    return (person->email_verified || is_sale_notice(request.document)) &&
            add_for_address(now, person->id, person->details.email, request.document, held);
 
   const LotId lot{request.sale, request.lot, request.kind == Kind::closing ? "" : request.account};

@@ -78,8 +78,13 @@ void mark_billed_results(SaleBook& book, Paddle paddle) {
   const PartyKey buyer = book.has_paddle(paddle) ? holder_of(book, paddle).key : PartyKey();
   for (LotIndex index = 0; index < book.size(); ++index) {
     const LotRecord& lot = book.lot(index).record();
-    if (lot.billed || (!lot.live && !lot.entered) || !book.has_paddle(lot.buyer)) continue;
-    if (paddle == 0 || holder_of(book, lot.buyer).key == buyer) book.change(index, [](Lot& one) { one.mark_billed(); });
+    const bool needs_mark = !lot.billed && (lot.live || lot.entered);
+    if ((!needs_mark && !lot.awaits_invoice) || !book.has_paddle(lot.buyer)) continue;
+    if (paddle != 0 && holder_of(book, lot.buyer).key != buyer) continue;
+    book.change(index, [needs_mark](Lot& one) {
+      if (needs_mark) one.mark_billed();
+      one.set_awaits_invoice(false);
+    });
   }
 }
 

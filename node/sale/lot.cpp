@@ -261,10 +261,12 @@ void Lot::correct(LotTerms terms) {
 void Lot::schedule(WallTime start, WallTime end) {
   touch().start = start;
   record_.end = end;
+  record_.delay = {};
 }
 
 void Lot::set_end(WallTime end) {
   touch().end = end;
+  record_.delay = {};
   if (record_.latest != WallTime{}) record_.latest = end + sale_->cap;
 }
 
@@ -272,6 +274,7 @@ void Lot::open(WallTime now, WallTime end) {
   auto& record = touch();
   // Who knows the key knows what was bid until it ended, and is not to know what is bid from now on.
   if (has_ended(record.state)) key_ = proof_key(sale_->secret, terms().number, ++record.round);
+  if (end != record.end) record.delay = {};
   record.state = State::open;
   record.live = end == WallTime{};
   record.start = now;
@@ -279,7 +282,7 @@ void Lot::open(WallTime now, WallTime end) {
   record.latest = sale_->cap == Duration{} || record.live ? WallTime{} : end + sale_->cap;
   record.closed = record.paused = {};
   record.buyer = record.offered_to = 0;
-  record.unsold = record.offered_on = record.entered = record.billed = false;
+  record.unsold = record.offered_on = record.entered = record.billed = record.awaits_invoice = false;
   record.until = {};
   record.price = record.ask = 0;
   record.calls = 0;
@@ -337,6 +340,7 @@ void Lot::close(WallTime now, Paddle paddle) {
   auto& record = touch();
   record.closed = now;
   record.short_outages = record.early_outages = {};
+  record.delay = {};
   if (paddle != 0) {
     record.floor = paddle;
     record.floor_bid = standing().offer;

@@ -38,6 +38,17 @@ struct BidEffect {
   bool outbid = false;  ///< An earlier maximum bid beat it at once.
 };
 
+/// How far outages have moved a lot's closing time from the one that was announced.
+struct OutageDelay {
+  WallTime outage = {};  ///< When the outage began that has added `added`.
+  Duration added = {};
+  WallTime postponed_from = {};  ///< The closing time before a long outage postponed it. 0 if none has.
+  GAVEL_FIELDS(outage, added, postponed_from);
+  bool operator==(const OutageDelay&) const = default;
+
+  Duration added_by(WallTime began) const { return outage == began ? added : Duration{}; }
+};
+
 /// What a lot is besides its bids, as it stands in snapshots.
 struct LotRecord {
   LotTerms terms;
@@ -77,10 +88,13 @@ struct LotRecord {
   std::uint64_t identity = 0;  ///< Survives edits and renumbering. While it is 0, the number identifies the lot.
   ShortOutages short_outages;  ///< Those that have extended its closing.
   ShortOutages early_outages;  ///< Those that have moved a Dutch lot or an offer before its grace period.
+  OutageDelay delay;
+  bool awaits_invoice = false;  ///< It was sold by the clock, and its buyer has not been billed since.
   GAVEL_FIELDS(terms, state, live, start, end, latest, paused, closed, buyer, price, floor, floor_bid, unsold,
                offered_on, offered_to, until, out, ask, calls, voided, notes, offers, round, chain, entered, billed,
-               identity, short_outages, early_outages);
+               identity, short_outages, early_outages, delay, awaits_invoice);
   static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::site_outages)) return 31;
     return has(level, Feature::stall_outages) ? 29 : has(level, Feature::sale_day) ? 27 : 24;
   }
 };
@@ -151,6 +165,8 @@ class Lot {
   /// The lot must be sold. It becomes passed, and the buyer's bids become void so that they cannot win it again.
   void cancel_sale(std::span<const Paddle> buyers_paddles);
   void mark_billed() { touch().billed = true; }
+  void set_awaits_invoice(bool awaits) { touch().awaits_invoice = awaits; }
+  void set_delay(const OutageDelay& delay) { touch().delay = delay; }
   void set_identity(std::uint64_t identity) { touch().identity = identity; }
   /// Sells a lot that is planned, sold or passed, whatever its bids are.
   void enter_result(WallTime now, Paddle buyer, Amount price);

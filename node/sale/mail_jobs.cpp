@@ -271,28 +271,30 @@ class NoticeMail final : public outbox::Source {
   WallTime gather_until_;
 };
 
-/// Sends each registered bidder one message about a new schedule.
+/// Sends each registered bidder one message about a new schedule, or about reopened lots.
 class ScheduleMail final : public outbox::Source {
  public:
   explicit ScheduleMail(const SaleService& sale) : Source({.interval = 250ms}), sale_(sale) {}
 
   bool list(const outbox::View& view, outbox::Jobs& due) override {
     const SaleBook& book = sale_.book();
-    ScheduleAnnounced progress = book.record().schedule_mail;
+    const bool reopens = book.record().reopening_mail.next != 0;
+    ScheduleAnnounced progress = reopens ? book.record().reopening_mail : book.record().schedule_mail;
     if (progress.next == 0 || book.record().archived != WallTime{} || !sends_mail(book, view)) return true;
-    const std::string change = "schedule/" + std::to_string(progress.changed.micros);
+    const std::string change = (reopens ? "reopened/" : "schedule/") + std::to_string(progress.changed.micros);
     const std::string job = change + " " + std::to_string(progress.next);
     mail::QueueMail queue = empty_mail_batch(book);
     for (; progress.next <= book.bidders() && queue.requests.size() < mail::kMaxBatch; ++progress.next) {
       if (!book.has_paddle(progress.next)) continue;
       const PartyKey party = holder_of(book, progress.next).key;
       if (party.kind == PartyKind::name) continue;
-      queue.requests.push_back({.key = mail_key_prefix(book) + change,
-                                .person = party.person,
-                                .account = party.name.empty() ? book.bidder(progress.next).name : party.name,
-                                .sale = book.terms().sale,
-                                .document = std::string(mail::kRescheduled) + book.terms().sale,
-                                .time = progress.changed});
+      queue.requests.push_back(
+          {.key = mail_key_prefix(book) + change,
+           .person = party.person,
+           .account = party.name.empty() ? book.bidder(progress.next).name : party.name,
+           .sale = book.terms().sale,
+           .document = std::string(reopens ? mail::kReopened : mail::kRescheduled) + book.terms().sale,
+           .time = progress.changed});
     }
     if (progress.next > book.bidders()) progress.next = 0;
     due.push_back(queue_mail(job, std::move(queue), {ServiceKind::sale, wire::encode_as<Command>(progress)}));

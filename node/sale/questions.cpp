@@ -21,6 +21,7 @@
 #include "node/sale/participant.hpp"
 #include "node/sale/parties.hpp"
 #include "node/sale/privacy.hpp"
+#include "node/sale/reopening.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {
@@ -360,6 +361,14 @@ Answer answer(const SaleBook& book, const Query& reader, const AskNotices& ask) 
   }
   page.more = page.upto < board.last();
   return page;
+}
+
+Answer answer(const SaleBook& book, const Query& /*reader*/, const AskReopenable& ask) {
+  return preview_reopening(book, ask);
+}
+
+Answer answer(const SaleBook& book, const Query& /*reader*/, const AskReopened& ask) {
+  return reopened_lots(book, ask);
 }
 
 Answer answer(const SaleBook& book, const Query& /*reader*/, const AskOutcome& ask) {

@@ -7,6 +7,9 @@
 namespace gavel::sale {
 namespace {
 
+/// The least time that bidders get when an admin brings postponed lots forward.
+constexpr Duration kLeastNotice = 15min;
+
 struct Timetable {
   WallTime start = {};
   std::vector<std::pair<LotIndex, WallTime>> ends = {};  ///< A lot that a clerk sells has the end 0.
@@ -56,13 +59,19 @@ Result<Timetable> timetable_for(const SaleBook& book, const Reschedule& change, 
   return table;
 }
 
+bool is_postponed(const LotRecord& lot) { return lot.delay.postponed_from != WallTime{}; }
+
 /// Bidders rely on the time that they have left. A live lot can be sold as soon as its sale starts.
-Result<void> check_no_earlier(const SaleBook& book, const Timetable& table) {
+Result<void> check_no_earlier(const SaleBook& book, const Timetable& table, WallTime now) {
   for (const auto& [index, end] : table.ends) {
     const LotRecord& lot = book.lot(index).record();
     if (end == WallTime{} && lot.end != WallTime{})
       return fail("sale_has_bids"_code, "cannot turn a timed sale with bids into a live one. Give a closing time");
-    if (end < lot.end || std::max(end, table.start) < book.record().start)
+    if (is_postponed(lot) && end < std::min(lot.end, now + kLeastNotice))
+      return fail("sale_has_bids"_code,
+                  "bidders need 15 minutes' notice before a postponed lot closes. Choose a later time");
+    if (is_postponed(lot) ? end < lot.delay.postponed_from
+                          : end < lot.end || std::max(end, table.start) < book.record().start)
       return fail("sale_has_bids"_code, "the sale has bids, so lot " + lot.terms.number +
                                             " cannot close earlier than announced. Choose a later time");
   }
@@ -84,10 +93,13 @@ Reply SaleService::on(const Context& context, const Reschedule& change, Events& 
   const auto table = timetable_for(*book_, change, context.time, context.level);
   if (!table) return refused(table.error());
   if (has_bids)
-    if (const auto later = check_no_earlier(*book_, *table); !later) return refused(later.error());
+    if (const auto later = check_no_earlier(*book_, *table, context.time); !later) return refused(later.error());
   if ((has_bids || !change.reason.empty()) && !is_reason(change.reason))
     return refused("reason_required"_code, reason_required());
 
+  // Even a sale without bids has mailed its postponement, so it must mail the correction.
+  const bool was_postponed = std::ranges::any_of(
+      table->ends, [this](const auto& entry) { return is_postponed(book_->lot(entry.first).record()); });
   bool stays_open = false;
   for (const auto& [index, end] : table->ends) {
     const State state = book_->lot(index).state();
@@ -104,7 +116,7 @@ Reply SaleService::on(const Context& context, const Reschedule& change, Events& 
     if (has_ended(state)) tell(context, index, events, Note{context.slot, context.time, "rescheduled", change.reason});
   }
   if (!stays_open) record.start = table->start;
-  if (has_bids) record.schedule_mail = {context.time, 1};
+  if (has_bids || was_postponed) record.schedule_mail = {context.time, 1};
   book_->mail().forget_announced();
   book_->billing().link().touch();
   push_note(context, "rescheduled", change.reason, events);
@@ -113,7 +125,10 @@ Reply SaleService::on(const Context& context, const Reschedule& change, Events& 
 }
 
 Reply SaleService::on(const Context& /*context*/, const ScheduleAnnounced& announced, Events& /*events*/) {
-  ScheduleAnnounced& progress = book_->record().schedule_mail;
+  SaleRecord& record = book_->record();
+  ScheduleAnnounced& progress = announced.changed == record.reopening_mail.changed && record.reopening_mail.next != 0
+                                    ? record.reopening_mail
+                                    : record.schedule_mail;
   if (announced.changed == progress.changed && progress.next != 0 &&
       (announced.next == 0 || announced.next > progress.next))
     progress = announced;

@@ -65,6 +65,14 @@ struct RestoreHold {
   bool operator==(const RestoreHold&) const = default;
 };
 
+/// A period without bidding. It spans several outages if one follows another, as when a restart does not help.
+struct Downtime {
+  WallTime began = {};
+  WallTime until = {};
+  GAVEL_FIELDS(began, until);
+  bool operator==(const Downtime&) const = default;
+};
+
 /// What a sale is besides its bidders and lots, as it stands in snapshots.
 struct SaleRecord {
   Terms terms;
@@ -89,9 +97,13 @@ struct SaleRecord {
   ScheduleAnnounced schedule_mail;  ///< Which bidders have yet to learn of the latest rescheduling.
   RestoreHold hold;
   LatestOutage outage;
+  Downtime downtime;
+  ScheduleAnnounced reopening_mail;  ///< As schedule_mail, for the latest ReopenLots.
   GAVEL_FIELDS(terms, paused, notes, live, clerk, steps, lots, now, founded, revision, edition, start, archived, import,
-               restores, presentation, galleries, moves, parties, schedule_mail, hold, outage);
+               restores, presentation, galleries, moves, parties, schedule_mail, hold, outage, downtime,
+               reopening_mail);
   static constexpr std::size_t fields_at(Level level) {
+    if (has(level, Feature::site_outages)) return 24;
     if (has(level, Feature::stall_outages)) return 22;
     return level < 3 ? 14 : has(level, Feature::lot_handover) ? 21 : 17;
   }

@@ -333,13 +333,14 @@ void SaleService::advance(const Context& context, WallTime now, Events& events) 
   for (auto due = book_->next_due(); due && due->first <= now; due = book_->next_due()) {
     const auto [at, index] = *due;
     const State before = book_->lot(index).state();
-    book_->change(index, [time = at](Lot& lot) {
+    book_->change(index, [&context, time = at](Lot& lot) {
       if (lot.record().offered_to != 0)
         lot.answer(false);
       else if (lot.state() == State::planned)
         lot.open(time, lot.record().end);
       else
         lot.close(time);
+      if (lot.state() == State::sold && has(context.level, Feature::site_outages)) lot.set_awaits_invoice(true);
     });
     if (before != State::planned || has_ended(book_->lot(index).state())) tell(context, index, events);
     opened = opened || before == State::planned;

@@ -72,7 +72,9 @@ class SaleService {
   void advance(const Context& context, WallTime now, Events& events);
   void rest_without_clerk(const Context& context, WallTime now, Events& events);
   void extend_after_outage(const Context& context, Duration length, bool by_new_leader, Events& events);
-  void put_off(const Context& context, const BiddingOutage& outage, Events& events);
+  /// Returns false unless the downtime since `began` is long enough to move the timed lots to another day.
+  bool postpone(const Context& context, const BiddingOutage& outage, WallTime began, Events& events);
+  void put_off(const Context& context, const BiddingOutage& outage, WallTime began, Events& events);
   void extend_after_clock_step(const Context& context, Duration step, Events& events);
 
   // What is sold, and under which terms (catalogue.cpp).
@@ -132,6 +134,9 @@ class SaleService {
   // Lots that move between sales, or to the shop (moves.cpp).
   class Mover;
   Bytes on_handover(const Context& context, BytesView bytes, Events& events);
+
+  // Lots that closed during an outage that the cluster did not see (reopening.cpp).
+  Reply on(const Context& context, const ReopenLots& request, Events& events);
 
   // Results that staff enter (entered_results.cpp).
   Reply on(const Context& context, const EnterResults& enter, Events& events);

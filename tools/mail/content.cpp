@@ -156,6 +156,34 @@ ClusterResult<void> add_schedule(const Gathering& from, Content& content) {
   return {};
 }
 
+ClusterResult<void> add_reopened_lots(const Gathering& from, Content& content) {
+  const std::string id = from.job.document.substr(kReopened.size());
+  auto remote = cli::RemoteSale::open(from.cluster, id);
+  content.obsolete = remote ? remote->listed().archived.has_value() : remote.error().kind == cli::ErrorKind::not_found;
+  if (content.obsolete) return {};
+  if (!remote) return cli::fail(remote.error());
+  const auto view = remote->view();
+  if (!view) return cli::fail(view.error());
+  const auto reopened = remote->call(sale::AskReopened{from.recipient.person, from.recipient.account});
+  if (!reopened) return cli::fail(reopened.error());
+  content.obsolete = reopened->first_end == WallTime{};
+  const std::string zone =
+      view->terms.zone.empty() ? from.cluster.house_rules_near().value_or({}).zone : view->terms.zone;
+  const auto shown = [&](WallTime time) { return time_text(time, zone, from.language, view->terms.limit.currency); };
+  for (const sale::MyLot& lot : reopened->lots) {
+    Fields& listed = content.values.lots.emplace_back(lot_id_fields(from, id, lot.view.number));
+    listed["sale_title"] = view->terms.title;
+    listed["title"] = lot.title;
+    listed["end"] = shown(lot.view.end);
+  }
+  Fields& fields = content.values.fields;
+  fields["sale_title"] = view->terms.title;
+  fields["sale_url"] = from.site + "/sales/" + url_segment(id);
+  fields["first_end"] = shown(reopened->first_end);
+  fields["count"] = reopened->lots.empty() ? "" : std::to_string(reopened->lots.size());
+  return {};
+}
+
 /// Whether the name has the form that a sign-up without a name gets. It cannot carry a message to a stranger.
 bool is_generated_name(std::string_view account) {
   constexpr std::string_view kPrefix = "bidder-";
@@ -320,6 +348,7 @@ ClusterResult<RequestedContent> request_content(cli::Cluster& cluster, GroupId q
 ClusterResult<void> gather(const Gathering& from, Content& content) {
   const Kind kind = from.job.kind;
   if (is_notice(from.job) && from.job.document.starts_with(kRescheduled)) return add_schedule(from, content);
+  if (is_notice(from.job) && from.job.document.starts_with(kReopened)) return add_reopened_lots(from, content);
   if (is_notice(from.job)) {
     content.values.fields["account_url"] = from.site + "/account/settings";
     return {};

@@ -2,6 +2,7 @@
 // bidder's response to an offer.
 #include "client/cli/sale/blocking.hpp"
 #include "client/cli/sale/command.hpp"
+#include "client/cli/sale/reopening.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
 
@@ -44,6 +45,11 @@ void intervene_in_lot(Context& context, const TypedWords& typed, sale::Action ac
 template <sale::Action Action>
 void with_lot(Context& context, const TypedWords& typed) {
   intervene_in_lot(context, typed, Action);
+}
+
+void reopen_one_or_many(Context& context, const TypedWords& typed) {
+  if (typed.has("--since") || typed.has("--until") || typed.has("--dry-run")) return reopen_lots_since(context, typed);
+  intervene_in_lot(context, typed, sale::Action::reopen);
 }
 
 void intervene_in_whole_sale(Context& context, OpenedSale& opened, const sale::Intervene& command) {
@@ -118,9 +124,13 @@ void add_sale_corrections(const SaleGroups& under, Context& context) {
            "lot end winter/12A --reason \"as announced\"");
   of_house(with_lot<Action::withdraw>, "withdraw", "Withdraw a lot and cancel its bids (admin)",
            "lot withdraw winter/12A --reason \"not genuine\"");
-  of_house(with_lot<Action::reopen>, "reopen", "Reopen a lot with its valid bids (admin)",
-           "lot reopen winter/12A --duration 10m --reason \"a bidder was cut off\"")
-      .takes("--for TIME", "Keep the lot open for this long")
+  of_house(reopen_one_or_many, "reopen", "Reopen one or many lots with their valid bids (admin)",
+           "lot reopen winter/12A --duration 10m --reason \"a bidder was cut off\"\n"
+           "lot reopen winter --since \"2027-06-20 18:00\" --duration 1d --reason outage")
+      .takes("--since TIME", "Reopen the sale's unbilled English lots that closed by the clock since then")
+      .takes("--until TIME", "With --since, close the first lot at this time")
+      .flag("--dry-run", "With --since, only list the lots")
+      .takes("--for TIME", "Keep the lot, or the first of several, open for this long")
       .flag("--live", "Keep the lot open until the clerk sells it (default for a live lot)");
   of_house(with_lot<Action::offer_next>, "offer",
            "Offer a lot to the next bidder at their highest bid, in place of its buyer (admin)",

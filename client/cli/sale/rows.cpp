@@ -12,7 +12,8 @@ namespace gavel::cli {
 namespace {
 
 std::string shown_value(const std::string& key, const Row& value) {
-  const bool is_time = key == "time" || key == "starts" || key == "ends" || key == "accepted" || key == "added";
+  const bool is_time =
+      key == "time" || key == "starts" || key == "ends" || key == "ended" || key == "accepted" || key == "added";
   std::string text = is_time ? moment_in(value) : cell(value);
   if (is_time && text.find('.') != std::string::npos) text.erase(text.find('.'), 4);
   return text;

@@ -23,9 +23,13 @@ inline constexpr std::array<std::string_view, 5> kNoticeNames{
     "address_requested", "address_changed", "password_changed", "second_factor_on", "second_factor_off"};
 constexpr std::string_view words_for(Notice notice) { return kNoticeNames[static_cast<std::size_t>(notice)]; }
 
-/// These travel in the same way. The second is followed by the ID of the sale.
+/// These travel in the same way. The last two are followed by the ID of the sale.
 inline constexpr std::string_view kBankAccountChanged = "bank_account_changed";
 inline constexpr std::string_view kRescheduled = "rescheduled/";
+inline constexpr std::string_view kReopened = "reopened/";
+constexpr bool is_sale_notice(std::string_view document) {
+  return document.starts_with(kRescheduled) || document.starts_with(kReopened);
+}
 
 /// For a Request, a Job or a stored job.
 template <class Message>

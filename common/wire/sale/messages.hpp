@@ -20,6 +20,7 @@
 #include "common/wire/sale/parties.hpp"
 #include "common/wire/sale/preparation.hpp"
 #include "common/wire/sale/records.hpp"
+#include "common/wire/sale/reopening.hpp"
 #include "common/wire/sale/results.hpp"
 
 namespace gavel::sale {
@@ -382,11 +383,12 @@ struct SetPresentation {
     return has(level, Feature::sale_preparation) ? 7 : 5;
   }
 };
-using Command = std::variant<PutLot, Register, Schedule, Bid, Intervene, VoidBid, Respond, Desk, Tick, SetTerms, Import,
-                             PutPicture, Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos,
-                             SetPresentation, MailQueued, IssueSettlements, PassResults, RequestFinished, InvoicesMoved,
-                             KeepDocuments, CancelSale, ConfirmParty, FollowPeople, RecordParties, KnockDown,
-                             EnterResults, BlockBidder, EditLots, Reschedule, ScheduleAnnounced, SetCurrency>;
+using Command =
+    std::variant<PutLot, Register, Schedule, Bid, Intervene, VoidBid, Respond, Desk, Tick, SetTerms, Import, PutPicture,
+                 Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos, SetPresentation, MailQueued,
+                 IssueSettlements, PassResults, RequestFinished, InvoicesMoved, KeepDocuments, CancelSale, ConfirmParty,
+                 FollowPeople, RecordParties, KnockDown, EnterResults, BlockBidder, EditLots, Reschedule,
+                 ScheduleAnnounced, SetCurrency, ReopenLots>;
 
 // Replies to commands.
 
@@ -607,7 +609,7 @@ struct Query {
 using Question =
     std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices, AskReceipt,
                  AskBidders, AskCatalogue, AskBook, AskChain, Query, AskDescribedLots, AskListedLots, AskPhoto,
-                 AskObligations, AskMailLots, AskOutcome, AskArchivedDocuments, AskParties>;
+                 AskObligations, AskMailLots, AskOutcome, AskArchivedDocuments, AskParties, AskReopenable, AskReopened>;
 
 // Answers.
 
@@ -755,9 +757,9 @@ struct PhotoFound {
   Photo photo = {};
   GAVEL_FIELDS(photo);
 };
-using Answer =
-    std::variant<Refused, SaleView, Lots, Story, Bids, Mine, Bidders, Catalogue, Picture, Notices, Invoices, Receipt,
-                 Chain, PhotoFound, Obligations, RequestOutcome, InLedger, ArchivedDocuments, Parties>;
+using Answer = std::variant<Refused, SaleView, Lots, Story, Bids, Mine, Bidders, Catalogue, Picture, Notices, Invoices,
+                            Receipt, Chain, PhotoFound, Obligations, RequestOutcome, InLedger, ArchivedDocuments,
+                            Parties, Reopenable, Reopened>;
 
 }  // namespace gavel::sale
 
