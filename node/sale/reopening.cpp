@@ -89,8 +89,9 @@ Reply SaleService::on(const Context& context, const ReopenLots& request, Events&
 }
 
 Reopened reopened_lots(const SaleBook& book, const AskReopened& ask) {
-  std::vector<Paddle> paddles = book.paddles_held_by(ask.person);
-  if (!ask.account.empty() && !book.has_no_account(ask.account)) paddles.push_back(book.paddle_of(ask.account));
+  Paddle own = book.paddle_of_person(ask.person);
+  if (own == 0 && !book.has_no_account(ask.account)) own = book.paddle_of(ask.account);
+  const auto paddles = own == 0 ? std::span<const Paddle>() : book.paddles_with_same_owner(own);
   Reopened reopened;
   for (const auto& [number, index] : book.by_number()) {
     const Lot& lot = book.lot(index);
@@ -98,7 +99,7 @@ Reopened reopened_lots(const SaleBook& book, const AskReopened& ask) {
     if (lot.record().round == 0 || has_ended(lot.state()) || end == WallTime{}) continue;
     if (reopened.first_end == WallTime{} || end < reopened.first_end) reopened.first_end = end;
     const auto has_bid = [&lot](Paddle paddle) { return std::ranges::binary_search(lot.paddles(), paddle); };
-    if (reopened.lots.size() < kMaxPage && std::ranges::any_of(paddles, has_bid))
+    if (reopened.lots.size() < kMaxPage && (has_bid(own) || std::ranges::any_of(paddles, has_bid)))
       reopened.lots.push_back({lot.terms().title, lot.terms().taxed, public_view(lot, book.now())});
   }
   return reopened;
