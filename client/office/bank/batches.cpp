@@ -5,13 +5,11 @@
 #include "client/office/bank/values.hpp"
 #include "client/print/zones.hpp"
 #include "common/base/digest.hpp"
+#include "common/ledger/payment_kinds.hpp"
 #include "common/ledger/reversals.hpp"
 
 namespace gavel::bank {
 namespace {
-
-/// Starts the reference of every imported payment.
-constexpr std::string_view kImportedPrefix = "bank-";
 
 /// `booked` has what earlier lines of this import pay on each invoice.
 ledger::BankBooking booking_for(const Proposal& proposal, std::map<std::string, ledger::Amount>& booked) {
@@ -22,8 +20,9 @@ ledger::BankBooking booking_for(const Proposal& proposal, std::map<std::string, 
       .source = line.source,
       .date = cli::parse_time(print_day(line.day) + " 12:00", proposal.zone).value_or(noon_in_utc),
       .currency = line.amount.currency,
-      .reference = std::string(proposal.reason == Reason::none ? kMatchedPrefix : kImportedPrefix) +
-                   line.key.substr(std::max<std::size_t>(line.key.size(), 10) - 10),
+      .reference =
+          std::string(proposal.reason == Reason::none ? ledger::kMatchedReference : ledger::kImportedReference) +
+          line.key.substr(std::max<std::size_t>(line.key.size(), 10) - 10),
       .recorded = proposal.recorded,
       .again = proposal.was_reversed};
   for (const Share& share : proposal.shares) {
@@ -50,8 +49,8 @@ Result<void> check_choices(const std::vector<Proposal>& proposals, const Choices
 std::vector<ledger::Payment> imported_payments(const ledger::Statement& invoice) {
   std::vector<ledger::Payment> imported;
   for (const ledger::Payment& payment : invoice.payments)
-    if (invoice.document.kind == ledger::DocumentKind::invoice && payment.method == ledger::Method::bank &&
-        payment.amount > 0 && payment.reference.starts_with(kImportedPrefix) && !ledger::is_reversed(invoice, payment))
+    if (invoice.document.kind == ledger::DocumentKind::invoice &&
+        ledger::classify(payment).kind == ledger::PaymentKind::imported && !ledger::is_reversed(invoice, payment))
       imported.push_back(payment);
   return imported;
 }

@@ -405,7 +405,7 @@ class Matcher {
     if (!matches(credit)) return;
     // Staff may have booked this transfer from another format, and on another invoice than the one that it names.
     find_payment(credit, 0, [&](const ReceivedTransfer& transfer) {
-      return is_from_other_format(transfer, credit) && !transfer.reference.starts_with(kMatchedPrefix);
+      return is_from_other_format(transfer, credit) && !transfer.is_exact_match;
     });
     if (credit.proposal.recorded.empty()) propose(credit.proposal, Status::match, Reason::none, credit.named.invoices);
   }

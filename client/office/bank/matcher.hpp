@@ -87,9 +87,6 @@ inline constexpr std::array<std::string_view, 23> kReasonNames{"",
                                                                "future_date"};
 constexpr std::string_view words_for(Reason reason) { return kReasonNames[static_cast<std::size_t>(reason)]; }
 
-/// Starts the reference of a payment whose line has named its invoices exactly.
-inline constexpr std::string_view kMatchedPrefix = "bank-match-";
-
 struct Share {
   std::string invoice = {};
   std::string buyer = {};

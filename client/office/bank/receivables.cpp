@@ -8,6 +8,7 @@
 #include "client/print/zones.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/ledger/parties.hpp"
+#include "common/ledger/payment_kinds.hpp"
 #include "common/ledger/reversals.hpp"
 #include "common/ledger/totals.hpp"
 
@@ -118,6 +119,7 @@ void Receivables::add_payments(const ledger::Statement& statement,
     transfer.day = day_in_zone(payment.time, statement.document.zone);
     transfer.amount = {transfer.amount.minor + payment.amount, statement.document.currency};
     transfer.reference = payment.reference;
+    transfer.is_exact_match = ledger::classify(payment).is_exact_match;
     transfer.invoices.push_back(invoices.size() - 1);
     transfer.is_reversed =
         ledger::is_reversed(statement, payment) || ledger::is_refunded_as_reversal(statement, payment);

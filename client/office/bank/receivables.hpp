@@ -40,6 +40,7 @@ struct ReceivedTransfer {
   InvoiceList invoices = {};
   std::set<std::string> sources = {};  ///< Of its bank lines. Empty if staff have only typed it.
   bool is_reversed = false;
+  bool is_exact_match = false;
   bool is_taken = false;  ///< The matcher has found its line.
 };
 

@@ -1,7 +1,9 @@
 // Previews and books a bank statement.
 #include "client/office/bank/values.hpp"
 #include "client/office/recipient_name.hpp"
+#include "client/staff/bank_dates.hpp"
 #include "client/staff/bank_import.hpp"
+#include "client/staff/closing.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/ledger/totals.hpp"
 
@@ -65,9 +67,14 @@ struct BankPreviewLine {
   std::string group = {};
   std::string extra_text = {};
   std::string unknown_words = {};
-  GAVEL_FIELDS(line, date, amount, name, text, status, reason, refusal, invoices, group, extra_text, unknown_words);
+  std::string moved_to = {};
+  std::string before_sale = {};
+  GAVEL_FIELDS(line, date, amount, name, text, status, reason, refusal, invoices, group, extra_text, unknown_words,
+               moved_to, before_sale);
   static constexpr FieldNote kNotes[]{
       {"group", "For a suggestion: name_and_amount if both agree, or else its reason"},
+      {"moved_to", "The first open day, on which a line of the closed period is booked"},
+      {"before_sale", "The day of the sale, if the line is dated before it"},
       {"extra_text", "From unused columns and continuation rows"},
       {"unknown_words", "The cells that may mark this credit as a debit or as not booked"}};
 };
@@ -111,7 +118,8 @@ struct BankPreview {
       {"choices", "The readings of an ambiguous file. Add the options of one to the request"}};
 };
 
-BankPreviewLine bank_preview_line(std::size_t number, const bank::Proposal& proposal) {
+BankPreviewLine bank_preview_line(std::size_t number, const bank::Proposal& proposal,
+                                  const staff::BankDateNote& dates) {
   const bank::Line& line = proposal.line;
   BankPreviewLine shown{static_cast<std::uint32_t>(number),
                         bank::print_day(line.day),
@@ -123,6 +131,8 @@ BankPreviewLine bank_preview_line(std::size_t number, const bank::Proposal& prop
                         proposal.refusal};
   for (const bank::Share& share : proposal.shares)
     shown.invoices.push_back({share.invoice, share.buyer, share.amount, share.open});
+  shown.moved_to = dates.moved_to;
+  shown.before_sale = dates.before_sale;
   shown.group = group_of(proposal);
   shown.extra_text = line.extra_text;
   shown.unknown_words = line.unknown_words;
@@ -163,6 +173,7 @@ BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
   for (const BankAssignment& one : request.assign) assignments[one.line] = one.invoices;
   auto proposals = must(bank::match_lines(file.lines, books, assignments));
   preview.fingerprint = bank::fingerprint_of(proposals);
+  const auto dates = staff::bank_date_notes(proposals, books, must(staff::closed_period(call.cluster)));
   if (!request.confirm.empty()) {
     if (request.confirm != preview.fingerprint)
       throw TaskFailure(cli::ErrorKind::rejected,
@@ -175,8 +186,8 @@ BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
       preview.layout_problem = stored.error().message;
     preview.layout = file.stored_layout;
   }
-  for (const bank::Proposal& proposal : proposals)
-    preview.lines.push_back(bank_preview_line(preview.lines.size() + 1, proposal));
+  for (std::size_t i = 0; i < proposals.size(); ++i)
+    preview.lines.push_back(bank_preview_line(i + 1, proposals[i], dates[i]));
   return preview;
 }
 

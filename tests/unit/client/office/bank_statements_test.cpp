@@ -9,6 +9,7 @@
 #include "client/office/bank/values.hpp"
 #include "client/sheet/table.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/ledger/payment_kinds.hpp"
 #include "common/ledger/reversals.hpp"
 
 namespace gavel::bank {
@@ -238,7 +239,7 @@ TEST_CASE_METHOD(BankDesk, "bank: a transfer that staff gave to another invoice 
   books.known = {{"key", "CAMT", noon, pay(2, 250).id}};
   CHECK(proposal("250,,winter-0003") == "recorded other_statement winter-0002");
   CHECK(proposal("250,Bert Muster,winter-0003") == "match winter-0003");
-  books.documents[1].payments[0].reference = kMatchedPrefix;
+  books.documents[1].payments[0].reference = ledger::kMatchedReference;
   CHECK(proposal("250,,winter-0003") == "match winter-0003");
 }
 
