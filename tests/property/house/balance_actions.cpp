@@ -4,13 +4,10 @@
 #include "common/ledger/totals.hpp"
 #include "node/sale/parties.hpp"
 #include "tests/property/house/actions.hpp"
+#include "tests/property/house/closing.hpp"
 
 namespace gavel::house {
 namespace {
-
-Response to_transfers(World& world, wire::MessageRef<ledger::TransferCommand> command) {
-  return world.client.send(ServiceKind::ledger, command);
-}
 
 Response run_in_sale(World& world, Sale& in, wire::MessageRef<sale::Command> command) {
   return world.client.await(in.group, world.client.to_sale(in.group, command));
@@ -114,7 +111,7 @@ bool check_out(World& world, const DeskPaddle& at, const std::string& expected_f
     }
   }
   if (!world.did(buyer.text() + " pays " + euros(sum_of(cheque.parts)) + " at " + cheque.reference,
-                 to_transfers(world, cheque)))
+                 send_dated<ledger::TransferCommand>(world, cheque)))
     return false;
   for (const auto& [id, amount] : by_sale) buyer.human->paid[id] += amount;
   world.saw("one cheque pays in two sales", by_sale.size() > 1);
@@ -148,7 +145,7 @@ bool bounce_payment(World& world) {
       if (one.id == bounced.id || (!one.reference.empty() && one.reference == bounced.reference && one.amount > 0))
         whole += one.amount;
   if (!world.did("staff reverse " + euros(whole) + " of " + paper.number,
-                 to_transfers(world, ledger::ReverseTransfer{paper.number, {}, bounced.id})))
+                 send_dated<ledger::TransferCommand>(world, ledger::ReverseTransfer{paper.number, {}, bounced.id})))
     return false;
   // Like a chargeback, a bounced payment is not a refund that the house could have refused.
   paper.human().paid_out += paper.is_invoice() ? whole : -whole;
@@ -164,8 +161,9 @@ bool bounce_payment(World& world) {
 bool offset_pair(World& world, const Paper& credit, const Paper& debt) {
   const Amount amount = std::min(std::abs(debt.balance), std::abs(credit.balance));
   const auto [from, to] = world.random.chance(0.5) ? std::pair(&credit, &debt) : std::pair(&debt, &credit);
-  if (!world.did("staff offset " + euros(amount) + " of " + from->number + " against " + to->number,
-                 to_transfers(world, ledger::OffsetBalances{from->number, {{to->number, amount}}})))
+  if (!world.did(
+          "staff offset " + euros(amount) + " of " + from->number + " against " + to->number,
+          send_dated<ledger::TransferCommand>(world, ledger::OffsetBalances{from->number, {{to->number, amount}}})))
     return false;
   if (&debt.human() != &credit.human())
     world.violated(Rule::person, credit.human().name + " pays the debt of " + debt.human().name);

@@ -48,6 +48,8 @@ class Cluster {
   static void change_leader(Group& of);
   void restore(Group& lost, const Bytes& backup);
 
+  /// Moves only the calendar, so that no job times out.
+  void pass_days(std::int64_t days) { time_ = time_ + std::chrono::days(days); }
   /// Runs some of the jobs, with faults.
   void turn();
   /// Runs only one group's jobs, without faults. Returns false if `done` never becomes true.

@@ -140,7 +140,12 @@ struct SaleFacts {
   }
 };
 
+/// Debits and credits, by day, account and tax code.
+using DailyTotals = std::map<std::string, Amount>;
+
 struct Facts {
+  std::int64_t first_open_day = 0;  ///< In days since 1970. 0 if no period is closed.
+  DailyTotals closed_totals;        ///< As they were when staff closed the period.
   std::deque<Human> humans;
   std::deque<Identity> identities;
   std::deque<PayoutFile> payout_files;

@@ -36,6 +36,7 @@ Options find_violation(Rule rule, const std::string& symptom, Level level, const
     Options options{.seed = seed, .level = level, .only = rule, .focus = focus};
     options.draws_bookkeeping = bookkeeping;
     options.draws_payout_risks = rule == Rule::payout;
+    options.draws_closings = rule == Rule::closing;
     const Report report = run(options);
     if (report.broken != rule || report.failure.find(symptom) == std::string::npos) continue;
     SUCCEED("seed " << options.seed << ": " << report.failure);
@@ -93,7 +94,8 @@ TEST_CASE("every cent reaches the right person, whatever staff, visitors and job
   std::map<std::string, int> successes;
   int failures = 0;
   for (std::uint64_t seed = first; seed <= last; ++seed) {
-    const Report report = run({.seed = seed, .draws_bookkeeping = true, .draws_payout_risks = true});
+    const Report report =
+        run({.seed = seed, .draws_bookkeeping = true, .draws_payout_risks = true, .draws_closings = true});
     for (const auto& [name, count] : report.successes) successes[name] += count;
     if (seed % 100 == 0) std::cout << "reached seed " << seed << " of " << last << std::endl;
     if (first == last || (!report.failure.empty() && failures == 0)) std::cout << report.story;
@@ -225,6 +227,12 @@ TEST_CASE("the rule about payouts catches its injected bugs, and the faults of v
   find_violation(Rule::payout, "after a bank fee", 5, {"consign", "sell", "pay less a bank fee"}, true);
   find_violation(Rule::payout, "loses its payment", 5, {}, true);
   find_violation(Rule::payout, "that the bank paid", 5, {"consign", "sell", "pay a cancelled run"}, true);
+}
+
+TEST_CASE("the rule about closed periods catches its injected bugs") {
+  check_catches(Rule::closing, sale::Mistake::books_in_closed_period, "a closed period changed");
+  check_catches(Rule::closing, sale::Mistake::keeps_closed_dates, "a closed period changed",
+                {"sell", "bill", "import a statement"}, true);
 }
 
 TEST_CASE("the rule about balances catches its injected bugs") {

@@ -1,5 +1,6 @@
 // Payments, payouts, refunds and disputes. Staff ask for refunds without checking what is left.
 #include "tests/property/house/actions.hpp"
+#include "tests/property/house/closing.hpp"
 
 namespace gavel::house {
 namespace {
@@ -13,6 +14,14 @@ Response send_with_key(World& world, Command command) {
   if (!command.idempotency_key.empty() && world.random.chance(0.2))
     world.client.send<Family>(ServiceKind::ledger, command);
   return response;
+}
+
+template <class Command>
+Response send_with_key_and_date(World& world, Command command) {
+  return with_typed_date(world, [&](WallTime date) {
+    command.date = date;
+    return send_with_key<ledger::Command>(world, command);
+  });
 }
 
 Paper pick_paper(World& world, bool (*fits)(const Paper&)) {
@@ -70,7 +79,7 @@ bool write_off(World& world) {
   const Paper paper = pick_paper(world, [](const Paper& one) { return one.balance != 0; });
   const Amount amount = std::min<Amount>(std::abs(paper.balance), 150);
   return world.did("staff write off " + euros(amount) + " of " + paper.number,
-                   send_with_key<ledger::Command>(world, ledger::WriteOff{paper.number, amount, "bank charges"}));
+                   send_with_key_and_date(world, ledger::WriteOff{paper.number, amount, "bank charges"}));
 }
 
 template <payment::Incident kIncident>
@@ -96,7 +105,7 @@ bool transfer(World& world, const Paper& paper, Amount amount) {
   Human& human = paper.human();
   if (!world.did(human.name + (paper.is_invoice() == (amount > 0) ? " pays " : " receives ") + euros(command.amount) +
                      " for " + paper.number,
-                 send_with_key<ledger::Command>(world, command)))
+                 send_with_key_and_date(world, command)))
     return false;
   (paper.is_invoice() ? human.paid[paper.sale] : human.paid_out) += amount;
   return true;

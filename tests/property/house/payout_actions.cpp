@@ -1,6 +1,7 @@
 // Payout runs. The bank pays what a file said when it was written, whatever has happened to the books since.
 #include "common/wire/ledger/payouts.hpp"
 #include "tests/property/house/actions.hpp"
+#include "tests/property/house/closing.hpp"
 
 namespace gavel::house {
 namespace {
@@ -53,7 +54,7 @@ bool return_payout(World& world) {
   const auto index = static_cast<std::uint32_t>(world.random.next() % file.transfers.size());
   auto& [human, amount] = file.transfers[index];
   if (!world.did("the bank returns the transfer of run " + std::to_string(file.run) + " to " + human->name,
-                 send_to_payouts(world, payouts::ReturnPayout{file.run, index + 1})))
+                 send_dated<payouts::Command>(world, payouts::ReturnPayout{file.run, index + 1})))
     return false;
   human->paid_out -= std::exchange(amount, 0);
   return true;
@@ -62,7 +63,8 @@ bool return_payout(World& world) {
 }  // namespace
 
 bool start_payout_run(World& world, std::vector<payouts::Payout> transfers) {
-  const payouts::CreatePayoutRun create{.day = "2027-01-31", .transfers = std::move(transfers)};
+  const payouts::CreatePayoutRun create{.day = world.options.draws_closings ? today_in(world) : "2027-01-31",
+                                        .transfers = std::move(transfers)};
   if (create.transfers.empty()) throw NoCandidate();
   const Response response = send_to_payouts(world, create);
   if (!world.did("staff create a payout run", response)) return false;
@@ -87,7 +89,8 @@ void close_payout_run(World& world, PayoutFile& file, bool is_paid) {
   for (const auto& [number, earlier] : file.earlier_payouts)
     if (payouts_on(paper_numbered(papers, number)) > earlier)
       world.violated(Rule::person, number + " is paid out although it is in a bank file");
-  if (!(is_paid ? world.did("staff confirm " + name, send_to_payouts(world, payouts::ConfirmPayoutRun{file.run}))
+  if (!(is_paid ? world.did("staff confirm " + name,
+                            send_dated<payouts::Command>(world, payouts::ConfirmPayoutRun{file.run}))
                 : world.did("staff cancel " + name, send_to_payouts(world, payouts::CancelPayoutRun{file.run}))))
     world.violated(Rule::balance, "staff cannot close " + name);
   file.is_open = false;

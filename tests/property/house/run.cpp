@@ -3,6 +3,7 @@
 #include "tests/property/house/run.hpp"
 
 #include "tests/property/house/actions.hpp"
+#include "tests/property/house/closing.hpp"
 #include "tests/property/house/rules.hpp"
 
 namespace gavel::house {
@@ -61,6 +62,8 @@ class Director {
       for (Action& action : balance_actions()) actions_.push_back(std::move(action));
     if (world.options.draws_payout_risks)
       for (Action& action : payout_risk_actions()) actions_.push_back(std::move(action));
+    if (world.options.draws_closings)
+      for (Action& action : closing_actions()) actions_.push_back(std::move(action));
     const std::set<std::string> theme = theme_of(world.options.seed);
     for (const Action& action : actions_) {
       world.saw(action.name, false);
@@ -142,6 +145,7 @@ class Director {
     settle_shop(world_);
     world_.come_to_rest();
     Papers papers = read_papers(world_);
+    check_closed_period(world_);
     check_people(world_, papers);
     check_objects(world_, papers);
     if (has(world_.options.level, Feature::payout_runs)) check_payouts(world_, papers, true);

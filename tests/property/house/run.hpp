@@ -18,6 +18,7 @@ enum class Rule : std::uint8_t {
   object,   ///< An object has at most one buyer, and its owner is owed the proceeds.
   billing,  ///< Billing again changes nothing unless a result or an agreed term changed.
   balance,  ///< Every balance can be brought to zero by documented commands.
+  closing,  ///< The totals of a closed period never change.
   payout  ///< No lot is paid out twice or without its buyer's money, except after that warning. Every paid lot can be.
 };
 
@@ -30,6 +31,7 @@ struct Options {
   /// Adds the actions of bookkeeping, such as changed terms. Without them, a seed that found a fault stays the same.
   bool draws_bookkeeping = false;
   bool draws_payout_risks = false;  ///< In the same way, adds bank fees, large credits and changes to open runs.
+  bool draws_closings = false;      ///< In the same way, days pass, and staff backdate entries and close periods.
   bool prints_ledger = false;       ///< The story ends with the ledger even if the run passes.
   /// These actions, by name, make up most of the run.
   std::set<std::string> focus = {};

@@ -1,15 +1,19 @@
 // Tax, invoices, settlements and the journal as arithmetic, without a service.
 #include <catch2/catch.hpp>
 
+#include "client/office/books/booking_days.hpp"
 #include "client/office/books/tax_tables.hpp"
+#include "client/print/zones.hpp"
 #include "common/base/random.hpp"
 #include "common/ledger/books.hpp"
 #include "common/ledger/checks.hpp"
 #include "common/ledger/journal.hpp"
 #include "common/ledger/lines.hpp"
 #include "common/ledger/parties.hpp"
+#include "common/ledger/payment_kinds.hpp"
 #include "common/ledger/pickup.hpp"
 #include "common/ledger/released.hpp"
+#include "common/ledger/shop_documents.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/sale/charges.hpp"
 
@@ -101,6 +105,60 @@ TEST_CASE("a standard lot at 19 % rounds the tax once, on the hammer price and t
   const Line& line = house.last().lines.at(0);
   CHECK(Amounts{line.premium, line.amount_tax, line.premium_tax} == Amounts{308'63, 234'55, 58'64});
   CHECK(house.last().due == kToday + std::chrono::hours(14 * 24));
+}
+
+TEST_CASE("a reduction of a margin lot comes off its premium first, and is cancelled as it was stored") {
+  House house("de", "margin-art");
+  house.level = GENERATE(Level{6}, kLevel);
+  house.sell(1'000'00);
+  house.bill();
+  SECTION("a credit") { CHECK(house.credit(1, {}, 119'00) == Amounts{-119'00}); }
+  SECTION("a discount") {
+    house.add_extra(LineKind::discount, 119'00);
+    CHECK(house.bill() == Amounts{-119'00});
+  }
+  CHECK(47'50 - house.summary().tax == (house.level == 6 ? 4'36 : 19'00));
+  house.level = kLevel;
+  CHECK(house.credit(1, {}, 500'00) == Amounts{-500'00});
+  CHECK(house.summary().tax == 0);
+  house.credit(1);
+  CHECK(Amounts{house.summary().invoiced, house.summary().tax, house.summary().income} == Amounts{0, 0, 0});
+}
+
+TEST_CASE("the shop's settlements follow a consignor's VAT choice") {
+  const House house;
+  const LotResult lot{.hammer = 100'00, .consignor = {.vat_id = "NL1", .key = PartyKey::of_person(4)}};
+  const consigned::ShopProceeds sold{.goods = {.lot = lot}, .treatment = house.settings.tax.treatments.at(0)};
+  const auto payout = [&](const VatChoices& vat) {
+    return total_of(shop_settlements({sold}, house.settings, vat, kToday, kLevel).value().at(0));
+  };
+  CHECK(payout({}) == 119'00);
+  CHECK(payout({{4, false}}) == 100'00);
+}
+
+TEST_CASE("a closed period ends at the latest midnight of its time zones") {
+  const auto end_of = [](const std::string& day, const std::set<std::string>& zones) {
+    return cli::moment_at(office::period_through(day, zones).value().end, "UTC").substr(0, 16);
+  };
+  CHECK(end_of("2026-12-31", {"Europe/Berlin"}) == "2026-12-31 23:00");
+  CHECK(end_of("2026-12-31", {"Europe/Berlin", "America/New_York", ""}) == "2027-01-01 05:00");
+  CHECK(end_of("2026-12-31", {"Asia/Kathmandu"}) == "2026-12-31 18:15");
+  CHECK(end_of("2018-11-03", {"America/Sao_Paulo"}) == "2018-11-04 03:00");  // The clocks skipped midnight.
+  CHECK(office::period_through("2024-02-28", {""}).value().first_open_day == "2024-02-29");
+  CHECK(!office::period_through("2026-02-30", {""}).has_value());
+}
+
+TEST_CASE("a payment's kind and counterpart follow from its stored text and its method") {
+  CHECK(classify({.method = Method::netting, .reference = "to invoice w-0002"}).counterpart == "w-0002");
+  CHECK(classify({.method = Method::offset, .reference = "own lots"}).kind == PaymentKind::rebooking);
+  CHECK(classify({.method = Method::offset, .reference = "write-off", .reason = "reverses payment 7"}).kind ==
+        PaymentKind::write_off);
+  CHECK(classify({.amount = 1, .reference = "bank-match-1"}).is_exact_match);
+  CHECK(classify({.reference = "bank-1", .reason = "reverses payment 7"}).reverses == 7U);
+  CHECK(classify({.reference = "reversal-7"}).refunds == 7U);
+  CHECK(!classify({.reference = "reversal-07"}).refunds.has_value());
+  for (const char* typed : {"write-off", "shop", "to invoice w-0002"})
+    CHECK(classify({.reference = typed}).kind == PaymentKind::recorded);
 }
 
 TEST_CASE("a margin-scheme lot shows a gross premium and no tax, and its margin contains the tax") {
