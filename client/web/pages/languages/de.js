@@ -926,8 +926,8 @@ export default {
   'Reschedule': 'Termin ändern',
   'The records have different bank accounts. The merge keeps {0} and deletes {1}.':
     'Die Datensätze haben verschiedene Bankverbindungen. {0} bleibt erhalten, {1} wird gelöscht.',
-  'The sale has bids, so its lots can only close later. Registered bidders get an e-mail.':
-    'Es gibt Gebote, daher können die Lose nur später enden. Registrierte Bieter erhalten eine E-Mail.',
+  'The sale has bids, so its lots can only close later, unless an outage has postponed them. Registered bidders get an e-mail.':
+    'Es gibt Gebote, daher können die Lose nur später enden, außer wenn ein Ausfall sie verschoben hat. Registrierte Bieter erhalten eine E-Mail.',
   'This applies to all lots.': 'Das gilt für alle Lose.',
   'This applies to all lots that have not opened.': 'Das gilt für alle Lose, die noch nicht eröffnet sind.',
   'Times are in {0}.': 'Die Zeiten gelten für {0}.',
@@ -1120,6 +1120,20 @@ export default {
   'Remove': 'Entfernen',
   'Remove one': 'Eins entfernen',
   'Reopen': 'Wieder öffnen',
+  'Reopen after an outage': 'Nach einem Ausfall wieder öffnen',
+  'Reopen these lots?': 'Diese Lose wieder öffnen?',
+  'Lots that closed since': 'Lose, die beendet wurden seit',
+  'Close the first lot': 'Ende des ersten Loses',
+  'Enter when the outage began.': 'Geben Sie an, wann der Ausfall begann.',
+  'Enter a closing time in the future.': 'Geben Sie eine Endzeit in der Zukunft an.',
+  'No unbilled English lot has closed by the clock since then.':
+    'Seitdem ist kein Los einer englischen Auktion abgelaufen, das noch keine Rechnung hat.',
+  'These lots stay closed, because they may be invoiced, are not English auctions, or were changed by staff: {0}':
+    'Diese Lose bleiben beendet, weil sie möglicherweise berechnet sind, keine englischen Auktionen sind oder nachträglich geändert wurden: {0}',
+  'The first lot closes on {0}. Wins are withdrawn, and registered bidders get an e-mail.':
+    'Das erste Los endet am {0}. Die Zuschläge werden aufgehoben, und registrierte Bieter erhalten eine E-Mail.',
+  'This sale publishes all bids, so bidders may have seen each other’s maximum bids.':
+    'Diese Auktion veröffentlicht alle Gebote. Bieter können daher die Höchstgebote der anderen gesehen haben.',
   'Reopen or offer until': 'Öffnen oder anbieten bis',
   'Reports': 'Berichte',
   'Request a new link': 'Neuen Link anfordern',

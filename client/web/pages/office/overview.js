@@ -21,6 +21,7 @@ import {
 } from './forms.js';
 import { lotsAway } from './moves.js';
 import { pickFiles } from './photos.js';
+import { reopenLots } from './reopening.js';
 import { readLedgerSettings } from './tax.js';
 import { termFacts, termFields } from './terms.js';
 import { action, facts, h, runTask, section, status } from './view.js';
@@ -134,7 +135,9 @@ function schedule(sale, again) {
       action: again ? t('Reschedule') : t('Schedule'),
       about: [
         hasBids
-          ? t('The sale has bids, so its lots can only close later. Registered bidders get an e-mail.')
+          ? t(
+              'The sale has bids, so its lots can only close later, unless an outage has postponed them. Registered bidders get an e-mail.',
+            )
           : again
             ? t('This applies to all lots.')
             : t('This applies to all lots that have not opened.'),
@@ -352,6 +355,14 @@ export async function overviewTab(sale) {
           [t('Last lot closes'), last_end > 0 && date(last_end)],
         ]),
         live.length > 0 && h('p', null, t('Live lots: {0}', live.join(', '))),
+        !sale.view.archived &&
+          last_end > 0 &&
+          sale.lots.some(({ view }) => view.state === 'sold' || view.state === 'passed') &&
+          h(
+            'p.line',
+            null,
+            action(t('Reopen after an outage'), () => reopenLots(sale), 'button.link'),
+          ),
         sale.isDraft &&
           !sale.view.archived &&
           h(

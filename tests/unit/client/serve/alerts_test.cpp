@@ -13,6 +13,7 @@
 #include "client/serve/agent.hpp"
 #include "client/serve/alert_rules.hpp"
 #include "client/serve/liveness.hpp"
+#include "client/serve/public_address.hpp"
 #include "common/bus/watchdog.hpp"
 
 namespace gavel::serve {
@@ -308,6 +309,26 @@ TEST_CASE("supervisor: silence counts only after start-up, and never while a chi
   output = bus::Watchdog::kPaused;
   child.take_signs(output);
   CHECK(silence_after(5min, DiskWait::none) == 0);
+}
+
+TEST_CASE("valid settings that keep visitors out cause a warning") {
+  const auto [url, more, advice] = GENERATE(table<std::string, std::string, std::string>({
+      {"https://bid.example", "", "--proxy"},
+      {"https://bid.example", "listen = '0.0.0.0:7480'", "--proxy"},
+      {"http://bid.example:7480", "", "site.listen"},
+      {"http://bid.example", "listen = '0.0.0.0:443'\ncertificate = 'a.pem'", "https://"},
+      {"https://bid.example/bids", "options = ['--proxy', '127.0.0.1']", "--base-path"},
+      {"https://old.example", "domain = 'bid.example'", "remove site.url"},
+      {"https://Bid.example:443/", "domain = 'bid.example'", ""},
+      {"https://bid.example", "options = ['--proxy=127.0.0.1']", ""},
+      {"https://bid.example", "listen = '0.0.0.0:443'\ncertificate = 'a.pem'", ""},
+      {"http://127.0.0.1:7480", "listen = '0.0.0.0:7480'", ""},
+      {"http://localhost:7480", "", ""},
+  }));
+  CAPTURE(url, more);
+  const Words warnings = public_address_warnings(Config("[site]\nurl = '" + url + "'\n" + more, "house.toml"));
+  REQUIRE(warnings.size() == (advice.empty() ? 0 : 1));
+  if (!advice.empty()) CHECK_THAT(warnings.front(), Catch::Contains(advice));
 }
 
 TEST_CASE("the delay after a failed backup doubles, up to the interval of the backups") {

@@ -90,6 +90,27 @@ TEST_CASE("where accounts are required, an auction stays open while its leader c
   CHECK(book_of(world, auction).outcome().has_value() == closes);
 }
 
+TEST_CASE("from level 7, an auction stays open while every reachable machine reports that its site is down") {
+  const auto [level, reporting, running, closes] = GENERATE(table<Level, std::uint64_t, std::uint64_t, bool>(
+      {{kLevel, 3, 3, false}, {kLevel, 2, 3, true}, {kLevel, 2, 2, false}, {kLevel, 0, 2, true}, {6, 3, 3, true}}));
+  CAPTURE(level, reporting, running);
+  SmallWorld world;
+  found(world, 3, [oldest = level](NodeSetup& setup) { setup.level = setup.self.uid == Uid{1} ? oldest : kLevel; });
+  const auto auction = start_auction(world, 1, 8s);
+  world.run(500ms);
+  if (running == 2) world.kill(1);
+  world.client_sends(3, "agent", wire::Hello{ClientId{77}, "agent"});
+  REQUIRE(world.node(3).replica(auction.group)->leads());
+  for (int second = 0; second < 12; ++second) {
+    for (std::uint64_t uid = 3; uid > 3 - reporting; --uid)
+      world.client_sends(3, "agent", wire::ReportSiteDown{1, Uid{uid}});
+    world.run(1s);
+  }
+  CHECK(world.node(3).auction(auction.group)->book().outcome().has_value() == closes);
+  world.run(25s);
+  CHECK(world.node(3).auction(auction.group)->book().outcome().has_value());
+}
+
 TEST_CASE("a node whose accounts database has failed reads a bidder's login from a peer") {
   const store::Directory disk;
   gateway::Market market(3, [&](NodeSetup& setup) {

@@ -1,4 +1,5 @@
 // How outages without a leader change extend a sale's lots.
+#include "common/sale/mistakes.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::sale::outages_test {
@@ -13,10 +14,19 @@ struct TwoLots : Saleroom {
   /// Every declaration is followed by a restart from a snapshot.
   void declare(Duration length) {
     Events pushed;
-    sale.on_outage({++slot, now, {}, {}}, length, pushed);
+    sale.on_outage({++slot, now, {}, {}, level}, length, pushed);
     REQUIRE(sale.restore(*sale.snapshot().joined()));
     pass({});
   }
+  /// An outage that is declared at these intervals, as one of the site is.
+  void stay_down(Duration length, Duration interval) {
+    for (Duration so_far{}; so_far < length;) {
+      const Duration step = std::min(interval, length - so_far);
+      now = now + step;
+      declare(so_far += step);
+    }
+  }
+  auto postponements() const { return std::ranges::count(sale.book().record().notes, "rescheduled", &Note::what); }
   /// Returns the extension after a stall that lasts until the lot's end.
   Duration stall_at_end(const std::string& lot, Duration length) {
     now = view(lot).end;
@@ -72,6 +82,87 @@ TEST_CASE_METHOD(TwoLots, "a retracted downtime extends lots however far away th
   declare(-1h);
   CHECK(view("1").end == end + 1h);
   CHECK(view("2").end == end + 2h);
+}
+
+TEST_CASE_METHOD(TwoLots, "from level 7, a long outage postpones the lots by whole days, and bidders get a message") {
+  level = GENERATE(Level{6}, kLevel);
+  const auto [length, later] = GENERATE(
+      table<Duration, Duration>({{1h, 0h}, {61min, 24h}, {23h + 10min, 24h}, {23h + 11min, 48h}, {100h, 120h}}));
+  const WallTime end = view("1").end;
+  stay_down(length, length);
+  const bool postpones = level == kLevel && later != 0h;
+  CHECK(view("1").end - end == (postpones ? later : length + 30s));
+  CHECK(view("2").end - view("1").end == 1h);
+  CHECK(sale.book().record().schedule_mail.next == (postpones ? 1 : 0));
+}
+
+/// Checks by the test's own record that the way in which an outage is declared does not change its result.
+bool closes_at_announced_time_of_day(Duration due_in, Duration interval, int outages) {
+  TwoLots room;
+  const WallTime announced = room.now + due_in;
+  room.done(Reschedule{.end = announced, .every = 1min});
+  const auto before = room.postponements();
+  for (int i = 0; i < outages; ++i) {
+    room.stay_down(Duration(2h) / outages, interval);
+    room.pass(2s);
+  }
+  const int days = announced < room.now + 1h ? 1 : 0;
+  return room.view("1").end == announced + days * 24h && room.view("2").end == announced + days * 24h + 1min &&
+         room.postponements() == before + days;
+}
+
+TEST_CASE("a long outage postpones lots once, also if it is declared in parts or interrupted by restarts") {
+  const Duration due_in = GENERATE(as<Duration>(), 5min, 59min, 170min, 190min);
+  const Duration interval = GENERATE(as<Duration>(), 4min, 2h);
+  const int outages = GENERATE(1, 3);
+  CAPTURE(due_in, interval, outages);
+  CHECK(closes_at_announced_time_of_day(due_in, interval, outages));
+}
+
+#ifdef GAVEL_MUTANTS
+TEST_CASE("the check of a long outage notices a postponement that keeps the earlier extensions") {
+  active_mistake() = Mistake::postpones_extended_end;
+  CHECK_FALSE(closes_at_announced_time_of_day(5min, 4min, 1));
+  active_mistake() = Mistake::none;
+}
+#endif
+
+TEST_CASE_METHOD(TwoLots, "separate outages, slow disks and a paused sale are no long outage") {
+  SECTION("bidding resumes in between") {
+    stay_down(40min, 40min);
+    pass(1min);
+    stay_down(40min, 40min);
+  }
+  SECTION("every request stalls") {
+    for (int i = 0; i < 420; ++i) stay_down(9s, 9s);
+  }
+  SECTION("staff have paused the sale") {
+    done(Intervene{{}, Action::pause, {}, "storm"});
+    stay_down(7h, 7h);
+  }
+  CHECK(postponements() == 0);
+}
+
+TEST_CASE_METHOD(TwoLots, "a long outage postpones a sale that has not opened together with its start") {
+  const WallTime start = now + 2h;
+  done(Reschedule{start, start + 1h});
+  stay_down(7h, 7h);
+  CHECK(view("1").start == start + 24h);
+  CHECK(view("1").end == start + 25h);
+  CHECK(sale.book().record().start == start + 24h);
+}
+
+TEST_CASE_METHOD(TwoLots, "after a long outage, an admin brings the lots forward once, with 15 minutes' notice") {
+  done(Reschedule{.every = 3h, .length = 10min});
+  bid("1", "ann", 100);
+  stay_down(2h, 2h);
+  pass(1min);
+  CHECK_THAT(refusal(Reschedule{.every = 3h, .length = 14min, .reason = "back"}), Catch::Contains("15 minutes"));
+  CHECK_THAT(refusal(Reschedule{.length = 15min, .reason = "back"}), Catch::Contains("lot 2 cannot close earlier"));
+  done(Reschedule{.every = 3h, .length = 15min, .reason = "back"});
+  CHECK(view("1").end == now + 15min);
+  CHECK(sale.book().record().schedule_mail.changed == now);
+  CHECK(ask(Reschedule{.every = 2h, .length = 15min, .reason = "back"}).code == "sale_has_bids");
 }
 
 }  // namespace gavel::sale::outages_test

@@ -1,0 +1,136 @@
+"""Bidders get their time back after an outage of the site, and admins learn of a dead proxy."""
+
+import contextlib
+import http.client
+import http.server
+import threading
+import time
+from typing import Any
+
+from alerted import AlertTest, wait_for_finding
+from serve_settings_test import paused
+from served import DOMAIN, Served, ServeTest, until
+
+
+def lot_view(house: Served, lot: str) -> dict[str, Any]:
+    return dict(house.ask(f"lot show {lot}", "office"))
+
+
+def open_dutch_lot(house: Served) -> None:
+    """Every outage moves a Dutch lot, so a test need not race against a closing."""
+    house.open_sale()
+    for line in ("sale add june June", "lot add june/1 --title Tulips --start 100 --kind dutch --floor 10 --fall 1 --every 1m",
+                 "sale start june --duration 1h"):
+        house.ask(line, "office")
+
+
+def wait_for_extensions(house: Served) -> None:
+    """A lasting outage moves the lot every second, which a single stall of a busy machine does not."""
+    ends: set[str] = set()
+
+    def keeps_moving() -> bool:
+        ends.add(lot_view(house, "june/1")["ends"])
+        return len(ends) > 3
+    until("the lot is extended repeatedly", keeps_moving)
+
+
+class Proxy(http.server.ThreadingHTTPServer):
+    """An operator's own proxy. `mode` is "dead", "working" or "hiding the host"."""
+
+    def __init__(self, web_port: int) -> None:
+        self.mode = "dead"
+        proxy = self
+
+        class Handler(http.server.BaseHTTPRequestHandler):
+            def do_GET(self) -> None:
+                status, body = 502, b""
+                headers = {name: value for name, value in self.headers.items() if name != "Host" or proxy.mode == "working"}
+                # A request without an origin is the test's own.
+                if proxy.mode != "dead" or "Origin" not in headers:
+                    with contextlib.suppress(OSError), contextlib.closing(http.client.HTTPConnection("127.0.0.1", web_port, 60)) as web:
+                        web.request("GET", self.path, headers=headers)
+                        response = web.getresponse()
+                        status, body = response.status, response.read()
+                self.send_response_only(status)
+                self.end_headers()
+                self.wfile.write(body)
+        super().__init__(("127.0.0.1", 0), Handler)
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+
+class Extensions(ServeTest):
+    def test_one_machine(self) -> None:
+        """lots are extended while the web server hangs"""
+        house = Served(self, "north").start("--set backups.every=0")
+        open_dutch_lot(house)
+        with paused(house.children()["gavel-web"]):
+            wait_for_extensions(house)
+
+    def test_two_machines(self) -> None:
+        """lots are extended only once each machine has lost its Caddy or its web server"""
+        north, south = Served(self, "north"), Served(self, "south")
+        open_dutch_lot(north.start(f"--domain {DOMAIN} --address 127.0.0.1 --set backups.every=0"))
+        north.ask(f"cluster invite {north.folder}")
+        south.start(f"--join {self.directory}/house.invite")
+        north.ask("health --wait 100s --expect 2")
+        before = lot_view(north, "june/1")["ends"]
+        with paused(north.children()["caddy"]):
+            time.sleep(6)
+            self.assertIn("site does not respond", north.log.read_text())
+            self.assertEqual(lot_view(north, "june/1")["ends"], before)
+            with paused(south.children()["gavel-web"]):
+                wait_for_extensions(north)
+
+
+class PublicAddress(ServeTest):
+    def test_proxy(self) -> None:
+        """a dead proxy is only advice until it has worked once, but a proxy that makes Gavel refuse bids is always a fault"""
+        house = Served(self, "north")
+        proxy = Proxy(house.port + 13)
+        self.addCleanup(proxy.server_close)
+        self.addCleanup(proxy.shutdown)
+        house.start(f"--set alerts.after=3s --set backups.every=0 --set site.url=http://127.0.0.1:{proxy.server_port}")
+        self.assertEqual(wait_for_finding(house, "site_unconfirmed", "--production")["health"], "healthy")
+
+        def wait_for_fault(words: str) -> None:
+            until(f"health says {words}", lambda: words in wait_for_finding(house, "site_down")["what"])
+        proxy.mode = "hiding the host"
+        wait_for_fault("Make your proxy send Host")
+        proxy.mode = "working"
+        until("the findings end", lambda: not house.gaps() & {"site_down", "site_unconfirmed"})
+        until("the success is recorded", (house.folder / "data/site-reached").exists)
+        house.stop()
+        proxy.mode = "dead"
+        house.start()
+        wait_for_fault("status 502")
+
+
+class Reopening(AlertTest):
+    def test_reopen(self) -> None:
+        """an admin previews and reopens closed lots, each bidder gets one message, and the new result is mailed"""
+        house = self.with_smtp("north").start("--set backups.every=0")
+        house.open_sale()
+        house.new_bidder("ann", 100)
+        house.new_bidder("ben", 200)
+        for line in ("sale add june June --soft-close none --disclosure full", "lot add june/1 --title Vase --start 100",
+                     "lot add june/2 --title Rug --start 100"):
+            house.ask(line, "office")
+        for name in ("ann", "ben"):
+            house.ask(f"login {name}", name)
+            house.ask("sale register june --accept", name)
+        for lot in (1, 2):
+            house.ask(f"bid june/{lot} --max 100", "ann")
+        house.ask("sale start june --duration 1s", "office")
+        self.inbox.wait_for("ann@example.org", "won")
+
+        reopen = "lot reopen june --since '2020-01-01 00:00 +00:00' --duration 1h --reason outage"
+        house.refuses(reopen, 7, "admin", "ben")
+        house.refuses(f"{reopen} --dry-run", 0, "maximum bids", "office")
+        self.assertEqual([(row["lot"], row["result"]) for row in house.ask(reopen, "office")], [("1", "sold"), ("2", "sold")])
+        house.refuses(reopen, 3, "no unbilled English lot", "office")
+        self.assertRegex(self.inbox.wait_for("ann@example.org", "reopened")["text"], r"(?s)win is withdrawn.*Vase.*Rug")
+        self.assertNotIn("withdrawn", self.inbox.wait_for("ben@example.org", "reopened")["text"])
+        house.ask("bid june/1 200", "ben")
+        house.ask("sale end june --reason test", "office")
+        self.inbox.wait_for("ben@example.org", "won lot 1")
+        self.assertEqual(len(self.inbox.messages(subject="reopened")), 2)
