@@ -39,8 +39,11 @@ class Gala(mail_test.MailTest):
         self.follow_guide()
         invitation = self.inbox.wait_for(mail_test.ANN, "invitation")
         self.assertIn("paddle number is 101", invitation["text"])
-        for words in (["account", "create", "ann"], ["login", "ann"], ["account", "accept", invitation["links"][0]]):
+        for words in (["account", "create", "ann"], ["login", "ann"], ["account", "details", "--name", "Annie Ash"]):
             self.typed("ann", *words)
+        refusal = self.typed("ann", "account", "accept", invitation["links"][0], code=REJECTED)
+        self.assertRegex(refusal, "Ann Ash.*Annie Ash.*--same-person.*ask staff")
+        self.typed("ann", "account", "accept", invitation["links"][0], "--same-person")
         (self.directory / "more.csv").write_text("Name,Email\nSue Seller,sue@example.org\nDi Donor,di@example.org\n")
         self.office("person import more.csv --sale gala")
         people = {one["name"]: one["person"] for one in self.office("sale invite gala --dry-run")}

@@ -169,6 +169,36 @@ class Failures(MailTest):
         (file,) = pathlib.Path(self.directory / "eml").glob("*.eml")
         self.assertEqual(email.message_from_bytes(file.read_bytes(), policy=email.policy.default)["to"], BEN)
 
+    def test_joined_wins(self) -> None:
+        """later wins share a message, which omits reopened and corrected lots, also in an archived sale"""
+        self.start_adapter()
+        for person, (sale, address) in enumerate((("winter", ANN), ("spring", BEN)), 1):
+            sheet = self.directory / "buyer.csv"
+            sheet.write_text(f"Name,Email\nBuyer {person},{address}\n")
+            self.staff("sale", "add", sale, "Sale")
+            for lot in "1234":
+                self.staff("lot", "add", f"{sale}/{lot}", "--title", "Lamp", "--start", 10)
+            self.staff("sale", "start", sale, "--duration", "1d")
+            self.staff("person", "import", sheet, "--sale", sale, "--yes")
+            for lot in "1234":
+                self.staff("bid", f"{sale}/{lot}", 10, "--bidder", f"person:{person}", "--yes")
+            self.staff("lot", "end", f"{sale}/1", "--reason", "time is up", "--yes")
+        for sale, address in (("winter", ANN), ("spring", BEN)):
+            self.inbox.wait_for(address, "You have won lot 1")
+            self.staff("sale", "end", sale, "--reason", "time is up", "--yes")
+        wait_until("the later wins wait", lambda: sum("/4" in job["about"] for job in self.staff("mail", "list")) == 2, PATIENCE)
+        self.staff("lot", "reopen", "winter/3", "--duration", "1d", "--reason", "a dispute", "--yes")
+        self.staff("lot", "change-result", "spring/3", "--unsold", "--force", "--reason", "a mistake", "--yes")
+        self.staff("sale", "archive", "spring", "--unsettled", "--yes")
+        self.skip(400)
+        wait_until("the wait is measured", lambda: self.metric("gavel_mail_oldest_seconds") > 300, PATIENCE)
+        self.assertNotIn("mail_backlog", subprocess.run(self.client.command("health", "-o", "json"), capture_output=True, text=True,
+                                                        timeout=PATIENCE, check=False).stdout)
+        self.skip(250)
+        for address in (ANN, BEN):
+            self.assertEqual(re.findall(r"Lot (\d): Lamp", self.inbox.wait_for(address, "You have won 2 lots")["text"]), ["2", "4"])
+            self.assertEqual(len(self.inbox.messages(address, "You have won")), 2)
+
     def test_failures(self) -> None:
         """no e-mail is lost while the adapter or the SMTP server fails, and health's advice empties the queue"""
         self.check_test_messages()

@@ -1,6 +1,7 @@
 // A US school runs a gala by the guide, and each guest has one paddle and one invoice.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { Gavel } from '../../client/js/src/gavel.js';
 import { browserFor, fillIn, follow, logIn, look, phone, placeBid, press, read, shows, submit, submitWithoutResponse } from './browser.js';
 import { inHouse, password, root, until } from './house.js';
 import { invitedWith, linkIn, mailboxFor } from './mailbox.js';
@@ -74,8 +75,13 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     const [ann, late] = [await open(link, { ...phone, locale: 'en-US' }), await open(link)];
     for (const one of [ann, late]) await one.fill('[name=password]', password);
     await look(ann, 'gala-link');
+    // In a crowd, a login would use up the address's passwords, and the sign-up queue may be full.
+    let logins = 0;
+    ann.on('request', request => (logins += Number(request.url().includes('/sign-in'))));
+    await ann.route('**/api/account/sign-up', route => route.fulfill({ status: 503, json: { verdict: 'busy', message: '' } }), { times: 1 });
     await press(ann, 'Accept the terms and start bidding');
     await shows(ann, '.card', 'Live auction');
+    assert.equal(logins, 0);
     await ann.getByRole('link', { name: /Wine basket/ }).first().click();
     await shows(ann, 'body', 'Paddle 101');
     await placeBid(ann, '60');
@@ -122,6 +128,28 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     const paddles = async () => (await admin.get(`${api}/paddles`)).names.filter(one => one.name === 'Joy Young').map(one => one.paddle);
     await until(async () => String(await paddles()) === '140');
     await Promise.all([joy.close(), elsewhere.close()]);
+  });
+
+  await claim('an invitation asks before it merges an account that has another name', async () => {
+    const { token } = await invite('Eva Reed', 'reeds@example.org', 150);
+    const visitor = new Gavel(url);
+    await visitor.signUp({ password });
+    await visitor.command('/api/person', { details: { name: 'Evi Reed', email: 'reeds@example.org' } });
+    const ownName = async () => (await visitor.get('/api/person')).people[0].details.name;
+    const reader = await open(`${url}/account/invitation?token=${token}`, { ...phone, locale: 'en-US' });
+    await reader.fill('[name=password]', password);
+    await press(reader, 'Accept the terms and start bidding');
+    await shows(reader, 'dialog', /Eva Reed.*Evi Reed/);
+    await look(reader, 'gala-link-names');
+    await press(reader, /^No$/);
+    await shows(reader, '.wrong', 'use your own e-mail address, or ask staff');
+    await look(reader, 'gala-link-declined');
+    assert.equal(await ownName(), 'Evi Reed');
+    await press(reader, 'Accept the terms and start bidding');
+    await press(reader, 'Yes, one person');
+    await shows(reader, '.card', 'Live auction');
+    assert.equal(await ownName(), 'Eva Reed');
+    await reader.close();
   });
 
   await claim('staff are offered a walk-in’s record, but not a visitor’s unverified entry', async () => {

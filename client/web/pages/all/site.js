@@ -180,14 +180,15 @@ export function ask(title, content, action, submit) {
 
 /**
  * Asks for confirmation. The action starts disabled, so the second half of a double click cannot confirm it.
- * @param {string} title @param {Child[]} content @param {string} action
+ * @param {string} title @param {Child[]} content @param {string} action @param {string} refusal
  */
-export function confirmed(title, content, action) {
+export function confirmed(title, content, action, refusal = t('Cancel')) {
   const answer = ask(title, content, action, () => {});
   const [yes, no] = /** @type {NodeListOf<HTMLButtonElement>} */ (
     document.querySelectorAll('dialog:last-of-type .pair button')
   );
   yes.disabled = true;
+  no.textContent = refusal;
   no.focus();
   setTimeout(() => (yes.disabled = false), reactionTime);
   return answer;

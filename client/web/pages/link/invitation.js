@@ -50,6 +50,10 @@ export async function useOtherAccount(guest) {
  * @param {string} token @param {string} password @returns {Promise<boolean>} false if a new account is needed
  */
 async function enterSignedUpAccount(token, password) {
+  // A needless login would count against the limit on passwords, which a whole venue shares. An older cluster cannot
+  // answer this.
+  const { exists } = await gavel.get('/api/person/invitation/account', { token }).catch(() => ({ exists: true }));
+  if (!exists) return false;
   try {
     await become(await gavel.signInByLink({ token, password, remember: true, device: device() }));
     return true;
@@ -66,16 +70,59 @@ async function enterSignedUpAccount(token, password) {
   }
 }
 
+/** A busy server has created no account, so the guest can queue again. @param {string} password */
+async function createAccount(password) {
+  for (const until = Date.now() + 120000; ;) {
+    try {
+      return await gavel.signUp({ name: '', password, remember: true, device: device() });
+    } catch (error) {
+      if (verdictOf(error) !== 'busy' || Date.now() > until) throw error;
+    }
+    await new Promise(resolve => setTimeout(resolve, 1000 + 2000 * Math.random()));
+  }
+}
+
+/** Throws unless the reader confirms that their account and the guest are one person. @param {string} token */
+async function confirmSamePerson(token) {
+  const [guest, { people }] = await Promise.all([readInvitation(token), gavel.get('/api/person')]);
+  const { name, company } = people[0].details;
+  const content = [
+    el('p', t('This invitation is for {0}, but your account has the name {1}.', guest.name, name || company)),
+    el(
+      'p.small',
+      t('If you confirm, we combine all bids and invoices under the name {0}. That cannot be undone.', guest.name),
+    ),
+  ];
+  if (await confirmed(t('Are these one person?'), content, t('Yes, one person'), t('No'))) return;
+  hasAccount = false;
+  throw new Error(
+    t(
+      'This invitation still works for {0}. To bid yourself, use your own e-mail address, or ask staff for your own invitation.',
+      guest.name,
+    ),
+  );
+}
+
+/** @param {string} token */
+async function claimPaddle(token) {
+  try {
+    await gavel.command('/api/person/invitation', { token });
+  } catch (error) {
+    if (!(error instanceof Refusal) || error.code !== 'names_differ') throw error;
+    await confirmSamePerson(token);
+    await gavel.command('/api/person/invitation', { token, same_person: true });
+  }
+}
+
 /** @param {string} token @param {string} password @param {Api['SaleView']} sale */
 export async function acceptInvitation(token, password, { terms, revision }) {
   if (!hasAccount) {
     await readInvitation(token);
-    if (!(await enterSignedUpAccount(token, password)))
-      await become(await gavel.signUp({ name: '', password, remember: true, device: device() }));
+    if (!(await enterSignedUpAccount(token, password))) await become(await createAccount(password));
     hasAccount = true;
   }
   if (!isAccepted)
-    await gavel.command('/api/person/invitation', { token }).catch(error => {
+    await claimPaddle(token).catch(error => {
       // The next attempt needs another account.
       if (['address_taken', 'no_address'].includes(verdictOf(error))) hasAccount = false;
       throw error;

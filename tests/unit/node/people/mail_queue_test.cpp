@@ -10,8 +10,10 @@
 #include "common/wire/family.hpp"
 #include "common/wire/people/bank_accounts.hpp"
 #include "common/wire/people/invitations.hpp"
+#include "common/wire/people/notices.hpp"
 #include "common/wire/recovery.hpp"
 #include "common/wire/restored_slots.hpp"
+#include "common/wire/services/refusals.hpp"
 #include "node/outbox/outbox.hpp"
 #include "node/people/people_service.hpp"
 #include "node/sale/live_session.hpp"
@@ -69,6 +71,20 @@ struct PostOffice {
   void refuse(const Job& job, bool certain) {
     tell(ReportMailTrouble{job.id, job.attempts, certain, "550 5.4.5 used up"});
   }
+  void win(const std::string& lot, const std::string& sale = "winter", people::PersonId buyer = 1) {
+    tell(QueueMail{{{.kind = Kind::won, .person = buyer, .sale = sale, .lot = lot, .timed_win = true}}});
+  }
+  /// Sends all that is due, and returns the lots or else the template of each message, as in "1 2, verify".
+  std::string send_all_after(Duration wait) {
+    std::string sent;
+    for (auto job = take_after(wait); job; job = take_after(0s)) {
+      std::string lots;
+      for (const LotId& lot : job->lots) lots += ' ' + lot.lot;
+      sent.append(sent.empty() ? "" : ", ").append(lots.empty() ? std::string(template_of(*job)) : lots.substr(1));
+      report(*job, Outcome::sent);
+    }
+    return sent;
+  }
   MailPause pause() const { return ask<MailPause>(AskMailPause{}); }
   MailStatus status() const { return ask<MailStatus>(AskMailStatus{}); }
 };
@@ -104,7 +120,7 @@ struct ForgivingOffice : InvitingOffice {
   }
 
   void sign_up(const std::string& account, const std::string& email = "gus@example.org") {
-    change(people::PutOwnDetails{account, {.name = "Typed", .email = email, .phone = "555 0100"}});
+    change(people::PutOwnDetails{account, {.name = "GUS", .email = email, .phone = "555 0100"}});
   }
   Bytes reset(const std::string& email = "gus@example.org") {
     return apply(wire::encode_as<people::LinkCommand>(people::RequestReset{{people::address_hash(email)}}));
@@ -142,6 +158,16 @@ struct ForgivingOffice : InvitingOffice {
     return read<people::Invitees, people::InvitationAnswer>(
                wire::encode_as<people::InvitationQuestion>(people::AskInvitees{sale, {3}}))
         .people.at(0);
+  }
+  bool has_account(const Bytes& token) const {
+    return read<people::InvitedAccount, people::InvitationAnswer>(
+               wire::encode_as<people::InvitationQuestion>(people::AskInvitedAccount{{token}}))
+        .exists;
+  }
+  /// Empty if the account has accepted the invitation.
+  std::string refusal_for(const std::string& account, bool same_person = false) {
+    return wire::refusal_code_in(
+        apply(wire::encode_as<people::InvitationCommand>(people::AcceptInvitation{account, {"first"}, same_person})));
   }
   std::string account_named_by(const Bytes& token) const {
     return read<people::LinkOwner, people::LinkAnswer>(
@@ -265,6 +291,115 @@ TEST_CASE("a sign-up with an invited address resends the invitation, and only it
   CHECK(office.service.digest() == office.service.count_digest());
 }
 
+TEST_CASE("an invitation merges two names only after a confirmation") {
+  ForgivingOffice office;
+  const auto typed = GENERATE(people::Details{.name = "Sam"}, people::Details{.company = "Sam Ltd"});
+  office.change(people::PutOwnDetails{"sam", typed});
+  const Digest before = office.service.digest();
+  CHECK(office.refusal_for("sam") == "names_differ");
+  CHECK(office.service.digest() == before);
+  SECTION("the guest can still accept") {
+    CHECK(office.refusal_for("gus").empty());
+    CHECK(office.refusal_for("sam", true) == "link_invalid");
+    CHECK(office.record_of("sam").details == typed);
+  }
+  SECTION("the owner confirms") {
+    CHECK(office.refusal_for("sam", true).empty());
+    CHECK(office.record_of("sam").details.name == "Gus");
+  }
+}
+
+TEST_CASE("an invitation needs no confirmation without a name, with the guest's name, or at level 6") {
+  const auto [name, level] = GENERATE(table<std::string, Level>({{"", kLevel}, {"gus", kLevel}, {"Sam", Level{6}}}));
+  ForgivingOffice office(level);
+  CHECK_FALSE(office.has_account("first"));
+  office.change(people::PutOwnDetails{"sam", {.name = name, .email = "gus@example.org"}});
+  CHECK(office.has_account("first"));
+  CHECK_FALSE(office.has_account("guessed"));
+  CHECK(office.refusal_for("sam").empty());
+  CHECK(office.record_of("sam").id == 3);
+}
+
+TEST_CASE("links and single invitations go before outbid messages, and bulk mail does not") {
+  ForgivingOffice office(GENERATE(Level{6}, kLevel));
+  for (const char* email : {"5@example.org", "6@example.org", "7@example.org"})
+    office.change(people::PutPeople{{{.details = {.name = "Guest", .email = email}}}});
+  office.invite({5, 6});
+  office.queue(Kind::outbid, "1");
+  office.now = office.now + 1min;
+  office.tell(QueueMail{{{.person = 2, .document = std::string(kRescheduled) + "winter"}}});
+  office.invite({5, 6, 7});  // Only the last guest is new.
+  office.sign_up("eve", "eve@example.org");
+  office.sign_up("gus");
+  office.queue(Kind::reset, "");
+  CHECK(office.send_all_after(0s) ==
+        (office.level == kLevel ? "invitation, verify, invitation, reset, 1, rescheduled, invitation, invitation"
+                                : "1, rescheduled, verify, invitation, reset, invitation, invitation, invitation"));
+}
+
+TEST_CASE("of many single invitations, only ten go before an outbid message") {
+  PostOffice office;
+  office.queue(Kind::outbid, "1");
+  for (people::PersonId guest = 3; guest < 30; ++guest) {
+    office.change(people::PutPeople{{{.details = {.name = "Guest", .email = std::to_string(guest) + "@example.org"}}}});
+    office.apply(wire::encode_as<people::InvitationCommand>(people::InviteGuests{"winter", {guest}}));
+  }
+  for (int sent = 0; sent < 10; ++sent) CHECK(is_invitation(office.take_after(kBurst).value()));
+  CHECK(office.take_after(0s).value().kind == Kind::outbid);
+}
+
+TEST_CASE_METHOD(MailingSale, "a buyer's first timed win goes out alone, and later wins share a message") {
+  level = office.level = GENERATE(Level{6}, kLevel);
+  std::vector<std::string> sent;
+  for (const char* lot : {"1", "2", "3"}) {
+    put_up(sale::lot_from(lot, 100));
+    bid(lot, "ann", 100);
+    done(sale::Intervene{lot, sale::Action::end, {}, "time is up"});
+    office.now = now;
+    drain();
+    sent.push_back(office.send_all_after(kBurst));
+    pass(1min);
+  }
+  sent.push_back(office.send_all_after(kWinGap));
+  using Sent = std::vector<std::string>;
+  CHECK(sent == (level == kLevel ? Sent{"1", "", "", "2 3"} : Sent{"1", "2", "3", ""}));
+}
+
+TEST_CASE("later wins wait until ten minutes after the last message") {
+  PostOffice office;
+  office.win("1");
+  REQUIRE(office.send_all_after(4min) == "1");
+  office.win("2");
+  SECTION("another sale, another buyer and a live summary do not wait") {
+    office.queue(Kind::won, "live");
+    office.win("spring", "spring");
+    office.win("bob", "winter", 2);
+    CHECK(office.send_all_after(kBurst) == "live, spring, bob");
+    office.win("3");
+    CHECK(office.send_all_after(kWinGap - kBurst - 1ms).empty());
+    CHECK(office.send_all_after(1ms) == "2 3");
+  }
+  SECTION("a win after a quiet time does not wait") {
+    CHECK(office.send_all_after(kWinGap) == "2");
+    office.now = office.now + kWinGap;
+    office.win("3");
+    CHECK(office.send_all_after(kBurst) == "3");
+  }
+  SECTION("lots beyond a full message follow in the next one") {
+    for (int lot = 3; lot <= 53; ++lot) office.win(std::to_string(lot));
+    CHECK(office.send_all_after(kWinGap).ends_with("50 51"));
+    CHECK(office.send_all_after(kWinGap) == "52 53");
+  }
+  SECTION("the wait follows a merge") {
+    office.change(people::LinkAccount{2, ""});
+    office.change(people::MergePeople{1, 2});
+    CHECK(office.send_all_after(kWinGap) == "2");
+    office.win("3", "winter", 2);
+    CHECK(office.send_all_after(kBurst).empty());
+  }
+  CHECK(office.service.digest() == office.service.count_digest());
+}
+
 TEST_CASE("a stranger who signs up with an invited address gets nothing when the guest accepts") {
   ForgivingOffice office;
   office.sign_up("eve");
@@ -354,7 +489,7 @@ TEST_CASE("an invitation stops working when its guest gets a bank account") {
 }
 
 TEST_CASE("hundreds of invitations all go out once, after password links and outbid notices") {
-  InvitingOffice office;
+  ForgivingOffice office;
   for (people::PersonId guest = 5; guest < 304; ++guest) {
     office.change(people::PutPeople{{{.details = {.name = "Guest", .email = std::to_string(guest) + "@example.org"}}}});
     office.invite({guest, guest}, true);
@@ -367,7 +502,7 @@ TEST_CASE("hundreds of invitations all go out once, after password links and out
     order.push_back(job->person);
     office.report(*job, Outcome::sent);
   }
-  REQUIRE(order.size() == 302);
+  REQUIRE(order.size() == 301);
   CHECK((order[0] == 1 && order[1] == 1));
   office.invite({3});
   CHECK(office.status().waiting == 0);

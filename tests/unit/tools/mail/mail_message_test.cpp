@@ -191,6 +191,13 @@ TEST_CASE("trouble with the sender's host, domain or mailbox is not blamed on a 
   }
 }
 
+TEST_CASE("a provider that accepts no password is told apart from a wrong password") {
+  for (const char* response : {"550 5.7.30 Not supported", "535 5.7.139 Basic authentication is disabled here",
+                               "535 5.7.139 SmtpClientAuthentication is disabled"})
+    CHECK_THAT(judge_refusal(SmtpStep::login, response).reason, Contains("a relay or another provider"));
+  CHECK_THAT(judge_refusal(SmtpStep::login, "535 5.7.139 Wrong credentials").reason, Contains("check --smtp-user"));
+}
+
 TEST_CASE("international domains are sent in ASCII form") {
   Message message{
       .from = {"", "bids@straße.example"}, .to = {"Ann", "Ann@MÜLLER.example"}, .reply_to = "a@bücher.example"};
