@@ -15,7 +15,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await house.gavel('sale end gala --reason over');
   assert.deepEqual(await admin.post('/api/sales/gala/bill', {}), { issued: true });
   await house.gavel('sale paid gala-0001 --by cash');
-  assert.deepEqual(await admin.post('/api/sales/gala/settle', {}), { issued: true });
+  assert.deepEqual(await admin.post('/api/sales/gala/settle', {}), { issued: true, unconfirmed_vat: [] });
 
   /** @param {string} file */
   const download = async file => {

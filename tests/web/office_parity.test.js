@@ -37,6 +37,7 @@ const sentByTasks = {
   '/api/ledger/due-payouts': ['payouts::AskDueSettlements', 'payouts::AskPayoutChecks'],
   '/api/ledger/payout-runs': ['payouts::CreatePayoutRun'],
   '/api/ledger/house-account': ['payouts::SetHouseAccount'],
+  '/api/ledger/closing-date': ['ledger::SetClosingDate', 'ledger::AskClosingDate'],
   '/api/ledger/shop/settle': ['consigned::SettleShop'],
   '/api/ledger/shop/proceeds': ['consigned::AskShopProceeds'],
 };
@@ -106,7 +107,7 @@ const records = [
   { command: 'sale start', screen: 'sales/winter/overview', forms: ['Schedule'], names: { at: 'start', until: 'end', duration: 'end', live: 'kind' } },
   { command: 'person set', screen: 'people/1', forms: ['Edit'] },
   { command: 'person bank', screen: 'people/1', forms: ['Change the bank account'], without: { remove: 'Staff clear the fields.' } },
-  { command: 'person terms', screen: 'people/1', forms: ['Set the commission'], without: { currency: 'The form uses the currency of the house.' } },
+  { command: 'person terms', screen: 'people/1', forms: ['Set the commission', 'Set VAT'], without: { currency: 'The form uses the currency of the house.' } },
   { command: 'person requirements', screen: 'settings', forms: ['Edit rules'],
     names: { email: 'email_required', address: 'address_required', approval: 'bidders_approved' } },
   { command: 'sale defaults', screen: 'settings', forms: ['Edit default terms'], names: termNames,

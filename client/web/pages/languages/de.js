@@ -973,6 +973,31 @@ export default {
   'This person has no e-mail address, so confirm the change with them yourself.':
     'Diese Person hat keine E-Mail-Adresse. Lassen Sie sich die Änderung selbst bestätigen.',
   'Set the commission': 'Provision festlegen',
+  'The period is closed, so the booking date is {0}.': 'Der Zeitraum ist abgeschlossen, daher wird zum {0} gebucht.',
+  'This date is before the sale on {0}.': 'Dieses Datum liegt vor dem Verkauf am {0}.',
+  'Set the closing date': 'Abschlussdatum festlegen',
+  'Last closed day (empty: none)': 'Letzter abgeschlossener Tag (leer: keiner)',
+  'This reopens closed days, so their totals can change.':
+    'Damit öffnen Sie abgeschlossene Tage wieder. Deren Summen können sich dann ändern.',
+  'Choose a day before today. No new entry can have that date or an earlier one.':
+    'Wählen Sie einen Tag vor heute. Keine neue Buchung kann dieses oder ein früheres Datum haben.',
+  'Closing date': 'Abschlussdatum',
+  'The books are closed through {0}.': 'Die Bücher sind bis einschließlich {0} abgeschlossen.',
+  'No period is closed.': 'Kein Zeitraum ist abgeschlossen.',
+  'Closed the books': 'Bücher abgeschlossen',
+  'Removed the closing date': 'Abschlussdatum entfernt',
+  '{0} gets {1} of VAT only because they have a VAT number. Record whether it applies in their standing terms.':
+    '{0} erhält {1} Umsatzsteuer, nur weil eine USt-IdNr. hinterlegt ist. Legen Sie in den Konditionen der Person fest, ob sie anfällt.',
+  'Split by tax treatment': 'Nach Besteuerung aufteilen',
+  'Not recorded: a VAT number adds it': 'Nicht festgelegt: nur mit USt-IdNr.',
+  'Add VAT': 'Mit Umsatzsteuer',
+  'Add no VAT': 'Ohne Umsatzsteuer',
+  'VAT on payouts': 'Umsatzsteuer auf Auszahlungen',
+  'Set VAT': 'Umsatzsteuer festlegen',
+  'This applies to lots whose tax treatment has a payout rate. Issued settlements change only if you replace them.':
+    'Dies gilt für Lose, deren Besteuerung einen Satz für Auszahlungen hat. Ausgestellte Abrechnungen ändern sich nur, wenn Sie sie ersetzen.',
+  'To take back a lot or bill again, ask your operator to restore the sale.':
+    'Um ein Los zurückzunehmen oder neu abzurechnen, lassen Sie die Auktion von Ihrem Betreiber wiederherstellen.',
   'Change the bank account': 'Bankverbindung ändern',
   'Last changed': 'Zuletzt geändert',
   'Recalled a lot': 'Los zurückgeholt',

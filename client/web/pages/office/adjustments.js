@@ -134,15 +134,15 @@ export const methodName = (/** @type {string} */ method) => paymentMethods().fin
 
 /** The reference of a reversal in a cluster that has not been upgraded, which books it as a refund. */
 const reversalOf = (/** @type {{id: number}} */ payment) => `reversal-${payment.id}`;
-/** @param {Issued['payments'][number]} one @param {{id: number}} earlier */
-const reverses = (one, earlier) =>
-  one.reason === `reverses payment ${earlier.id}` || one.reference === reversalOf(earlier);
+
+/** @param {Issued} one */
+const classifiedPayments = ({ payments, payment_kinds }) => payments.map((one, i) => ({ ...one, ...payment_kinds[i] }));
 
 /** The amounts that bank imports have booked, and staff have not reversed. @param {Issued} one */
-export const importedAmounts = ({ payments }) =>
-  payments
-    .filter(one => one.reference.startsWith('bank-') && !payments.some(other => reverses(other, one)))
-    .map(one => one.amount);
+export const importedAmounts = one =>
+  classifiedPayments(one)
+    .filter(row => row.kind === 'imported' && row.reversible)
+    .map(row => row.amount);
 
 /** Asks before staff type a transfer again. @param {number[]} imported @param {Issued['total']} typed @param {string} method */
 export async function checkNotImported(imported, typed, method) {
@@ -152,21 +152,20 @@ export async function checkNotImported(imported, typed, method) {
     );
 }
 
-/** The entries that staff have recorded and not reversed yet, latest first. @param {Issued} one @returns {[string, string][]} */
-export function reversible({ payments, total: { currency } }) {
+/** The entries that staff have recorded and not reversed yet, latest first. @param {Issued} issued @returns {[string, string][]} */
+export function reversible(issued) {
+  const payments = classifiedPayments(issued);
+  const { currency } = issued.total;
   const methods = new Map(paymentMethods());
   const shown = (/** @type {number} */ minor) => money({ minor, currency }, true);
   /** @type {[string, string][]} */
   const entries = payments
-    .filter(one => methods.has(one.method) && !payments.some(other => reverses(other, one) || reverses(one, other)))
+    .filter(one => one.reversible)
     .map(one => [
       String(one.id),
       [shown(one.amount), methods.get(one.method), day(one.time), one.reference].filter(Boolean).join(', '),
     ]);
-  const writtenOff = payments.reduce(
-    (all, one) => all + (one.method === 'offset' && one.reference === 'write-off' ? one.amount : 0),
-    0,
-  );
+  const writtenOff = payments.reduce((all, one) => all + (one.kind === 'write_off' ? one.amount : 0), 0);
   if (writtenOff) entries.push(['write-off', `${shown(writtenOff)}, ${t('Written off')}`]);
   return entries.reverse();
 }

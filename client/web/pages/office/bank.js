@@ -2,6 +2,7 @@
 import { notice } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { choice, edit, editMoney, required, text } from './forms.js';
+import { earlyNote, movedNote, readClosedPeriod } from './closing.js';
 import { base64Of } from './import.js';
 import { invoicePicker } from './invoice_picker.js';
 import { dropTarget, pickFiles } from './photos.js';
@@ -139,7 +140,9 @@ const needsCheck = (/** @type {Line} */ line) =>
 
 /** Records a second transfer that no field distinguishes from an imported one. @param {Line} line */
 async function bookAgain({ amount, date, invoices }) {
-  const noon = new Date(`${date}T12:00`).getTime();
+  const { first_open_day } = await readClosedPeriod();
+  const isClosed = date < first_open_day;
+  const noon = new Date(`${isClosed ? first_open_day : date}T12:00`).getTime();
   await editMoney(
     `${t('Book again')}: ${money(amount, true)}`,
     {
@@ -158,7 +161,8 @@ async function bookAgain({ amount, date, invoices }) {
         allow_excess: true,
         date: noon < Date.now() ? noon : 0,
       });
-      notice('lead', t('Saved'), `${values.document}, ${money(amount, true)}`);
+      const details = `${values.document}, ${money(amount, true)}`;
+      notice('lead', t('Saved'), isClosed ? `${details}. ${movedNote(first_open_day)}` : details);
     },
     {
       action: t('Record payment'),
@@ -409,7 +413,14 @@ class BankImport {
       label,
       lines,
       [
-        [t('Booking date'), line => day(new Date(`${line.date}T12:00`))],
+        [
+          t('Booking date'),
+          line => [
+            day(new Date(`${line.date}T12:00`)),
+            line.moved_to && h('span.cap', null, movedNote(line.moved_to)),
+            line.before_sale && h('span.cap', null, earlyNote(line.before_sale)),
+          ],
+        ],
         [t('Name'), line => [line.name, h('span.cap', null, line.text), h('span.cap', null, line.extra_text)]],
         [t('Amount'), line => money(line.amount, true), 'num fig'],
         [

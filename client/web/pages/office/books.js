@@ -6,6 +6,7 @@ import { gavel } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { showBooked } from './booking.js';
 import { askAboutEarlierRefunds, refundToCard } from './card_refunds.js';
+import { closingSection, readClosedPeriod } from './closing.js';
 import { amount, choice, edit, editMoney, required, text } from './forms.js';
 import { documentTable } from './money.js';
 import { restoreNote, restoreWarning, wasRestored } from './payouts.js';
@@ -201,11 +202,12 @@ function editAccountNumber(accounts, old) {
 
 /** @returns {Promise<Draw>} */
 export async function booksScreen() {
-  /** @type {[Api['BookTotals'], Api['DocumentSummaries'], Api['AccountNumbers'], void]} */
-  const [{ totals, accounts }, { documents }, { numbers }] = await Promise.all([
+  /** @type {[Api['BookTotals'], Api['DocumentSummaries'], Api['AccountNumbers'], Api['ClosedPeriod'], void]} */
+  const [{ totals, accounts }, { documents }, { numbers }, closed] = await Promise.all([
     gavel.get('/api/ledger/summary'),
     gavel.get('/api/ledger/open-documents'),
     orEmpty(gavel.get('/api/ledger/accounts'), { numbers: [] }),
+    readClosedPeriod(),
     cardList.reload(),
   ]);
   const restored = totals.some(one => one.to_refund) && (await wasRestored().catch(() => false));
@@ -238,6 +240,7 @@ export async function booksScreen() {
         : h('p', null, status('lead', t('Every balance is zero.'))),
     ),
     cardsSection(),
+    closingSection(closed),
     section(
       t('Account numbers'),
       action(t('Set an account number'), () => editAccountNumber(accounts)),

@@ -90,6 +90,8 @@ const actionNames = () => ({
   reschedule: t('Rescheduled the sale'),
   change_default_terms: t('Changed the default terms'),
   change_standing_terms: t('Changed standing terms'),
+  set_closing_date: t('Closed the books'),
+  remove_closing_date: t('Removed the closing date'),
   change_bank_account: t('Changed a bank account'),
   recall_lot: t('Recalled a lot'),
   drain_node: t('Drained a node'),

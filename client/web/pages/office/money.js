@@ -17,8 +17,9 @@ import { addExtra, consignorsSection, readAgreements, setTaxStatus, taxStatuses,
 import { bookOffset, offsetParts, opposites, otherBalances, readBalance, showBalance } from './balances.js';
 import { showBooked } from './booking.js';
 import { refundCheck, refundToCard } from './card_refunds.js';
+import { paymentDay } from './closing.js';
 import { Sale, balanceCheck, nameOf, personFinder, readPeople } from './data.js';
-import { amount, calendarDay, choice, count, edit, editMoney, reason, required, text, tick } from './forms.js';
+import { amount, choice, count, edit, editMoney, reason, required, text, tick } from './forms.js';
 import { payoutNotes, refundNotes } from './payout_warnings.js';
 import { restoreNote } from './payouts.js';
 import { sellerlessLots } from './lot_owners.js';
@@ -103,7 +104,7 @@ async function recordPayment(one, title, refund) {
       amount: amount(t('Amount'), Math.abs(one.balance.minor), one.total.currency),
       method: choice(t('Method'), methods),
       reference: text(t('Reference')),
-      date: calendarDay(t('Date, if not today')),
+      date: paymentDay(one),
       ...exceptions,
     },
     async ({ amount, method, reference, ...rest }, book) => {

@@ -4,6 +4,7 @@ import { el } from '../all/dom.js';
 import { confirmed, gavel } from '../all/site.js';
 import { day, money, t, wordsFor } from '../all/words.js';
 import { showBooked } from './booking.js';
+import { movedNote } from './closing.js';
 import { calendarDay, choice, edit, editMoney, text } from './forms.js';
 import { editHouseAccount, editPayerAddress, readHouseAccount, usesSepa } from './house_account.js';
 import { describeFinding, describeLots } from './payout_warnings.js';
@@ -315,7 +316,7 @@ export async function payoutsScreen() {
  */
 const changeRun = (book, run, path, fields, isChanged) =>
   book.withoutKey(
-    () => /** @type {Promise<unknown>} */ (gavel.command(path, fields)),
+    () => /** @type {Promise<Api['PayoutRun']>} */ (gavel.command(path, fields)),
     () => readRun(run).then(now => (isChanged(now) ? now : undefined)),
   );
 
@@ -326,8 +327,14 @@ function runActions({ run, sepa, total, state }) {
       t('Confirm the run'),
       { date: calendarDay(t('Day of payment (empty: the run’s day, at the latest today)')) },
       async (values, book) => {
-        await changeRun(book, run, `/api/ledger/payout-runs/${run}/confirm`, values, now => now.state === 'confirmed');
-        showBooked(money(total, true), t('Payout run {0}', run));
+        const { moved_to } = await changeRun(
+          book,
+          run,
+          `/api/ledger/payout-runs/${run}/confirm`,
+          values,
+          now => now.state === 'confirmed',
+        );
+        showBooked(money(total, true), t('Payout run {0}', run), moved_to && movedNote(moved_to));
       },
       { action: t('Confirm'), about: t('Confirm only after your bank has paid {0}.', money(total, true)) },
     );

@@ -56,7 +56,13 @@ export async function issueWithPreview(title, path, { selection = {}, warning = 
   let shown = '';
   /** Returns whether the same documents were already shown. @param {Selection} values */
   const refresh = async values => {
-    const { drafts, warnings: risks, left_out, credited_before_restore } = await runTask(`${path}/preview`, values);
+    const {
+      drafts,
+      warnings: risks,
+      left_out,
+      credited_before_restore,
+      unconfirmed_vat,
+    } = await runTask(`${path}/preview`, values);
     const findPerson = personFinder(await readPeople(drafts.map(one => one.person)));
     const lacking = drafts.filter(one => !one.corrects && !findPerson(`person:${one.person}`)?.details.billing.street);
     const withoutVatId = drafts.filter(one => one.lacks_vat_id).map(one => one.recipient);
@@ -64,6 +70,13 @@ export async function issueWithPreview(title, path, { selection = {}, warning = 
       warning(drafts, left_out),
       credited_before_restore.length > 0 && lostCorrections(credited_before_restore),
       ...risks.map(describeLots),
+      ...unconfirmed_vat.map(one =>
+        t(
+          '{0} gets {1} of VAT only because they have a VAT number. Record whether it applies in their standing terms.',
+          one.name,
+          money(one.tax, true),
+        ),
+      ),
       ...left_out.map(one => `${t('Left out')}: ${describeLots(one)}`),
       withoutVatId.length > 0 &&
         t('An exempt intra-EU supply requires the buyer’s VAT ID, which is missing for: {0}', withoutVatId.join(', ')),

@@ -25,6 +25,7 @@ const headings = () => ({
   net: t('Net change'),
   supply_code: t('Supply code'),
   tax_code: t('Tax code'),
+  treatment: t('Tax treatment'),
   base: t('Tax base'),
   tax: t('Tax'),
   document: t('Document'),
@@ -44,6 +45,20 @@ const headings = () => ({
 
 /** The days that the user has chosen for each report. @type {Record<string, Period>} */
 const periods = {};
+let splitsTax = false;
+
+function treatmentSwitch() {
+  const onChange = () => {
+    splitsTax = !splitsTax;
+    void screen.reload();
+  };
+  return h(
+    'label.check',
+    null,
+    h('input', { type: 'checkbox', checked: splitsTax, onChange }),
+    t('Split by tax treatment'),
+  );
+}
 
 /** @param {string} name @returns {Period} */
 function usualPeriod(name) {
@@ -94,7 +109,8 @@ function reportTable(title, { columns, totals }, rows) {
 export async function reportScreen(name = 'takings') {
   const period = periods[name] ?? usualPeriod(name);
   const path = /** @type {const} */ (`/api/ledger/reports/${encodeURIComponent(name)}`);
-  const report = await gavel.get(path, period);
+  const by_treatment = name === 'tax' && splitsTax;
+  const report = await gavel.get(path, { ...period, by_treatment });
   const list = new ListState();
   return () => [
     heading(
@@ -103,7 +119,11 @@ export async function reportScreen(name = 'takings') {
       ['xlsx', 'csv', 'pdf'].map(format =>
         h(
           'a.button',
-          { href: url(`${path}/file?${new URLSearchParams({ ...period, format })}`) },
+          {
+            href: url(
+              `${path}/file?${new URLSearchParams({ ...period, format, ...(by_treatment && { by_treatment: 'true' }) })}`,
+            ),
+          },
           format.toUpperCase(),
         ),
       ),
@@ -116,6 +136,7 @@ export async function reportScreen(name = 'takings') {
       ),
     ),
     periodForm(name, period),
+    name === 'tax' && treatmentSwitch(),
     list.paged(report.rows, rows => reportTable(titles()[name], report, rows)),
   ];
 }

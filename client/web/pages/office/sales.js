@@ -180,7 +180,13 @@ export async function saleScreen(id, tab) {
       ),
     ),
     Boolean(sale.view.archived) &&
-      h('p', null, t('This sale is archived and read-only. You can still record payments, payouts and pickups.')),
+      h(
+        'p',
+        null,
+        t('This sale is archived and read-only. You can still record payments, payouts and pickups.'),
+        ' ',
+        t('To take back a lot or bill again, ask your operator to restore the sale.'),
+      ),
     heldSaleSection(sale),
     draw(),
   ];

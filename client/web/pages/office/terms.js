@@ -107,6 +107,39 @@ async function salesAwaitingSettlement(person) {
   return titles;
 }
 
+/** @param {Api['Person']} person @returns {Promise<Api['StandingTerms'] | undefined>} */
+async function readStandingTerms(person) {
+  await currentPerson(person);
+  return (await orEmpty(gavel.get('/api/ledger/standing-terms', { person: person.id }), { terms: [] })).terms[0];
+}
+
+/** @returns {[NonNullable<Api['StandingTerms']['vat']>, string][]} */
+const vatChoices = () => [
+  ['default', t('Not recorded: a VAT number adds it')],
+  ['yes', t('Add VAT')],
+  ['no', t('Add no VAT')],
+];
+
+/** @param {Api['Person']} person @param {Api['StandingTerms']} [standing] */
+const editVat = (person, standing) =>
+  editRecord(
+    t('Standing terms'),
+    standing,
+    () => readStandingTerms(person),
+    stored => ({ vat: choice(t('VAT on payouts'), vatChoices(), stored?.vat ?? 'default') }),
+    ({ vat }, stored, seen) =>
+      gavel.command('/api/ledger/standing-terms', {
+        terms: { commission: null, currency: '', ...stored, person: person.id, vat },
+        seen,
+      }),
+    {
+      about: t(
+        'This applies to lots whose tax treatment has a payout rate. Issued settlements change only if you replace them.',
+      ),
+      version: termsVersion,
+    },
+  );
+
 /** @param {Api['Person']} person @param {Api['StandingTerms']} [standing] */
 async function editStandingTerms(person, standing) {
   const currency = standing?.currency || (await gavel.get('/api/settings')).rules.limit.currency;
@@ -119,10 +152,7 @@ async function editStandingTerms(person, standing) {
   return editRecord(
     t('Standing terms'),
     standing,
-    async () => {
-      await currentPerson(person);
-      return (await orEmpty(gavel.get('/api/ledger/standing-terms', { person: person.id }), { terms: [] })).terms[0];
-    },
+    () => readStandingTerms(person),
     standing => ({
       commission: tiers(t('Seller’s commission'), 'rate', standing?.commission ?? [], currency),
       usual: tick(t('Use each sale’s commission instead')),
@@ -180,7 +210,10 @@ export async function consignorSections(person) {
       null,
       section(
         t('Standing terms'),
-        action(t('Set the commission'), () => editStandingTerms(person, standing)),
+        [
+          action(t('Set the commission'), () => editStandingTerms(person, standing)),
+          action(t('Set VAT'), () => editVat(person, standing)),
+        ],
         facts([
           [
             t('Seller’s commission'),
@@ -188,6 +221,7 @@ export async function consignorSections(person) {
               ? bandsText(standing.commission, standing.currency) || rate(0)
               : t('As in the sale’s terms'),
           ],
+          [t('VAT on payouts'), new Map(vatChoices()).get(standing?.vat ?? 'default')],
         ]),
       ),
       section(

@@ -183,6 +183,15 @@ TEST_CASE("a settlement shows its commission rate, both taxes, and the proceeds 
   CHECK_THAT(html_of(ledger_document(one, {})), Contains("Due from you") && Contains("DE00 1234"));
 }
 
+TEST_CASE("a settlement names its waiting lots in a note, outside its lines") {
+  ledger::Statement settlement = invoice_with({lot_line("1", 10'000, -1'000, 0)});
+  settlement.document.kind = DocumentKind::settlement;
+  settlement.document.waiting = {"2", "7A"};
+  const Document printed = ledger_document(settlement, {});
+  CHECK(printed.table.rows.size() == 1);
+  CHECK_THAT(html_of(printed), Contains("wait for a later settlement: 2, 7A."));
+}
+
 TEST_CASE("a German document has no English in its netted payments and its allowances") {
   ledger::Statement one = invoice_with({lot_line("1", 100'000, 25'000, 0)});
   one.document.lines[0].kind = LineKind::allowance;
