@@ -5,8 +5,7 @@
 
 namespace gavel::staff {
 
-std::vector<BankDateNote> bank_date_notes(const std::vector<bank::Proposal>& proposals, const bank::LedgerView& books,
-                                          const ledger::ClosedPeriod& closed) {
+std::vector<BankDateNote> bank_date_notes(const std::vector<bank::Proposal>& proposals, const bank::LedgerView& books) {
   std::map<std::string_view, const ledger::Document*> by_number;
   for (const ledger::Statement& one : books.documents) by_number[one.document.number] = &one.document;
   std::vector<BankDateNote> notes;
@@ -15,7 +14,7 @@ std::vector<BankDateNote> bank_date_notes(const std::vector<bank::Proposal>& pro
     const std::string day = bank::print_day(proposal.line.day);
     for (const bank::Share& share : proposal.shares) {
       if (share.amount == 0) continue;
-      if (day <= closed.last_day) note.moved_to = closed.first_open_day;
+      if (day <= books.closed.last_day) note.moved_to = books.closed.first_open_day;
       if (const std::string sold = office::sale_day_of(*by_number.at(share.invoice)); day < sold)
         note.before_sale = sold;
     }

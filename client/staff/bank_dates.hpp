@@ -2,7 +2,6 @@
 #pragma once
 
 #include "client/office/bank/matcher.hpp"
-#include "common/wire/ledger/closing.hpp"
 
 namespace gavel::staff {
 
@@ -12,7 +11,6 @@ struct BankDateNote {
 };
 
 /// One note for each proposal. It is empty if the line books no money.
-std::vector<BankDateNote> bank_date_notes(const std::vector<bank::Proposal>& proposals, const bank::LedgerView& books,
-                                          const ledger::ClosedPeriod& closed);
+std::vector<BankDateNote> bank_date_notes(const std::vector<bank::Proposal>& proposals, const bank::LedgerView& books);
 
 }  // namespace gavel::staff

@@ -4,6 +4,7 @@
 #include "client/remote/ledger_queries.hpp"
 #include "client/remote/pages.hpp"
 #include "client/remote/remote_sale.hpp"
+#include "client/staff/closing.hpp"
 #include "common/bus/clock.hpp"
 #include "common/requests/bank.hpp"
 #include "common/requests/ledger.hpp"
@@ -53,6 +54,9 @@ cli::ClusterResult<bank::LedgerView> read_ledger_view(cli::Cluster& cluster) {
   auto layouts = read_bank_layouts(cluster);
   if (!layouts) return cli::fail(layouts.error());
   books.layouts = *std::move(layouts);
+  auto closed = closed_period(cluster);
+  if (!closed) return cli::fail(closed.error());
+  books.closed = *std::move(closed);
   if (!books.documents.empty()) return books;
   const auto currency = currency_before_billing(cluster);
   if (!currency) return cli::fail(currency.error());

@@ -143,7 +143,8 @@ Result<Line> FixedTerms::proceeds_of(const LotResult& lot) const {
   auto terms =
       commission_terms(agreed, agreed_commission(books_.standing, lot.consignor), books_.terms.commission, earlier);
   if (!terms) return fail(terms.error().refusal, terms.error().message);
-  terms->vat = vat_choice_for(books_.vat, lot.consignor);
+  if (earlier.line != nullptr && earlier.line->terms) terms->vat = earlier.line->terms->vat;
+  if (!terms->vat.has_value()) terms->vat = vat_choice_for(books_.vat, lot.consignor);
   const Tax tax = tax_of(lot);
   auto line = Pricing(*tax.table, books_.terms, {}, language_of(lot.consignor, books_.settings))
                   .proceeds(lot, terms->commission.value(), terms->vat);

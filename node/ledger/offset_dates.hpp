@@ -12,7 +12,7 @@ namespace gavel::ledger {
 using PaymentTimes = std::map<DocumentId, WallTime>;
 
 /// The earliest time for such an entry: just after the document and all its corrections. A row with
-/// the very time of its document would be printed on the document as issued.
+/// the same time as its document would appear on the original PDF.
 WallTime after_issue_of(const DocumentTable& documents, DocumentId id);
 
 /// `rows` are pairs with the present time. A pair that concerns a document of `causes` gets that payment's time, but

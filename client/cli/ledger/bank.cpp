@@ -11,7 +11,6 @@
 #include "client/sheet/text_file.hpp"
 #include "client/staff/bank_dates.hpp"
 #include "client/staff/bank_import.hpp"
-#include "client/staff/closing.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::cli {
@@ -257,18 +256,17 @@ void remember_bank_layout(Context& context, bank::StatementFile& file, const std
     report_bank_layout("stored", *file.stored_layout);
 }
 
-void explain_bank_dates(const std::vector<bank::Proposal>& proposals, const bank::LedgerView& books,
-                        const ledger::ClosedPeriod& closed) {
+void explain_bank_dates(const std::vector<bank::Proposal>& proposals, const bank::LedgerView& books) {
   std::vector<std::string> moved;
   std::vector<std::string> early;
-  const auto notes = staff::bank_date_notes(proposals, books, closed);
+  const auto notes = staff::bank_date_notes(proposals, books);
   for (std::size_t i = 0; i < notes.size(); ++i) {
     if (!notes[i].moved_to.empty()) moved.push_back(std::to_string(i + 1));
     if (!notes[i].before_sale.empty()) early.push_back(std::to_string(i + 1));
   }
   if (!moved.empty())
-    std::cerr << "gavel: the books are closed through " << closed.last_day << ", so these lines get the date "
-              << closed.first_open_day << ": " << joined(moved) << '\n';
+    std::cerr << "gavel: the books are closed through " << books.closed.last_day << ", so these lines get the date "
+              << books.closed.first_open_day << ": " << joined(moved) << '\n';
   if (!early.empty())
     std::cerr << "gavel: warning: check these lines, which are dated before their sale: " << joined(early) << '\n';
 }
@@ -293,10 +291,9 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
                 << " is already imported. If it is a further transfer, record it with gavel sale paid\n";
   const bool will_book = !typed.has("--dry-run") && !batches.empty();
   const bool prompts = will_book && !typed.has("--yes") && somebody_is_there(context);
-  const ledger::ClosedPeriod closed = need(staff::closed_period(context.cluster()));
   if (prompts) {
     list_bank_lines(context, proposals);
-    explain_bank_dates(proposals, books, closed);
+    explain_bank_dates(proposals, books);
     std::size_t count = 0;
     for (const bank::Batch& batch : batches) count += batch.proposals.size();
     confirm(context, "import " + plural(count, "matching or accepted line") + "?");
@@ -308,7 +305,7 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
   }
   if (!prompts) {
     list_bank_lines(context, proposals);
-    explain_bank_dates(proposals, books, closed);
+    explain_bank_dates(proposals, books);
   }
   summarize_bank_lines(proposals);
   if (typed.has("--dry-run") && !proposals.empty())

@@ -89,7 +89,8 @@ void set_standing_terms(Context& context, const TypedWords& typed, const people:
     std::cerr << "gavel: this also applies to lots that are sold but not settled in: " << harmless(joined(unsettled))
               << ". To keep their commission, set it for each of those sales with gavel ledger consignor\n";
   if (typed.has("--vat"))
-    std::cerr << "gavel: issued settlements keep their VAT until you run gavel ledger settle SALE --reissue\n";
+    std::cerr << "gavel: issued settlements keep their VAT until you run gavel ledger settle SALE --reissue. In the "
+                 "shop, cancel one with gavel ledger credit, and settle again\n";
   if (typed["--vat"] == "yes" && person.details.vat_number.empty())
     std::cerr << "gavel: warning: a settlement with VAT should show the consignor's VAT number. Add it with gavel "
                  "person set "

@@ -276,9 +276,12 @@ class Matcher {
   }
 
   void find_payment_by_amount(Credit& credit) {
+    // Staff cannot type a closed date, so they may have used the first open day.
+    const auto is_in_time = [&](Day day) {
+      return day <= credit.line().day + kDaysApart || day == books_.first_open_day;
+    };
     find_payment(credit, kDaysApart, [&](const ReceivedTransfer& transfer) {
-      return transfer.sources.empty() && transfer.day <= credit.line().day + kDaysApart &&
-             !is_of_other_buyer(transfer, credit);
+      return transfer.sources.empty() && is_in_time(transfer.day) && !is_of_other_buyer(transfer, credit);
     });
   }
 

@@ -6,6 +6,7 @@
 
 #include "client/office/bank/statement.hpp"
 #include "common/wire/ledger/bank.hpp"
+#include "common/wire/ledger/closing.hpp"
 
 namespace gavel::bank {
 
@@ -16,6 +17,7 @@ struct LedgerView {
   /// The currency to use until the ledger has documents. Empty if the house has several.
   std::optional<Currency> usual_currency = {};
   std::vector<ledger::BankLayout> layouts = {};
+  ledger::ClosedPeriod closed = {};
 };
 
 /// `books` must outlive the result.

@@ -77,7 +77,8 @@ bool Buyer::is_hinted_at(const Words& text) const {
   return false;
 }
 
-Receivables::Receivables(const LedgerView& books) {
+Receivables::Receivables(const LedgerView& books)
+    : first_open_day(parse_day(books.closed.first_open_day, "ymd").value_or(0)) {
   std::map<std::uint64_t, ledger::TransferId> transfer_of;
   for (const ledger::TransferredPayment& one : books.transfers) transfer_of[one.payment] = one.transfer;
   std::map<std::pair<std::string, std::string>, std::size_t> buyer_of;

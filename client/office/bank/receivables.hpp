@@ -60,6 +60,7 @@ struct Receivables {
   InvoiceNumbers numbers;
   std::vector<const ledger::Document*> settlements;
   InvoiceNumbers settlement_numbers;
+  Day first_open_day = 0;  ///< 0 if no period is closed.
 
  private:
   void add_payments(const ledger::Statement& statement, const std::map<std::uint64_t, ledger::TransferId>& transfer_of);

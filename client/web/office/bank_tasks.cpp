@@ -3,7 +3,6 @@
 #include "client/office/recipient_name.hpp"
 #include "client/staff/bank_dates.hpp"
 #include "client/staff/bank_import.hpp"
-#include "client/staff/closing.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/ledger/totals.hpp"
 
@@ -173,7 +172,7 @@ BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
   for (const BankAssignment& one : request.assign) assignments[one.line] = one.invoices;
   auto proposals = must(bank::match_lines(file.lines, books, assignments));
   preview.fingerprint = bank::fingerprint_of(proposals);
-  const auto dates = staff::bank_date_notes(proposals, books, must(staff::closed_period(call.cluster)));
+  const auto dates = staff::bank_date_notes(proposals, books);
   if (!request.confirm.empty()) {
     if (request.confirm != preview.fingerprint)
       throw TaskFailure(cli::ErrorKind::rejected,

@@ -167,6 +167,8 @@ TEST_CASE("a consignor's VAT choice replaces the VAT number, and changes an issu
   room.choose(ConsignorVat::yes);
   room.in_office(ledger::CorrectDocument{"winter-0001", {}, 0, "wrong address"});
   CHECK(room.bill_and_settle() == Euros{100});
+  room.in_office(ledger::CorrectDocument{"winter-S0003", {}, 0, "wrong address"});
+  CHECK(room.settle() == Euros{200});
   CHECK(room.settle({.reissue = true}) == Euros{-200, 238});
   CHECK(ledger::unconfirmed_vat_of(room.statements().back().document) == 0);
 }
