@@ -142,11 +142,13 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(reader, 'dialog', /Eva Reed.*Evi Reed/);
     await look(reader, 'gala-link-names');
     await press(reader, /^No$/);
-    await shows(reader, '.wrong', 'use your own e-mail address, or ask staff');
+    await shows(reader, '#about', 'Use yours, or ask staff');
     await look(reader, 'gala-link-declined');
     assert.equal(await ownName(), 'Evi Reed');
+    await reader.reload();
+    await reader.fill('[name=password]', password);
     await press(reader, 'Accept the terms and start bidding');
-    await press(reader, 'Yes, one person');
+    await press(reader, 'Yes, that is me');
     await shows(reader, '.card', 'Live auction');
     assert.equal(await ownName(), 'Eva Reed');
     await reader.close();

@@ -68,14 +68,13 @@ void confirm_being_guest(Context& context, const people::LinkToken& token) {
   const std::string guest = harmless(need(context.cluster().call(people::AskInvitation{token})).name);
   const std::string names = "this invitation is for " + guest + ", but your account has the name " +
                             harmless(own.name.empty() ? own.company : own.name);
-  const std::string advice = "use your own e-mail address, or ask staff for your own invitation";
-  ClusterError refusal{ErrorKind::rejected,
-                       "nothing was changed, and the link still works for " + guest + ". To bid, " + advice};
+  const std::string advice = "Each bidder needs their own e-mail address. Use yours, or ask staff for help";
+  const std::string effect = "Accepting combines all bids and invoices under the guest's name. That cannot be undone.";
+  ClusterError refusal{ErrorKind::rejected, "nothing was changed. " + advice};
   refusal.code = "names_differ"_code;
   if (!somebody_is_there(context))
-    refusal.message = names + ". If these are one person, add --same-person. Otherwise, " + advice;
-  else if (agrees(context, names + ".\nAccepting merges your bids and invoices under the guest's name. That cannot be "
-                                   "undone.\nare these one person?"))
+    refusal.message = names + ". If you are that guest, add --same-person. " + advice;
+  else if (agrees(context, names + ".\n" + effect + "\nare you " + guest + "?"))
     return;
   fail_with(refusal);
 }
@@ -89,6 +88,8 @@ void accept_guest_invitation(Context& context, const std::string& link, bool sam
     if (!same_person) confirm_being_guest(context, token);
     accepted = context.cluster().call(people::AcceptInvitation{account, token, true});
   }
+  if (!accepted && accepted.error().code == "address_taken"_code)
+    accepted.error().message += ". If it is someone else's, ask staff to invite you at your own address";
   need(std::move(accepted));
   context.output().record({{"account", account}},
                           harmless(account) + " now has the invited guest's details and paddle");

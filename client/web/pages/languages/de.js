@@ -1125,14 +1125,17 @@ export default {
     'Dieses Konto erhält die Bieternummer und die Rechnungen von {0}. Das lässt sich nicht rückgängig machen.',
   'An account with this address has another password. If you know it, cancel and enter it. Otherwise, create a new account with the password that you just typed.':
     'Ein Konto mit dieser Adresse hat ein anderes Passwort. Wenn Sie es kennen, brechen Sie ab und geben Sie es ein. Andernfalls legen Sie mit dem eben eingegebenen Passwort ein neues Konto an.',
-  'Are these one person?': 'Ist das dieselbe Person?',
+  'Are you {0}?': 'Sind Sie {0}?',
   'This invitation is for {0}, but your account has the name {1}.':
     'Diese Einladung gilt für {0}, Ihr Konto lautet aber auf {1}.',
   'If you confirm, we combine all bids and invoices under the name {0}. That cannot be undone.':
     'Wenn Sie bestätigen, führen wir alle Gebote und Rechnungen unter dem Namen {0} zusammen. Das lässt sich nicht rückgängig machen.',
-  'Yes, one person': 'Ja, dieselbe Person',
-  'This invitation still works for {0}. To bid yourself, use your own e-mail address, or ask staff for your own invitation.':
-    'Diese Einladung bleibt für {0} gültig. Um selbst zu bieten, verwenden Sie Ihre eigene E-Mail-Adresse oder bitten Sie unser Team um eine eigene Einladung.',
+  'Yes, that is me': 'Ja, das bin ich',
+  'This invitation is for {0}': 'Diese Einladung gilt für {0}',
+  'Nothing was changed. Each bidder needs their own e-mail address. Use yours, or ask staff for help.':
+    'Es wurde nichts geändert. Wer bietet, braucht eine eigene E-Mail-Adresse. Verwenden Sie Ihre oder wenden Sie sich an unser Team.',
+  'Another account has the invited address. If it is yours, enter its password. Otherwise, ask staff to invite you at your own address.':
+    'Ein anderes Konto hat die eingeladene Adresse. Wenn es Ihres ist, geben Sie dessen Passwort ein. Andernfalls bitten Sie unser Team um eine Einladung an Ihre eigene Adresse.',
   'Have you signed up before?': 'Haben Sie schon ein Konto angelegt?',
   'Create a new account': 'Neues Konto anlegen',
   'Enter the password that you chose when you signed up.':

@@ -82,7 +82,7 @@ async function createAccount(password) {
   }
 }
 
-/** Throws unless the reader confirms that their account and the guest are one person. @param {string} token */
+/** Asks whether the account’s owner and the guest are one person. @param {string} token */
 async function confirmSamePerson(token) {
   const [guest, { people }] = await Promise.all([readInvitation(token), gavel.get('/api/person')]);
   const { name, company } = people[0].details;
@@ -93,40 +93,42 @@ async function confirmSamePerson(token) {
       t('If you confirm, we combine all bids and invoices under the name {0}. That cannot be undone.', guest.name),
     ),
   ];
-  if (await confirmed(t('Are these one person?'), content, t('Yes, one person'), t('No'))) return;
-  hasAccount = false;
-  throw new Error(
-    t(
-      'This invitation still works for {0}. To bid yourself, use your own e-mail address, or ask staff for your own invitation.',
-      guest.name,
-    ),
-  );
+  return confirmed(t('Are you {0}?', guest.name), content, t('Yes, that is me'), t('No'));
 }
 
-/** @param {string} token */
+/** @param {string} token @returns {Promise<boolean>} false if the reader is not the guest */
 async function claimPaddle(token) {
   try {
     await gavel.command('/api/person/invitation', { token });
   } catch (error) {
     if (!(error instanceof Refusal) || error.code !== 'names_differ') throw error;
-    await confirmSamePerson(token);
+    if (!(await confirmSamePerson(token))) return false;
     await gavel.command('/api/person/invitation', { token, same_person: true });
   }
+  return true;
 }
 
-/** @param {string} token @param {string} password @param {Api['SaleView']} sale */
+/**
+ * @param {string} token @param {string} password @param {Api['SaleView']} sale
+ * @returns {Promise<boolean>} false if the reader is not the guest
+ */
 export async function acceptInvitation(token, password, { terms, revision }) {
   if (!hasAccount) {
     await readInvitation(token);
     if (!(await enterSignedUpAccount(token, password))) await become(await createAccount(password));
     hasAccount = true;
   }
-  if (!isAccepted)
-    await claimPaddle(token).catch(error => {
-      // The next attempt needs another account.
-      if (['address_taken', 'no_address'].includes(verdictOf(error))) hasAccount = false;
-      throw error;
-    });
-  isAccepted = true;
-  await acceptTerms(`/api/sales/${terms.sale}`, revision);
+  isAccepted ||= await claimPaddle(token).catch(error => {
+    // The next attempt needs another account.
+    if (['address_taken', 'no_address'].includes(verdictOf(error))) hasAccount = false;
+    if (verdictOf(error) !== 'address_taken') throw error;
+    throw new Error(
+      t(
+        'Another account has the invited address. If it is yours, enter its password. Otherwise, ask staff to invite you at your own address.',
+      ),
+      { cause: error },
+    );
+  });
+  if (isAccepted) await acceptTerms(`/api/sales/${terms.sale}`, revision);
+  return isAccepted;
 }

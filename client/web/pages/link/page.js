@@ -152,8 +152,15 @@ async function offerInvitation() {
       t('Accept the terms and start bidding'),
       async values => {
         fill(progress, t('Creating your account. This can take up to a minute, so keep this page open.'));
-        await acceptInvitation(token, String(values.get('password')), sale).finally(() => fill(progress));
-        location.replace(saleUrl(guest.sale));
+        const isGuest = await acceptInvitation(token, String(values.get('password')), sale).finally(() =>
+          fill(progress),
+        );
+        if (isGuest) return location.replace(saleUrl(guest.sale));
+        show(
+          t('This invitation is for {0}', guest.name),
+          t('Nothing was changed. Each bidder needs their own e-mail address. Use yours, or ask staff for help.'),
+          el('p', settingsLink(t('Your details'), 'details')),
+        );
       },
       remedy,
     );
