@@ -150,18 +150,19 @@ export class Gavel {
    * Reads a board, and keeps it up to date, across breaks and servers, until it is closed.
    * @template {{place: string, now: number}} [Board=Api['SaleBoard']]
    * @param {string} path `/api/sales/winter`, or `/api/house`
-   * @param {{selective?: boolean}} [options] a selective watch of a sale receives only the bids on the lots that you pass to its `follow`
+   * @param {{selective?: boolean, catalogue?: boolean}} [options] a selective watch of a sale receives only the bids on the lots that you pass to its `follow`. With `catalogue: false`, its board starts empty.
    * @returns {Promise<Watch<Board>>}
    */
   async watch(path, options = {}) {
     const Socket = this.#options.WebSocket ?? WebSocket;
     let server = '';
+    const empty = options.selective && options.catalogue === false && { place: 'now', now: -Infinity };
     const read = (/** @type {boolean} */ afterBreak) => {
       if (!afterBreak) return this.get(path);
       this.#demote(server);
-      return this.#attempt(server = this.#servers[0], path);
+      return empty ? Promise.resolve(empty) : this.#attempt(server = this.#servers[0], path);
     };
-    return new Watch(/** @type {Board} */ (await this.get(path)), (place, failures, selective) => {
+    return new Watch(/** @type {Board} */ (empty || await this.get(path)), (place, failures, selective) => {
       if (failures > 0 && !options.selective) this.#demote(server);
       server = this.#servers[0];
       const url = urlOf(server, `${path}?from=${place}${selective ? '&feed=selective' : ''}`);

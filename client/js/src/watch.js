@@ -27,6 +27,8 @@ export class Watch {
   #timer;
   #failures = 0;
   #ahead = -Infinity;
+  /** The device's two clocks at the last message. Only `wall` is sure to run while the device sleeps. */
+  #heard = { wall: Date.now(), steady: performance.now() };
   #read;
   /** It is undefined for the whole feed. @type {import('./selection.js').Wanted | undefined} */
   #wanted;
@@ -96,10 +98,28 @@ export class Watch {
     this.onchange(changes);
   }
 
+  /**
+   * Call this when the device wakes or is online again. A socket can die in its sleep without an event, so the watch
+   * reconnects immediately unless it has just received a message.
+   */
+  wake() {
+    const usualSilence = this.#selection ? behindFrom : longestSilence / 2;
+    if (!this.#timer || (this.connected && Date.now() - this.#heard.wall < usualSilence)) return;
+    this.#ahead += Math.max(0, this.#timeAsleep());
+    this.#heard = { wall: Date.now(), steady: performance.now() };
+    this.#failures = 0;
+    this.#lose(0);
+  }
+
+  #timeAsleep() {
+    return Date.now() - this.#heard.wall - (performance.now() - this.#heard.steady);
+  }
+
   close() {
     ++this.#closings;
     clearInterval(this.#delayTimer);
     clearTimeout(this.#timer);
+    this.#timer = undefined;
     if (!this.#socket) return;
     this.#socket.onclose = this.#socket.onmessage = null;
     this.#socket.close();
@@ -131,6 +151,7 @@ export class Watch {
       const changes = JSON.parse(data);
       if (!this.connected) this.#ahead = -Infinity;
       this.#failures = 0;
+      this.#heard = { wall: Date.now(), steady: performance.now() };
       this.#take(changes);
       if (changes.selection === 0 && this.#wanted) this.#startSelecting(this.#wanted);
       this.#selection?.receive(changes);
@@ -157,6 +178,7 @@ export class Watch {
     // After a busy moment, a timer can run before the messages that are waiting, so one late check proves nothing.
     let wasLate = false;
     this.#delayTimer = setInterval(() => {
+      if (this.#timeAsleep() > behindFrom) return this.wake();
       const isLate = delay() >= behindFrom - interval;
       if (isLate && wasLate) this.#setBehind(true);
       wasLate = isLate;
@@ -181,9 +203,9 @@ export class Watch {
   }
 
   /** At random, so that the visitors of a server that died do not all come at once. */
-  #lose() {
+  #lose(pause = Math.random() * Math.min(250 * 2 ** ++this.#failures, 4000)) {
     this.close();
-    this.#after(Math.random() * Math.min(250 * 2 ** ++this.#failures, 4000), () => this.#reopen());
+    this.#after(pause, () => this.#reopen());
     if (this.connected) this.onconnection(this.connected = false);
   }
 
