@@ -9,7 +9,7 @@ import { Sale, listSales } from './data.js';
 import { dayTab } from './day.js';
 import { duplicateBuyers } from './duplicate_bidders.js';
 import { entryTab } from './entry.js';
-import { choice, edit, required, text, tick } from './forms.js';
+import { choice, count, edit, required, text, tick } from './forms.js';
 import { countHeldMail, heldMailSection, heldSaleSection } from './holds.js';
 import { lotImport } from './import.js';
 import { invitationsTab } from './invitations.js';
@@ -56,16 +56,26 @@ async function freeShortName(title) {
 /** A new sale's currency defaults to that of the house's default limit. */
 async function addSale() {
   const [{ rules }, sales] = await Promise.all([gavel.get('/api/settings'), listSales()]);
+  const minute = 60000;
+  const usual = await gavel.get('/api/ledger/default-terms', { currency: rules.limit.currency });
+  const softClose = count(
+    t('Soft close in minutes (empty: a late bid does not extend the lot)'),
+    usual.window || 2 * minute,
+    minute,
+  );
+  const original = choice(t('Copy the terms and the currency of'), [
+    ['', t('No other sale')],
+    ...sales.map(one => /** @type {[string, string]} */ ([one.sale, one.title])),
+  ]);
+  original.element.onchange = () => void (softClose.element.hidden = Boolean(original.read()));
   await edit(
     t('New sale'),
     {
       title: required(t('Title')),
       sale: text(t('Short name for links and invoice numbers (empty: from the title)'), '', { autocapitalize: 'none' }),
       currency: text(t('Currency'), rules.limit.currency, { required: '', maxlength: 3 }),
-      copy_of: choice(t('Copy the terms and the currency of'), [
-        ['', t('No other sale')],
-        ...sales.map(one => /** @type {[string, string]} */ ([one.sale, one.title])),
-      ]),
+      window: softClose,
+      copy_of: original,
       with_unsold: tick(t('Also move its unsold lots here')),
     },
     async values => {
