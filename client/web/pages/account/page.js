@@ -1,16 +1,17 @@
 // The visitor's account: bids, watchlist and invoices across all sales.
 import { Card } from '../all/card.js';
-import { lotUrl, url } from '../all/config.js';
+import { lotUrl, saleUrl, url } from '../all/config.js';
 import { $, arrange, el, fill, link, set } from '../all/dom.js';
 import { startPage } from '../all/frame.js';
 import { hasEnded, isCountingDown, nameOf, priceLabel, priceText, standingOf, timeOrState } from '../all/lots.js';
 import { isBackFromCheckout } from '../all/payment.js';
 import { picturesOf, show } from '../all/photos.js';
 import { swapPaymentLink } from '../all/resume.js';
-import { account, complain } from '../all/site.js';
+import { account, clearOutageNotice, complain, onWake } from '../all/site.js';
 import { readWatchlist, watchlist } from '../all/watchlist.js';
 import { money, t } from '../all/words.js';
 import { bids, isShown, readBids, readMoreBids, restartBids } from './bids.js';
+import { feeds, followSales, hasFeed, isAllLive, liveBoard } from './feeds.js';
 import { drawHeading, scrollToSection } from './heading.js';
 import { isPayable } from './invoice.js';
 import { drawInvoices, invoices, isBilled, readInvoices } from './invoices.js';
@@ -18,14 +19,18 @@ import { drawInvoices, invoices, isBilled, readInvoices } from './invoices.js';
 /** @import { Api } from '../all/words.js' */
 /** @typedef {Api['AccountBids']['sales'][number]} Sale @typedef {Sale['lots'][number]} OwnLot */
 
-/** No event announces changes across sales, so the page reads them at this interval in milliseconds. */
+/** No feed announces invoices, limits or new lots of the visitor, so the page polls. All times are in milliseconds. */
 const refreshInterval = 10000;
+/** The interval while feeds cover all running lots. */
+const slowInterval = 30000;
+/** A read stands in for a feed for this long, which is enough to connect. */
+const connectingTime = 2000;
 /** What needs the visitor's attention comes first. */
 const urgency = ['offered', 'outbid', 'leads', 'waits', 'won', 'lost'];
 
-/** @type {Sale[]} */
-let sales = [];
-/** The cluster's time minus this page's clock. */
+/** Sales and rows keep their first rank, so that no bid moves them from under a finger. @type {Map<string, number>} */
+const ranks = new Map();
+/** The cluster's time minus the device's, which also runs during sleep. */
 let clockOffset = 0;
 let readings = 0;
 /** A refresh must not interrupt a search, which can take long. */
@@ -38,15 +43,29 @@ const parts = new Map();
 /** @type {Map<string, Card>} */
 const cards = new Map();
 
-/** When the bids were last read, or 0 if the device has been offline since. */
+/** When the bids were last read, or 0 if the device has been offline or asleep since. */
 let readAt = 0;
 
-const isCurrent = () => Date.now() - readAt < 2 * refreshInterval;
-const now = () => performance.now() + clockOffset;
+/** @param {string} sale @param {string} lot */
+const isCurrent = (sale, lot) =>
+  Boolean(liveBoard(sale, lot)) || Date.now() - readAt < (hasFeed(sale) ? connectingTime : 2 * refreshInterval);
+/** The clock of a paused sale stands still. @param {number} paused */
+const clockOf = paused => ({ now: paused || Date.now() + clockOffset, paused: paused > 0 });
+const hasBalance = () => invoices.all().some(one => one.balance !== 0);
 const awaitsInvoice = () =>
-  sales.some(
+  bids.sales.some(
     sale => !sale.archived && sale.lots.some(own => own.fate === 'won' && !isBilled(sale.sale, own.view.number)),
   );
+
+/**
+ * Sorts items by the rank that each had when it first appeared.
+ * @template T @param {T[]} items @param {(item: T) => string} keyOf @param {(item: T) => number} rankOf
+ */
+function inFirstOrder(items, keyOf, rankOf) {
+  // The fraction keeps equal ranks in their order, although the server moves a sale when it ends.
+  for (const item of items) if (!ranks.has(keyOf(item))) ranks.set(keyOf(item), rankOf(item) + ranks.size / 1e6);
+  return items.toSorted((a, b) => Number(ranks.get(keyOf(a))) - Number(ranks.get(keyOf(b))));
+}
 
 /** @param {string} key @param {() => HTMLElement} build */
 function partOf(key, build) {
@@ -72,7 +91,7 @@ function actionFor(sale, { fate, view }) {
 /** @param {Sale} sale @param {OwnLot} own */
 function rowOf(sale, own) {
   const { terms, view, fate, highest } = own;
-  const lot = { sale: sale.sale, terms, view, now: now() };
+  const lot = { sale: sale.sale, terms, view, ...clockOf(sale.paused) };
   const row = partOf(`${sale.sale}/${view.number}`, () =>
     el(
       'li',
@@ -91,7 +110,7 @@ function rowOf(sale, own) {
   set(fill(name, ...nameOf(terms)), { href: lotUrl(sale.sale, view.number) });
   fill(
     state,
-    standingOf(own, isCurrent()),
+    standingOf(own, isCurrent(sale.sale, view.number)),
     ' ',
     !['won', 'offered'].includes(fate) &&
       el('span.quiet', isCountingDown(lot) && `${t('Closes in')} `, timeOrState(lot)),
@@ -113,7 +132,7 @@ function sectionOf(sale) {
   const section = partOf(sale.sale, () => el('div', el('h3.group'), el('p.cap'), el('ul.mine')));
   const [heading, about, list] = section.children;
   const amount = (/** @type {number} */ minor) => money({ minor, currency: sale.currency });
-  fill(heading, sale.title);
+  fill(heading, link('a.tap', sale.title, `${saleUrl(sale.sale)}?show=mine&view=list`));
   if (!sale.available) fill(about, el('span.st.out', t('Temporarily unavailable')));
   else
     fill(
@@ -125,7 +144,11 @@ function sectionOf(sale) {
     );
   arrange(
     list,
-    sale.lots.toSorted((a, b) => urgency.indexOf(a.fate) - urgency.indexOf(b.fate)).map(own => rowOf(sale, own)),
+    inFirstOrder(
+      sale.lots,
+      own => `${sale.sale}/${own.view.number}`,
+      own => urgency.indexOf(own.fate),
+    ).map(own => rowOf(sale, own)),
   );
   return section;
 }
@@ -133,11 +156,11 @@ function sectionOf(sale) {
 function drawWatchlist() {
   arrange(
     $('watched'),
-    watchlist.lots.map(({ sale, lot, terms, view }) => {
+    watchlist.lots.map(({ sale, lot, terms, view, paused }) => {
       const card = cards.get(`${sale}/${lot}`) ?? new Card();
-      const own = sales.find(one => one.sale === sale)?.lots.find(one => one.view.number === lot);
+      const own = bids.sales.find(one => one.sale === sale)?.lots.find(one => one.view.number === lot);
       cards.set(`${sale}/${lot}`, card);
-      return card.draw({ sale, terms, view, now: now() }, own && standingOf(own, isCurrent()));
+      return card.draw({ sale, terms, view, ...clockOf(paused) }, own && standingOf(own, isCurrent(sale, lot)));
     }),
   );
   $('no-watched').hidden = watchlist.lots.length > 0;
@@ -153,10 +176,11 @@ function amountsDue() {
 }
 
 function draw() {
+  followSales();
   // Sales that need no attention keep the server's order, which is newest first.
   const rank = (/** @type {Sale} */ sale) =>
     Math.min(urgency.indexOf('won'), ...sale.lots.map(own => urgency.indexOf(own.fate)));
-  const shown = sales.filter(isShown).sort((a, b) => rank(a) - rank(b));
+  const shown = inFirstOrder(bids.sales.filter(isShown), sale => sale.sale, rank);
   const due = amountsDue();
   arrange($('sales'), shown.map(sectionOf));
   fill($('no-bids'), bids.words ? t('No lots match.') : t('You have not placed any bids yet.')).hidden =
@@ -181,13 +205,15 @@ const viewOf = ({ sale, title, currency, restores }) =>
 /** Invoices are read once, and then only while one is expected or unpaid. @param {boolean} all */
 async function read(all, readList = readBids) {
   const reading = ++readings;
-  await Promise.all([readList(), readWatchlist().catch(complain)]);
+  const began = Date.now();
+  const setClock = () => reading === readings && (clockOffset = bids.now - Date.now());
+  await Promise.all([readList().then(setClock), readWatchlist().catch(complain)]);
   if (reading !== readings) return;
-  sales = bids.sales;
   readAt = Date.now();
-  clockOffset = bids.now - performance.now();
-  if (all || awaitsInvoice() || invoices.all().some(one => one.balance !== 0))
-    await readInvoices(sales.filter(sale => sale.available).map(viewOf)).catch(complain);
+  followSales();
+  if (all || awaitsInvoice() || hasBalance())
+    await readInvoices(bids.sales.filter(sale => sale.available).map(viewOf)).catch(complain);
+  clearOutageNotice(began);
   draw();
   $('own').hidden = !account.me;
 }
@@ -228,9 +254,12 @@ const token = swapPaymentLink();
 if (token && isBackFromCheckout) location.replace(url(`/pay?${new URLSearchParams({ token })}`));
 
 watchlist.onchange = invoices.onchange = draw;
+feeds.onchange = () => void (document.hidden || draw());
 startPage(async () => {
   ++readings;
-  sales = [];
+  [bids.sales, watchlist.lots] = [[], []];
+  ranks.clear();
+  followSales();
   restartBids((searchField.value = ''));
   invoices.forget();
   drawHeading();
@@ -239,10 +268,18 @@ startPage(async () => {
   scrollToSection();
 });
 setInterval(() => $('own').hidden || document.hidden || draw(), 1000);
-setInterval(refresh, refreshInterval);
-addEventListener('offline', () => {
+setInterval(() => {
+  const canWait = isAllLive() && !hasBalance() && !failure && Date.now() - readAt < slowInterval - refreshInterval;
+  if (!canWait) void refresh();
+}, refreshInterval);
+
+function distrustRead() {
   readAt = 0;
   draw();
+}
+
+addEventListener('offline', distrustRead);
+onWake(() => {
+  distrustRead();
+  void refresh();
 });
-addEventListener('online', refresh);
-document.addEventListener('visibilitychange', refresh);

@@ -19,6 +19,17 @@ function countries() {
     .sort((a, b) => a[1].localeCompare(b[1], language));
 }
 
+/** The time zone is the better guess, because many people use a browser in American English. */
+function likelyCountry() {
+  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
+  const inZone = countries().find(([region]) => {
+    /** @type {Intl.Locale & {getTimeZones?: () => string[], timeZones?: string[]}} */
+    const locale = new Intl.Locale('und', { region });
+    return (locale.getTimeZones?.() ?? locale.timeZones)?.includes(timeZone);
+  });
+  return inZone?.[0] ?? navigator.language.match(/-([A-Z]{2})\b/)?.[1] ?? '';
+}
+
 /**
  * A value that is not among the options is kept, because staff may have entered it.
  * @param {string[][]} options
@@ -52,7 +63,8 @@ export function addressFields(kind, legend, address) {
     /** @type {typeof addressParts[number]} */ part,
     /** @type {string} */ token,
   ) => optional(label, '', address?.[part], about(part, token));
-  return el(
+  const country = /** @type {HTMLSelectElement} */ (select(countries(), address?.country ?? ''));
+  const fields = el(
     'fieldset.stack',
     el('legend', legend),
     labelled(
@@ -62,10 +74,13 @@ export function addressFields(kind, legend, address) {
     el('div.pair', line(t('Postcode'), 'postcode', 'postal-code'), line(t('City'), 'city', 'address-level2')),
     el(
       'div.pair',
-      labelled(t('Country'), set(select(countries(), address?.country ?? ''), about('country', 'country'))),
+      labelled(t('Country'), set(country, about('country', 'country'))),
       line(t('State (optional)'), 'region', 'address-level1'),
     ),
   );
+  // The proposal waits for the first letter, so that an address that the visitor skips stays empty.
+  if (!country.value) fields.addEventListener('input', () => (country.value ||= likelyCountry()), { once: true });
+  return fields;
 }
 
 /** @param {string} kind @param {(name: string) => string} text reads a field */

@@ -18,6 +18,8 @@ export const isKnockedDown = (/** @type {Api['LotView']} */ view) => view.calls 
 export const isPaused = (/** @type {Lot} */ { view, paused }) =>
   view.state === 'paused' || (view.state === 'open' && Boolean(paused));
 export const isSealed = (/** @type {Api['LotTerms']} */ terms) => ['sealed', 'vickrey'].includes(terms.kind);
+export const acceptsBids = (/** @type {Lot} */ lot) =>
+  lot.view.state === 'open' ? !isPaused(lot) : lot.view.state === 'planned' && lot.terms.kind === 'english';
 export const isCountingDown = (/** @type {Lot} */ lot) =>
   lot.view.state === 'open' && lot.view.end > 0 && !isPaused(lot);
 export const endsSoon = (/** @type {Lot} */ { view, now }) =>

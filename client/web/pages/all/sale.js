@@ -2,7 +2,7 @@
 import { url } from './config.js';
 import { $, el, fill, link } from './dom.js';
 import { currentPrice, estimate, timeOrState } from './lots.js';
-import { complain, gavel, notice, tellConnection, verdictOf } from './site.js';
+import { complain, gavel, notice, onWake, tellConnection, verdictOf } from './site.js';
 import { money, t } from './words.js';
 
 /** @import { Api } from './words.js' */
@@ -60,6 +60,7 @@ export function follow(draw) {
     draw();
   };
   watch.onbehind = () => draw();
+  onWake(() => watch.wake());
   addEventListener('offline', () => {
     wasOffline = true;
     tellConnection(false);

@@ -117,10 +117,26 @@ export function notice(standing, word, rest = '') {
   if (standing === 'lead') fading = setTimeout(() => fill($('notice')), 6000);
 }
 
+/** The latest notice about a request that failed in an outage. */
+let outage = { text: '', at: 0 };
+
+/** Removes that notice if it is older than `since`, from when the site has worked. @param {number} since */
+export function clearOutageNotice(since) {
+  if (outage.at < since && $('notice').textContent === outage.text) fill($('notice'));
+}
+
+/** Calls `then` when the page is visible again, or the device is online again. @param {() => unknown} then */
+export function onWake(then) {
+  document.addEventListener('visibilitychange', () => document.hidden || then());
+  addEventListener('online', () => then());
+}
+
 /** The masthead reports a login that has ended. @param {unknown} error */
 export function complain(error) {
   const words = explain(error);
   if (verdictOf(error) !== 'no_session' || !$('login-state')) notice('out', t('Error'), words);
+  if (['unavailable', 'busy'].includes(verdictOf(error)))
+    outage = { text: $('notice').textContent ?? '', at: Date.now() };
 }
 
 /** Reports a script that did not arrive. Some browsers request it again only after a reload. */

@@ -204,6 +204,9 @@ export default {
   'Closed {0}': 'Beendet am {0}',
   'Closes in': 'Endet in',
   'Closing soonest': 'Bald endend',
+  'Show the lots that close next': 'Zu den Losen, die als Nächstes enden',
+  'Keyword or lot number': 'Stichwort oder Losnummer',
+  'Buy': 'Kaufen',
   'Cluster status': 'Clusterstatus',
   'Code from your authenticator app, or a recovery code':
     'Code aus Ihrer Authenticator-App oder Wiederherstellungscode',
@@ -1286,6 +1289,8 @@ export default {
   'Skip to content': 'Zum Inhalt springen',
   'Skipped': 'Übersprungen',
   'Soft close': 'Verlängerung',
+  'Soft close in minutes (empty: a late bid does not extend the lot)':
+    'Verlängerung in Minuten (leer: Ein spätes Gebot verlängert das Los nicht)',
   'Soft close in minutes': 'Verlängerung in Minuten',
   'Sold for others': 'Für andere verkauft',
   'Sold': 'Verkauft',

@@ -3,7 +3,7 @@
 // bids the asking price.
 import { Display } from '../all/display.js';
 import { $, button, el, fill, input, set } from '../all/dom.js';
-import { isPaused, isSealed, priceLabel } from '../all/lots.js';
+import { acceptsBids, isPaused, isSealed, priceLabel } from '../all/lots.js';
 import { keepBid, keptBid } from '../all/resume.js';
 import { amount, api, board, currency, id, lotOf, priceOf } from '../all/sale.js';
 import { logIn } from '../all/login.js';
@@ -27,7 +27,14 @@ const display = new Display();
 /** The lots for which a request is in flight. @type {Set<string>} */
 const sending = new Set();
 
+export const bidForm = {
+  /** Called when a confirmed request has succeeded, and the form has nothing more to say. */
+  ondone: () => {},
+};
+
 let lot = '';
+/** Whether the next character replaces the whole amount. */
+let replaces = false;
 /** Until the visitor types, the field follows the minimum bid. From then on, only the visitor changes it. */
 let typed = false;
 /** Whether the visitor has tried to submit the amount that is in the field. */
@@ -64,7 +71,7 @@ function situation() {
     isEnglish,
     asking,
     minimum: isEnglish && holds ? Math.max(highest + 1, fate === 'leads' ? view.price.minor + 1 : asking) : asking,
-    takesBids: !board.draft && (view.state === 'open' ? !isPaused(lotOf(lot)) : view.state === 'planned' && isEnglish),
+    takesBids: !board.draft && acceptsBids(lotOf(lot)),
     isOneTap: view.state === 'open' && !view.end && !typed && !holds,
     offered: offeredPrice(shared),
   };
@@ -116,7 +123,8 @@ const refresh = at => Promise.race([readMine([at], explain), new Promise(done =>
 async function send(what, fields) {
   const at = lot;
   if (sending.has(at)) return;
-  const tell = (/** @type {string} */ words) => say(at === lot ? words : `${t('Lot {0}', at)}: ${words}`);
+  const tell = (/** @type {string} */ words) =>
+    lot ? say(at === lot ? words : `${t('Lot {0}', at)}: ${words}`) : notice('out', t('Lot {0}', at), words);
   const wasConfirmed = !$('confirm').hidden;
   const highest = mine.lots.get(at)?.highest ?? 0;
   sending.add(at);
@@ -131,6 +139,7 @@ async function send(what, fields) {
     if (at === lot) reset();
     if (at === lot && wasConfirmed) $('standing').focus({ preventScroll: true });
     if (verdict === 'outbid') tell(t('Your bid was placed, but an earlier maximum bid has outbid you.'));
+    else if (at === lot && wasConfirmed) bidForm.ondone();
   } catch (error) {
     if (verdictOf(error) === 'limit_exceeded') await refresh(at);
     if (at === lot) reviewed = 0;
@@ -187,6 +196,12 @@ async function submit(event) {
   reviewed = minor;
   mine.onchange();
   $('question').focus({ preventScroll: true });
+}
+
+/** Skips to the confirmation of the minimum bid. The lot that the auctioneer is selling needs no confirmation. */
+export function reviewMinimum() {
+  const now = situation();
+  if (now.takesBids && !now.isOneTap) reviewed = now.minimum;
 }
 
 function changeAmount() {
@@ -436,16 +451,26 @@ export function drawBid(shown) {
   else display.show();
 }
 
-field.oninput = () => {
+field.oninput = event => {
+  const { inputType, data } = /** @type {InputEvent} */ (event);
+  if (replaces && inputType === 'insertText' && data) field.value = data;
+  replaces = false;
   [typed, submitted] = [true, false];
   say('');
   drawBid(lot);
 };
-field.onfocus = () => field.select();
+field.onfocus = () => {
+  replaces = true;
+  field.select();
+};
+// WebKit undoes that selection when it places the caret. Only a second tap or an arrow key means to edit the amount.
+field.onpointerdown = () => void (replaces = false);
+field.onclick = () => void (replaces && field.select());
 field.onblur = () => {
   if (field.value.trim() === '') typed = false;
 };
 field.addEventListener('keydown', event => {
+  if (/^(Arrow|Home|End)/.test(event.key)) replaces = false;
   if (event.key !== 'Enter') return;
   event.preventDefault();
   if (!event.repeat) void submit(event);

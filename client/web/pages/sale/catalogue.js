@@ -4,16 +4,17 @@ import { $, arrange, button, el, fill, input, link, set } from '../all/dom.js';
 import { hasEnded, isSealed } from '../all/lots.js';
 import { api, board, id, isCurrent, now, priceOf, views, watch } from '../all/sale.js';
 import { loggedIn } from '../all/login.js';
-import { complain, gavel, isStaff } from '../all/site.js';
+import { complain, gavel, inform, isStaff } from '../all/site.js';
 import { isWatched } from '../all/watchlist.js';
 import { closesFrom, number, opensAt, t } from '../all/words.js';
-import { drawGrid } from './grid.js';
+import { drawGrid, focusCard, grid } from './grid.js';
 import { bandsText, fateAt, isVoided, mine, register, showTerms, softClose } from './mine.js';
+import { scrollToList } from './place.js';
 import { route } from './route.js';
 
 /** @import { Api } from '../all/words.js' */
 
-const chosen = { q: '', category: '', show: '', sort: '' };
+const chosen = { q: '', category: '', show: '', sort: '', view: '' };
 /** The lots that match the search, best first. Without a search, it is undefined. @type {string[] | undefined} */
 let matches;
 /** Bids do not reorder the grid, so that a card never moves away from under a finger. */
@@ -89,10 +90,10 @@ async function search() {
 }
 
 /** @param {Partial<typeof chosen>} choices */
-function choose(choices) {
+function choose(choices, needsBids = true) {
   const previous = chosen.q;
   Object.assign(chosen, choices);
-  if (Object.keys(choices).some(name => name !== 'q')) void refreshBids('sort' in choices);
+  if (needsBids) void refreshBids('sort' in choices);
   const query = String(new URLSearchParams(Object.entries(chosen).filter(([, value]) => value)));
   route.query = query && `?${query}`;
   history.replaceState(null, '', saleUrl(id) + route.query);
@@ -108,6 +109,7 @@ export function readChoices() {
   const given = new URLSearchParams(location.search);
   const previous = chosen.q;
   chosen.category = given.get('category') ?? '';
+  chosen.view = given.get('view') === 'list' ? 'list' : '';
   for (const name of /** @type {const} */ (['q', 'show', 'sort'])) {
     input(name).value = given.get(name) ?? '';
     // A list has no value if the address names an option that does not exist.
@@ -144,6 +146,9 @@ function schedule(all) {
     .join(' ');
 }
 
+/** On a phone, this text would push the lots off the first screen. */
+const showVisiting = () => inform(t('Viewing and collection'), [el('p.lines', $('visiting').textContent)]);
+
 /** @param {Api['LotView'][]} all */
 function drawHeading(all) {
   const { title, tax } = board.sale.terms;
@@ -162,6 +167,8 @@ function drawHeading(all) {
     premium,
     ' ',
     button('button.link', t('Sale terms'), showTerms),
+    ' ',
+    !$('visiting').hidden && button('button.link.narrow', t('Viewing and collection'), showVisiting),
   );
   const fates = all.map(fateAt);
   const belowReserve = all.filter((view, i) => fates[i] === 'leads' && view.reserve === 'not_met').length;
@@ -209,6 +216,13 @@ function drawCategories(lots) {
   );
 }
 
+/** Whether a lot that has closed comes before one that is still to close. @param {string[]} lots */
+function hasClosedLotsAhead(lots) {
+  const shown = lots.map(lot => board.views[lot]);
+  const closed = shown.findIndex(view => ['sold', 'passed'].includes(view.state));
+  return closed >= 0 && shown.slice(closed).some(view => !hasEnded(view));
+}
+
 let drawnAsCurrent = true;
 
 /** @param {boolean} changed false if only the time has passed */
@@ -235,10 +249,21 @@ export function drawCatalogue(changed) {
       : [t('The catalogue is not online yet.')]),
   );
   $('none').hidden = lots.length > 0 || matches === pending;
+  $('close-next').hidden = Boolean(matches) || !hasClosedLotsAhead(lots);
+  grid.isList = chosen.view === 'list';
+  set($('view'), { 'aria-pressed': String(grid.isList) });
   drawGrid(lots);
 }
 
-$('q').oninput = () => choose({ q: input('q').value.trim() });
+$('q').oninput = () => choose({ q: input('q').value.trim() }, false);
+$('view').onclick = () => choose({ view: chosen.view ? '' : 'list' }, false);
+// The page already follows the lots that close first, so it sorts without reading the board again.
+$('close-next').onclick = () => {
+  sorted.source = undefined;
+  choose({ sort: (input('sort').value = '') }, false);
+  scrollToList();
+  focusCard(grid.lots[0]);
+};
 $('sort').onchange = () => choose({ sort: input('sort').value });
 $('show').onchange = () => {
   choose({ show: input('show').value });

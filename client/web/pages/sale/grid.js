@@ -1,20 +1,26 @@
-// The catalogue's grid. A long one has cards only for the rows near the screen, and padding in place of the others.
+// The catalogue's grid or list. A long one has cards only for the rows near the screen, and padding for the others.
 import { Card } from '../all/card.js';
-import { $, arrange, set } from '../all/dom.js';
+import { $, arrange, button, el, fill, set } from '../all/dom.js';
+import { acceptsBids } from '../all/lots.js';
 import { board, lotOf } from '../all/sale.js';
-import { standingAt } from './mine.js';
+import { t } from '../all/words.js';
+import { fateAt, standingAt } from './mine.js';
 
 /** A list up to this length is drawn whole, with titles of any length. */
 const shortList = 48;
 const spareRows = 2;
 const list = $('lots');
 
-/** @type {string[]} */
-let lots = [];
 /** @type {Map<string, Card>} */
 let cards = new Map();
 
 export const grid = {
+  /** The lots that pass the filters, in the chosen order. @type {string[]} */
+  lots: [],
+  /** Whether each lot is a compact row with a bid button. */
+  isList: false,
+  /** @type {(lot: string) => void} */
+  onbid: () => {},
   /** The lots that have a card. */
   drawn: () => [...cards.keys()],
   onscroll: () => {},
@@ -28,12 +34,41 @@ function measure() {
   return { columns: style.gridTemplateColumns.split(' ').length, pitch: height + parseFloat(style.rowGap) };
 }
 
+/** Returns a lot's distance from the top of the screen, even if it has no card. @param {string} lot */
+export function topOf(lot) {
+  const card = cards.get(lot);
+  if (card) return card.element.getBoundingClientRect().top;
+  const { columns, pitch } = measure();
+  return list.getBoundingClientRect().top + pitch * Math.floor(grid.lots.indexOf(lot) / columns);
+}
+
+/** Returns the label of a row's button, or nothing if the lot accepts no bid. @param {import('../all/lots.js').Lot} lot */
+function actionFor(lot) {
+  const { terms, view } = lot;
+  const fate = fateAt(view);
+  if (fate === 'offered') return t('View offer');
+  if (board.draft || !acceptsBids(lot)) return '';
+  if (fate === 'outbid') return t('Bid again');
+  if (fate) return terms.kind === 'english' ? t('Raise bid') : t('Edit bid');
+  return terms.kind === 'dutch' ? t('Buy') : t('Bid');
+}
+
+/** @param {Card} card @param {string} lot */
+function drawButton({ element }, lot) {
+  const label = grid.isList && actionFor(lotOf(lot));
+  const shown = element.querySelector('.act');
+  if (!label) return shown?.remove();
+  const action = shown ?? element.appendChild(button('button.act', '', () => grid.onbid(lot)));
+  fill(action, label, el('span.sr', `, ${t('Lot {0}', lot)}`));
+}
+
 /**
  * @param {number} first
  * @param {number} end
  * @param {boolean} refresh whether to update the cards that are already there
  */
 function drawCards(first, end, refresh) {
+  const { lots } = grid;
   const previous = cards;
   cards = new Map();
   arrange(
@@ -41,18 +76,20 @@ function drawCards(first, end, refresh) {
     lots.slice(first, end).map((lot, i) => {
       const card = previous.get(lot) ?? new Card(first + i < 4);
       cards.set(lot, card);
-      if (refresh || !previous.has(lot))
-        set(card.draw(lotOf(lot), standingAt(board.views[lot])), {
-          'aria-posinset': first + i + 1,
-          'aria-setsize': lots.length,
-        });
-      return card.element;
+      if (!refresh && previous.has(lot)) return card.element;
+      drawButton(card, lot);
+      return set(card.draw(lotOf(lot), standingAt(board.views[lot])), {
+        'aria-posinset': first + i + 1,
+        'aria-setsize': lots.length,
+      });
     }),
   );
 }
 
 /** @param {boolean} refresh */
 function drawRows(refresh) {
+  const { lots } = grid;
+  list.classList.toggle('rows', grid.isList);
   if (!list.classList.toggle('long', lots.length > shortList)) {
     list.style.paddingBlock = '';
     return drawCards(0, lots.length, refresh);
@@ -68,8 +105,8 @@ function drawRows(refresh) {
 }
 
 /** @param {string[]} [numbers] the lots to show, in order. By default, the same ones as before. */
-export function drawGrid(numbers = lots) {
-  lots = numbers;
+export function drawGrid(numbers = grid.lots) {
+  grid.lots = numbers;
   drawRows(true);
 }
 

@@ -22,12 +22,14 @@ import { bareAmount, deadline, language, moment, number, opensAt, t } from '../a
 import { drawBid, leaveBid } from './bid.js';
 import { chargesOf } from './charges.js';
 import { drawGallery } from './gallery.js';
+import { grid } from './grid.js';
 import { drawHistory } from './history.js';
 import { fateAt, mine, offeredPrice, softClose, standingAt } from './mine.js';
 import { drawRoom } from './room.js';
 import { route } from './route.js';
 
 export { isBidding } from './bid.js';
+export { drawSheet, openSheet, sheetLot } from './sheet.js';
 
 /** @import { Api } from '../all/words.js' @import { Lot } from '../all/lots.js' */
 
@@ -166,12 +168,13 @@ function drawDescription(terms) {
 
 /** @param {Lot} lot */
 function drawLinks({ terms }) {
-  const place = board.order.indexOf(terms.number);
+  const order = grid.lots.includes(terms.number) ? grid.lots : board.order;
+  const place = order.indexOf(terms.number);
   const { title } = board.sale.terms;
   set(fill($('back'), `‹ ${title}`), { href: saleUrl(id) + route.query });
   for (const [name, other] of [
-    ['previous', board.order[place - 1]],
-    ['following', board.order[place + 1]],
+    ['previous', order[place - 1]],
+    ['following', order[place + 1]],
   ])
     set($(name), { href: other && lotUrl(id, other) }).hidden = !other;
   set($('watch'), {

@@ -4,14 +4,15 @@ import { $, el, fill, link, set } from '../all/dom.js';
 import { setTitle, showPaddle, startPage } from '../all/frame.js';
 import { hasEnded } from '../all/lots.js';
 import { board, drawDelay, follow, id, isConnected, isCurrent, watch } from '../all/sale.js';
-import { account, explain, tellNotLoaded } from '../all/site.js';
+import { account, clearOutageNotice, explain, tellNotLoaded } from '../all/site.js';
 import { adoptLocalWatchlist, readWatchlist, watchlist } from '../all/watchlist.js';
 import { t } from '../all/words.js';
 import { closingFirst, drawCatalogue, readChoices } from './catalogue.js';
 import { focusCard, grid } from './grid.js';
 import { drawLive, followAuctioneer, stopFollowing } from './live.js';
 import { fateAt, isVoided, mine, noticeChanges, readMine, register } from './mine.js';
-import { currentLot, noteAddress, route } from './route.js';
+import { leavePlace, returnToPlace } from './place.js';
+import { currentLot, goToLot, noteAddress, route } from './route.js';
 
 /**
  * The lot's code loads after the catalogue is on the screen, unless the address names a lot.
@@ -20,23 +21,38 @@ import { currentLot, noteAddress, route } from './route.js';
 let lotPage;
 /** The lots on which the visitor was outbid and has not looked since. @type {Set<string>} */
 const unseen = new Set();
-let catalogueScroll = 0;
+/** An error stays on the screen for at least this many milliseconds. */
+const readingTime = 6000;
 let lastLot = '';
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let pendingDraw;
 
+/** The lot whose bid form is on the screen, on its own page or over the list. */
+const openLot = () => currentLot() || (lotPage?.sheetLot ?? '');
+
+/** In the list, the link opens the bid form. @param {string} lot */
+function outbidLink(lot) {
+  const onclick = (/** @type {Event} */ event) => {
+    if (currentLot() || !grid.isList) return;
+    event.preventDefault();
+    event.stopPropagation();
+    grid.onbid(lot);
+  };
+  return set(link('a.tap', t('Lot {0}', lot), lotUrl(id, lot)), { onclick });
+}
+
 function drawOutbid() {
-  for (const lot of unseen) if (lot === currentLot() || fateAt(board.views[lot]) !== 'outbid') unseen.delete(lot);
-  const links = [...unseen].flatMap(lot => [' ', link('a.tap', t('Lot {0}', lot), lotUrl(id, lot))]);
+  for (const lot of unseen) if (lot === openLot() || fateAt(board.views[lot]) !== 'outbid') unseen.delete(lot);
+  const links = [...unseen].flatMap(lot => [' ', outbidLink(lot)]);
   const words = new Set([...unseen].map(lot => (isVoided(lot) ? t('Bid voided') : t('Outbid'))));
   fill($('outbid'), ...(unseen.size ? [el('span.st.out', [...words].join(' / ')), ...links] : []));
 }
 
 /** The page receives the bids on the lots that it shows, and on those that the visitor has bid on. */
 function followShownLots() {
-  const lot = currentLot();
+  const lot = openLot();
   const own = [...mine.lots.keys()].filter(number => board.views[number] && !hasEnded(board.views[number]));
-  watch.follow(lot ? own : [...own, ...grid.drawn(), ...closingFirst], lot in board.lots ? lot : '');
+  watch.follow(currentLot() ? own : [...own, ...grid.drawn(), ...closingFirst], lot in board.lots ? lot : '');
 }
 
 /** @param {boolean} [changed] false if only the time has passed */
@@ -62,12 +78,16 @@ function draw(changed = true) {
   if ($('visiting').textContent !== visiting)
     Object.assign($('visiting'), { textContent: visiting, hidden: !visiting });
   showPaddle(mine.paddle);
+  // A request can fail after the feed has recovered, or without its noticing the outage.
+  if (isCurrent()) clearOutageNotice(Date.now() - readingTime);
   drawDelay(t('Prices may be out of date. You can still bid.'));
   drawOutbid();
   drawLive(busy);
   if (!lot) drawCatalogue(changed);
+  if (!lot) returnToPlace();
+  lotPage?.drawSheet();
   if (exists) lotPage?.drawLot(lot);
-  else lotPage?.leaveLot();
+  else if (!lotPage?.sheetLot) lotPage?.leaveLot();
   followShownLots();
 }
 
@@ -101,13 +121,12 @@ async function loadLotPage(hasFailed = false) {
 route.onchange = cause => {
   const lot = currentLot();
   if (!noteAddress()) return;
-  if (!$('catalogue').hidden) catalogueScroll = scrollY;
+  if (!$('catalogue').hidden) leavePlace();
   if (cause !== 'auctioneer') stopFollowing();
   if (!lot) readChoices();
+  if (cause !== 'auctioneer') scrollTo(0, 0);
   draw();
-  if (cause !== 'auctioneer') scrollTo(0, lot ? 0 : catalogueScroll);
   if (!lot) {
-    draw(false);
     focusCard(lastLot);
   } else if (cause !== 'auctioneer') {
     $('name').focus({ preventScroll: true });
@@ -116,6 +135,7 @@ route.onchange = cause => {
 };
 
 mine.onchange = watchlist.onchange = draw;
+grid.onbid = lot => (lotPage ? lotPage.openSheet(lot) : goToLot(lot, 'visitor'));
 grid.onscroll = followShownLots;
 mine.onoutbid = lots => {
   for (const lot of lots) unseen.add(lot);

@@ -43,6 +43,8 @@ let shownPath = '';
 export function noteAddress() {
   const isNew = shownPath !== location.pathname;
   shownPath = location.pathname;
+  // The catalogue restores its own place.
+  history.scrollRestoration = currentLot() ? 'auto' : 'manual';
   return isNew;
 }
 
