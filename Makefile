@@ -186,6 +186,7 @@ thorough-tests: test-programs
 
 # Cluster tests mostly wait, and their locks limit how many run at once, so they get one more job.
 cluster-tests: deps modules build
+	@$(install) webkit
 	@$(call ctest,build/release,$$(($(JOBS) + 1))) -L '^cluster$$'
 
 sim-tests: deps build
