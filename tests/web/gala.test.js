@@ -32,7 +32,8 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await fillIn(page, 'Set up your auction house', { Name: 'Oak School', Country: 'US', 'We are a charity': true, 'Add a sample': false });
     const { issuer } = (await admin.get('/api/ledger/settings')).settings;
     assert.deepEqual([issuer.party.language, issuer.letter_paper, issuer.charity], ['en-US', true, true]);
-    await fillIn(page, 'New sale', { Title: 'Trial', 'Short name': 'A Trial' });
+    await fillIn(page, 'New sale', { Title: 'Trial', 'Short name': 'A Trial', 'Soft close': '' });
+    assert.equal((await admin.get('/api/sales/a-trial')).sale.terms.window, 0);
     await fillIn(page, 'Change the currency', { Currency: 'cad' });
     assert.equal((await admin.get('/api/sales/a-trial/terms')).terms.limit.currency, 'CAD');
     await fillIn(page, 'Delete the draft');
@@ -41,6 +42,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
 
   await claim('a live lot gets no closing time, also when the sale is rescheduled', async () => {
     await fillIn(page, 'New sale', { Title: 'Spring Gala' });
+    assert.equal((await admin.get(api)).sale.terms.window, 120000);
     await importInto('Lots', lots);
     await shows(page, 'h2', 'Lots: 3');
     for (const live of [true, false]) {

@@ -238,7 +238,8 @@ await inHouse({}, async (house, claim) => {
 
   await claim('a copy has the unsold lots, and the desk jumps, opens low, and sells below the reserve to a walk-in', async () => {
     await follow(page, 'Sales');
-    await fillIn(page, 'New sale', { Title: 'Spring sale', 'Short name': 'spring', 'Copy the terms': 'winter', 'Also move': true });
+    await fillIn(page, 'New sale', { Title: 'Spring sale', 'Short name': 'spring', 'Soft close': '7', 'Copy the terms': 'winter', 'Also move': true });
+    assert.equal((await admin.get('/api/sales/spring')).sale.terms.window, (await admin.get('/api/sales/winter')).sale.terms.window);
     await admin.post('/api/sales', { sale: 'spring', title: 'Spring sale', copy_of: 'winter', with_unsold: true });
     await fillIn(page, 'Schedule', { 'Kind of sale': 'live' });
     assert.equal((await termsOf('3', '/api/sales/spring')).photos.length, 1);
