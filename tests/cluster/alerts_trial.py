@@ -23,7 +23,7 @@ from unittest import mock
 from advice_test import FAKETIME
 from alerted import ADMIN, AlertTest
 from machines import may_make_namespaces
-from served import DOMAIN, PATIENCE, PHOTO, Served, until
+from served import ADVICE, DOMAIN, PATIENCE, PHOTO, Served, until
 from trouble_trial import withhold_certificate
 
 AFTER = 8  # alerts.after, in seconds. A machine requests its monitor a little more often than this.
@@ -331,7 +331,7 @@ class Faults(AlertTest):
         for name in names[1:]:
             Served(self, name).start(f"--join {self.directory}/house.invite --set backups.folder= {monitor(name)}")
         until("each machine has a backup", lambda: all("backup written" in one.log.read_text() for one in self.houses))
-        until("only standing advice is left", lambda: self.north.gaps() <= {"one_user", "file_store_local", "payments_simulated"})
+        until("only standing advice is left", lambda: self.north.gaps() <= {"one_user", "file_store_local", "payments_simulated", *ADVICE})
 
     def restart(self, forget_alerts: bool = False) -> None:
         on_each(self.houses, Served.stop)

@@ -1,5 +1,6 @@
 """The backups and the file store of `gavel serve`: last copies, repairs, disks, buckets and the off-site copy."""
 
+import contextlib
 import fcntl
 import json
 import os
@@ -17,7 +18,7 @@ from examples_test import commands
 from file_store_test import REJECTED, UNAVAILABLE, stored_files
 from harness import ROOT
 from processes import plain_environment, stat_of
-from served import PATIENCE, Served, ServeTest, until
+from served import ADVICE, PATIENCE, Served, ServeTest, until
 
 CORRUPT, NOT_FOUND = 1, 4
 SIZES = 2  # The files that make up the sample photograph.
@@ -26,6 +27,14 @@ OFF_SITE = "tools/docs/how-to/copy-backups-off-site.md"
 
 def dated(folder: pathlib.Path, days_ago: int) -> pathlib.Path:
     return folder / time.strftime("backup-%Y%m%dT%H%M%SZ", time.gmtime(time.time() - 86400 * days_ago))
+
+
+def day_of(backup: pathlib.Path) -> str:
+    return backup.name.partition("T")[0]
+
+
+def contents_of(folder: pathlib.Path) -> dict[pathlib.Path, bytes]:
+    return {file: file.read_bytes() for file in folder.rglob("*") if file.is_file()}
 
 
 class KeyedBucket(AwkwardBucket):
@@ -86,7 +95,7 @@ class HouseBackupTest(ServeTest):
             copy.unlink()
 
     def wait_for_findings(self, *codes: str) -> None:
-        known = {"backup_failed", "backup_command_failed", "file_missing"}
+        known = {"backup_failed", "backup_command_failed", "off_site_copy_failed", "file_missing"}
         until(f"health reports {codes}", lambda: self.house.gaps() & known == set(codes))
 
 
@@ -215,7 +224,8 @@ class Disks(HouseBackupTest):
         (old[0] / "cluster.gavel").touch()
         (old[1] / "cluster.gavel").write_bytes(bytes(shutil.disk_usage(disk).free))
         house.refuses(f"serve {house.folder} --back-up", 0, f"keeping {old[0].name}")
-        self.assertEqual(sorted(disk.glob("backup-*"))[:-1], [*old[3:], kept])
+        *others, latest = sorted(disk.glob("backup-*"))
+        self.assertEqual(others, [*old[2 if day_of(kept) == day_of(latest) else 3:], kept])
         house.ask("files verify")
 
         house.stop()
@@ -230,10 +240,11 @@ class History(HouseBackupTest):
         """extra backups spare the history, and a restore says what it chose and kept, and is backed up at once"""
         house = self.open_house("--set backups.keep=6 --set payment.provider=none")
         folder, first = house.folder / "backups", self.back_up()
-        history = [shutil.copytree(first, dated(folder, days)) for days in range(5, 0, -1)]
+        history = [shutil.copytree(first, dated(folder, days)) for days in (9, 8, 7, 5, 4, 3, 2)]
         for _ in range(3):
             latest = self.back_up()
-        self.assertEqual(sum(backup.exists() for backup in history), 4)
+        self.assertEqual([backup.exists() for backup in (*history, first)], [False, False, day_of(first) == day_of(latest), *[True] * 5])
+        shutil.rmtree(history[2], ignore_errors=True)
         house.stop()
 
         # Another machine takes the backup that is due, while this one waits for the lock.
@@ -253,7 +264,7 @@ class History(HouseBackupTest):
         house.stop()
         shutil.rmtree(house.folder / "data/node/log")
         house.refuses(house.arguments(""), CORRUPT, "If it is the only node, restore a backup")
-        house.refuses(f"serve {house.folder} --restore", REJECTED, f"gavel serve {house.folder}-restored --restore {folder}")
+        house.refuses(f"serve {house.folder} --restore", REJECTED, f"gavel serve {house.folder} --restore {house.folder}.old/backups")
         shutil.rmtree(house.folder / "data")
         house.refuses(f"serve {house.folder} --restore", REJECTED, f"{written_last}, which was written last, or {future}")
 
@@ -265,11 +276,11 @@ class History(HouseBackupTest):
         until("the restored house is backed up", lambda: "backup written" in house.log.read_text())
         self.assertEqual((len(self.backups("backup")), all(backup.exists() for backup in before)), (7, True))
         latest = self.back_up()
-        self.assertEqual((len(self.backups("backup")), future.exists()), (6, False))
+        self.assertEqual((len(self.backups("backup")), future.exists()), (7, False))
         house.stop()
 
         other = Served(self, "south")
-        other.ask(other.arguments("--check"))
+        other.ask(other.arguments("--check --set backups.every=2h"))
         log = other.start(f"--restore {folder}").log.read_text()
         self.assertRegex(log, rf"(?s)using the backup {latest}.*payment.provider, backups.every, backups.keep")
         other.stop()
@@ -284,10 +295,7 @@ class Rehearsal(HouseBackupTest):
         self.open_house(f"--set files.store={real}/store --set backups.folder={real}/backups --set backups.keep=1")
         self.wait_for_store(real / "store")
         self.back_up()
-
-        def contents() -> dict[pathlib.Path, bytes]:
-            return {file: file.read_bytes() for file in real.rglob("*") if file.is_file()}
-        before = contents()
+        before = contents_of(real)
         self.house = house = Served(self, "south")
         site = "--set site.certificate=gone.pem --set site.certificate-key=gone.pem --set site.url=https://bid.example"
         house.refuses(house.arguments(f"--restore {real}/backups --check {site}"), 0, "gone.pem")
@@ -295,7 +303,7 @@ class Rehearsal(HouseBackupTest):
         until("the store refuses the rehearsal", lambda: "file store of another cluster" in house.log.read_text())
         house.ask("files verify")
         self.assertEqual([self.back_up()], self.backups("backup"))
-        self.assertEqual(contents(), before)
+        self.assertEqual(contents_of(real), before)
 
 
 class Timer(ServeTest):
@@ -351,44 +359,131 @@ class Buckets(HouseBackupTest):
         house.ask(f"files move {new.url} --take-over")  # The region comes from the settings.
 
     def test_second_machine(self) -> None:
-        """files.store takes effect on a machine that does not run the payment service"""
-        house = self.open_house("--address 127.0.0.1")
+        """files.store takes effect on a machine that does not run the payment service, and one machine's copy is enough"""
+        house = self.open_house(f"--address 127.0.0.1 --set backups.folder={self.directory}/disk --set machine.backup-command=true")
         house.ask(f"cluster invite {house.folder} --to house.invite")
-        Served(self, "south").start(f"--join {self.directory}/house.invite --set files.store={self.directory}/shared")
+        shutil.rmtree(self.directory / "disk")
+        south = Served(self, "south").start(f"--join {self.directory}/house.invite --set files.store={self.directory}/shared")
+        self.assertIn(f"warning: backups.folder is {self.directory}/disk, which is missing", south.log.read_text())
+        until("health advises only a monitor", lambda: south.gaps() & ADVICE == {"no_monitor"})
         self.wait_for_store(self.directory / "shared")
         self.assertEqual(len(stored_files(self.directory / "shared")), SIZES)
 
 
 class OffSiteTest(HouseBackupTest):
-    def localized(self, text: str, house: Served) -> str:
-        """Puts the manual's paths and bucket into the test's folder."""
-        text = text.replace("s3:https://s3.example.net", "/srv").replace("/var/lib/gavel-house", str(house.folder))
-        return re.sub(r"/(etc|srv|var/cache)/", rf"{self.directory}/\1/", re.sub(" -[og] gavel", "", text))
+    def setUp(self) -> None:
+        super().setUp()
+        self.repository = self.directory / "gavel-backups"
+        self.variables = {"RESTIC_REPOSITORY": str(self.repository), "RESTIC_PASSWORD": "s3cret"}
+        self.settings = f"--set machine.restic-repository={self.repository} --set machine.restic-password=s3cret"
 
-    def shell(self, line: str, house: Served) -> None:
+    def localized(self, text: str, house: Served) -> str:
+        """Puts the manual's house and bucket into the test's folder."""
+        text = re.sub(r"s3:https://[^/]+", str(self.directory), text)
+        return text.replace("/var/lib/gavel-house", str(house.folder)).replace("...", "s3cret")
+
+    def shell(self, line: str, house: Served) -> str:
         environment = {**plain_environment(), "PATH": f"{self.programs}:{os.environ['PATH']}", "HOME": str(self.directory)}
-        subprocess.run(["sh", "-ec", self.localized(line, house)], env=environment, check=True, timeout=PATIENCE)
+        done = subprocess.run(["sh", "-ec", self.localized(line, house)], env=environment, text=True, capture_output=True, check=False,
+                              timeout=PATIENCE)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return done.stderr
+
+    def restic(self, *arguments: str, folder: pathlib.Path | None = None) -> str:
+        return subprocess.check_output(["restic", "--no-cache", *arguments], env={**plain_environment(), **self.variables}, cwd=folder,
+                                       text=True, timeout=PATIENCE)
+
+    def snapshots(self) -> dict[str, str]:
+        """The IDs, by the name of the folder that was copied."""
+        return {pathlib.Path(one["paths"][0]).name: one["short_id"] for one in json.loads(self.restic("snapshots", "--json"))}
 
     def set_up_off_site_copy(self, house: Served) -> None:
-        first, *rest = commands(OFF_SITE, "Set up the copy")
-        self.shell(first, house)
-        for name, text in re.findall(r"(?s)Write `(\S+)`.*?```sh\n(.*?) *```", (ROOT / OFF_SITE).read_text()):
-            pathlib.Path(self.localized(name, house)).write_text(self.localized(textwrap.dedent(text), house))
-        for line in rest:
-            if line == "systemctl restart gavel-serve":
-                house.stop()
-                house.start()
-            else:
-                self.shell(line, house)
-        self.assertEqual(list(house.folder.glob("findings/backup*")), [])
+        (settings,) = re.findall(r"(?s)```toml\n(.*?) *```", (ROOT / OFF_SITE).read_text())
+        file = house.folder / "house.toml"
+        file.write_text(file.read_text().replace("[machine]\n", "[machine]\n" + self.localized(textwrap.dedent(settings), house)))
+        check, restart, back_up = commands(OFF_SITE, "Set up the copy")
+        self.assertIn("password and keys away from this machine", self.shell(check, house))
+        self.assertEqual(restart, "systemctl restart gavel-serve")
+        house.stop()
+        house.start()
+        self.assertRegex(self.shell(back_up, house), r"copied backup-\w+ to the restic repository")
+        self.assertEqual(list(house.folder.glob("findings/*_failed")), [])
 
-    def restore_off_site_copy(self, name: str) -> pathlib.Path:
+    def restore_off_site_copy(self, name: str) -> None:
         self.house = Served(self, name)
-        for line in commands(OFF_SITE, "Restore from the copy"):
-            self.shell(line, self.house)
-        (backup,) = self.directory.glob("srv/restored/backup-*")
-        self.house.start(f"--restore {backup.parent}")
-        return backup
+        *download, start = commands(OFF_SITE, "Restore from the copy")
+        self.shell("\n".join(download), self.house)
+        self.assertEqual(start, "systemctl enable --now gavel-serve")
+        self.house.start()
+
+
+class ResticUpkeep(OffSiteTest):
+    def let_a_day_pass(self) -> None:
+        (record,) = self.house.folder.glob("data/restic-copied-*")
+        draft = self.directory / "record"
+        draft.write_text("0 " + record.read_text().split()[1])
+        draft.rename(record)
+
+    def test_daily_work(self) -> None:
+        """the daily work prunes only Gavel's snapshots, also after a restore, and reports damage and a missing repository"""
+        house = self.open_house("--set backups.keep=1")
+        self.back_up()
+        self.restic("init")
+        self.restic("backup", ".", folder=house.folder / "backups")  # The script for version 1.4.0 copied the whole folder.
+        house.stop()
+        with mock.patch.dict(os.environ, self.variables):
+            self.house = house = Served(self, "south").start(f"--restore {self.settings}")
+        for pid in house.children().values():
+            with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+                self.assertNotIn(b"s3cret", pathlib.Path(f"/proc/{pid}/environ").read_bytes())
+        older = self.back_up().name
+        house.ask("login office", "office")
+        house.ask("sale add june June", "office")
+        self.back_up()
+        house.stop()
+
+        with mock.patch.dict(os.environ, self.variables):
+            self.house = house = Served(self, "west").start(f"--restore restic:{self.snapshots()[older]} {self.settings}")
+        self.assertEqual([house.http(f"/api/sales/{sale}")[0] for sale in ("may", "june")], [200, 404])
+        latest = self.back_up().name
+        self.assertEqual(len(self.snapshots()), 4)
+        self.let_a_day_pass()
+        until("the repository is pruned", lambda: "checked and pruned" in house.log.read_text())
+        self.assertEqual(self.snapshots().keys(), {"backups", latest})
+
+        next(self.repository.glob("data/*/*")).unlink()
+        self.let_a_day_pass()
+        self.wait_for_findings("off_site_copy_failed")
+        self.assertIn("restic check exited", house.run("health --production").stdout)
+        shutil.rmtree(self.repository)
+        house.refuses(f"serve {house.folder} --back-up", 0, "no longer exists")
+        self.assertFalse(self.repository.exists())
+        house.stop()
+        house.start("--set machine.restic-repository=../another")
+        self.wait_for_findings()
+        self.assertEqual(len(list(self.directory.glob("another/snapshots/*"))), 1)
+
+    def test_mistakes_on_a_new_server(self) -> None:
+        """a wrong password and an empty house leave the copy alone, and the advice restores into the service's folder"""
+        self.open_house(self.settings)
+        self.back_up()
+        self.house.stop()
+        before, house = contents_of(self.repository), Served(self, "south")
+        house.refuses(house.arguments("--restore restic:latest"), 2, "export RESTIC_REPOSITORY")
+        house.refuses(house.arguments(f"--check {self.settings} --set machine.restic-password="), 2, "machine.restic-password")
+        for name, code, words in (("RESTIC_PASSWORD", UNAVAILABLE, "wrong password"), ("RESTIC_REPOSITORY", NOT_FOUND, "no repository")):
+            with mock.patch.dict(os.environ, {**self.variables, name: "mistyped"}):
+                house.refuses(house.arguments("--restore"), code, words)
+            self.assertFalse(house.folder.exists())
+        house.start(f"--set backups.every=0 {self.settings} --set 'machine.backup-command=touch {self.directory}/ran'")
+        house.refuses(f"serve {house.folder} --back-up", 0, "a house with another cluster key")
+        self.assertTrue((self.directory / "ran").exists())
+        house.stop()
+        with mock.patch.dict(os.environ, self.variables):
+            (advice,) = re.findall(r"run: (mv .* && .*)", house.run(f"serve {house.folder} --restore").stderr)
+            self.shell(advice + " --check", house)
+        house.start().api("sales/may")
+        self.assertEqual(contents_of(self.repository), before)
 
 
 class OffSite(OffSiteTest):
@@ -398,14 +493,23 @@ class OffSite(OffSiteTest):
         self.archive_sale()
         files = {name: file.read_bytes() for name, file in stored_files(self.store()).items()}
         self.set_up_off_site_copy(house)
+        until("health advises only a monitor", lambda: house.gaps() & ADVICE == {"no_monitor"})
         house.stop()
-        for folder in (house.folder, self.directory / "var"):
-            shutil.rmtree(folder)
+        shutil.rmtree(house.folder)
 
-        backup = self.restore_off_site_copy("south")
-        self.assertEqual(self.house.ask("files verify")["files"], SIZES + 2)  # The archive and its list of files.
+        before = contents_of(self.repository)
+        self.restore_off_site_copy("south")
+        house = self.house
+        self.assertEqual(house.ask("files verify")["files"], SIZES + 2)  # The archive and its list of files.
         self.assertEqual({name: file.read_bytes() for name, file in stored_files(self.store()).items()}, files)
-        self.assertNotIn("gavel-restic", (self.house.folder / "house.toml").read_text())
+        self.assertEqual({file.name for file in contents_of(house.folder / "downloaded")}, {"house.toml", "cluster.key"})
+        backup = self.back_up()
+        self.assertEqual(contents_of(self.repository), before)
+
+        def advice() -> set[str]:
+            findings = json.loads(house.run("health --production -o json").stdout)["findings"]
+            return {one["code"] for one in findings if one["health"] == "healthy"}
+        until("health says that the copies have ended, without failing for it", lambda: advice() >= ADVICE)
 
         spare = Served(self, "west")
         for file in (backup / "cluster.gavel", backup / "cluster.gavel.files" / min(files), next(backup.glob("payment/*/*"))):

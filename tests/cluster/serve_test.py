@@ -10,7 +10,7 @@ import subprocess
 from unittest import mock
 
 from processes import Process, stat_of
-from served import DOMAIN, Served, ServeTest, until
+from served import ADVICE, DOMAIN, Served, ServeTest, until
 
 
 class OneMachine(ServeTest):
@@ -35,7 +35,7 @@ class OneMachine(ServeTest):
         invoice = house.bill("ann")
         house.ask(f"sale pay {invoice}", "ann")
 
-        gaps = {"payments_simulated", "mail_not_sent", "backup_old", "file_store_local", "one_user", "no_alert_recipient"}
+        gaps = {"payments_simulated", "mail_not_sent", "backup_old", "file_store_local", "one_user", "no_alert_recipient", *ADVICE}
         until("health lists the gaps", lambda: house.gaps() == gaps)
         self.assertEqual({gap["code"] for gap in house.api("settings/readiness", token=admin)["gaps"]}, gaps)
         self.assertEqual([house.run("health --production", user).returncode for user in ("", "ann")], [1, 7])
@@ -84,9 +84,11 @@ class OneMachine(ServeTest):
             house.refuses(f"{check} {wrong}", code, words)
             self.assertFalse(house.folder.exists())
         house.ask(check)
-        file.write_text(file.read_text().replace("#keep = 14", "# Ask Ann.\nkeep=3"))
+        self.assertIn('\nevery = "1h"\n', file.read_text())
+        file.write_text(file.read_text().replace("#keep = 14", "# Ask Ann.\nkeep=3").replace('every = "1h"', ""))
         house.ask(check + " --set backups.keep=30 --set 'mail.from=\"A, B\" <b@example.org>'")
         saved = file.read_text()
+        self.assertNotIn("every =", saved, "an existing house keeps its schedule")
         self.assertIn("# Ask Ann.\nkeep = 30\n", saved)
         self.assertIn('\nfrom = "\\"A, B\\" <b@example.org>"\n', saved)
         for wrong, words in (("--set backups.kep=1", "did you mean backups.keep?"), ("--set backups.keep=0", "a number"),

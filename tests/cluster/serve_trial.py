@@ -13,7 +13,7 @@ import unittest
 from awkward_bucket import REGION, AwkwardBucket
 from harness import ROOT
 from machines import Machines, may_make_namespaces
-from served import DOMAIN, PASSWORD, Served, ServeTest, until
+from served import ADVICE, DOMAIN, PASSWORD, Served, ServeTest, until
 from smtp_inbox import PASSWORD as SMTP_PASSWORD, USER, Inbox
 from stripe_mock import KEY, SECRET, Stripe
 
@@ -108,7 +108,7 @@ keep = 2
 """)
         north.start("--address 127.0.0.1")
         until("only the test key, the user and the admin's address are left",
-              lambda: north.gaps() == {"payments_simulated", "one_user", "no_alert_recipient"})
+              lambda: north.gaps() == {"payments_simulated", "one_user", "no_alert_recipient", *ADVICE})
         north.open_sale()
         ann = north.new_bidder("ann", 100)
         self.assertIn(north.ready["url"], inbox.wait_for("ann@example.org")["text"])

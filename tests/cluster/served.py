@@ -20,6 +20,7 @@ PASSWORD = "seven green umbrellas"
 DOMAIN = "bid.example"
 PHOTO = pathlib.Path(__file__).resolve().parents[2] / "tools/docs/sample/clock.jpg"
 PATIENCE = 120
+ADVICE = {"no_off_site_copy", "no_monitor"}  # These findings fail no check.
 
 
 def until(what: str, condition: Callable[[], Any]) -> Any:

@@ -236,7 +236,7 @@ class Trouble(AlertTest, OffSiteTest):
         self.assertEqual(south.ask(f"serve {south.folder} --test-alert")["recipients"], [ADMIN])
 
         south.stop()
-        for folder in (north.folder, south.folder, west.folder, disk, self.directory / "var"):
+        for folder in (north.folder, south.folder, west.folder, disk):
             shutil.rmtree(folder)
         self.restore_off_site_copy("spare")
         self.wait_for_store(store)

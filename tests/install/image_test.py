@@ -73,17 +73,17 @@ class House(unittest.TestCase):
         self.up()
         self.assertIn('"bids":2,', self.api("sales/may"))
 
-        self.house.execute("gavel", "serve", HOUSE, "--back-up")
-        self.house.execute("sh", "-ec", f"""
-            export RESTIC_REPOSITORY=/tmp/copy RESTIC_PASSWORD=test
-            cd {HOUSE}/backups; restic init; restic backup .; restic restore latest --target ../downloaded""")
+        self.house.execute("gavel", "serve", HOUSE, "--check", "--set", "machine.restic-repository=copy",
+                           "--set", "machine.restic-password=test")
         self.down()
-        (self.project.volume("data") / "downloaded").rename(self.project.volume("backups"))
+        self.up()
+        self.house.execute("gavel", "serve", HOUSE, "--back-up")
+        self.down()
+        (self.project.volume("data") / "copy").rename(self.project.volume("backups"))
         shutil.rmtree(self.project.volume("data"))
         self.project.services["house"]["volumes"].append("backups:/mnt")
-        self.project.run("house", "cp", "-a", "/mnt", f"{HOUSE}/backups")
+        self.project.run("house", "env", "RESTIC_REPOSITORY=/mnt", "RESTIC_PASSWORD=test", "gavel", "serve", HOUSE, "--restore", "--check")
         self.project.services["house"]["volumes"].pop()
-        self.project.run("house", "gavel", "serve", HOUSE, "--restore", "--check")
         self.assertRegex((self.project.volume("data") / "house.toml").read_text(), r"(?m)^authority = .internal")
         self.up()
         self.assertIn('"bids":2,', self.api("sales/may"))
