@@ -7,7 +7,9 @@ namespace {
 
 Program restic_program(const Restic& restic, const Words& arguments) {
   Program program{"restic", {}};
-  if (arguments.front() == "backup" || arguments.front() == "prune") program.add({find_program("nice", "coreutils")});
+  // The long commands yield to the bids. Linux may first divide the CPU between sessions. See sched(7).
+  if (const std::string& verb = arguments.front(); verb == "backup" || verb == "check" || verb == "prune")
+    program.add({"/bin/sh", "-c", R"(echo 10 2>/dev/null >/proc/self/autogroup; exec nice "$@")", "sh"});
   program.add({find_program("restic", "restic")});
   program.add(arguments);
   program.add(restic.options);

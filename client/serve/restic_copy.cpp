@@ -40,12 +40,11 @@ void save_restic_progress(const House& house, const ResticProgress& progress) {
 }
 
 Restic restic_of(const House& house) {
-  std::string repository = house.config["machine.restic-repository"];
-  if (repository.find(':') == std::string::npos) repository = house.root / repository;
   Words environment = house.config.list("machine.restic-environment");
   // One thread leaves the other cores to the bids.
   environment.insert(environment.end(),
-                     {"RESTIC_REPOSITORY=" + repository, "RESTIC_PASSWORD=" + house.config["machine.restic-password"],
+                     {"RESTIC_REPOSITORY=" + house.config["machine.restic-repository"],
+                      "RESTIC_PASSWORD=" + house.config["machine.restic-password"],
                       "RESTIC_CACHE_DIR=" + (house.data() / "restic-cache").string(), "GOMAXPROCS=1"});
   return {.environment = std::move(environment),
           .options = {"--quiet", "--cleanup-cache"},
@@ -71,9 +70,10 @@ ResticSnapshots set_up_restic(const House& house, const Restic& restic) {
     restic.run({"init"});
   } else if (!snapshots->houses.empty() && !snapshots->houses.contains(restic_house_id(house))) {
     // An empty house on a replacement server would otherwise expire the backups of the lost one.
-    fail_with(Exit::rejected,
-              "the repository has the backups of a house with another cluster key. Restore that house with --restore, "
-              "or choose another machine.restic-repository");
+    fail_with(
+        Exit::rejected,
+        "the repository has the backups of a house with another cluster key. Restore that house into an empty folder, "
+        "or choose another machine.restic-repository");
   }
   save_restic_progress(house, {.pruned_at = bus::wall_now()});
   log("backup", kKeepResticSecrets);
@@ -124,6 +124,12 @@ void check_and_prune(const House& house, const Restic& restic, WallTime last_suc
 void check_restic_settings(const House& house) {
   const Config& config = house.config;
   if (!config.has("machine.restic-repository")) return;
+  // Restic takes a bucket without its scheme for a local folder, which would be lost with the server.
+  const std::string repository = config["machine.restic-repository"];
+  if (repository.starts_with('/') ? is_within(repository, house.root) : repository.find(':') == std::string::npos)
+    fail_with(Exit::usage,
+              "machine.restic-repository must start with a scheme, such as s3: or sftp:, or be an absolute path "
+              "outside the house's folder");
   if (!config.has("machine.restic-password") || config["machine.restic-password"] == "...")
     fail_with(Exit::usage, "machine.restic-repository also needs a long, random password in machine.restic-password");
   for (const std::string& variable : config.list("machine.restic-environment"))

@@ -49,8 +49,9 @@ Words environment_for(const Program& program) {
     const std::string_view variable(*entry);
     // These open the file store, which has invoices and archived bids.
     if (variable.starts_with("AWS_") && program.name != "node") continue;
-    // An inherited password file would override the password in the settings.
-    if (variable.starts_with("RESTIC_") && program.name == "restic") continue;
+    // Only machine.backup-command may need these. For restic itself, they would override the settings.
+    const bool leads_to_command = program.name == "agent" || program.name == "backup" || program.name == "command";
+    if (variable.starts_with("RESTIC_") && !leads_to_command) continue;
     if (!variable.starts_with("GAVEL_") && !variable.starts_with("XDG_") && !variable.starts_with("HOME="))
       variables.emplace_back(variable);
   }

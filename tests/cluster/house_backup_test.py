@@ -459,7 +459,7 @@ class ResticUpkeep(OffSiteTest):
         house.refuses(f"serve {house.folder} --back-up", 0, "no longer exists")
         self.assertFalse(self.repository.exists())
         house.stop()
-        house.start("--set machine.restic-repository=../another")
+        house.start(f"--set machine.restic-repository={self.directory}/another")
         self.wait_for_findings()
         self.assertEqual(len(list(self.directory.glob("another/snapshots/*"))), 1)
 
@@ -470,7 +470,8 @@ class ResticUpkeep(OffSiteTest):
         self.house.stop()
         before, house = contents_of(self.repository), Served(self, "south")
         house.refuses(house.arguments("--restore restic:latest"), 2, "export RESTIC_REPOSITORY")
-        house.refuses(house.arguments(f"--check {self.settings} --set machine.restic-password="), 2, "machine.restic-password")
+        for wrong in ("password=", "environment=KEY", "repository=bucket/backups", f"repository={house.folder}/copy"):
+            house.refuses(house.arguments(f"--check {self.settings} --set machine.restic-{wrong}"), 2, "restic-" + wrong.split("=")[0])
         for name, code, words in (("RESTIC_PASSWORD", UNAVAILABLE, "wrong password"), ("RESTIC_REPOSITORY", NOT_FOUND, "no repository")):
             with mock.patch.dict(os.environ, {**self.variables, name: "mistyped"}):
                 house.refuses(house.arguments("--restore"), code, words)

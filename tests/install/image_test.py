@@ -73,16 +73,18 @@ class House(unittest.TestCase):
         self.up()
         self.assertIn('"bids":2,', self.api("sales/may"))
 
-        self.house.execute("gavel", "serve", HOUSE, "--check", "--set", "machine.restic-repository=copy",
+        self.house.execute("gavel", "serve", HOUSE, "--check", "--set", "machine.restic-repository=/mnt",
                            "--set", "machine.restic-password=test")
         self.down()
+        self.project.volume("backups").mkdir()
+        os.chown(self.project.volume("backups"), 999, 999)
+        self.project.services["house"]["volumes"].append("backups:/mnt")
         self.up()
         self.house.execute("gavel", "serve", HOUSE, "--back-up")
         self.down()
-        (self.project.volume("data") / "copy").rename(self.project.volume("backups"))
         shutil.rmtree(self.project.volume("data"))
-        self.project.services["house"]["volumes"].append("backups:/mnt")
-        self.project.run("house", "env", "RESTIC_REPOSITORY=/mnt", "RESTIC_PASSWORD=test", "gavel", "serve", HOUSE, "--restore", "--check")
+        self.project.run("house", "env", "RESTIC_REPOSITORY=/mnt", "RESTIC_PASSWORD=test",
+                         "gavel", "serve", HOUSE, "--restore", "restic:latest", "--check")
         self.project.services["house"]["volumes"].pop()
         self.assertRegex((self.project.volume("data") / "house.toml").read_text(), r"(?m)^authority = .internal")
         self.up()
