@@ -50,6 +50,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await picture('list');
     await page.locator(row(2)).evaluate(card => card.scrollIntoView());
     assert.ok((await onScreen()).length >= 5);
+    await page.evaluate(() => scrollTo(0, 0));
     const top = async () => (await page.locator(row(4)).boundingBox()).y;
     const before = await top();
     await bid(ben, 4, 110);

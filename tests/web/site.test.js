@@ -246,10 +246,11 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     const last = page.locator('[aria-posinset="5000"] a');
     await last.scrollIntoViewIfNeeded();
     await last.hover();
-    const top = await page.evaluate(() => scrollY);
+    // A notice about the imitated feed may come or go. That changes scrollY, but must not move the lot on the screen.
+    const { y } = await last.boundingBox();
     await last.click();
     await page.click('#back');
     await shows(page, '.card a:focus', 'Lot 5996');
-    assert.equal(await page.evaluate(() => scrollY), top);
+    await until(async () => Math.abs((await last.boundingBox()).y - y) < 2);
   });
 });

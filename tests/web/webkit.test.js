@@ -66,7 +66,11 @@ await inHouse({ nodes: 1, keyed: false }, async house => {
   await ben.command('/api/sales/winter/lots/1/bids', { amount: eur(200) });
   await shows('#outbid', /Lot 1/);
   await click('[data-lot="1"] .act');
-  await confirm(/210/);
+  await shows('#yes', /210/);
+  await click('#no');
+  await type('#amount', '250');
+  await click('#review');
+  await confirm(/250/);
   await shows('[data-lot="1"]', /210.*Leading/);
-  assert.equal((await ann.get('/api/sales/winter/mine')).lots[0].highest, 21000);
+  assert.equal((await ann.get('/api/sales/winter/mine')).lots[0].highest, 25000);
 });

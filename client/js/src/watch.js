@@ -104,7 +104,7 @@ export class Watch {
    */
   wake() {
     const usualSilence = this.#selection ? behindFrom : longestSilence / 2;
-    if (!this.#timer || (this.connected && Date.now() - this.#heard.wall < usualSilence)) return;
+    if (!this.#timer || (this.connected && !this.behind && Date.now() - this.#heard.wall < usualSilence)) return;
     this.#ahead += Math.max(0, this.#timeAsleep());
     this.#heard = { wall: Date.now(), steady: performance.now() };
     this.#failures = 0;
@@ -146,6 +146,8 @@ export class Watch {
     this.#socket.onerror = () => {};
     this.#socket.onclose = () => this.#lose();
     this.#socket.onmessage = ({ data }) => {
+      // A message from before the device slept does not prove that the socket still works.
+      if (this.#selection && this.#timeAsleep() > behindFrom) return this.wake();
       this.#after(longestSilence, () => this.#lose());
       silentSince = Infinity; // The whole feed may be silent for seconds, so only its first message is awaited.
       const changes = JSON.parse(data);

@@ -7,7 +7,8 @@ import { bids } from './bids.js';
 
 /** @import { Api } from '../all/words.js' @import { Sale } from './bids.js' */
 /** @typedef {Sale['lots'][number]} OwnLot */
-/** @typedef {{watch?: import('../../../../client/js/src/watch.js').Watch<Api['SaleBoard']>, reads: Promise<unknown>}} Feed */
+/** @typedef {{watch?: import('../../../../client/js/src/watch.js').Watch<Api['SaleBoard']>, reads: Promise<unknown>,
+ *   otherPaddles?: number[]}} Feed */
 
 const maxFeeds = 3;
 /** @type {Map<string, Feed>} */
@@ -39,7 +40,8 @@ export function isAllLive() {
 function fateAfter(sale, own, view) {
   // The visitor may hold the lot with a second paddle.
   const holder = ['leads', 'won', 'offered'].includes(own.fate) && (own.view.offered_to || own.view.leader);
-  const isOwn = (/** @type {number} */ paddle) => paddle > 0 && (paddle === sale.paddle || paddle === holder);
+  const paddles = [sale.paddle, holder, ...(followed.get(sale.sale)?.otherPaddles ?? [])];
+  const isOwn = (/** @type {number} */ paddle) => paddle > 0 && paddles.includes(paddle);
   if (isOwn(view.offered_to)) return 'offered';
   if (hasEnded(view)) return view.state === 'sold' && isOwn(view.leader) ? 'won' : 'lost';
   if (view.state === 'planned' || isSealed(own.terms)) return 'waits';
@@ -76,7 +78,7 @@ async function readOwnLots(id, lots) {
   if (!sale || !feed || feed !== followed.get(id)) return;
   const fresh = new Map(read.lots.map(lot => [lot.view.number, lot]));
   for (const own of sale.lots) Object.assign(own, fresh.get(own.view.number));
-  [sale.limit, sale.committed] = [read.limit, read.committed];
+  [sale.limit, sale.committed, feed.otherPaddles] = [read.limit, read.committed, read.other_paddles];
   applyFeed(id);
   feeds.onchange();
 }

@@ -123,8 +123,11 @@ const refresh = at => Promise.race([readMine([at], explain), new Promise(done =>
 async function send(what, fields) {
   const at = lot;
   if (sending.has(at)) return;
-  const tell = (/** @type {string} */ words) =>
-    lot ? say(at === lot ? words : `${t('Lot {0}', at)}: ${words}`) : notice('out', t('Lot {0}', at), words);
+  // The form's own message would not survive a bid on another lot.
+  const tell = (/** @type {string} */ words) => {
+    if (at !== lot) notice('out', t('Lot {0}', at), words);
+    if (lot) say(at === lot ? words : `${t('Lot {0}', at)}: ${words}`);
+  };
   const wasConfirmed = !$('confirm').hidden;
   const highest = mine.lots.get(at)?.highest ?? 0;
   sending.add(at);
@@ -463,8 +466,8 @@ field.onfocus = () => {
   replaces = true;
   field.select();
 };
-// WebKit undoes that selection when it places the caret. Only a second tap or an arrow key means to edit the amount.
-field.onpointerdown = () => void (replaces = false);
+// WebKit undoes that selection when it places the caret. A second tap edits only an amount that was typed.
+field.onpointerdown = () => void (replaces = !typed);
 field.onclick = () => void (replaces && field.select());
 field.onblur = () => {
   if (field.value.trim() === '') typed = false;

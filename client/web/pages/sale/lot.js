@@ -168,7 +168,7 @@ function drawDescription(terms) {
 
 /** @param {Lot} lot */
 function drawLinks({ terms }) {
-  const order = grid.lots.includes(terms.number) ? grid.lots : board.order;
+  const order = grid.lots.length > 1 && grid.lots.includes(terms.number) ? grid.lots : board.order;
   const place = order.indexOf(terms.number);
   const { title } = board.sale.terms;
   set(fill($('back'), `‹ ${title}`), { href: saleUrl(id) + route.query });

@@ -72,6 +72,9 @@ addEventListener('pagehide', storePlace);
 const anchoring = new ResizeObserver(() => {
   const previous = listOffset;
   listOffset = $('catalogue').hidden ? NaN : listTop() + scrollY;
-  if (scrollY > 0 && listOffset - previous) scrollBy(0, listOffset - previous);
+  const shift = listOffset - previous;
+  // At the end of a page that shrinks, the browser has scrolled already.
+  const isDone = shift < 0 && scrollY + innerHeight >= document.documentElement.scrollHeight - 1;
+  if (shift && !isDone && (scrollY > 0 || grid.isList)) scrollBy(0, shift);
 });
 for (const above of document.querySelectorAll('.pinned, .salehead, #mast, #video')) anchoring.observe(above);

@@ -3,6 +3,7 @@ import { lotUrl } from '../all/config.js';
 import { $, button, el, fill, set } from '../all/dom.js';
 import { endsSoon, hasEnded, isCountingDown, nameOf, priceLabel, priceText, timeOrState } from '../all/lots.js';
 import { board, id, isCurrent, lotOf, reserveOf } from '../all/sale.js';
+import { notice } from '../all/site.js';
 import { t } from '../all/words.js';
 import { bidForm, drawBid, leaveBid, reviewMinimum } from './bid.js';
 import { fateAt, mine, standingAt } from './mine.js';
@@ -64,6 +65,12 @@ export function drawSheet() {
   drawBid(sheetLot);
 }
 
-bidForm.ondone = dismiss;
+bidForm.ondone = () => {
+  // A row does not show a raised maximum bid. A warning about another lot is more important, though.
+  const hasWarning = Boolean($('notice').querySelector('.out'));
+  if (sheetLot && !hasEnded(board.views[sheetLot]) && !hasWarning)
+    notice('lead', t('Bid placed'), t('Lot {0}', sheetLot));
+  dismiss();
+};
 // The event comes late, when the form may be open for another lot.
 dialog.onclose = () => dialog.open || dismiss();
