@@ -46,9 +46,8 @@ void SiteWatch::report(const std::stop_token& stop) const {
   for (; !stop.stop_requested() && !cli::interrupted(); std::this_thread::sleep_for(kSiteWatchInterval)) {
     const bool is_down = waiting_since_.load() <= bus::steady_now() - kSiteSilence;
     if (std::exchange(was_down, is_down) != is_down)
-      log("serve", is_down
-                       ? "this machine's site does not respond; lots are extended while that is true of every machine"
-                       : "this machine's site responds");
+      log("serve", is_down ? "this machine's site does not respond; lots are extended while no machine's site responds"
+                           : "this machine's site responds");
     const std::string failure = is_down ? failure_of([this] { report_site_to_nodes(house_); }) : "";
     if (std::exchange(last_failure, failure).empty() && !failure.empty() && !cli::interrupted())
       log("serve", "cannot report the site's outage to the cluster: " + failure);

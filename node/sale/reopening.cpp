@@ -4,6 +4,7 @@
 
 #include "common/sale/mistakes.hpp"
 #include "common/wire/family.hpp"
+#include "node/sale/participant.hpp"
 #include "node/sale/privacy.hpp"
 #include "node/sale/sale_service.hpp"
 
@@ -29,7 +30,7 @@ bool may_have_invoice(const SaleBook& book, const LotRecord& lot) {
   return !lot.awaits_invoice || (!restores.empty() && lot.closed < restores.back().time);
 }
 
-/// Staff must decide singly about a lot whose result they have changed or used.
+/// Staff must reopen a lot individually if they have changed or used its result.
 bool reopens_with_others(const SaleBook& book, LotIndex index) {
   const LotRecord& lot = book.lot(index).record();
   return lot.terms.kind == Kind::english && !may_have_invoice(book, lot) && !lot.unsold && !lot.entered &&
@@ -91,15 +92,19 @@ Reply SaleService::on(const Context& context, const ReopenLots& request, Events&
 Reopened reopened_lots(const SaleBook& book, const AskReopened& ask) {
   Paddle own = book.paddle_of_person(ask.person);
   if (own == 0 && !book.has_no_account(ask.account)) own = book.paddle_of(ask.account);
-  const auto paddles = own == 0 ? std::span<const Paddle>() : book.paddles_with_same_owner(own);
+  const Participant recipient(book, own, kLevel);
+  const auto is_own = [&](Paddle paddle) { return own != 0 && recipient.holds(paddle); };
   Reopened reopened;
   for (const auto& [number, index] : book.by_number()) {
     const Lot& lot = book.lot(index);
-    const WallTime end = lot.record().end;
-    if (lot.record().round == 0 || has_ended(lot.state()) || end == WallTime{}) continue;
-    if (reopened.first_end == WallTime{} || end < reopened.first_end) reopened.first_end = end;
-    const auto has_bid = [&lot](Paddle paddle) { return std::ranges::binary_search(lot.paddles(), paddle); };
-    if (reopened.lots.size() < kMaxPage && (has_bid(own) || std::ranges::any_of(paddles, has_bid)))
+    const LotRecord& record = lot.record();
+    if (record.round == 0 || record.end == WallTime{}) continue;
+    const bool is_open = !has_ended(record.state);
+    if (is_open && (reopened.first_end == WallTime{} || record.end < reopened.first_end))
+      reopened.first_end = record.end;
+    // A message that is sent after the new closing must still withdraw the earlier win.
+    const bool is_lost = record.closed >= book.record().reopening_mail.changed && !is_own(record.buyer);
+    if ((is_open || is_lost) && reopened.lots.size() < kMaxPage && std::ranges::any_of(lot.paddles(), is_own))
       reopened.lots.push_back({lot.terms().title, lot.terms().taxed, public_view(lot, book.now())});
   }
   return reopened;

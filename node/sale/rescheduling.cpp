@@ -106,6 +106,9 @@ Reply SaleService::on(const Context& context, const Reschedule& change, Events& 
     const bool keeps_state = has_bids && state != State::planned;
     stays_open = stays_open || keeps_state;
     book_->change(index, [&, closes = end](Lot& lot) {
+      // A postponement has also moved the time from which a Dutch price falls.
+      if (keeps_state && lot.terms().kind == Kind::dutch && is_postponed(lot.record()))
+        lot.shift(closes - lot.record().end);
       if (keeps_state) return lot.set_end(closes);
       if (state != State::planned) {
         lot.open(context.time, {});

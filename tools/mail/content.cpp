@@ -166,7 +166,7 @@ ClusterResult<void> add_reopened_lots(const Gathering& from, Content& content) {
   if (!view) return cli::fail(view.error());
   const auto reopened = remote->call(sale::AskReopened{from.recipient.person, from.recipient.account});
   if (!reopened) return cli::fail(reopened.error());
-  content.obsolete = reopened->first_end == WallTime{};
+  content.obsolete = reopened->first_end == WallTime{} && reopened->lots.empty();
   const std::string zone =
       view->terms.zone.empty() ? from.cluster.house_rules_near().value_or({}).zone : view->terms.zone;
   const auto shown = [&](WallTime time) { return time_text(time, zone, from.language, view->terms.limit.currency); };
@@ -174,12 +174,12 @@ ClusterResult<void> add_reopened_lots(const Gathering& from, Content& content) {
     Fields& listed = content.values.lots.emplace_back(lot_id_fields(from, id, lot.view.number));
     listed["sale_title"] = view->terms.title;
     listed["title"] = lot.title;
-    listed["end"] = shown(lot.view.end);
+    listed["end"] = sale::has_ended(lot.view.state) ? "" : shown(lot.view.end);
   }
   Fields& fields = content.values.fields;
   fields["sale_title"] = view->terms.title;
   fields["sale_url"] = from.site + "/sales/" + url_segment(id);
-  fields["first_end"] = shown(reopened->first_end);
+  fields["first_end"] = reopened->first_end == WallTime{} ? "" : shown(reopened->first_end);
   fields["count"] = reopened->lots.empty() ? "" : std::to_string(reopened->lots.size());
   return {};
 }

@@ -165,4 +165,18 @@ TEST_CASE_METHOD(TwoLots, "after a long outage, an admin brings the lots forward
   CHECK(ask(Reschedule{.every = 2h, .length = 15min, .reason = "back"}).code == "sale_has_bids");
 }
 
+TEST_CASE_METHOD(TwoLots,
+                 "after a long outage, a Dutch price falls before the new end as it would have before the old") {
+  auto lot = lot_from("3", 500);
+  lot.kind = Kind::dutch;
+  lot.floor = lot.fall = 1'000;
+  lot.every = 1min;
+  put_up(lot);
+  bid("1", "ann", 100);
+  stay_down(7h, 7h);
+  if (GENERATE(false, true)) done(Reschedule{.length = 1h, .reason = "back"});
+  pass(view("3").end - now - 1min);
+  CHECK(view("3").price == euros(410));
+}
+
 }  // namespace gavel::sale::outages_test

@@ -55,6 +55,16 @@ TEST_CASE_METHOD(ClosedSale, "reopened lots keep their bids, their order and the
   CHECK(question<Reopened>(AskReopened{0, "ann"}).first_end == WallTime{});
 }
 
+TEST_CASE_METHOD(ClosedSale, "a late message about reopened lots withdraws only the wins that were lost") {
+  reopen(all_lots());
+  bid("1", "cleo", 200);
+  pass(2h);
+  const auto lots = question<Reopened>(AskReopened{0, "ann"}).lots;
+  REQUIRE(lots.size() == 1);
+  CHECK(lots.front().view.number == "1");
+  CHECK(question<Reopened>(AskReopened{0, "stranger"}).lots.empty());
+}
+
 TEST_CASE_METHOD(ClosedSale, "invoiced lots are not reopened with the others") {
   done(IssueInvoices{"ann"});
   CHECK(preview().skipped == Numbers{"1", "2"});
