@@ -97,10 +97,27 @@ export interface components {
             header: string;
             sample: string;
             field: string;
+            /** @description The request or the stored layout has set the field */
+            is_mapped: boolean;
         };
         BankExample: {
             row: number;
             reading: string;
+        };
+        BankLayout: {
+            id: number;
+            revision: number;
+            headers: string[];
+            shape: string;
+            currencies: string[];
+            accounts: string[];
+            currency: string;
+            columns: string[];
+            date_order: string;
+            decimal_mark: string;
+            encoding: string;
+            booked_words: components["schemas"]["BankWord"][];
+            credit_words: components["schemas"]["BankWord"][];
         };
         BankOpenInvoice: {
             invoice: string;
@@ -120,6 +137,10 @@ export interface components {
             /** @description The readings of an ambiguous file. Add the options of one to the request */
             choices: components["schemas"]["BankReading"][];
             open_invoices: components["schemas"]["BankOpenInvoice"][];
+            /** @description The stored answers for this bank. The options of the request outrank them */
+            layout: components["schemas"]["BankLayout"] | null;
+            /** @description Why the answers were not stored after booking */
+            layout_problem: string;
         };
         BankPreviewLine: {
             line: number;
@@ -137,6 +158,10 @@ export interface components {
             extra_text: string;
             /** @description The cells that may mark this credit as a debit or as not booked */
             unknown_words: string;
+            /** @description The first open day, on which a line of the closed period is booked */
+            moved_to: string;
+            /** @description The day of the sale, if the line is dated before it */
+            before_sale: string;
         };
         BankReading: {
             columns: string[];
@@ -149,6 +174,10 @@ export interface components {
             buyer: string;
             amount: number;
             open: number;
+        };
+        BankWord: {
+            column: number;
+            word: string;
         };
         BidHistory: {
             bids: number;
@@ -203,6 +232,8 @@ export interface components {
             committed: number;
             restores: components["schemas"]["Restore"][];
             archived: boolean;
+            /** @description When the sale was paused, or 0 */
+            paused: components["schemas"]["Time"];
             lots: (components["schemas"]["MyLot"] & {
                 terms: components["schemas"]["ListedLot"];
             })[];
@@ -352,6 +383,17 @@ export interface components {
             debt: number;
             paid_before: boolean;
         };
+        ClassifiedPayment: {
+            /** @enum {string} */
+            kind: "recorded" | "imported" | "card" | "reversal" | "offset" | "netting" | "write_off" | "rebooking";
+            counterpart: string;
+            reversible: boolean;
+        };
+        ClosedPeriod: {
+            last_day: string;
+            first_open_day: string;
+            end: components["schemas"]["Time"];
+        };
         ColumnMapping: {
             column: number;
             field: string;
@@ -448,6 +490,7 @@ export interface components {
             party: components["schemas"]["Party"];
             paddle: number;
             lines: components["schemas"]["LedgerLine"][];
+            waiting: string[];
         };
         DocumentSummaries: {
             documents: components["schemas"]["DocumentSummary"][];
@@ -469,6 +512,10 @@ export interface components {
             donations: components["schemas"]["InvoicedDonation"][];
             zone: string;
             overdue: boolean;
+            /** @description A payment before this day probably has a wrong date */
+            sale_day: string;
+            /** @description One entry for each of `payments` */
+            payment_kinds: components["schemas"]["ClassifiedPayment"][];
         };
         DocumentsIssued: {
             issued: boolean;
@@ -493,6 +540,7 @@ export interface components {
             warnings: components["schemas"]["LotWarning"][];
             left_out: components["schemas"]["LotWarning"][];
             credited_before_restore: string[];
+            unconfirmed_vat: components["schemas"]["UnconfirmedVat"][];
         };
         DraftSummary: {
             /** @enum {string} */
@@ -752,6 +800,9 @@ export interface components {
             edition: number;
             ready: boolean;
         };
+        InvitedAccount: {
+            exists: boolean;
+        };
         InvitedGuest: {
             sale: string;
             name: string;
@@ -857,6 +908,10 @@ export interface components {
             donations: components["schemas"]["InvoicedDonation"][];
             zone: string;
             overdue: boolean;
+            /** @description A payment before this day probably has a wrong date */
+            sale_day: string;
+            /** @description One entry for each of `payments` */
+            payment_kinds: components["schemas"]["ClassifiedPayment"][];
         };
         LedgerDone: Record<string, never>;
         LedgerLine: {
@@ -916,6 +971,7 @@ export interface components {
             tax_revision: number;
             commission: components["schemas"]["Band"][] | null;
             standing: components["schemas"]["Band"][] | null;
+            vat: boolean | null;
         };
         LinkOutcome: {
             /** @enum {string} */
@@ -1166,6 +1222,7 @@ export interface components {
             committed: number;
             lots: components["schemas"]["MyLot"][];
             next: number | null;
+            other_paddles: number[];
         };
         Moment: {
             time: components["schemas"]["Time"];
@@ -1384,6 +1441,7 @@ export interface components {
             house: components["schemas"]["HouseAccount"];
             count: number;
             transfers: components["schemas"]["Payout"][];
+            moved_to: string;
         };
         PayoutRuns: {
             runs: components["schemas"]["PayoutRun"][];
@@ -1413,6 +1471,10 @@ export interface components {
             donations: components["schemas"]["InvoicedDonation"][];
             zone: string;
             overdue: boolean;
+            /** @description A payment before this day probably has a wrong date */
+            sale_day: string;
+            /** @description One entry for each of `payments` */
+            payment_kinds: components["schemas"]["ClassifiedPayment"][];
         };
         PeoplePayment: {
             id: number;
@@ -1631,6 +1693,11 @@ export interface components {
             address: boolean;
             /** @description Approval by staff */
             approval: boolean;
+        };
+        Reopenable: {
+            lots: components["schemas"]["LotView"][];
+            skipped: string[];
+            disclosed: boolean;
         };
         ReportRow: {
             texts: string[];
@@ -1903,6 +1970,10 @@ export interface components {
         SettlementWarnings: {
             warnings: components["schemas"]["LotWarning"][];
         };
+        SettlementsIssued: {
+            issued: boolean;
+            unconfirmed_vat: components["schemas"]["UnconfirmedVat"][];
+        };
         Setup: {
             needed: boolean;
         };
@@ -1961,6 +2032,7 @@ export interface components {
             person: number;
             commission: components["schemas"]["Band"][] | null;
             currency: string;
+            vat: ("by_vat_id" | "yes" | "no") | null;
         };
         StandingTermsList: {
             terms: components["schemas"]["StandingTerms"][];
@@ -1969,6 +2041,10 @@ export interface components {
             document: components["schemas"]["Document"];
             credited: number;
             payments: components["schemas"]["LedgerPayment"][];
+        };
+        StoredBankLayouts: {
+            layouts: components["schemas"]["BankLayout"][];
+            next: number;
         };
         Story: {
             number: string;
@@ -2065,6 +2141,11 @@ export interface components {
             commission_tenths: number;
             payout_tenths: number;
         };
+        UnconfirmedVat: {
+            person: number;
+            name: string;
+            tax: components["schemas"]["Money"];
+        };
         UninvoicedSale: {
             sale: string;
             amount: components["schemas"]["Money"];
@@ -2089,6 +2170,8 @@ export interface components {
             /** @description The sale's time zone, or else the cluster's */
             zone: string;
             lot: string;
+            /** @description When the sale was paused, or 0 */
+            paused: components["schemas"]["Time"];
             terms: components["schemas"]["ListedLot"];
             view: components["schemas"]["LotView"];
         };

@@ -100,7 +100,7 @@ export class Gavel {
      * Reads a board, and keeps it up to date, across breaks and servers, until it is closed.
      * @template {{place: string, now: number}} [Board=Api['SaleBoard']]
      * @param {string} path `/api/sales/winter`, or `/api/house`
-     * @param {{selective?: boolean}} [options] a selective watch of a sale receives only the bids on the lots that you pass to its `follow`
+     * @param {{selective?: boolean, catalogue?: boolean}} [options] a selective watch of a sale receives only the bids on the lots that you pass to its `follow`. With `catalogue: false`, its board starts empty.
      * @returns {Promise<Watch<Board>>}
      */
     watch<Board extends {
@@ -139,6 +139,7 @@ export class Gavel {
         draft?: boolean;
     }>(path: string, options?: {
         selective?: boolean;
+        catalogue?: boolean;
     }): Promise<Watch<Board>>;
     #private;
 }

@@ -17,10 +17,12 @@ export interface GetRoutes {
     "/api/house": { request: {}; reply: Api["HouseBoard"] };
     "/api/ledger/accounts": { request: {}; reply: Api["AccountNumbers"] };
     "/api/ledger/balance": { request: { document?: string; person?: number; login?: string; after?: number }; reply: Api["CustomerBalance"] };
+    "/api/ledger/bank/layouts": { request: { after?: number }; reply: Api["StoredBankLayouts"] };
     "/api/ledger/cards": { request: { payment?: string; flagged?: boolean; after?: number }; reply: Api["CardPayments"] };
     "/api/ledger/cards/latest": { request: { before?: number }; reply: Api["CardPayments"] };
     "/api/ledger/cards/search": { request: { q?: string; after?: number }; reply: Api["FoundCardPayments"] };
     "/api/ledger/checkouts": { request: {}; reply: Api["CardPayments"] };
+    "/api/ledger/closing-date": { request: {}; reply: Api["ClosedPeriod"] };
     "/api/ledger/default-terms": { request: { currency?: string }; reply: Api["Terms"] };
     "/api/ledger/disputed-invoices": { request: { sale?: string; invoice?: string }; reply: Api["DisputedInvoices"] };
     "/api/ledger/documents": { request: { after?: number }; reply: Api["OwnDocuments"] };
@@ -35,7 +37,7 @@ export interface GetRoutes {
     "/api/ledger/payout-runs/{}/outdated": { request: { latest?: boolean }; reply: Api["OutdatedPayouts"] };
     "/api/ledger/pledges": { request: { sale?: string; from?: number }; reply: Api["Pledges"] };
     "/api/ledger/provider": { request: {}; reply: Api["CardProvider"] };
-    "/api/ledger/reports/{}": { request: { from?: string; until?: string }; reply: Api["ReportTable"] };
+    "/api/ledger/reports/{}": { request: { from?: string; until?: string; by_treatment?: boolean }; reply: Api["ReportTable"] };
     "/api/ledger/settings": { request: {}; reply: Api["SettingsNow"] };
     "/api/ledger/settlements/{}/warnings": { request: {}; reply: Api["SettlementWarnings"] };
     "/api/ledger/shop/documents": { request: {}; reply: Api["LedgerDocumentSummaries"] };
@@ -60,6 +62,7 @@ export interface GetRoutes {
     "/api/people/{}/lots": { request: { q?: string; page?: number }; reply: Api["PersonLots"] };
     "/api/person": { request: { with_notes?: boolean }; reply: Api["People"] };
     "/api/person/invitation": { request: { token?: string }; reply: Api["InvitedGuest"] };
+    "/api/person/invitation/account": { request: { token?: string }; reply: Api["InvitedAccount"] };
     "/api/person/new-email": { request: {}; reply: Api["AddressChange"] };
     "/api/person/notifications": { request: {}; reply: Api["MailPreferences"] };
     "/api/profile": { request: {}; reply: Api["HouseProfile"] };
@@ -89,6 +92,7 @@ export interface GetRoutes {
     "/api/sales/{}/parties": { request: { from?: number; paddle?: number; seller?: string }; reply: Api["Parties"] };
     "/api/sales/{}/parties/review": { request: {}; reply: Api["PartyReview"] };
     "/api/sales/{}/preview": { request: {}; reply: Api["Watchlist"] };
+    "/api/sales/{}/reopen-lots": { request: { since?: Api["Time"] }; reply: Api["Reopenable"] };
     "/api/sales/{}/search": { request: { q: string }; reply: Api["SearchResult"] };
     "/api/sales/{}/terms": { request: {}; reply: Api["SaleView"] };
     "/api/settings": { request: {}; reply: Api["HouseRulesNow"] };
@@ -145,7 +149,9 @@ export interface PostRoutes {
     "/api/ledger/assignments": { request: { payment?: string; document?: string }; reply: Api["CardNow"] };
     "/api/ledger/automatic-mail": { request: { on?: boolean }; reply: Api["DocumentsSent"] };
     "/api/ledger/bank/import": { request: { file?: string; currency?: string; columns?: Array<string>; date_order?: string; decimal_mark?: string; encoding?: string; assign?: Array<Api["BankAssignment"]>; accept?: Array<number>; skip?: Array<number>; confirm?: string }; reply: Api["BankPreview"] };
+    "/api/ledger/bank/layouts/forget": { request: { id?: number }; reply: Api["LedgerDone"] };
     "/api/ledger/cards/resolve": { request: { payment?: string; note?: string }; reply: Api["CardNow"] };
+    "/api/ledger/closing-date": { request: { last_day?: string | null; seen?: string | null }; reply: Api["ClosedPeriod"] };
     "/api/ledger/corrections": { request: { document?: string; lots?: Array<string>; amount?: number; reason?: string; idempotency_key?: string }; reply: Api["OfficeDone"] };
     "/api/ledger/default-terms": { request: { terms?: Api["Terms"] | null; seen?: string }; reply: Api["OfficeDone"] };
     "/api/ledger/deliveries": { request: { sale?: string; lots?: Array<string>; paddle?: number; state?: "waiting" | "collected" | "shipped"; note?: string; allow_unpaid?: boolean; force?: boolean }; reply: Api["OfficeDone"] };
@@ -153,7 +159,7 @@ export interface PostRoutes {
     "/api/ledger/extras/remove": { request: { sale?: string; id?: number }; reply: Api["OfficeDone"] };
     "/api/ledger/house-account": { request: { house?: Api["HouseAccount"]; seen?: Api["HouseAccount"] }; reply: Api["HouseAccountNow"] };
     "/api/ledger/link/pay": { request: { token?: string; amount?: number }; reply: Api["LinkedInvoice"] };
-    "/api/ledger/offsets": { request: { document?: string; against?: Array<Api["TransferPart"]>; idempotency_key?: string }; reply: Api["TransferBooked"] };
+    "/api/ledger/offsets": { request: { document?: string; against?: Array<Api["TransferPart"]>; idempotency_key?: string; date?: Api["Time"] }; reply: Api["TransferBooked"] };
     "/api/ledger/pay": { request: { document?: string }; reply: Api["LedgerDone"] };
     "/api/ledger/payer-address": { request: { address?: Api["PayerAddress"] }; reply: Api["PayerAddressNow"] };
     "/api/ledger/payments": { request: { document?: string; amount?: number; refund?: boolean; method?: "bank" | "cash" | "service" | "offset" | "terminal" | "cheque" | "netting"; reference?: string; allow_excess?: boolean; idempotency_key?: string; date?: Api["Time"]; force?: boolean }; reply: Api["LedgerDone"] };
@@ -170,7 +176,7 @@ export interface PostRoutes {
     "/api/ledger/send-receipt": { request: { number?: string }; reply: Api["DocumentsSent"] };
     "/api/ledger/sessions": { request: {}; reply: Api["Session"] };
     "/api/ledger/settings": { request: { settings?: Api["Settings"] }; reply: Api["OfficeDone"] };
-    "/api/ledger/shop/settle": { request: {}; reply: Api["DocumentsIssued"] };
+    "/api/ledger/shop/settle": { request: {}; reply: Api["SettlementsIssued"] };
     "/api/ledger/shop/settle/preview": { request: {}; reply: Api["DraftSummaries"] };
     "/api/ledger/standing-terms": { request: { terms?: Api["StandingTerms"]; seen?: string }; reply: Api["OfficeDone"] };
     "/api/ledger/transfers": { request: { parts?: Array<Api["TransferPart"]>; method?: "bank" | "cash" | "service" | "offset" | "terminal" | "cheque" | "netting"; reference?: string; date?: Api["Time"]; idempotency_key?: string }; reply: Api["TransferBooked"] };
@@ -191,7 +197,7 @@ export interface PostRoutes {
     "/api/people/sessions": { request: {}; reply: Api["Session"] };
     "/api/person": { request: { details?: Api["Details"]; seen?: Api["Details"] | null }; reply: Api["Saved"] };
     "/api/person/delete": { request: { cancel?: boolean }; reply: Api["Saved"] };
-    "/api/person/invitation": { request: { token?: string }; reply: Api["LinkOutcome"] };
+    "/api/person/invitation": { request: { token?: string; same_person?: boolean }; reply: Api["LinkOutcome"] };
     "/api/person/new-email/cancel": { request: {}; reply: Api["LinkOutcome"] };
     "/api/person/notifications": { request: { on?: Array<"verify" | "reset" | "approved" | "outbid" | "closing" | "won" | "withdrawn" | "offered" | "invoice" | "credit_note" | "reminder" | "settlement">; off?: Array<"verify" | "reset" | "approved" | "outbid" | "closing" | "won" | "withdrawn" | "offered" | "invoice" | "credit_note" | "reminder" | "settlement"> }; reply: Api["MailPreferences"] };
     "/api/person/reset": { request: { email?: string }; reply: Api["LinkOutcome"] };
@@ -199,7 +205,7 @@ export interface PostRoutes {
     "/api/person/unsubscribe": { request: { token?: string; all?: boolean }; reply: Api["MailPreferences"] };
     "/api/person/verify": { request: { token?: string }; reply: Api["LinkOutcome"] };
     "/api/person/verify/send": { request: {}; reply: Api["LinkOutcome"] };
-    "/api/sales": { request: { sale?: string; title?: string; currency?: string; copy_of?: string; with_unsold?: boolean }; reply: Api["SaleChanged"] };
+    "/api/sales": { request: { sale?: string; title?: string; currency?: string; copy_of?: string; with_unsold?: boolean; window?: Api["Duration"] | null }; reply: Api["SaleChanged"] };
     "/api/sales/{}/archive": { request: { unsettled?: boolean }; reply: Api["Done"] };
     "/api/sales/{}/bidders": { request: { bidder?: string; limit?: number | null; without_account?: boolean | null; person?: number; paddle?: number; seen?: Api["SeenPaddle"] | null }; reply: Api["Done"] };
     "/api/sales/{}/bill": { request: { reissue?: boolean }; reply: Api["DocumentsIssued"] };
@@ -235,6 +241,7 @@ export interface PostRoutes {
     "/api/sales/{}/presentation": { request: { description?: string | null; video?: string | null; remove_cover?: boolean; viewing?: string | null; collection?: string | null; seen?: Api["Presentation"] | null }; reply: Api["Done"] };
     "/api/sales/{}/publish": { request: {}; reply: Api["SaleChanged"] };
     "/api/sales/{}/register": { request: { bidder?: string; revision?: number; person?: number }; reply: Api["Done"] };
+    "/api/sales/{}/reopen-lots": { request: { since?: Api["Time"]; end?: Api["Time"]; reason?: string; through?: Api["Time"]; count?: number | null }; reply: Api["Done"] };
     "/api/sales/{}/reschedule": { request: { start?: Api["Time"]; end?: Api["Time"]; every?: Api["Duration"]; length?: Api["Duration"]; reason?: string }; reply: Api["Done"] };
     "/api/sales/{}/results": { request: { results?: Array<Api["EnteredResult"]>; reason?: string; replace?: boolean; force?: boolean; check_only?: boolean }; reply: Api["Done"] };
     "/api/sales/{}/results/import": { request: { file?: string; map?: Array<string>; skipped?: Array<number>; sheet?: string; decimal_mark?: string; reason?: string; replace?: boolean; force?: boolean; commit?: boolean; encoding?: string; no_header?: boolean; skip_bad_rows?: boolean }; reply: Api["ResultImportPlan"] };
@@ -243,7 +250,7 @@ export interface PostRoutes {
     "/api/sales/{}/room/say": { request: { text?: string }; reply: Api["RoomReply"] };
     "/api/sales/{}/schedule": { request: { start?: Api["Time"]; end?: Api["Time"]; every?: Api["Duration"]; length?: Api["Duration"] }; reply: Api["Done"] };
     "/api/sales/{}/sessions": { request: {}; reply: Api["Session"] };
-    "/api/sales/{}/settle": { request: { consignor?: string; paid_only?: boolean; net?: boolean; reissue?: boolean }; reply: Api["DocumentsIssued"] };
+    "/api/sales/{}/settle": { request: { consignor?: string; paid_only?: boolean; net?: boolean; reissue?: boolean }; reply: Api["SettlementsIssued"] };
     "/api/sales/{}/settle/preview": { request: { consignor?: string; paid_only?: boolean; reissue?: boolean; net?: boolean }; reply: Api["DraftSummaries"] };
     "/api/sales/{}/terms": { request: { terms?: Api["Terms"]; revision?: number; reason?: string; clears_tax_tenths?: boolean }; reply: Api["Done"] };
     "/api/settings": { request: { accounts_required?: boolean | null; bidders_approved?: boolean | null; limit?: Api["Money"] | null; zone?: string | null; seen?: string }; reply: Api["HouseRulesNow"] };

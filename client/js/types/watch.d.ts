@@ -35,6 +35,11 @@ export class Watch<Board extends {
     follows(lot: string): boolean;
     /** Reads the bids that a selective watch has not received, for example before you sort all lots by price. */
     refresh(): Promise<void>;
+    /**
+     * Call this when the device wakes or is online again. A socket can die in its sleep without an event, so the watch
+     * reconnects immediately unless it has just received a message.
+     */
+    wake(): void;
     close(): void;
     #private;
 }
