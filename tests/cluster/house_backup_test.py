@@ -274,9 +274,9 @@ class History(HouseBackupTest):
         self.assertRegex(house.log.read_text(), r"(?s)[45] days ago.*backup's: backups.every, machine.backup-command\. ")
         self.assertNotIn("cluster key", house.log.read_text())
         until("the restored house is backed up", lambda: "backup written" in house.log.read_text())
-        self.assertEqual((len(self.backups("backup")), all(backup.exists() for backup in before)), (7, True))
+        self.assertEqual((len(self.backups("backup")), all(backup.exists() for backup in before)), (8, True))
         latest = self.back_up()
-        self.assertEqual((len(self.backups("backup")), future.exists()), (7, False))
+        self.assertEqual((len(self.backups("backup")), future.exists()), (8, False))
         house.stop()
 
         other = Served(self, "south")
@@ -460,6 +460,7 @@ class ResticUpkeep(OffSiteTest):
         self.assertFalse(self.repository.exists())
         house.stop()
         house.start(f"--set machine.restic-repository={self.directory}/another")
+        until("the backup is copied again", lambda: f"copied {self.backups('backup')[-1].name}" in house.log.read_text())
         self.wait_for_findings()
         self.assertEqual(len(list(self.directory.glob("another/snapshots/*"))), 1)
 
