@@ -43,7 +43,8 @@ void NoticeBoard::post(WallTime now, const Change& change) {
   }
   if (before.state == State::planned) {  // the maxima that were left meet
     for (const Paddle paddle : change.lot.paddles())
-      if (paddle != after.leader) tell(Occasion::outbid, paddle);
+      if (paddle != after.leader && std::ranges::count(change.leaders_paddles, paddle) == 0)
+        tell(Occasion::outbid, paddle);
   } else if (after.leader != before.leader) {
     tell(change.bid ? Occasion::outbid : Occasion::revoked, leader_in(before));
     if (!change.bid) tell(Occasion::leads, leader_in(after));

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <span>
 
 #include "node/sale/lot.hpp"
 #include "node/sale/mail_backlog.hpp"
@@ -30,7 +31,8 @@ class NoticeBoard {
     const Lot& lot;
     const LotView& before;
     const LotView& after;
-    const Offer* bid = nullptr;  ///< that brought it about
+    const Offer* bid = nullptr;                    ///< that brought it about
+    std::span<const Paddle> leaders_paddles = {};  ///< The high bidder is not outbid on any of them.
   };
   void post(WallTime now, const Change& change);
 

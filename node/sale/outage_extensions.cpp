@@ -49,6 +49,7 @@ std::chrono::days days_to_postpone(const SaleBook& book, WallTime began, WallTim
 
 void SaleService::on_outage(const Context& context, Duration length, Events& events) {
   const WordingScope wording(context.level);
+  book_->set_level(context.level);
   digest_ = fold(digest_, context, GroupView{{}, {}, length});
   book_->record().now = context.time;
   if (length < Duration{}) return extend_after_clock_step(context, -length, events);

@@ -13,8 +13,8 @@ namespace gavel::sale {
 /// A view of the book, which is valid until a paddle changes its owner.
 class Participant {
  public:
-  /// A command passes its level, because each paddle stands alone before Feature::person_bids. `named` may be 0 for
-  /// the floor, which has no limit, block or lots of its own to ask for.
+  /// Each paddle stands alone before Feature::person_bids. If `named` is 0, which is the floor, do not call
+  /// is_blocked(), sells() or the functions for limits.
   Participant(const SaleBook& book, Paddle named, Level level);
 
   /// In ascending order.

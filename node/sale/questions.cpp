@@ -254,7 +254,7 @@ Answer answer_of_lot(const SaleBook& book, const Query& reader, const Lot& lot, 
 
 Answer answer_of_lot(const SaleBook& book, const Query& /*reader*/, const Lot& lot, const AskReceipt& ask) {
   const Paddle paddle = book.paddle_of(ask.bidder);
-  const Participant person(book, paddle, kLevel);
+  const Participant person(book, paddle, book.level());
   const auto bid = std::find_if(lot.offers().rbegin(), lot.offers().rend(), [&](const Offer& one) {
     return person.holds(one.paddle) && (ask.ordinal == 0 || one.ordinal == ask.ordinal);
   });
@@ -299,8 +299,10 @@ Answer answer(const SaleBook& book, const Query& reader, const AskMine& ask) {
   mine.paddle = book.paddle_of(ask.bidder);
   if (mine.paddle == 0) return mine;
   const Participant person(book, mine.paddle, kLevel);
-  mine.limit = person.limit();
-  mine.committed = person.committed();
+  // Below level 7, the list has the person's lots, but the limit and a new bid concern only the named paddle.
+  const Participant bidder(book, mine.paddle, book.level());
+  mine.limit = bidder.limit();
+  mine.committed = bidder.committed();
   std::ranges::remove_copy(person.paddles(), std::back_inserter(mine.other_paddles), mine.paddle);
   std::set<LotIndex> named;
   for (const std::string& number : ask.lots)
@@ -309,8 +311,10 @@ Answer answer(const SaleBook& book, const Query& reader, const AskMine& ask) {
     mine.lots.reserve(std::min<std::size_t>(book.lots_of(mine.paddle).size(), kMaxPage));
   for (const LotIndex index : person.lots()) {
     const Lot& lot = book.lot(index);
+    const bool waits = lot.fate_of(mine.paddle) == Fate::waits;
+    if (waits && !bidder.has_bid_on(lot)) continue;
     const bool hidden = !ask.vouched && is_sealed_for(reader, lot);
-    if (hidden) mine.committed -= person.claim(lot);
+    if (hidden) mine.committed -= bidder.claim(lot);
     if (index < ask.from || mine.next || (!ask.lots.empty() && !named.contains(index))) continue;
     const Fate fate = lot.fate_of(person.paddle_on(lot));
     if (mine.lots.size() == kMaxPage)
@@ -319,24 +323,15 @@ Answer answer(const SaleBook& book, const Query& reader, const AskMine& ask) {
       mine.lots.push_back(
           {lot.terms().title, lot.terms().taxed,
            fate == Fate::offered && (ask.vouched || !reader.clerk) ? lot.view(book.now()) : view_for(book, reader, lot),
-           fate, hidden ? 0 : person.highest_bid_on(lot)});
+           fate, hidden ? 0 : (waits ? bidder : person).highest_bid_on(lot)});
   }
   return mine;
-}
-
-bool is_notice_for(const Participant& person, const NoticeBoard::Entry& entry, const Lot& lot) {
-  if (entry.to == 0) return person.has_bid_on(lot);
-  if (!person.holds(entry.to)) return false;
-  if (entry.occasion != Occasion::outbid || lot.is_sealed() || lot.state() == State::planned) return true;
-  // Bids from before a merge still compete, but the person has not lost the lead.
-  const Paddle leader = lot.standing().leader;
-  return leader == entry.to || !person.holds(leader);
 }
 
 Answer answer(const SaleBook& book, const Query& reader, const AskNotices& ask) {
   const NoticeBoard& board = book.notices();
   const Paddle only = book.paddle_of(ask.bidder);
-  const Participant person(book, only, kLevel);
+  const Participant person(book, only, book.level());
   Notices page;
   page.paddle = only;
   page.missed = board.gone() - std::min(ask.after, board.gone());
@@ -344,7 +339,7 @@ Answer answer(const SaleBook& book, const Query& reader, const AskNotices& ask) 
   for (std::size_t told = 0; page.upto < board.last() && told < kMaxList;) {
     const auto& entry = board.at(++page.upto);
     const Lot& lot = book.lot(entry.lot);
-    if (only != 0 && !is_notice_for(person, entry, lot)) continue;
+    if (only != 0 && !(entry.to != 0 ? person.holds(entry.to) : person.has_bid_on(lot))) continue;
     const Paddle to = entry.to != 0 ? entry.to : only;
     // When a lot is taken from a bidder, its price may be that of an offer to the next one.
     const bool hides_price = !reader.house && entry.occasion != Occasion::won && entry.occasion != Occasion::offered &&
@@ -402,7 +397,7 @@ Answer answer(const SaleBook& book, const Query& /*reader*/, const AskBidders& a
        ++paddle) {
     const Bidder& bidder = book.bidder(paddle);
     page.bidders.push_back(
-        {paddle, bidder.name, Participant(book, paddle, kLevel).limit(), bidder.accepted, bidder.person});
+        {paddle, bidder.name, Participant(book, paddle, book.level()).limit(), bidder.accepted, bidder.person});
     page.bidders.back().blocked = bidder.blocked;
     if (!book.record().parties.keyed || !book.has_paddle(paddle)) continue;
     if (SaleParty holder = holder_of(book, paddle); !holder.unconfirmed)

@@ -79,6 +79,13 @@ void SaleBook::note(LotIndex index) {
   if (lot.record().buyer != 0) add_once(lots_of_[lot.record().buyer], index);
 }
 
+void SaleBook::post_notices(LotIndex index, const LotView& before) {
+  const LotView after = lot(index).view(now());
+  NoticeBoard::Change changed{index, lot(index), before, after};
+  if (has(level_, Feature::person_bids)) changed.leaders_paddles = paddles_with_same_owner(after.leader);
+  notices_.post(record_.now, changed);
+}
+
 LotView SaleBook::take(LotIndex index, const Offer& offer, const LotView& before) {
   Lot& lot = *lots_[index];
   __builtin_prefetch(lots_of_[offer.paddle].data());

@@ -120,6 +120,9 @@ class SaleBook {
   const Terms& terms() const { return record_.terms; }
   const SaleRecord& record() const { return record_; }
   SaleRecord& record() { return record_; }
+  /// The group's level at the current or latest entry. A snapshot omits it, so it is kLevel until the next entry.
+  Level level() const { return level_; }
+  void set_level(Level level) { level_ = level; }
   /// The public key of its receipts.
   const Bytes& signer() const { return signer_; }
   const NoticeBoard& notices() const { return notices_; }
@@ -164,7 +167,7 @@ class SaleBook {
     forget(index);
     change(lot);
     note(index);
-    notices_.post(record_.now, {index, lot, before, lot.view(now())});
+    post_notices(index, before);
   }
   /// A bid: as `change`, but with a look at those bidders alone for whom it makes a difference.
   /// Returns the lot as it shows afterwards.
@@ -213,9 +216,11 @@ class SaleBook {
  private:
   void forget(LotIndex index);
   void note(LotIndex index);
+  void post_notices(LotIndex index, const LotView& before);
   void index_owner(Paddle paddle);
 
   SaleRecord record_;
+  Level level_ = kLevel;
   Bytes signer_;
   NoticeBoard notices_;
   Pictures pictures_;

@@ -155,6 +155,7 @@ SaleService::SaleService(Terms terms) : SaleService(std::make_unique<SaleBook>(s
 Bytes SaleService::apply(const Context& context, BytesView command, Events& events) {
   const WordingScope wording(context.level);
   book_->record().now = context.time;
+  book_->set_level(context.level);
   const auto notices = book_->notices().last();
   advance(context, context.time, events);
   Bytes reply = respond(context, command, events);
@@ -381,6 +382,7 @@ void SaleService::on_view(const Context& context, const GroupView& view, Events&
   const WordingScope wording(context.level);
   digest_ = fold(digest_, context, view);
   book_->record().now = context.time;
+  book_->set_level(context.level);
   room_.on_view(context, view, events);
   extend_after_outage(context, view.outage, true, events);
 }

@@ -1,4 +1,4 @@
-// A bidder who has an online paddle and one from staff.
+// A bidder with an online paddle and one from staff sees both as their own.
 import assert from 'node:assert/strict';
 import { browserFor, goToLot, logIn, look, placeBid, shows } from './browser.js';
 import { eur, inHouse, until } from './house.js';

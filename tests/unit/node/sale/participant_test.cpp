@@ -29,6 +29,22 @@ TEST_CASE("two paddles keep separate bids and limits until level 7, which also c
   CHECK(room.maximum("2", "person:1", 50).verdict == (room.level == 6 ? Verdict::accepted : Verdict::limit_exceeded));
 }
 
+TEST_CASE("two paddles are listed with the limits and waiting bids that apply at the sale's level") {
+  TwoPaddleRoom room(GENERATE(Level{6}, kLevel));
+  room.done(Register{"joy", 50'000});
+  room.maximum("2", "person:1", 50);
+  room.merge();
+  CHECK(room.mine().lots.size() == (room.level == 6 ? 1U : 2U));
+  const BidderEntry listed = room.question<Bidders>(AskBidders{101}).bidders.at(0);
+  CHECK(listed.limit == (room.level == 6 ? 0 : 50'000));
+  SeenPaddle seen;
+  seen.paddle = listed.paddle;
+  seen.name = listed.name;
+  seen.limit = listed.limit;
+  room.done(Register{.bidder = listed.name, .limit = 60'000, .seen = seen});
+  CHECK(room.mine().limit == (room.level == 6 ? 50'000 : 60'000));
+}
+
 TEST_CASE("two paddles that competed before their merge keep that price, and the audit verifies") {
   TwoPaddleRoom room;
   room.maximum("1", "person:1", 80);
