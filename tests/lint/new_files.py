@@ -24,7 +24,9 @@ LIST = ROOT / "tests/lint/released.txt"
 SUFFIXES = (".cpp", ".hpp", ".py")
 TOGETHER = 300  # files in one run of clang-tidy
 APART = ("tests/install/",)  # projects of their own, which include the installed headers
-ALONE = ("common/requests/table.cpp", "client/screen/terminal.cpp")  # Their macros change other headers.
+ALONE = ("common/requests/table.cpp", "client/screen/terminal.cpp",  # Their macros change other headers.
+         # The constants of sniffer_frames.hpp are ambiguous beside those of sniffer_bus.hpp.
+         "tests/unit/tools/sniffer/sniffer_keeping_test.cpp", "tests/unit/tools/sniffer/sniffer_services_test.cpp")
 # Each takes about as long as all others together; `make lint LINT_TIDY=1` has them.
 FASTER = "-clang-analyzer-*,-performance-unnecessary-value-param"
 HARMLESS = r"using [\w: ]+;|static_assert|TEST_CASE|#|//"  # lines that define no name
