@@ -47,6 +47,17 @@ std::string without_jsdoc(std::string script) {
   return script;
 }
 
+/// Also removes indentation and the lines that are a `//` comment, so no template literal may contain either.
+std::string compacted_script(const std::string& script) {
+  std::istringstream lines(without_jsdoc(script));
+  std::string compact;
+  for (std::string line; std::getline(lines, line); compact += '\n') {
+    line.erase(0, line.find_first_not_of(' '));
+    if (!line.starts_with("//")) compact += line;
+  }
+  return compact;
+}
+
 bool is_file_name(const std::string& segment) {
   return !segment.starts_with('.') && segment.find_first_of(std::string_view("/\0", 2)) == std::string::npos;
 }
@@ -84,7 +95,8 @@ std::optional<Response> PageFiles::asset(const std::vector<std::string>& path) {
   const std::string_view content = embedded_file(name);
   if (content.data() == nullptr) return {};
   std::string text = with_served_imports(std::string(content));
-  if (name.ends_with(".js")) text = without_jsdoc(std::move(text));
+  // Preact's comments are its license.
+  if (name.ends_with(".js") && !name.ends_with("/preact.js")) text = compacted_script(text);
   return built_in_[name] = revalidated(type, std::move(text));
 }
 

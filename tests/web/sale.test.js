@@ -29,13 +29,14 @@ await inHouse({}, async (house, claim) => {
     const listens = new Promise(resolve => network.once('Network.webSocketFrameReceived', resolve));
     await page.goto(`${server.url}/sales/winter`);
     await Promise.all([listens, shows(page, '.card', '€100')]);
+    await page.evaluate(async () => void await import('/pages/sale/lot.js'));
     assert.ok(bytes < 100000, `${bytes} bytes`);
     await page.close();
   });
 
   await claim('the served scripts lack only comments', async () => {
     const code = (/** @type {string} */ text) => ts.createPrinter({ removeComments: true }).printFile(ts.createSourceFile('a.js', text, ts.ScriptTarget.Latest));
-    for (const folder of ['client/js/src', 'client/web/pages/all', 'client/web/pages/sale', 'client/web/pages/office'])
+    for (const folder of ['client/js/src', ...readdirSync(`${root}client/web/pages`).map(page => `client/web/pages/${page}`)])
       for (const name of readdirSync(root + folder).filter(file => file.endsWith('.js'))) {
         const served = await (await fetch(`${server.url}/${folder.replace('client/web/', '')}/${name}`)).text();
         const source = readFileSync(`${root}${folder}/${name}`, 'utf8').replaceAll('../../../../client/js/', '../../client/js/');

@@ -22,6 +22,7 @@ await inHouse({ nodes: 1 }, async house => {
   const photos = Array(24).fill(`${api}/photos/${lots[1].photo.hash}/small`);
   const sawBid = new Set();
 
+  const began = performance.now();
   await Promise.all(Array.from({ length: 300 }, async (_, phone) => {
     const headers = { 'x-forwarded-for': '192.0.2.7', authorization: `Bearer ${guests[phone % guests.length].token}` };
     for (const path of ['/sales/gala', api, '/api/account', `${api}/mine`, '/api/account/watchlist', ...photos]) {
@@ -40,4 +41,5 @@ await inHouse({ nodes: 1 }, async house => {
   }));
   await guests[0].command(`${api}/lots/1/bids`, { amount: eur(100) });
   await until(() => sawBid.size === 300);
+  console.log(`All phones had the catalogue and a new price after ${Math.round(performance.now() - began)} ms.`);
 });
