@@ -147,7 +147,8 @@ Result<void> write_as(const Shape& shape, const Json& json, wire::Writer& out) {
 Json from_parameter(const Shape& shape, const std::string& text) {
   if (shape.form == Form::optional) return from_parameter(shape.parts.front(), text);
   if (shape.form == Form::boolean && (text == "true" || text == "false")) return text == "true";
-  if (const auto number = number_in<std::int64_t>(text); number && shape.form == Form::number) return *number;
+  const bool is_numeric = shape.form == Form::number || shape.form == Form::time || shape.form == Form::duration;
+  if (const auto number = number_in<std::int64_t>(text); number && is_numeric) return *number;
   const auto words = split(text, ',');
   Json json = shape.form == Form::list                              ? Json::array()
               : shape.form == Form::record && words.size() % 2 == 0 ? Json::object()
