@@ -156,7 +156,7 @@ class Secrets(ClusterTest):
         self.typed("auditor", f"receipt verify {receipt} --signer {signer}")
         self.typed("rival", "audit winter --export stolen.audit", NOT_AUTHORISED)
         self.typed("office", "audit winter --export winter.audit")
-        self.assertIn("verified 6 of 6", self.typed("auditor", "audit winter --file winter.audit"))
+        self.assertRegex(self.typed("auditor", "audit winter --file winter.audit"), r"verified 6 of 6 lots\n.*produce a winner: 6\n")
         self.assertIn("They include the receipt's bid", self.typed("auditor", f"audit winter/1 --file winter.audit --receipt {receipt}"))
         self.assertIn("Staff withdrew the lot", self.typed("auditor", "audit winter/3 --file winter.audit"))
         audit = (self.directory / "winter.audit").read_bytes()
