@@ -85,7 +85,7 @@ Reply SaleService::on(const Context& context, const ReopenLots& request, Events&
     tell(context, index, events, Note{context.slot, context.time, "opened again", request.reason});
   }
   book_->record().reopening_mail = {context.time, 1};
-  push_note(context, "opened again", request.reason, events);
+  push_note(context, "some lots opened again", request.reason, events);
   return Done{};
 }
 

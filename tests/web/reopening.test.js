@@ -22,7 +22,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await page.getByLabel(/^Reason/).fill('The network was down');
     await look(page, 'office-reopening');
     await press(page, 'Preview');
-    await shows(page, 'dialog', /Lot 1: Unsold.*Lot 2: Unsold.*stay closed.*: 3.*maximum bids/s);
+    await shows(page, 'dialog', /Lot 1: Unsold.*Lot 2: Unsold.*stay closed.*: Lot 3.*maximum bids/s);
     await look(page, 'office-reopening-preview');
     assert.equal(await states(), 'passed,passed,passed');
     await submit(page);

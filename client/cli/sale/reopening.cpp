@@ -31,7 +31,7 @@ void warn_before_reopening(const sale::Reopenable& preview) {
   if (!preview.skipped.empty())
     std::cerr << "gavel: these lots stay closed, because they may be invoiced, are not English auctions, or were "
                  "changed by staff: "
-              << harmless(joined(preview.skipped)) << '\n';
+              << "lot " << harmless(joined(preview.skipped, ", lot ")) << '\n';
   if (preview.disclosed && !preview.lots.empty())
     std::cerr << "gavel: warning: this sale has full disclosure, so bidders may have seen each other's maximum bids\n";
 }

@@ -17,7 +17,7 @@ function describe({ lots, skipped, disclosed }, end) {
         'p',
         t(
           'These lots stay closed, because they may be invoiced, are not English auctions, or were changed by staff: {0}',
-          skipped.join(', '),
+          skipped.map(lot => t('Lot {0}', lot)).join(', '),
         ),
       ),
     el('p', t('The first lot closes on {0}. Wins are withdrawn, and registered bidders get an e-mail.', date(end))),
