@@ -16,7 +16,7 @@ inline constexpr std::uint64_t kBytesAtFullPriority = 16'000'000;
 
 /// The priority for the disk follows that for the CPU. The node reads a file only on request, so it slows down too.
 inline void lower_own_priority() {
-  constexpr int kNiceness = 19;
+  constexpr int kNiceness = 10;  // At 19, a backup hardly advances while the machine is busy.
   std::error_code ignored;
   for (const auto& thread : std::filesystem::directory_iterator("/proc/self/task", ignored))
     ::setpriority(PRIO_PROCESS, static_cast<id_t>(std::stoul(thread.path().filename().string())), kNiceness);
