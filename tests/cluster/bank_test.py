@@ -99,8 +99,15 @@ class Bank(ManualTest):
         (self.directory / "unclear.csv").write_text(
             f"When,First,Second,Who\n{days_ago(1)},0.50,10.00,buyer2\n{days_ago(1)},0.70,9.00,buyer3\n")
         [answer] = re.findall(r"(--map \S+) .*row 2 is \+10.00", self.data("ledger bank import unclear.csv", 2))
+        self.data(f"ledger bank import unclear.csv {answer} --accept name_and_amount --dry-run")
+        self.data("ledger bank import unclear.csv", 2)
         self.assertEqual(self.statuses(f"unclear.csv {answer} --accept name_and_amount"), "booked suggestion")
-        self.assertEqual(self.statuses(f"unclear.csv {answer} --accept 2"), "imported booked")
+        self.assertEqual(self.statuses("unclear.csv --accept 2"), "imported booked")
+        self.assertIn(answer, self.shell("gavel --timeout 30 ledger bank import unclear.csv --dry-run").stderr)
+        [layout] = [row["id"] for row in self.data("ledger bank layouts") if row["options"] == answer]
+        for code in (0, 4):
+            self.data(f"ledger bank forget {layout}", code)
+        self.data("ledger bank import unclear.csv", 2)
         (self.directory / "held.csv").write_text(f"Date,Amount,Reference,Helyzet\n{days_ago(1)},220.00,winter-0003,Held\n")
         [held] = self.data("ledger bank import held.csv")
         self.assertEqual((held["status"], held["note"]), ("suggestion", "unknown word in Helyzet: Held"))

@@ -32,6 +32,7 @@ gavel_add_test(unit_import LABEL unit
                LIBRARIES gavel_books xlsxwriter zip)
 target_compile_definitions(unit_import PRIVATE GAVEL_CATALOGUES="${CMAKE_CURRENT_SOURCE_DIR}/client/office/catalogues")
 gavel_add_test(unit_bank LABEL unit SOURCES client/office/bank_statements_test.cpp client/office/bank_layouts_test.cpp
+               client/office/bank_answers_test.cpp
                LIBRARIES gavel_bank_statements gavel_sheet)
 target_compile_definitions(unit_bank PRIVATE GAVEL_STATEMENTS="${CMAKE_CURRENT_SOURCE_DIR}/client/office/statements")
 gavel_add_test(unit_catalogue LABEL unit

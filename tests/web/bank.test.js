@@ -51,6 +51,20 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await shows(page, '#notice', 'Booked: 2. Already recorded: 1.');
     await shows(page, '.commit', '0 of 0');
     assert.deepEqual(await balances(), [0, 5, 250]);
+    await page.reload();
+    await upload();
+    await shows(page, '.commit', '0 of 0');
+    await shows(page, 'dd', 'Moved: Amount, Extra: Payment reference');
+    await look(page, 'office-bank-layout');
+    assert.deepEqual((await house.gavel('ledger bank layouts')).map(row => row.options), ['--map 2=amount --map 5=text']);
+  });
+
+  await claim('a forgotten layout is asked about again, and the answers that version 1.4.0 saved still apply', async () => {
+    await press(page, 'Forget this layout');
+    await page.locator('dialog').getByRole('button', { name: 'Forget' }).click();
+    await shows(page, 'th', 'Row 2: +1.50');
+    await page.evaluate(() => localStorage.setItem('gavel-bank:Date,Moved,Other,Name,Extra,Memo',
+      JSON.stringify({ columns: ['2=amount', '5=text'], date_order: '', decimal_mark: '' })));
     await upload();
     await shows(page, '.commit', '0 of 0');
   });
@@ -122,6 +136,12 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(page, 'Book the selected lines');
     await shows(page, '#notice', 'Booked: 1.');
     assert.deepEqual(await balances(), [0, 0, 40]);
+    await shows(page, 'dd', 'Helyzet: Kész');
+    await shows(page, '.commit', '0 of 1');
+    await page.locator('summary', { hasText: 'Columns' }).click();
+    assert.equal(await page.getByLabel('Field for column Helyzet').inputValue(), '');
+    await page.getByLabel('Field for column Helyzet').selectOption('none');
+    await shows(page, '.commit', '1 of 1');
   });
 
   await claim('a booking whose response is lost is not reported as failed', async () => {

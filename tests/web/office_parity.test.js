@@ -32,7 +32,7 @@ const sentByTasks = {
   '/api/settings/readiness': ['directory::AskDeployment'],
   '/api/ledger/cards/search': ['cards::AskLatestCardPayments'],
   '/api/ledger/summary': ['ledger::AskChangedSales'],
-  '/api/ledger/bank/import': ['ledger::BookBankLines', 'ledger::AskBankLines', 'ledger::AskTransfers'],
+  '/api/ledger/bank/import': ['ledger::BookBankLines', 'ledger::AskBankLines', 'ledger::AskBankLayouts', 'ledger::StoreBankLayout', 'ledger::AskTransfers'],
   '/api/ledger/default-terms': ['ledger::AskDefaultTerms'],
   '/api/ledger/due-payouts': ['payouts::AskDueSettlements', 'payouts::AskPayoutChecks'],
   '/api/ledger/payout-runs': ['payouts::CreatePayoutRun'],

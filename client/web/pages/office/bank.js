@@ -1,6 +1,7 @@
 // Imports a bank statement. The server matches the lines again after each change to a column or an assignment.
 import { notice } from '../all/site.js';
-import { day, money, t } from '../all/words.js';
+import { day, money, t, wordsFor } from '../all/words.js';
+import { DATE_ORDERS, decimalMarks, fieldNames, saveInBrowser, savedInBrowser, storedLayout } from './bank_layout.js';
 import { choice, edit, editMoney, required, text } from './forms.js';
 import { earlyNote, movedNote, readClosedPeriod } from './closing.js';
 import { base64Of } from './import.js';
@@ -16,22 +17,6 @@ const PATH = '/api/ledger/bank/import';
 const MAX_FILE_BYTES = 24e6;
 const NAME_AND_AMOUNT = 'name_and_amount';
 const UNKNOWN_WORD = 'unknown_word';
-
-const fieldNames = () => ({
-  none: t('Do not import'),
-  date: t('Booking date'),
-  amount: t('Amount'),
-  credit: t('Money in'),
-  debit: t('Money out'),
-  fee: t('Fee'),
-  sign: t('Credit or debit mark'),
-  currency: t('Currency'),
-  name: t('Name'),
-  text: t('Payment reference'),
-  account: t('Your bank account'),
-  balance: t('Account balance'),
-  status: t('Status'),
-});
 
 /** @param {Line} line */
 const statusOf = line =>
@@ -127,9 +112,6 @@ const noOptions = () => ({
   columns: /** @type {string[]} */ ([]),
 });
 
-/** Files with the same headers share their saved columns. @param {Api['BankPreview']} preview */
-const layoutKey = preview => `gavel-bank:${preview.columns.map(column => column.header).join()}`;
-
 /** What a tick refers to. A line loses its tick when its proposal changes. @param {Line} line */
 const proposalOf = line => JSON.stringify(line);
 
@@ -182,6 +164,7 @@ class BankImport {
   ticks = new Map();
   /** @type {Line[]} */
   refused = [];
+  layoutProblem = '';
   /** @type {Api['BankPreview'] | undefined} */
   preview;
   list = new ListState();
@@ -217,36 +200,27 @@ class BankImport {
     if (this.isBusy) return false;
     if (file.size > MAX_FILE_BYTES) throw new Error(t('The file is larger than 24 MB. Download a shorter period.'));
     Object.assign(this, new BankImport(), { name: file.name, file: await base64Of(file) });
-    const saved = localStorage.getItem(layoutKey(await this.update()));
+    const saved = savedInBrowser(await this.update());
     this.showsColumns ||= Boolean(saved);
-    if (saved) await this.update({ ...noOptions(), ...JSON.parse(saved) });
+    if (saved) await this.update({ ...noOptions(), ...saved });
     return false;
   }
 
   async editOptions() {
     const { options } = this;
+    const layout = this.preview?.layout;
     await edit(
       t('Import options'),
       {
         currency: text(t('Currency, if the file names none'), options.currency, { maxlength: 3 }),
         date_order: choice(
           t('Read dates as'),
-          [
-            ['', t('Automatic')],
-            ['dmy', '31/12/26'],
-            ['mdy', '12/31/26'],
-            ['ymd', '26/12/31'],
-          ],
+          [['', layout?.date_order ? t('Stored layout') : t('Automatic')], ...Object.entries(DATE_ORDERS)],
           options.date_order,
         ),
         decimal_mark: choice(
           t('Read amounts as'),
-          [
-            ['', t('Automatic')],
-            ['point', '1,234.50'],
-            ['comma', '1.234,50'],
-            ['cents', '123450'],
-          ],
+          [['', layout?.decimal_mark ? t('Stored layout') : t('Automatic')], ...Object.entries(decimalMarks())],
           options.decimal_mark,
         ),
         encoding: text(t('Character encoding'), options.encoding),
@@ -279,7 +253,7 @@ class BankImport {
   async commit(preview) {
     const numbers = (/** @type {(line: Line) => boolean} */ test) => preview.lines.filter(test).map(one => one.line);
     try {
-      const { lines } = await this.send({
+      const { lines, layout, layout_problem } = await this.send({
         confirm: preview.fingerprint,
         accept: numbers(line => line.status !== 'match' && this.isTicked(line)),
         skip: numbers(line => line.status === 'match' && !this.isTicked(line)),
@@ -298,9 +272,8 @@ class BankImport {
           this.refused.length,
         ),
       );
-      const { columns, date_order, decimal_mark } = this.options;
-      if (columns.length || date_order || decimal_mark)
-        localStorage.setItem(layoutKey(preview), JSON.stringify({ columns, date_order, decimal_mark }));
+      this.layoutProblem = layout_problem;
+      if (!layout) saveInBrowser(preview, this.options);
     } catch (error) {
       report(error);
     }
@@ -327,15 +300,21 @@ class BankImport {
           [t('Samples'), column => h('span.sample', null, column.sample)],
           [
             t('Import as'),
-            ({ header, number, field }) =>
+            ({ header, number, field, is_mapped }) =>
               h(
                 'select',
                 {
-                  value: field,
+                  value: is_mapped ? field : '',
                   'aria-label': t('Field for column {0}', header || number),
                   onChange: (/** @type {{currentTarget: HTMLSelectElement}} */ event) =>
                     map(`${number}=${event.currentTarget.value}`),
                 },
+                !is_mapped &&
+                  h(
+                    'option',
+                    { value: '' },
+                    field === 'none' ? t('Search for invoice numbers') : `${t('Automatic')}: ${fieldNames()[field]}`,
+                  ),
                 Object.entries(fieldNames()).map(([value, label]) => h('option', { value }, label)),
               ),
           ],
@@ -467,6 +446,14 @@ class BankImport {
             [NAME_AND_AMOUNT, UNKNOWN_WORD].includes(members[0].group) &&
               h('label.check', null, this.tickBox(members), t('Confirm all ({0})', members.length)),
           ),
+        members[0].group === UNKNOWN_WORD &&
+          h(
+            'p.cap',
+            null,
+            t(
+              'If you confirm all, later imports can trust this word. To book just one line, choose “Assign”. To ignore a harmless column, open “Columns”.',
+            ),
+          ),
         list.paged(members, some => this.table(title, some)),
       );
     });
@@ -549,8 +536,10 @@ class BankImport {
             ? this.question(preview)
             : preview.problem && h('p.wrong', { role: 'alert' }, preview.problem),
           this.refused.map(line => h('p.wrong', null, `${line.name} ${money(line.amount, true)}: ${line.refusal}`)),
+          this.layoutProblem && h('p.wrong', { role: 'alert' }, this.layoutProblem),
           balanceCheck(preview),
-          preview.remarks.map(remark => h('p.cap', null, remark)),
+          preview.remarks.map(message => h('p.cap', null, wordsFor({ message }))),
+          storedLayout(preview, () => this.update(noOptions(), [])),
           (preview.problem || preview.columns.length > 0) &&
             h(
               'p',

@@ -38,6 +38,8 @@ const actionNames = () => ({
   cancel_sale: t('Cancelled the sale of a lot'),
   write_off: t('Wrote off a balance'),
   undo_write_off: t('Reversed a write-off'),
+  store_bank_layout: t('Stored a bank’s layout'),
+  forget_bank_layout: t('Forgot a bank’s layout'),
   import_bank_statement: t('Imported a bank statement'),
   pause: t('Paused bidding'),
   resume: t('Resumed bidding'),

@@ -540,6 +540,7 @@ TEST_CASE("bank: a credit that is struck through needs confirmation") {
   const auto file = read_statement_file(sample("struck-row.ods"), {"EUR"});
   CHECK(file.lines.at(0).unknown_words.empty());
   CHECK(file.lines.at(1).unknown_words == "struck through");
+  CHECK(file.lines.at(1).new_words.empty());
 }
 
 TEST_CASE("bank: a refusal names the format or the first fault") {
@@ -580,14 +581,48 @@ TEST_CASE_METHOD(BankDesk, "bank: a transfer that was imported with another date
     books.known = {{line.key, line.source, WallTime{} + std::chrono::hours(24 * line.day + 12), payment}};
     return line;
   };
+  const auto in_period = [this](const std::string& row) {
+    return proposals(
+               read_statement_file("Date,Amount,Name,Reference\n2026-11-20,-9,,Fee\n2026-12-01," + row, {"EUR"}).lines)
+        .at(1);
+  };
   for (const char* date : {"2026-11-27", "2026-01-12"}) {
     const Line earlier = imported_on(date);
     for (const char* row : {"325,,winter-0002", "325,Anna Probe,", "325,,"})
-      CHECK(proposal(row) == "recorded other_statement winter-0002");
+      CHECK(in_period(row) == "recorded other_statement winter-0002");
     CHECK(proposals({lines({"325,,winter-0002"})[0], earlier})[0] == "match winter-0002");
   }
   imported_on("2026-11-26");
+  CHECK(in_period("325,,winter-0002") == "match winter-0002");
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: equal instalments on consecutive statements both count") {
+  books.known = {{"first", lines({"325,,winter-0002"})[0].source, noon + std::chrono::hours(-24), pay(2, 325).id}};
   CHECK(proposal("325,,winter-0002") == "match winter-0002");
+  books.known[0].source = "another format";
+  CHECK(proposal("325,,winter-0002") == "recorded other_statement winter-0002");
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: staff assign an excess that names several buyers") {
+  for (const char* row : {"900,,winter-0002 Bert Muster vase", "950,,winter-0002 winter-0003"})
+    CHECK(proposal(row) == "unmatched several_buyers winter-0002 winter-0003");
+  invoice("spring-0001", "namesake", 70).document.party.name = "Anna Probe";
+  CHECK(proposal("900,Anna Probe,winter-0002") == "suggestion other_amount winter-0002");
+  CHECK(proposal("600,Bert Muster,winter-0002") == "suggestion other_amount winter-0002");
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: a date in the text names no invoice") {
+  invoice("may-0027", "Dora", 70);
+  CHECK(proposal("650,,winter-0002 14MAY27") == "match winter-0002");
+  CHECK(proposal("70,,paddle 14 may 27") == "suggestion similar_number may-0027");
+  CHECK(proposal("70,,14MAY0027") == "match may-0027");
+}
+
+TEST_CASE_METHOD(BankDesk, "bank: a date up to a week ahead does not decide the date order") {
+  const HouseFacts house = facts_of(books, noon);
+  CHECK(outline("Date,Amount\n08/12/2026,5\n", {}, house) == "asks 2026-12-08 2026-08-12");
+  CHECK(outline("Date,Amount\n09/12/2026,5\n", {}, house) == "09-12 5.00, ?");
+  CHECK(outline("Value date,X,Amount\n2026-12-02,2026-12-01,5\n", {}, house) == "12-01 5.00, ?");
 }
 
 TEST_CASE_METHOD(BankDesk, "bank: contrary evidence turns a match into a suggestion") {
