@@ -66,6 +66,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await page.evaluate(() => localStorage.setItem('gavel-bank:Date,Moved,Other,Name,Extra,Memo',
       JSON.stringify({ columns: ['2=amount', '5=text'], date_order: '', decimal_mark: '' })));
     await upload();
+    await shows(page, 'h3', 'Saved in this browser');
     await shows(page, '.commit', '0 of 0');
   });
 

@@ -7,6 +7,7 @@
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/sale/step_line.hpp"
 #include "client/cli/terminal/question.hpp"
+#include "client/office/bank/stored_layouts.hpp"
 #include "client/office/bank/values.hpp"
 #include "client/sheet/text_file.hpp"
 #include "client/staff/bank_dates.hpp"
@@ -204,7 +205,8 @@ void list_suggestion_groups(const std::vector<bank::Proposal>& proposals) {
       }))
     std::cerr << "gavel: an unknown word may mark a debit, or a transfer that the bank has not booked. Accept its "
                  "lines only if it means that the money has arrived, because later imports can then trust it. To book "
-                 "just one line, use --assign. To ignore a harmless column, use --map COLUMN=none\n";
+                 "just one line, use --assign. To ignore a harmless column, use --map COLUMN=none, or COLUMN=text if "
+                 "it is listed as text\n";
 }
 
 void summarize_bank_lines(const std::vector<bank::Proposal>& proposals) {
@@ -246,6 +248,15 @@ void refuse_early_matches(std::vector<bank::Proposal>& proposals, const bank::Ch
     one.status = bank::Status::refused;
     one.refusal = "the date is in the future. Import the file again on that day";
   }
+}
+
+/// Shows what later imports will no longer ask, before staff confirm this one.
+void announce_bank_layout(const bank::StatementFile& file, std::vector<bank::Proposal> results,
+                          const std::vector<bank::Batch>& batches) {
+  for (const bank::Batch& batch : batches)
+    for (const std::size_t i : batch.proposals) results[i].status = bank::Status::booked;
+  const std::string answers = describe_bank_layout(bank::layout_to_store(file, results).value_or(ledger::BankLayout{}));
+  if (!answers.empty()) std::cerr << "gavel: later imports can reuse these answers without asking: " << answers << '\n';
 }
 
 void remember_bank_layout(Context& context, bank::StatementFile& file, const std::vector<bank::Proposal>& results) {
@@ -294,6 +305,7 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
   if (prompts) {
     list_bank_lines(context, proposals);
     explain_bank_dates(proposals, books);
+    announce_bank_layout(file, proposals, batches);
     std::size_t count = 0;
     for (const bank::Batch& batch : batches) count += batch.proposals.size();
     confirm(context, "import " + plural(count, "matching or accepted line") + "?");

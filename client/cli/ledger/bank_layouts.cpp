@@ -59,15 +59,20 @@ void forget_bank_layout(Context& context, const TypedWords& typed) {
 
 }  // namespace
 
-void report_bank_layout(std::string_view verb, const ledger::BankLayout& layout) {
+std::string describe_bank_layout(const ledger::BankLayout& layout) {
   std::vector<std::string> parts{options_of_layout(layout)};
   std::erase(parts, "");
   if (!layout.booked_words.empty())
     parts.push_back("confirmed words (" + joined(words_with_headers(layout, layout.booked_words)) + ')');
   if (!layout.credit_words.empty())
     parts.push_back("words that mark no debit (" + joined(words_with_headers(layout, layout.credit_words)) + ')');
-  if (parts.empty()) return;
-  std::cerr << "gavel: " << verb << " this bank's layout: " << harmless(joined(parts))
+  return harmless(joined(parts));
+}
+
+void report_bank_layout(std::string_view verb, const ledger::BankLayout& layout) {
+  const std::string answers = describe_bank_layout(layout);
+  if (answers.empty()) return;
+  std::cerr << "gavel: " << verb << " this bank's layout: " << answers
             << ". If it is wrong, run gavel ledger bank forget " << layout.id << '\n';
 }
 

@@ -1495,8 +1495,11 @@ export default {
   'Forget': 'Verwerfen',
   'Forget this layout': 'Dieses Format verwerfen',
   'Search for invoice numbers': 'Nach Rechnungsnummern durchsuchen',
-  'If you confirm all, later imports can trust this word. To book just one line, choose “Assign”. To ignore a harmless column, open “Columns”.':
-    'Wenn Sie alle bestätigen, können sich spätere Importe auf dieses Wort verlassen. Um nur eine Zeile zu buchen, wählen Sie „Zuordnen“. Um eine unwichtige Spalte zu ignorieren, öffnen Sie „Spalten“.',
+  'If you book every line below, later imports can accept this word without asking. For an exception, choose “Assign” instead. If the column is harmless, open “Columns” and choose “Do not import”, or “Payment reference” if it is read as that.':
+    'Wenn Sie alle folgenden Zeilen buchen, können spätere Importe dieses Wort ohne Rückfrage annehmen. Für eine Ausnahme wählen Sie stattdessen „Zuordnen“. Ist die Spalte unbedenklich, wählen Sie unter „Spalten“ „Nicht importieren“, oder „Verwendungszweck“, falls sie so gelesen wird.',
+  'The stored layout does not settle this file. Your choice will also apply to later files, for all staff.':
+    'Das gespeicherte Format klärt diese Datei nicht. Ihre Wahl gilt auch für spätere Dateien und für das ganze Team.',
+  'Saved in this browser': 'In diesem Browser gespeichert',
   'Stored a bank’s layout': 'Bankformat gespeichert',
   'Forgot a bank’s layout': 'Bankformat verworfen',
   'Use this reading': 'Diese Lesart verwenden',

@@ -339,7 +339,7 @@ class BankImport {
   }
 
   /** @param {Api['BankPreview']} preview */
-  question({ choices, columns }) {
+  question({ choices, columns, layout }) {
     const headers = (/** @type {Api['BankReading']} */ reading) =>
       reading.columns
         .map(mapping => columns[parseInt(mapping) - 1].header)
@@ -355,6 +355,12 @@ class BankImport {
         { role: 'alert' },
         t('This file can be read in more than one way. Compare these rows with your bank account.'),
       ),
+      layout &&
+        h(
+          'p',
+          null,
+          t('The stored layout does not settle this file. Your choice will also apply to later files, for all staff.'),
+        ),
       table(t('Which reading is right?'), choices, [
         [
           t('Samples'),
@@ -451,7 +457,7 @@ class BankImport {
             'p.cap',
             null,
             t(
-              'If you confirm all, later imports can trust this word. To book just one line, choose “Assign”. To ignore a harmless column, open “Columns”.',
+              'If you book every line below, later imports can accept this word without asking. For an exception, choose “Assign” instead. If the column is harmless, open “Columns” and choose “Do not import”, or “Payment reference” if it is read as that.',
             ),
           ),
         list.paged(members, some => this.table(title, some)),

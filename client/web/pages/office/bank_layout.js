@@ -2,7 +2,7 @@
 import { el } from '../all/dom.js';
 import { confirmed, gavel } from '../all/site.js';
 import { t } from '../all/words.js';
-import { action, facts, section } from './view.js';
+import { action, facts, h, section } from './view.js';
 
 /** @import { Api } from '../all/words.js' */
 /** @typedef {{columns: string[], date_order: string, decimal_mark: string}} Answers */
@@ -41,6 +41,12 @@ export function saveInBrowser(preview, { columns, date_order, decimal_mark }) {
   if (hasAny(answers)) localStorage.setItem(storageKey(preview), JSON.stringify(answers));
 }
 
+/** Whether two mappings set the same column, or a field that only one column can have. @param {string[]} pair */
+function conflict(...pair) {
+  const [one, other] = pair.map(mapping => mapping.replace(/=(debit|credit)/, '=amount').split(/[=:]/));
+  return one[0] === other[0] || (one[1] === other[1] && !['text', 'none'].includes(one[1]));
+}
+
 /**
  * The saved answers that the stored layout leaves open. The keys of booked lines depend on them, also in the bank's
  * other accounts, so they stay after the ledger has stored them for one.
@@ -48,25 +54,27 @@ export function saveInBrowser(preview, { columns, date_order, decimal_mark }) {
  */
 export function savedInBrowser(preview) {
   const saved = JSON.parse(localStorage.getItem(storageKey(preview)) ?? '{}');
-  const open = (/** @type {keyof Answers} */ name) => (preview.layout?.[name].length ? undefined : saved[name]);
+  const { layout } = preview;
+  const isOpen = (/** @type {string} */ mapping) => !layout?.columns.some(stored => conflict(stored, mapping));
   const answers = {
-    columns: open('columns') ?? [],
-    date_order: open('date_order') ?? '',
-    decimal_mark: open('decimal_mark') ?? '',
+    columns: (saved.columns ?? []).filter(isOpen),
+    date_order: layout?.date_order ? '' : (saved.date_order ?? ''),
+    decimal_mark: layout?.decimal_mark ? '' : (saved.decimal_mark ?? ''),
   };
   return hasAny(answers) ? answers : undefined;
 }
 
-/** @param {Api['BankLayout']} layout @returns {[string, string][]} */
-function answersOf(layout) {
-  const header = (/** @type {number} */ column) => layout.headers[column - 1] || column;
-  const words = (/** @type {Api['BankWord'][]} */ list) =>
+/** @param {Answers & Partial<Api['BankLayout']>} layout @param {Api['BankPreview']} preview */
+function answersOf(layout, preview) {
+  const header = (/** @type {number} */ column) => preview.columns[column - 1]?.header || column;
+  const words = (/** @type {Api['BankWord'][]} */ list = []) =>
     list.map(one => `${header(one.column)}: ${one.word}`).join(', ');
   const columns = layout.columns.map(mapping => {
     const [column, field, debit] = mapping.split(/[=:]/);
     return `${header(Number(column))}: ${fieldNames()[field]}${debit ? ` (${t('Money out')}: ${debit})` : ''}`;
   });
-  return [
+  /** @type {[string, string | undefined][]} */
+  const all = [
     [t('Columns'), columns.join(', ')],
     [t('Currency'), layout.currency],
     [t('Read dates as'), DATE_ORDERS[layout.date_order]],
@@ -75,20 +83,27 @@ function answersOf(layout) {
     [t('Confirmed words'), words(layout.booked_words)],
     [t('Words that mark no debit'), words(layout.credit_words)],
   ];
+  return all.filter(([, value]) => value);
 }
 
 /** @param {Api['BankPreview']} preview @param {() => Promise<unknown>} onForgotten */
 export function storedLayout(preview, onForgotten) {
   const { layout } = preview;
-  if (!layout) return null;
-  const answers = answersOf(layout).filter(([, value]) => value);
+  const answers = layout ? answersOf(layout, preview) : [];
+  const saved = savedInBrowser(preview);
+  if (!answers.length && !saved) return null;
   const forget = async () => {
     const about = el('p', t('Gavel will ask about this bank’s files again. The payments stay booked.'));
     if (!(await confirmed(t('Stored layout'), [about], t('Forget')))) return false;
-    await gavel.command('/api/ledger/bank/layouts/forget', { id: layout.id });
+    if (layout) await gavel.command('/api/ledger/bank/layouts/forget', { id: layout.id });
     localStorage.removeItem(storageKey(preview));
     await onForgotten();
     return false;
   };
-  return answers.length > 0 && section(t('Stored layout'), action(t('Forget this layout'), forget), facts(answers));
+  return section(
+    t('Stored layout'),
+    action(t('Forget this layout'), forget),
+    answers.length > 0 && facts(answers),
+    saved && [h('h3', null, t('Saved in this browser')), facts(answersOf(saved, preview))],
+  );
 }
