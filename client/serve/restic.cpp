@@ -26,7 +26,7 @@ void Restic::run(const Words& arguments, const fs::path& folder) const {
     fail_with(Exit::no_quorum, "restic " + arguments.front() + " " + why);
 }
 
-std::optional<ResticSnapshots> Restic::snapshots() const {
+std::optional<ResticSnapshots> Restic::snapshots(bool may_be_new) const {
   std::string json;
   std::string messages;
   Program program = restic_program(*this, {"snapshots", "--json", "--no-lock"});
@@ -37,10 +37,11 @@ std::optional<ResticSnapshots> Restic::snapshots() const {
       messages.append(messages.empty() ? "" : " ").append(line);
   };
   const std::string why = run_within(std::move(program), limit);
-  if (!messages.empty()) log("restic", messages);
-  if (why.empty()) return read_restic_snapshots(json);
   // Before version 0.17, every failure has the same exit code.
-  if (messages.find("Is there a repository at") != std::string::npos) return {};
+  const bool is_missing = messages.find("Is there a repository at") != std::string::npos;
+  if (!messages.empty() && !(is_missing && may_be_new)) log("restic", messages);
+  if (why.empty()) return read_restic_snapshots(json);
+  if (is_missing) return {};
   fail_with(Exit::no_quorum, "restic snapshots " + why);
 }
 

@@ -13,8 +13,8 @@ struct Restic {
 
   /// Runs a command, in `folder` if there is one.
   void run(const Words& arguments, const fs::path& folder = {}) const;
-  /// Returns nothing if restic finds no repository.
-  std::optional<ResticSnapshots> snapshots() const;
+  /// Returns nothing if restic finds no repository. With `may_be_new`, that error is not logged.
+  std::optional<ResticSnapshots> snapshots(bool may_be_new = false) const;
 };
 
 }  // namespace gavel::serve

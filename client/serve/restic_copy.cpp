@@ -64,7 +64,7 @@ ResticSnapshots existing_snapshots(const Restic& restic) {
 }
 
 ResticSnapshots set_up_restic(const House& house, const Restic& restic) {
-  const auto snapshots = restic.snapshots();
+  const auto snapshots = restic.snapshots(/*may_be_new=*/true);
   if (!snapshots) {
     log("backup", "creating the restic repository");
     restic.run({"init"});

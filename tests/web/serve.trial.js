@@ -27,6 +27,7 @@ await test('gavel serve prints a link that sets up the house, and a visitor bids
     await follow(office, 'Settings');
     await shows(office, 'p', '[backup_command_failed]');
     await shows(office, 'li', 'E-mail does not reach your customers.');
+    await shows(office, 'li', 'Gavel does not report to an outside monitor');
     await look(office, 'office-readiness');
 
     Object.assign(house.env, { GAVEL_CLUSTER: 'gavel', GAVEL_NODE: `127.0.0.1:${port}`, GAVEL_KEY: 'house/keys/cluster.pub' });
