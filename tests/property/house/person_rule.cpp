@@ -69,12 +69,36 @@ void check_demands(World& world, const Papers& papers) {
   }
 }
 
+/// A purchase that expires while its card is charged gets a refund instead of an invoice.
+bool is_of_expired_purchase(const World& world, const Papers& papers, const payment::Entry& card) {
+  const auto is_cancellation = [&card](const auto& refund) {
+    return refund.status.key == payment::whole_refund_key(card.key);
+  };
+  const auto books_it = [&card](const Paper& one) {
+    return std::ranges::count(one.payments, card.key, &ledger::Payment::reference) > 0;
+  };
+  return world.orders.contains(card.key) && std::ranges::any_of(card.details.refunds, is_cancellation) &&
+         std::ranges::none_of(papers, books_it);
+}
+
+/// No document shows the money of such a purchase, so staff must be alerted if its refund fails.
+void check_expired_purchase(World& world, const payment::Entry& card) {
+  if (card.details.refunds.back().status.state != payment::RefundState::failed) return;
+  const auto listed = world.client.ask<cards::Question>(ServiceKind::ledger, cards::AskCardPayments{card.key, true});
+  if (listed.as<cards::CardPayments, cards::Answer>().payments.empty())
+    world.violated(Rule::person, "the failed refund of " + card.key + " is not flagged");
+}
+
 /// Compares the money that really moved with the payments on the human's documents.
 void check_money(World& world, const Papers& papers, const std::vector<payment::Entry>& cards, const Human& human) {
   std::map<std::string, Amount> paid = human.paid;
   Amount real = -human.paid_out;
   for (const payment::Entry& card : cards) {
     if (human.account == nullptr || card.payer != human.account->name) continue;
+    if (is_of_expired_purchase(world, papers, card)) {
+      check_expired_purchase(world, card);
+      continue;
+    }
     const auto invoice = std::ranges::find_if(
         papers, [&card](const Paper& one) { return card.details.description.ends_with(one.number); });
     Amount& here = paid[invoice != papers.end() ? invoice->sale : ""];
