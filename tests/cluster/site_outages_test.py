@@ -125,6 +125,9 @@ class Reopening(AlertTest):
 
         reopen = "lot reopen june --since '2020-01-01 00:00 +00:00' --duration 1h --reason outage"
         house.refuses(reopen, 7, "admin", "ben")
+        house.refuses("lot reopen june --duration 1h --reason outage", 2, "give --since", "office")
+        in_the_past = reopen.replace("--duration 1h", "--until '2020-01-02 00:00 +00:00'")
+        house.refuses(f"{in_the_past} --dry-run", 3, "in the future", "office")
         house.refuses(f"{reopen} --dry-run", 0, "maximum bids", "office")
         self.assertEqual([(row["lot"], row["result"]) for row in house.ask(reopen, "office")], [("1", "sold"), ("2", "sold")])
         house.refuses(reopen, 3, "no unbilled English lot", "office")

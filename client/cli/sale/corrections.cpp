@@ -48,7 +48,8 @@ void with_lot(Context& context, const TypedWords& typed) {
 }
 
 void reopen_one_or_many(Context& context, const TypedWords& typed) {
-  if (typed.has("--since") || typed.has("--until") || typed.has("--dry-run")) return reopen_lots_since(context, typed);
+  if (LotAddress(typed["LOT"]).lot.empty() || typed.has("--since") || typed.has("--until") || typed.has("--dry-run"))
+    return reopen_lots_since(context, typed);
   intervene_in_lot(context, typed, sale::Action::reopen);
 }
 
