@@ -112,7 +112,8 @@ std::string describe_bank_choice(const bank::ReadingChoice& choice, const std::v
   if (!choice.date_order.empty()) options.push_back("--date-order " + choice.date_order);
   if (!choice.decimal_mark.empty()) options.push_back("--decimal " + choice.decimal_mark);
   std::vector<std::string> examples;
-  for (const auto& [row, value] : choice.examples) examples.push_back("row " + std::to_string(row) + " is " + value);
+  for (const auto& [row, value] : choice.examples)
+    examples.push_back("row " + std::to_string(row) + " is " + (value == "-" ? "unreadable" : value));
   return harmless(joined(options, " ") + "  (" + (headers.empty() ? "" : joined(headers) + ": ") + joined(examples) +
                   ')');
 }
@@ -130,7 +131,7 @@ bank::StatementFile read_bank_lines(BytesView bytes, const TypedWords& typed, co
       bytes,
       {typed["--currency"], typed_list(typed, "--map"), typed["--date-order"], typed["--decimal"], typed["--encoding"]},
       books);
-  if (file.stored_layout) report_bank_layout("using", *file.stored_layout);
+  if (file.stored_layout) report_bank_layout("unless your options replace it, using", *file.stored_layout);
   if (file.choices.empty()) describe_bank_file(file);
   if (file.problem.empty()) return file;
   std::string message = harmless("cannot read " + typed["FILE"] + ": " + file.problem);
@@ -164,7 +165,10 @@ Row bank_line_row(std::size_t number, const bank::Proposal& proposal) {
   for (const bank::Share& share : proposal.shares) {
     SaleRow part(line.amount.currency);
     part.text("invoice", share.invoice).text("buyer", share.buyer);
-    if (share.amount != 0) part.money("amount", share.amount).money("open", share.open);
+    if (share.amount != 0)
+      part.money("amount", share.amount).money("open", share.open);
+    else
+      part.text("amount", {}).text("amount_minor", {});
     invoices.push_back(std::move(part.row));
   }
   one.text("group", group_of(proposal)).text("extra_text", line.extra_text).text("unknown_words", line.unknown_words);

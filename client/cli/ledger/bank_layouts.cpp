@@ -36,7 +36,7 @@ void list_bank_layouts(Context& context, const TypedWords& /*typed*/) {
                                  "there are no bank layouts. Booking a CSV file or a workbook stores one");
   section.columns[1].shown = [](const Row& headers) {
     const std::string text = cell(headers);
-    return width_of(text) > kHeadersWidth ? fitted(text, kHeadersWidth) : text;
+    return width_of(text) > kHeadersWidth ? fitted(text, kHeadersWidth - 3) + "..." : text;
   };
   for (const ledger::BankLayout& layout : need(staff::read_bank_layouts(context.cluster())))
     section.rows.push_back({{"id", layout.id},

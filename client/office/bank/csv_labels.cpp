@@ -5,6 +5,7 @@
 #include "client/office/bank/readers.hpp"
 #include "client/office/bank/values.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/unicode/unicode.hpp"
 
 namespace gavel::bank {
 namespace {
@@ -93,7 +94,7 @@ bool may_mean_booked(const std::string& label) {
 
 std::string stored_form(std::string_view label) {
   std::string word;
-  append_text(word, label);
+  append_text(word, unicode::is_ascii(label) ? std::string(label) : unicode::normalized(label, unicode::Form::nfc));
   return word.empty() ? "-" : word;
 }
 
@@ -181,7 +182,8 @@ class LabelCheck {
       std::string& text = found.unknown_words[number];
       if (!text.empty()) text += ',';
       append_text(text, (given.header.empty() ? std::to_string(word.column) : given.header) + ": " + word.word);
-      if (!has_deductions && may_mean_booked(label)) found.new_words[number].push_back(word);
+      if (!has_deductions && !mentions_refund(given.header) && may_mean_booked(label))
+        found.new_words[number].push_back(word);
     }
   }
 

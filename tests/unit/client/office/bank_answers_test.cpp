@@ -68,7 +68,7 @@ TEST_CASE_METHOD(Bookkeeper, "stored layouts: lines have the same keys as with t
        {ReadOptions{}, mapped({"X=name"}), mapped({"Y=name"}), mapped({"4=date", "1=date"})}) {
     const Line typed = Bookkeeper().read(csv, options).lines.at(0);
     book(csv, options);
-    const Line again = read(csv + "1.12.2026,7.00,Bo,Rug\n").lines.at(0);
+    const Line again = read(csv + "1.12.2026,-7.00,Bo,Rug\n").lines.at(0);
     CHECK(again.key + again.source == typed.key + typed.source);
   }
 }
@@ -141,6 +141,7 @@ TEST_CASE_METHOD(Bookkeeper, "stored layouts: a confirmed word explains only its
   CHECK(last(top + "Kész") == "12-01 5.00 X: Kész");
   book(top + "Kész");
   CHECK(last(top + "Kész") == "12-01 5.00");
+  CHECK(last(top + "Ke\u0301sz") == "12-01 5.00");
   CHECK(last(top + "Függő") == "12-01 5.00 X: Függő");
   CHECK(read(top + "may-0001").lines.at(0).extra_text == "may-0001");
   book(top + "Kész", mapped({"4=none"}));
