@@ -216,7 +216,7 @@ TEST_CASE_METHOD(BankDesk, "bank: a returned transfer is not booked") {
 TEST_CASE_METHOD(BankDesk, "bank: a line of a closed period finds the payment that staff typed on the first open day") {
   pay(2, 325);
   books.documents[1].payments[0].time = noon + std::chrono::days(31);
-  CHECK(proposal("325,,") == "unmatched");
+  CHECK(proposal("325,,") == "suggestion amount winter-0002");
   books.closed = {.last_day = "2026-12-31", .first_open_day = "2027-01-01"};
   CHECK(proposal("325,,") == "recorded typed winter-0002");
 }
