@@ -104,7 +104,8 @@ class Agent {
     job.environment = {std::string(kScheduledBackup) + "=1"};
     job.on_line = [](const std::string& line) {
       constexpr std::string_view kError = "gavel: ";
-      line.starts_with(kError) ? log_warning("backup", line.substr(kError.size())) : log("backup", line);
+      if (line.starts_with(kError)) return log_warning("backup", line.substr(kError.size()));
+      line.starts_with("backup  | ") ? write_log_line(line) : log("backup", line);
     };
     job.on_exit = [this](int code) {
       back_up_at_ = kLongAgo;
