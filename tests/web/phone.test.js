@@ -144,6 +144,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await page.route('**/account/{bids,watchlist}*', () => {});
     await picture('account');
     const before = await order();
+    assert.deepEqual(await page.locator('#sales h3 a').evaluateAll(all => all.map(one => one.pathname.split('/').pop())), ['winter', 'second', 'third', 'last']);
     await Promise.all([bid(ben, 7, 110), bid(ben, 30, 100)]);
     await shows(page, line(7), /Outbid.*€110/);
     await shows(page, row(30), '1 bid');

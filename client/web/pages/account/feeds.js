@@ -113,7 +113,7 @@ function selectLots(id) {
 }
 
 /** Sales with the visitor's bids come before those that are only watched. @param {string} one @param {string} other */
-function byClosing(one, other) {
+export function byClosing(one, other) {
   const hasBids = (/** @type {string} */ id) => Number(saleOf(id)?.lots.some(own => !hasEnded(own.view)) ?? false);
   const closing = (/** @type {string} */ id) =>
     Math.min(...runningIn(id).map(view => view.end || (view.state === 'planned' ? Number.MAX_VALUE : 0)));

@@ -11,7 +11,7 @@ import { account, clearOutageNotice, complain, onWake } from '../all/site.js';
 import { readWatchlist, watchlist } from '../all/watchlist.js';
 import { money, t } from '../all/words.js';
 import { bids, isShown, readBids, readMoreBids, restartBids } from './bids.js';
-import { feeds, followSales, hasFeed, isAllLive, liveBoard } from './feeds.js';
+import { byClosing, feeds, followSales, hasFeed, isAllLive, liveBoard } from './feeds.js';
 import { drawHeading, scrollToSection } from './heading.js';
 import { isPayable } from './invoice.js';
 import { drawInvoices, invoices, isBilled, readInvoices } from './invoices.js';
@@ -180,7 +180,8 @@ function draw() {
   // Sales that need no attention keep the server's order, which is newest first.
   const rank = (/** @type {Sale} */ sale) =>
     Math.min(urgency.indexOf('won'), ...sale.lots.map(own => urgency.indexOf(own.fate)));
-  const shown = inFirstOrder(bids.sales.filter(isShown), sale => sale.sale, rank);
+  const soonestFirst = bids.sales.filter(isShown).sort((a, b) => byClosing(a.sale, b.sale));
+  const shown = inFirstOrder(soonestFirst, sale => sale.sale, rank);
   const due = amountsDue();
   arrange($('sales'), shown.map(sectionOf));
   fill($('no-bids'), bids.words ? t('No lots match.') : t('You have not placed any bids yet.')).hidden =

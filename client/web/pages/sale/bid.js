@@ -454,7 +454,7 @@ export function drawBid(shown) {
   else display.show();
 }
 
-field.oninput = event => {
+field.oninput = (/** @type {Event} */ event) => {
   const { inputType, data } = /** @type {InputEvent} */ (event);
   if (replaces && inputType === 'insertText' && data) field.value = data;
   replaces = false;
