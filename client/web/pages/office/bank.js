@@ -398,14 +398,7 @@ class BankImport {
       label,
       lines,
       [
-        [
-          t('Booking date'),
-          line => [
-            day(new Date(`${line.date}T12:00`)),
-            line.moved_to && h('span.cap', null, movedNote(line.moved_to)),
-            line.before_sale && h('span.cap', null, earlyNote(line.before_sale)),
-          ],
-        ],
+        [t('Booking date'), line => day(new Date(`${line.date}T12:00`))],
         [t('Name'), line => [line.name, h('span.cap', null, line.text), h('span.cap', null, line.extra_text)]],
         [t('Amount'), line => money(line.amount, true), 'num fig'],
         [
@@ -417,6 +410,8 @@ class BankImport {
               line.group !== UNKNOWN_WORD &&
               isOpenCredit(line) &&
               h('span.cap', null, unknownWordsOf(line)),
+            line.moved_to && h('span.cap', null, movedNote(line.moved_to)),
+            line.before_sale && h('span.cap', null, earlyNote(line.before_sale)),
           ],
         ],
         [t('Invoice'), invoicesOf],

@@ -115,7 +115,7 @@ async function readStandingTerms(person) {
 
 /** @returns {[NonNullable<Api['StandingTerms']['vat']>, string][]} */
 const vatChoices = () => [
-  ['default', t('Not recorded: a VAT number adds it')],
+  ['by_vat_id', t('Not recorded: a VAT number adds it')],
   ['yes', t('Add VAT')],
   ['no', t('Add no VAT')],
 ];
@@ -126,7 +126,7 @@ const editVat = (person, standing) =>
     t('Standing terms'),
     standing,
     () => readStandingTerms(person),
-    stored => ({ vat: choice(t('VAT on payouts'), vatChoices(), stored?.vat ?? 'default') }),
+    stored => ({ vat: choice(t('VAT on payouts'), vatChoices(), stored?.vat ?? 'by_vat_id') }),
     ({ vat }, stored, seen) =>
       gavel.command('/api/ledger/standing-terms', {
         terms: { commission: null, currency: '', ...stored, person: person.id, vat },
@@ -221,7 +221,7 @@ export async function consignorSections(person) {
               ? bandsText(standing.commission, standing.currency) || rate(0)
               : t('As in the sale’s terms'),
           ],
-          [t('VAT on payouts'), new Map(vatChoices()).get(standing?.vat ?? 'default')],
+          [t('VAT on payouts'), new Map(vatChoices()).get(standing?.vat ?? 'by_vat_id')],
         ]),
       ),
       section(
