@@ -210,13 +210,15 @@ void refuse_broken_data_link(const House& house, Exit code) {
 }
 
 /// Both ways keep the folder's path, because the packaged service starts only that one.
-[[noreturn]] void refuse_to_replace_data(const House& house, std::string source) {
+[[noreturn]] void refuse_to_replace_data(const House& house, const Opening& opening) {
+  std::string source = opening.backup;
   const std::string root = house.root;
   const std::string data = house.data();
   if (source.empty()) source = environment_names_repository() ? kLatestResticBackup : house.backups().string();
   if (const fs::path place = fs::weakly_canonical(fs::absolute(source));
       !source.starts_with(kResticPrefix) && is_within(place, house.root))
     source = fs::path(root + ".old") / place.lexically_relative(house.root);
+  if (opening.check) source += " --check";  // A rehearsal must not start with the real mail server and Stripe account.
   fail_with(Exit::rejected,
             "this house has data, and a restore never replaces it. To continue with it, omit --restore.\n"
             "To restore the backup with its own settings and key, run: mv -T " +
@@ -235,7 +237,7 @@ fs::path place_to_restore(const House& house, const std::string& source) {
 }
 
 void restore_house(House& house, const Opening& opening) {
-  if (has_data(house) && !fs::exists(house.bootstrap_file())) refuse_to_replace_data(house, opening.backup);
+  if (has_data(house) && !fs::exists(house.bootstrap_file())) refuse_to_replace_data(house, opening);
   const fs::path backup = find_backup(place_to_restore(house, opening.backup));
   refuse_links_in(backup);
   report_chosen_backup(backup);

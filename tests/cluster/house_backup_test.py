@@ -466,8 +466,9 @@ class ResticUpkeep(OffSiteTest):
 
     def test_mistakes_on_a_new_server(self) -> None:
         """a wrong password and an empty house leave the copy alone, and the advice restores into the service's folder"""
-        self.open_house(self.settings)
-        self.back_up()
+        old = self.open_house(self.settings)
+        old.ask(f"serve {old.folder} --check --set backups.keep=20")
+        old.refuses(f"serve {old.folder} --back-up", 0, "house.toml has changed")
         self.house.stop()
         before, house = contents_of(self.repository), Served(self, "south")
         house.refuses(house.arguments("--restore restic:latest"), 2, "export RESTIC_REPOSITORY")
@@ -482,8 +483,8 @@ class ResticUpkeep(OffSiteTest):
         self.assertTrue((self.directory / "ran").exists())
         house.stop()
         with mock.patch.dict(os.environ, self.variables):
-            (advice,) = re.findall(r"run: (mv .* && .*)", house.run(f"serve {house.folder} --restore").stderr)
-            self.shell(advice + " --check", house)
+            (advice,) = re.findall(r"run: (mv .* && .*)", house.run(f"serve {house.folder} --restore --check").stderr)
+            self.shell(advice, house)
         house.start().api("sales/may")
         self.assertEqual(contents_of(self.repository), before)
 
@@ -511,7 +512,7 @@ class OffSite(OffSiteTest):
         def advice() -> set[str]:
             findings = json.loads(house.run("health --production -o json").stdout)["findings"]
             return {one["code"] for one in findings if one["health"] == "healthy"}
-        until("health says that the copies have ended, without failing for it", lambda: advice() >= ADVICE)
+        until("health says that the copies have ended, without failing for it", lambda: advice() >= {"no_off_site_copy", "no_monitor"})
 
         spare = Served(self, "west")
         for file in (backup / "cluster.gavel", backup / "cluster.gavel.files" / min(files), next(backup.glob("payment/*/*"))):

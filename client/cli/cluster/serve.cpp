@@ -15,6 +15,7 @@
 #include "client/serve/running.hpp"
 #include "client/serve/settings_check.hpp"
 #include "client/serve/start_alert.hpp"
+#include "client/serve/supervisor.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -81,6 +82,9 @@ void test_alerts(const Context& context, const serve::House& house) {
 
 void back_up_house(const Context& context, const serve::House& house) {
   house.config.validate("backups");
+  bool is_edited = false;
+  serve::failure_of([&] { is_edited = serve::read_file(house.settings_file()) != house.config.text(); });
+  if (is_edited) serve::log_warning("backup", "house.toml has changed; restart gavel serve to apply it to backups");
   // The backup must belong to the user who later removes it.
   become_node_user(house);
   if (::isatty(STDERR_FILENO) != 0) std::cerr << "gavel: backing up to " << house.backups().string() << '\n';
