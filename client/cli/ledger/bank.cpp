@@ -281,9 +281,10 @@ void explain_bank_dates(const std::vector<bank::Proposal>& proposals, const bank
   }
   if (!moved.empty())
     std::cerr << "gavel: the books are closed through " << books.closed.last_day << ", so these lines get the date "
-              << books.closed.first_open_day << ": " << joined(moved) << '\n';
+              << books.closed.first_open_day << ": line " << joined(moved, ", line ") << '\n';
   if (!early.empty())
-    std::cerr << "gavel: warning: check these lines, which are dated before their sale: " << joined(early) << '\n';
+    std::cerr << "gavel: warning: check these lines, which are dated before their sale: line "
+              << joined(early, ", line ") << '\n';
 }
 
 void import_bank_statement(Context& context, const TypedWords& typed) {
