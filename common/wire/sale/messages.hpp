@@ -1,7 +1,6 @@
-// A sale's messages: what bidders, the house and the clerk may command and ask of it, what it answers, and what it
-// tells those who watch. kind_ranges.hpp lists their numbers, which are never reused. Every time is entry time
-// (PROTOCOL.md §3). Who may send a command for whom is for the gateway to know. It sets `vouched` where the bidder that
-// a message names is who is logged in.
+// A sale's commands, queries, responses and events. kind_ranges.hpp lists their numbers, which are never reused. Every
+// time is entry time (PROTOCOL.md §3). The gateway authorizes each request, and sets `vouched` if the client is logged
+// in as the bidder that the message names.
 #pragma once
 
 #include <array>
@@ -26,16 +25,16 @@
 namespace gavel::sale {
 
 inline constexpr std::uint32_t kMaxPage = 256;
-/// Of lots without their descriptions.
+/// The page size for lots without their descriptions.
 inline constexpr std::uint32_t kMaxList = 1'024;
-/// Of a picture, in one command.
+/// The most bytes of a picture in one command.
 inline constexpr std::size_t kPicturePiece = std::size_t{48} << 10U;
-/// The topic of NewNotices; all other events but those of its room have none.
+/// The topic of NewNotices. The only other events with a topic are those of the sale's chat room.
 inline constexpr std::string_view kNoticesTopic = "notices";
-/// Longest reason that the house gives, in bytes.
+/// The maximum length of a reason, in bytes.
 inline constexpr std::size_t kMaxReason = 256;
 
-/// What became of a command. The first ones have the numbers and meanings of auction::Verdict.
+/// The result of a command. The first values have the same numbers and meanings as in auction::Verdict.
 enum class Verdict : std::uint8_t {
   accepted = 0,
   too_low = 1,
@@ -48,17 +47,16 @@ enum class Verdict : std::uint8_t {
   limit_exceeded = 8,
   busy = 9,
   bad_name = 10,
-  outbid = 11,  ///< valid and recorded, but somebody's maximum is higher
+  outbid = 11,  ///< The bid is recorded, but another bidder's maximum bid beats it.
   unknown_lot = 12,
   not_registered = 13,
   paused = 14,
   withdrawn = 15,
-  far_above = 16,  ///< much more than would be enough: to be said again as meant
-  refused = 17     ///< the message says why
+  far_above = 16,  ///< The bid is far above the minimum bid. To confirm it, resend it with Bid::meant.
+  refused = 17     ///< The message gives the reason.
 };
 inline constexpr std::size_t kVerdicts = 18;
 constexpr bool is_known(Verdict verdict) { return static_cast<std::size_t>(verdict) < kVerdicts; }
-/// For a person to read.
 constexpr std::string_view words_for(Verdict verdict) {
   constexpr std::array<std::string_view, kVerdicts> kWords{"accepted",
                                                            "too low",
@@ -89,8 +87,8 @@ struct PutLot {
   static constexpr std::uint64_t kKind = 500;
   static constexpr Level kSince = 2;
   LotTerms lot;
-  std::string reason;                         ///< needed once it is open or has bids
-  std::optional<std::uint64_t> edition = {};  ///< of the catalogue that it was made from
+  std::string reason;                         ///< Required once the lot has opened or has bids.
+  std::optional<std::uint64_t> edition = {};  ///< If set, the catalogue must still have this edition.
   /// The gateway sets this for a client of level 2, so that the lot keeps the fields that such a client cannot send.
   bool from_level_2 = false;
   SellerAccounts seller_accounts = {};
@@ -105,14 +103,14 @@ struct SeenPaddle {
   GAVEL_FIELDS(paddle, name, limit);
   bool operator==(const SeenPaddle&) const = default;
 };
-/// The house gives somebody the next paddle, or another limit to who has one.
+/// Staff register a bidder, or change an existing registration.
 struct Register {
   static constexpr std::uint64_t kKind = 501;
   static constexpr Level kSince = 2;
   std::string bidder;
-  std::optional<Amount> limit = {};  ///< 0: the usual one; nothing: as it is
-  Money cover = {};                  ///< the limit of the bidder's account; 0: none
-  /// Whoever logs in under that name is somebody else; nothing: as it is.
+  std::optional<Amount> limit = {};  ///< 0 selects the default limit. If absent, the limit is unchanged.
+  Money cover = {};                  ///< The bidding limit of the bidder's account, or 0 for none.
+  /// If true, an account with the same name may not use this paddle. If absent, the setting is unchanged.
   std::optional<bool> without_account = {};
   std::uint64_t person = 0;  ///< If this person has a paddle under another name, the paddle gets the name `bidder`.
   Paddle paddle = 0;         ///< 0 keeps the bidder's paddle, or assigns the lowest free one.
@@ -124,29 +122,29 @@ struct Register {
     return level < 3 ? 4 : has(level, Feature::party_ids) ? 7 : 6;
   }
 };
-/// When the lots that are still planned open and end: all open at `start` (0: now); the first ends at `end`, in the
-/// order of their numbers each `every` later than the one before. Without `end` they wait for the clerk.
+/// Schedules the planned lots. All open at `start`, or now if it is 0. They close in the order of their numbers, the
+/// first at `end` and the others at intervals of `every`. Without a closing time, the clerk sells them live.
 struct Schedule {
   static constexpr std::uint64_t kKind = 502;
   static constexpr Level kSince = 2;
   WallTime start;
   WallTime end;
   Duration every{};
-  Duration length{};  ///< instead of `end`
+  Duration length{};  ///< If not 0, it replaces `end` with the start plus this duration.
   GAVEL_FIELDS(start, end, every, length);
 };
-/// Before a lot opens it takes maxima, and sealed bids not yet.
+/// Before a lot opens, it accepts only maximum bids, and only in an English auction.
 struct Bid {
   static constexpr std::uint64_t kKind = 503;
   static constexpr bool kHot = true;
   static constexpr Level kSince = 2;
   std::string lot;
-  std::string bidder;  ///< empty: somebody on the floor, whose paddle is asked at the hammer
+  std::string bidder;  ///< Empty for a floor bid. The clerk then enters the paddle at the hammer.
   Money amount;
   bool maximum = false;
-  bool meant = false;  ///< even if it is far above the price
+  bool meant = false;  ///< Confirms an amount that is far above the minimum bid.
   Via via = Via::online;
-  Money cover = {};  ///< the limit of the bidder's account, as the gateway says; 0: none
+  Money cover = {};  ///< The account's bidding limit, or 0 for none. The gateway sets it.
   bool vouched = false;
   bool by_clerk = false;     ///< The gateway sets it, so that the bidding limit reveals no sealed bid to a clerk.
   std::string lot_id = {};   ///< If set, the command fails unless `lot` has this ID (see Catalogue).
@@ -163,15 +161,15 @@ enum class Action : std::uint8_t {
   resume = 1,
   end = 2,
   withdraw = 3,
-  reopen = 4,     ///< until `until`; without: it waits for the hammer
-  offer_next = 5  ///< to the next bidder, at that bidder's own highest bid, until `until`
+  reopen = 4,     ///< The lot closes at `until`. If that is 0, the clerk sells it live.
+  offer_next = 5  ///< Offers the lot to the next bidder at their highest bid. The offer expires at `until`.
 };
 constexpr bool is_known(Action action) { return action <= Action::offer_next; }
-/// The house steps in, with a reason that everybody sees.
+/// Staff change the state of a lot or of the sale. The reason is public.
 struct Intervene {
   static constexpr std::uint64_t kKind = 504;
   static constexpr Level kSince = 2;
-  std::string lot;  ///< empty: the whole sale, which can be paused, resumed and ended
+  std::string lot;  ///< Empty for the whole sale, which can only be paused, resumed or ended.
   Action action = Action::pause;
   WallTime until;
   std::string reason;
@@ -183,7 +181,7 @@ struct Intervene {
     return has(level, Feature::checked_edits) ? 5 : 4;
   }
 };
-/// The lot is reckoned anew as if the bid had never been.
+/// Recalculates the lot as if the bid had never been placed.
 struct VoidBid {
   static constexpr std::uint64_t kKind = 505;
   static constexpr Level kSince = 2;
@@ -192,7 +190,7 @@ struct VoidBid {
   std::string reason;
   GAVEL_FIELDS(lot, ordinal, reason);
 };
-/// Of a bidder to whom a lot was offered.
+/// A bidder accepts or declines a second-chance offer.
 struct Respond {
   static constexpr std::uint64_t kKind = 506;
   static constexpr Level kSince = 2;
@@ -203,16 +201,16 @@ struct Respond {
   GAVEL_FIELDS(lot, bidder, takes, vouched);
 };
 enum class Call : std::uint8_t {
-  here = 0,    ///< a sign that the clerk is there
-  next = 1,    ///< opens `lot`, or the next one that is planned
-  ask = 2,     ///< the next bid is to be `amount` at least, instead of what the steps say
-  going = 3,   ///< once, then twice
-  hammer = 4,  ///< sold, to `paddle` if the leading bid came from the floor
-  pass = 5,    ///< not sold, whatever was bid
-  undo = 6     ///< the last call but for signs and asking, or the last bid from the floor
+  here = 0,    ///< The clerk's heartbeat (see Terms::patience).
+  next = 1,    ///< Opens `lot`, or the next planned lot if `lot` is empty.
+  ask = 2,     ///< Sets the minimum for the next bid to `amount`, overriding the bid increments.
+  going = 3,   ///< Calls "going once", and then "going twice".
+  hammer = 4,  ///< Sells the lot. `paddle` names the buyer if the high bid came from the floor.
+  pass = 5,    ///< Ends the lot unsold, regardless of its bids.
+  undo = 6     ///< Undoes the last call, floor bid or telephone bid. It skips `here` and `ask`.
 };
 constexpr bool is_known(Call call) { return call <= Call::undo; }
-/// What the clerk of a live sale does.
+/// An action of the clerk in a live sale.
 struct Desk {
   static constexpr std::uint64_t kKind = 507;
   static constexpr Level kSince = 2;
@@ -220,26 +218,27 @@ struct Desk {
   std::string lot;
   Amount amount = 0;
   Paddle paddle = 0;
-  /// The call is made only if the lot shows so many bids, and the price `amount`: the clerk has seen how it stands.
+  /// If set, the lot must show this many bids and the price `amount`, so that the clerk never acts on an unseen bid.
   std::optional<std::uint64_t> bids = {};
   bool by_clerk = false;  ///< As in Bid.
   GAVEL_FIELDS(call, lot, amount, paddle, bids, by_clerk);
   static constexpr std::size_t fields_at(Level level) { return has(level, Feature::party_ids) ? 6 : 5; }
 };
-/// Proposed by the leader when something is due. What is due happens before any command, so this one only sweeps the
-/// room.
+/// The leader proposes this at a deadline. Every command first processes the lots that are due, so a Tick itself only
+/// expires presence in the chat room.
 struct Tick {
   static constexpr std::uint64_t kKind = 508;
   static constexpr Level kSince = 2;
   GAVEL_FIELDS();
 };
-/// Its id, secret and endorsement stay; so do its currency once it has lots, and its steps once it has bids.
+/// The sale's ID, secret and endorsement never change. This command cannot change the currency once the sale has lots
+/// or bidders, or the bid increments once it has bids.
 struct SetTerms {
   static constexpr std::uint64_t kKind = 509;
   static constexpr Level kSince = 2;
   Terms terms;
-  std::uint32_t revision = 0;  ///< of the terms that these were made from
-  std::string reason;          ///< needed once it has bids
+  std::uint32_t revision = 0;  ///< The revision that was edited. It must still be the current one.
+  std::string reason;          ///< Required once the sale has bids.
   bool from_level_2 = false;   ///< As in PutLot.
   /// An older client cannot send Terms::tax_tenths. So while `tax` stays the same, 0 applies only with this flag.
   bool clears_tax_tenths = false;
@@ -248,24 +247,24 @@ struct SetTerms {
     return has(level, Feature::ledger_corrections) ? 5 : level < 3 ? 3 : 4;
   }
 };
-/// A part of a catalogue. Nothing shows before the last part, and then all of it or nothing. A first part ends
-/// whichever import is under way.
+/// One part of a catalogue import. The last part applies all of them atomically. Part 0 cancels any import that is in
+/// progress.
 struct Import {
   static constexpr std::uint64_t kKind = 510;
   static constexpr Level kSince = 2;
-  std::uint64_t token = 0;  ///< the same in all its parts
-  std::uint32_t part = 0;   ///< 0, 1, 2, …
+  std::uint64_t token = 0;  ///< Identifies the import that this part belongs to.
+  std::uint32_t part = 0;   ///< Parts are numbered from 0, and must arrive in order.
   std::vector<LotTerms> lots;
   bool last = false;
-  std::uint64_t edition = 0;  ///< of the catalogue that it was compared with
-  std::string reason;         ///< for lots that are open or have bids
+  std::uint64_t edition = 0;  ///< The catalogue must still have this edition when the last part arrives.
+  std::string reason;         ///< Required to change lots that have opened or have bids.
   bool from_level_2 = false;  ///< As in PutLot.
   SellerAccounts seller_accounts = {};
   bool copies_sale = false;  ///< The gateway sets it when a web server of level 3 copies another sale's unsold lots.
   GAVEL_FIELDS(token, part, lots, last, edition, reason, from_level_2, seller_accounts, copies_sale);
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 6 : has(level, Feature::party_ids) ? 9 : 7; }
 };
-/// A piece of a picture. It is kept as long as a lot shows it, or until the catalogue changes next.
+/// Uploads a piece of a picture. The next change to the catalogue deletes the picture unless a lot uses it.
 struct PutPicture {
   static constexpr std::uint64_t kKind = 511;
   static constexpr Level kSince = 2;
@@ -275,24 +274,24 @@ struct PutPicture {
   Bytes piece;
   GAVEL_FIELDS(hash, size, offset, piece);
 };
-/// Somebody accepts the terms, and gets the next paddle unless they have one.
+/// A bidder accepts the terms, and gets the lowest free paddle unless they already have one.
 struct Enrol {
   static constexpr std::uint64_t kKind = 512;
   static constexpr Level kSince = 2;
   std::string bidder;
-  std::uint32_t revision = 0;  ///< of the terms that were read
-  Money cover = {};            ///< the limit of the bidder's account, as the gateway says; 0: none
+  std::uint32_t revision = 0;  ///< The revision of the terms that the bidder has read.
+  Money cover = {};            ///< The account's bidding limit, or 0 for none. The gateway sets it.
   bool vouched = false;
   std::uint64_t person = 0;  ///< The account's person, which the gateway fills in.
   Identified identified = {};
   GAVEL_FIELDS(bidder, revision, cover, vouched, person, identified);
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : has(level, Feature::party_ids) ? 6 : 5; }
 };
-/// Invoices for what is sold and not billed, and credit notes for what is billed and no longer sold so.
+/// Issues invoices for sold lots that are not billed yet, and credit notes for billed results that have changed.
 struct IssueInvoices {
   static constexpr std::uint64_t kKind = 513;
   static constexpr Level kSince = 2;
-  std::string bidder;  ///< empty: for all
+  std::string bidder;  ///< Empty for all bidders.
   /// Issues at most this many documents, so that a client can show progress. 0: all.
   std::uint32_t limit = 0;
   /// Also replaces the invoices whose rates, or whose lots' ownership, differ from the current ones.
@@ -305,18 +304,18 @@ struct IssueInvoices {
     return has(level, Feature::ledger_corrections) ? 3 : level < 3 ? 1 : 2;
   }
 };
-/// Money that the house got, or gave back, by bank or in cash.
+/// Records a payment or a refund that was made by bank transfer or in cash.
 struct EnterPayment {
   static constexpr std::uint64_t kKind = 514;
   static constexpr Level kSince = 2;
   std::uint32_t invoice = 0;
-  Amount amount = 0;  ///< 0: all that is open, or that was paid too much
+  Amount amount = 0;  ///< 0 means the balance due, or the overpaid amount for a refund.
   bool refund = false;
   Method method = Method::bank;
-  std::string reference;  ///< an invoice takes each once
+  std::string reference;  ///< An invoice refuses a second payment with the same reference.
   GAVEL_FIELDS(invoice, amount, refund, method, reference);
 };
-/// What is open of an invoice is to be taken through the payment service.
+/// Charges an invoice's balance due through the payment service.
 struct Pay {
   static constexpr std::uint64_t kKind = 515;
   static constexpr Level kSince = 2;
@@ -325,21 +324,21 @@ struct Pay {
   bool vouched = false;
   GAVEL_FIELDS(invoice, bidder, vouched);
 };
-/// The leader tells what the payment service has answered.
+/// The leader records the payment service's response.
 struct Charged {
   static constexpr std::uint64_t kKind = 516;
   static constexpr Level kSince = 2;
   std::string key;
-  PaymentState outcome = PaymentState::made;  ///< or declined; cancelled, to a refund
+  PaymentState outcome = PaymentState::made;  ///< A charge is `made` or `declined`. A refund is `cancelled`.
   std::string reason = {};                    ///< Why the charge was declined.
   GAVEL_FIELDS(key, outcome, reason);
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 2 : 3; }
 };
-/// The sale is over for good: it takes no command after this one.
+/// Makes the sale read-only.
 struct Archive {
   static constexpr std::uint64_t kKind = 517;
   static constexpr Level kSince = 2;
-  bool unsettled = false;  ///< even if not all is billed and paid
+  bool unsettled = false;  ///< Archives the sale even if some lots are unbilled or unpaid.
   /// The ledger has charges or pledges for the sale, so it decides even if the sale has no invoices. Nodes set this.
   bool has_charges = false;
   bool is_automatic = false;  ///< No user reads a warning, so sold lots without a seller keep the sale open.
@@ -405,14 +404,14 @@ struct BidReply {
   static constexpr bool kHot = true;
   static constexpr Level kSince = 2;
   Verdict verdict = Verdict::accepted;
-  /// Where in the order the bid was judged.
+  /// The log index at which the bid was decided.
   Slot slot;
-  /// Its place among the lot's bids; 0: it was not recorded.
+  /// The bid's number within the lot, or 0 if it was not recorded.
   std::uint64_t ordinal = 0;
-  /// After the bid; absent if there is no such lot.
+  /// The lot after the bid. Absent if the lot does not exist.
   std::optional<LotView> lot;
   std::string message;
-  /// The lot's proof up to this bid, to be kept (common/sale/proof.hpp); empty: it was not recorded.
+  /// The lot's hash chain after this bid, as evidence (common/sale/proof.hpp). Empty if the bid was not recorded.
   Bytes chain;
   std::string code = {};  ///< See refusal_code.hpp.
   GAVEL_FIELDS(verdict, slot, ordinal, lot, message, chain, code);
@@ -425,8 +424,8 @@ struct Done {
   std::string message;
   std::optional<LotView> lot;
   Paddle paddle = 0;
-  /// Of IssueInvoices: the number of the first new one; 0: there is none.
-  /// Of IssueSettlements: the ledger's ID of the first new one.
+  /// After IssueInvoices, the number of the first new invoice, or 0 if there is none. After IssueSettlements, the
+  /// ledger's ID of the first new settlement.
   std::uint32_t invoice = 0;
   std::uint32_t remaining = 0;  ///< How many documents the command's limit has left for a later command.
   std::string code = {};        ///< See refusal_code.hpp.
@@ -439,7 +438,7 @@ using Reply = std::variant<Refused, BidReply, Done, Deferred, PeopleFollowed>;
 
 // Events.
 
-/// A lot is no longer as it was.
+/// A lot has changed.
 struct LotNews {
   static constexpr std::uint64_t kKind = 530;
   static constexpr bool kHot = true;
@@ -448,14 +447,14 @@ struct LotNews {
   std::optional<Note> note;
   GAVEL_FIELDS(lot, note);
 };
-/// Something has happened to the sale, or to many of its lots: who shows them reads them anew.
+/// The sale or many of its lots have changed, so a client that shows them must reload them.
 struct SaleNews {
   static constexpr std::uint64_t kKind = 531;
   static constexpr Level kSince = 2;
   Note note;
   GAVEL_FIELDS(note);
 };
-/// There are new notices for somebody (AskNotices); said once for a slot.
+/// AskNotices has new notices for at least one bidder. It is sent at most once for each log index.
 struct NewNotices {
   static constexpr std::uint64_t kKind = 532;
   static constexpr Level kSince = 2;
@@ -463,14 +462,14 @@ struct NewNotices {
 };
 using Event = std::variant<LotNews, SaleNews, NewNotices>;
 
-// Questions.
+// Queries.
 
 struct AskSale {
   static constexpr std::uint64_t kKind = 535;
   static constexpr Level kSince = 2;
   GAVEL_FIELDS();
 };
-/// Lots after the one with this number, in the order of their numbers, at most kMaxList, without descriptions.
+/// Lists up to kMaxList lots that follow the number `after`, sorted by number and without descriptions.
 struct AskLots {
   static constexpr std::uint64_t kKind = 536;
   static constexpr Level kSince = 2;
@@ -500,8 +499,8 @@ struct AskPicture {
   Bytes hash;
   GAVEL_FIELDS(hash);
 };
-/// For the bidder and the house, as the next three: the lots for which that one has bid, from the `from`-th that was
-/// added to the sale on (0: the first), at most kMaxPage.
+/// Lists up to kMaxPage lots that the bidder has bid on. `from` is a zero-based position in the order in which lots
+/// were added. Only the bidder and staff may send this query and the next three.
 struct AskMine {
   static constexpr std::uint64_t kKind = 540;
   static constexpr Level kSince = 2;
@@ -515,7 +514,7 @@ struct AskMine {
 struct AskNotices {
   static constexpr std::uint64_t kKind = 541;
   static constexpr Level kSince = 2;
-  std::string bidder;  ///< empty: those to everybody
+  std::string bidder;  ///< Empty for all bidders.
   std::uint64_t after = 0;
   bool vouched = false;
   GAVEL_FIELDS(bidder, after, vouched);
@@ -523,30 +522,30 @@ struct AskNotices {
 struct AskInvoices {
   static constexpr std::uint64_t kKind = 542;
   static constexpr Level kSince = 2;
-  std::string bidder;  ///< empty: those to everybody
+  std::string bidder;  ///< Empty for all bidders.
   std::uint32_t from = 1;
   bool vouched = false;
   GAVEL_FIELDS(bidder, from, vouched);
 };
-/// For a bid under seal it takes `chain` or `vouched`.
+/// While the bid is sealed, the query requires `chain` or `vouched`.
 struct AskReceipt {
   static constexpr std::uint64_t kKind = 543;
   static constexpr Level kSince = 2;
   std::string lot;
-  std::uint64_t ordinal = 0;  ///< 0: the last bid of that bidder
+  std::uint64_t ordinal = 0;  ///< 0 selects the bidder's last bid.
   std::string bidder;
-  Bytes chain;  ///< as the reply to the bid had it
+  Bytes chain;  ///< The value of BidReply::chain.
   bool vouched = false;
   GAVEL_FIELDS(lot, ordinal, bidder, chain, vouched);
 };
-/// For the house alone, as all below: who takes part, from that paddle on, at most kMaxPage.
+/// Lists up to kMaxPage bidders, starting at the paddle `from`. Only staff may send this query and the next two.
 struct AskBidders {
   static constexpr std::uint64_t kKind = 544;
   static constexpr Level kSince = 2;
   Paddle from = 1;
   GAVEL_FIELDS(from);
 };
-/// Lots with all their terms: at most kMaxPage after the one with this number, or that one alone.
+/// Lists up to kMaxPage lots that follow `lot`, with their private terms. With `alone`, it returns only `lot`.
 struct AskCatalogue {
   static constexpr std::uint64_t kKind = 545;
   static constexpr Level kSince = 2;
@@ -554,7 +553,7 @@ struct AskCatalogue {
   bool alone = false;
   GAVEL_FIELDS(lot, alone);
 };
-/// All bids of a lot, maxima too; those under seal with the amount 0.
+/// Lists a lot's bids, including maximum bids. Bids that are still sealed have the amount 0.
 struct AskBook {
   static constexpr std::uint64_t kKind = 546;
   static constexpr Level kSince = 2;
@@ -591,8 +590,8 @@ struct AskPhoto {
   Bytes hash = {};
   GAVEL_FIELDS(hash);
 };
-/// A question together with who asks it. Only a gateway writes one, around each question of a client. A sale answers
-/// a bare question as it answers the public at level 2.
+/// Wraps a query with the client's permissions. Only a gateway creates one, for each query of a client. A sale treats
+/// an unwrapped query as a public one at level 2.
 struct Query {
   static constexpr std::uint64_t kKind = 548;
   static constexpr Level kSince = 3;
@@ -611,23 +610,23 @@ using Question =
                  AskBidders, AskCatalogue, AskBook, AskChain, Query, AskDescribedLots, AskListedLots, AskPhoto,
                  AskObligations, AskMailLots, AskOutcome, AskArchivedDocuments, AskParties, AskReopenable, AskReopened>;
 
-// Answers.
+// Responses to queries.
 
 struct SaleView {
   static constexpr std::uint64_t kKind = 555;
   static constexpr Level kSince = 2;
   Terms terms;                 ///< Without the secret. Only the house sees the commission.
-  std::uint32_t revision = 0;  ///< of the terms
-  std::uint64_t edition = 0;   ///< of the catalogue
-  Bytes signer;                ///< the public key of its receipts
-  WallTime start;              ///< 0: not fixed
-  WallTime paused;             ///< since when; 0: it is not
+  std::uint32_t revision = 0;  ///< Increases with each change to the terms.
+  std::uint64_t edition = 0;   ///< Increases with each change to the catalogue.
+  Bytes signer;                ///< The public key that verifies the sale's receipts.
+  WallTime start;              ///< 0 until the sale is scheduled.
+  WallTime paused;             ///< When the pause began, or 0 if the sale is not paused.
   WallTime archived;
-  std::vector<std::uint32_t> lots;  ///< how many there are in each State
+  std::vector<std::uint32_t> lots;  ///< The number of lots in each State.
   std::uint64_t bidders = 0;
-  Amount hammer = 0;          ///< of all that is sold
-  std::string live;           ///< the lot on the clerk's desk
-  std::uint64_t notices = 0;  ///< the number of the last one
+  Amount hammer = 0;          ///< The total hammer price of the sold lots.
+  std::string live;           ///< The lot on the clerk's desk.
+  std::uint64_t notices = 0;  ///< The number of the latest notice.
   std::vector<Note> notes;
   std::vector<Restore> restores = {};
   Presentation presentation = {};
@@ -649,15 +648,15 @@ struct Lots {
   std::vector<LotEntry> lots;
   GAVEL_FIELDS(total, lots);
 };
-/// All that happened to a lot besides its bids. Once the lot has ended, the house also gets its reserve and the keys
-/// of its proof, and so does the public under full disclosure.
+/// A lot's audit trail, without its bids. Once the lot has ended, staff also get its reserve and the keys of its proof,
+/// and so does the public under full disclosure.
 struct Story {
   static constexpr std::uint64_t kKind = 557;
   static constexpr Level kSince = 2;
   std::string number;
   std::vector<Note> notes;
   std::optional<Outcome> outcome;
-  std::vector<Bytes> keys;  ///< one for each time that it was open
+  std::vector<Bytes> keys;  ///< One key for the first opening, and one for each reopening.
   Bytes chain;
   LotEntry lot = {};
   GAVEL_FIELDS(number, notes, outcome, keys, chain, lot);
@@ -666,8 +665,8 @@ struct Bids {
   static constexpr std::uint64_t kKind = 558;
   static constexpr Level kSince = 2;
   std::vector<Offer> bids;
-  std::vector<std::uint64_t> voided;  ///< among these
-  std::uint64_t next = 0;             ///< ask again from there; 0: these were all
+  std::vector<std::uint64_t> voided;  ///< The numbers of the voided bids on this page.
+  std::uint64_t next = 0;             ///< The start of the next page, or 0 on the last page.
   /// Each amount is the price that the bid produced, or 0 where even that is private. It is not what was bid.
   bool at_prices = false;
   std::vector<std::uint64_t> outbid = {};  ///< With `at_prices`: the bids that an earlier maximum bid beat at once.
@@ -677,11 +676,11 @@ struct Bids {
 struct Mine {
   static constexpr std::uint64_t kKind = 559;
   static constexpr Level kSince = 2;
-  Paddle paddle = 0;     ///< 0: does not take part
-  Amount limit = 0;      ///< 0: none
-  Amount committed = 0;  ///< that lots won and led take of it; bids under seal only if vouched for
+  Paddle paddle = 0;     ///< 0 if the bidder is not registered.
+  Amount limit = 0;      ///< 0 means no limit.
+  Amount committed = 0;  ///< How much of the limit is in use, without sealed bids that the client may not see.
   std::vector<MyLot> lots;
-  std::optional<std::uint32_t> next;       ///< ask again from there
+  std::optional<std::uint32_t> next;       ///< The start of the next page, if there is one.
   std::vector<Paddle> other_paddles = {};  ///< Of the same person. The limit and the lots cover them too.
   GAVEL_FIELDS(paddle, limit, committed, lots, next, other_paddles);
   static constexpr std::size_t fields_at(Level level) { return has(level, Feature::person_bids) ? 6 : 5; }
@@ -717,20 +716,20 @@ struct Notices {
   static constexpr std::uint64_t kKind = 563;
   static constexpr Level kSince = 2;
   std::vector<Notice> notices;
-  std::uint64_t missed = 0;  ///< so many of those that were asked for, to whomever, are no longer kept
-  std::uint64_t upto = 0;    ///< ask for those after this one next
-  bool more = false;         ///< at once
-  Paddle paddle = 0;         ///< of that bidder; 0: not registered
+  std::uint64_t missed = 0;  ///< How many notices in the requested range, for any bidder, have been discarded.
+  std::uint64_t upto = 0;    ///< The value of AskNotices::after for the next query.
+  bool more = false;         ///< Another page is already available.
+  Paddle paddle = 0;         ///< 0 if the bidder is not registered.
   GAVEL_FIELDS(notices, missed, upto, more, paddle);
 };
 struct Invoices {
   static constexpr std::uint64_t kKind = 564;
   static constexpr Level kSince = 2;
   std::vector<Invoice> invoices;
-  std::uint32_t next = 0;  ///< ask again from there; 0: these were all
+  std::uint32_t next = 0;  ///< The start of the next page, or 0 on the last page.
   GAVEL_FIELDS(invoices, next);
 };
-/// The word of a sale's nodes that they have recorded a bid (common/sale/receipt.hpp).
+/// A signed statement that the sale has recorded a bid (common/sale/receipt.hpp).
 struct Receipt {
   static constexpr std::uint64_t kKind = 565;
   static constexpr Level kSince = 2;
@@ -739,10 +738,10 @@ struct Receipt {
   std::string bidder;
   std::string currency;
   Offer bid;
-  Bytes chain;  ///< the lot's, up to this bid
+  Bytes chain;  ///< The lot's hash chain after this bid.
   Bytes signer;
-  Bytes endorsement;     ///< as in the terms
-  Bytes signature = {};  ///< of all above
+  Bytes endorsement;     ///< See Terms::endorsement.
+  Bytes signature = {};  ///< Covers all other fields.
   GAVEL_FIELDS(sale, lot, bidder, currency, bid, chain, signer, endorsement, signature);
 };
 struct Chain {

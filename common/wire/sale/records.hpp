@@ -1,4 +1,4 @@
-// What a sale keeps and shows: bids, lots, notices and invoices, as they stand in its messages and snapshots.
+// The records that a sale's messages and snapshots share: bids, lots, notices and invoices.
 #pragma once
 
 #include <array>
@@ -14,7 +14,7 @@
 
 namespace gavel::sale {
 
-/// A bidder's number in the sale, from 1 on; 0: somebody on the floor whose number is asked at the hammer.
+/// A bidder's number in the sale, starting at 1. A floor bidder has 0 until the clerk enters the paddle at the hammer.
 using Paddle = std::uint32_t;
 inline constexpr Paddle kMaxPaddle = 50'000;
 
@@ -26,15 +26,15 @@ constexpr std::string_view words_for(Via via) {
   return kWords[static_cast<std::size_t>(via)];
 }
 
-/// A bid that was accepted. Session and request let an audit match it with what a client was told.
+/// An accepted bid. The session and the request number let an audit match it with the client's reply.
 struct Offer {
-  /// Its place among the lot's bids: 1, 2, 3, …
+  /// The bid's number within the lot, starting at 1.
   std::uint64_t ordinal = 0;
   Slot slot;
   WallTime time;
   Paddle paddle = 0;
   Amount amount = 0;
-  /// English: bids up to the amount, as others make it necessary, and not exactly the amount.
+  /// A proxy bid in an English auction: the sale bids only as much of the amount as is needed to stay ahead.
   bool maximum = false;
   SessionId session;
   RequestNumber request;
@@ -51,23 +51,23 @@ constexpr std::string_view words_for(State state) {
 }
 constexpr bool has_ended(State state) { return state >= State::sold; }
 
-/// What others learn of a reserve. Before a lot opens, and under seal, only that there is one.
+/// The public status of a reserve. It is `untold` before the lot opens, and while its bids are sealed.
 enum class Reserve : std::uint8_t { none = 0, not_met = 1, met = 2, untold = 3 };
 constexpr bool is_known(Reserve reserve) { return reserve <= Reserve::untold; }
 
-/// A lot as everybody may see it. Nothing of its bids shows before it opens, nor before its end if they are sealed.
+/// The public state of a lot. It reveals nothing about bids before the lot opens, or about sealed bids before it ends.
 struct LotView {
   std::string number;
   State state = State::planned;
   Money price;
-  /// The least amount that it would take next; 0: it takes none.
+  /// The minimum bid, or 0 if the lot has ended.
   Amount enough = 0;
   std::uint64_t bids = 0;
-  /// Who leads, or has bought it; 0: nobody, or somebody on the floor.
+  /// The high bidder or the buyer. 0 if there is none, or if a floor bidder's paddle is not known yet.
   Paddle leader = 0;
   Reserve reserve = Reserve::none;
   WallTime start;
-  /// 0: by the hammer.
+  /// 0 if the lot has no closing time, as in a live sale.
   WallTime end;
   /// 1: going once; 2: going twice; 3: knocked down.
   std::uint32_t calls = 0;
@@ -77,16 +77,16 @@ struct LotView {
   bool operator==(const LotView&) const = default;
 };
 
-/// What happened to a lot besides its bids, or to a sale, and why: for everybody to see.
+/// An entry in the public audit trail of a lot or a sale. Bids are recorded separately.
 struct Note {
   Slot slot;
   WallTime time;
   std::string what;
-  std::string reason;  ///< the house's; empty: it came as it had to
-  // For the proof of a lot (common/sale/proof.hpp); told when it has ended, as they say how much was bid and when.
-  std::uint64_t bids = 0;   ///< before it
-  std::uint32_t round = 0;  ///< how often the lot had been opened again
-  Bytes outcome = {};       ///< a hash of what it came to
+  std::string reason;  ///< The reason that staff gave. Empty for a routine event.
+  // These belong to the lot's proof (common/sale/proof.hpp). They reveal bidding, so they are hidden until it ends.
+  std::uint64_t bids = 0;   ///< The number of bids before this note.
+  std::uint32_t round = 0;  ///< How often the lot had been reopened.
+  Bytes outcome = {};       ///< A hash of the lot's Outcome at that time.
   GAVEL_FIELDS(slot, time, what, reason, bids, round, outcome);
   bool operator==(const Note&) const = default;
 };
@@ -98,21 +98,21 @@ inline Note without_proof(Note note) {
   return note;
 }
 
-/// What a lot has come to, and what it follows from, besides the bids.
+/// A lot's result, with everything besides the bids that an audit needs to recalculate it.
 struct Outcome {
-  LotTerms terms;  ///< without the seller
+  LotTerms terms;  ///< The seller is omitted.
   State state = State::planned;
   WallTime opened;
-  std::vector<std::uint64_t> voided;  ///< ascending
+  std::vector<std::uint64_t> voided;  ///< Bid numbers in ascending order.
   Paddle buyer = 0;
   Amount price = 0;
-  bool offered_on = false;  ///< to others than who led
+  bool offered_on = false;  ///< A second-chance offer was made.
   bool entered = false;     ///< Staff entered the buyer and the price, so these need not follow from the bids.
   GAVEL_FIELDS(terms, state, opened, voided, buyer, price, offered_on, entered);
   static constexpr std::size_t fields_at(Level level) { return has(level, Feature::sale_day) ? 8 : 7; }
 };
 
-/// For others than the house without its seller and reserve, and with `has_bids` false.
+/// For the public, the seller and the reserve are omitted, and `has_bids` is false.
 struct LotEntry {
   LotTerms terms;
   LotView view;
@@ -140,7 +140,7 @@ struct BidderEntry {
   Paddle paddle = 0;
   std::string name;
   Amount limit = 0;
-  WallTime accepted;         ///< the conditions; 0: the house has registered this bidder
+  WallTime accepted;         ///< When the bidder accepted the terms. 0 if only staff registered them.
   std::uint64_t person = 0;  ///< 0 if the bidder was registered by name.
   PartyKey party = {};       ///< Not set for a registration from before level 4 that is not confirmed.
   bool blocked = false;
@@ -148,7 +148,7 @@ struct BidderEntry {
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : has(level, Feature::party_ids) ? 7 : 5; }
 };
 
-/// How a bidder stands at a lot.
+/// A bidder's status on one lot.
 enum class Fate : std::uint8_t { waits = 0, leads = 1, outbid = 2, won = 3, lost = 4, offered = 5 };
 constexpr bool is_known(Fate fate) { return fate <= Fate::offered; }
 constexpr std::string_view words_for(Fate fate) {
@@ -159,8 +159,8 @@ struct MyLot {
   std::string title;
   Taxed taxed = Taxed::premium;
   LotView view;
-  Fate fate = Fate::waits;  ///< it waits for a lot to open, or for sealed bids to be told
-  Amount highest = 0;       ///< the own highest bid or maximum that counts; of sealed bids the last one; 0: not told
+  Fate fate = Fate::waits;  ///< `waits` until the lot opens, or until its sealed bids are revealed.
+  Amount highest = 0;       ///< The bidder's highest valid bid, or their last sealed bid. 0 if it is hidden.
   GAVEL_FIELDS(title, taxed, view, fate, highest);
 };
 
@@ -180,9 +180,9 @@ constexpr std::string_view words_for(Occasion occasion) {
                                                    "offered", "leads", "revoked",  "reopened"};
   return kWords[static_cast<std::size_t>(occasion)];
 }
-/// What bidders are to be told of a lot.
+/// A notification to bidders about a lot.
 struct Notice {
-  std::uint64_t number = 0;  ///< in the sale, from 1 on
+  std::uint64_t number = 0;  ///< Sequential within the sale, starting at 1.
   WallTime time;
   Occasion occasion = Occasion::outbid;
   std::vector<Paddle> to;
@@ -205,7 +205,7 @@ struct Charges {
 struct InvoiceLine {
   std::string lot;
   std::string title;
-  Charges charges;  ///< negative in a credit note
+  Charges charges;  ///< Negative in a credit note.
   Taxed taxed = Taxed::premium;
   Rate tax_rate = 0;
   std::uint8_t tax_tenths = 0;  ///< The fourth decimal of `tax_rate`.
@@ -213,7 +213,7 @@ struct InvoiceLine {
   static constexpr std::size_t fields_at(Level level) { return has(level, Feature::ledger_corrections) ? 6 : 5; }
 };
 
-/// `offset`: what was paid too much for one invoice goes to another of the same buyer.
+/// `offset` moves an overpayment from one invoice to another invoice of the same buyer.
 enum class Method : std::uint8_t { bank = 0, cash = 1, service = 2, offset = 3 };
 constexpr bool is_known(Method method) { return method <= Method::offset; }
 constexpr std::string_view words_for(Method method) {
@@ -232,10 +232,10 @@ constexpr std::string_view words_for(PaymentState state) {
 }
 struct Payment {
   WallTime time;
-  Amount amount = 0;  ///< negative: paid back
+  Amount amount = 0;  ///< Negative for a refund.
   Method method = Method::bank;
   PaymentState state = PaymentState::made;
-  std::string reference;    ///< the bank's, or the key at the payment service
+  std::string reference;    ///< The bank's reference, or the idempotency key for the payment service.
   std::string reason = {};  ///< Why the payment service declined it; empty if it gave no reason.
   GAVEL_FIELDS(time, amount, method, state, reference, reason);
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 5 : 6; }
@@ -263,12 +263,12 @@ struct Restore {
 /// Invoices and credit notes share one series of numbers, without gaps. Their lines never change.
 struct Invoice {
   std::uint32_t number = 0;    ///< Its position among all invoices of the sale, by which commands refer to it.
-  std::uint32_t corrects = 0;  ///< it is a credit note for this invoice; 0: it is an invoice
+  std::uint32_t corrects = 0;  ///< The invoice that this credit note corrects. 0 in an invoice.
   WallTime time;
   Paddle paddle = 0;
   std::string bidder;
   std::vector<InvoiceLine> lines = {};
-  Amount credited = 0;  ///< by credit notes for it
+  Amount credited = 0;  ///< The total of the credit notes for this invoice.
   std::vector<Payment> payments = {};
   /// Absent if the invoice was issued below level 3 and the sale's terms have not changed since.
   std::optional<InvoiceHead> head = {};

@@ -1,6 +1,5 @@
-// What a sale and its lots are sold under. All amounts are minor units of the sale's one currency, from 0 to
-// kMaxAmount; where an amount is optional, 0 stands for none. Terms that come from outside are checked before anything
-// else looks at them (common/sale/terms.hpp).
+// The terms of a sale and of its lots. All amounts are in minor units of the sale's currency, from 0 to kMaxAmount. An
+// optional amount is 0 if it is not set. Validate terms from outside before using them (common/sale/terms.hpp).
 #pragma once
 
 #include <array>
@@ -42,16 +41,16 @@ inline constexpr std::size_t kMaxMarks = 32;
 inline constexpr std::size_t kMaxConditions = 32'000;
 inline constexpr std::size_t kMaxLetterhead = 1'000;
 inline constexpr std::size_t kMaxAddress = 1'000;
-/// Of a picture that the sale keeps, and of all of them.
+/// Limits of one stored picture and of all pictures of a sale, in bytes.
 inline constexpr std::size_t kMaxPicture = std::size_t{2} << 20U;
 inline constexpr std::size_t kMaxPictures = std::size_t{64} << 20U;
 /// The most photographs of all lots of a sale together.
 inline constexpr std::size_t kMaxSalePhotos = 50'000;
 inline constexpr std::size_t kMaxSaleDescription = 2'000;
-/// Of a hash, a key and a sale's secret.
+/// Keys and a sale's secret have this size too.
 inline constexpr std::size_t kHashBytes = 32;
 inline constexpr std::uint32_t kMaxFactor = 1'000;
-/// Longest window, cap, patience or step in time.
+/// The upper limit of every duration in the terms.
 inline constexpr Duration kMaxSpan = std::chrono::hours(24 * 366);
 
 enum class Kind : std::uint8_t { english = 0, dutch = 1, sealed = 2, vickrey = 3 };
@@ -83,7 +82,7 @@ struct TaxRate {
   auto operator<=>(const TaxRate&) const = default;
 };
 
-/// The rate for the part of a hammer price from `from` on, up to the next band's.
+/// The rate applies to the part of the hammer price between `from` and the start of the next band.
 struct Band {
   Amount from = 0;
   Rate rate = 0;
@@ -92,7 +91,7 @@ struct Band {
 };
 using Bands = std::vector<Band>;
 
-/// From this price on, up to the next row's, bids rise by `step` at least.
+/// `step` is the bid increment for prices between `from` and the start of the next row.
 struct Row {
   Amount from = 0;
   Amount step = 0;
@@ -104,31 +103,31 @@ using Steps = std::vector<Row>;
 struct Terms {
   std::string sale;
   std::string title;
-  /// Of a bidder who has none of her own; 0: none. Its currency is that of the whole sale.
+  /// The default bidding limit, or 0 for none. Its currency is the currency of the whole sale.
   Money limit;
-  /// For lots without steps of their own.
+  /// The default bid increments. A lot can override them.
   Steps steps;
-  /// A bid so close to a lot's end puts it off; 0: none does.
+  /// Soft close: a bid within this time of a lot's closing extends the lot. 0 turns it off.
   Duration window{};
-  /// All bids together put an end off by so much at most; 0: without a bound.
+  /// The most that soft close can extend a lot in total. 0 means no limit.
   Duration cap{};
-  /// A bid of more than so many times what would be enough has to say that it is meant; 0: none has to.
+  /// A bid above this multiple of the minimum bid requires confirmation (Bid::meant). 0 turns the check off.
   std::uint32_t factor = 0;
-  /// So long after the clerk's last sign a lot that is sold by hand pauses; 0: never.
+  /// A live lot pauses if the clerk sends nothing for this long. With 0, it never does.
   Duration patience{};
-  Bands premium;     ///< that buyers pay
-  Bands commission;  ///< that sellers pay
+  Bands premium;     ///< Paid by buyers.
+  Bands commission;  ///< Paid by sellers.
   Rate tax = 0;
-  /// In which its times are meant, "Europe/Berlin"; empty: in that of the house rules.
+  /// The sale's time zone, such as "Europe/Berlin". If it is empty, the zone of the house rules applies.
   std::string zone;
   /// What bidders accept when they register.
   std::string conditions;
-  /// Stands above invoices and settlements.
+  /// Printed at the top of invoices and settlements.
   std::string letterhead;
-  /// Drawn by the gateway through which the sale is added, and told to no client. From it come the keys of its proofs
-  /// and receipts.
+  /// The keys for proofs and receipts are derived from this. The gateway generates it when the sale is created, and no
+  /// client receives it.
   Bytes secret;
-  /// The house key's signature under the key of its receipts; empty: the house had no key.
+  /// The cluster key's signature of the public key for receipts. Empty if the cluster had no key.
   Bytes endorsement;
   /// Once a lot has ended, anyone may read its bids, its reserve and its proof. Public tenders require this.
   bool full_disclosure = false;
@@ -173,23 +172,23 @@ struct LotTerms {
   std::string seller;
   Kind kind = Kind::english;
   Money start_price;
-  /// Secret: others learn whether it is met.
+  /// The amount is private. Bidders see only whether it is met.
   Amount reserve = 0;
   /// English: the first bid that reaches it ends the lot at this price.
   Amount buy_now = 0;
-  /// English: empty, those of the sale.
+  /// English: the bid increments. If empty, those of the sale apply.
   Steps steps;
   /// Dutch: the price falls by `fall` each `every`, and stops at the floor.
   Amount floor = 0;
   Amount fall = 0;
   Duration every{};
   Taxed taxed = Taxed::premium;
-  /// Pieces that are sold together: all amounts are for the whole lot.
+  /// The number of items that are sold together. All amounts are for the whole lot.
   std::uint32_t quantity = 1;
   std::string description;
   Amount estimate_low = 0;
   Amount estimate_high = 0;
-  /// An address, or the name of the file that the sale keeps under `picture_hash`.
+  /// A URL, or the name of the file that the sale stores under `picture_hash`.
   std::string picture;
   Bytes picture_hash;
   std::string maker = {};
