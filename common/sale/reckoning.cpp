@@ -9,8 +9,8 @@
 namespace gavel::sale {
 namespace {
 
-/// Rising open bids, with maxima. Two bids say it all: the one with the highest ceiling, the earlier of equals, and the
-/// highest one of somebody else.
+/// An open ascending auction with maximum bids. It keeps only the highest bid, and the highest bid of any other bidder.
+/// The earlier of two equal bids wins.
 class English final : public Reckoning {
  public:
   English(const LotTerms& lot, const Steps& steps) : lot_(lot), steps_(lot.steps.empty() ? steps : lot.steps) {}
@@ -34,7 +34,7 @@ class English final : public Reckoning {
     } else if (higher) {
       rival_ = best_;
       best_ = offer;
-      // What she bid exactly before was below the rival, who led, and says nothing any more.
+      // The new high bidder's earlier exact bids did not beat the rival, so they cannot affect the price.
       exact_ = offer.maximum ? 0 : offer.amount;
     } else if (!rival_ || offer.amount > rival_->amount) {
       rival_ = offer;
@@ -59,12 +59,12 @@ class English final : public Reckoning {
   }
 
  private:
-  /// Nobody knows whether two bids from the floor are of one person.
+  /// Floor bids all have paddle 0, so two of them need not come from the same person.
   bool raises_own_maximum(const Offer& offer) const {
     return offer.maximum && offer.paddle != 0 && offer.paddle == best_->paddle;
   }
 
-  /// Somebody leads.
+  /// Requires at least one bid.
   Amount compute_price() const {
     if (bought_) return lot_.buy_now;
     if (broken(Mistake::pays_maximum)) return best_->amount;
@@ -78,13 +78,13 @@ class English final : public Reckoning {
   const Steps& steps_;
   std::optional<Offer> best_;
   std::optional<Offer> rival_;
-  Amount exact_ = 0;  ///< the leader's highest exact bid
+  Amount exact_ = 0;  ///< The high bidder's highest bid that is not a maximum bid.
   Amount price_ = 0;  ///< Set once there is a bid, as is the minimum bid below.
   Amount enough_ = 0;
   bool bought_ = false;
 };
 
-/// A falling price, which the first who takes it pays.
+/// The price falls until the first bidder accepts it.
 class Dutch final : public Reckoning {
  public:
   Dutch(const LotTerms& lot, WallTime opened) : lot_(lot), opened_(opened) {}
@@ -114,7 +114,7 @@ class Dutch final : public Reckoning {
   Amount price_ = 0;
 };
 
-/// Sealed bids, of which each bidder's last one counts. The winner pays it, or (Vickrey) the second highest.
+/// Only each bidder's last sealed bid is valid. The winner pays their own bid, or the second highest (Vickrey).
 class Sealed final : public Reckoning {
  public:
   explicit Sealed(const LotTerms& lot) : lot_(lot) {}
@@ -164,7 +164,7 @@ class Sealed final : public Reckoning {
 
 Amount fallen_price(const LotTerms& lot, Duration open) {
   const Amount start = lot.start_price.minor;
-  const Amount most = (start - lot.floor) / lot.fall + 1;  // steps, the last of which may be a shorter one
+  const Amount most = (start - lot.floor) / lot.fall + 1;  // The last step to the floor may be smaller.
   const Amount steps = std::clamp<Amount>(open / lot.every, 0, most);
   const Amount price = start - std::min(steps * lot.fall, start);
   return broken(Mistake::falls_below_floor) ? price : std::max(price, lot.floor);

@@ -1,5 +1,4 @@
-// What a sale sells, and under which terms. However many lots a command puts, all of them are checked before one
-// changes.
+// Commands that change a sale's terms and catalogue. A command validates all of its lots before it changes any.
 #include <algorithm>
 #include <set>
 #include <string>
@@ -24,7 +23,7 @@ std::string too_many_lots() {
                 {kMaxLots});
 }
 
-/// Somebody may rely on its terms.
+/// Whether bidders may already rely on the lot's terms, so that a correction needs a public reason.
 bool is_on_offer(const Lot& lot) { return lot.state() != State::planned || lot.size() > 0; }
 
 /// Whether the paddle has a valid bid on the lot, or has bought it from the floor or by an entered result.
@@ -91,7 +90,7 @@ Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::s
   return {};
 }
 
-/// For the record; what a secret was and is, it does not say.
+/// The audit trail is public, so this names the changed fields without their values.
 std::string words_for_correction(const LotTerms& a, const LotTerms& b) {
   std::string what;
   const auto name = [&](const char* part, bool differs) {
@@ -197,7 +196,7 @@ Reply SaleService::on(const Context& context, const Import& part, Events& events
     import = {};
     import.token = part.token;
     if (part.seller_accounts) import.seller_accounts.emplace();
-    if (!part.last) drop_unused_pictures(*book_);  // of an import that was given up
+    if (!part.last) drop_unused_pictures(*book_);  // An abandoned import may have left some.
   }
   if (part.token != import.token || part.part != import.part)
     return refused("import_in_progress"_code,
@@ -235,7 +234,7 @@ Reply SaleService::put_lots(const Context& context, std::vector<LotTerms> lots, 
   std::size_t added = 0;
   for (LotTerms& lot : lots) {
     if (const auto known = book_->find(lot.number))
-      lot.number = book_->lot(*known).terms().number;  // as it was written first
+      lot.number = book_->lot(*known).terms().number;  // Keep the original spelling.
     else
       ++added;
     if (const auto known = book_->find(lot.number); known && !lot.live) lot.live = book_->lot(*known).terms().live;

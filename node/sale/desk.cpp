@@ -1,4 +1,4 @@
-// The clerk's desk: one lot at a time is sold by hand. It ends by the hammer alone, and the last steps can be undone.
+// The clerk's desk, which sells one lot at a time. A live lot has no closing time, and the latest steps can be undone.
 #include <optional>
 #include <string>
 #include <utility>
@@ -13,7 +13,7 @@
 namespace gavel::sale {
 namespace {
 
-/// A later bid ends the calls, and the house may have voided a bid.
+/// Whether the step still has an effect to undo. A later bid resets the calls, and staff may have voided a bid.
 bool still_stands(const SaleBook& book, const DeskStep& step) {
   const Lot& lot = book.lot(step.lot);
   if (step.call == Call::going) return book.record().live == step.lot && lot.record().calls > 0;
@@ -135,7 +135,7 @@ Result<LotIndex> SaleService::open_next(const Context& context, const Desk& desk
                 worded(released::kLiveIsEnglish,
                        "only an English auction can be sold live; give this lot a closing time instead"));
   book_->change(*next, [&](Lot& one) { one.open(context.time, {}); });
-  if (has_ended(lot.state())) return *next;  // a maximum has bought it
+  if (has_ended(lot.state())) return *next;  // An earlier maximum bid reached the buy-now price.
   put_on_desk(context.time, *next);
   remember(Call::next, *next);
   return *next;
@@ -191,7 +191,8 @@ Result<void> SaleService::call(const Context& context, LotIndex index, const Des
   return {};
 }
 
-/// Whether this is the paddle of who leads, if that is somebody on the floor.
+/// Validates the paddle that the clerk entered at the hammer. A floor bid was anonymous until now, so its buyer must
+/// pass the checks that other bidders pass when they bid.
 Result<void> SaleService::check_floor(const Lot& lot, const Standing& standing, const Desk& desk, Level level) const {
   const Paddle paddle = desk.paddle;
   const Participant buyer(*book_, paddle, level);
@@ -255,12 +256,12 @@ Result<void> SaleService::undo(const Context& context, const DeskStep& step) {
         return fail("undo_outdated"_code, changed_since_step());
       reopen();
       return {};
-    case Call::ask: {  // a bid from the floor
+    case Call::ask: {  // This stands for a floor or telephone bid.
       const bool had_ended = has_ended(lot.state());
       if (had_ended && (record.live || lot.record().offered_on))
         return fail("undo_outdated"_code, changed_since_step());
       book_->change(step.lot, [&](Lot& one) { one.void_offer(step.offers); });
-      if (had_ended) reopen();  // the bid had bought it
+      if (had_ended) reopen();  // The bid had bought the lot outright.
       return {};
     }
     case Call::here:

@@ -49,7 +49,7 @@ void Lot::reckon() {
     if (!is_voided(offer.ordinal)) count(offer);
 }
 
-/// False: who led already has raised the own maximum, of which nobody else learns.
+/// Returns false if the high bidder only raised their own maximum bid, which must stay hidden from others.
 bool Lot::count(const Offer& offer) {
   const bool shows = !raises_own_maximum(offer, reckoning_->is_sealed() ? 0 : reckoning_->standing().leader);
   reckoning_->take(offer);
@@ -58,7 +58,7 @@ bool Lot::count(const Offer& offer) {
   return shows;
 }
 
-/// It has ended, and its bids say how.
+/// Derives the result of an ended lot from its valid bids.
 void Lot::settle() {
   auto& record = touch();
   record.entered = false;
@@ -71,13 +71,13 @@ void Lot::settle() {
   record.state = sold ? State::sold : State::passed;
 }
 
-/// A buyer on the floor has it with the hammer, at which the paddle is told.
+/// A lot that is bought from the floor stays open until the hammer, because the buyer's paddle is not known before.
 void Lot::close_if_bought(WallTime now) {
   if (reckoning_->is_sealed()) return;
   if (const auto standing = reckoning_->standing(); standing.ended && standing.leader != 0) close(now);
 }
 
-// ---- how it is --------------------------------------------------------------------------------------------------
+// ---- queries ----------------------------------------------------------------------------------------------------
 
 bool Lot::is_voided(std::uint64_t ordinal) const {
   return std::binary_search(record_.voided.begin(), record_.voided.end(), ordinal) && !broken(Mistake::keeps_voided);
@@ -134,7 +134,7 @@ Amount Lot::enough(WallTime now) const {
 
 Judgement Lot::judge(const Offer& offer) const {
   const Amount least = enough(offer.time);
-  // Before it opens nobody learns from an answer what others have left.
+  // Before the lot opens, the reply must not reveal the maximum bids of others.
   if (state() != State::planned) return reckoning_->judge(offer, least);
   if (left_.contains(offer.paddle) && offer.amount <= left_.at(offer.paddle)) return Judgement::own_maximum;
   return offer.amount >= least ? Judgement::good : Judgement::too_low;
@@ -189,7 +189,7 @@ Fate Lot::fate_of(Paddle paddle) const {
 }
 
 std::optional<std::pair<Paddle, Amount>> Lot::next_bidder(std::span<const Paddle> out) const {
-  // As if those who are out had never bid, and without the house's conditions.
+  // Replay the bids without the excluded bidders, and without a buy-now price that would stop the replay early.
   LotTerms terms = record_.terms;
   terms.buy_now = 0;
   const auto others = begin_reckoning(terms, sale_->steps, record_.start);
@@ -233,7 +233,7 @@ Outcome Lot::outcome() const {
   outcome.terms.live.reset();  // Older programs must be able to check the proof.
   outcome.terms.billing.commission.reset();
   outcome.terms.billing.ownership = Ownership::consigned;
-  if (r.state == State::withdrawn) outcome.voided.clear();  // all of them
+  if (r.state == State::withdrawn) outcome.voided.clear();  // Withdrawal implies that all bids are void.
   return outcome;
 }
 
@@ -251,7 +251,7 @@ Story Lot::story() const {
   return story;
 }
 
-// ---- what happens to it -----------------------------------------------------------------------------------------
+// ---- changes ----------------------------------------------------------------------------------------------------
 
 void Lot::correct(LotTerms terms) {
   touch().terms = std::move(terms);
@@ -272,7 +272,7 @@ void Lot::set_end(WallTime end) {
 
 void Lot::open(WallTime now, WallTime end) {
   auto& record = touch();
-  // Who knows the key knows what was bid until it ended, and is not to know what is bid from now on.
+  // The old key may have been disclosed when the lot ended, so the new bids need a new key to stay private.
   if (has_ended(record.state)) key_ = proof_key(sale_->secret, terms().number, ++record.round);
   if (end != record.end) record.delay = {};
   record.state = State::open;
@@ -289,7 +289,7 @@ void Lot::open(WallTime now, WallTime end) {
   record.short_outages = record.early_outages = {};
   record.out.clear();
   reckon();
-  close_if_bought(now);  // by a maximum that was left before
+  close_if_bought(now);  // An earlier maximum bid may reach the buy-now price.
 }
 
 void Lot::back_to_planned() {
@@ -473,7 +473,7 @@ void Lot::append_to(RopeBuilder& snapshot) const {
   snapshot.add(*piece_);
 }
 
-/// What others rely on: that amounts add up, and that numbers stand for something.
+/// Validates a lot from a snapshot. Other code assumes that sums cannot overflow, and that paddles and bids exist.
 Result<void> Lot::check(std::size_t bidders) const {
   const auto is_amount = [](Amount amount) { return amount >= 0 && amount <= kMaxAmount; };
   const auto is_bidder = [bidders](Paddle paddle) { return paddle <= bidders; };

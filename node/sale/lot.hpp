@@ -1,6 +1,5 @@
-// One lot of a sale: its terms, its bids, when it is open, and how it ended. How it stands is reckoned from the bids
-// that count (common/sale/reckoning.hpp); here are its states and times. It does what it is told: whether a command may
-// be is for the service to say.
+// One lot of a sale: its terms, bids, state, times and result. common/sale/reckoning.hpp calculates the price and the
+// high bidder from the valid bids. A Lot does not check whether a change is allowed. SaleService must do that first.
 #pragma once
 
 #include <cstdint>
@@ -22,9 +21,9 @@
 
 namespace gavel::sale {
 
-/// Bids of one lot.
+/// The most bids that one lot can have.
 inline constexpr std::size_t kMaxOffers = 1'000'000;
-/// Notes of one lot, and of a sale, after which the house and the clerk can add none.
+/// Staff cannot add to the audit trail of a lot or a sale once it has this many notes.
 inline constexpr std::size_t kMaxNotes = 1'000;
 
 /// The note of a second-chance offer begins with the first of these. The second stands before the offer's price.
@@ -49,40 +48,40 @@ struct OutageDelay {
   Duration added_by(WallTime began) const { return outage == began ? added : Duration{}; }
 };
 
-/// What a lot is besides its bids, as it stands in snapshots.
+/// A lot's state in snapshots, without its bids.
 struct LotRecord {
   LotTerms terms;
   State state = State::planned;
-  /// It was opened by the clerk, and ends by the hammer.
+  /// The lot was opened without a closing time, so the clerk ends it.
   bool live = false;
-  /// 0: not fixed yet. Pauses and outages move the times of a lot that has not ended.
+  /// Both are 0 until they are scheduled. Pauses and outages move the times of a lot that has not ended.
   WallTime start;
   WallTime end;
-  /// Bids put the end off until then at most; 0: without a bound.
+  /// Soft close cannot extend the lot beyond this time. 0 means no limit.
   WallTime latest;
-  WallTime paused;  ///< since when
+  WallTime paused;  ///< When the current pause began.
   WallTime closed;
-  /// Who has bought it, for how much; 0 and 0: nobody.
+  /// Both are 0 unless the lot is sold, except that `price` also holds the price of a pending second-chance offer.
   Paddle buyer = 0;
   Amount price = 0;
-  /// Of a leader on the floor, as told at the hammer, and the bid that it was told for.
+  /// The paddle that the clerk entered at the hammer, and the number of the bid that it belongs to.
   Paddle floor = 0;
   std::uint64_t floor_bid = 0;
-  /// The clerk passed it, whatever was bid.
+  /// Staff ended the lot unsold, so its bids cannot win it.
   bool unsold = false;
-  /// It was offered to the next bidder after it had ended: bids alone no longer say whose it is.
+  /// A second-chance offer was made, so the buyer no longer follows from the bids alone.
   bool offered_on = false;
-  /// To whom it is offered, until when, and who is no longer asked.
+  /// The recipient and the deadline of the pending offer, and the paddles that get no further offer.
   Paddle offered_to = 0;
   WallTime until;
   std::vector<Paddle> out;
-  Amount ask = 0;  ///< what the clerk asks for next; 0: what the steps say
+  Amount ask = 0;  ///< The clerk's asking price. If it is 0, the bid increments apply.
   std::uint32_t calls = 0;
-  std::vector<std::uint64_t> voided;  ///< ascending
+  std::vector<std::uint64_t> voided;  ///< Bid numbers in ascending order.
   std::vector<Note> notes;
   std::uint64_t offers = 0;
-  std::uint32_t round = 0;     ///< how often it was opened again after it had ended
-  Bytes chain;                 ///< the proof so far (common/sale/proof.hpp)
+  std::uint32_t round = 0;     ///< How often the lot has been reopened.
+  Bytes chain;                 ///< The current value of the hash chain (common/sale/proof.hpp).
   bool entered = false;        ///< As in Outcome.
   bool billed = false;         ///< Its buyer was invoiced after this live or entered result.
   std::uint64_t identity = 0;  ///< Survives edits and renumbering. While it is 0, the number identifies the lot.
@@ -101,7 +100,7 @@ struct LotRecord {
 
 class Lot {
  public:
-  /// Both were checked; the sale's terms live longer.
+  /// Both arguments must be valid, and `sale` must outlive the lot.
   Lot(LotTerms terms, const Terms& sale);
 
   const LotRecord& record() const { return record_; }
@@ -110,13 +109,13 @@ class Lot {
   State state() const { return record_.state; }
   /// Decodes the bids. To count them, use record().offers.
   const std::vector<Offer>& offers() const { return history_.decoded(); }
-  /// The proof up to that bid, which is one of them.
+  /// The hash chain after this bid, which must exist.
   Bytes chain_at(std::uint64_t ordinal) const;
   BidEffect effect_of(std::uint64_t ordinal) const;
-  /// Who has ever bid for it, ascending.
+  /// Every paddle that has bid on the lot, even if its bids are void, in ascending order.
   const std::vector<Paddle>& paddles() const { return paddles_; }
   bool is_voided(std::uint64_t ordinal) const;
-  /// Bids that count.
+  /// The number of bids that are not void.
   std::size_t size() const { return history_.size() - record_.voided.size(); }
   Standing standing() const { return reckoning_->standing(); }
   bool is_sealed() const { return reckoning_->is_sealed() && !has_ended(state()); }
@@ -124,22 +123,22 @@ class Lot {
   /// False if the house withdrew it, or ended the sale before it opened. The prices of its bids may never have shown.
   bool shows_prices() const { return !record_.unsold || record_.live; }
 
-  /// The least amount that it takes at `now`.
+  /// The minimum bid at `now`.
   Amount enough(WallTime now) const;
   Judgement judge(const Offer& offer) const;
-  /// When something happens to it by itself.
+  /// The lot's next deadline: its opening, its closing, or the expiry of an offer.
   std::optional<WallTime> due() const;
-  /// What a bidder has to pay for it, or may have to.
+  /// The most that the bidder may have to pay for this lot. It counts against their bidding limit.
   Amount claim(Paddle paddle) const;
   std::vector<std::pair<Paddle, Amount>> claims() const;
-  /// The bidder's highest bid that counts, of sealed ones the last; 0: none.
+  /// The bidder's highest valid bid, or their last one in a sealed auction. 0 if there is none.
   Amount highest_of(Paddle paddle) const;
   Fate fate_of(Paddle paddle) const;
   /// Who is next to be offered the lot, and that bidder's highest bid. It skips the paddles in `out`.
   std::optional<std::pair<Paddle, Amount>> next_bidder(std::span<const Paddle> out) const;
   LotView view(WallTime now) const;
   Outcome outcome() const;
-  /// For the house: with the reserve and the keys of the proof, once it has ended.
+  /// The audit trail for staff. Once the lot has ended, it includes the reserve and the keys of the proof.
   Story story() const;
 
   /// These load what a bid needs into the CPU's cache: first the lot itself, and a little later what it points to.
@@ -147,20 +146,20 @@ class Lot {
   void prefetch_parts() const;
 
   void correct(LotTerms terms);
-  /// It is planned.
+  /// The lot must be planned.
   void schedule(WallTime start, WallTime end);
-  /// It opens, once more perhaps, and ends at `end`; 0: by the hammer.
+  /// Opens or reopens the lot until `end`. If `end` is 0, the clerk sells it live.
   void open(WallTime now, WallTime end);
   /// Changes the closing time of a timed lot that has not ended. The cap of its soft close moves with it.
   void set_end(WallTime end);
   void back_to_planned();
-  /// Judged good, or a maximum before it opens. It gets its ordinal.
+  /// Numbers and records a bid that judge() has accepted.
   void take(Offer offer);
   void void_offer(std::uint64_t ordinal);
-  /// Sold to who leads, if the rules say so; `paddle`: of a leader on the floor.
+  /// Sells the lot to the high bidder if the reserve is met, or else passes it. `paddle` identifies a floor bidder.
   void close(WallTime now, Paddle paddle = 0);
   void pass(WallTime now);
-  /// All bids lapse.
+  /// Also voids all bids.
   void withdraw(WallTime now);
   /// The lot must be sold. It becomes passed, and the buyer's bids become void so that they cannot win it again.
   void cancel_sale(std::span<const Paddle> buyers_paddles);
@@ -174,7 +173,7 @@ class Lot {
   void knock_down(WallTime now);
   void pause(WallTime now);
   void resume(WallTime now);
-  /// All that is still to come happens so much later.
+  /// Delays all of the lot's remaining deadlines.
   void shift(Duration by);
   void count(const BiddingOutage& outage, Duration extension, bool closing) {
     (closing ? touch().short_outages : touch().early_outages).add(outage, extension);
@@ -184,16 +183,16 @@ class Lot {
   void answer(bool takes);
   void ask(Amount amount);
   void set_calls(std::uint32_t calls);
-  /// Takes down what has happened to it since the last note; returns it as it stands in the proof.
+  /// Appends the note to the audit trail and the hash chain. Returns it with the fields of the proof filled in.
   const Note& add(Note note);
 
   void append_to(RopeBuilder& snapshot) const;
-  /// Error: malformed, or no lot of this sale with so many bidders.
+  /// Fails if the record is malformed, does not fit the sale's terms, or has a paddle above `bidders`.
   static Result<std::unique_ptr<Lot>> read_from(RecordReader& reader, const Terms& sale, std::size_t bidders);
 
  private:
   Story proof() const;
-  /// Returns it as it stands in snapshots, until the next one comes.
+  /// Stores the bid and returns its encoding, which is valid until the next bid.
   BytesView keep(const Offer& offer);
   void reckon();
   bool count(const Offer& offer);
@@ -214,12 +213,12 @@ class Lot {
   mutable std::vector<std::pair<Paddle, Amount>> highest_;
   mutable std::size_t highest_from_ = 0;
   std::vector<Paddle> paddles_;
-  /// Until it opens: the maximum that each has left. All count against their limits, which else would tell who leads.
+  /// Each paddle's maximum bid before the lot opens. All count against limits, or a limit would reveal the high bidder.
   std::map<Paddle, Amount> left_;
   std::unique_ptr<Reckoning> reckoning_;
-  std::uint64_t shown_ = 0;            ///< bids that count and that others learn of
-  Bytes key_;                          ///< of the proof, in this round
-  mutable std::optional<Rope> piece_;  ///< of the lot in snapshots, as long as nothing changes
+  std::uint64_t shown_ = 0;            ///< The number of valid bids that the public can see.
+  Bytes key_;                          ///< The key of the hash chain in the current round.
+  mutable std::optional<Rope> piece_;  ///< Caches the lot's part of a snapshot. touch() clears it.
 };
 
 }  // namespace gavel::sale

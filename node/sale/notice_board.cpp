@@ -41,7 +41,7 @@ void NoticeBoard::post(WallTime now, const Change& change) {
     if (before.state != State::withdrawn) tell_all(Occasion::withdrawn);
     return;
   }
-  if (before.state == State::planned) {  // the maxima that were left meet
+  if (before.state == State::planned) {  // The maximum bids from before the opening now compete.
     for (const Paddle paddle : change.lot.paddles())
       if (paddle != after.leader && std::ranges::count(change.leaders_paddles, paddle) == 0)
         tell(Occasion::outbid, paddle);
@@ -49,7 +49,7 @@ void NoticeBoard::post(WallTime now, const Change& change) {
     tell(change.bid ? Occasion::outbid : Occasion::revoked, leader_in(before));
     if (!change.bid) tell(Occasion::leads, leader_in(after));
   } else if (change.bid && change.bid->via == Via::absentee && after.bids != 0 && change.bid->paddle != after.leader) {
-    tell(Occasion::outbid, change.bid->paddle);  // the reply goes to who entered it
+    tell(Occasion::outbid, change.bid->paddle);  // Staff entered the bid, so the bidder sees no reply.
   }
   if (buyer_in(after) != buyer_in(before)) tell(Occasion::revoked, buyer_in(before));
   if (buyer_in(after) != buyer_in(before) || after.price != before.price) tell(Occasion::won, buyer_in(after));

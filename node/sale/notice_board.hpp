@@ -1,5 +1,5 @@
-// What bidders are to be told, numbered, so that whoever tells them can go on where they stopped. Notices follow from
-// how a lot looked before and after a change, whatever brought that about.
+// Notifications for bidders. They are numbered, so that a reader can resume where it stopped. They are derived by
+// comparing a lot before and after a change, so no command has to post its own.
 #pragma once
 
 #include <cstdint>
@@ -13,14 +13,14 @@ namespace gavel::sale {
 
 class NoticeBoard {
  public:
-  /// The oldest go.
+  /// Beyond this limit, the oldest notice is discarded.
   static constexpr std::size_t kMost = 32'768;
 
   struct Entry {
     WallTime time;
     Occasion occasion = Occasion::outbid;
     LotIndex lot = 0;
-    Paddle to = 0;  ///< 0: everybody who has bid for the lot
+    Paddle to = 0;  ///< 0 addresses everyone who has bid on the lot.
     Amount price = 0;
     WallTime end;
     GAVEL_FIELDS(time, occasion, lot, to, price, end);
@@ -31,12 +31,12 @@ class NoticeBoard {
     const Lot& lot;
     const LotView& before;
     const LotView& after;
-    const Offer* bid = nullptr;                    ///< that brought it about
+    const Offer* bid = nullptr;                    ///< The bid that caused the change, if any.
     std::span<const Paddle> leaders_paddles = {};  ///< The high bidder is not outbid on any of them.
   };
   void post(WallTime now, const Change& change);
 
-  /// Those after `gone()` are kept, up to `last()`.
+  /// The board holds the numbers from gone() + 1 to last().
   std::uint64_t last() const { return last_; }
   std::uint64_t gone() const { return last_ - entries_.size(); }
   const Entry& at(std::uint64_t number) const { return entries_[number - gone() - 1]; }

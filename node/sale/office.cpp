@@ -1,5 +1,5 @@
-// What the house may do: who takes part, when lots open, putting right what went wrong, and settling up. Everything
-// that touches a lot with bids has a reason, which everybody sees.
+// Commands that administer a sale: registration, scheduling, interventions and billing. An intervention requires a
+// reason, which is public.
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -29,7 +29,7 @@ std::string audit_trail_full() {
 
 std::string unknown(const std::string& lot) { return "there is no lot " + gavel::quoted(lot); }
 
-/// Of something that is still to come.
+/// Whether the time is in the future, by at most kMaxSpan.
 bool is_ahead(WallTime time, WallTime now) { return time > now && time <= now + kMaxSpan; }
 
 std::string what_happens(Action action) {
@@ -181,7 +181,7 @@ Reply SaleService::on(const Context& context, const Schedule& schedule, Events& 
   return Done{};
 }
 
-// ---- stepping in ------------------------------------------------------------------------------------------------
+// ---- interventions ----------------------------------------------------------------------------------------------
 
 Reply SaleService::on(const Context& context, const Intervene& intervene, Events& events) {
   if (!is_reason(intervene.reason)) return refused("reason_required"_code, reason_required());
@@ -212,7 +212,7 @@ Reply SaleService::intervene_in_sale(const Context& context, const Intervene& in
     }
   } else if (intervene.action == Action::resume) {
     if (!book_->is_paused()) return refused("sale_not_paused"_code, "the sale is not paused");
-    // Time stood still: what was to come comes so much later.
+    // A pause must not cost bidders any time, so every remaining deadline moves by its length.
     const Duration pause = context.time - std::exchange(record.paused, {});
     record.clerk = context.time;
     for (LotIndex i = 0; i < book_->size(); ++i) {
@@ -380,7 +380,7 @@ Reply SaleService::on(const Context& context, const Respond& response, Events& e
   return Done{Verdict::accepted, {}, view_for_bidder(context, book_->lot(*index)), 0};
 }
 
-// ---- settling up ------------------------------------------------------------------------------------------------
+// ---- billing and archiving --------------------------------------------------------------------------------------
 
 Reply SaleService::on(const Context& /*context*/, const IssueInvoices& issue, Events& /*events*/) {
   const Paddle only = book_->paddle_of(issue.bidder);

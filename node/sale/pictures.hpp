@@ -1,5 +1,4 @@
-// The pictures that came as files, each under its hash. They are part of the sale's state: replicated, and in its
-// backups.
+// Uploaded pictures, stored by hash. They are part of the sale's state, so they are replicated and backed up with it.
 #pragma once
 
 #include <map>
@@ -13,7 +12,7 @@ namespace gavel::sale {
 
 class Pictures {
  public:
-  /// One picture comes at a time: a first piece ends what was under way.
+  /// Only one upload can be in progress. The first piece of a picture cancels an unfinished one.
   Result<void> put(const PutPicture& put);
   /// Empty if there is none.
   BytesView find(const Bytes& hash) const;
@@ -26,8 +25,8 @@ class Pictures {
  private:
   void keep(const Bytes& hash, BytesView picture);
 
-  std::map<Bytes, SharedBytes> records_;  ///< as they stand in snapshots
-  PutPicture coming_;                     ///< with all its pieces so far
+  std::map<Bytes, SharedBytes> records_;  ///< Already encoded as snapshot records.
+  PutPicture coming_;                     ///< The upload in progress, with its pieces joined.
 };
 
 }  // namespace gavel::sale

@@ -239,7 +239,7 @@ Result<std::unique_ptr<SaleBook>> SaleBook::read_from(RecordReader& reader) {
   if (record->live && book->lot(*record->live).state() != State::open &&
       book->lot(*record->live).state() != State::paused)
     return fail("the snapshot's live lot is not open");
-  // The lots look at the terms, which therefore stay where they are.
+  // The lots point to the book's terms, so the assignment must leave those unchanged.
   record->terms = book->record_.terms;
   book->record_ = *std::move(record);
   // The merges were not known when the bidders were added.

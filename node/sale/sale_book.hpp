@@ -1,6 +1,6 @@
-// The state of one sale: its terms, its lots, who takes part, and what the clerk did last. It keeps two things beside
-// the lots so that no command looks at all of them: when the next one is due, and what each bidder may have to pay in
-// all. So whatever changes a lot goes through `change` or `take`.
+// The state of one sale: its terms, lots and bidders, and the clerk's latest steps. It indexes the lots' deadlines and
+// the total that each bidder may have to pay, so that a bid need not scan all lots. To keep both correct, every change
+// to a lot must go through `change` or `take`.
 #pragma once
 
 #include <algorithm>
@@ -27,17 +27,17 @@
 namespace gavel::sale {
 
 inline constexpr std::size_t kMaxBidders = kMaxPaddle;
-/// Bids of all lots: with them and its pictures, a sale can still be handed over from a backup.
+/// The most bids on all lots together. It keeps a sale with its pictures small enough to restore from a backup.
 inline constexpr std::size_t kMaxSaleOffers = 3'000'000;
-/// What the clerk can undo, one after the other.
+/// How many of the clerk's latest steps can be undone.
 inline constexpr std::size_t kMaxUndo = 32;
 
 struct Bidder {
   std::string name;
-  Amount limit = 0;  ///< that the house has set for this sale; 0: the lower of the sale's and `cover`
-  Amount cover = 0;  ///< the limit of the account when it was last seen; 0: none
+  Amount limit = 0;  ///< Set by staff for this sale. If it is 0, the lower of the sale's limit and `cover` applies.
+  Amount cover = 0;  ///< The last known bidding limit of the account, or 0 for none.
   WallTime accepted = {};
-  bool without_account = false;  ///< whoever logs in under that name is somebody else
+  bool without_account = false;  ///< An account with the same name may not use this paddle.
   std::uint64_t person = 0;      ///< 0 if the bidder was registered by name.
   PartyKey key = {};             ///< Not set for a registration from before level 4. Read it with holder_of().
   std::vector<PartyKey> former = {};
@@ -49,11 +49,11 @@ struct Bidder {
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 5 : has(level, Feature::party_ids) ? 9 : 6; }
 };
 
-/// Something that the clerk did and can undo: a call, or a bid from the floor (Call::ask stands for it).
+/// A step that the clerk can undo. Call::ask stands for a floor or telephone bid here.
 struct DeskStep {
   Call call = Call::next;
   LotIndex lot = 0;
-  std::uint64_t offers = 0;  ///< of the lot afterwards
+  std::uint64_t offers = 0;  ///< The lot's number of bids after the step.
   GAVEL_FIELDS(call, lot, offers);
 };
 
@@ -73,22 +73,22 @@ struct Downtime {
   bool operator==(const Downtime&) const = default;
 };
 
-/// What a sale is besides its bidders and lots, as it stands in snapshots.
+/// A sale's state in snapshots, without its bidders and lots.
 struct SaleRecord {
   Terms terms;
-  WallTime paused;  ///< since when; 0: it is not
+  WallTime paused;  ///< When the pause began, or 0 if the sale is not paused.
   std::vector<Note> notes;
-  std::optional<LotIndex> live;  ///< what the clerk sells
-  WallTime clerk;                ///< the last sign
+  std::optional<LotIndex> live;  ///< The lot on the clerk's desk.
+  WallTime clerk;                ///< When the clerk was last active.
   std::vector<DeskStep> steps;
   std::uint64_t lots = 0;
-  WallTime now;   ///< of the last command: questions have no time of their own
-  Bytes founded;  ///< its first terms, as the directory has them
+  WallTime now;   ///< The time of the last entry. Queries use it, because they have no time of their own.
+  Bytes founded;  ///< The encoded initial terms, as the metadata group stores them.
   std::uint32_t revision = 0;
   std::uint64_t edition = 0;
   WallTime start;
   WallTime archived;
-  Import import;  ///< that is under way, with the lots of all its parts so far
+  Import import;  ///< The import in progress, with the lots of all parts so far.
   std::vector<Restore> restores;
   Presentation presentation;
   std::uint64_t galleries = 0;  ///< How many lots have photographs.
@@ -111,9 +111,9 @@ struct SaleRecord {
 
 class SaleBook {
  public:
-  /// They were checked.
+  /// The terms must have passed check_terms().
   explicit SaleBook(Terms terms);
-  /// Lots look at the terms, which stay where they are.
+  /// The lots point to the terms, so a book cannot be copied or moved.
   SaleBook(const SaleBook&) = delete;
   SaleBook& operator=(const SaleBook&) = delete;
 
@@ -123,7 +123,7 @@ class SaleBook {
   /// The group's level at the current or latest entry. A snapshot omits it, so it is kLevel until the next entry.
   Level level() const { return level_; }
   void set_level(Level level) { level_ = level; }
-  /// The public key of its receipts.
+  /// The public key that verifies the sale's receipts.
   const Bytes& signer() const { return signer_; }
   const NoticeBoard& notices() const { return notices_; }
   MailBacklog& mail() { return notices_.mail(); }
@@ -137,7 +137,7 @@ class SaleBook {
   const Billing& billing() const { return billing_; }
   Billing& billing() { return billing_; }
   std::string invoice_name(std::uint32_t number) const;
-  /// Of all lots, voided ones too.
+  /// The number of bids on all lots, including voided bids.
   std::size_t offers() const { return offers_; }
   bool is_paused() const { return record_.paused != WallTime{}; }
   /// Whether the whole sale has been paused ever since its latest restore.
@@ -145,7 +145,7 @@ class SaleBook {
   /// The lots that a restore has paused one by one, and that staff have not released.
   std::vector<LotIndex> held_lots() const;
   bool waits_after_restore() const { return is_held() || !held_lots().empty(); }
-  /// The time of its lots, which stands still while the sale is paused.
+  /// The clock for the lots, which stops while the sale is paused.
   WallTime now() const { return is_paused() ? record_.paused : record_.now; }
 
   std::size_t size() const { return lots_.size(); }
@@ -153,9 +153,8 @@ class SaleBook {
   std::optional<LotIndex> find(std::string_view number) const;
   /// Guesses the lot with this number without reading any lot. May be null.
   const Lot* likely_lot(std::string_view number) const;
-  /// In the order of their numbers.
   const std::map<std::string, LotIndex, LotNumberLess>& by_number() const { return by_number_; }
-  /// No lot has this number, and there is room.
+  /// The lot's number must be unused, and the sale must have fewer than kMaxLots lots.
   LotIndex add(LotTerms terms);
   /// Gives these lots new numbers, and deletes those whose new number is empty. They have no bids, and the sale has no
   /// notices. Every LotIndex from before becomes invalid.
@@ -169,39 +168,39 @@ class SaleBook {
     note(index);
     post_notices(index, before);
   }
-  /// A bid: as `change`, but with a look at those bidders alone for whom it makes a difference.
-  /// Returns the lot as it shows afterwards.
+  /// Records a bid and returns the lot's new view. It is faster than `change`, because it updates the totals of only
+  /// the bidder and the previous high bidder.
   LotView take(LotIndex index, const Offer& offer, const LotView& before);
-  /// What happens next by itself, and to which lot.
+  /// The earliest deadline and its lot. A paused sale has none.
   std::optional<std::pair<WallTime, LotIndex>> next_due() const;
 
   /// The highest paddle. Staff can choose paddles, so a lower one may be unused. Its bidder has an empty name.
   std::size_t bidders() const { return bidders_.size(); }
   std::size_t registered() const { return paddles_.size(); }
   bool has_paddle(Paddle paddle) const { return paddle != 0 && paddle <= bidders() && !bidder(paddle).name.empty(); }
-  /// 0: does not take part. A name such as "person:17" also finds that person's paddle.
+  /// Returns 0 if the bidder is not registered. A name such as "person:17" also finds that person's paddle.
   Paddle paddle_of(const std::string& name) const;
   /// Follows merges. A person with several paddles has one that this returns.
   Paddle paddle_of_person(std::uint64_t person) const;
   /// Includes the paddle itself, but is empty for a typed name. The rules of bidding use Participant instead.
   std::span<const Paddle> paddles_with_same_owner(Paddle paddle) const { return owners_.with_same_owner(paddle); }
   void record_merges(const PersonLinks& links);
-  /// The name is that of a bidder whom the house has registered without an account.
+  /// Whether staff have registered this name for a bidder without an account.
   bool has_no_account(const std::string& name) const {
     const Paddle paddle = paddle_of(name);
     return paddle != 0 && bidder(paddle).without_account;
   }
-  /// An account's limit, as far as it counts here.
+  /// An account's bidding limit as an amount of this sale. It is 0 if the currencies differ.
   Amount cover_of(const Money& limit) const {
     return limit.currency == terms().limit.currency ? std::clamp<Amount>(limit.minor, 0, kMaxAmount) : 0;
   }
-  /// 1 to bidders().
+  /// The paddle must be between 1 and bidders().
   const Bidder& bidder(Paddle paddle) const { return bidders_[paddle - 1]; }
   /// The most that this paddle may have to pay for all lots.
   Amount committed(Paddle paddle) const { return committed_[paddle]; }
-  /// For which the bidder has ever bid, or was given the hammer on the floor; ascending.
+  /// The lots that the paddle has ever bid on, or has bought without a bid of its own, in ascending order.
   const std::vector<LotIndex>& lots_of(Paddle paddle) const { return lots_of_[paddle]; }
-  /// There is room.
+  /// Updates the bidder with this name, or assigns the lowest free paddle. The caller must enforce kMaxBidders.
   Paddle put_bidder(Bidder bidder);
   /// Replaces the bidder who has this paddle, if any. No other paddle has the same name or person. An empty name frees
   /// the paddle.
@@ -229,7 +228,7 @@ class SaleBook {
   std::size_t offers_ = 0;
   std::vector<std::unique_ptr<Lot>> lots_;
   std::map<std::string, LotIndex, LotNumberLess> by_number_;
-  // For each bid: looked up, never walked over.
+  // These serve the lookups for each bid. Never iterate over them, because their order can differ between replicas.
   std::unordered_map<std::string, LotIndex> by_key_;
   std::unordered_map<std::string, Paddle> paddles_;
   std::unordered_map<std::uint64_t, Paddle> paddles_of_people_;
@@ -237,9 +236,9 @@ class SaleBook {
   Paddle lowest_free_ = 1;
   std::set<std::pair<WallTime, LotIndex>> due_;
   std::vector<Bidder> bidders_;
-  std::vector<std::vector<LotIndex>> lots_of_{{}};  ///< by paddle, as the next
-  std::vector<Amount> committed_{0};                ///< by paddle; the first is the floor's
-  mutable SharedBytes bidders_piece_;               ///< in snapshots, as long as nobody new comes
+  std::vector<std::vector<LotIndex>> lots_of_{{}};  ///< Indexed by paddle.
+  std::vector<Amount> committed_{0};                ///< Indexed by paddle. Index 0 is for floor bids.
+  mutable SharedBytes bidders_piece_;               ///< Caches the bidders' part of a snapshot.
 };
 
 }  // namespace gavel::sale

@@ -25,7 +25,7 @@ Verdict verdict_of(Judgement judgement) {
   return judgement == Judgement::below_increment ? Verdict::below_increment : Verdict::too_low;
 }
 
-/// Whether it takes such a bid, as far as amounts do not matter.
+/// Whether the state of the lot and of the sale allows this kind of bid, regardless of its amount.
 Verdict check_state(const SaleBook& book, const Lot& lot, const Bid& bid) {
   switch (lot.state()) {
     case State::withdrawn:
@@ -41,11 +41,11 @@ Verdict check_state(const SaleBook& book, const Lot& lot, const Bid& bid) {
     case State::open:
       break;
   }
-  if (lot.record().live && lot.standing().ended) return Verdict::closed;  // bought on the floor
+  if (lot.record().live && lot.standing().ended) return Verdict::closed;  // A floor bid reached the buy-now price.
   return book.is_paused() ? Verdict::paused : Verdict::accepted;
 }
 
-/// What the bidder may have to pay for the lot once the bid is taken, at most.
+/// The most that the bidder may have to pay for the lot if this bid is accepted.
 Amount claim_with(const Lot& lot, const Offer& offer) {
   const auto& terms = lot.terms();
   if (terms.kind == Kind::dutch) return lot.enough(offer.time);
@@ -238,7 +238,7 @@ void SaleService::announce_notices(const Context& context, std::uint64_t before,
     events.push_back({wire::encode_any(Event{NewNotices{}}), Bytes(kNoticesTopic), true});
 }
 
-/// A lot that has ended is no longer on it.
+/// Removes the lot from the clerk's desk if it has ended.
 void SaleService::clear_desk(LotIndex index) {
   if (book_->record().live == index && has_ended(book_->lot(index).state())) book_->record().live.reset();
 }
@@ -318,11 +318,11 @@ bool SaleService::place_bid(const Context& context, const Bid& bid, Events& even
   if (shows && lot.standing().leader != offer.paddle) reply.verdict = Verdict::outbid;
   if (has_ended(lot.state())) tell(context, *index, events);
   if (lot.record().live && offer.via >= Via::floor) remember(Call::ask, *index);
-  // Who raises her own maximum changes nothing that others may see.
+  // Publish only a visible change. Otherwise the event would reveal that the high bidder raised their maximum bid.
   return !has_ended(lot.state()) && (reply.lot->bids != before.bids || *reply.lot != before);
 }
 
-// ---- what happens by itself -------------------------------------------------------------------------------------
+// ---- deadlines --------------------------------------------------------------------------------------------------
 
 Reply SaleService::on(const Context& context, const Tick& /*tick*/, Events& events) {
   room_.sweep(context, events);

@@ -1,7 +1,6 @@
-// A sale of many lots as a replicated service: commands in, replies out, events for those who watch. What is due by the
-// time of an entry happens before its command, so the state is a function of the commands and the time, whenever the
-// leader proposes its Tick. Bids are judged here; what the house and the clerk may do is in office.cpp, catalogue.cpp
-// and desk.cpp, what is answered in questions.cpp.
+// The replicated state machine of a sale with many lots. Each log entry first processes the deadlines that have passed,
+// and then runs its command. So results do not depend on when the leader proposes a Tick. sale_service.cpp decides
+// bids, and questions.cpp answers queries. The declarations below name the files of the other commands.
 #pragma once
 
 #include <algorithm>
@@ -23,13 +22,13 @@ namespace gavel::sale {
 
 class SaleService {
  public:
-  /// They were checked (check_terms).
+  /// The terms must have passed check_terms().
   explicit SaleService(Terms terms);
 
   Bytes apply(const Context& context, BytesView command, Events& events);
   /// See order::StateMachine::prefetch().
   void prefetch(BytesView command) const;
-  /// After an outage all ends are put off by it and a grace, if one of them fell into it or comes close after.
+  /// Extends the lots whose bidders lost time in the outage before this view.
   void on_view(const Context& context, const GroupView& view, Events& events);
   void on_outage(const Context& context, Duration length, Events& events);
   /// Answers a Query. A bare question is answered as it is for the public at level 2.
@@ -45,9 +44,8 @@ class SaleService {
   Bytes deadline_command() const;
 
   Rope snapshot() const;
-  /// Error: malformed or broken; the state is as before.
+  /// If the snapshot is invalid, this fails and leaves the state unchanged.
   Result<void> restore(BytesView snapshot);
-  /// The sale that a snapshot is of.
   static Result<SaleService> read(BytesView snapshot);
   Digest digest() const { return digest_; }
 
@@ -63,7 +61,7 @@ class SaleService {
   Bytes respond(const Context& context, BytesView command, Events& events);
   Reply execute(const Context& context, BytesView bytes, Events& events);
 
-  // Bids, and what happens by itself (sale_service.cpp).
+  // Bids and deadlines (sale_service.cpp).
   /// The reply is valid until the next bid.
   const BidReply& on(const Context& context, const Bid& bid, Events& events);
   /// Sets bid_reply_. Returns true if the caller must add a LotNews with the lot of that reply.
@@ -77,7 +75,7 @@ class SaleService {
   void put_off(const Context& context, const BiddingOutage& outage, WallTime began, Events& events);
   void extend_after_clock_step(const Context& context, Duration step, Events& events);
 
-  // What is sold, and under which terms (catalogue.cpp).
+  // The catalogue and the terms (catalogue.cpp).
   Reply on(const Context& context, const SetTerms& set, Events& events);
   Reply on(const Context& context, const PutLot& put, Events& events);
   Reply on(const Context& context, const Import& part, Events& events);
@@ -96,13 +94,13 @@ class SaleService {
   /// Marks the planned lots as live if the sale has timed lots that have opened.
   void mark_live_beside_timed();
 
-  // How it looks (presentation.cpp).
+  // Photographs and the sale's page (presentation.cpp).
   Reply on(const Context& context, const SetPhotos& set, Events& events);
   Reply on(const Context& context, const SetPresentation& set, Events& events);
   Result<void> check_files(const Context& context, const Photos& photos,
                            const std::vector<files::Receipt>& receipts) const;
 
-  // The house (office.cpp).
+  // Administration (office.cpp).
   Reply on(const Context& context, const Enrol& enrolment, Events& events);
   Reply on(const Context& context, const IssueInvoices& issue, Events& events);
   Reply on(const Context& context, const EnterPayment& payment, Events& events);
@@ -151,7 +149,7 @@ class SaleService {
   void put_on_desk(WallTime now, LotIndex index);
   void remember(Call call, LotIndex lot);
 
-  /// Tells everybody how the lot is now, and takes the note down; one that has ended gets one in any case.
+  /// Publishes the lot's state, and adds the note to its audit trail. For an ended lot, the default note is its result.
   void tell(const Context& context, LotIndex index, Events& events, std::optional<Note> note = {});
   void push_note(const Context& context, std::string what, std::string reason, Events& events);
   void announce_notices(const Context& context, std::uint64_t before, Events& events);
@@ -162,7 +160,7 @@ class SaleService {
   std::unique_ptr<SaleBook> book_;
   SaleRoom room_;
   Digest digest_;
-  Slot announced_;  ///< of the last NewNotices; snapshots are made between slots, and need not have it
+  Slot announced_;  ///< The log index of the last NewNotices. Snapshots fall between indexes, so they omit it.
 
   // These are not part of the state. Each bid reuses their memory.
   Bid bid_;
@@ -183,7 +181,7 @@ inline Done done_if(const Result<void>& result) { return result ? Done{} : refus
 inline bool is_reason(const std::string& reason) { return is_plain_text(reason, 1, kMaxReason); }
 /// The refusal of a command whose reason fails is_reason().
 std::string reason_required();
-/// A catalogue may write the name with other capitals than the account does.
+/// Ignores case, because a catalogue may capitalize the name differently from the account.
 inline bool is_seller(const std::string& bidder, const LotTerms& lot) {
   const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };
   return std::ranges::equal(bidder, lot.seller, {}, lower, lower);

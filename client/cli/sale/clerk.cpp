@@ -1,5 +1,5 @@
-// clerk: the desk of a live sale. Every key is about the lot as it is shown: a bid that the clerk has not seen holds
-// the hammer back.
+// clerk: the desk of a live sale. Each key applies to the lot as the screen shows it, so the hammer is refused if a bid
+// has arrived that the clerk has not seen.
 #include <unistd.h>
 
 #include <sstream>
@@ -43,14 +43,13 @@ void add_desk_lines(screen::Frame& frame, const std::string& text) {
   for (std::string one; std::getline(lines, one);) frame.lines.push_back(screen::line(one));
 }
 
-/// Whether the same bid leads the same lot in both.
 bool same_standing(const sale::LotView& a, const sale::LotView& b) {
   return a.number == b.number && a.price == b.price && a.bids == b.bids && a.leader == b.leader;
 }
 
-/// Five lines high, if that fits.
+/// Draws the amount in digits that are five lines high. Returns an empty string if they are too wide.
 std::string big_figures(const std::string& amount, std::size_t columns) {
-  // An octal digit for each line, a bit for each dot.
+  // Each octal digit is one line of a glyph, and each bit is one dot.
   constexpr std::array<unsigned, 11> kDots{075557, 026227, 071747, 071717, 055711, 074717,
                                            074757, 071111, 075757, 075717, 000002};
   const std::size_t stretch = std::min<std::size_t>(columns / (4 * amount.size()), 2);
@@ -126,7 +125,7 @@ class ClerksDesk {
                                      });
   }
 
-  /// At the lot on the desk, or at the last one that was, whenever anything has changed.
+  /// If the sale has changed, reloads the lot on the desk. Between two lots, it reloads the previous one.
   ClusterResult<void> look() {
     if (auto read = board_.catch_up(); !read) return read;
     const auto changes = board_.changes();
@@ -343,7 +342,7 @@ class ClerksDesk {
     doubted_ = bid;
   }
 
-  // ---- what shows
+  // ---- display
 
   std::string standing() const {
     if (!lot_) return "no lot is open";
@@ -366,7 +365,7 @@ class ClerksDesk {
   }
 
   void paint() {
-    // On a low screen the keys go first, then the big figures.
+    // A short screen omits the list of keys first, and then the large digits.
     const screen::Size extent = screen_->size();
     screen::Frame frame;
     const auto line = [&frame](const std::string& text, Ink ink = Ink::plain) {
@@ -422,19 +421,19 @@ class ClerksDesk {
   SaleBoard board_;
   std::optional<screen::Terminal> screen_;
   std::optional<screen::Keyboard> keyboard_;  ///< Only without a screen.
-  std::uint64_t seen_ = 0;                    ///< of the board's changes
+  std::uint64_t seen_ = 0;                    ///< The board's change count at the last reload.
   std::string number_;
   std::optional<sale::LotEntry> lot_;
   sale::LotView displayed_;
-  std::optional<sale::LotView> own_bid_;  ///< the lot as the clerk's last key left it, if that key entered a bid
-  sale::Amount own_ask_ = 0;              ///< the asking price, if the clerk's last key set it
+  std::optional<sale::LotView> own_bid_;  ///< The lot after the clerk's last key, if that key entered a bid.
+  sale::Amount own_ask_ = 0;              ///< The asking price, if the clerk's last key set it.
   TimePoint standing_seen_at_ = kLongAgo;
   TimePoint asking_seen_at_ = kLongAgo;
   screen::Input entry_;
   Kept kept_ = Kept::no;
   std::string entry_lot_;             ///< The lot that was open when the clerk began to type.
-  std::optional<sale::Desk> hammer_;  ///< waits for a paddle
-  std::optional<sale::Bid> doubted_;  ///< waits for a yes
+  std::optional<sale::Desk> hammer_;  ///< Sent once the clerk has typed the buyer's paddle.
+  std::optional<sale::Bid> doubted_;  ///< An unusually high bid that the clerk must confirm.
   std::vector<staff::Buyer> buyers_;
   std::string message_;
   std::string hint_;  ///< Shown until the next key, unless there is a warning.

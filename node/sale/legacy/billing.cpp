@@ -32,12 +32,12 @@ void cancel_charge(Invoice& invoice) {
     if (one.state == PaymentState::pending) one.state = PaymentState::cancelling;
 }
 
-/// The lot is sold to that bidder, for what the line says.
+/// Whether the invoice line still matches the lot's buyer and charges.
 bool still_holds(const InvoiceLine& line, Paddle paddle, const LotRecord& lot, const Terms& terms) {
   return paddle == lot.buyer && line.charges == charges_for(lot.price, lot.terms.taxed, terms);
 }
 
-/// Its amounts add up without overflow.
+/// Whether the invoice's amounts can be added without overflow.
 bool is_within_bounds(const Invoice& invoice) {
   constexpr Amount kMostOfInvoice = 4 * kMaxAmount * static_cast<Amount>(Billing::kMostLines);
   const auto is_within = [](Amount amount, Amount most) { return amount >= -most && amount <= most; };
@@ -226,7 +226,7 @@ void Billing::end(const Charged& charged) {
   const auto pending = pending_.find(charged.key);
   if (pending == pending_.end() || is_under_way(charged.outcome)) return;
   Payment& one = invoices_[pending->second.invoice - 1].payments[pending->second.line];
-  // One that is being cancelled waits for its refund, whatever a charge that was on its way came to.
+  // A cancelled charge may still get its response. Ignore that, and wait for the refund.
   if (one.state == PaymentState::cancelling && charged.outcome != PaymentState::cancelled) return;
   one.state = charged.outcome;
   if (one.state == PaymentState::declined && is_plain_text(charged.reason, 1, kMaxReason)) one.reason = charged.reason;

@@ -20,28 +20,28 @@ class SaleBook;
 
 class Billing {
  public:
-  /// Of one invoice, after which the next one begins; and of all of them.
+  /// Limits for one invoice and for the whole sale. A buyer with more lines gets several invoices.
   static constexpr std::size_t kMostLines = 1'000;
   static constexpr std::size_t kMostLinesInAll = 10 * kMaxLots;
-  /// Of one invoice. Half of them may be attempts at the payment service.
+  /// The limit for one invoice. Attempts through the payment service may use only half of it.
   static constexpr std::size_t kMostPayments = 64;
 
-  /// By their numbers, from 1 on.
+  /// Invoice number N is at index N - 1.
   const std::vector<Invoice>& invoices() const { return invoices_; }
-  /// What would have to be issued for all to be billed as it is sold; `only`: for that bidder, 0 for all.
+  /// The invoices and credit notes that would bring billing up to date for the paddle `only`, or for all if it is 0.
   std::vector<Invoice> due(const SaleBook& book, Paddle only) const;
-  /// What a buyer has paid too much for one invoice then goes to those that are open.
+  /// Also applies each buyer's overpayments to their unpaid invoices.
   Result<void> issue(const SaleBook& book, std::vector<Invoice> due);
   /// Gives each invoice a copy of the terms that it shows, unless it has one. Call it before the terms change.
   void freeze(const Terms& terms);
 
-  /// A charge that is under way is cancelled, as it is when its invoice is credited.
+  /// Records a manual payment or refund. Like a credit note, it cancels the invoice's pending charge.
   Result<void> enter(const SaleBook& book, const EnterPayment& payment);
-  /// Not while the invoice is to be corrected.
+  /// Starts a charge through the payment service. Fails if the invoice needs a correction.
   Result<void> begin(const SaleBook& book, const Pay& pay);
-  /// Said again, it changes nothing.
+  /// Records the payment service's response. It is idempotent.
   void end(const Charged& charged);
-  /// What the payment service is to be asked for.
+  /// The pending charges and refunds to send to the payment service.
   std::vector<payment::Call> charges(Currency currency) const;
 
   const LedgerLink& link() const { return link_; }
@@ -63,8 +63,8 @@ class Billing {
   std::vector<Invoice> invoices_;
   LedgerLink link_;
   std::size_t lines_ = 0;
-  std::map<std::string, Place> billed_;   ///< by lot: the lines that no credit note has taken back
-  std::map<std::string, Place> pending_;  ///< by key: payments
+  std::map<std::string, Place> billed_;   ///< The invoice lines that have not been credited, by lot number.
+  std::map<std::string, Place> pending_;  ///< The pending payments, by idempotency key.
 };
 
 }  // namespace gavel::sale
