@@ -5,7 +5,7 @@
 namespace gavel::order {
 namespace {
 
-/// For whoever has the newer data, while the others serve.
+/// The operator's options when the node `newer` has newer data than the nodes that are serving.
 std::string choice_for(const std::string& newer) {
   return "you rolled the cluster back on purpose, restart " + newer +
          " on its old copy too, or with an empty data directory. Otherwise stop all nodes that are serving: the "

@@ -1,4 +1,4 @@
-// What an operator is told of a node whose data are in doubt (admission.hpp), and what can be done about it.
+// Explains to an operator why a node's data may be stale (admission.hpp), and how to resolve it.
 #pragma once
 
 #include <functional>
@@ -8,7 +8,8 @@
 
 namespace gavel::order {
 
-/// Goes on from the node's name: "takes no part, as ...". Empty: nobody objects, and no old copy is in its way.
+/// Returns the text that follows the node's name, such as "takes no part, as ...". It is empty if no peer objects to
+/// the node's data, and no peer with older data makes the node wait.
 std::string words_of_doubt(const Admission& admission, TimePoint now, const std::function<std::string(Uid)>& name_of);
 
 }  // namespace gavel::order

@@ -1,5 +1,5 @@
-// When a member of an idle group may beat seldom (PROTOCOL.md §2, "Rest"). It is awake; then says that it will rest, at
-// the usual pace, so that nobody misses it; then rests. Nothing that is safe depends on this.
+// Decides when a member of an idle group may slow its heartbeats (PROTOCOL.md §2, "Rest"). The member first announces
+// the longer interval at the normal rate, so that no peer misses it. Safety does not depend on this.
 #pragma once
 
 #include <algorithm>
@@ -13,26 +13,26 @@ class Rest {
  public:
   explicit Rest(const Options& options) : options_(options) {}
 
-  /// How long after it came a beat counts as just heard: two more may be lost.
+  /// How long a heartbeat stays fresh. Three intervals allow for the loss of two heartbeats.
   static Duration credit(const wire::Beat& beat) { return 3 * std::clamp<Duration>(beat.rest, 0s, 10s); }
 
   void allow(Duration pace) { pace_ = pace > options_.heartbeat ? pace : Duration{}; }
   bool allowed() const { return pace_ > Duration{}; }
-  /// Something happened to this member, or waits.
+  /// Call this when the member has done work, or has work pending.
   void busy(TimePoint now) { busy_at_ = now; }
-  /// Another member is awake, and wants to hear this one.
+  /// Call this when another member is awake, and so expects heartbeats at the normal rate.
   void watched(TimePoint now) { watched_at_ = now; }
 
-  /// For Beat::rest.
+  /// The value for Beat::rest. It is 0 until the member has been idle for one resting interval.
   Duration announced(TimePoint now) const { return now - busy_at_ >= pace_ ? pace_ : Duration{}; }
-  /// A beat is due: the time until the next.
+  /// Call this for each heartbeat. Returns the time until the next one.
   Duration beat(TimePoint now) {
     resting_ = allowed() && now - std::max(busy_at_ + pace_, watched_at_) >= options_.suspicion;
     if (!resting_) return options_.heartbeat;
-    // At a multiple of the pace, so that all groups of a node beat together.
+    // Align to a multiple of the interval, so that all groups of a node send their heartbeats together.
     return options_.heartbeat + pace_ - (now.time_since_epoch() + options_.heartbeat) % pace_;
   }
-  /// As of its last beat.
+  /// Changes only in beat().
   bool resting() const { return resting_; }
 
  private:

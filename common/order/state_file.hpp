@@ -1,6 +1,6 @@
-// What a state machine keeps in a file of its own, beside the log: a database. Its snapshots hold no state then, but
-// say which state of the file they mean; so the log is cut only up to where the file would outlive a power cut, and
-// repeats what a crash took from it. A member far behind is sent a copy of the file (PROTOCOL.md §8).
+// The interface for a state machine that keeps its state in its own file, such as a database. A snapshot then only
+// identifies a version of the file. So the log is truncated only as far as the file is durable, and replaying it
+// restores what a crash has lost. A member that is far behind receives a copy of the file (PROTOCOL.md §8).
 #pragma once
 
 #include <cstddef>
@@ -15,7 +15,7 @@
 
 namespace gavel::order {
 
-/// A file as it was at one slot, on its way to others, while the machine goes on.
+/// A copy of the file at one log index. It can be sent to other replicas while the state machine continues.
 class StateCopy {
  public:
   virtual ~StateCopy() = default;
@@ -24,11 +24,11 @@ class StateCopy {
     std::uint64_t size = 0;
     Digest digest;
   };
-  /// Nothing while the copy is still being made.
+  /// Returns nothing until the copy is complete.
   virtual std::optional<Extent> extent() const = 0;
-  /// It could not be made: another one may.
+  /// Whether copying failed. A new attempt may succeed.
   virtual bool failed() const { return false; }
-  /// Fewer bytes than `length` only at the end.
+  /// Returns fewer than `length` bytes only at the end of the file.
   virtual Bytes read(std::uint64_t offset, std::size_t length) const = 0;
 };
 
@@ -36,27 +36,28 @@ class StateFile {
  public:
   virtual ~StateFile() = default;
 
-  /// It can be read or written no more: nothing that was applied since counts, and the state is taken from others.
+  /// Whether the file can no longer be read or written. Everything applied since the failure is invalid, and the state
+  /// must come from another replica.
   virtual bool failed() const = 0;
   /// Describes the corruption that made the file fail. Empty if it has not failed, or failed for another reason.
   virtual std::string corruption() const { return {}; }
   /// Makes the file fail, because the state in it differs from that of the other replicas.
   virtual void discard() {}
-  /// Begins to make everything that was applied so far outlive a power cut, and returns at once.
+  /// Starts to make everything applied so far durable. It does not block.
   virtual void keep() = 0;
-  /// Whether what keep() began is done.
+  /// Whether the work that keep() started has finished.
   virtual bool kept() const = 0;
-  /// The log begins after `slot` for good: nothing up to there is ever applied again.
+  /// The log has been truncated, so no entry up to `slot` will be applied again.
   virtual void forget(Slot slot) = 0;
 
-  /// Of the present state. Null if the file cannot be copied now.
+  /// Copies the current state. Returns null if the file cannot be copied now.
   virtual std::shared_ptr<const StateCopy> copy() = 0;
   /// The same, even if the file is ahead of the applied state, as it is after a restart until the group has a leader.
   virtual std::shared_ptr<const StateCopy> copy_ahead() { return copy(); }
-  /// A piece of another replica's copy; one at offset 0 begins anew. restore() takes the copy that is complete then.
+  /// Stores a piece of another replica's copy. Offset 0 starts a new copy, and restore() installs the complete one.
   virtual void receive(std::uint64_t offset, BytesView piece) = 0;
-  /// Of what was received so far, once it would outlive a power cut: begins to see to that when it is first asked. 0:
-  /// it cannot be kept.
+  /// Returns the digest of the received bytes once they are durable, or 0 if they cannot be stored. The first call
+  /// starts to sync them.
   virtual std::optional<Digest> received() = 0;
 };
 
