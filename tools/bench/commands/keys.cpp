@@ -1,4 +1,4 @@
-// keys: what a house key costs, and what its limits are worth when others flood.
+// keys: measures the cost of encryption with a cluster key, and how well rate limits protect bids during a flood.
 #include "client/print/options.hpp"
 #include "tools/bench/commands/commands.hpp"
 #include "tools/bench/load/flood.hpp"
@@ -22,7 +22,7 @@ struct KeysTyped {
 
 NamedFigures measure_flood(BidsRun& run, Duration length) {
   const Duration warm_up = std::min<Duration>(length, 500ms);
-  // A flood has used up what it may send at once within two seconds.
+  // The longer warm-up lets the flood use up its burst allowance, which lasts up to two seconds.
   const LoadOptions calm{.share = 32, .rate = 100, .warm_up = 4 * warm_up, .length = length};
   const auto quiet = run.measure(calm, 3);
   const Flood flood(run.crowd(calm, 0), run.group());

@@ -1,4 +1,4 @@
-// sales: what many lots cost beside one, and how soon a bidder sees a large sale in a house of many.
+// sales: compares bidding on many lots and on one, and measures how fast a large sale loads among many sales.
 #include <array>
 
 #include "common/bus/clock.hpp"
@@ -30,7 +30,7 @@ void compare_lots(const Context& context, const SalesTyped& typed, Amounts amoun
   const Duration length = length_option("--for", typed.length);
   BidsOptions options;
   options.bidding.amounts = amounts;
-  if (amounts == Amounts::rising) options.clients = 1;  // several would overtake each other
+  if (amounts == Amounts::rising) options.clients = 1;  // Bids of several clients would arrive out of order.
   std::array<std::array<std::vector<double>, kLots.size()>, kFigures.size()> values;
   for (std::size_t run = 1; run <= typed.runs; ++run) {
     context.say(how + "run " + std::to_string(run) + " of " + std::to_string(typed.runs));
@@ -95,7 +95,7 @@ cli::Section compare_equal_sales(const Context& context, const SalesTyped& typed
       });
 }
 
-/// From a new connection to that gateway until all lots are there, in ms.
+/// The time to connect to the gateway and load all lots, in milliseconds.
 double first_sight(cli::Settings settings, const std::string& gateway, const std::string& id) {
   settings.nodes = {gateway.substr(gateway.rfind('/') + 1)};
   const TimePoint begun = bus::steady_now();
@@ -108,7 +108,7 @@ double first_sight(cli::Settings settings, const std::string& gateway, const std
 
 cli::Section measure_many_sales(const Context& context, const SalesTyped& typed) {
   TargetOptions options = context.target;
-  options.own.nodes = directory::kMaxMembers + 1;  // one of them does not serve the sale
+  options.own.nodes = directory::kMaxMembers + 1;  // One node then has no replica of the sale.
   Target target(options);
   for (std::size_t i = 1; i < typed.sales; ++i) {
     if (i % 20 == 1) context.say("sale " + std::to_string(i) + " of " + std::to_string(typed.sales));

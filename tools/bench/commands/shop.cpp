@@ -1,4 +1,4 @@
-// shop: sellers and buyers at fixed prices, and what they notice when a node dies.
+// shop: measures the fixed-price shop's throughput and latency, with and without a node failure.
 #include <unistd.h>
 
 #include <cmath>
@@ -33,7 +33,7 @@ struct ShopTyped {
   ShopRunOptions run;
 };
 
-/// Of all runs of a case.
+/// All runs for one number of clients and one kind of failure.
 struct ShopCase {
   std::string clients;
   Death death = Death::none;
@@ -49,7 +49,7 @@ struct ShopCase {
     for (const auto& run : runs) sum += run.all();
     return sum;
   }
-  /// Microseconds of all nodes' processor time for a call; null: not known.
+  /// The CPU time of all nodes per request, in microseconds. Null if it is unknown.
   cli::Row node_cpu_us() const {
     std::chrono::nanoseconds sum{};
     std::uint64_t calls = 0;
@@ -101,7 +101,6 @@ std::string check_death(const std::string& text) {
 }
 
 double in_milliseconds(Duration duration) { return static_cast<double>(duration.count()) / 1e3; }
-/// For people, of a value in microseconds.
 std::string as_milliseconds(const cli::Row& micros) { return cli::cell(rounded(micros.get<double>() / 1e3)); }
 
 cli::Row shop_row(const ShopCase& one) {
@@ -159,7 +158,7 @@ cli::Section shop_section(const std::vector<ShopCase>& cases) {
   return section;
 }
 
-/// Each kind of call, in the first of the cases that were chosen.
+/// Latency by request type, for only the first kind of failure in --deaths.
 cli::Section errands_section(const std::vector<ShopCase>& cases) {
   cli::Section section{"calls",
                        {{"call", "CALL"},
@@ -203,7 +202,7 @@ cli::Section stock_section(const ShopPeople::Account& account) {
           ""};
 }
 
-/// One line a death, one point a number of clients.
+/// Draws a line for each kind of failure, with a point for each number of clients.
 Plot shop_plot(const std::vector<ShopCase>& cases) {
   Plot plot{"shop: mean response time over throughput", "requests per second", "ms", {}};
   for (const auto& one : cases) {

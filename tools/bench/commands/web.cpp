@@ -1,4 +1,4 @@
-// web: how soon a crowd at one gavel-web has the newest price, and what a visitor costs.
+// web: measures how fast one gavel-web delivers a new price to many visitors, and its CPU and memory use.
 #include "common/bus/clock.hpp"
 #include "tools/bench/cluster/usage.hpp"
 #include "tools/bench/commands/commands.hpp"
@@ -21,7 +21,7 @@ struct WebTyped {
   std::string length = "10s";
 };
 
-/// Each bid is one more than the one before, whatever its lot, so that a price names its bid.
+/// Amounts rise by one across all lots, so that a price identifies its bid.
 class WatchedSale {
  public:
   explicit WatchedSale(Target& target)
@@ -104,7 +104,7 @@ class WatchedSale {
   const directory::Sale sale_;
   const OwnCluster::Web web_;
   Visitors visitors_;
-  std::int64_t first_ = 1000;  ///< amount of this measurement
+  std::int64_t first_ = 1000;  ///< The amount of the first bid in the current measurement.
   std::vector<TimePoint> sent_;
   Latencies latencies_;
 };

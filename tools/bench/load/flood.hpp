@@ -1,5 +1,5 @@
-// Clients that send far more than they may and heed no answer, each with a key pair of its own: ordered reads of an
-// auction, from a thread, for as long as this lives.
+// Clients that far exceed the rate limit and ignore all responses. Each has its own key pair. A background thread sends
+// their ordered reads of an auction until the Flood is destroyed.
 #pragma once
 
 #include <cstddef>
@@ -12,9 +12,9 @@ namespace gavel::bench {
 class Flood {
  public:
   static constexpr std::size_t kClients = 100;
-  static constexpr std::size_t kRate = 1000;  ///< calls a second, of each
+  static constexpr std::size_t kRate = 1000;  ///< Requests per second for each client.
 
-  /// At the gateways of `where`, whose pass says which door it is.
+  /// Connects to the gateways of `where`, using its credentials with a new key pair for each client.
   Flood(const CrowdOptions& where, GroupId auction);
 
  private:

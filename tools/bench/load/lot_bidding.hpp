@@ -1,7 +1,6 @@
-// Bids for the lots of a sale, as work for a load: each goes to the next lot in turn, with amounts as in bidding.hpp.
-// In a race for one lot most bids come too late; over hundreds of lots most are accepted, and an accepted bid costs
-// more. With rising amounts, each client has lots of its own, so that no bid overtakes another, and each bid outbids
-// another bidder.
+// A workload that bids on the lots of a sale in turn, with amounts as in bidding.hpp. In a race for one lot, most bids
+// arrive too late. Across hundreds of lots most are accepted, which costs more. With rising amounts, each client has
+// its own lots, so that bids arrive in order and each one outbids another bidder.
 #pragma once
 
 #include "client/remote/remote_sale.hpp"
@@ -9,7 +8,7 @@
 
 namespace gavel::bench {
 
-/// A sale whose lots 1, 2, 3, … are open, with the bidders of a LotBidding registered.
+/// Creates a sale with open lots numbered from 1, and registers the bidders that LotBidding uses.
 directory::Sale make_sale(cli::Cluster& cluster, std::size_t lots, std::size_t bidders, const BiddingOptions& options,
                           Duration length);
 
@@ -24,7 +23,7 @@ class LotBidding final : public Work {
   bool is_nearly_full() const;
   void go_on_in(GroupId sale);
   std::size_t body_size() const { return body_size_; }
-  /// Answers by verdict since this was last called.
+  /// Returns the number of replies with each verdict, and resets the counts.
   std::vector<std::uint64_t> take_verdicts();
 
  private:
@@ -34,8 +33,8 @@ class LotBidding final : public Work {
   std::vector<GroupId> sales_;
   std::size_t lots_;
   bool maxima_;
-  std::vector<sale::Command> bids_;   ///< one for each bidder
-  std::vector<sale::Amount> enough_;  ///< by sale, then by lot
+  std::vector<sale::Command> bids_;   ///< One for each bidder.
+  std::vector<sale::Amount> enough_;  ///< The minimum bids, by sale and then by lot.
   std::size_t turn_ = 0;
   std::vector<std::size_t> last_lot_;  ///< The last lot that each client bid on.
   sale::BidReply reply_;

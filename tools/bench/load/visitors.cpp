@@ -65,7 +65,7 @@ void Visitors::read(Duration patience) {
     const auto size = ::read(visitor.fd, buffer.data() + kept, buffer.size() - kept);
     if (size <= 0) cli::fail_with(cli::Exit::internal, "gavel-web closed a visitor's connection");
     const std::string_view text(buffer.data(), kept + static_cast<std::size_t>(size));
-    // What only looks like a ping does no harm: a pong needs none.
+    // A false match is harmless, because WebSocket allows a pong without a ping.
     if (text.find(std::string_view("\x89\0", 2), kept) != std::string_view::npos)
       ::send(visitor.fd, kPong.data(), kPong.size(), MSG_NOSIGNAL);
     visitor.rest = text.substr(text.size() - std::min(text.size(), kKept));

@@ -1,5 +1,5 @@
-// Visitors of a gavel-web on this machine, who watch a sale. They share the processors with what they measure, so they
-// do as little as a WebSocket allows: a handshake, and a look for prices in what comes.
+// Simulated visitors who watch a sale through a local gavel-web. They share the CPU with the server that they measure,
+// so they only scan the WebSocket's bytes for prices, without parsing frames.
 #pragma once
 
 #include <functional>
@@ -16,7 +16,7 @@ std::int64_t highest_price_in(std::string_view text);
 
 class Visitors {
  public:
-  /// A visitor who knew of prices up to `before` has learned of one of `now`.
+  /// Called when the highest price that a visitor has seen rises from `before` to `now`.
   using Told = std::function<void(std::int64_t before, std::int64_t now)>;
 
   Visitors(std::uint16_t port, std::string sale, Told told);
@@ -24,17 +24,17 @@ class Visitors {
   Visitors(const Visitors&) = delete;
   Visitors& operator=(const Visitors&) = delete;
 
-  /// Throws cli::Failure, as does read() if the server ends a connection.
+  /// Throws cli::Failure if it cannot connect. read() throws it if the server closes a connection.
   void add();
   void read(Duration patience);
-  /// Those that have had a price.
+  /// The number of visitors who have received a price.
   std::size_t watching() const { return watching_; }
 
  private:
   struct Visitor {
     int fd = -1;
     std::int64_t highest = 0;
-    std::string rest;  ///< of what came last, in which a price may have begun
+    std::string rest;  ///< The end of the previous read, because a price can span two reads.
   };
 
   const std::uint16_t port_;

@@ -1,6 +1,6 @@
-// PostgreSQL: a primary and two standbys, of which one at least has each commit on its disk before it is acknowledged.
-// A write is a purchase: one transaction reserves the stock, gavel-payment decides on the charge, as it does for a
-// house, and another transaction records the purchase or puts the stock back. One thread drives all connections.
+// PostgreSQL with a primary and two standbys. A commit is acknowledged once at least one standby has it on disk. Each
+// write is a purchase: one transaction reserves the stock, gavel-payment decides the charge as it does for Gavel, and
+// another transaction records the purchase or releases the stock. One thread drives all connections.
 #include <grp.h>
 #include <postgresql/libpq-fe.h>
 #include <pwd.h>
@@ -32,14 +32,14 @@
 namespace gavel::peers {
 namespace {
 
-/// More of them do no more purchases on a small machine; who comes later waits for one.
+/// More connections add no throughput on a small machine. Further purchases wait for a free one.
 constexpr std::size_t kPool = 64;
-constexpr int kFirstPort = 5432;  // a name for a socket in a directory of its own, not a port
+constexpr int kFirstPort = 5432;  // This only names a Unix socket in a private directory. No TCP port is opened.
 constexpr std::uint64_t kItemsForSale = 1000;
 constexpr std::int64_t kPrice = 2500;
 constexpr Duration kToStart = 60s;
 constexpr Duration kGrace = 5s;
-constexpr const char* kPayers = "peers";  ///< the cluster whose payment service it is
+constexpr const char* kPayers = "peers";  ///< The cluster name for the payment service.
 
 constexpr const char* kSchema =
     "SET synchronous_commit = local;"
@@ -54,7 +54,7 @@ struct Statement {
   const char* text;
   int parameters;
 };
-/// Each is a transaction.
+/// Each statement runs as its own transaction.
 constexpr Statement kReserve{"reserve",
                              "WITH taken AS (UPDATE items SET units = units - 1 WHERE id = $1::bigint AND units >= 1"
                              "  AND price = $2::bigint RETURNING id, price) "
@@ -69,7 +69,7 @@ constexpr Statement kGiveBack{
     "UPDATE items SET units = items.units + undone.units FROM undone WHERE items.id = undone.item",
     1};
 
-/// PostgreSQL does not run as root: then it is its own user, whom Debian's package makes.
+/// PostgreSQL refuses to run as root. In that case it runs as the user postgres, which Debian's package creates.
 struct Owner {
   uid_t uid = ::geteuid();
   gid_t gid = ::getegid();
@@ -84,8 +84,8 @@ struct Owner {
     gid = user->pw_gid;
     other = true;
   }
-  /// In a child, before its program starts. A change of the user ends what ties it to its parent. At SIGQUIT it stops
-  /// at once, and leaves no shared memory behind.
+  /// The result runs in the child before exec. Changing the user clears the parent-death signal, so that is set
+  /// afterwards. SIGQUIT makes PostgreSQL exit immediately and release its shared memory.
   std::function<bool()> become() const {
     return [*this] {
       if (other && (::setgroups(0, nullptr) != 0 || ::setgid(gid) != 0 || ::setuid(uid) != 0)) return false;
@@ -146,7 +146,7 @@ class PostgreSql final : public Peer, private bus::ClientSink {
     ::close(wake_);
   }
 
-  /// With the processes that serve its connections.
+  /// Includes the child processes that serve the connections.
   std::vector<pid_t> nodes() override {
     std::vector<pid_t> all = nodes_.pids();
     for (std::size_t i = 0; i < kNodes; ++i) {
@@ -163,14 +163,14 @@ class PostgreSql final : public Peer, private bus::ClientSink {
     bool busy = false;
     std::uint64_t token = 0;
     std::string key;
-    bool charged = false;  ///< the payment service has answered
-    bool done = false;     ///< the last statement changed a row
+    bool charged = false;  ///< The payment service has responded.
+    bool done = false;     ///< The last statement changed a row.
   };
 
-  // ---- its nodes ----
+  // ---- nodes ----
 
   void start() {
-    // Its user has to get through to the data: this program's own directories lie in each other.
+    // PostgreSQL's user must be able to traverse each of our temporary directories above the data.
     for (std::filesystem::path path = nodes_.folder().path(); is_ours(path); path = path.parent_path())
       ::chmod(path.c_str(), 0711);
     sockets_ = owned_directory("s");
@@ -193,7 +193,7 @@ class PostgreSql final : public Peer, private bus::ClientSink {
     return name.starts_with("gavel-peers.") || name.starts_with("cluster.");
   }
 
-  /// In order: one that is killed leaves a piece of shared memory behind.
+  /// Uses SIGQUIT, because a killed server leaks a shared memory segment.
   void end_nodes() {
     PQfinish(primary_);
     primary_ = nullptr;
@@ -373,7 +373,7 @@ class PostgreSql final : public Peer, private bus::ClientSink {
 
   const Owner owner_;
   ClusterNodes nodes_;
-  std::string sockets_;  ///< a directory
+  std::string sockets_;  ///< The directory of the Unix sockets.
   PGconn* primary_ = nullptr;
   std::unique_ptr<Child> payment_;
   std::string payment_endpoint_;
@@ -381,7 +381,7 @@ class PostgreSql final : public Peer, private bus::ClientSink {
   Completions* completions_ = nullptr;
   std::deque<Buyer> buyers_;
   std::uint64_t purchases_ = 0;
-  std::map<std::string, std::size_t> charges_;  ///< under way: whose, by their keys
+  std::map<std::string, std::size_t> charges_;  ///< Maps the key of each pending charge to an index in buyers_.
   std::unique_ptr<bus::ClientSocket> payments_;
   int wake_ = -1;
   std::atomic<bool> ends_ = false;

@@ -11,7 +11,7 @@ NamedFigures measure_basics(const TargetOptions& options, Duration length,
                             const std::function<NamedFigures(BidsRun&)>& more, std::size_t lots, Amounts amounts) {
   Target target(options);
   const Duration warm_up = std::min<Duration>(length, 500ms);
-  const Duration settle = std::min<Duration>(2 * length, 6s);  // a new cluster hands over, and makes its files
+  const Duration settle = std::min<Duration>(2 * length, 6s);  // A new cluster moves leaders and creates files.
   double idle = 0;
   for (const IdleNode& node : measure_idle(target, settle, length)) idle += node.cpu_percent;
   BidsRun run(target, {.load = {}, .bidding = {.amounts = amounts}, .lots = lots});

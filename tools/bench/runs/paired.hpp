@@ -1,4 +1,4 @@
-// Two kinds of cluster under the same loads, in turns, so that what else the machine does meets both.
+// Compares two kinds of cluster under the same loads. Their runs alternate, so that background noise affects both.
 #pragma once
 
 #include <functional>
@@ -12,13 +12,13 @@ namespace gavel::bench {
 
 using NamedFigures = std::vector<std::pair<std::string, double>>;
 
-/// Idle, at full load, and one bid at a time. `more` goes on with the same auction, or sale of so many `lots`.
+/// Measures a cluster when idle, at full load, and with one bid at a time. It uses a sale if `lots` is not 0, and
+/// otherwise an auction. `more` adds measurements on the same one.
 NamedFigures measure_basics(const TargetOptions& options, Duration length,
                             const std::function<NamedFigures(BidsRun&)>& more = {}, std::size_t lots = 0,
                             Amounts amounts = Amounts::race);
 
-/// A row for each figure: the medians of both sides under the keys of their columns, and the second's ratio to the
-/// first.
+/// Returns a row for each metric, with the median of each side and the ratio of the second to the first.
 cli::Section compare_in_turns(const std::string& name, const cli::Column& first, const cli::Column& second,
                               std::size_t runs,
                               const std::function<NamedFigures(std::size_t run, bool is_second)>& measure);

@@ -75,7 +75,7 @@ Errand Errands::errand_at_this_hour(std::size_t visitor) {
   if (!only_buy_.empty()) return Errand::purchase;
   if (visitors_[visitor].sells) return kSellersDay[state.hour++ % kSellersDay.size()];
   const Errand errand = kBuyersDay[state.hour % kBuyersDay.size()];
-  if (errand != Errand::search && !state.seen) return Errand::search;  // there was nothing yet
+  if (errand != Errand::search && !state.seen) return Errand::search;  // The other requests need an item.
   ++state.hour;
   return errand;
 }

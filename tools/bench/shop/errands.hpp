@@ -1,5 +1,5 @@
-// What the sellers and buyers of a shop ask for, one thing after the other, and what they learn from the answers. Each
-// goes round the same day, beginning at another hour. No I/O.
+// Generates the requests of a shop's sellers and buyers, and processes the responses. Each client repeats a fixed cycle
+// of requests (a "day"), starting at its own offset (its "hour"). It does no I/O.
 #pragma once
 
 #include <array>
@@ -39,11 +39,11 @@ constexpr std::string_view words_for(Errand errand) {
   return kWords[static_cast<std::size_t>(errand)];
 }
 
-/// Somebody who is logged in.
+/// A logged-in seller or buyer.
 struct Visitor {
   shop::Caller by;
   bool sells = false;
-  /// Of a seller.
+  /// Empty for a buyer.
   std::vector<products::ShopItem> items = {};
 };
 
@@ -52,33 +52,33 @@ struct ShopGroups {
   GroupId customers;
 };
 
-/// What sellers and buyers were told of units, to be compared with what the shop has.
+/// The stock changes that the shop confirmed to clients. They are compared with its actual stock afterwards.
 struct ShopLedger {
-  std::int64_t offered = 0;     ///< registered, and added less taken away
-  std::uint64_t bought = 0;     ///< in purchases that are done
-  std::uint64_t uncertain = 0;  ///< commands of which nobody knows whether they changed either
+  std::int64_t offered = 0;     ///< Units that sellers registered or added, minus those that they removed.
+  std::uint64_t bought = 0;     ///< Units in successful purchases.
+  std::uint64_t uncertain = 0;  ///< Commands with an unknown outcome, which may have changed either count.
 };
 
 class Errands {
  public:
-  /// `only_buy`: if there is something in it, buyers do nothing but buy one unit of these after the other.
+  /// If `only_buy` is not empty, every request buys one unit of a random item from it.
   Errands(const ShopGroups& groups, std::vector<Visitor> visitors, ShopLedger& ledger,
           std::vector<products::ShopItem> only_buy = {});
 
   struct Request {
     Errand errand;
     GroupId group;
-    bool command = false;  ///< otherwise a question
+    bool command = false;  ///< False for a query.
     Bytes body;
   };
   Request next(std::size_t visitor);
-  /// Of the request that was made last. A purchase that was accepted has only begun.
+  /// Processes the response to the visitor's last request. An accepted purchase has only started.
   Judged judge(std::size_t visitor, const client::Outcome& outcome);
 
-  /// That was begun last; it goes on until it is over.
+  /// The visitor's latest purchase, which may still be pending.
   const shop::Purchase& purchase(std::size_t visitor) const { return states_[visitor].purchase; }
   products::AskPurchase ask_purchase(std::size_t visitor) const;
-  /// How it ended; nothing: nobody knows.
+  /// Records a purchase's final state. Pass nothing if it is unknown.
   Judged end_purchase(std::optional<shop::PurchaseState> state);
 
  private:
@@ -86,7 +86,7 @@ class Errands {
     std::size_t hour = 0;
     Errand errand = Errand::search;
     std::optional<products::ShopItem> seen;
-    std::int64_t units = 0;  ///< that the last command of a seller offers
+    std::int64_t units = 0;  ///< The change in stock that the seller's last command requested.
     shop::Purchase purchase;
   };
 
@@ -109,7 +109,7 @@ class Errands {
   std::vector<State> states_;
 };
 
-/// Something to sell, the `number`th of that seller.
+/// Generates an item with random keywords and a random price. `number` determines its name and category.
 products::RegisterItem some_item(const shop::Caller& seller, std::size_t number, std::uint32_t units, Random& random);
 
 }  // namespace gavel::bench

@@ -53,7 +53,7 @@ class LogIns {
     const auto reply = outcome.kind == client::OutcomeKind::ok ? wire::decode_any<customers::Reply>(outcome.body)
                                                                : Result<customers::Reply>(fail(outcome.message));
     const bool is_in = reply && std::holds_alternative<customers::SessionNow>(*reply);
-    if (reply && !is_in && steps_[client] != Step::enter) {  // the account is there now, or the session is over
+    if (reply && !is_in && steps_[client] != Step::enter) {  // The account now exists, or its session expired.
       shop::Caller& by = visitors_[client]->by;
       by.session.bytes = bus::random_bytes(shop::kSessionKeyBytes);
       return say(client, Step::enter, desk::Request(desk::Enter{by.account, password(), by.session}));

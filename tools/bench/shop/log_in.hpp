@@ -1,5 +1,5 @@
-// Opens accounts and logs them in, all at once. Argon2id takes 60 ms of a processor for each, and far longer where
-// others compute; so each waits at its gateway: another one would begin anew.
+// Creates accounts and logs them in concurrently. Argon2id needs 60 ms of CPU time for each, and takes far longer on a
+// busy machine. So each client waits for its gateway instead of failing over, which would restart the hashing.
 #pragma once
 
 #include <vector>
@@ -9,7 +9,7 @@
 
 namespace gavel::bench {
 
-/// Who has a session keeps it, if it is not over; the others have the names of accounts that may not be there yet.
+/// A visitor with a valid session keeps it. The others log in, after their accounts are created if necessary.
 void log_in(Target& target, GroupId customers, const std::vector<Visitor*>& visitors);
 
 }  // namespace gavel::bench

@@ -1,5 +1,5 @@
-// Sellers and buyers at work: each has one call under way, and the next begins when it is answered. A purchase is one
-// call, from the order to its end.
+// A closed-loop load of sellers and buyers, each with one request in flight. A purchase counts as one request, from the
+// order until it completes.
 #pragma once
 
 #include <array>
@@ -14,24 +14,24 @@
 namespace gavel::bench {
 
 struct ShopLoadOptions {
-  std::size_t calls = 1000;     ///< of each client
-  Duration most = 60s;          ///< after which nobody begins another one
+  std::size_t calls = 1000;     ///< Requests per client.
+  Duration most = 60s;          ///< No request starts after this time.
   std::size_t connections = 0;  ///< The clients share this many connections. With 0, each has its own.
   bool until_paid = false;      ///< A buyer does not wait until the purchase is also recorded with the customers.
 };
 
 struct ShopFigures {
-  std::array<Latencies, kErrands> errands;  ///< of answered calls
-  /// Of purchases, until they were charged for good; what is left is to record them with the customers.
+  std::array<Latencies, kErrands> errands;  ///< Only requests that got a response.
+  /// The time until each purchase is paid, which excludes recording it in shop/customers.
   Latencies paid;
   std::uint64_t accepted = 0;
-  std::uint64_t refused = 0;  ///< by the shop, or by the payment service
-  std::uint64_t failed = 0;   ///< everything else
-  std::uint64_t moves = 0;    ///< times that a client went to another front node
-  Duration took{};            ///< from the first call to the last answer
-  Duration silence{};         ///< the longest time without any answer
-  bool whole = true;          ///< all calls were made
-  /// Of all nodes, if they are known and none died.
+  std::uint64_t refused = 0;  ///< Refused by the shop or by the payment service.
+  std::uint64_t failed = 0;   ///< Neither accepted nor refused.
+  std::uint64_t moves = 0;    ///< How often a client switched to another gateway.
+  Duration took{};            ///< From the first request to the last response.
+  Duration silence{};         ///< The longest time without any response.
+  bool whole = true;          ///< False if the time limit cut the run short.
+  /// The total for all nodes. Absent if their processes are unknown, or if one was killed.
   std::optional<std::chrono::nanoseconds> node_cpu;
 
   Latencies all() const;
@@ -44,7 +44,7 @@ class ShopLoad {
  public:
   ShopLoad(const CrowdOptions& crowd, const ShopLoadOptions& options, const ShopGroups& groups, Errands& errands);
 
-  /// Once, when half of the calls are answered, or half of the time is over.
+  /// Called once, when half of the requests have completed or half of the time has passed.
   std::function<void()> on_half;
 
   /// Throws cli::Failure{interrupted} on Ctrl-C.
@@ -56,9 +56,9 @@ class ShopLoad {
     Errand errand = Errand::search;
     TimePoint begun = kLongAgo;
     client::CallId call;
-    /// A purchase that has begun, and is not over.
+    /// The client has a pending purchase.
     bool buys = false;
-    TimePoint ask_at = kNever;  ///< how it stands: its event may have been lost with a gateway
+    TimePoint ask_at = kNever;  ///< When to poll the purchase, because a failed gateway may have lost its event.
     TimePoint give_up = kNever;
   };
   std::size_t connection_of(std::size_t client) const { return client % crowd_.size(); }

@@ -10,11 +10,11 @@
 namespace gavel::bench {
 namespace {
 
-/// Where buyers only buy: so many that they seldom want the same.
+/// With --only-buy, there are enough items that buyers rarely compete for one.
 constexpr std::size_t kItems = 1000;
 constexpr std::size_t kAccounts = 10;
 constexpr Duration kToFollow = 30s;
-/// Longer than any fail-over: what is not answered by then has failed.
+/// Longer than any failover, so that a timeout is a real failure.
 constexpr Duration kShopTimeout = 15s;
 
 wire::StatusReport status_of(cli::Connection& connection) {
@@ -57,7 +57,7 @@ ShopRun::Parts ShopRun::parts(const ShopGroups& groups) {
   return parts;
 }
 
-/// Several share a session, which is nobody's connection; `stock` is what there is to buy.
+/// Buyers share kAccounts logins, because a session is not tied to a connection. Sets `stock` to the items for sale.
 std::vector<Visitor> ShopRun::only_buyers(std::size_t count, std::vector<products::ShopItem>& stock) {
   auto visitors = people_.gather(1, std::min(count, kAccounts), {kItems, shop::kMaxUnits});
   stock = visitors.front().items;
@@ -100,7 +100,7 @@ ShopFigures ShopRun::run(const Clients& clients, Death death) {
   return figures;
 }
 
-/// Starts it again, and waits until it has what the others have.
+/// Restarts the node, and waits until it has caught up.
 void ShopRun::bring_back(std::size_t node, const ShopGroups& groups) {
   target_.own()->restart(node);
   cli::Connection other(target_.settings(), target_.own()->endpoint(node == 0 ? 1 : 0));

@@ -1,5 +1,5 @@
-// Runs of a shop: so many sellers and buyers, and a death in the middle of each run, or none. Clients begin at two
-// front nodes, which lead nothing, so that each death is of one thing.
+// Runs the shop benchmark, and can kill a node halfway through each run. Clients first connect to two nodes that lead
+// neither shop group, so that each failure affects only one role.
 #pragma once
 
 #include <functional>
@@ -16,9 +16,9 @@ namespace gavel::bench {
 
 enum class Death : std::uint8_t {
   none,
-  front,    ///< a node to which half of the clients are connected
-  replica,  ///< one that only keeps the products
-  leader    ///< of the products
+  front,    ///< The gateway of half of the clients.
+  replica,  ///< A follower of shop/products.
+  leader    ///< The leader of shop/products.
 };
 inline constexpr std::array<std::string_view, 4> kDeaths{"none", "front", "replica", "leader"};
 
@@ -29,27 +29,27 @@ struct Clients {
 
 struct ShopRunOptions {
   ShopLoadOptions load;
-  /// Buyers do nothing but buy, and sellers nothing at all.
+  /// Buyers send only purchases, and sellers stay idle.
   bool only_buy = false;
   /// The clients connect to the leader of shop/products, instead of to nodes that lead no group.
   bool through_leader = false;
 };
 
-/// What a cluster needs to be like for this.
+/// Configures a temporary cluster for failover, with a payment service.
 void prepare_for_shop(OwnClusterOptions& options);
 
 class ShopRun {
  public:
   ShopRun(Target& target, const ShopRunOptions& options);
 
-  /// How far it is; may be empty.
+  /// An optional callback for progress messages.
   std::function<void(const std::string&)> say;
 
   ShopFigures run(const Clients& clients, Death death);
   ShopPeople::Account account() { return people_.account(); }
 
  private:
-  /// Nodes of an own cluster, by what they do.
+  /// The nodes of a temporary cluster, by role.
   struct Parts {
     std::vector<std::size_t> fronts;
     std::size_t replica = 0;

@@ -84,7 +84,7 @@ ShopPeople::Account ShopPeople::account() {
   Account account{ledger_.offered, 0, 0, ledger_.bought, ledger_.uncertain};
   std::atomic<std::int64_t> left = 0;
   std::atomic<std::int64_t> sold = 0;
-  gather(sellers_.size(), 0, {});  // logged in again, if that is needed
+  gather(sellers_.size(), 0, {});  // The sellers' sessions may have expired.
   for_each(sellers_.size(), [&](cli::Cluster& cluster, std::size_t i) {
     const auto under_way = [](const shop::Purchase& purchase) { return cli::is_under_way(purchase.state); };
     const TimePoint give_up = bus::steady_now() + kUntilCalm;

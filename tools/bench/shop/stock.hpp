@@ -1,5 +1,5 @@
-// What a run needs before the clock starts, and what must hold after it: accounts that are logged in and something to
-// sell; and that what was sold is gone from the stock, and nothing else.
+// Prepares the accounts and items for the shop benchmark. Afterwards, it checks that the stock has decreased by exactly
+// the units that were sold.
 #pragma once
 
 #include <functional>
@@ -13,35 +13,35 @@ namespace gavel::bench {
 
 class ShopPeople {
  public:
-  /// Names of its own for each program that measures: a given cluster keeps them.
+  /// Account names include a random part, because an existing cluster keeps the accounts of earlier benchmarks.
   explicit ShopPeople(Target& target);
 
-  /// What each seller has at first.
+  /// Each seller's initial stock.
   struct Offer {
     std::size_t items = 5;
-    std::uint32_t units = 100;  ///< of each
+    std::uint32_t units = 100;  ///< Per item.
   };
-  /// So many sellers and then so many buyers, all logged in: Argon2id takes 60 ms of a processor for each that is new.
+  /// Returns the sellers followed by the buyers, all logged in. Argon2id needs 60 ms of CPU time for each new one.
   std::vector<Visitor> gather(std::size_t sellers, std::size_t buyers, const Offer& offer);
-  /// What was learned of the items' units since gather().
+  /// The confirmed stock changes of all runs so far.
   ShopLedger& ledger() { return ledger_; }
   ShopGroups groups();
 
   struct Account {
-    std::int64_t offered = 0;  ///< units, as the sellers were told
-    std::int64_t left = 0;     ///< that the shop has
-    std::int64_t sold = 0;     ///< by the sellers' books
-    std::uint64_t bought = 0;  ///< as the buyers were told
+    std::int64_t offered = 0;  ///< Units that the shop confirmed to sellers.
+    std::int64_t left = 0;     ///< Units still in stock.
+    std::int64_t sold = 0;     ///< Units in the sellers' lists of sales.
+    std::uint64_t bought = 0;  ///< Units that the shop confirmed to buyers.
     std::uint64_t uncertain = 0;
 
-    /// What was sold is gone, and nothing else; who was told of a purchase has it.
+    /// Whether the units sold match both the decrease in stock and the confirmed purchases.
     bool holds() const;
   };
-  /// Waits until no purchase is under way.
+  /// Waits for pending purchases before it counts the stock.
   Account account();
 
  private:
-  /// In some threads, each with a connection of its own: `act` is called with each index.
+  /// Calls `act` for each index below `count`, on several threads that each have their own connection.
   void for_each(std::size_t count, const std::function<void(cli::Cluster&, std::size_t)>& act) const;
   void offer_items(std::size_t sellers, const Offer& offer);
   std::string name_of(bool sells, std::size_t number) const;

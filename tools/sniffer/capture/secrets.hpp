@@ -1,5 +1,5 @@
-// Secrets pass between nodes, and go no further: before a frame is shown or recorded, zeros take their place. It keeps
-// its length and its form, so everything else in it reads as before.
+// Overwrites the secrets in a frame with zeros before it is shown or recorded. The frame keeps its length and
+// structure, so that the rest still decodes.
 #pragma once
 
 #include <optional>
