@@ -39,7 +39,7 @@ struct BidEffect {
 
 /// How far outages have moved a lot's closing time from the one that was announced.
 struct OutageDelay {
-  WallTime outage = {};  ///< When the outage began that has added `added`.
+  WallTime outage = {};  ///< The start of the outage that caused `added`.
   Duration added = {};
   WallTime postponed_from = {};  ///< The closing time before a long outage postponed it. 0 if none has.
   GAVEL_FIELDS(outage, added, postponed_from);

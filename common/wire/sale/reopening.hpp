@@ -40,7 +40,7 @@ struct Reopenable {
   GAVEL_FIELDS(lots, skipped, disclosed);
 };
 
-/// For gavel-mail: the timed lots that were reopened and have not ended again.
+/// For gavel-mail: the reopened lots on which a recipient has bid, while they are open or if the recipient lost them.
 struct AskReopened {
   static constexpr std::uint64_t kKind = 6403;
   static constexpr Level kSince = level_of(Feature::site_outages);
