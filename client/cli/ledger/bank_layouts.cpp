@@ -77,8 +77,8 @@ void report_bank_layout(std::string_view verb, const ledger::BankLayout& layout)
 }
 
 void add_bank_layouts(args::Command& noun, Context& context) {
-  SaleCommand(noun, context, list_bank_layouts, "layouts",
-              "List the options and words that imports have stored for each bank", "ledger bank layouts");
+  const SaleCommand layouts(noun, context, list_bank_layouts, "layouts",
+                            "List the options and words that imports have stored for each bank", "ledger bank layouts");
   SaleCommand(noun, context, forget_bank_layout, "forget", "Forget a bank's layout, so that the next import asks again",
               "ledger bank forget 482113")
       .needs("LAYOUT", "An ID from gavel ledger bank layouts");
