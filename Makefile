@@ -206,6 +206,8 @@ quick-sim-tests: deps quick
 	@$(call ctest,build/quick) -L '^(sim|toolchain)$$' -E $(call listed,speed)
 
 release-check: ## run or resume the checks for a release: packages, lintian, the image, large trials, fuzzing and sanitizers (hours; needs root)
+	@test -x "$$GAVEL_RELEASED_BIN/gavel-web" || \
+	  { echo "Cannot test the upgrade. Set GAVEL_RELEASED_BIN to a folder with the programs of the previous release." >&2; exit 1; }
 	@tools/make-parts build/release-check lintian check-package check-image serve-trials \
 	  --ignore-manual model 'house-trials SEEDS=$(SEEDS)' 'fuzz SECONDS=$(or $(SECONDS),120)' asan tsan
 

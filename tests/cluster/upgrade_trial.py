@@ -1,6 +1,6 @@
 """A house of three machines is upgraded as upgrade.md describes. `make serve-trials` runs these tests.
 
-For the upgrade from 1.3.0, set GAVEL_RELEASED_BIN to a folder with all programs of that release. The repository has only
+For the upgrade from 1.4.0, set GAVEL_RELEASED_BIN to a folder with all programs of that release. The repository has only
 `gavel` and `gavel-node` of 1.2.0, which run with today's other programs.
 """
 
@@ -214,7 +214,7 @@ class FromLevel4(UpgradeTest):
         self.upgrade_and_restore(programs, 4)
 
 
-class FromLevel5(UpgradeTest):
+class FromLevel6(UpgradeTest):
     domain = "127.0.0.1"  # The browser resolves no names.
 
     def open_house(self, first: Machine, *others: Machine) -> None:
@@ -268,8 +268,8 @@ class FromLevel5(UpgradeTest):
         machine.ask("cluster verify house/ledger")
 
     def test_three_machines(self) -> None:
-        """from 1.3.0, an open payout run, an imported statement and open pages also survive"""
+        """from 1.4.0, an open payout run, an imported statement and open pages also survive"""
         folder = os.environ.get("GAVEL_RELEASED_BIN")
         if not folder:
-            self.skipTest("set GAVEL_RELEASED_BIN to a folder with the programs of 1.3.0")
-        self.upgrade_and_restore(pathlib.Path(folder).resolve(), 5)
+            self.skipTest("set GAVEL_RELEASED_BIN to a folder with the programs of 1.4.0")
+        self.upgrade_and_restore(pathlib.Path(folder).resolve(), 6)
