@@ -6,6 +6,7 @@ import json
 import pathlib
 import re
 import subprocess
+import time
 import urllib.request
 from typing import Any
 
@@ -300,5 +301,10 @@ class Failures(MailTest):
         for number in "12":
             self.typed("ann", "sale", "watchlist", "--add", f"winter/{number}")
         self.staff("sale", "start", "winter", "--duration", "8h", "--every", "5m")
-        self.skip(7 * 3600 + 60)
+        # A jump of the time is an outage, and a long one postpones the lots that are due within an hour.
+        self.skip(6 * 3600 + 1800)
+        self.staff("sale", "register", "winter", "--bidder", "Smith")
+        time.sleep(15)  # Outages within ten seconds of each other count as one.
+        self.staff("sale", "register", "winter", "--bidder", "Jones")
+        self.skip(1860)
         self.inbox.wait_for(ANN, "2 lots on your watchlist close soon")
