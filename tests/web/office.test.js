@@ -294,7 +294,10 @@ await inHouse({}, async (house, claim) => {
     await submitWithoutResponse(page, '/cancel', { Lot: lot, Reason: 'Returned' });
     await submit(page);
     assert.deepEqual(await admin.post(`${winter}/bill`, {}), { issued: false });
-    await fillIn(page, `Refund: ${number}`, { Amount: '207', Date: new Date(Date.now() - 3 * 86400000).toLocaleDateString('sv') });
+    await Promise.all([
+      fillIn(page, `Refund: ${number}`, { Amount: '207', Date: new Date(Date.now() - 3 * 86400000).toLocaleDateString('sv') }),
+      read(page, 'dialog', 'This date is before the sale').then(() => press(page, 'Confirm')),
+    ]);
     await fillIn(page, `Write off: ${number}`, { Reason: 'Rounding' });
     const { balance, payments } = (await documents()).find(one => one.number === number);
     assert.deepEqual([balance.minor, payments.at(-1).amount], [0, -60]);
