@@ -146,7 +146,7 @@ TEST_CASE("a verified address stays in use until its replacement is verified") {
   AccountGroups house;
   house.sign_up_verified("ann", "ann@example.org");
   house.enter("ann", "new@example.org");
-  CHECK(house.deliver() == Mails{"address_requested to ann@example.org", "verify to new@example.org"});
+  CHECK(house.deliver() == Mails{"verify to new@example.org", "address_requested to ann@example.org"});
   CHECK(house.owner_of("ann@example.org") == "ann");
   CHECK(house.owner_of("new@example.org").empty());
   CHECK(house.person("ann").details.email == "ann@example.org");
