@@ -106,6 +106,9 @@ void ClusterMail::run_sale() {
   } else if (bids_left_ > 0) {
     bid();
   } else if (!std::exchange(ends_, true)) {
+    // Lots keep closing after a buyer's first message has gone out, so that later wins must wait.
+    ++under_way_;
+    world_.timeline.after(Duration(5s), [this] { --under_way_; });
     steps_.push_back(
         {&sale_, wire::encode_as<sale::Command>(sale::Intervene{{}, sale::Action::end, {}, "it is late"})});
     steps_.push_back({&sale_, wire::encode_as<sale::Command>(sale::Archive{true})});
