@@ -191,7 +191,7 @@ TEST_CASE("trouble with the sender's host, domain or mailbox is not blamed on a 
   }
 }
 
-TEST_CASE("a provider that accepts no password is told apart from a wrong password") {
+TEST_CASE("the advice distinguishes a provider that refuses all passwords from a wrong password") {
   for (const char* response : {"550 5.7.30 Not supported", "535 5.7.139 Basic authentication is disabled here",
                                "535 5.7.139 SmtpClientAuthentication is disabled"})
     CHECK_THAT(judge_refusal(SmtpStep::login, response).reason, Contains("a relay or another provider"));
