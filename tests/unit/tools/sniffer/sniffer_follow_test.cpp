@@ -316,6 +316,32 @@ TEST_CASE("an ack that is heard before the order counts, and is told after it") 
                       "committed by 2 of 3 voters", "response ok"}));
 }
 
+TEST_CASE("a trace keeps its order when all of the leader's messages reach the sniffer late") {
+  Followed bus;
+  bus.begin();
+  for (const std::uint64_t uid : {1, 2}) bus.hear(uid, MadeBus::ack(kTerm, 41, 40));
+  bus.pass(100ms);
+  bus.see(bus.call(3, 7, 21, 4));
+  bus.hear(3, MadeBus::batch(MadeBus::ref(3, 9), 21, 4));
+  bus.hear(3, MadeBus::order(kTerm, 40, kTerm, {MadeBus::entry(kTerm, {MadeBus::ref(3, 9)})}, 40));
+  bus.see(bus.answer(3, 7, 41));
+  bus.pass(20s);
+  CHECK(bus.in_order({"client → n3", "ordered at index 41", "ack 41", "ack 41", "committed", "response ok"}));
+}
+
+TEST_CASE("a trace starts with the request when the gateway's messages reach the sniffer late") {
+  Followed bus;
+  bus.begin();
+  bus.hear(3, MadeBus::order(kTerm, 40, kTerm, {MadeBus::entry(kTerm, {MadeBus::ref(1, 9)})}, 40));
+  for (const std::uint64_t uid : {2, 3}) bus.hear(uid, MadeBus::ack(kTerm, 41, 40));
+  bus.pass(100ms);
+  bus.see(bus.call(1, 7, 21, 4));
+  bus.hear(1, MadeBus::batch(MadeBus::ref(1, 9), 21, 4));
+  bus.see(bus.answer(1, 7, 41));
+  bus.pass(20s);
+  CHECK(bus.in_order({"client → n1", "batch n1:9", "ordered at index 41", "ack 41", "committed", "response ok"}));
+}
+
 TEST_CASE("a leader that carries the payload sends itself no batch, and none is missing") {
   Followed bus;
   carried_way(bus, 3);

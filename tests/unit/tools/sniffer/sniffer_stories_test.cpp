@@ -368,6 +368,30 @@ TEST_CASE("an election shows the votes that reach the sniffer before the first r
                                                  "n3: requests a vote for 6.n3", "n2: votes for 6.n3"});
 }
 
+TEST_CASE("an election keeps its order whether the winner's or the voters' messages reach the sniffer late") {
+  for (const bool winner_is_late : {false, true}) {
+    CAPTURE(winner_is_late);
+    Heard bus(find_election);
+    bus.n4_dies();
+    const auto hear_winner = [&bus] {
+      for (const std::uint64_t uid : {1, 2})
+        bus.hear(3, wire::AskVote{kNew, {{}, kOld, Slot{9}, {}}, false, false}, uid);
+      bus.hear(3, MadeBus::entries(MadeBus::order(kNew, 9, kOld, {MadeBus::view(kNew)}, 9)), 1);
+    };
+    if (!winner_is_late) hear_winner();
+    bus.pass(100ms);
+    bus.hear(1, wire::Voted{kNew, false, true, {Uid{1}, kOld, Slot{9}, {}}, kNew}, 3);
+    bus.hear(1, MadeBus::ack(kNew, 10, 9), 3);
+    if (winner_is_late) hear_winner();
+    bus.pass(200ms);
+    CHECK(bus.finder->whole());
+    const auto labels = bus.labels();
+    const auto position = [&labels](const char* label) { return std::ranges::find(labels, label) - labels.begin(); };
+    CHECK(position("n1: votes for 6.n3") < position("n3: leader of 6.n3 from index 10"));
+    CHECK(labels.back().starts_with("n3: committed by 1 of 3 voters and the leader"));
+  }
+}
+
 TEST_CASE("a recovery ends when the member has caught up, though its leader sends it whatever follows") {
   Heard bus(find_recovery);
   bus.hear(2, wire::Fetch{kOld, Slot{21}, false}, 3);
