@@ -33,7 +33,7 @@ class Causes {
       case Kind::vote:
         return c.kind == Kind::ask_vote && c.step.to == e.step.from && c.step.from == e.step.to && c.rank == e.rank;
       case Kind::view:
-        if (c.kind == Kind::vote) return c.decides && c.term == e.term && in_time(c, e);
+        if (c.kind == Kind::vote) return c.decides && c.term == e.term;
         if (c.kind == Kind::answer) return c.step.to == e.step.from && in_time(c, e);
         return is_home(c) && c.term == e.term && came_home_for(c, e);
       case Kind::ack:

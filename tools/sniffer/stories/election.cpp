@@ -262,9 +262,12 @@ void Election::on_unseen_view(const Seen& seen, const wire::Term& term) {
 }
 
 void Election::on_ack(const Seen& seen, const wire::Ack& ack) {
-  if (!began_ || ack.term <= old_.term) return;
+  if (ack.term <= (began_ ? old_.term : before_.term)) return;
   const bool early = !new_term_ || ack.term > *new_term_;  // the order is on its way, from another node
-  if (early && seen.as<wire::Ack>() != nullptr && early_acks_.size() < kEarlyAcks) early_acks_.push_back(seen);
+  if (early && seen.as<wire::Ack>() != nullptr) {
+    if (early_acks_.size() == kEarlyAcks) early_acks_.erase(early_acks_.begin());
+    early_acks_.push_back(seen);
+  }
   if (early || ack.term != *new_term_) return;
   const bool own = by_votes_ && seen.from == new_term_->uid;
   if (!own && ack.durable >= view_ && acked_.insert(seen.from).second) {

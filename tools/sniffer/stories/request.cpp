@@ -16,15 +16,18 @@ constexpr Duration kAcksAfterAnswer = std::chrono::milliseconds(250);
 constexpr Duration kSlowAckWait = std::chrono::seconds(2);
 constexpr Duration kTapWait = std::chrono::seconds(1);
 constexpr Duration kAcksStill = std::chrono::seconds(1);
-/// A hop that was seen still earlier before its cause had another one, which was not seen.
-constexpr Duration kReordered = std::chrono::milliseconds(5);
+/// How late a busy machine can deliver one node's messages. A cause that is seen even later was probably a resend.
+constexpr Duration kReordered = std::chrono::milliseconds(500);
+/// The sniffer may learn of a commit only from the next heartbeat, which must not add to the client's latency.
+constexpr Duration kCommitReordered = std::chrono::milliseconds(5);
 
-/// Not before `cause`, if there is one. The time of the earliest of the kind.
-std::optional<WallTime> follow_from(std::vector<Hop>& hops, Hop::Kind kind, std::optional<WallTime> cause) {
+/// Moves each hop of `kind` that was seen at most `limit` before `cause` to that time. Returns the earliest hop's time.
+std::optional<WallTime> follow_from(std::vector<Hop>& hops, Hop::Kind kind, std::optional<WallTime> cause,
+                                    Duration limit = kReordered) {
   std::optional<WallTime> first;
   for (auto& hop : hops) {
-    if (hop.kind != kind) continue;
-    if (cause && hop.at < *cause && *cause - hop.at <= kReordered) hop.at = *cause;
+    if (hop.kind != kind || (kind == Hop::Kind::answer && !hop.settles)) continue;
+    if (cause && hop.at < *cause && *cause - hop.at <= limit) hop.at = *cause;
     first = first ? std::min(*first, hop.at) : hop.at;
   }
   return first;
@@ -367,7 +370,7 @@ std::vector<Hop> RequestWay::hops() const {
   const auto commit = follow_from(hops, Hop::Kind::commit, order);
   for (const auto last : {Hop::Kind::announced, Hop::Kind::answer}) {
     follow_from(hops, last, order);
-    follow_from(hops, last, commit);
+    follow_from(hops, last, commit, kCommitReordered);
   }
   // The kinds are in the order of cause and effect; all acks that made the commit stand before it.
   std::stable_sort(hops.begin(), hops.end(),
