@@ -20,10 +20,11 @@ Clues::Clues(const Line& line, const Receivables& books) {
   // Some exports have the reference in the column of the name.
   const std::string main_text = line.text + ' ' + line.name;
   const std::string all_text = line.text + ' ' + line.extra_text + ' ' + line.name;
-  named = books.numbers.find(main_text);
+  named = books.numbers.find(main_text, line.day);
   // Unused columns are full of other numbers, which must not spoil an exact one.
   if (!line.extra_text.empty())
-    if (auto more = books.numbers.find(all_text); named.invoices.empty() || (more.is_exact && !more.invoices.empty()))
+    if (auto more = books.numbers.find(all_text, line.day);
+        named.invoices.empty() || (more.is_exact && !more.invoices.empty()))
       named = std::move(more);
   words = word_set(main_text);
   const std::vector<std::string> all_words = words_in(all_text);

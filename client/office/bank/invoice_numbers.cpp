@@ -61,6 +61,16 @@ void add_hits(std::vector<NumberHit>& hits, const CompactText& text, std::size_t
   }
 }
 
+/// Whether the hit is a month and a short year that follow a day.
+bool ends_date_near(Day booked, const CompactText& text, const NumberHit& hit) {
+  constexpr Day kDaysInYear = 366;
+  if (hit.is_exact || hit.begin == 0) return false;
+  std::size_t start = hit.begin - 1;
+  while (!text.starts_word[start]) --start;
+  const auto day = parse_day(std::string_view(text.characters).substr(start, hit.end - start));
+  return day && is_letter(text.characters[hit.begin]) && std::abs(*day - booked) <= kDaysInYear;
+}
+
 }  // namespace
 
 std::uint64_t serial_of(std::string_view number) {
@@ -75,12 +85,13 @@ void InvoiceNumbers::add(const std::string& number, std::size_t invoice) {
   if (!series.characters.empty()) series_[series.characters].emplace(serial_of(number), invoice);
 }
 
-InvoiceNumbers::Found InvoiceNumbers::find(std::string_view text) const {
+InvoiceNumbers::Found InvoiceNumbers::find(std::string_view text, Day booked) const {
   const CompactText compact(text);
   std::vector<NumberHit> hits;
   for (const auto& [name, serials] : series_)
     for (auto at = compact.characters.find(name); at != std::string::npos; at = compact.characters.find(name, at + 1))
       add_hits(hits, compact, at, at + name.size(), serials);
+  std::erase_if(hits, [&](const NumberHit& hit) { return ends_date_near(booked, compact, hit); });
   std::ranges::stable_sort(hits, {}, &NumberHit::begin);
   Found found;
   std::map<std::size_t, bool> is_exact;

@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "client/office/bank/statement.hpp"
+
 namespace gavel::bank {
 
 /// The digits at the end of a number: 7 for "winter-0007".
@@ -21,7 +23,8 @@ class InvoiceNumbers {
   };
 
   void add(const std::string& number, std::size_t invoice);
-  Found find(std::string_view text) const;
+  /// A date within a year of `booked`, such as "14 MAY 27", is not taken for the number may-0027.
+  Found find(std::string_view text, Day booked = 0) const;
 
  private:
   /// By the letters and digits before the serial, and then by the serial.

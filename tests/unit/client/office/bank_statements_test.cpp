@@ -613,8 +613,15 @@ TEST_CASE_METHOD(BankDesk, "bank: staff assign an excess that names several buye
 
 TEST_CASE_METHOD(BankDesk, "bank: a date in the text names no invoice") {
   invoice("may-0027", "Dora", 70);
-  CHECK(proposal("650,,winter-0002 14MAY27") == "match winter-0002");
-  CHECK(proposal("70,,paddle 14 may 27") == "suggestion similar_number may-0027");
+  for (const std::string date : {"14MAY27", "14 MAY 27", "4-May-27"}) {
+    CHECK(proposal("650,,winter-0002 " + date) == "match winter-0002");
+    CHECK(proposal("4,,Interest to " + date) == "unmatched");
+    CHECK(proposals(lines({"70,,may-0027", "-9,,Card " + date})) == Texts{"match may-0027", "debit"});
+  }
+  CHECK(proposal("70,,paddle 14 may 27") == "suggestion amount may-0027");
+  CHECK(proposal("60,,paddle 114 may 27") == "suggestion similar_number may-0027");
+  invoice("may-0031", "Emil", 80);
+  CHECK(proposal("60,,paddle 14 may 31") == "suggestion similar_number may-0031");
   CHECK(proposal("70,,14MAY0027") == "match may-0027");
 }
 
