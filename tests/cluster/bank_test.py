@@ -111,6 +111,8 @@ class Bank(ManualTest):
         (self.directory / "held.csv").write_text(f"Date,Amount,Reference,Helyzet\n{days_ago(1)},220.00,winter-0003,Held\n")
         [held] = self.data("ledger bank import held.csv")
         self.assertEqual((held["status"], held["note"]), ("suggestion", "unknown word in Helyzet: Held"))
+        self.assertEqual(self.statuses("held.csv --booked-word Helyzet=Held --dry-run"), "match")
+        self.assertIn("--booked-word '4=Held'", self.shell("gavel --timeout 30 ledger bank import held.csv --dry-run").stderr)
         typed = self.shell("gavel --timeout 30 sale paid winter-0003 9 --by bank")
         self.assertEqual(typed.returncode, 0, typed.stderr)
         self.assertIn("already has an imported payment of 9.00 EUR", typed.stderr)

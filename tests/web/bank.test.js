@@ -119,6 +119,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await screenshot(page, 'how-to/bank-import');
     await press(page, 'Book the selected lines');
     await shows(page, '#notice', 'Booked: 2.');
+    await shows(page, '.commit', '0 of 1');
     assert.deepEqual(await balances(), [0, 0, 0]);
   });
 
@@ -137,8 +138,27 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(page, 'Book the selected lines');
     await shows(page, '#notice', 'Booked: 1.');
     assert.deepEqual(await balances(), [0, 0, 40]);
+    await shows(page, '.commit', '0 of 1');
+  });
+
+  await claim('a word is stored only if it has its own tick', async () => {
+    const storedWords = async () => (await house.gavel('ledger bank layouts')).flatMap(row => row.booked_words);
+    assert.deepEqual(await storedWords(), []);
+    const [{ payments }] = [await house.gavel('ledger show winter-0002')].flat();
+    await house.gavel(`ledger reverse winter-0002 --reference ${payments.find(one => one.method === 'cash').reference}`);
+    await house.gavel('sale paid winter-0002 20 --by cash');
+    const later = ['70.00,winter-0002,Kész', '40.00,winter-0003,Függő', '-9.90,Account fee,Kész'];
+    await drop(`Date,Amount,Reference,Helyzet\n${later.map(row => `${day},${row}\n`).join('')}`);
+    await shows(page, '.commit', '0 of 2');
+    for (const [word, selected] of [['Függő', '1 of 2'], ['Függő', '0 of 2'], ['Kész', '1 of 2']]) {
+      await page.getByLabel(`“Helyzet: ${word}” always means`).click();
+      await shows(page, '.commit', selected);
+    }
+    await press(page, 'Book the selected lines');
     await shows(page, 'dd', 'Helyzet: Kész');
     await shows(page, '.commit', '0 of 1');
+    assert.deepEqual(await storedWords(), ['Helyzet: Kész']);
+    assert.deepEqual(await balances(), [0, 0, 40]);
     await page.locator('summary', { hasText: 'Columns' }).click();
     assert.equal(await page.getByLabel('Field for column Helyzet').inputValue(), '');
     await page.getByLabel('Field for column Helyzet').selectOption('none');

@@ -7,7 +7,6 @@
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/sale/step_line.hpp"
 #include "client/cli/terminal/question.hpp"
-#include "client/office/bank/stored_layouts.hpp"
 #include "client/office/bank/values.hpp"
 #include "client/sheet/text_file.hpp"
 #include "client/staff/bank_dates.hpp"
@@ -127,10 +126,11 @@ Bytes read_typed_bank_file(const TypedWords& typed) {
 }
 
 bank::StatementFile read_bank_lines(BytesView bytes, const TypedWords& typed, const bank::LedgerView& books) {
-  bank::StatementFile file = staff::read_bank_file(
-      bytes,
-      {typed["--currency"], typed_list(typed, "--map"), typed["--date-order"], typed["--decimal"], typed["--encoding"]},
-      books);
+  bank::StatementFile file =
+      staff::read_bank_file(bytes,
+                            {typed["--currency"], typed_list(typed, "--map"), typed["--date-order"], typed["--decimal"],
+                             typed["--encoding"], typed_list(typed, "--booked-word")},
+                            books);
   if (file.stored_layout) report_bank_layout("unless your options replace it, using", *file.stored_layout);
   if (file.choices.empty()) describe_bank_file(file);
   if (file.problem.empty()) return file;
@@ -204,13 +204,26 @@ void list_suggestion_groups(const std::vector<bank::Proposal>& proposals) {
   for (const auto& [group, numbers] : groups)
     std::cerr << "gavel: " << plural(numbers.size(), "suggestion") << " (" << group.second << "): --accept "
               << (group.first ? joined(numbers, ",") : std::string(bank::kNameAndAmount)) << '\n';
-  if (std::ranges::any_of(proposals, [](const bank::Proposal& one) {
-        return one.status == bank::Status::suggestion && !one.line.unknown_words.empty();
-      }))
-    std::cerr << "gavel: an unknown word may mark a debit, or a transfer that the bank has not booked. Accept its "
-                 "lines only if it means that the money has arrived, because later imports can then trust it. To book "
-                 "just one line, use --assign. To ignore a harmless column, use --map COLUMN=none, or COLUMN=text if "
-                 "it is listed as text\n";
+}
+
+void explain_unknown_words(const std::vector<bank::Proposal>& proposals) {
+  bool has_unknown_word = false;
+  std::set<std::string> words;
+  for (const bank::Proposal& one : proposals) {
+    if (one.status != bank::Status::suggestion || one.line.unknown_words.empty()) continue;
+    has_unknown_word = true;
+    for (const ledger::BankWord& word : one.line.new_words) words.insert(std::to_string(word.column) + '=' + word.word);
+  }
+  if (has_unknown_word)
+    std::cerr << "gavel: an unknown word may mark a debit, or a transfer that the bank has not booked. Accept a "
+                 "line only if its money has arrived. To ignore a harmless column, use --map COLUMN=none, or "
+                 "COLUMN=text if it is listed as text\n";
+  if (!words.empty())
+    std::cerr << "gavel: if a word always means that the money has arrived, confirm it for this and later files:\n";
+  for (std::string word : words) {
+    sheet::replace_all(word, "'", "'\\''");  // Staff paste this line into a shell.
+    std::cerr << "  --booked-word '" << word << "'\n";
+  }
 }
 
 void summarize_bank_lines(const std::vector<bank::Proposal>& proposals) {
@@ -221,6 +234,7 @@ void summarize_bank_lines(const std::vector<bank::Proposal>& proposals) {
     parts.push_back(std::string(words_for(status)) + ": " + std::to_string(count));
   if (!parts.empty()) std::cerr << "gavel: " << plural(proposals.size(), "line") << " (" << joined(parts) << ")\n";
   list_suggestion_groups(proposals);
+  explain_unknown_words(proposals);
   if (counts[bank::Status::suggestion] + counts[bank::Status::recorded] + counts[bank::Status::unmatched] > 0)
     std::cerr << "gavel: to confirm further lines, add --accept LINE or --assign LINE=INVOICE\n";
   if (counts[bank::Status::imported] > 0)
@@ -255,11 +269,9 @@ void refuse_early_matches(std::vector<bank::Proposal>& proposals, const bank::Ch
 }
 
 /// Shows what later imports will no longer ask, before staff confirm this one.
-void announce_bank_layout(const bank::StatementFile& file, std::vector<bank::Proposal> results,
-                          const std::vector<bank::Batch>& batches) {
-  for (const bank::Batch& batch : batches)
-    for (const std::size_t i : batch.proposals) results[i].status = bank::Status::booked;
-  const std::string answers = describe_bank_layout(bank::layout_to_store(file, results).value_or(ledger::BankLayout{}));
+void announce_bank_layout(const bank::StatementFile& file) {
+  if (!file.next_layout || file.next_layout == file.stored_layout) return;
+  const std::string answers = describe_bank_layout(*file.next_layout);
   if (!answers.empty()) std::cerr << "gavel: later imports can reuse these answers without asking: " << answers << '\n';
 }
 
@@ -310,7 +322,7 @@ void import_bank_statement(Context& context, const TypedWords& typed) {
   if (prompts) {
     list_bank_lines(context, proposals);
     explain_bank_dates(proposals, books);
-    announce_bank_layout(file, proposals, batches);
+    announce_bank_layout(file);
     std::size_t count = 0;
     for (const bank::Batch& batch : batches) count += batch.proposals.size();
     confirm(context, "import " + plural(count, "matching or accepted line") + "?");
@@ -339,7 +351,7 @@ void add_ledger_bank(args::Command& ledger, Context& context) {
       "Book the credits of a statement that match invoices. No line is booked twice",
       "ledger bank import december.xml --dry-run\nledger bank import december.xml --accept 3,7 --assign 9=winter-0012\n"
       "ledger bank import december.xml --accept name_and_amount\n"
-      "ledger bank import export.csv --currency GBP --map Memo=text")
+      "ledger bank import export.csv --currency GBP --map Memo=text --booked-word Status=Final")
       .needs("FILE", "CAMT.053, a ZIP file of those, CSV, xlsx or ods, with at most 50,000 lines and 64 MiB")
       .flag("--dry-run", "Show the preview and change nothing")
       .flag("--yes", "Do not prompt for confirmation")
@@ -353,12 +365,14 @@ void add_ledger_bank(args::Command& ledger, Context& context) {
       .takes("--map COLUMN=FIELD",
              "Read a CSV column, by header or position, as one of these fields (repeatable): " +
                  joined(std::vector<std::string>(bank::kFieldNames.begin(), bank::kFieldNames.end())))
+      .takes("--booked-word COLUMN=WORD",
+             "Confirm that this word means that the money has arrived, in this and later files (repeatable)")
       .takes("--date-order ORDER", "Read CSV dates with the day, the month or the year first")
       .one_of({"dmy", "mdy", "ymd"})
       .takes("--decimal MARK", "Read CSV amounts with this decimal mark, or as whole cents")
       .one_of({"comma", "point", "cents"})
       .takes("--encoding NAME", "Read a CSV file in this encoding (default: Unicode or Windows-1252)");
-  for (const char* repeatable : {"--accept", "--assign", "--skip", "--map"})
+  for (const char* repeatable : {"--accept", "--assign", "--skip", "--map", "--booked-word"})
     noun.find_subcommand("import")->find_option(repeatable)->join('\n');
   add_bank_layouts(noun, context);
 }

@@ -5,6 +5,7 @@
 #include "client/office/bank/readers.hpp"
 #include "client/office/bank/values.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/text/text.hpp"
 #include "common/unicode/unicode.hpp"
 
 namespace gavel::bank {
@@ -13,9 +14,10 @@ namespace {
 // These lists have only what is known to be safe. A missing word costs staff a tick, and never books money.
 // The words are spelled as words_in() returns them.
 
+constexpr std::string_view kAccountHeaders = "account konto compte cunta conto rekening kontonummer";
 /// Headers of columns that say who has paid, and from where.
 constexpr std::string_view kPartyHeaders =
-    "account konto compte cunta conto rekening tegenrekening gegenkonto kontonummer kontoname kontobezeichnung "
+    "tegenrekening gegenkonto kontoname kontobezeichnung "
     "bezeichnung auftragskonto iban bic swift blz bank bankname branch product produkt name from who payer payor "
     "payee sender recipient beneficiary originator creditor customer client buyer kunde zahler empfanger partner "
     "counterparty party counter merchant holder owner user kontoinhaber inhaber zahlungsbeteiligter abweichender "
@@ -46,6 +48,10 @@ bool consists_of(std::string_view text, std::string_view wanted, std::string_vie
       return false;
   }
   return has_wanted;
+}
+
+bool is_party_header(std::string_view header) {
+  return consists_of(header, std::string(kAccountHeaders).append(" ").append(kPartyHeaders), "type");
 }
 
 bool is_blank_label(std::string_view text) { return text.empty() || text == "-"; }
@@ -297,9 +303,7 @@ void judge_labels(ColumnEvidence& column, const CsvColumn& given, std::span<cons
   const bool is_kind = consists_of(given.header, kKindHeaders, {});
   // A code can be anything, unlike an ID, a rate or a fee.
   const bool is_incidental = column.is_incidental && !letters_in(given.header).ends_with("code");
-  if (!mentions_status && !is_kind &&
-      (is_incidental || column.is_original || consists_of(given.header, kPartyHeaders, "type")))
-    return;
+  if (!mentions_status && !is_kind && (is_incidental || column.is_original || is_party_header(given.header))) return;
   column.has_labels = true;
   if (!mentions_status && (field == Field::text || has_free_text(column, body, house))) return;
   column.may_be_sign = true;
@@ -311,6 +315,22 @@ bool resembles_signs(const ColumnEvidence& column, std::size_t rows) {
   return column.may_be_sign && std::ranges::none_of(column.values, is_method_label) &&
          !std::ranges::all_of(column.values, is_credit_label) &&
          (rows > column.values.size() || std::ranges::all_of(column.values, is_one_word));
+}
+
+bool is_account_label(std::string_view text) { return consists_of(text, kAccountHeaders, "name no nr number"); }
+
+Result<ledger::BankWord> parse_booked_word(const CsvLayout& layout, const std::string& text) {
+  const std::size_t equals = text.find('=');
+  if (equals == std::string::npos || equals + 1 == text.size())
+    return fail("invalid word " + gavel::quoted(text) + ": expected COLUMN=WORD, or COLUMN=- for an empty cell");
+  const auto mapping = parse_mapping(layout, text.substr(0, equals) + "=none");
+  if (!mapping) return fail(mapping.error().message);
+  const std::string word = stored_form(text.substr(equals + 1));
+  if (!may_mean_booked(word) || mentions_refund(layout.columns[mapping->column].header))
+    return fail(gavel::quoted(text) +
+                " cannot be confirmed for all lines, because it may mark pending, refunded or outgoing money. Accept "
+                "single lines instead");
+  return ledger::BankWord{static_cast<std::uint32_t>(mapping->column + 1), word};
 }
 
 void add_stored_words(CsvLayout& layout, const std::vector<sheet::SheetRow>& rows, const ReadOptions& options) {

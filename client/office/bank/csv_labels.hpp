@@ -22,4 +22,10 @@ void add_stored_words(CsvLayout& layout, const std::vector<sheet::SheetRow>& row
 /// Finds the labels of each credit that nothing explains.
 LabelFindings check_labels(const TableEvidence& table, const CsvLayout& layout, const AmountReading& reading);
 
+/// Reads one of ReadOptions::booked_words. Fails for a known mark of pending, refunded or outgoing money.
+Result<ledger::BankWord> parse_booked_word(const CsvLayout& layout, const std::string& text);
+
+/// True for a label such as "Account number".
+bool is_account_label(std::string_view text);
+
 }  // namespace gavel::bank

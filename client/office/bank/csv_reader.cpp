@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 #include <span>
+#include <utility>
 
 #include "client/office/bank/csv_choices.hpp"
 #include "client/office/bank/csv_evidence.hpp"
@@ -66,6 +67,19 @@ std::optional<std::string> iban_in_title(std::string text) {
       text.size() > 4 && is_letter(text[0]) && is_letter(text[1]) && is_digit(text[2]) && is_digit(text[3]);
   if (!starts_like_one || people::is_mistyped_iban(text)) return {};
   return text;
+}
+
+/// The account number in a title such as "Account number: 12-345678", or in the cell after such a label.
+std::optional<std::string> account_in_title(const sheet::SheetRow& row) {
+  constexpr std::size_t kMinAccountDigits = 4;
+  bool follows_label = false;
+  for (const std::size_t column : row.cells.filled())
+    for (std::string part : sheet::split_at(row.cells.text(column), ":/,()")) {
+      if (!std::exchange(follows_label, !has_digit(part) && is_account_label(part))) continue;
+      std::erase_if(part, [](char c) { return !is_digit(c); });
+      if (part.size() >= kMinAccountDigits) return part;
+    }
+  return {};
 }
 
 /// An account's lines, with the balance after each of them.
@@ -148,6 +162,8 @@ class CsvStatementReader {
       for (const std::size_t column : row.cells.filled())
         for (const std::string& part : sheet::split_at(row.cells.text(column), ":/,()"))
           if (const auto iban = iban_in_title(part)) file_.accounts.insert(*iban);
+    for (const sheet::SheetRow& row : titles_)
+      if (const auto number = account_in_title(row); number && file_.accounts.empty()) file_.accounts.insert(*number);
   }
 
   Result<void> read(const ReadOptions& options, const HouseFacts& house) {

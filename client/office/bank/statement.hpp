@@ -105,6 +105,8 @@ struct ReadOptions {
   std::string date_order = {};            ///< "dmy", "mdy" or "ymd".
   std::string decimal_mark = {};          ///< "comma", "point", or "cents" for whole minor units.
   std::string encoding = {};
+  std::vector<std::string> booked_words =
+      {};  ///< Each is COLUMN=WORD, for a word that means that the money has arrived.
   StoredAnswers stored = {};
 };
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "client/office/bank/csv_layout.hpp"
+#include "client/office/bank/csv_labels.hpp"
 #include "client/office/bank/readers.hpp"
 #include "client/office/bank/stored_answers.hpp"
 #include "client/office/bank/values.hpp"
@@ -68,6 +68,18 @@ std::uint32_t new_layout_id(const BankLayout& layout, const std::vector<BankLayo
   return id;
 }
 
+/// The words that staff confirm now apply to this file just as they will to later ones.
+Result<void> add_confirmed_words(ReadOptions& options, const sheet::Sheet& table) {
+  if (options.booked_words.empty()) return {};
+  const CsvLayout layout = detect_layout(table.lines);
+  for (const std::string& text : options.booked_words) {
+    const auto word = parse_booked_word(layout, text);
+    if (!word) return fail(word.error().message);
+    options.stored.booked_words.push_back(*word);
+  }
+  return {};
+}
+
 class LayoutFinder {
  public:
   LayoutFinder(const TableSource& source, const ReadOptions& given, const HouseFacts& house)
@@ -114,8 +126,10 @@ class LayoutFinder {
     HouseFacts house = house_;
     // Like the house's currency, a stored one does not apply to a file that hints at another.
     if (!house.currency && uses_its_currency) house.currency = currency_in(stored.currency);
-    const ReadOptions options = with_stored_answers(given_, stored, *table);
+    ReadOptions options = with_stored_answers(given_, stored, *table);
+    const auto confirmed = add_confirmed_words(options, *table);
     StatementFile file = read_checked_table(*table, options, house);
+    if (file.problem.empty() && !confirmed) file.problem = confirmed.error().message;
     if (!file.problem.empty()) return file;
     if (stored.id == 0 && file.may_be_in_cents)
       file.remarks.emplace_back(
@@ -131,6 +145,7 @@ class LayoutFinder {
     next.columns = options.columns;
     // That no word marks a debit is known only for the words of this file.
     std::erase_if(next.columns, [](const std::string& mapping) { return mapping.ends_with("=sign:+"); });
+    add_entries(next.booked_words, options.stored.booked_words);
     add_entries(next.credit_words, file.credit_words);
     next.date_order = options.date_order;
     next.decimal_mark = options.decimal_mark;
@@ -154,22 +169,8 @@ std::optional<BankLayout> layout_to_store(const StatementFile& file, const std::
   const auto is_in_ledger = [](const Proposal& one) {
     return one.status == Status::booked || one.status == Status::linked || one.status == Status::imported;
   };
-  if (!file.next_layout || std::ranges::none_of(results, is_in_ledger)) return {};
-  std::vector<ledger::BankWord> confirmed;
-  for (const Proposal& one : results)
-    if (one.reason == Reason::unknown_word && one.status == Status::booked) add_entries(confirmed, one.line.new_words);
-  // If staff leave out a line that has no other doubt, they have confirmed single transfers and not their words.
-  std::vector<ledger::BankWord> declined;
-  for (const Proposal& one : results)
-    if (one.reason == Reason::unknown_word && one.status == Status::suggestion &&
-        std::ranges::all_of(one.line.new_words,
-                            [&](const auto& word) { return std::ranges::count(confirmed, word) > 0; }))
-      add_entries(declined, one.line.new_words);
-  for (const ledger::BankWord& word : declined) std::erase(confirmed, word);
-  BankLayout layout = *file.next_layout;
-  add_entries(layout.booked_words, confirmed);
-  if (file.stored_layout == layout) return {};
-  return layout;
+  if (file.next_layout == file.stored_layout || std::ranges::none_of(results, is_in_ledger)) return {};
+  return file.next_layout;
 }
 
 }  // namespace gavel::bank

@@ -25,10 +25,14 @@ struct BankImportRequest {
   std::vector<std::uint32_t> accept = {};
   std::vector<std::uint32_t> skip = {};
   std::string confirm = {};
-  GAVEL_FIELDS(file, currency, columns, date_order, decimal_mark, encoding, assign, accept, skip, confirm);
-  static constexpr FieldNote kNotes[]{{"file", "CAMT.053, a ZIP file of those, CSV, xlsx or ods, in base64"},
-                                      {"columns", "Corrects the columns of a CSV file, such as 3=amount"},
-                                      {"confirm", "The preview's fingerprint. Without it, nothing is booked"}};
+  std::vector<std::string> booked_words = {};
+  GAVEL_FIELDS(file, currency, columns, date_order, decimal_mark, encoding, assign, accept, skip, confirm,
+               booked_words);
+  static constexpr FieldNote kNotes[]{
+      {"file", "CAMT.053, a ZIP file of those, CSV, xlsx or ods, in base64"},
+      {"columns", "Corrects the columns of a CSV file, such as 3=amount"},
+      {"booked_words", "Words that mean that the money has arrived, such as 4=Final. Booking stores them"},
+      {"confirm", "The preview's fingerprint. Without it, nothing is booked"}};
 };
 
 struct BankColumn {
@@ -68,12 +72,14 @@ struct BankPreviewLine {
   std::string unknown_words = {};
   std::string moved_to = {};
   std::string before_sale = {};
+  std::vector<ledger::BankWord> new_words = {};
   GAVEL_FIELDS(line, date, amount, name, text, status, reason, refusal, invoices, group, extra_text, unknown_words,
-               moved_to, before_sale);
+               moved_to, before_sale, new_words);
   static constexpr FieldNote kNotes[]{
       {"group", "For a suggestion: name_and_amount if both agree, or else its reason"},
       {"moved_to", "The first open day, on which a line of the closed period is booked"},
       {"before_sale", "The day of the sale, if the line is dated before it"},
+      {"new_words", "The unknown words that booked_words can confirm"},
       {"extra_text", "From unused columns and continuation rows"},
       {"unknown_words", "The cells that may mark this credit as a debit or as not booked"}};
 };
@@ -135,14 +141,16 @@ BankPreviewLine bank_preview_line(std::size_t number, const bank::Proposal& prop
   shown.group = group_of(proposal);
   shown.extra_text = line.extra_text;
   shown.unknown_words = line.unknown_words;
+  shown.new_words = line.new_words;
   return shown;
 }
 
 BankPreview import_bank_file(TaskCall& call, const BankImportRequest& request) {
   const bank::LedgerView books = must(staff::read_ledger_view(call.cluster));
-  bank::StatementFile file = staff::read_bank_file(
-      call.file, {request.currency, request.columns, request.date_order, request.decimal_mark, request.encoding},
-      books);
+  bank::StatementFile file = staff::read_bank_file(call.file,
+                                                   {request.currency, request.columns, request.date_order,
+                                                    request.decimal_mark, request.encoding, request.booked_words},
+                                                   books);
   BankPreview preview{
       .problem = file.problem, .remarks = file.remarks, .warnings = file.warnings, .layout = file.stored_layout};
   for (const bank::ReadingChoice& choice : file.choices) {

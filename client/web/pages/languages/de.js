@@ -1495,8 +1495,12 @@ export default {
   'Forget': 'Verwerfen',
   'Forget this layout': 'Dieses Format verwerfen',
   'Search for invoice numbers': 'Nach Rechnungsnummern durchsuchen',
-  'If you book every line below, later imports can accept this word without asking. For an exception, choose “Assign” instead. If the column is harmless, open “Columns” and choose “Do not import”, or “Payment reference” if it is read as that.':
-    'Wenn Sie alle folgenden Zeilen buchen, können spätere Importe dieses Wort ohne Rückfrage annehmen. Für eine Ausnahme wählen Sie stattdessen „Zuordnen“. Ist die Spalte unbedenklich, wählen Sie unter „Spalten“ „Nicht importieren“, oder „Verwendungszweck“, falls sie so gelesen wird.',
+  'Unknown words': 'Unbekannte Wörter',
+  '“{0}” always means that the money has arrived': '„{0}“ bedeutet immer, dass das Geld eingegangen ist',
+  'When you book, Gavel stores the ticked words for all staff and no longer asks about them.':
+    'Beim Buchen speichert Gavel die angekreuzten Wörter für das ganze Team und fragt nicht mehr nach ihnen.',
+  'Confirming a line applies only to that line. If the column is harmless, open “Columns” and choose “Do not import”, or “Payment reference” if it is read as that.':
+    'Die Bestätigung einer Zeile gilt nur für diese Zeile. Ist die Spalte unbedenklich, wählen Sie unter „Spalten“ „Nicht importieren“, oder „Verwendungszweck“, falls sie so gelesen wird.',
   'The stored layout does not settle this file. Your choice will also apply to later files, for all staff.':
     'Das gespeicherte Format klärt diese Datei nicht. Ihre Wahl gilt auch für spätere Dateien und für das ganze Team.',
   'Saved in this browser': 'In diesem Browser gespeichert',

@@ -110,6 +110,7 @@ const noOptions = () => ({
   decimal_mark: '',
   encoding: '',
   columns: /** @type {string[]} */ ([]),
+  booked_words: /** @type {string[]} */ ([]),
 });
 
 /** What a tick refers to. A line loses its tick when its proposal changes. @param {Line} line */
@@ -274,6 +275,7 @@ class BankImport {
       );
       this.layoutProblem = layout_problem;
       if (!layout) saveInBrowser(preview, this.options);
+      else if (!layout_problem) this.options.booked_words = [];
     } catch (error) {
       report(error);
     }
@@ -380,6 +382,32 @@ class BankImport {
     );
   }
 
+  /** Staff confirm a word separately from its lines, because it also books later files. @param {Api['BankPreview']} preview */
+  unknownWords({ lines, columns }) {
+    const chosen = this.options.booked_words;
+    const offered = lines.flatMap(line => (line.status === 'suggestion' ? line.new_words : []));
+    const words = [...new Set([...chosen, ...offered.map(one => `${one.column}=${one.word}`)])].sort();
+    if (!words.length) return null;
+    const box = (/** @type {string} */ word) => {
+      const checked = chosen.includes(word);
+      const booked_words = checked ? chosen.filter(one => one !== word) : [...chosen, word];
+      const onChange = () => this.update({ ...this.options, booked_words }).catch(report);
+      const shown = word.replace(/^(\d+)=/, (_, column) => `${columns[column - 1]?.header || column}: `);
+      return h(
+        'label.check',
+        { key: word },
+        h('input', { type: 'checkbox', checked, onChange }),
+        t('“{0}” always means that the money has arrived', shown),
+      );
+    };
+    return section(
+      t('Unknown words'),
+      null,
+      h('p.cap', null, t('When you book, Gavel stores the ticked words for all staff and no longer asks about them.')),
+      words.map(box),
+    );
+  }
+
   /** @param {Line[]} lines @param {string} [label] */
   tickBox(lines, label) {
     const checked = lines.every(line => this.isTicked(line));
@@ -452,7 +480,7 @@ class BankImport {
             'p.cap',
             null,
             t(
-              'If you book every line below, later imports can accept this word without asking. For an exception, choose “Assign” instead. If the column is harmless, open “Columns” and choose “Do not import”, or “Payment reference” if it is read as that.',
+              'Confirming a line applies only to that line. If the column is harmless, open “Columns” and choose “Do not import”, or “Payment reference” if it is read as that.',
             ),
           ),
         list.paged(members, some => this.table(title, some)),
@@ -548,6 +576,7 @@ class BankImport {
               action(t('Import options'), () => this.editOptions()),
             ),
           preview.columns.length > 0 && this.columns(preview),
+          this.unknownWords(preview),
           !preview.problem && [this.lines(preview.lines), this.footer(preview)],
         ],
       ),

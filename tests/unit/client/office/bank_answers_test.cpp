@@ -78,6 +78,8 @@ TEST_CASE_METHOD(Bookkeeper, "stored layouts: another currency, account or shape
   const std::vector<std::pair<std::string, std::string>> pairs{
       {plain, "Date,Amount\n03/11/2026,5 USD\n"},
       {plain, "IBAN: DE89 3704 0044 0532 0130 00\n" + plain},
+      {"Account number: 12-345678\n" + plain, "Account number: 12-345679\n" + plain},
+      {"Konto:,****1234\n" + plain, "Konto:,****5678\n" + plain},
       {"Rekening,Date,Amount\nNL1,03/11/2026,5\n", "Rekening,Date,Amount\nNL2,03/11/2026,5\n"},
       {"03/11/2026,5.00,Vase\n", "03/11/2026,Vase,5.00\n"}};
   for (const auto& [ours, theirs] : pairs) {
@@ -137,9 +139,10 @@ TEST_CASE_METHOD(Bookkeeper, "stored layouts: a word for debits does not make ev
 
 TEST_CASE_METHOD(Bookkeeper, "stored layouts: a confirmed word explains only itself, and an ignored column all words") {
   const std::string top = "Date,Amount,Text,X\n1.12.2026,5,Vase,";
-  book(top + "Kész\n1.12.2026,7,Rug,Kész\n", {}, 3);
-  CHECK(last(top + "Kész") == "12-01 5.00 X: Kész");
-  book(top + "Kész");
+  const ReadOptions confirmed{.booked_words = {"x=Kész"}};
+  CHECK(last(top + "Kész", confirmed) == "12-01 5.00");
+  CHECK(read(top + "Kész", confirmed).lines.at(0).key == read(top + "Kész").lines.at(0).key);
+  book(top + "Kész", confirmed);
   CHECK(last(top + "Kész") == "12-01 5.00");
   CHECK(last(top + "Ke\u0301sz") == "12-01 5.00");
   CHECK(last(top + "Függő") == "12-01 5.00 X: Függő");
@@ -147,6 +150,28 @@ TEST_CASE_METHOD(Bookkeeper, "stored layouts: a confirmed word explains only its
   book(top + "Kész", mapped({"4=none"}));
   CHECK(last(top + "Függő") == "12-01 5.00");
   CHECK(read(top + "may-0001").lines.at(0).extra_text.empty());
+}
+
+TEST_CASE_METHOD(Bookkeeper, "stored layouts: accepting a line does not confirm its word") {
+  const std::string csv = "Date,Amount,Status\n1.12.2026,5,Függő\n";
+  book(csv);
+  CHECK(last(csv) == "12-01 5.00 Status: Függő");
+}
+
+TEST_CASE_METHOD(Bookkeeper, "stored layouts: a malformed word, or a mark of missing money, cannot be confirmed") {
+  const auto confirm = [this](const std::string& word) {
+    return last("Date,Amount,X,Disputed\n1.12.2026,5,Kész,true\n", {.booked_words = {word}});
+  };
+  for (const char* word : {"X=Pending", "X=Refunded", "X=Debit", "Disputed=true"})
+    CHECK_THAT(confirm(word), Catch::Contains("cannot be confirmed"));
+  for (const char* word : {"Kész", "X="}) CHECK_THAT(confirm(word), Catch::Contains("expected COLUMN=WORD"));
+  CHECK_THAT(confirm("5=Kész"), Catch::Contains("no column"));
+}
+
+TEST_CASE_METHOD(Bookkeeper, "stored layouts: a title's other numbers do not count as the account") {
+  const std::string rest = "\nAccount: 12345678\nDate,Amount\n03/11/2026,5\n";
+  book("Statement number: 1001\nAccount balance: 1500" + rest, {.date_order = "dmy"});
+  CHECK(last("Statement number: 1002\nAccount balance: 2500" + rest) == "11-03 5.00");
 }
 
 TEST_CASE_METHOD(Bookkeeper, "stored layouts: accepting a pending or refunded row approves no later one") {
