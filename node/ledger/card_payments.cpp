@@ -455,7 +455,15 @@ class Cards::State {
         if (is_valid(refund)) record(one, refund);
       for (const auto& dispute : status.disputes)
         if (is_valid(dispute)) record(one, dispute);
+      if (has(context.level, Feature::closed_periods)) flag_blocked_refund(context, one.row, status);
     });
+  }
+
+  /// A dispute blocks the refund of a cancelled purchase. If the house wins, it owes money that no invoice shows.
+  void flag_blocked_refund(const Context& context, PaymentRow& row, const payment::Status& status) const {
+    const bool has_won = std::ranges::count(status.disputes, DisputeState::won, &payment::DisputeStatus::state) > 0;
+    if (has_won && status.ended && row.document.empty() && refundable(context, row) > 0)
+      row.flags |= bit_of(Flag::refund_failed);
   }
 
   /// Money has arrived of which the ledger did not know.

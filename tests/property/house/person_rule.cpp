@@ -69,7 +69,8 @@ void check_demands(World& world, const Papers& papers) {
   }
 }
 
-/// A purchase that expires while its card is charged gets a refund instead of an invoice.
+/// A purchase that expires while its card is charged gets a refund instead of an invoice, unless a dispute
+/// withholds the money.
 bool is_of_expired_purchase(const World& world, const Papers& papers, const payment::Entry& card) {
   const auto is_cancellation = [&card](const auto& refund) {
     return refund.status.key == payment::whole_refund_key(card.key);
@@ -77,16 +78,19 @@ bool is_of_expired_purchase(const World& world, const Papers& papers, const paym
   const auto books_it = [&card](const Paper& one) {
     return std::ranges::count(one.payments, card.key, &ledger::Payment::reference) > 0;
   };
-  return world.orders.contains(card.key) && std::ranges::any_of(card.details.refunds, is_cancellation) &&
+  const bool is_blocked = card.state == payment::State::undone && !card.details.disputes.empty();
+  return world.orders.contains(card.key) &&
+         (is_blocked || std::ranges::any_of(card.details.refunds, is_cancellation)) &&
          std::ranges::none_of(papers, books_it);
 }
 
-/// No document shows the money of such a purchase, so staff must be alerted if its refund fails.
+/// No document shows the money of such a purchase, so staff must be alerted until it is refunded.
 void check_expired_purchase(World& world, const payment::Entry& card) {
-  if (card.details.refunds.back().status.state != payment::RefundState::failed) return;
+  const auto& refunds = card.details.refunds;
+  if (!refunds.empty() && refunds.back().status.state != payment::RefundState::failed) return;
   const auto listed = world.client.ask<cards::Question>(ServiceKind::ledger, cards::AskCardPayments{card.key, true});
   if (listed.as<cards::CardPayments, cards::Answer>().payments.empty())
-    world.violated(Rule::person, "the failed refund of " + card.key + " is not flagged");
+    world.violated(Rule::person, "the missing refund of " + card.key + " is not flagged");
 }
 
 /// Compares the money that really moved with the payments on the human's documents.

@@ -203,6 +203,20 @@ TEST_CASE("cards: a payment that a restore lost is booked once, and flagged if t
   CHECK(cards::is_excess(room.card()) == pays_again);
 }
 
+TEST_CASE("cards: from level 7, a cancelled purchase whose dispute the house wins is flagged until it is refunded") {
+  CardRoom room(GENERATE(6U, 7U));
+  room.status = {"purchase#1", "ann", "", {room.total, room.statements().at(0).document.currency}};
+  room.status.ended = true;
+  room.report_dispute(payment::DisputeState::open);
+  CHECK(room.card().flag == cards::Flag::disputed);
+  room.report_dispute(payment::DisputeState::won);
+  CHECK(room.card().flag == (room.level == 6 ? cards::Flag::none : cards::Flag::refund_failed));
+  REQUIRE(room.accepts(cards::RefundCard{room.status.key}));
+  room.report();
+  CHECK(room.card().refunds.at(0).amount == room.total);
+  CHECK(room.card().flag == cards::Flag::none);
+}
+
 TEST_CASE("cards: a payment with an unknown key pays no invoice until staff assign it") {
   CardRoom room;
   room.status = {
