@@ -67,9 +67,23 @@ class BuyerSalesReader {
       if (extra.party.key == buyer_) extra.party.tax_exemption = ask_.tax_exemption;
     auto due = invoices_due(books, one.bidders.size() == 1 ? one.bidders.front().paddle : 0, {});
     if (!due) return tl::unexpected(due.error());
+    if (one.bidders.size() > 1) keep_billable(*due, books, one.bidders);
     for (Document& draft : *due)
       if (draft.party.key == buyer_) one.drafts.push_back(for_recipient(std::move(draft)));
     return {};
+  }
+
+  /// The desk bills the buyer's current paddles, and must not wait for a draft that this never issues. After a restore,
+  /// the whole sale's drafts can include some for a paddle that the buyer has lost.
+  void keep_billable(std::vector<Document>& drafts, const Books& books, const std::vector<SaleParty>& bidders) const {
+    const auto is_for_lost_paddle = [&](const Document& draft) {
+      return draft.party.key == buyer_ && std::ranges::count(bidders, draft.paddle, &SaleParty::paddle) == 0;
+    };
+    if (std::erase_if(drafts, is_for_lost_paddle) == 0) return;
+    for (const SaleParty& bidder : bidders)
+      for (Document& draft : invoices_due(books, bidder.paddle, {}).value_or(std::vector<Document>()))
+        if (is_for_lost_paddle(draft) && std::ranges::count(drafts, draft) == 0)
+          drafts.insert(drafts.begin(), std::move(draft));
   }
 
   bool concerns_desk(const BuyerSale& one, const SaleState& state) const {

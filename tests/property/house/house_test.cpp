@@ -58,12 +58,11 @@ void check_catches(Rule rule, Mistake bug, const std::string& symptom, const Foc
 }
 
 /// Replays a seed that once found a fault, and returns its story. The story must contain `steps` in order, which
-/// proves that the seed still reaches its case. The steps are checked at a released level, because a new rule at the
+/// proves that the seed still reaches its case. The steps are checked at a fixed level, because a new rule at the
 /// current level can send a seed another way. The seed must pass at both levels.
-std::string replay_case(Options options, std::initializer_list<std::string_view> steps) {
-  constexpr Level kLevelOfCases = 5;
-  CHECK(run(options).failure == "");
-  options.level = kLevelOfCases;
+std::string replay_case(Options options, std::initializer_list<std::string_view> steps, Level level = 5) {
+  if (level != options.level) CHECK(run(options).failure == "");
+  options.level = level;
   options.prints_ledger = true;
   const Report report = run(options);
   CHECK(report.failure == "");
@@ -76,6 +75,11 @@ std::string replay_case(Options options, std::initializer_list<std::string_view>
     position += step.size();
   }
   return report.story;
+}
+
+/// The options of the main test, whose seeds GAVEL_HOUSE_SEEDS selects.
+Options with_all_actions(std::uint64_t seed) {
+  return {.seed = seed, .draws_bookkeeping = true, .draws_payout_risks = true, .draws_closings = true};
 }
 
 /// The text of one document in the ledger that ends a story. Its lines are indented.
@@ -94,8 +98,7 @@ TEST_CASE("every cent reaches the right person, whatever staff, visitors and job
   std::map<std::string, int> successes;
   int failures = 0;
   for (std::uint64_t seed = first; seed <= last; ++seed) {
-    const Report report =
-        run({.seed = seed, .draws_bookkeeping = true, .draws_payout_risks = true, .draws_closings = true});
+    const Report report = run(with_all_actions(seed));
     for (const auto& [name, count] : report.successes) successes[name] += count;
     if (seed % 100 == 0) std::cout << "reached seed " << seed << " of " << last << std::endl;
     if (first == last || (!report.failure.empty() && failures == 0)) std::cout << report.story;
@@ -152,6 +155,22 @@ TEST_CASE("the cashier deducts a discount that is on another paddle of the buyer
                                          "\nthe cashier bills person:4 (2) in spring",
                                          "\ninvoice spring-0004 to person:4 (2) (person:4, 'Cleo Miller', paddle 3)"});
   CHECK_THAT(document_in(story, "invoice spring-0004"), Catch::Contains("discount for Cleo"));
+}
+
+TEST_CASE("staff are alerted when a dispute blocks the refund of an expired purchase") {
+  const std::string story =
+      replay_case(with_all_actions(448),
+                  {"buys vase 1 in purchase-11\nit is ", "\nthe bank reports 'dispute' for purchase-11#1"}, 7);
+  CHECK_THAT(story, !Catch::Contains("made purchase-11#1"));
+}
+
+TEST_CASE("the cashier checks out a buyer of two paddles after a restore has given their third to someone else") {
+  replay_case(
+      with_all_actions(579),
+      {"\nstaff confirm the bidder Bob (name guest5) of winter as Bob (account Miller)",
+       "\nan operator restores winter", "\nCleo (person:1) registers for winter at the desk, and has paddle 3",
+       "\nthe cashier bills Miller in winter\nthe cashier bills jones in winter", "\nBob (name jones) pays 118.31 EUR"},
+      7);
 }
 
 TEST_CASE("a run ends the same whether or not new leaders start from snapshots") {
