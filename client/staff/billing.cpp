@@ -240,9 +240,10 @@ std::vector<UnconfirmedVat> unconfirmed_vat_in(const Statements& statements) {
   std::vector<UnconfirmedVat> found;
   for (const auto& [document, credited, payments] : statements)
     if (const sale::Amount tax = ledger::unconfirmed_vat_of(document); tax != 0)
-      found.push_back({.person = document.party.person,
+      found.push_back({.person = document.party.key.is_set() ? document.party.key.person : document.party.person,
                        .name = ledger::display_name(document.party),
-                       .tax = {tax, document.currency}});
+                       .tax = {tax, document.currency},
+                       .omitted = document.party.vat_id.empty()});
   return found;
 }
 

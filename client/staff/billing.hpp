@@ -47,12 +47,13 @@ struct Settled {
 cli::ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,
                                         const StepProgress& progress = {});
 
-/// VAT that a settlement pays out only because of a VAT ID, which consignors can enter themselves.
+/// VAT that a settlement pays out or omits only because of a VAT ID, which consignors can enter and remove.
 struct UnconfirmedVat {
   std::uint64_t person = 0;
   std::string name = {};
   Money tax = {};
-  GAVEL_FIELDS(person, name, tax);
+  bool omitted = false;
+  GAVEL_FIELDS(person, name, tax, omitted);
 };
 std::vector<UnconfirmedVat> unconfirmed_vat_in(const Statements& statements);
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "common/sale/charges.hpp"
+
 namespace gavel::ledger {
 namespace {
 
@@ -23,10 +25,13 @@ std::optional<bool> vat_choice_for(const VatChoices& choices, const Party& consi
 }
 
 Amount unconfirmed_vat_of(const Document& document) {
-  if (document.kind != DocumentKind::settlement) return 0;
+  const bool has_vat_id = !document.party.vat_id.empty();
+  // Only a consignor with a customer record can have had a VAT ID.
+  if (document.kind != DocumentKind::settlement || (!has_vat_id && current_person_of(document.party) == 0)) return 0;
   Amount tax = 0;
   for (const Line& line : document.lines)
-    if (line.kind == LineKind::lot && !(line.terms && line.terms->vat.has_value())) tax += line.amount_tax;
+    if (line.kind == LineKind::lot && !(line.terms && line.terms->vat.has_value()))
+      tax += has_vat_id ? line.amount_tax : sale::tax_on(line.amount, line.treatment.payout_tax());
   return tax;
 }
 

@@ -31,6 +31,22 @@ std::vector<ledger::Statement> settle_in_shop(Context& context, const TypedWords
   return issued;
 }
 
+void warn_of_unconfirmed_vat(const std::vector<ledger::Statement>& statements) {
+  std::vector<std::string> omitted;
+  for (const staff::UnconfirmedVat& one : staff::unconfirmed_vat_in(statements)) {
+    if (one.omitted)
+      omitted.push_back(one.name + " (person " + std::to_string(one.person) + ", " + format(one.tax) + ")");
+    else
+      std::cerr << "gavel: warning: " << harmless(one.name) << " gets " << format(one.tax)
+                << " of VAT only because they have a VAT number. Record whether it applies with gavel person terms "
+                << one.person << " --vat yes or --vat no\n";
+  }
+  if (!omitted.empty())
+    std::cerr << "gavel: warning: no VAT is paid to these consignors, because they have no VAT number: "
+              << harmless(joined(omitted))
+              << ". Record whether it applies with gavel person terms PERSON --vat yes or --vat no\n";
+}
+
 void print_settlements(Context& context, const std::vector<ledger::Statement>& statements, const std::string& advice) {
   Section section =
       sale_section("settlements", "settlement name lots hammer commission fees tax total open state corrects",
@@ -38,10 +54,7 @@ void print_settlements(Context& context, const std::vector<ledger::Statement>& s
   for (const ledger::Statement& statement : statements) section.rows.push_back(office::settlement_row(statement));
   context.output().list(section);
   warn_about_drafts(context, statements);
-  for (const staff::UnconfirmedVat& one : staff::unconfirmed_vat_in(statements))
-    std::cerr << "gavel: warning: " << harmless(one.name) << " gets " << format(one.tax)
-              << " of VAT only because they have a VAT number. Record whether it applies with gavel person terms "
-              << one.person << " --vat yes or --vat no\n";
+  warn_of_unconfirmed_vat(statements);
 }
 
 void set_lot_owner(Context& context, const TypedWords& typed) {

@@ -2145,6 +2145,7 @@ export interface components {
             person: number;
             name: string;
             tax: components["schemas"]["Money"];
+            omitted: boolean;
         };
         UninvoicedSale: {
             sale: string;

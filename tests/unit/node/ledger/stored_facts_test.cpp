@@ -173,6 +173,19 @@ TEST_CASE("a consignor's VAT choice replaces the VAT number, and changes an issu
   CHECK(ledger::unconfirmed_vat_of(room.statements().back().document) == 0);
 }
 
+TEST_CASE("the VAT that a consignor loses by removing their VAT number is reported until staff choose") {
+  DatedRoom room;
+  const auto reported = [&room] { return ledger::unconfirmed_vat_of(room.statements().back().document); };
+  room.change(people::PutPeople{{{1, 0, {.name = "Jan"}}}});
+  CHECK(room.settle() == Euros{200});
+  CHECK(reported() == 3'800);
+  room.choose(ConsignorVat::no);
+  const std::string seller = GENERATE(as<std::string>{}, "person:1", "sue");
+  room.trade("3", seller, "person:2");
+  CHECK(room.bill_and_settle() == Euros{100, 100});
+  CHECK(reported() == 0);
+}
+
 TEST_CASE("a VAT choice survives a merge and an older client's change of the commission") {
   DatedRoom room;
   const auto duplicate = room.add_person("Jan Vos");
