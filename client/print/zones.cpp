@@ -3,7 +3,9 @@
 #include <date/tz.h>
 
 #include <array>
+#include <cstring>
 #include <ctime>
+#include <optional>
 #include <stdexcept>
 #include <string_view>
 #include <utility>
@@ -59,6 +61,28 @@ std::string as_offset(std::chrono::seconds offset) {
          std::to_string(10'000 + minutes / 60 * 100 + minutes % 60).substr(1).insert(2, ":");
 }
 
+/// Skips a fraction of a second. Returns the remaining text, or null after an error.
+const char* read_whole_seconds(const char* text, std::tm& parts) {
+  const char* rest = ::strptime(text, ":%S ", &parts);
+  if (!rest || *rest != '.') return rest;
+  rest += 1 + std::strspn(rest + 1, "0123456789");
+  return rest + std::strspn(rest, " ");
+}
+
+/// Reads "+01:00", "UTC", or the abbreviation that the zone uses at that local time. Other abbreviations are ambiguous.
+std::optional<std::chrono::seconds> read_utc_offset(const std::string& text, const std::string& zone,
+                                                    std::chrono::seconds local) {
+  std::tm parts{};
+  if (const char* rest = ::strptime(text.c_str(), "%z ", &parts); text == "UTC" || (rest && *rest == '\0'))
+    return std::chrono::seconds(parts.tm_gmtoff);
+  const auto* named = zone_named(zone);
+  if (!named) return {};
+  const auto found = named->get_info(date::local_seconds(local));
+  if (found.first.abbrev == text) return found.first.offset;
+  if (found.second.abbrev == text) return found.second.offset;
+  return {};
+}
+
 }  // namespace
 
 Result<void> check_zone(const std::string& zone) {
@@ -71,15 +95,13 @@ Result<WallTime> parse_time(const std::string& text, const std::string& zone) {
   std::tm parts{};
   const char* rest = ::strptime(text.c_str(), "%Y-%m-%d", &parts);
   if (rest) rest = ::strptime(*rest == 'T' ? rest + 1 : rest, " %H:%M ", &parts);
-  if (rest && *rest == ':') rest = ::strptime(rest, ":%S ", &parts);
-  const bool has_offset = rest && *rest != '\0';
-  if (has_offset) rest = ::strptime(rest, "%z ", &parts);
-  const std::chrono::seconds offset(parts.tm_gmtoff);
+  if (rest && *rest == ':') rest = read_whole_seconds(rest, parts);
   const int day = parts.tm_mday;
   const std::chrono::seconds local(::timegm(&parts));
-  if (!rest || *rest != '\0' || parts.tm_mday != day || parts.tm_year < 100)
+  const auto offset = rest && *rest != '\0' ? read_utc_offset(rest, zone, local) : std::nullopt;
+  if (!rest || (*rest != '\0' && !offset) || parts.tm_mday != day || parts.tm_year < 100)
     return fail(shown + " is not a valid time; use the form \"2026-12-20 18:00\"");
-  if (has_offset) return WallTime{} + (local - offset);
+  if (offset) return WallTime{} + (local - *offset);
   if (zone.empty())
     return fail(
         "no time zone is set; run gavel cluster settings --zone Europe/Berlin, or add an offset such as +01:00");

@@ -144,6 +144,10 @@ TEST_CASE("a time is meant in its zone, where it may not exist or come twice") {
   CHECK_THAT(utc("2026-03-29 02:30"), Contains("does not exist"));
   CHECK_THAT(utc("2026-10-25 02:30"), Contains("+02:00 for the first, or +01:00"));
   CHECK(utc("2026-10-25 02:30 +01:00") == "2026-10-25 01:30:00 UTC");
+  for (const char* printed : {"2026-10-25 02:30:07 CET", "2026-10-25 01:30:07.250 UTC", "2026-10-25T01:30:07.250Z"})
+    CHECK(utc(printed) == "2026-10-25 01:30:07 UTC");
+  CHECK(utc("2026-10-25 02:30:07 CEST") == "2026-10-25 00:30:07 UTC");
+  CHECK_THAT(utc("2026-12-20 18:00:00 EST"), Contains("is not a valid time"));
   for (const char* wrong : {"2026-02-30 18:00", "2026-12-20", "20.12.2026 18:00", "2026-12-20 6:00 pm"})
     CHECK_THAT(utc(wrong), Contains("is not a valid time"));
 }
