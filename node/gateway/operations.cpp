@@ -3,6 +3,9 @@
 #include <utility>
 
 #include "common/base/print.hpp"
+#include "common/wire/family.hpp"
+#include "common/wire/ledger/bank.hpp"
+#include "common/wire/ledger/office.hpp"
 #include "common/wire/log_levels.hpp"
 #include "node/directory/directory_service.hpp"
 #include "node/gateway/older_clients.hpp"
@@ -25,18 +28,32 @@ std::string with_names(const DirectoryService* directory, const std::string& tex
   });
 }
 
+/// A client adds up the hashes of the tables that it knows, so a row in a newer table looks like corruption to it.
+bool has_ledger_rows_above(Level level, const order::StateMachine& machine) {
+  if (machine.kind() != static_cast<std::uint16_t>(ServiceKind::ledger) || has(level, Feature::closed_periods))
+    return false;
+  const Bytes closing = machine.query(wire::encode_as<ledger::OfficeQuestion>(ledger::AskClosingDate{}));
+  const Bytes layouts = machine.query(wire::encode_as<ledger::BankQuestion>(ledger::AskBankLayouts{}));
+  return closing != wire::encode_as<ledger::OfficeAnswer>(ledger::ClosingDate{}) ||
+         layouts != wire::encode_as<ledger::BankAnswer>(ledger::StoredBankLayouts{});
+}
+
 /// An older client calls a snapshot corrupt if it contains a field that was added since. A state that uses no newer
 /// feature has no such field, so release 1.0.0 can still back it up.
-bool is_readable_at(Level level, const host::Hosted& hosted, const host::Catalogue& services) {
+bool is_readable_at(Level level, const host::Hosted& hosted, const host::Catalogue& services, bool replays_log) {
   if (level >= hosted.replica->level()) return true;
   if (level == kFirstLevel) return false;
   const auto& machine = hosted.machine();
   if (const auto* metadata = host::service_in<DirectoryService>(machine);
       metadata && has_groups_above(metadata->state(), level))
     return false;
-  if (machine.keeps_file()) return true;  // The client only passes the database on.
+  if (machine.keeps_file()) return !has_ledger_rows_above(level, machine);
+  // A sale omits some fields for an older client, but the entries that follow the snapshot may depend on them.
+  const bool needs_all_fields = replays_log && machine.kind() == static_cast<std::uint16_t>(ServiceKind::sale);
+  const Rope whole = needs_all_fields ? machine.snapshot() : Rope();
   const RecordLevelScope scope(level);
-  return services.blank(machine.kind(), {})->restore(*machine.snapshot().joined()).has_value();
+  const Rope snapshot = needs_all_fields ? whole : machine.snapshot();
+  return services.blank(machine.kind(), {})->restore(*snapshot.joined()).has_value();
 }
 
 }  // namespace
@@ -77,7 +94,7 @@ wire::Operated Operations::on(Now /*now*/, BytesView /*asker*/, const wire::SetF
 
 wire::BackupPiece Operations::backup(Now now, BytesView asker, Level level, const wire::BackupQuery& query) {
   const auto* hosted = query.offset == 0 ? replicas_.find(query.group) : nullptr;
-  if (!hosted || !hosted->serves() || is_readable_at(level, *hosted, setup_.services)) {
+  if (!hosted || !hosted->serves() || is_readable_at(level, *hosted, setup_.services, query.tail)) {
     const RecordLevelScope scope(level);
     return backup_export_.piece(now, asker, query);
   }

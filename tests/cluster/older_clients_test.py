@@ -22,3 +22,14 @@ class OlderClients(ClusterTest):
         code, _, errors = old.run("backup", "--to", self.directory / "old.gavel", timeout=60)
         self.assertNotEqual(code, 0)
         self.assertIn("too old", errors)
+
+    def test_closed_period(self) -> None:
+        """an older client is too old to back up a ledger with a closed period, and does not call it corrupt"""
+        old = self.cluster.client()
+        old.program = str(released.programs(self.directory / "released", released.FORMAT_4) / "gavel")
+        self.client.ask("--timeout", 20, "cluster", "settings", "--zone", "UTC", timeout=60)
+        self.client.ask("--timeout", 20, "ledger", "close", "2025-12-31", timeout=60)
+        code, _, errors = old.run("--timeout", 20, "cluster", "backup", "--to", self.directory / "closed.gavel", timeout=60)
+        self.assertNotEqual(code, 0)
+        self.assertIn("too old", errors)
+        self.assertNotIn("corrupt", errors)

@@ -1,5 +1,6 @@
 // An admin reopens the lots that closed during an outage that the cluster did not see.
 #include "common/sale/mistakes.hpp"
+#include "node/services/records.hpp"
 #include "tests/unit/node/ledger/ledger_driver.hpp"
 
 namespace gavel::sale::reopening_test {
@@ -83,6 +84,27 @@ TEST_CASE_METHOD(ClosedSale, "a lot that was invoiced after a restored backup is
   done(IssueInvoices{});
   restore_sale(backup, 7);
   CHECK(reopen(all_lots()) == Numbers{"4"});
+}
+
+TEST_CASE_METHOD(ClosedSale, "a client of level 6 can back up a sale with unbilled lots and an outage") {
+  done(PutLot{lot_from("5", 100), {}});
+  done(Schedule{now, now + 1min, 1min});
+  pass(1s);
+  now = now + 2min;
+  Events pushed;
+  sale.on_outage({++slot, now, {}, {}, level}, 2min, pushed);
+  REQUIRE(sale.book().lot(4).record().delay != OutageDelay{});
+  Bytes backup;
+  {
+    const RecordLevelScope released(6);
+    backup = *sale.snapshot().joined();
+    CHECK(SaleService::read(backup));
+  }
+  // The replica's own snapshots still have every field.
+  REQUIRE(sale.restore(*sale.snapshot().joined()));
+  CHECK(preview().lots.size() == 4);
+  restore_sale(backup, 7);
+  CHECK(view("2").state == State::sold);
 }
 
 TEST_CASE("lots are reopened together only from level 7, and not if they were sold before it") {
