@@ -78,7 +78,10 @@ class LineEditor::Impl {
     return line;
   }
 
-  void discard_pasted_lines() { entered_.clear(); }
+  void discard_pasted_lines() {
+    if (!entered_.empty()) std::cerr << "gavel: the remaining pasted lines were not run\n";
+    entered_.clear();
+  }
 
   void print_above(const std::string& text) {
     if (!editing_) {
@@ -156,6 +159,11 @@ class LineEditor::Impl {
   static int next_key(EditLine* editor, wchar_t* out) {
     Impl& self = of(editor);
     if (!self.read_character(*out)) return 0;
+    // After Ctrl-Z and fg, the line is out of sight. The first key shows it again, and must not run it.
+    while (PasteMode::take_resumed()) {
+      el_set(editor, EL_REFRESH);
+      if ((*out == L'\r' || *out == L'\n') && !self.read_character(*out)) return 0;
+    }
     // The paste is read here, because a search in the history bypasses key bindings and would run the pasted lines.
     if (self.last_keys_.size() == kPasteStart.size()) self.last_keys_.erase(0, 1);
     self.last_keys_ += *out;

@@ -3,12 +3,15 @@
 #include <termios.h>
 #include <unistd.h>
 
+#include <atomic>
 #include <cerrno>
 
 #include "client/screen/keyboard.hpp"
 
 namespace gavel::cli {
 namespace {
+
+std::atomic<bool> line_editor_resumed = false;
 
 bool switch_paste_mode(std::string_view sequence) {
   return ::write(STDOUT_FILENO, sequence.data(), sequence.size()) >= 0;
@@ -27,12 +30,14 @@ extern "C" void suspend_line_editor(int number) {
   ::sigaction(number, &own, nullptr);
   if (has_modes) ::tcsetattr(STDIN_FILENO, TCSANOW, &modes);
   switch_paste_mode(screen::kPasteModeOn);
+  line_editor_resumed = true;
   errno = saved_errno;
 }
 
 }  // namespace
 
 PasteMode::PasteMode() {
+  line_editor_resumed = false;
   struct sigaction suspend {};
   suspend.sa_handler = suspend_line_editor;
   suspend.sa_flags = SA_NODEFER | SA_RESTART;
@@ -45,5 +50,7 @@ PasteMode::~PasteMode() {
   ::sigaction(SIGTSTP, &previous_suspend_, nullptr);
   switch_paste_mode(screen::kPasteModeOff);
 }
+
+bool PasteMode::take_resumed() { return line_editor_resumed.exchange(false); }
 
 }  // namespace gavel::cli

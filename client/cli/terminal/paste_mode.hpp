@@ -12,6 +12,9 @@ class PasteMode {
   PasteMode(const PasteMode&) = delete;
   PasteMode& operator=(const PasteMode&) = delete;
 
+  /// Whether the program has been suspended and resumed since the previous call.
+  static bool take_resumed();
+
  private:
   struct sigaction previous_suspend_ {};
 };
