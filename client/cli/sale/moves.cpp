@@ -1,5 +1,8 @@
 #include "client/cli/sale/moves.hpp"
 
+#include <algorithm>
+#include <iostream>
+
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/preparation.hpp"
 #include "client/cli/sale/rows.hpp"
@@ -45,6 +48,9 @@ void move_typed_lots(Context& context, const TypedWords& typed) {
                             [&](auto done, auto all) { progress.show(done, all); }));
   }
   print_lot_moves(context, moved, "sale " + opened.id() + " has no unsold lots left");
+  if (std::ranges::any_of(lots, [](const sale::LotEntry& lot) { return lot.terms.is_live(); }))
+    std::cerr << "gavel: a live lot gets no closing time, and waits for the clerk. To make it a timed lot, run: "
+              << "gavel lot correct " << typed["TARGET"] << "/NUMBER --live no\n";
 }
 
 void append_typed_lots(Context& context, const TypedWords& typed) {
