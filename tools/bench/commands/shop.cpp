@@ -15,8 +15,8 @@ namespace gavel::bench {
 namespace {
 
 constexpr const char* kShopAbout =
-    "Measure the shop with one request in flight per client. Each case kills no node (none), a node without shop data "
-    "(front), a follower of the product group (replica), or its leader (leader)\n\n"
+    "Measure the shop with one request in flight per client. Each case kills no node (none), the gateway of half of "
+    "the clients (front), a follower of the product group (replica), or its leader (leader)\n\n"
     "Examples:\n"
     "  gavel-bench shop                               1+1, 10+10 and 100+100 clients, 10 runs per case (about an "
     "hour)\n"

@@ -2,7 +2,6 @@
 // neither shop group, so that each failure affects only one role.
 #pragma once
 
-#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -41,9 +40,6 @@ void prepare_for_shop(OwnClusterOptions& options);
 class ShopRun {
  public:
   ShopRun(Target& target, const ShopRunOptions& options);
-
-  /// An optional callback for progress messages.
-  std::function<void(const std::string&)> say;
 
   ShopFigures run(const Clients& clients, Death death);
   ShopPeople::Account account() { return people_.account(); }
