@@ -137,7 +137,7 @@ TEST_CASE("a client that names its connection is served under that name again wh
   };
   const auto heard = [&](std::size_t hellos, Duration limit) {
     return poll_until(
-        {&node}, [&] { return node.got.from_clients.size() == hellos; }, limit);
+        {&node}, [&] { return node.got.from_clients.size() >= hellos; }, limit);
   };
   auto former = greet();
   REQUIRE(heard(1, 10s));

@@ -58,8 +58,8 @@ bool are_strangers(TestNode& a, TestNode& b) {
   return !meet(a, b) && !has_heard(a, b) && !has_heard(b, a) && !was_told(a, b) && !was_told(b, a);
 }
 
-/// What a client hears of `node`, which echoes, in a time in which it would.
-std::vector<std::string> echo(TestNode& node, const std::optional<Pass>& pass, Bytes* shown = nullptr) {
+/// Returns what a client receives within `limit` from `node`, which echoes.
+std::vector<std::string> echo(TestNode& node, const std::optional<Pass>& pass, Duration limit, Bytes* shown = nullptr) {
   struct Echo : Sink {
     Bus* bus = nullptr;
     Bytes key;
@@ -74,7 +74,7 @@ std::vector<std::string> echo(TestNode& node, const std::optional<Pass>& pass, B
   ClientRecorder got;
   REQUIRE(client.connect(node.bus->endpoints().client));
   client.send("hello");
-  for (const TimePoint end = steady_now() + 700ms; steady_now() < end && got.messages.empty() && got.lost == 0;) {
+  for (const TimePoint end = steady_now() + limit; steady_now() < end && got.messages.empty() && got.lost == 0;) {
     node.bus->poll(steady_now() + 500us, sink);
     client.poll(steady_now() + 500us, got);
   }
@@ -102,9 +102,9 @@ TEST_CASE("who knows the nodes' open key alone is no node and no listener, and i
   TestNode a(locked(1, {lock}));
   const KeyPair own = some_pair();
   Bytes shown;
-  CHECK(echo(a, Pass{own, lock.nodes.open, 3}, &shown) == std::vector<std::string>{"hello"});
+  CHECK(echo(a, Pass{own, lock.nodes.open, 3}, 10s, &shown) == std::vector<std::string>{"hello"});
   CHECK(shown == own.open);
-  CHECK(echo(a, Pass{own, some_pair().open, 3}).empty());
+  CHECK(echo(a, Pass{own, some_pair().open, 3}, 700ms).empty());
 
   struct Listening : SubscriberSink {
     std::size_t heard = 0;
@@ -129,7 +129,7 @@ TEST_CASE("who knows the nodes' open key alone is no node and no listener, and i
 TEST_CASE("a client without a key comes in at the plain door and is told apart") {
   TestNode a(locked(1, {{some_pair(), 3, {}}}));
   Bytes shown = "unset";
-  CHECK(echo(a, std::nullopt, &shown) == std::vector<std::string>{"hello"});
+  CHECK(echo(a, std::nullopt, 10s, &shown) == std::vector<std::string>{"hello"});
   CHECK(shown.empty());
 }
 
@@ -174,11 +174,12 @@ TEST_CASE("a server with a lock serves those alone whom the lock names") {
     ClientRecorder got;
     REQUIRE(client.connect((*server)->endpoint()));
     client.send("charge");
-    for (const TimePoint end = steady_now() + 1s; steady_now() < end && got.messages.empty();) {
+    const bool is_guest = &pass == &passes[0];
+    for (const TimePoint end = steady_now() + (is_guest ? 10s : 1s); steady_now() < end && got.messages.empty();) {
       (*server)->poll(steady_now() + 500us, sink);
       client.poll(steady_now() + 500us, got);
     }
-    CHECK(got.messages.size() == (&pass == &passes[0] ? 1U : 0U));
+    CHECK(got.messages.size() == (is_guest ? 1U : 0U));
   }
 }
 

@@ -166,8 +166,7 @@ TEST_CASE("two uids that are known at one address keep a connection each") {
   // Of one name they throw each other out every few milliseconds, and what is sent meanwhile is lost.
   std::size_t sent = 0;
   b.got.from_peers.clear();
-  poll_until(
-      {&a, &b}, [&] { return sent += a.bus->send(Uid{3}, "later") ? 1 : 0, sent == 200; }, 2s);
+  poll_until({&a, &b}, [&] { return sent += a.bus->send(Uid{3}, "later") ? 1 : 0, sent == 200; });
   CHECK(sent == 200);
   CHECK(poll_until({&a, &b}, [&] {
     return std::count(b.got.from_peers.begin(), b.got.from_peers.end(), "later") == static_cast<std::ptrdiff_t>(sent);

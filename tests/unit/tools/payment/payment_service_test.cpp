@@ -103,11 +103,11 @@ TEST_CASE("a service that takes charges and answers none is a trouble") {
 
 TEST_CASE("a charge is answered when an outage ends by itself, of whatever kind") {
   for (const Outage outage : {Outage::silent, Outage::mute, Outage::refusing}) {
-    Market market({.delay = {}, .outage = outage, .length = 400ms});
     const TimePoint start = steady_now();
+    Market market({.delay = {}, .outage = outage, .length = 400ms});
     market.charge("one");
     REQUIRE(market.run_until([&] { return !market.outcomes.empty(); }));
-    CHECK(steady_now() - start >= 300ms);
+    CHECK(steady_now() - start >= 400ms);
     CHECK(market.outcomes["one"] == Once{{Verdict::approved, 1}});
   }
 }
