@@ -239,7 +239,7 @@ class Alone(MachinesTest):
         self.machines.filter(1)
         self.machines.wait_for_log(2, "resolved: this node is isolated", 20)
         self.machines.wait_for_members(self.at(1), 1, 2)
-        self.assertEqual(self.machines.client(self.at(2)).status()["nodes"][0]["alarms"], [])
+        self.assertEqual(self.machines.client(self.at(2)).ask("status")["nodes"][0]["alarms"], [])
 
 
 class Space(MachinesTest):
@@ -251,10 +251,10 @@ class Space(MachinesTest):
                                    prefix=("sh", "-c", f'mount -t tmpfs -o size=200m space {data} && exec "$0" "$@"'))
         self.machines.wait_for_log(1, "ready")
         client = self.machines.client(self.at(1))
-        self.assertEqual(client.status()["nodes"][0]["alarms"], [])
+        self.assertEqual(client.ask("status")["nodes"][0]["alarms"], [])
         filler = pathlib.Path(f"/proc/{node.pid}/root{data}/filler")
         filler.write_bytes(bytes(150 << 20))
         self.machines.wait_for_log(1, "of 200 MiB left")
-        self.assertIn("of 200 MiB left", client.status()["nodes"][0]["alarms"][0])
+        self.assertIn("of 200 MiB left", client.ask("status")["nodes"][0]["alarms"][0])
         filler.unlink()
         self.machines.wait_for_log(1, "resolved: low disk space")

@@ -44,7 +44,9 @@ class Network(ClusterTest):
         """the manager and a follower cut off together elect nobody, and healed the cluster is one"""
         auction = self.auction()
         load = self.load(auction)
-        side = [self.manager(), self.followers(auction)[0]]
+        manager = self.outsiders(auction)[0]
+        self.client.ask("transfer-leader", DIRECTORY, manager.name)  # The auction has no quorum without two of its voters.
+        side = [manager, self.followers(auction)[0]]
         self.cut(*side)
         self.bids(load, 50)
         rest = self.cluster.client([node for node in self.cluster.live() if node not in side])

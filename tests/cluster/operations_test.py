@@ -71,8 +71,7 @@ class Operations(ClusterTest):
         wait_until(f"{spare.name} is removed",
                    lambda: self.client.run("remove", spare.name)[0] == 0, 15, 0.2)  # when it is not up any more
         self.kill(dead)
-        time.sleep(2)
-        self.assertIn("shrink", self.gavel("remove", dead.name, code=EXIT_REJECTED).lower())
+        wait_until(f"{dead.name} counts as down", lambda: "shrink" in self.gavel("remove", dead.name, code=EXIT_REJECTED).lower(), 30, 0.2)
         self.assertIn(dead.name, self.member_names(auction))
         self.gavel("remove", dead.name, "--shrink")
         names = sorted(node.name for node in self.cluster.live())
@@ -97,17 +96,18 @@ class Operations(ClusterTest):
 
     def test_backup_and_restore(self):
         """a backup of the cluster founds a new cluster: its bids and results are all there, and its running auction goes on"""
-        ended = self.client.start_auction(self.client.add_item("a vase"), 2)["id"]
+        ended = self.client.start_auction(self.client.add_item("a vase"), 5)["id"]
         self.gavel("bid", ended, "11.00", "--as", "ann")
         offered = self.client.add_item("a clock")
-        wait_until(f"{ended} is closed", lambda: self.client.result(ended), 15)
         item = self.client.add_item("a lamp", "10.00", "0.50")
-        auction = self.client.start_auction(item, 16)["id"]
+        auction = self.client.start_auction(item, 22)["id"]
         self.client.wait_for_leader(auction)
         load = self.load(auction)
         self.bids(load, 100)
         load.end()
         bids = self.client.ask("history", auction)
+        wait_until(f"{ended} is listed as ended",
+                   lambda: (ended, "ended") in [(row["id"], row["state"]) for row in self.client.auctions()], 15, 0.1)
         file = self.directory / "house.gavel"
         self.gavel("backup", "--to", file)
         self.assertIn(auction, self.gavel("restore", file))

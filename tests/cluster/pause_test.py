@@ -57,7 +57,9 @@ class Pause(ClusterTest):
         """auctioneer and manager are stopped together and go on together: one order comes of it"""
         auction = self.auction()
         load = self.load(auction)
-        stopped = [self.leader(auction), self.manager()]
+        manager = self.outsiders(auction)[0]
+        self.client.ask("transfer-leader", DIRECTORY, manager.name)  # The auction has no quorum without two of its voters.
+        stopped = [self.leader(auction), manager]
         self.pause(*stopped)
         self.bids(load, 30)
         self.resume(*stopped)

@@ -123,7 +123,7 @@ class Payment(unittest.TestCase):
             wait_until("charges are answered", lambda share=share: sum(len(b.told) for b in buyers) >= share, 60)
             self.service.kill()
             made = self.service.journal()
-            told = {key for buyer in buyers for key in buyer.told}
+            told = {key for buyer in buyers for key in buyer.told.copy()}  # A buyer may still be recording a response.
             self.assertLessEqual(told, made.keys(), "what was answered is in the journal")
             unanswered += len(made.keys() - told)
             self.service.start(*rules[life % 2], "--delay", "5ms")

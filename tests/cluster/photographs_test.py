@@ -242,7 +242,7 @@ class ReleasedColours(PhotographTest, upgrade_test.MixedClusterTest):
         self.typed("sale start winter --duration 1h")
 
         self.upgrade(self.cluster.nodes[0])
-        wait_until("all groups are upgraded", lambda: min(row["level"] for row in self.client.status()["groups"]) > 3, 30, 0.2)
+        wait_until("all groups are upgraded", lambda: min(row["level"] for row in self.client.ask("status")["groups"]) > 3, 30, 0.2)
         self.assertIn("2 added (2 in place of outdated copies), 1 unchanged", self.typed(line))
         self.assertEqual(self.photos("winter/1"), [("1.jpg", 32), ("1-2.jpg", 21)])
         self.assertLessEqual(self.colour_error("winter/1"), 5)

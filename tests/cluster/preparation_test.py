@@ -5,6 +5,7 @@ import subprocess
 from typing import Any
 
 import mail_test
+from harness import ClusterTest
 from processes import plain_environment, wait_until
 
 IBAN = "DE89370400440532013000"
@@ -14,6 +15,7 @@ USAGE, REJECTED = 2, 3
 class Preparation(mail_test.MailTest):
     NODES = 1
     LANE = "patient"
+    start_nodes = ClusterTest.start_nodes  # Fixed ports are safe only in the "idle" lane.
 
     def office(self, line: str, code: int = 0) -> Any:
         return self.typed("office", *shlex.split(line), code=code)

@@ -68,7 +68,8 @@ class Purchases(ClusterTest):
 
     def rows(self, group, question):
         """What one node's database of the group says, while the node runs."""
-        file = max(self.cluster.live()[0].data.glob(f"group-{group}.*.db"), key=lambda path: path.stat().st_mtime)
+        files = wait_until("the node has the database", lambda: list(self.cluster.live()[0].data.glob(f"group-{group}.*.db")), 30)
+        file = max(files, key=lambda path: path.stat().st_mtime)
         with sqlite3.connect(f"file:{file}?mode=ro", uri=True) as database:
             return database.execute(question).fetchall()
 
@@ -83,8 +84,7 @@ class Purchases(ClusterTest):
         shopper.log_in(customers, b"ada")
 
         def won_by(bidder):
-            auction = self.client.start_auction(self.client.add_item("a lamp", "10.00", "0.50"), 3)["id"]
-            self.client.wait_for_leader(auction)
+            auction = self.client.start_auction(self.client.add_item("a lamp", "10.00", "0.50"), 4)["id"]
             self.client.ask("bid", auction, "12.00", "--as", bidder)
             return f"auction:{auction}", bidder, 1200
 

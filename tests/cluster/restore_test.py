@@ -28,8 +28,8 @@ class Restore(ClusterTest):
     def lose(self, auction, returns=0):
         """All members but one are killed, the leader among them, and the data of all but `returns` of those destroyed.
         Who is left, and who is gone."""
-        left = self.followers(auction)[0]
-        gone = [node for node in self.cluster.live() if node.name in self.member_names(auction) and node is not left]
+        left, members = self.followers(auction)[0], self.member_names(auction)
+        gone = [node for node in self.cluster.live() if node.name in members and node is not left]
         self.kill(*gone)
         for node in gone[returns:]:
             shutil.rmtree(node.data)
@@ -119,7 +119,7 @@ class Restore(ClusterTest):
     def test_overdue(self):
         """an auction that is restored after its end closes at once, with the bids of the backup"""
         item = self.client.add_item("a vase", "10.00", "0.50")
-        auction = self.client.start_auction(item, 6)["id"]
+        auction = self.client.start_auction(item, 8)["id"]
         self.client.wait_for_leader(auction)
         self.gavel("bid", auction, "12.00", "--as", "ann")
         file = self.directory / "vase.gavel"
@@ -127,7 +127,7 @@ class Restore(ClusterTest):
         self.gavel("bid", auction, "20.00", "--as", "bob")
         self.lose(auction)
         end = next(row["end"] for row in self.client.auctions() if row["id"] == auction)
-        wait_until("its end has passed", lambda: datetime.datetime.now(datetime.timezone.utc).isoformat() > end, 10, 0.1)
+        wait_until("its end has passed", lambda: datetime.datetime.now(datetime.timezone.utc).isoformat() > end, 20, 0.1)
 
         def restored():
             code, output, restored.problem = self.client.run("restore", file, auction)

@@ -9,6 +9,7 @@ from typing import Any
 
 from harness import ROOT, ClusterTest
 from processes import plain_environment
+from serve_settings_test import paused
 from tmux import Tmux
 
 sys.path.insert(0, str(ROOT / "tests" / "terminal"))
@@ -148,11 +149,10 @@ class Slips(ClusterTest):
         clerk.press("Escape")
         clerk.wait_for(r"(?s)\A(?!.*nothing was recorded)")
         # The keys follow the online bid faster than a person could read its price.
-        online = self.terminal("bid winter/1 220 --as ann")
-        clerk.wait_for("asking 240.00")
-        clerk.type("fh")
-        clerk.wait_for("nothing was recorded")
-        self.assertEqual(online.wait_for_end(), 0)
+        with paused(clerk.pid()):
+            self.unprompted("bid winter/1 220 --as ann")
+            clerk.type("\tfh")  # Tab makes the desk read the lot again.
+        clerk.wait_for("(?s)asking 240.00.*nothing was recorded")
         self.assertEqual([(lot["state"], lot["price"]) for lot in self.data("lot list winter")], [("open", "220.00 EUR")])
         time.sleep(LOOK)
         clerk.press("C-s")

@@ -31,7 +31,7 @@ class Slow(ClusterTest):
     def compare(self, load, begin, end):
         """Throughput in turns without and with the fault; what is left of it."""
         rates = {False: [], True: []}
-        for _ in range(2):
+        for _ in range(3):  # The median of three ignores a turn in which the whole machine stalls.
             for slow in (False, True):
                 (begin if slow else end)()
                 rates[slow].append(answers_per_second(load, 1.5))
@@ -56,7 +56,7 @@ class Slow(ClusterTest):
         left = self.compare(load, lambda: self.pause(slow), lambda: self.resume(slow))
         self.assertGreater(left, LEAST)
         self.caught_up(slow, auction)
-        last = self.client.members(auction)[slow.name]["last"]
+        last = wait_until(f"{slow.name} responds", lambda: self.client.members(auction).get(slow.name), 20)["last"]
         self.pause(slow)
         leader = self.leader(auction)
 

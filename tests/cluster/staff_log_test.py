@@ -37,7 +37,7 @@ class StaffLog(ClusterTest):
         expected = [("(operator key)", "add_account", "office"), ("(operator key)", "change_log_level", "info"),
                     ("office", "add_account", "ann"), ("office", "reset_password", "ann"), ("office", "create_sale", "winter"),
                     ("office", "back_up", "")]
-        wait_until("the backup is logged", lambda: any(action == "back_up" for _, action, _ in self.entries()), 30)
+        wait_until("every action is logged", lambda: len(self.entries()) >= len(expected), 30)
         self.assertCountEqual(self.entries(), expected)
 
         live = Sniffer(self, "live", "-o", "jsonl", "type=Call")

@@ -147,8 +147,8 @@ class Status(ClusterTest):
         self.assertEqual((led(first, auction), first["summary"]["nodes_up"]), (leader.name, self.NODES))
         self.kill(gateway, leader)
         others = {node.name for node in self.cluster.live()}
-        then = followed.wait_for("others lead", lambda p: led(p, auction) in others and led(p, DIRECTORY) in others)
-        self.assertEqual(then["summary"]["nodes_up"], self.NODES - 2)
+        then = followed.wait_for("others lead", lambda p: led(p, auction) in others and led(p, DIRECTORY) in others and
+                                 p["summary"]["nodes_up"] == self.NODES - 2)
         self.assertIn(leader.name, next(r["suspects"] for r in then["rings"] if r["group"] == auction))
         self.restart(leader, gateway)
         followed.wait_for("all is well again", lambda p: p["summary"]["health"] == "healthy", 20)
@@ -177,10 +177,11 @@ class Status(ClusterTest):
             rows = {row["node"]: row for row in self.client.status()["groups"] if row["group"] == auction}
             return rows
 
-        def suspected():
-            row = self.client.ask("--timeout", "0.5", "ring", auction)[0]
-            return row if follower.name in row["suspects"] else None
-        ring = wait_until("it is suspected", suspected, 10)
+        def ring_without(node):
+            """Returns None if another node misses the short timeout."""
+            rows = self.client.try_ask("--timeout", "0.5", "ring", auction) or []
+            return next((row for row in rows if row["leader"] and row["suspects"] == [node.name] and row["heard"] == 3), None)
+        ring = wait_until("only the stopped node is suspected", lambda: ring_without(follower), 20)
         self.assertEqual((len(ring["ring"]), ring["heard"], ring["majority"]), (4, 3, 3))
         self.assertNotIn(follower.name, member())  # it says nothing
         self.resume(follower)
@@ -190,7 +191,7 @@ class Status(ClusterTest):
         former = self.leader(auction)
         self.kill(former)
         leader = self.client.wait_for_leader(auction, other_than=[former.name])
-        ring = self.client.ask("--timeout", "0.5", "ring", auction)[0]
+        ring = wait_until("only the killed node is suspected", lambda: ring_without(former), 20)
         self.assertEqual((ring["leader"], ring["way"][0]), (leader, leader))
         self.assertEqual(set(ring["way"]), set(ring["ring"]) - {former.name})
         self.assert_nothing_lost(auction, load)

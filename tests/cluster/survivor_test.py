@@ -32,7 +32,7 @@ class Survivor(ClusterTest):
 
     def test_survivor(self) -> None:
         """the data of one node of three found a cluster with every acknowledged bid in it, once, and bidding goes on"""
-        ended = self.client.start_auction(self.client.add_item("a vase"), 2)["id"]
+        ended = self.client.start_auction(self.client.add_item("a vase"), 4)["id"]
         self.gavel("bid", ended, "11.00", "--as", "ann")
         auction = self.auction()
         load = self.load(auction)

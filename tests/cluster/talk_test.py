@@ -63,9 +63,10 @@ class Talk(ClusterTest):
     def test_leader_dies(self):
         """the lobby's leader is killed in mid-conversation three times: nothing is lost, doubled or reordered for anybody"""
         self.free_of_pace("lobby")
+        dead = self.cluster.nodes[-1]
+        wait_until("the highest node leads", lambda: self.client.leader("lobby") == dead.name, 15)
         load = self.talkers("lobby", seconds=25)
         for _ in range(3):
-            dead = self.leader("lobby")
             self.kill(dead)
             self.go_on(load)
             self.restart(dead)
@@ -78,7 +79,7 @@ class Talk(ClusterTest):
     def test_higher_joins(self):
         """a node with a higher uid joins while people talk: it takes over by hand-over, the former says so, and all hear of it"""
         self.free_of_pace("lobby")
-        load = self.talkers("lobby", seconds=8)
+        load = self.talkers("lobby", seconds=12)
         former = self.leader("lobby")
         newcomer = self.cluster.add_node(["--priority", 99])
         self.cluster.wait_serving([newcomer])
