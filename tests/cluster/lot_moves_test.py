@@ -47,6 +47,9 @@ class LotMoves(people_test.PeopleTest):
         self.assertIn("has moved", self.gavel("office", "lot shop winter/1", REJECTED))
         self.follow("office", "Recall a lot")
         self.assertIn("--number", self.gavel("office", "lot move winter/1 spring --number 2", REJECTED))
+        self.gavel("office", "sale add summer Summer")
+        self.gavel("office", "lot add summer/9 --title Cabin --start 10 --live yes")
+        self.assertIn("a live lot gets no closing time", self.gavel("office", "lot move summer/9 spring"))
         self.gavel("office", "sale archive winter --yes")
         self.follow("former", "Sell a lot in the shop")
 

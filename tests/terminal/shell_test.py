@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """The shell at a pseudo-terminal and at a pipe, with no node there.   shell_test.py GAVEL"""
 
+import shlex
 import socket
 import subprocess
 import sys
@@ -78,6 +79,29 @@ class Shell(unittest.TestCase):
         t.wait_for("gavel> ")
         t.type("\x04")
         self.assertEqual(t.wait_for_end(), 0)
+
+    def test_enter_after_a_suspension_only_shows_the_line_again(self):
+        t = Terminal(["/bin/sh", "-i"], XDG_STATE_HOME=self.state.name)
+        t.type(f"{shlex.quote(GAVEL)} --beacon-port {a_free_port()} --timeout 0.2 --as ann shell; fg; exit\n")
+        t.wait_for("gavel> ")
+        t.type("unchat lob")
+        t.wait_for("lob")
+        t.type("\x1a")
+        t.wait_for("\x1b[?2004h")  # Bracketed paste is on again.
+        t.type("\r")
+        t.wait_for("gavel> ")
+        t.type("by\r")
+        t.wait_for("you are not in 'lobby'")
+        t.type("exit\r")
+        self.assertEqual(t.wait_for_end(), 4)
+
+    def test_the_shell_reports_pasted_lines_that_it_drops_after_an_error(self):
+        t = terminal(self.state.name)
+        t.wait_for("gavel> ")
+        t.type("\x1b[200~bid lot-7 -5\nreport\x1b[201~\r")
+        t.wait_for("the remaining pasted lines were not run")
+        t.type("exit\r")
+        self.assertEqual(t.wait_for_end(), 2)
 
     def test_tab_completes_commands_and_history_survives(self):
         t = terminal(self.state.name)
