@@ -35,3 +35,5 @@ set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 120)
 set(name "install: make installs only missing packages, and gives advice without apt or root")
 add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/install_packages_test.py)
 set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 120)
+
+gavel_allow_for_slow_programs()

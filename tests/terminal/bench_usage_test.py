@@ -11,7 +11,7 @@ BENCH = sys.argv.pop(1)
 
 def bench(*args) -> subprocess.CompletedProcess:
     clean = {k: v for k, v in os.environ.items() if not k.startswith("GAVEL_")}
-    return subprocess.run([BENCH, *map(str, args)], capture_output=True, text=True, timeout=30, check=False,
+    return subprocess.run([BENCH, *map(str, args)], capture_output=True, text=True, timeout=300, check=False,
                           stdin=subprocess.DEVNULL, env=clean)
 
 

@@ -33,6 +33,7 @@ class Chat(unittest.TestCase):
         self.cluster = LocalCluster(self.place / "cluster", tied=True)
         self.cluster.start(5)
         self.addCleanup(self.cluster.stop)
+        self.cluster.wait_joined(PATIENCE)
         clean = {k: v for k, v in os.environ.items() if not k.startswith("GAVEL_") or k == "GAVEL_BIN"}
         os.environ.clear()
         os.environ.update(clean, GAVEL_CLUSTER=self.cluster.name, GAVEL_BEACON_PORT=str(self.cluster.beacon_port),
@@ -65,11 +66,18 @@ class Chat(unittest.TestCase):
 
     def test_nobody_types_anything_twice_because_the_leader_died(self):
         self.gavel("room", "rules", "lobby", "--pace", "0s")
+        self.cluster.client().wait_for_voters("lobby", [node.name for node in self.cluster.nodes], PATIENCE)
         # On a busy machine, the highest node can miss the first election.
         leader = max(self.cluster.nodes, key=lambda node: int(node.uid, 16))
         self.wait_for_leader(leader.name)
         people = {name: self.at_terminal(name) for name in PEOPLE}
         self.assertEqual(json.loads(self.gavel("who", "lobby", "-o", "json"))["present"], 3)
+
+        # The room's history can include earlier changes of leader.
+        history = {terminal: len(terminal.lines()) - 1 for terminal in people.values()}
+
+        def since_entering(terminal: Terminal) -> list[str]:
+            return terminal.lines()[history[terminal]:]
 
         people["ben"].type("half a thou")
         typed = {name: [] for name in PEOPLE}
@@ -93,13 +101,14 @@ class Chat(unittest.TestCase):
             self.assertEqual([line for line in heard if line.startswith(name + ":")], typed[name])
         self.assertEqual(len(heard), everything + 1, "nothing is lost, nothing is doubled")
         after = f"now hosts the room, replacing {leader.name}"
-        for name, terminal in people.items():
-            self.assertEqual(sum(line.endswith(after) for line in terminal.lines()), 1, terminal.lines())
+        self.wait_until("all see the failover", lambda t: any(line.endswith(after) for line in since_entering(t)), people)
+        for terminal in people.values():
+            self.assertEqual(sum(line.endswith(after) for line in since_entering(terminal)), 1, terminal.lines())
 
         self.cluster.launch(leader)
         again = f"— {leader.name} now hosts the room, replacing "
         self.wait_until("the highest leads again, and all see it said",
-                        lambda t: any(line.startswith(again) for line in t.lines()), people)
+                        lambda t: any(line.startswith(again) for line in since_entering(t)), people)
         for terminal in people.values():
             terminal.type("\x04")
         for terminal in people.values():

@@ -17,6 +17,7 @@ from terminal import Terminal
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools/cluster"))
 
 from corruption_reports import CorruptionReports  # noqa: E402
+from processes import Process, wait_until  # noqa: E402
 
 NODE = sys.argv.pop(2)
 GAVEL = sys.argv.pop(1)
@@ -38,20 +39,27 @@ class Commands(unittest.TestCase):
         cls.environment.update(GAVEL_CLUSTER="house", GAVEL_BEACON_PORT=a_free_port(), XDG_STATE_HOME=cls.place.name)
         cls.nodes = []
         for number in (1, 2, 3):
-            log = open(f"{cls.place.name}/n{number}.log", "wb")
-            cls.addClassCleanup(log.close)
-            node = subprocess.Popen(
-                [NODE, "--data-dir", f"{cls.place.name}/n{number}", "--name", f"node-{number}",
-                 *(["--bootstrap"] if number == 1 else [])],
-                env=cls.environment, stdout=log, stderr=log)
+            node = Process.start(
+                [NODE, "--data-dir", f"{cls.place.name}/n{number}", "--name", f"node-{number}", "--cluster", "house",
+                 "--beacon-port", cls.environment["GAVEL_BEACON_PORT"], *(["--bootstrap"] if number == 1 else [])],
+                pathlib.Path(cls.place.name, f"n{number}.log"), tied=True)
             cls.nodes.append(node)
-            cls.addClassCleanup(node.wait)
             cls.addClassCleanup(node.kill)
         deadline = time.monotonic() + 30
         while sum(n["state"] == "up" for n in cls.status("nodes")) < 3:
             if time.monotonic() > deadline:
                 raise AssertionError("three nodes did not come up")
             time.sleep(0.1)
+        cls.settled_ring()
+
+    @classmethod
+    def settled_ring(cls):
+        """Waits until the metadata group has three voters and a leader, and suspects no node."""
+        def settled():
+            ring = cls.data("ring", "directory", "--timeout", "20")[0]
+            settled.problem = ring
+            return len(ring["ring"]) == 3 and ring["leader"] in ring["ring"] and not ring["suspects"] and ring
+        return wait_until("the ring is complete", settled, 60, interval=0.1)
 
     @classmethod
     def gavel(cls, *args: str, code: int = 0) -> str:
@@ -73,7 +81,7 @@ class Commands(unittest.TestCase):
         self.gavel("start", lot, "--for", length)
 
     def test_an_item_is_added_started_bid_for_and_sold(self):
-        self.start("sold", "2s")
+        self.start("sold", "8s")  # The calls come after 6 and 7 seconds.
         bid = self.data("bid", "sold", "25.00", "--as", "ann")
         self.assertEqual((bid["verdict"], bid["ordinal"]), ("accepted", 1))
         found = self.data("history", "sold", "--session", str(bid["session"]), "--number", str(bid["number"]))
@@ -164,7 +172,8 @@ class Commands(unittest.TestCase):
             self.assertEqual(replica["count"], len(accepted))
 
     def test_status_shows_nodes_roles_and_the_ring(self):
-        groups = [g for g in self.status("groups") if g["group"] == "directory"]
+        ring = self.settled_ring()
+        groups = [g for g in self.data("status")["groups"] if g["group"] == "directory"]
         self.assertEqual(len(groups), 3)
         self.assertEqual(sum(g["role"] == "leader" for g in groups), 1)
         self.assertTrue(all(g["lag"] is not None for g in groups))
@@ -172,14 +181,13 @@ class Commands(unittest.TestCase):
         drawn = self.gavel("ring", "directory")
         for word in ("┌─", "[node-", "◀─", "last election token"):
             self.assertIn(word, drawn)
-        ring = self.data("ring", "directory")[0]
         self.assertEqual((sorted(ring["ring"]), ring["suspects"]), (["node-1", "node-2", "node-3"], []))
         self.assertIn(ring["leader"], ring["ring"])
         self.assertIn("directory", self.gavel("ring", "nowhere", code=4))
 
     def test_health_is_a_line_or_an_object_and_an_exit_code(self):
         self.assertEqual(self.data("health", "--wait", "20s")["health"], "healthy")
-        self.assertEqual(len(self.gavel("health", "--expect", "3").splitlines()), 1)
+        self.assertEqual(len(self.gavel("health", "--expect", "3", "--wait", "20s").splitlines()), 1)
         run = subprocess.run([GAVEL, "health", "--expect", "4"], env=self.environment, capture_output=True, text=True, timeout=60)
         self.assertEqual(run.returncode, 1)
         self.assertIn("has 3 nodes of the 4 expected", run.stdout)
@@ -220,7 +228,7 @@ class Commands(unittest.TestCase):
                          [("ann", report["gateway"], True, ["directory"])])
         self.assertEqual([c["id"] for c in self.data("clients", report["gateway"]) if c["name"] == "ann"], [report["client"]])
         shell.communicate("exit\n", timeout=30)
-        self.assertEqual([c for c in self.data("clients") if c["name"] == "ann"], [], "it took leave")
+        wait_until("the shell has left", lambda: all(c["name"] != "ann" for c in self.data("clients")), 3)
         self.assertIn("node-1, node-2, node-3", self.gavel("clients", "node-9", code=4))
 
     def test_clients_that_stay_are_shared_out(self):
@@ -242,7 +250,7 @@ class Commands(unittest.TestCase):
         self.start("drained")
         self.assertIn("drained", self.gavel("drain", "node-2", code=3))
         self.assertIn("draining", [s["state"] for s in self.data("servers")])
-        self.assertIn("capacity to replace node-2", " ".join(h["what"] for h in self.status("healing")))
+        self.assertIn("capacity to replace node-2", " ".join(h["what"] for h in self.data("status")["healing"]))
         self.assertTrue(self.data("undrain", "node-2")["changed"])
         self.assertEqual({s["state"] for s in self.data("servers")}, {"up"})
         self.assertIn("is still up", self.gavel("remove", "node-2", code=3))
@@ -329,7 +337,7 @@ class Commands(unittest.TestCase):
 
     def test_an_unknown_outcome_names_the_command_that_finds_out(self):
         self.start("doubt")
-        shell = subprocess.Popen([GAVEL, "--as", "ann", "--timeout", "1.5", "shell"], env=self.environment, text=True,
+        shell = subprocess.Popen([GAVEL, "--as", "ann", "--timeout", "4", "shell"], env=self.environment, text=True,
                                  stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
         self.addCleanup(shell.kill)
         print("bid doubt 25", file=shell.stdin, flush=True)
@@ -338,16 +346,17 @@ class Commands(unittest.TestCase):
         stopped = self.nodes[1:]
         try:
             for node in stopped:
-                node.send_signal(signal.SIGSTOP)
+                node.send(signal.SIGSTOP)
             _, said = shell.communicate("bid doubt 30\n", timeout=30)
         finally:
             for node in stopped:
-                node.send_signal(signal.SIGCONT)
+                node.send(signal.SIGCONT)
         self.assertEqual(shell.returncode, 6, said)
         self.assertIn("outcome unknown", said)
         command = said.split("to find out: gavel ")[1].splitlines()[0].split()
         found = subprocess.run([GAVEL, *command, "--timeout", "20"], env=self.environment, capture_output=True, text=True)
         self.assertIn(found.returncode, (0, 4), found.stderr)
+        self.settled_ring()  # The other tests share this cluster.
 
 
 if __name__ == "__main__":

@@ -57,8 +57,9 @@ class Restored(unittest.TestCase):
 
     def test_of_an_auction_that_ended_before_the_backup_it_is_said_at_once_that_its_log_is_gone(self):
         former = self.found("former")
-        self.wait_for("items", "add", "A vase", "--start", "20.00", "--id", "vase")
-        self.gavel("start", "vase", "--for", "2s")
+        self.wait_for("items", "list")
+        self.gavel("items", "add", "A vase", "--start", "20.00", "--id", "vase")
+        self.gavel("start", "vase", "--for", "6s")
         self.wait_for("bid", "vase", "25.00", "--as", "ann")
         self.wait_for("result", "vase")
         deadline = time.monotonic() + 30

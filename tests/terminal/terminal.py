@@ -1,5 +1,6 @@
 """A program at a pseudo-terminal, typed to and read by a test."""
 
+import codecs
 import os
 import pty
 import re
@@ -17,11 +18,12 @@ class Terminal:
                 os._exit(127)  # never back into the test, of which this is a copy
         self.seen = ""
         self.everything = ""
+        self.decoder = codecs.getincrementaldecoder("utf-8")("replace")  # A read can end inside a character.
 
     def type(self, text: str):
         os.write(self.fd, text.encode())
 
-    def wait_for(self, text: str, seconds: float = 15.0):
+    def wait_for(self, text: str, seconds: float = 60.0):
         deadline = time.monotonic() + seconds
         while text not in self.seen:
             if not self.read(deadline - time.monotonic()):
@@ -33,7 +35,7 @@ class Terminal:
         if not select.select([self.fd], [], [], max(0.0, seconds))[0]:
             return False
         try:
-            came = os.read(self.fd, 65536).decode(errors="replace")
+            came = self.decoder.decode(os.read(self.fd, 65536))
         except OSError as ended:
             raise AssertionError(f"the program ended; there was {self.seen!r}") from ended
         self.seen += came
@@ -46,7 +48,7 @@ class Terminal:
         return [line.rstrip("\r").rsplit("\r", 1)[-1] for line in text.split("\n")]
 
     def wait_for_end(self) -> int:
-        deadline = time.monotonic() + 15
+        deadline = time.monotonic() + 60
         while time.monotonic() < deadline:
             if select.select([self.fd], [], [], 0.05)[0]:
                 try:

@@ -228,7 +228,10 @@ class Usage(unittest.TestCase):
         run = subprocess.Popen([GAVEL, "--beacon-port", str(a_free_port()), "find", "--for", "20s"],
                                stdout=subprocess.PIPE, stderr=subprocess.PIPE)
         self.addCleanup(run.kill)
-        time.sleep(0.5)
+        status = pathlib.Path(f"/proc/{run.pid}/status")
+        while not int(status.read_text().partition("SigCgt:")[2].split()[0], 16) >> (signal.SIGINT - 1) & 1:
+            self.assertIsNone(run.poll(), "it exited without a handler for SIGINT")
+            time.sleep(0.01)
         run.send_signal(signal.SIGINT)
         run.communicate(timeout=10)
         self.assertEqual(run.returncode, 130)
