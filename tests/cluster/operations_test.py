@@ -80,20 +80,6 @@ class Operations(ClusterTest):
         self.bids(load, 20)
         self.assert_nothing_lost(auction, load)
 
-    def test_verify(self):
-        """verify finds the replicas equal at one slot, of an auction and of the directory, while bids flow"""
-        auction = self.auction()
-        load = self.load(auction)
-        for group, count in ((auction, 4), (DIRECTORY, 5)):
-            rows = self.client.ask("verify", group)
-            self.assertEqual([row["verdict"] for row in rows], ["agrees"] * count)
-            self.assertEqual((len({row["digest"] for row in rows}), len({row["slot"] for row in rows})), (1, 1))
-        self.gavel("verify", "lot-99", code=EXIT_NOT_FOUND)
-        self.kill(self.followers(auction)[0])
-        rows = self.client.ask("verify", auction)
-        self.assertEqual(len([row for row in rows if row["verdict"] == "agrees"]), 3)
-        self.assert_nothing_lost(auction, load)
-
     def test_backup_and_restore(self):
         """a backup of the cluster founds a new cluster: its bids and results are all there, and its running auction goes on"""
         ended = self.client.start_auction(self.client.add_item("a vase"), 5)["id"]
@@ -137,3 +123,23 @@ class Operations(ClusterTest):
         self.assertEqual((result["winner"], result["bids"]), ("eve", len(bids) + 1))
         client.wait_for_voters(DIRECTORY, names)
         self.assertEqual(client.run("verify", DIRECTORY)[0], 0)
+
+
+class Verify(ClusterTest):
+    """With the default options, the spare node does not replace a dead voter before verify counts the replicas."""
+
+    gavel = Operations.gavel
+
+    def test_verify(self):
+        """verify finds the replicas equal at one slot, of an auction and of the directory, while bids flow"""
+        auction = self.auction()
+        load = self.load(auction)
+        for group, count in ((auction, 4), (DIRECTORY, 5)):
+            rows = self.client.ask("verify", group)
+            self.assertEqual([row["verdict"] for row in rows], ["agrees"] * count)
+            self.assertEqual((len({row["digest"] for row in rows}), len({row["slot"] for row in rows})), (1, 1))
+        self.gavel("verify", "lot-99", code=EXIT_NOT_FOUND)
+        self.kill(self.followers(auction)[0])
+        rows = self.client.ask("verify", auction)
+        self.assertEqual(len([row for row in rows if row["verdict"] == "agrees"]), 3)
+        self.assert_nothing_lost(auction, load)
