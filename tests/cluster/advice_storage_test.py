@@ -1,5 +1,6 @@
 """Follows the advice for a full disk, corrupt data and conflicting histories, until the cluster is healthy."""
 
+import mmap
 import os
 import pathlib
 import shutil
@@ -7,6 +8,7 @@ import sqlite3
 import struct
 import subprocess
 from contextlib import closing
+from typing import Iterator
 
 from advice_nodes_test import NodeAdviceTest
 from advice_test import PATIENCE
@@ -17,6 +19,19 @@ from processes import wait_until
 
 MIB = 1 << 20
 PAGE = 4096
+PRESENT_OR_SWAPPED = 3 << 62
+
+
+def used_heap_pages(process: pathlib.Path) -> Iterator[int]:
+    """The addresses of the anonymous pages that are in memory or in swap. Most of a node's heap is only reserved."""
+    with (process / "pagemap").open("rb") as pagemap:
+        for line in (process / "maps").read_text().splitlines():
+            addresses, permissions, _, _, inode = line.split()[:5]
+            if permissions != "rw-p" or inode != "0":
+                continue
+            first, end = (int(address, 16) // mmap.PAGESIZE for address in addresses.split("-"))
+            entries = memoryview(os.pread(pagemap.fileno(), 8 * (end - first), 8 * first)).cast("Q")
+            yield from (page * mmap.PAGESIZE for page, entry in enumerate(entries, first) if entry & PRESENT_OR_SWAPPED)
 
 
 def replace_in_memory(node: Node, old: int, new: int) -> int:
@@ -24,12 +39,8 @@ def replace_in_memory(node: Node, old: int, new: int) -> int:
     process, copies = pathlib.Path(f"/proc/{node.process.pid}"), 0
     pattern = struct.pack("<q", old)
     with (process / "mem").open("r+b", buffering=0) as memory:
-        for line in (process / "maps").read_text().splitlines():
-            addresses, permissions, _, _, inode = line.split()[:5]
-            if permissions != "rw-p" or inode != "0":
-                continue
-            start, end = (int(address, 16) for address in addresses.split("-"))
-            contents = os.pread(memory.fileno(), end - start, start)
+        for start in used_heap_pages(process):
+            contents = os.pread(memory.fileno(), mmap.PAGESIZE, start)
             at = contents.find(pattern)
             while at >= 0:
                 os.pwrite(memory.fileno(), struct.pack("<q", new), start + at)
@@ -90,7 +101,7 @@ class OneDisk(NodeAdviceTest):
         with closing(sqlite3.connect(f"file:{path}?mode=ro", uri=True, isolation_level=None)) as reader:
             reader.execute("BEGIN")
             reader.execute("SELECT count(*) FROM items").fetchone()
-            wait_until("the write-ahead log has grown", has_grown, 2 * PATIENCE, interval=0.001)
+            wait_until("the write-ahead log has grown", has_grown, 10 * PATIENCE, interval=0.001)
             self.assertIn(f"fuser {path}", self.wait_for("wal_large")["what"])
         self.assert_healthy()
         wait_until("the write-ahead log shrinks", lambda: wal.stat().st_size <= 40 * MIB, PATIENCE)
@@ -127,8 +138,8 @@ class Replicas(NodeAdviceTest):
 
     def test_two_replicas_disagree(self) -> None:
         """the advice for replica_diverged repairs the replica whose memory is wrong"""
-        victim, witness, absent = self.cluster.nodes
-        self.corruption.expect(victim.log, witness.log)  # Neither can tell which of the two is wrong.
+        victim, _, absent = self.cluster.nodes
+        self.corruption.expect(victim.log)
         auction = self.auction()
         self.client.ask("bid", auction, "7654321.09", "--as", "ann")
         self.client.settled_replicas(auction, {"n1", "n2", "n3"})

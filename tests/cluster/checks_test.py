@@ -2,12 +2,15 @@
 
 import copy
 import dataclasses
+import pathlib
+import tempfile
 import unittest
 
 import harness  # noqa: F401 (finds the tools)
 from account import Account
 from checks import compare, failover_milliseconds
 from closings import LastBid
+from corruption_reports import DISPUTE, CorruptionReports
 from readers import ReadRecord
 
 
@@ -37,6 +40,18 @@ class Checks(unittest.TestCase):
             self.assertEqual(dataclasses.replace(lost, **excuse).broken_promise(), "", excuse)
         self.assertIn("was accepted", dataclasses.replace(lost, response="accepted", began=99, extended=True).broken_promise())
         self.assertIn("did not close", dataclasses.replace(lost, price=None, extended=True).broken_promise())
+
+    def test_corruption_reports(self) -> None:
+        """an intact node may dispute the state of a node that the test has corrupted, but must not take the blame"""
+        log = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), "intact.log")
+        reports = CorruptionReports(log.parent)
+        dispute = f"n3: diverged: its state differs from another voter's at log index 8, and {DISPUTE}\n"
+        log.write_text(dispute)
+        self.assertIn(dispute, reports.unexpected())
+        reports.expect(log.with_name("corrupted.log"))
+        self.assertEqual(reports.unexpected(), "")
+        log.write_text(dispute + "n3: diverged: its state differs from the majority's at log index 14\n")
+        self.assertIn("the majority's", reports.unexpected())
 
     def test_no_failover(self) -> None:
         """chaos reports a failover time only if it has measured one"""
