@@ -133,7 +133,7 @@ class Accounts(keys_test.KeyedClusterTest):
         self.typed("ann", "account alias magpie")
         self.typed("ann", "buyer purchases")
         self.typed("office", "items add lamp --start 20 --id lamp --seller S-ue")
-        self.typed("sue", "start lamp --for 4s")
+        self.typed("sue", "start lamp --for 7s")
         self.assertEqual(self.data("ann", "bid lamp 25")["bidder"], "magpie")
         watched = self.typed("eve", "watch lamp -f")
         self.assertIn("magpie", watched)

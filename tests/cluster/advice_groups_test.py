@@ -48,7 +48,7 @@ class Groups(NodeAdviceTest):
         self.client.ask("cluster", "drain", target.name, "--no-wait")
         auction = self.auction()
         inject(target, blocked=[node.number for node in others])
-        self.cluster.client(others).ask("cluster", "undrain", target.name)
+        self.cluster.client(others).ask("--timeout", PATIENCE, "cluster", "undrain", target.name, timeout=2 * PATIENCE)
         self.wait_for_advice("replica_moving", f"adding a replica on {target.name}", group=auction)
         heal(self.cluster)
         self.assert_healthy()

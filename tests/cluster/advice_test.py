@@ -97,7 +97,7 @@ class Nodes(AdviceTest):
         self.corruption.expect(leader.log)
         shutil.rmtree(leader.data, ignore_errors=True)
         self.assertIn("restart the node", self.wait_for("data_directory_missing", node=leader.name)["what"])
-        self.assertRegex(self.client.run("health")[1], rf"(?m)^degraded +{leader.name} .*\[data_directory_missing\]$")
+        self.wait_for_health_report(rf"(?m)^degraded +{leader.name} .*\[data_directory_missing\]$")
         self.client.wait_for_leader(auction, PATIENCE, other_than=[leader.name])
         self.cluster.client(others).ask("bid", auction, "12.00", "--as", "ben")
         self.assertTrue(leader.process.end(PATIENCE))
@@ -204,8 +204,8 @@ class Clocks(AdviceTest):
         end = self.client.ask("show", auction)["end"]
         self.assertEqual(self.client.ask("cluster", "sync-time")["corrected"], False)
         self.set_clocks(0)
+        self.wait_for_health_report(r"is (299|300|301) s behind the system clocks of n1, n2, n3.*\[cluster_time_offset\]")
         finding = self.wait_for("cluster_time_offset")
-        self.assertRegex(finding["what"], r"is (299|300|301) s behind the system clocks of n1, n2, n3")
         self.assertEqual([one["code"] for one in self.findings() if "clock" in one["what"]], ["cluster_time_offset"])
         self.follow(finding)
         self.assert_healthy()

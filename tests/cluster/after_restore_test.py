@@ -70,7 +70,7 @@ class AfterRestore(FileStoreTest):
         self.gavel("sale end winter --reason checked")
         self.gavel("mail release")
         until("the invoice is sent", lambda: any(b"autumn-0001.pdf" in file.read_bytes() for file in inbox.glob("*.eml")))
-        self.assertEqual(self.holds(), set())
+        until("health reports no hold", lambda: not self.holds())
         self.assertIn("1 of 1", self.gavel("files verify"))
 
     def test_one_sale(self) -> None:

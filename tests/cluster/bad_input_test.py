@@ -30,8 +30,7 @@ class BadInput(ClusterTest):
             self.assertIn(word, message.lower())
 
     def counters(self, node):
-        row = next(row for row in self.client.ask("status")["nodes"] if row["node"] == node.name)
-        return row["counters"]
+        return self.node_status(node)["counters"]
 
     def test_people(self):
         """a bid of -5, an amount with nine decimals, unknown items and auctions get a clear error and an exit code"""
@@ -126,7 +125,7 @@ class BadInput(ClusterTest):
     def test_used_up_session(self):
         """a stranger who names somebody's session, with a huge number, is refused and costs its owner no bid"""
         auction = self.auction()
-        group = next(row["id"] for row in self.client.status()["groups"] if row["group"] == auction)
+        group = next(row["group"] for row in self.client.auctions() if row["id"] == auction)
         shell = subprocess.Popen(self.client.command("--as", "ann", "shell"), text=True, env=plain_environment(),
                                  stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         self.addCleanup(shell.communicate, "exit\n", timeout=20)

@@ -7,6 +7,7 @@ import subprocess
 from advice_test import FAKETIME
 from faults import inject
 from harness import ClusterTest
+from processes import wait_until
 from tmux import Tmux
 from zmtp import Gateway
 
@@ -139,7 +140,9 @@ class BiddingClient(ClusterTest):
                       "FAKETIME_DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0", f"XDG_STATE_HOME={self.directory / 'ann'}"]
         screen = self.enterContext(Tmux([*with_clock, *self.client.command("--as", "ann", "bid", "--screen")]))
         screen.wait_for(r"No bids yet\n \dm\d+s left")
-        clock.write_text("+0\n")
+        corrected = clock.with_suffix(".part")  # The screen must never read an empty file.
+        corrected.write_text("+0\n")
+        corrected.replace(clock)
         self.client.ask("bid", "lot-7", "25", "--as", "ben")
         screen.wait_for(r"The high bidder is ben\n \dm\d+s left")
 
@@ -150,6 +153,8 @@ class BiddingClient(ClusterTest):
             inject(node, sync_delay=6000)
         # A read waits for the disks only behind an uncommitted entry, such as this mark.
         self.enterContext(Gateway(self.cluster.node(1).address(), self.cluster.name))._send(call, [1, group, mark, 0, 0, b""])
+        wait_until("a quorum has the mark", lambda: sum(row["last"] > row["commit"] for row in self.client.members("lot-8").values()) >= 2,
+                   30)
         screen.press("Down")
         screen.wait_for("May be out of date")
         screen.wait_for("No bids yet", 90)

@@ -30,7 +30,7 @@ class Quorum(CauseTest):
         for line in ("sale add winter Winter", "lot add winter/1 --title Lamp --start 10", "sale start winter --for 1h",
                      "--as ann sale register winter --accept"):
             self.typed(line)
-        members = sorted(self.client.members("winter"))
+        members = sorted(self.replica_statuses("winter", 4))
         self.assertEqual(len(members), 4)
         dead = [self.cluster.node(name) for name in members[2:]]
         self.kill(*dead)

@@ -11,7 +11,7 @@ from local_cluster import LocalCluster, Node
 from processes import Process, wait_until
 
 LIBRARY = "/usr/$LIB/faketime/libfaketime.so.1"  # the loader knows where
-LENGTH = 5  # seconds that a lot is open
+LENGTH = 7  # seconds that a lot is open
 
 
 class WrongClocks(ClusterTest):
@@ -30,13 +30,19 @@ class WrongClocks(ClusterTest):
                 "FAKETIME_DONT_FAKE_MONOTONIC=1"]
 
     def set_clock(self, node: Node, off: str) -> None:
-        self.clock_of(node).write_text(off + "\n", encoding="ascii")
+        part = self.clock_of(node).with_suffix(".part")  # The node must never read an empty file.
+        part.write_text(off + "\n", encoding="ascii")
+        part.replace(self.clock_of(node))
 
-    def result_of(self, auction: str) -> dict[str, object] | None:
-        return self.client.result(auction)
+    def wait_for_close(self, auction: str) -> float:
+        """Returns the last time at which the auction was certainly open. A slow client cannot make that later."""
+        asked = [0.0]
 
-    def findings(self) -> str:
-        return self.client.run("health")[1]
+        def has_closed() -> bool:
+            asked.append(time.monotonic())
+            return self.client.result(auction) is not None
+        wait_until(f"{auction} is over", has_closed, 30)
+        return asked[-2]
 
     def test_wrong_clock(self) -> None:
         """a lot is open for as long as it was told, though the clock of its auctioneer jumps by an hour, and health names it"""
@@ -44,18 +50,19 @@ class WrongClocks(ClusterTest):
             item = self.client.add_item("a lamp", "10.00", "0.50")
             began = time.monotonic()
             auction = self.client.start_auction(item, LENGTH)["id"]
+            started = time.monotonic()
             auctioneer = self.leader(auction)
             self.set_clock(auctioneer, off)
             self.say(f"the clock of {auctioneer.name}, which leads {auction}, is {off} off")
             self.client.ask("bid", auction, "11.00", "--as", "ann")
-            wait_until("health names the clock", lambda: "clock" in self.findings() and auctioneer.name in self.findings(), 10)
-            time.sleep(max(0.0, began + LENGTH - 1 - time.monotonic()))  # the time itself is the matter
+            time.sleep(max(0.0, began + LENGTH - 3 - time.monotonic()))  # the time itself is the matter
             self.client.ask("bid", auction, "12.00", "--as", "ben")
-            wait_until(f"{auction} is over", lambda: self.result_of(auction), 10)
+            last_open = self.wait_for_close(auction)
             lasted = time.monotonic() - began
             self.say(f"{auction} was open for {lasted:.1f} s of {LENGTH}")
             self.assertGreater(lasted, LENGTH - 0.1)
-            self.assertLess(lasted, LENGTH + 2)
+            self.assertLess(last_open - started, LENGTH + 2)
+            self.wait_for_health_report(rf"{auctioneer.name}.*\[clock_offset\]")
             self.assertEqual([bid_of(row)["bidder"] for row in self.client.ask("history", auction)], ["ann", "ben"])
             self.set_clock(auctioneer, "+0s")
 
@@ -72,7 +79,7 @@ class OutageOverTheEnd(ClusterTest):
         told = self.directory / "watch.log"
         watcher = Process.start(self.client.command("-o", "jsonl", "watch", auction, "-f"), told, tied=True)
         self.addCleanup(watcher.kill)
-        wait_until("the watcher has begun", lambda: "{" in told.read_text(), 5)
+        wait_until("the watcher has begun", lambda: "{" in told.read_text(), 30)
         away = self.followers(auction)
         self.kill(*away)
         time.sleep(LENGTH + 1)  # the end has passed
@@ -80,11 +87,11 @@ class OutageOverTheEnd(ClusterTest):
         self.client.ask("bid", auction, "12.00", "--as", "ben")
         later = self.client.ask("show", auction)["end"]
         self.assertGreater(later, announced)
-        listed = next(row for row in self.client.auctions() if row["id"] == auction)
+        listed = next(row for row in self.client.ask("--timeout", 25, "auctions") if row["id"] == auction)
         self.assertEqual((listed["end"], listed["announced_end"]), (later, announced))
         wait_until(f"{auction} is over", lambda: self.client.result(auction), 2 * LENGTH + 10)
         self.assertEqual(self.client.result(auction)["winner"], "ben")
-        wait_until("who watches is told", lambda: all(word in told.read_text() for word in ('"put_off"', "is extended by")), 5)
+        wait_until("who watches is told", lambda: all(word in told.read_text() for word in ('"put_off"', "is extended by")), 30)
 
     def test_stalled_disks(self) -> None:
         """a bid that waits for stalled disks until after the announced end still wins"""

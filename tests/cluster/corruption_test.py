@@ -59,9 +59,17 @@ class Corruption(ClusterTest):
             page, = database.execute("SELECT rootpage FROM sqlite_schema WHERE name = ?", (table,)).fetchone()
         self.flip(path, page * BLOCK - 8, 8)
 
-    def flip_in_log(self, kind):
+    def store_entry(self, visitor):
+        before = records_in_head(self.victim, ENTRY)
+        visitor.add_log_entry(self.products)
+        wait_until("the node has written an entry", lambda: records_in_head(self.victim, ENTRY) != before, 60, interval=0.1)
+
+    def durable_record(self, visitor, kind):
+        """The file, offset and length of a record. A later write follows it, so damage to it cannot pass as a torn write."""
+        self.store_entry(visitor)
         head, records = records_in_head(self.victim, kind)
-        self.flip(head, *self.random.choice(records))
+        self.store_entry(visitor)
+        return head, *self.random.choice(records)
 
     def metric(self, name, **labels):
         with urllib.request.urlopen(self.victim.card()["metrics"], timeout=20) as response:
@@ -123,16 +131,16 @@ class Corruption(ClusterTest):
         self.assert_nothing_lost(auction, load, timeout=60)
 
         for count, kind in enumerate((ENTRY, SNAPSHOT), start=1):
-            visitor.add_log_entry(self.products)
-            self.flip_in_log(kind)
+            self.flip(*self.durable_record(visitor, kind))
             self.expect_repair("log", count)
         self.kill(self.victim)
         self.restart(self.victim)
         self.assertEqual(self.victim.uid, uid, "the rewritten log is intact, so the node keeps its ID")
         self.assert_nothing_lost(auction, load, timeout=60)
 
+        record = self.durable_record(visitor, self.random.choice((SNAPSHOT, ENTRY)))
         self.kill(self.victim)
-        self.flip_in_log(self.random.choice((SNAPSHOT, ENTRY)))
+        self.flip(*record)
         self.restart(self.victim)
         self.assertNotEqual(self.victim.uid, uid, "a node that may have lost a vote joins under a new ID")
         self.expect_repair("log", 1)

@@ -33,7 +33,8 @@ class Damage(ClusterTest):
     OPTIONS = ("--hold-down", "60000", "--replace-after", "600", "--retain-closed", "1", "--log-level", "warn")
 
     def files(self, node):
-        return [path for path, content in contents_under(node.data).items() if content and ".damaged" not in str(path)]
+        return [path for path, content in contents_under(node.data).items()
+                if content and ".damaged" not in str(path) and path.suffix != ".part"]
 
     def spoil(self, node, path, how, chance):
         self.corruption.expect(node.log)
@@ -61,7 +62,7 @@ class Damage(ClusterTest):
     def is_member(self, node):
         def member():
             row = self.client.members(DIRECTORY).get(node.name)
-            return row and row["role"] == "follower" and row["leader"] != "none"
+            return row and row["role"] in ("follower", "leader") and row["leader"] != "none"
         wait_until(f"{node.name} is a voter of the directory", member, 20, 0.1)
 
     def play(self, node, auction, load, how, running):

@@ -72,7 +72,9 @@ class Death(ClusterTest):
     def test_all_roles_at_once(self):
         """the auctioneer, the manager and with it the bidders' gateway die together, and bidding goes on"""
         auction = self.auction()
-        auctioneer, manager = self.leader(auction), self.manager()
+        auctioneer, manager = self.leader(auction), self.outsiders(auction)[0]
+        if self.manager() is not manager:  # After an unplanned election, the two deaths could cost the auction its quorum.
+            self.client.ask("--timeout", 20, "transfer-leader", DIRECTORY, manager.name)
         self.assertNotEqual(auctioneer.name, manager.name)
         load = self.load(auction, client=self.cluster.client([manager]))
         self.kill(auctioneer, manager)

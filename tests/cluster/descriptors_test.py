@@ -22,7 +22,7 @@ class Descriptors(ClusterTest):
                             prefix=lambda node: ["prlimit", f"--nofile={LIMIT // 2}:{LIMIT}"])
 
     def room(self) -> int:
-        return sum(row["room"] for row in self.client.ask("status")["nodes"])
+        return sum(self.node_status(node)["room"] for node in self.cluster.nodes)
 
     def open_files(self) -> dict[str, int]:
         return {node.name: len(os.listdir(f"/proc/{node.process.pid}/fd")) for node in self.cluster.nodes}
@@ -55,13 +55,17 @@ class Descriptors(ClusterTest):
         self.assertLess(max(self.open_files().values()), LIMIT - 16)
         self.bids(load, 20)
         viewers.close()
-        self.assertEqual(wait_until("there is room again", lambda: self.client.try_ask("servers"), 20)[0]["state"], "up")
+        self.assertEqual(wait_until("there is room again", lambda: self.client.try_ask("servers"), 60)[0]["state"], "up")
         self.assert_nothing_lost(auction, load)
 
     def test_silent(self) -> None:
         """whoever connects and says nothing makes room for those who wait"""
         node = self.cluster.nodes[0]
-        self.say(f"{self.strangers(node.address())} strangers got in")
+
+        def is_full() -> bool:  # A node that stalls for a moment also lets no stranger in.
+            self.say(f"{self.strangers(node.address())} strangers got in")
+            return "[connection_limit]" in node.log.read_text()
+        wait_until("the node has reached its limit", is_full, 60)
 
         def served() -> bool:
             with contextlib.suppress(OSError), Gateway(node.address(), self.cluster.name, timeout=2):

@@ -44,7 +44,8 @@ class ThreeZones(SaleTest):
 
     def test_each_zone_is_cut_in_turn(self) -> None:
         """every group keeps serving while each of three zones is cut off in turn, and its replicas move back afterwards"""
-        self.assertEqual([row["failure_domain"] for row in self.data("cluster nodes")], [zone_of(n) for n in range(1, 7)])
+        wait_until("all nodes have their labels",
+                   lambda: [row["failure_domain"] for row in self.data("cluster nodes")] == [zone_of(n) for n in range(1, 7)], 60, 0.2)
         self.assertRegex(self.typed("cluster nodes"), r"DOMAIN\n.*zone-a\n")
         for line in ("sale add winter Winter --replicas 3", "lot add winter/1 --title Clock --start 50",
                      "sale register winter --accept --as ann", "sale register winter --accept --as bob",
@@ -71,13 +72,13 @@ class ThreeZones(SaleTest):
             survivors.ask("--timeout", 20, "bid", "winter/1", 100 * turn, "--as", ("ann", "bob")[turn % 2], "--yes")
             survivors.ask("--timeout", 20, "bid", auction, 20 * turn, "--as", ("ann", "bob")[turn % 2])
             survivors.ask("--timeout", 20, "auction", "like", auction)
-            survivors.add_item(f"Added without {zone}")
+            survivors.add_item(f"Added without {zone}", "10.00", "0.50", "--timeout", 20)
             if turn == 1:
                 def moved() -> bool:
                     voters = survivors.members(auction).get(survivors.leader(auction), {}).get("voters", [])
                     return len(voters) == 3 and not {node.name for node in dark} & set(voters)
                 wait_until(f"the auction has replaced its replica in {zone}", moved, 60, interval=0.2)
-                self.assertIn("would lose its quorum if failure domain", survivors.run("health")[1])
+                self.wait_for_health_report("would lose its quorum if failure domain", survivors)
             faults.heal(self.cluster)
 
         self.wait_for_spread(spread)

@@ -58,7 +58,7 @@ class Keys(ManualTest):
 
         monitoring = "tools/docs/reference/monitoring.md"
         self.assert_printed(passage(monitoring, "The JSON output has the keys", "\n"), self.lines_of("status", "-f"))
-        self.assert_printed(passage(monitoring, "counters include", "\n"), self.client.status())
+        self.assert_printed(passage(monitoring, "counters include", "\n"), self.node_status(self.cluster.node(1)))
         logged = [json.loads(line) for node in self.cluster.nodes for line in node.log.read_text().splitlines() if line.endswith("}")]
         self.assert_printed("{" + passage("tools/docs/reference/node.md", "\n{", "```"), logged)
 

@@ -17,6 +17,7 @@ from awkward_bucket import REGION, AwkwardBucket
 from client import Client
 from examples_test import commands
 from harness import ROOT, ClusterTest
+from live_files import contents_under
 from local_cluster import LocalCluster, Node
 from processes import wait_until
 
@@ -224,8 +225,7 @@ class S3(FileStoreTest):
         self.wait_for_findings()
 
         for node in self.cluster.nodes:
-            for file in (node.log, *(path for path in node.data.rglob("*") if path.is_file())):
-                contents = file.read_bytes()
+            for file, contents in {node.log: node.log.read_bytes(), **contents_under(node.data)}.items():
                 for secret in (seaweedfs.ACCESS_KEY.encode(), seaweedfs.SECRET_KEY.encode()):
                     self.assertFalse(secret in contents, file)
 

@@ -60,10 +60,11 @@ class Former(ClusterTest):
         threading.Thread(target=read, daemon=True).start()
         return events
 
-    def found_again(self, file: pathlib.Path) -> tuple[Node, Node, Node]:
+    def found_again(self, file: pathlib.Path, auction: str) -> tuple[Node, Node, Node]:
         """All nodes die; the first two lose their disks, and are the cluster from the backup on. The third is down."""
         cluster = self.cluster
         first, second, old = cluster.nodes
+        self.client.settled_replicas(auction, {node.name for node in cluster.nodes}, 60)  # The third may not have been in the quorum.
         self.kill(*cluster.nodes)
         for node in (first, second):
             shutil.rmtree(node.data)
@@ -88,7 +89,7 @@ class Former(ClusterTest):
         watcher, counts = self.told("watch", auction, "-f"), self.told("likes", auction, "-f")
         wait_until("they are told", lambda: len(watcher) >= 5 and counts and counts[-1]["total"] == 7, 10)
 
-        first, second, old = self.found_again(file)
+        first, second, old = self.found_again(file, auction)
         self.client.wait_for_voters(auction, [first.name, second.name])
         self.gavel("say", auction, "after", "--as", "ann")
         self.gavel("bid", auction, "14.00", "--as", "eve")
@@ -112,7 +113,7 @@ class Former(ClusterTest):
         self.assertIn(way[1], told[0])
         self.assertIn("has the newer bids", old.log.read_text())
         client = cluster.client([first, second])
-        self.assertRegex(client.run("health")[1], r"belongs to a different cluster.*has the newer bids.*\[foreign_cluster\]")
+        self.wait_for_health_report(r"belongs to a different cluster.*has the newer bids.*\[foreign_cluster\]", client)
         self.assertEqual(len(client.ask("servers")), 2)
         old.process.end(5)
         cluster.launch(old, way[1].split())
@@ -149,7 +150,7 @@ class FirstRelease(Former):
         watcher = self.told("watch", auction, "-f", "--no-chat")
         wait_until("the watcher is told of the bid", lambda: len(watcher) == 1, 10)
         self.cluster.released = None
-        old = self.found_again(file)[2]
+        old = self.found_again(file, auction)[2]
         self.restart(old)
         self.client.wait_for_voters(auction, [node.name for node in self.cluster.nodes])
         archive = next((old.data / "archive").glob("former-*.gavel"))

@@ -43,7 +43,7 @@ class Growth(ClusterTest):
     def test_close_after_death(self):
         """an auction whose auctioneer dies shortly before its end is closed on time, and its result stays"""
         item = self.client.add_item("a lamp")
-        auction = self.client.start_auction(item, 4)["id"]
+        auction = self.client.start_auction(item, 6)["id"]
         self.client.wait_for_leader(auction)
         load = self.load(auction)
         dead = self.leader(auction)
@@ -59,7 +59,7 @@ class Growth(ClusterTest):
     def test_watchers(self):
         """watchers hear of each accepted bid once and in order, and of the close, although auctioneer and gateways die"""
         item = self.client.add_item("a lamp")
-        auction = self.client.start_auction(item, 6)["id"]
+        auction = self.client.start_auction(item, 12)["id"]
         auctioneer = self.cluster.node(self.client.wait_for_leader(auction))
         gateway = self.outsiders(auction)[0]
         command = ["-o", "jsonl", "watch", auction, "-f"]
@@ -73,7 +73,7 @@ class Growth(ClusterTest):
         self.bids(load, 30)
         self.kill(auctioneer)
         self.bids(load, 30)
-        load.wait(20)
+        load.wait(60)
         result = wait_until("the auction is closed", lambda: self.client.result(auction), 15)
         held = self.assert_nothing_lost(auction, load)[0]["bids"]
         for watcher in watchers:

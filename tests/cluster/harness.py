@@ -5,6 +5,7 @@ told with what every replica holds. Tests wait by polling with a deadline, never
 import datetime
 import os
 import pathlib
+import re
 import shutil
 import signal
 import sys
@@ -26,6 +27,7 @@ from recorder import Recorder  # noqa: E402
 NEWEST_LEVEL = 7  # The feature level that a cluster reaches after an upgrade.
 AUCTION_SECONDS = 300  # longer than any test
 FAILOVER_LIMIT = 10    # seconds; the figures proper are `measure`'s business
+PATIENCE = 60          # Seconds, for a wait that checks no time limit.
 # Where the logs and the recording of a test that failed are kept.
 ARTIFACTS = pathlib.Path(os.environ.get("GAVEL_ARTIFACTS", ROOT / "build" / "artifacts"))
 # What a sniffer does during each test: "record" the bus, "check" it as well (a broken invariant fails the test), or nothing: "off".
@@ -120,7 +122,7 @@ class ClusterTest(unittest.TestCase):
         """A new auction that runs on; its id."""
         item = self.client.add_item(title, "10.00", "0.50", "--seller", "the-seller")
         row = self.client.start_auction(item, AUCTION_SECONDS, *(("--order", order) if order else ()))
-        leader = self.client.wait_for_leader(row["id"])
+        leader = self.client.wait_for_leader(row["id"], PATIENCE)
         self.say(f"{row['id']} runs, active auctioneer {leader}")
         return row["id"]
 
@@ -159,6 +161,26 @@ class ClusterTest(unittest.TestCase):
         members = self.member_names(auction)
         return [node for node in self.cluster.live() if node.name not in members]
 
+    # A single status or health report leaves out a node that is slow to respond, so these three wait for a complete one.
+
+    def node_status(self, node):
+        def responded():
+            rows = (self.client.try_ask("status") or {"nodes": []})["nodes"]
+            return next((row for row in rows if row["node"] == node.name and row["answers"]), None)
+        return wait_until(f"{node.name} reports its status", responded, PATIENCE)
+
+    def replica_statuses(self, group, count):
+        def responded():
+            rows = self.client.members(group)
+            return len(rows) >= count and rows
+        return wait_until(f"{count} replicas of {group} report their status", responded, PATIENCE)
+
+    def wait_for_health_report(self, pattern, client=None):
+        def matches():
+            matches.problem = (client or self.client).run("health")[1]
+            return re.search(pattern, matches.problem)
+        wait_until(f"health reports '{pattern}'", matches, PATIENCE, interval=0.2)
+
     # -- faults
 
     def kill(self, *nodes):
@@ -171,14 +193,14 @@ class ClusterTest(unittest.TestCase):
     def restart(self, *nodes):
         for node in nodes:
             self.cluster.launch(node)
-        self.cluster.wait_serving(nodes)
+        self.cluster.wait_serving(nodes, PATIENCE)
         self.say(f"{LocalCluster.named(nodes)} started again")
 
     def pause(self, *nodes):
         for node in nodes:
             node.process.send(signal.SIGSTOP)
         for node in nodes:
-            wait_until(f"{node.name} is stopped", node.process.stopped, 5)
+            wait_until(f"{node.name} is stopped", node.process.stopped, PATIENCE)
         self.say(f"SIGSTOP to {LocalCluster.named(nodes)}")
 
     def resume(self, *nodes):

@@ -54,11 +54,12 @@ class Healing(ClusterTest):
         added = set(steps[-1][0]) - before
         self.assertEqual(len(added), 1)
         new = self.cluster.node(added.pop())
-        self.assertEqual(self.member_names(auction), before - {dead.name} | {new.name})
+        wait_until("the metadata group has the new members", lambda: self.member_names(auction) == before - {dead.name} | {new.name}, 30)
         self.assertTrue(any(new.name in learners for _, learners in steps) or
                         any(new.name in voters and dead.name in voters for voters, _ in steps), "the status shows it under way")
         self.bids(load, 30)
         self.restart(dead)
+        wait_until(f"{dead.name} is listed as up", lambda: self.node_status(dead)["alive"], 30)
         wait_until(f"{dead.name} is idle", lambda: self.used(dead) == 0, 10)
         self.assertNotIn(dead.name, self.member_names(auction))
         second = self.auction("a vase")
@@ -118,7 +119,7 @@ class NobodyFree(ClusterTest):
         wait_until(f"{dead.name} is lost", lambda: self.life(dead) == "lost", REPLACE_AFTER + 15, 0.1)
         self.bids(load, 50)
         self.assertEqual(sorted(self.member_names(auction)), names)
-        rows = self.client.members(auction)
+        rows = self.replica_statuses(auction, 3)
         self.assertEqual([sorted(row["voters"]) for row in rows.values()], [names] * 3)
         self.restart(dead)
         self.client.wait_for_voters(auction, names)
@@ -150,9 +151,7 @@ class NewDisk(ClusterTest):
             wait_until(f"the new one votes in {group}", lambda group=group: self.client.members(group).get(emptied.name, {}).get("role")
                        in ("follower", "leader"), 20)
             self.client.wait_for_voters(group, ["n1", "n2", "n3"])
-        _, said, _ = self.client.run("health")
-        self.assertIn("3 of 4 nodes up", said)
-        self.assertIn("gavel cluster remove", said)
+        self.wait_for_health_report("(?s)3 of 4 nodes up.*gavel cluster remove")
         self.kill(next(node for node in self.cluster.live() if node is not emptied))
         self.bids(load, 20)
         self.assert_nothing_lost(auction, load)
@@ -172,12 +171,11 @@ class OneSlot(ClusterTest):
 
     def test_one_node_one_auction(self):
         """with --slots 1 a node serves one auction, and returns to the pool when that one ends"""
-        first = self.start("a lamp", 6)
-        second = self.start("a vase", 9)
-        of_first, of_second = self.member_names(first), self.member_names(second)
+        first, second, third = (self.client.add_item(title) for title in ("a lamp", "a vase", "a clock"))
+        rows = self.client.start_auction(first, 8), self.client.start_auction(second, 11)
+        of_first, of_second = ({node.name for node in self.cluster.nodes if node.uid in row["members"]} for row in rows)
         self.say(f"{first} on {' '.join(sorted(of_first))}, {second} on {' '.join(sorted(of_second))}")
         self.assertEqual((len(of_first), len(of_second), of_first & of_second), (4, 2, set()))
-        third = self.client.add_item("a clock")
         code, _, message = self.client.run("start", third, "--for", "5s")
         self.say(f"a third: exit code {code}: {message.strip()}")
         self.assertEqual(code, 3)
@@ -206,10 +204,9 @@ class BigDirectory(ClusterTest):
         def settled():
             voters, learners = self.parts()
             settled.problem = f"voters {sorted(voters)}, learners {sorted(learners)}"
-            return len(voters) == 7 and not voters & set(dead) and len(voters | learners | set(dead)) == self.NODES
+            return len(voters) == 7 and not voters & set(dead) and len(voters | learners | set(dead)) == self.NODES and (voters, learners)
         start = time.monotonic()
-        wait_until(what, settled, 30, 0.1)
-        voters, learners = self.parts()
+        voters, learners = wait_until(what, settled, 30, 0.1)
         self.say(f"after {time.monotonic() - start:.1f} s: voters {' '.join(sorted(voters))}, "
                  f"learners {' '.join(sorted(learners))}")
         return voters, learners

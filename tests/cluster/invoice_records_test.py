@@ -106,7 +106,7 @@ class InvoiceRecords(SaleTest):
         self.typed(f"sale pay {restored} --as bob")
         wait_until("the payments of the lost invoices are flagged", lambda: len(self.data("ledger card list --flagged")) == 2, 60,
                    interval=0.3)
-        self.assertEqual(self.data("sale invoices winter")[0]["state"], "settled")
+        wait_until("the first invoice is settled", lambda: self.data("sale invoices winter")[0]["state"] == "settled", 60, interval=0.3)
         for line in ("sale show winter", "audit winter", "audit winter/12A"):
             self.assertIn("restored from a backup", self.typed(line))
         self.typed("verify winter")

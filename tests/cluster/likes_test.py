@@ -22,8 +22,18 @@ class Likes(ClusterTest):
     def likers(self, count, seconds, *options):
         load = LoadProcess(self.client, "likers", self.thing, "--likers", count, *options, "--timeout", 60, seconds=seconds)
         self.loads.append(load)
-        wait_until("the first likes are counted", lambda: len(load.rows()) >= count, 10)
+        wait_until("the first likes are counted", lambda: len(load.rows()) >= count, 60)
         return load
+
+    def more_likes(self, commands, likers):
+        """Waits for this many more responses. On a slow machine, the likers' time can run out first, and new ones take over."""
+        def answered():
+            if self.loads[-1].ended():
+                self.assertEqual(self.loads[-1].process.exit_code(), 0, self.loads[-1].messages())
+                self.likers(likers, 9)
+            return sum(len(load.rows()) for load in self.loads)
+        goal = answered() + commands
+        wait_until("likes go on", lambda: answered() >= goal, 30)
 
     def add_up(self, load, timeout=60):
         """Waits for the load's end: everything that it said was answered."""
@@ -35,7 +45,7 @@ class Likes(ClusterTest):
         return rows
 
     def count_on(self, node):
-        rows = self.cluster.client([node]).try_ask("likes", self.thing)
+        rows = self.cluster.client([node]).try_ask("--timeout", 20, "likes", self.thing)
         rows = rows if isinstance(rows, list) else [rows] if rows else []
         return {row["thing"]: row["total"] for row in rows}.get(self.thing)
 
@@ -48,20 +58,21 @@ class Likes(ClusterTest):
 
     def test_kills(self):
         """likes from all gateways count exactly once while leaders and followers of their group are killed in turn"""
-        load = self.likers(12, 9)
+        self.likers(12, 9)
         for round_ in range(4):
             dead = self.leader("likes") if round_ % 2 == 0 else random.choice(self.cluster.live())
             self.kill(dead)
-            before, start = len(load.rows()), time.monotonic()
-            wait_until("likes go on", lambda: len(load.rows()) >= before + 300, 10, 0.005)
+            start = time.monotonic()
+            self.more_likes(300, likers=12)
             self.say(f"300 more commands answered {time.monotonic() - start:.2f} s after the kill")
             self.restart(dead)
-        self.add_up(load)
+        for load in self.loads:
+            self.add_up(load)
         self.assert_exact()
 
     def test_partition(self):
         """likes taken on both sides of a cut count exactly once when it is healed, those of the lesser side too"""
-        load = self.likers(10, 8)
+        self.likers(10, 8)
         leader = self.leader("likes")
         minority = [leader, next(node for node in self.cluster.nodes if node is not leader)]
         rest = [node for node in self.cluster.nodes if node not in minority]
@@ -69,10 +80,11 @@ class Likes(ClusterTest):
         self.say(f"{LocalCluster.named(minority)} and {LocalCluster.named(rest)} hear nothing of each other")
         others = self.cluster.client(rest)
         successor = others.wait_for_leader("likes", other_than=[node.name for node in minority])
-        before = len(load.rows())
-        wait_until(f"likes go on under {successor}", lambda: len(load.rows()) > before + 100, 10)
+        self.more_likes(101, likers=10)
+        self.say(f"likes continue under {successor}")
         faults.heal(self.cluster)
-        self.add_up(load)
+        for load in self.loads:
+            self.add_up(load)
         self.assert_exact()
 
     def test_all_die(self):
@@ -112,4 +124,4 @@ class Likes(ClusterTest):
 
     def committed(self):
         """Slots of the likes' group."""
-        return max(row["commit"] for row in self.client.members("likes").values())
+        return max(row["commit"] for row in self.replica_statuses("likes", self.NODES).values())

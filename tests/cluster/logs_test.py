@@ -17,7 +17,7 @@ class Logs(ClusterTest):
         return [*super().options_of(number), "--log-format", "text" if number == 3 else "json"]
 
     def lines(self, node):
-        return node.log.read_text().splitlines()
+        return node.log.read_text().split("\n")[:-1]  # The node may be writing the last one.
 
     def records(self, node):
         return [json.loads(line) for line in self.lines(node)]
@@ -63,10 +63,11 @@ class Logs(ClusterTest):
         self.level(node, "warn")
         silent = len(kinds())
         self.bids(load, 10)
-        self.assertEqual(len(kinds()), silent)
+        # A busy machine can cause warnings.
+        self.assertEqual([record for record in self.records(node)[silent:] if record["level"] not in ("warning", "error")], [])
         self.assertNotIn("committed", self.lines(self.cluster.node("n3")))
         self.level(node, "info")
         self.bids(load, 10)
         self.assertNotIn("committed", kinds()[silent:])
         self.kill(self.cluster.node("n1"), self.cluster.node("n3"))
-        wait_until("n2 logs again", lambda: len(kinds()) > silent, 5)
+        wait_until("n2 logs again", lambda: any(record["level"] == "info" for record in self.records(node)[silent:]), 30)
