@@ -1,7 +1,7 @@
 // An admin closes a period and records a consignor's VAT, in the browser and in the CLI.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { browserFor, fillIn, logIn, look, press, shows, submit } from './browser.js';
+import { browserFor, fillIn, logIn, look, press, read, shows, submit } from './browser.js';
 import { inHouse } from './house.js';
 
 const started = Date.now();
@@ -76,5 +76,34 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await page.getByLabel('Split by tax treatment').check();
     await shows(page, 'tr', /output-19.*standard.*€228\.00/);
     await look(page, 'office-tax-by-treatment');
+  });
+
+  await claim('a deduction has the date of its payout, so a closed day books neither', async () => {
+    for (const line of ['sale register may --person 1', 'ledger extra add may fee 100 --paddle 3', 'sale bill may', `ledger close ${daysAgo(5)}`])
+      await house.gavel(line);
+    await page.goto(`${url}/office#/sales/may/settlements`);
+    await press(page, 'Record payout: may-S0003');
+    await page.getByLabel(/^Deduct/).check();
+    const deductOn = async (/** @type {string} */ day) => {
+      await page.getByLabel('Date, if not today').fill(day);
+      await press(page, 'Confirm');
+      await read(page, 'dialog', 'This date is before the sale');
+      await submit(page);
+    };
+    await deductOn(daysAgo(7));
+    await shows(page, 'dialog .wrong', /That day is closed\. Use the first open day, \d+ \w+ \d{4}, .*Nothing was booked/);
+    await deductOn(daysAgo(2));
+    await shows(page, 'dialog[open]', 'Reference');
+    assert.equal(await page.getByLabel('Date, if not today').last().inputValue(), daysAgo(2));
+    await submit(page);
+    assert.deepEqual((await house.gavel('ledger show may-S0003')).payments.map(row => row.amount_minor), [11900, 88100]);
+  });
+
+  await claim('a settlement warns of the VAT that a removed VAT number omits', async () => {
+    for (const line of ['person terms 1 --vat default', 'sale paid may-0002 --by cash']) await house.gavel(line);
+    await house.gavel('person set 1 --vat-number none');
+    await page.reload();
+    await press(page, 'Issue settlements');
+    await shows(page, 'dialog', 'they have no VAT number: Jan (€38.00)');
   });
 });

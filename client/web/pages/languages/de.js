@@ -986,11 +986,15 @@ export default {
     'Wählen Sie einen Tag vor heute. Keine neue Buchung kann dieses oder ein früheres Datum haben.',
   'Closing date': 'Abschlussdatum',
   'The books are closed through {0}.': 'Die Bücher sind bis einschließlich {0} abgeschlossen.',
+  'That day is closed. Use the first open day, {0}, or a later one.':
+    'Dieser Tag ist abgeschlossen. Wählen Sie den ersten offenen Tag, den {0}, oder einen späteren.',
   'No period is closed.': 'Kein Zeitraum ist abgeschlossen.',
   'Closed the books': 'Bücher abgeschlossen',
   'Removed the closing date': 'Abschlussdatum entfernt',
   '{0} gets {1} of VAT only because they have a VAT number. Record whether it applies in their standing terms.':
     '{0} erhält {1} Umsatzsteuer, nur weil eine USt-IdNr. hinterlegt ist. Legen Sie in den Konditionen der Person fest, ob sie anfällt.',
+  'No VAT is paid to these consignors, because they have no VAT number: {0}. Record whether it applies in their standing terms.':
+    'Diese Einlieferer erhalten keine Umsatzsteuer, weil keine USt-IdNr. hinterlegt ist: {0}. Legen Sie in deren Konditionen fest, ob sie anfällt.',
   'Split by tax treatment': 'Nach Besteuerung aufteilen',
   'Not recorded: a VAT number adds it': 'Nicht festgelegt: nur mit USt-IdNr.',
   'Add VAT': 'Mit Umsatzsteuer',

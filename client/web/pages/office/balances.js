@@ -4,6 +4,7 @@ import { confirmed, verdictOf, whole } from '../all/site.js';
 import { money, t } from '../all/words.js';
 import { showBooked } from './booking.js';
 import { refundCheck } from './card_refunds.js';
+import { hasDatedOffsets } from './conflicts.js';
 import { editMoney, tick } from './forms.js';
 import { payoutNotes } from './payout_warnings.js';
 import { figures } from './view.js';
@@ -57,9 +58,10 @@ export function offsetParts(one, others) {
 }
 
 /** @param {Issued} one @param {Open[]} others @param {import('./booking.js').Book} book */
-export async function bookOffset(one, others, book) {
+export async function bookOffset(one, others, book, date = 0) {
   const against = offsetParts(one, others);
-  await book('/api/ledger/offsets', { document: one.number, against }).catch(error =>
+  const dated = date && (await hasDatedOffsets()) ? { date } : {};
+  await book('/api/ledger/offsets', { document: one.number, against, ...dated }).catch(error =>
     Promise.reject(needsUpgrade(error) ? new Error(t('Offsets work once every node is upgraded.')) : error),
   );
   showBooked(

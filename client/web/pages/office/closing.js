@@ -17,11 +17,11 @@ export const earlyNote = saleDay => t('This date is before the sale on {0}.', da
 
 export const readClosedPeriod = () => gavel.get('/api/ledger/closing-date');
 
-/** @param {Api['DocumentSummary']} one @returns {Field<number>} */
-export function paymentDay({ sale_day }) {
-  const field = calendarDay(t('Date, if not today'));
+/** @param {Api['DocumentSummary']} one @param {number} [chosen] in an earlier dialog @returns {Field<number>} */
+export function paymentDay({ sale_day }, chosen) {
+  const field = calendarDay(t('Date, if not today'), chosen);
   const check = async () => {
-    if (field.read() && new Date(field.read()).toLocaleDateString('sv') < sale_day)
+    if (field.read() && field.read() !== chosen && new Date(field.read()).toLocaleDateString('sv') < sale_day)
       await doubleCheck(earlyNote(sale_day));
   };
   return { ...field, check };

@@ -8,6 +8,7 @@ export { retryOnConflict } from '../all/conflicts.js';
 
 const CHECKED_EDITS_LEVEL = 5;
 const CLUSTER_RULES_LEVEL = 6;
+const DATED_OFFSETS_LEVEL = 7;
 let level = 0;
 
 /** A cluster's level never falls. @param {number} wanted */
@@ -21,6 +22,8 @@ const checksEdits = () => hasLevel(CHECKED_EDITS_LEVEL);
 
 /** Whether the cluster itself completes the rules that span two groups. */
 export const hasClusterRules = () => hasLevel(CLUSTER_RULES_LEVEL);
+
+export const hasDatedOffsets = () => hasLevel(DATED_OFFSETS_LEVEL);
 
 /** Returns the value for a command's `seen` or `lot_id`, if the cluster can check it. @template T @param {T} value */
 export const condition = async value => ((await checksEdits()) ? value : undefined);

@@ -1,9 +1,9 @@
 // Dialogs that edit a record. Each field shows a value and reads it back in the same type.
 import { fieldMerger, same, wordsIn } from '../all/changes.js';
 import { button, checkbox, el, labelled, set } from '../all/dom.js';
-import { ask, explain, notice, verdictOf } from '../all/site.js';
+import { ask, explain, gavel, notice, verdictOf } from '../all/site.js';
 import { checkAmount, doubleCheck } from '../all/slips.js';
-import { bareAmount, readAmount, t } from '../all/words.js';
+import { bareAmount, day, readAmount, t } from '../all/words.js';
 import { Booking } from './booking.js';
 import { retryOnConflict } from './conflicts.js';
 import { hasWords } from './view.js';
@@ -88,8 +88,10 @@ export const taxRate = (label, thousandths = 0, tenths = 0) =>
   });
 
 /** Noon of a day in the browser's time zone, in milliseconds. An empty field is 0. @param {string} label */
-export const calendarDay = label =>
-  converted(text(label, '', { type: 'date' }), typed => (typed ? new Date(`${typed}T12:00`).getTime() : 0));
+export const calendarDay = (label, value = 0) =>
+  converted(text(label, value ? new Date(value).toLocaleDateString('sv') : '', { type: 'date' }), typed =>
+    typed ? new Date(`${typed}T12:00`).getTime() : 0,
+  );
 
 /** @param {string} label @param {number} value @param {number} [unit] what 1 in the field stands for */
 export const count = (label, value, unit = 1) =>
@@ -214,6 +216,15 @@ const valuesOf = fields =>
     Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, field.read()]))
   );
 
+/** Translates the refusal of a closed date. Returns any other error unchanged. @param {unknown} error */
+async function withFirstOpenDay(error) {
+  if (/** @type {{code?: string} | undefined} */ (error)?.code !== 'period_closed') return error;
+  const closed = await gavel.get('/api/ledger/closing-date').catch(() => null);
+  if (!closed?.first_open_day) return error;
+  const first = day(new Date(`${closed.first_open_day}T12:00`));
+  return new Error(t('That day is closed. Use the first open day, {0}, or a later one.', first), { cause: error });
+}
+
 /**
  * Shows a dialog, and passes its values to `save`. Returns false if the user cancels.
  * @template {Record<string, Field<unknown>>} Fields
@@ -248,7 +259,8 @@ export async function edit(
       await save(values);
     } catch (error) {
       if (booking.wasUsed) for (const part of content) if (part) lock(part, booking.isFixed);
-      if (verdictOf(error) !== 'unknown' || repeatable || booking.wasUsed) throw booking.explain(error);
+      if (verdictOf(error) !== 'unknown' || repeatable || booking.wasUsed)
+        throw booking.explain(await withFirstOpenDay(error));
       // The change may have been made. The dialog closes and the screen reloads, so that the user sees the result
       // before retrying.
       notice('out', t('Error'), explain(error));

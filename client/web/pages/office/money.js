@@ -67,25 +67,26 @@ async function recordPayout(one, title) {
   const deduct = tick(
     t('Deduct {0} now, and pay out {1}', money({ ...rest, minor: deducted }, true), money(rest, true)),
   );
+  const date = paymentDay(one);
   /** It stays unset if the outcome of the deduction is unknown. @type {Issued | undefined} */
   let payable;
   /** @param {unknown} _ @param {import('./booking.js').Book} book */
   const save = async (_, book) => {
-    if (deduct.read()) await bookOffset(one, debts, book);
+    if (deduct.read()) await bookOffset(one, debts, book, date.read());
     payable = deduct.read() ? { ...one, balance: rest } : one;
   };
   const restored = await restoreNote();
   const about = otherBalances(one, open);
-  const saved = await editMoney(`${title}: ${one.number}`, { deduct }, save, {
+  const saved = await editMoney(`${title}: ${one.number}`, { deduct, date }, save, {
     action: t('Confirm'),
     about: el('div', restored, ...(await payoutNotes(one.number)), about),
   });
-  if (payable?.balance.minor) await recordPayment(payable, title, false);
+  if (payable?.balance.minor) await recordPayment(payable, title, false, date.read());
   return saved;
 }
 
 /** @param {Issued} one @param {string} title @param {boolean} refund */
-async function recordPayment(one, title, refund) {
+async function recordPayment(one, title, refund, chosenDay = 0) {
   const byCard = refund && (await isPaidByCard(one));
   const about = otherBalances(one, await readBalance({ document: one.number }));
   const leavesHouse = isSettlement(one) ? !refund : refund;
@@ -104,7 +105,7 @@ async function recordPayment(one, title, refund) {
       amount: amount(t('Amount'), Math.abs(one.balance.minor), one.total.currency),
       method: choice(t('Method'), methods),
       reference: text(t('Reference')),
-      date: paymentDay(one),
+      date: paymentDay(one, chosenDay),
       ...exceptions,
     },
     async ({ amount, method, reference, ...rest }, book) => {

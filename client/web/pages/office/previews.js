@@ -40,6 +40,26 @@ function draftTable(drafts) {
   ];
 }
 
+/** @param {Api['UnconfirmedVat'][]} unconfirmed */
+function vatWarnings(unconfirmed) {
+  const paid = unconfirmed.filter(one => !one.omitted);
+  const omitted = unconfirmed.filter(one => one.omitted).map(one => `${one.name} (${money(one.tax, true)})`);
+  return [
+    ...paid.map(one =>
+      t(
+        '{0} gets {1} of VAT only because they have a VAT number. Record whether it applies in their standing terms.',
+        one.name,
+        money(one.tax, true),
+      ),
+    ),
+    omitted.length > 0 &&
+      t(
+        'No VAT is paid to these consignors, because they have no VAT number: {0}. Record whether it applies in their standing terms.',
+        omitted.join(', '),
+      ),
+  ];
+}
+
 /** @typedef {Body<`${SalePath}/settle`>} Selection */
 
 /**
@@ -70,13 +90,7 @@ export async function issueWithPreview(title, path, { selection = {}, warning = 
       warning(drafts, left_out),
       credited_before_restore.length > 0 && lostCorrections(credited_before_restore),
       ...risks.map(describeLots),
-      ...unconfirmed_vat.map(one =>
-        t(
-          '{0} gets {1} of VAT only because they have a VAT number. Record whether it applies in their standing terms.',
-          one.name,
-          money(one.tax, true),
-        ),
-      ),
+      ...vatWarnings(unconfirmed_vat),
       ...left_out.map(one => `${t('Left out')}: ${describeLots(one)}`),
       withoutVatId.length > 0 &&
         t('An exempt intra-EU supply requires the buyer’s VAT ID, which is missing for: {0}', withoutVatId.join(', ')),
