@@ -200,7 +200,7 @@ TEST_CASE("market: a purchase whose end nobody heard goes on when it is said aga
   market.typed_well({"buyer", "cart", "add", "1", "2"});
   const shop::Caller ann = (*ShopMemory(shop::FakeShop::kCluster, state_file("")).logged_in("ann")).value();
   market.gateway.swallows = true;
-  const auto cut_off = market.type({"buyer", "purchase", "--timeout", "1"});
+  const auto cut_off = market.type({"buyer", "purchase", "--timeout", "0.3"});
   CHECK(cut_off.code == Exit::unknown);
   CHECK(cut_off.err.find("to find out: gavel shop purchases") != std::string::npos);
   const auto again = market.typed_well({"buyer", "purchase"});
@@ -217,7 +217,7 @@ TEST_CASE("market: a purchase whose end nobody heard goes on after others were m
     market.typed_well(
         {"seller", "register", name, "--category", "Lamps", "--price", "9", "--units", "3", "--as", "sue"});
   market.gateway.swallows = true;
-  CHECK(market.type({"buyer", "purchase", "1", "2", "--timeout", "1"}).code == Exit::unknown);
+  CHECK(market.type({"buyer", "purchase", "1", "2", "--timeout", "0.3"}).code == Exit::unknown);
   market.typed_well({"buyer", "purchase", "3"});
   CHECK(market.typed_well({"buyer", "purchase", "2", "1"}).err.find("resuming your interrupted purchase") !=
         std::string::npos);
@@ -232,7 +232,7 @@ TEST_CASE("market: a whole cart whose end nobody heard goes on when one of its i
   market.typed_well({"buyer", "cart", "add", "1"});
   market.typed_well({"buyer", "cart", "add", "2"});
   market.gateway.swallows = true;
-  CHECK(market.type({"buyer", "purchase", "--timeout", "1"}).code == Exit::unknown);
+  CHECK(market.type({"buyer", "purchase", "--timeout", "0.3"}).code == Exit::unknown);
   const auto again = market.typed_well({"buyer", "purchase", "1"});
   CHECK(again.err.find("resuming your interrupted purchase") != std::string::npos);
   CHECK(market.data({"buyer", "purchases"}).size() == 1);
@@ -248,7 +248,7 @@ TEST_CASE("market: one item whose purchase nobody heard the end of is not bought
   market.typed_well({"buyer", "cart", "add", "1"});
   market.typed_well({"buyer", "cart", "add", "2"});
   market.gateway.swallows = true;
-  CHECK(market.type({"buyer", "purchase", "1", "--timeout", "1"}).code == Exit::unknown);
+  CHECK(market.type({"buyer", "purchase", "1", "--timeout", "0.3"}).code == Exit::unknown);
   CHECK(market.typed_well({"buyer", "purchase"}).err.find("resuming your interrupted purchase") != std::string::npos);
   CHECK(market.data({"buyer", "item", "1"})["units"] == 2);
   CHECK(market.data({"buyer", "cart"}).size() == 1);
@@ -264,7 +264,7 @@ TEST_CASE("market: a purchase that had not arrived buys nothing when it does, on
   market.typed_well({"buyer", "cart", "add", "1"});
   market.typed_well({"buyer", "cart", "add", "2"});
   market.gateway.delays = true;
-  CHECK(market.type({"buyer", "purchase", "--timeout", "1"}).code == Exit::unknown);
+  CHECK(market.type({"buyer", "purchase", "--timeout", "0.3"}).code == Exit::unknown);
   CHECK(market.data({"buyer", "purchase", "1"})["total"] == "25.00 EUR");
   CHECK(market.data({"buyer", "purchases"}).size() == 1);
   CHECK(market.data({"buyer", "item", "2"})["units"] == 1);
@@ -275,7 +275,7 @@ TEST_CASE("market: a damaged record of a purchase is said with what finds out, a
   market.open();
   market.typed_well({"buyer", "cart", "add", "1"});
   market.gateway.swallows = true;
-  CHECK(market.type({"buyer", "purchase", "--timeout", "1"}).code == Exit::unknown);
+  CHECK(market.type({"buyer", "purchase", "--timeout", "0.3"}).code == Exit::unknown);
   for (const auto& entry : std::filesystem::directory_iterator(market.home.place()))
     if (entry.path().filename().string().starts_with("purchase-")) std::ofstream(entry.path()) << "torn";
   const auto said = market.type({"buyer", "purchase", "1"});
