@@ -128,7 +128,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
       const [{ payments }] = [await house.gavel(`ledger show ${invoice}`)].flat();
       await house.gavel(`ledger reverse ${invoice} --reference ${payments[0].reference}`);
     }
-    await house.gavel('sale paid winter-0002 90 --by cash');
+    await house.gavel('sale paid winter-0002 90 --by cash --reference desk');
     await house.gavel('sale paid winter-0003 10 --by cash');
     const later = ['105.00,winter-0002,Kész', '40.00,winter-0003,Függő', '-9.90,Account fee,Kész'];
     await drop(`Date,Amount,Reference,Helyzet\n${later.map(row => `${day},${row}\n`).join('')}`);
@@ -144,8 +144,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await claim('a word is stored only if it has its own tick', async () => {
     const storedWords = async () => (await house.gavel('ledger bank layouts')).flatMap(row => row.booked_words);
     assert.deepEqual(await storedWords(), []);
-    const [{ payments }] = [await house.gavel('ledger show winter-0002')].flat();
-    await house.gavel(`ledger reverse winter-0002 --reference ${payments.find(one => one.method === 'cash').reference}`);
+    await house.gavel('ledger reverse winter-0002 --reference desk');
     await house.gavel('sale paid winter-0002 20 --by cash');
     const later = ['70.00,winter-0002,Kész', '40.00,winter-0003,Függő', '-9.90,Account fee,Kész'];
     await drop(`Date,Amount,Reference,Helyzet\n${later.map(row => `${day},${row}\n`).join('')}`);

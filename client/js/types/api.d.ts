@@ -162,6 +162,8 @@ export interface components {
             moved_to: string;
             /** @description The day of the sale, if the line is dated before it */
             before_sale: string;
+            /** @description The unknown words that booked_words can confirm */
+            new_words: components["schemas"]["BankWord"][];
         };
         BankReading: {
             columns: string[];

@@ -148,7 +148,7 @@ export interface PostRoutes {
     "/api/ledger/agreements": { request: { agreement?: Api["Agreement"]; seen?: string }; reply: Api["OfficeDone"] };
     "/api/ledger/assignments": { request: { payment?: string; document?: string }; reply: Api["CardNow"] };
     "/api/ledger/automatic-mail": { request: { on?: boolean }; reply: Api["DocumentsSent"] };
-    "/api/ledger/bank/import": { request: { file?: string; currency?: string; columns?: Array<string>; date_order?: string; decimal_mark?: string; encoding?: string; assign?: Array<Api["BankAssignment"]>; accept?: Array<number>; skip?: Array<number>; confirm?: string }; reply: Api["BankPreview"] };
+    "/api/ledger/bank/import": { request: { file?: string; currency?: string; columns?: Array<string>; date_order?: string; decimal_mark?: string; encoding?: string; assign?: Array<Api["BankAssignment"]>; accept?: Array<number>; skip?: Array<number>; confirm?: string; booked_words?: Array<string> }; reply: Api["BankPreview"] };
     "/api/ledger/bank/layouts/forget": { request: { id?: number }; reply: Api["LedgerDone"] };
     "/api/ledger/cards/resolve": { request: { payment?: string; note?: string }; reply: Api["CardNow"] };
     "/api/ledger/closing-date": { request: { last_day?: string | null; seen?: string | null }; reply: Api["ClosedPeriod"] };
