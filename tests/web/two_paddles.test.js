@@ -7,6 +7,7 @@ const winter = '/api/sales/winter';
 
 await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await house.saleWithoutGuests('winter', 2);
+  await house.gavel('lot add winter/3 --title Globe --start 100 --kind sealed');
   await house.gavel('sale start winter --for 1h');
   const { url } = await house.web();
   const [ann, ben] = [await house.client(url, 'ann', 'winter'), await house.client(url, 'ben', 'winter')];
@@ -14,14 +15,25 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await house.gavel('bid winter/1 --max 150 --bidder person:1');
   await ben.command(`${winter}/lots/1/bids`, { amount: eur(200) });
   await ann.command(`${winter}/lots/2/bids`, { amount: eur(100) });
+  await house.gavel('bid winter/3 300 --bidder person:1');
+  await ann.command(`${winter}/lots/3/bids`, { amount: eur(400) });
   await house.gavel('person link 1 ann');
   await until(async () => (await ann.get(`${winter}/mine`)).other_paddles.includes(50));
 
+  const open = await browserFor(house);
+  const page = await open(`${url}/sales/winter`);
+  await page.click('#me button');
+  await logIn(page, 'ann');
+
+  await claim('a bidder who lowers a sealed bid learns that a higher one from before the merge still counts', async () => {
+    await page.locator('dialog').waitFor({ state: 'detached' });
+    await goToLot(page, '3');
+    await shows(page, '#hint', 'Your bid is €400');
+    await placeBid(page, '150');
+    await shows(page, '#wrong', '€300 with another paddle still counts');
+  });
+
   await claim('a bid under the other paddle shows as leading before the page has read the bids again', async () => {
-    const open = await browserFor(house);
-    const page = await open(`${url}/sales/winter`);
-    await page.click('#me button');
-    await logIn(page, 'ann');
     await goToLot(page, '1');
     await shows(page, '#standing', /outbid/i);
     await page.route(/\/mine\b/, route => route.abort());

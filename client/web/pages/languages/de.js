@@ -1709,6 +1709,8 @@ export default {
     'Ihre Bank hat die Datei vielleicht schon. Stellen Sie sicher, dass sie nicht ausgeführt wird, bevor Sie einen neuen Lauf erstellen.',
   'Your bid is too low. The minimum bid is {0}.': 'Ihr Gebot ist zu niedrig. Das Mindestgebot beträgt {0}.',
   'Your bid is {0}.': 'Ihr Gebot beträgt {0}.',
+  'Your bid of {0} with another paddle still counts. Ask the auction house to void it.':
+    'Ihr Gebot von {0} mit einer anderen Bieternummer gilt weiterhin. Bitten Sie das Auktionshaus, es zu stornieren.',
   'Your bid was not placed because the service is unavailable. Try again in a moment.':
     'Ihr Gebot wurde nicht abgegeben, weil der Dienst nicht erreichbar ist. Versuchen Sie es gleich noch einmal.',
   'Your bid was placed, but an earlier maximum bid has outbid you.':

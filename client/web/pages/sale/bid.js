@@ -116,6 +116,17 @@ function reset() {
 const refresh = at => Promise.race([readMine([at], explain), new Promise(done => setTimeout(done, refreshTime))]);
 
 /**
+ * A sealed bid replaces only one paddle's bid. Returns a higher one that remains from before a merge, or 0.
+ * @param {string} at @param {number} minor the new bid
+ */
+async function higherSealedBid(at, minor) {
+  if (!minor || !mine.other_paddles.length || !isSealed(board.lots[at])) return 0;
+  await readMine([at], explain);
+  const highest = mine.lots.get(at)?.highest ?? 0;
+  return highest > minor ? highest : 0;
+}
+
+/**
  * The visitor may be on another lot when the response comes.
  * @param {'bids' | 'respond'} what
  * @param {Body<`${SalePath}/lots/${string}/${'bids' | 'respond'}`> & {amount?: Api['Money']}} fields
@@ -139,9 +150,12 @@ async function send(what, fields) {
     const { verdict, lot: view } = await gavel.command(`${api}/lots/${at}/${what}`, /** @type {{}} */ (fields));
     if (fields.amount && view) recordBid(view, fields.amount.minor, verdict);
     await refresh(at);
+    const higher = await higherSealedBid(at, fields.amount?.minor ?? 0);
     if (at === lot) reset();
     if (at === lot && wasConfirmed) $('standing').focus({ preventScroll: true });
     if (verdict === 'outbid') tell(t('Your bid was placed, but an earlier maximum bid has outbid you.'));
+    else if (higher)
+      tell(t('Your bid of {0} with another paddle still counts. Ask the auction house to void it.', amount(higher)));
     else if (at === lot && wasConfirmed) bidForm.ondone();
   } catch (error) {
     if (verdictOf(error) === 'limit_exceeded') await refresh(at);
