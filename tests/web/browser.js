@@ -57,14 +57,14 @@ export async function read(page, selector, text) {
   await page.waitForTimeout(850);
 }
 
-/** Fills the open dialog. On a staff page, it also waits for the login. @param {Page} page @param {string} name */
+/** Submits the open login dialog, and waits until it closes or shows an error. @param {Page} page @param {string} name */
 export async function logIn(page, name, typed = password) {
   await page.fill('dialog[open] [name=name]', name);
   await page.fill('dialog[open] [name=password]', typed);
   await page.keyboard.press('Enter');
-  if (typed !== password || !/\/(office|desk)$/.test(new URL(page.url()).pathname)) return;
-  // The desk ignores keys until the dialog closes. The office then reloads its screen, which forgets what was typed.
-  await page.locator('dialog').waitFor({ state: 'detached' });
+  // The page shows the login before the dialog closes, but gets no keys until then.
+  await page.locator('dialog:has([name=password]) .wrong:empty').first().waitFor({ state: 'detached' });
+  // The office then reloads its screen, which forgets what was typed.
   await reloaded(page);
 }
 

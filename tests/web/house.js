@@ -39,13 +39,12 @@ export async function until(condition) {
   throw new Error(`waited in vain for ${condition}: ${cause}`);
 }
 
-/** Returns a loopback address with a port that was free a moment ago. @returns {Promise<string>} */
-export const freeAddress = () => new Promise(resolve => {
-  const server = createServer().listen(0, '127.0.0.1', () => {
-    const { port } = server.address();
-    server.close(() => resolve(`127.0.0.1:${port}`));
-  });
-});
+let nextPort = randomInt(11000, 19000);
+/** Returns a free loopback address. Nodes and outgoing connections pick higher ports, so it stays free. @returns {Promise<string>} */
+export const freeAddress = () => until(() => new Promise((resolve, reject) => {
+  const port = nextPort++;
+  const server = createServer().on('error', reject).listen(port, '127.0.0.1', () => server.close(() => resolve(`127.0.0.1:${port}`)));
+}));
 
 export class House {
   directory = mkdtempSync(`${tmpdir()}/gavel-web-test-`);

@@ -121,26 +121,32 @@ await inHouse({ nodes: 1, nodeOptions: ['--metrics', metrics] }, async (house, c
   await claim('the account page reaches archived bids, and does not poll them', async () => {
     await press(page, 'Log in');
     await logIn(page, 'ann');
-    await page.locator('dialog[open]').waitFor({ state: 'detached' });
     await page.goto(`${url}/account`);
     await showsCount('#sales h3', 5);
     await look(page, 'account-pages');
     await press(page, 'Show earlier sales');
     await showsCount('#sales h3', 8);
+    // The page can draw the sales before it has read their invoices, and does not poll until then.
+    await page.locator('#sales:not([aria-busy])').waitFor();
     const asked = new Set();
     page.on('request', request => request.url().includes('/account/bids') && asked.add(new URL(request.url()).searchParams.get('archived')));
     await register(ben, 'winter');
     await bid(ben, 'winter', 1, 110);
+    // The feed reports Ben's bid, but only a poll finds a raised maximum bid.
+    await ann.command('/api/sales/winter/lots/2/bids', { amount: eur(105), maximum: true });
     await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
-    await shows(page, '#sales', 'Bid again');
+    for (const text of ['Bid again', 'Your maximum €105']) await shows(page, '#sales', text);
     assert.deepEqual([[...asked], await page.locator('#sales h3').count()], [['exclude'], 8]);
     await search('Search your bids', 'banjo');
     await showsCount('#sales li', 2);
   });
 
   await claim('an outbid page fetches only that lot, and keeps the others', async () => {
-    await page.goto(`${url}/sales/winter`, { waitUntil: 'networkidle' });
+    await page.goto(`${url}/sales/winter`);
     await shows(page, '.card[data-lot="1"]', /outbid/i);
+    // The feed's first message can start a read of all lots, and the page reads no single lot during one.
+    await until(() => page.evaluate(async () => (await import('/pages/all/sale.js')).watch.selective));
+    await page.evaluate(async () => (await import('/pages/sale/mine.js')).readMine());
     const request = page.waitForRequest(/\/mine(\?|$)/);
     await bid(ben, 'winter', 2, 110);
     assert.equal(new URL((await request).url()).search, '?lots=2');

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { look, placeBid, press, shows, startOwnBrowser } from './browser.js';
-import { eur, inHouse, password, until } from './house.js';
+import { eur, freeAddress, inHouse, password, until } from './house.js';
 import { linkIn, mailboxFor } from './mailbox.js';
 
 const day = 24 * 3600000;
@@ -11,7 +11,7 @@ const email = 'ines@example.org';
 await inHouse({}, async (house, claim) => {
   await house.sale('winter', 4);
   await house.gavel('sale start winter --for 72h');
-  let server = await house.web();
+  let server = await house.web('--listen', await freeAddress());
   const { url } = server;
   const nextMail = await mailboxFor(house, url);
   const rival = await house.client(url, 'ben', 'winter');

@@ -37,6 +37,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await page.reload();
     await isBack();
     await page.tap(`${row(lot)} a`);
+    await shows(page, '#name', lot);
     await page.reload();
     await shows(page, '#name', lot);
     await page.goBack();

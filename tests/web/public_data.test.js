@@ -92,7 +92,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await ben.command(`${api}/room/say`, { text: 'Hello' });
     await page.context().clearCookies();
     await page.goto(`${url}/sales/winter/lots/1`);
-    await press(page, 'Log in');
+    await press(page, 'Log in again');
     await logIn(page, 'office');
     await shows(page, '#me', 'Account');
     await page.click('#h-talk');

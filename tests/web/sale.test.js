@@ -3,14 +3,14 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import ts from 'typescript';
 import { browserFor, goToLot, logIn, look, phone, placeBid, press, read, shows, showsLots } from './browser.js';
-import { eur, inHouse, root, until } from './house.js';
+import { eur, freeAddress, inHouse, root, until } from './house.js';
 
 await inHouse({}, async (house, claim) => {
   await house.sale('winter', 300, '--soft-close', '10m', '--premium', '25', '--tax', '19', '--limit', '6000');
   await house.gavel('lot add winter/S --title Sealed --start 50 --kind sealed');
   await house.gavel('lot add winter/D --title Biedermeierschreibsekretäraufsatzschrank --estimate 12000000-18000000 --start 900 --kind dutch --floor 890 --fall 5 --every 1s');
   await house.gavel('sale start winter --for 8m --every 1m');
-  let server = await house.web();
+  let server = await house.web('--listen', await freeAddress());
   const other = await house.web();
   const open = await browserFor(house);
   const cy = await house.client(other.url, 'cy', 'winter');
@@ -161,6 +161,7 @@ await inHouse({}, async (house, claim) => {
     await ann.selectOption('#show', 'My bids');
     await showsLots(ann, ['1', 'S']);
     await ben.goto(`${other.url}/sales/winter/lots/D`);
+    await shows(ben, '#me', 'Bieter 3');
     await shows(ben, '#review', /^Kauf prüfen 890/);
     await placeBid(ben);
     await shows(ben, '#standing', 'Ersteigert');

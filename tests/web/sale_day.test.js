@@ -162,6 +162,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await claim('a walk-in who is refused at the hammer and entered again has one record', async () => {
     await admin.command(`${api}/lots/2/bids`, { bidder: '', via: 'floor', amount: eur(100) });
     await page.goto(`${url}/sales/live/desk`);
+    await shows(page, '#me', 'cleo');
     await read(page, '#have', '€100');
     await inDialog('h', '99999');
     await page.locator('dialog [name=name]').pressSequentially('Eve Ek\n');

@@ -102,6 +102,7 @@ const steps = {
   async 'Sell the lots'() {
     await go('Sale day');
     await page.goto(await page.getByRole('link', { name: /^Clerk.s desk/ }).evaluate(link => link.href));
+    await shows(page, '#me', 'office');
     const space = (/** @type {string} */ label) => read(page, '#main', label).then(() => page.keyboard.press(' '));
     /** @param {string} key @param {string} paddle @param {string} name */
     async function enterBuyer(key, paddle, name) {
