@@ -20,7 +20,8 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
 
   const day = new Date(Date.now() - 2 * 86400000).toISOString().slice(0, 10);
   const rows = ['100.00,A Smith,winter-0001', '195.00,B Jones,winter 2', '50.00,<b>Gallery</b>,deposit', '-9.90,,fee'];
-  const drop = csv => page.setInputFiles('input[type=file]', { name: 'bank.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) });
+  // The page ignores a file while it is matching lines.
+  const drop = csv => page.setInputFiles('input[type=file]:enabled', { name: 'bank.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) });
   const upload = () => drop(`Date,Moved,Other,Name,Extra,Memo\n${rows.map(row => `${day},${row.replace(',', ',1.50,')},\n`).join('')}`);
 
   await claim('an admin chooses a reading, corrects the columns, accepts a suggestion, and is stopped by a colleague’s payment', async () => {
