@@ -2,65 +2,70 @@
 
 import asyncio
 import contextlib
+import functools
+import json
 import socket
-import threading
+import subprocess
+import sys
+import time
 
 Address = tuple[str, int]
 
 
 class DelayProxy:
-    """Runs in a thread until close(). Like a tunnel, it accepts a connection at once and delays what follows."""
+    """Runs until close(). Like a tunnel, it accepts a connection at once and delays what follows."""
 
     def __init__(self) -> None:
-        self.loop = asyncio.new_event_loop()
-        self.stopped = asyncio.Event()
-        self.servers: list[asyncio.Server] = []
-        self.thread = threading.Thread(target=self.loop.run_until_complete, args=(self._run(),), daemon=True)
-        self.thread.start()
+        # A session has its own share of the CPU, so that busy tests do not add to the delay.
+        self.process = subprocess.Popen([sys.executable, __file__], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
+                                        start_new_session=True)
 
     def forward(self, listen: Address, target: Address, round_trip: float) -> None:
         """Forwards connections with a round trip of that many seconds."""
-        async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-            with contextlib.suppress(OSError, asyncio.CancelledError), contextlib.closing(writer):
-                await asyncio.sleep(round_trip)  # TCP's own handshake
-                far_reader, far_writer = await asyncio.open_connection(*target)
-                with contextlib.closing(far_writer):
-                    await asyncio.gather(self._copy(reader, far_writer, round_trip / 2),
-                                         self._copy(far_reader, writer, round_trip / 2))
-
-        started = asyncio.start_server(serve, *listen, family=socket.AF_INET)
-        self.servers.append(asyncio.run_coroutine_threadsafe(started, self.loop).result(10))
+        print(json.dumps([listen, target, round_trip]), file=self.process.stdin, flush=True)
+        if not self.process.stdout.readline():
+            raise OSError(f"the proxy cannot listen at {listen}")
 
     def close(self) -> None:
-        self.loop.call_soon_threadsafe(self.stopped.set)
-        self.thread.join(10)
-        self.loop.close()
+        self.process.kill()
+        self.process.communicate()
 
-    async def _run(self) -> None:
-        await self.stopped.wait()
-        for server in self.servers:
-            server.close()
-        connections = asyncio.all_tasks() - {asyncio.current_task()}
-        for task in connections:
-            task.cancel()
-        await asyncio.gather(*connections, return_exceptions=True)
 
-    async def _copy(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter, delay: float) -> None:
-        in_flight: asyncio.Queue[tuple[float, bytes]] = asyncio.Queue()
+async def copy_delayed(reader: asyncio.StreamReader, writer: asyncio.StreamWriter, delay: float) -> None:
+    in_flight: asyncio.Queue[tuple[float, bytes]] = asyncio.Queue()
 
-        async def read() -> None:
-            with contextlib.suppress(OSError):
-                while data := await reader.read(1 << 16):
-                    in_flight.put_nowait((self.loop.time() + delay, data))
-            in_flight.put_nowait((self.loop.time() + delay, b""))
+    async def read() -> None:
+        with contextlib.suppress(OSError):
+            while data := await reader.read(1 << 16):
+                in_flight.put_nowait((time.monotonic() + delay, data))
+        in_flight.put_nowait((time.monotonic() + delay, b""))
 
-        async def write() -> None:
-            with contextlib.closing(writer):
-                while not writer.is_closing():
-                    due, data = await in_flight.get()
-                    await asyncio.sleep(due - self.loop.time())
-                    if not data:
-                        return
-                    writer.write(data)
+    async def write() -> None:
+        with contextlib.closing(writer):
+            while not writer.is_closing():
+                due, data = await in_flight.get()
+                await asyncio.sleep(due - time.monotonic())
+                if not data:
+                    return
+                writer.write(data)
 
-        await asyncio.gather(read(), write())
+    await asyncio.gather(read(), write())
+
+
+async def serve(target: Address, round_trip: float, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    with contextlib.suppress(OSError, asyncio.CancelledError), contextlib.closing(writer):
+        await asyncio.sleep(round_trip)  # TCP's own handshake
+        far_reader, far_writer = await asyncio.open_connection(*target)
+        with contextlib.closing(far_writer):
+            await asyncio.gather(copy_delayed(reader, far_writer, round_trip / 2), copy_delayed(far_reader, writer, round_trip / 2))
+
+
+async def main() -> None:
+    while line := await asyncio.to_thread(sys.stdin.readline):
+        listen, target, round_trip = json.loads(line)
+        await asyncio.start_server(functools.partial(serve, target, round_trip), *listen, family=socket.AF_INET)
+        print("listening", flush=True)
+
+
+if __name__ == "__main__":
+    asyncio.run(main())

@@ -109,7 +109,8 @@ class DistantClients(DistantTest):
             self.assertIn("winter", json.dumps(json.load(page)))
         for command in (self.tool("gavel-sniff", "ops.key", "--for", "1s"),
                         self.tool("gavel-bench", "ops.key", "bids", "--rate", "20", "--for", "2s", "--clients", "2")):
-            done = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False, env=plain_environment())
+            done = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False, env=plain_environment(),
+                                  start_new_session=True)
             self.assertEqual(done.returncode, 0, done.stderr)
             self.assertTrue(done.stdout)
 
@@ -144,7 +145,7 @@ class DistantPayments(DistantTest):
     def typed(self, who: str, *arguments: str) -> str:
         environment = {**plain_environment(), "XDG_STATE_HOME": str(self.path(who))}
         done = subprocess.run(self.at(DISTANT, "house.pub").command(*arguments), input="correct horse\n",
-                              capture_output=True, text=True, timeout=90, check=False, env=environment)
+                              capture_output=True, text=True, timeout=90, check=False, env=environment, start_new_session=True)
         self.assertEqual(done.returncode, 0, done.stderr)
         return done.stdout
 

@@ -23,7 +23,7 @@ class Healing(ClusterTest):
         rows = [row for row in self.client.members(auction).values() if row["role"] == "leader"]
         return (sorted(rows[0]["voters"]), sorted(rows[0]["learners"])) if rows else None
 
-    def watch_replacement(self, auction, dead, timeout=20):
+    def watch_replacement(self, auction, dead, timeout=60):
         """Until the group consists of four that live; returns the steps that the status showed on the way."""
         seen = []
 

@@ -37,8 +37,9 @@ class Client:
 
     def run(self, *arguments, timeout=30):
         """(exit code, stdout, stderr), whatever came of it."""
+        # Linux shares the CPU between sessions first. Without its own, a client gets far less than each node.
         done = subprocess.run(self.command(*arguments), capture_output=True, text=True, timeout=timeout, check=False,
-                              stdin=subprocess.DEVNULL, env=plain_environment())
+                              stdin=subprocess.DEVNULL, env=plain_environment(), start_new_session=True)
         return done.returncode, done.stdout, done.stderr
 
     def ask(self, *arguments, timeout=30):
@@ -90,13 +91,13 @@ class Client:
                    if row["role"] == "leader"]
         return max(leading)[1] if leading else None
 
-    def wait_for_leader(self, group, timeout=10, other_than=()):
+    def wait_for_leader(self, group, timeout=30, other_than=()):
         def leads():
             name = self.leader(group)
             return name if name not in other_than else None
         return wait_until(f"{group} has a leader", leads, timeout)
 
-    def wait_for_voters(self, group, names, timeout=15):
+    def wait_for_voters(self, group, names, timeout=30):
         """Until exactly these nodes are voters of the group, as its leader has it."""
         def joined():
             leading = [row for row in self.members(group).values() if row["role"] == "leader"]
