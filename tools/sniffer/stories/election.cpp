@@ -10,6 +10,8 @@ namespace gavel::sniffer {
 namespace {
 
 constexpr Duration kAfterMajority = std::chrono::milliseconds(60);
+/// The token's last hop comes from a voter that the quorum may not need, so it can reach the sniffer after the commit.
+constexpr Duration kLastHopWait = std::chrono::seconds(1);
 constexpr Duration kGivesUp = std::chrono::seconds(20);
 constexpr Duration kHopAnswer = std::chrono::milliseconds(300);
 /// A leader's last beat may be heard after members said that they hear no leader.
@@ -76,7 +78,12 @@ void Election::take(const Seen& seen) {
 
 void Election::tick(WallTime now) {
   now_ = std::max(now_, now);
-  if (majority_at_ && now - *majority_at_ > kAfterMajority) whole_ = true;
+  if (majority_at_ && now - *majority_at_ > kAfterMajority) {
+    const auto is_last_hop = [this](const Told& told) {
+      return told.kind == Told::Kind::token && told.term == new_term_ && told.step.to.uid == told.term.uid;
+    };
+    whole_ = by_votes_ || std::ranges::any_of(told_, is_last_hop) || now_ - *majority_at_ > kLastHopWait;
+  }
   if (began_ && !whole_ && now - *began_ > kGivesUp) go_on();
 }
 

@@ -114,6 +114,24 @@ TEST_CASE("the token's way home belongs to the election though it is heard after
                                                  "n2: ack 10", "n3: committed by 3 of 4 voters after 16 ms"});
 }
 
+TEST_CASE("an election waits a second for the token's last hop") {
+  for (const bool arrives : {true, false}) {
+    Heard bus(find_election);
+    bus.token(3, 1, {3}, 1);
+    bus.token(1, 2, {3, 1}, 2);
+    bus.token(2, 4, {3, 1, 2}, 3, false);
+    bus.view_and_acks();
+    bus.pass(200ms);
+    CHECK_FALSE(bus.finder->whole());
+    if (arrives)
+      bus.token(4, 3, {3, 1, 2, 4}, 4);
+    else
+      bus.pass(1s);
+    CHECK(bus.finder->whole());
+    CHECK((bus.labels().at(3) == "n4: token 6.n3 {n3 n1 n2 n4} returns") == arrives);
+  }
+}
+
 TEST_CASE("the token goes round the ring in order, and no time steps back, in whatever order its hops are heard") {
   std::vector<std::size_t> order{0, 1, 2};
   do {
