@@ -285,7 +285,7 @@ TEST_CASE("one election after the other is found, of several groups at the same 
   };
   elect(kNew);
   elect(term(7, 3));  // before what is late of the first one could have come
-  bus.pass(200ms);
+  bus.pass(1100ms);   // No token's last hop arrives.
   std::vector<std::string> titles;
   for (; bus.finder->whole(); bus.finder->go_on()) titles.push_back(bus.finder->story().title);
   CHECK(titles == std::vector<std::string>{
