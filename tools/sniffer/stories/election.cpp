@@ -10,8 +10,8 @@ namespace gavel::sniffer {
 namespace {
 
 constexpr Duration kAfterMajority = std::chrono::milliseconds(60);
-/// The token's last hop comes from a voter that the quorum may not need, so it can reach the sniffer after the commit.
-constexpr Duration kLastHopWait = std::chrono::seconds(1);
+/// The token's last hop and the quorum's acks can reach the sniffer after another node has announced the commit.
+constexpr Duration kLateStepsWait = std::chrono::seconds(1);
 constexpr Duration kGivesUp = std::chrono::seconds(20);
 constexpr Duration kHopAnswer = std::chrono::milliseconds(300);
 /// A leader's last beat may be heard after members said that they hear no leader.
@@ -20,6 +20,7 @@ constexpr Duration kBeatLate = std::chrono::milliseconds(5);
 constexpr std::size_t kElectionNodes = 1024;
 constexpr std::size_t kEarlyAcks = 64;
 constexpr std::size_t kEarlyVotes = 64;
+constexpr Slot kUnseenView{std::numeric_limits<std::uint64_t>::max()};
 
 Told told_of(const Seen& seen, Told::Kind kind, std::string label, bool key = false) {
   Told told;
@@ -78,13 +79,20 @@ void Election::take(const Seen& seen) {
 
 void Election::tick(WallTime now) {
   now_ = std::max(now_, now);
-  if (majority_at_ && now - *majority_at_ > kAfterMajority) {
-    const auto is_last_hop = [this](const Told& told) {
-      return told.kind == Told::Kind::token && told.term == new_term_ && told.step.to.uid == told.term.uid;
-    };
-    whole_ = by_votes_ || std::ranges::any_of(told_, is_last_hop) || now_ - *majority_at_ > kLastHopWait;
-  }
+  if (majority_at_ && now - *majority_at_ > (awaits_steps() ? kLateStepsWait : kAfterMajority)) whole_ = true;
   if (began_ && !whole_ && now - *began_ > kGivesUp) go_on();
+}
+
+bool Election::has_quorum_acks() const {
+  const auto voters = std::ranges::count_if(acked_, [this](Uid uid) { return std::ranges::binary_search(ring_, uid); });
+  return is_majority(static_cast<std::size_t>(voters) + own_log());
+}
+
+bool Election::awaits_steps() const {
+  const auto is_last_hop = [this](const Told& told) {
+    return told.kind == Told::Kind::token && told.term == new_term_ && told.step.to.uid == told.term.uid;
+  };
+  return (view_ != kUnseenView && !has_quorum_acks()) || (!by_votes_ && std::ranges::none_of(told_, is_last_hop));
 }
 
 bool Election::is_followed_by(const Seen& seen) const {
@@ -259,7 +267,7 @@ void Election::on_unseen_view(const Seen& seen, const wire::Term& term) {
   if (!stood) return;
   new_term_ = term;
   majority_at_ = view_at_ = seen.at;
-  view_ = Slot{std::numeric_limits<std::uint64_t>::max()};  // no ack is known to be of it
+  view_ = kUnseenView;  // no ack is known to be of it
   // Without beats it is heard only when somebody bids again, which says nothing of how long the election took.
   const bool soon = seen.at - told_.back().step.at < kHopAnswer;
   auto told = noted(seen.from, seen.at, Told::Kind::view,
@@ -284,9 +292,7 @@ void Election::on_ack(const Seen& seen, const wire::Ack& ack) {
       told.step.to = {true, seen.to};
     }
     tell(std::move(told));
-    const auto voters = std::count_if(acked_.begin(), acked_.end(),
-                                      [this](Uid uid) { return std::binary_search(ring_.begin(), ring_.end(), uid); });
-    if (!majority_at_ && is_majority(static_cast<std::size_t>(voters) + own_log())) majority_at_ = seen.at;
+    if (!majority_at_ && has_quorum_acks()) majority_at_ = seen.at;
   }
   on_commit(ack.term, ack.applied, seen.at);
 }

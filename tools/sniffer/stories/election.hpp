@@ -60,6 +60,8 @@ class Election {
   void begin(WallTime at);
   void tell(Told told);
 
+  bool has_quorum_acks() const;
+  bool awaits_steps() const;
   bool is_gone(Uid node) const;
   bool is_unanswered(const Told& token) const;
   Told as_it_ended(Told told) const;

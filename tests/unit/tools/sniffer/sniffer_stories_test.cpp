@@ -132,6 +132,19 @@ TEST_CASE("an election waits a second for the token's last hop") {
   }
 }
 
+TEST_CASE("an election waits for the quorum's acks after a node has announced the commit") {
+  Heard bus(find_election);
+  bus.token(3, 1, {3}, 1);
+  bus.token(1, 2, {3, 1}, 2);
+  bus.token(2, 3, {3, 1, 2}, 3);
+  bus.hear(3, MadeBus::order(kNew, 9, kOld, {MadeBus::view(kNew)}, 9));
+  bus.hear(3, MadeBus::ack(kNew, 10, 10));
+  bus.pass(200ms);
+  for (const std::uint64_t uid : {1, 2}) bus.hear(uid, MadeBus::ack(kNew, 10, 9));
+  REQUIRE(bus.finder->whole());
+  CHECK(bus.labels().back().starts_with("n3: committed by 3 of 4 voters"));
+}
+
 TEST_CASE("the token goes round the ring in order, and no time steps back, in whatever order its hops are heard") {
   std::vector<std::size_t> order{0, 1, 2};
   do {
