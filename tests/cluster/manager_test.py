@@ -15,15 +15,15 @@ class ManagerDeath(ClusterTest):
     OPTIONS = ("--hold-down", "60000", "--retain-closed", "600")
 
     def refuse_sold(self, sales):
-        """A sold item is not sold again, whoever asks."""
-        for sale in sales:
+        """A sold item is not sold again, whoever asks. An auction that closes before its bidder has started sells nothing."""
+        for sale in filter(Sale.accepted, sales):
             code, _, message = self.client.run("start", sale.item, "--for", "2s")
             self.assertEqual(code, EXIT_REJECTED, f"{sale.item}: {message}")
 
     def test_while_auctions_start(self):
         """the manager is killed again and again while auctions start: no item is sold twice, forgotten or left in between"""
         # The final check reads each auction's replicas, and the nodes keep those of only the last 32 auctions.
-        trade = Trade(self.cluster, lanes=LANES, seconds=(1.5, 3), bidders=1, seed=1, most_unchecked=31 - ROUNDS * LANES)
+        trade = Trade(self.cluster, lanes=LANES, seconds=(2, 3.5), bidders=1, seed=1, most_unchecked=31 - ROUNDS * LANES)
         self.addCleanup(trade.abandon)
         sold = []
         for _ in range(ROUNDS):
@@ -37,6 +37,7 @@ class ManagerDeath(ClusterTest):
             self.say(f"{successor} is the idle node manager now; {len(sold)} items are sold")
             self.refuse_sold(more)
             self.restart(dead)
+        self.assertTrue(any(sale.accepted() for sale in sold), "no item was sold")
         trade.stop()
         sold += trade.take_finished()
         account = Account(self.cluster)

@@ -263,9 +263,9 @@ class Large(SaleTest):
             wait_until("more bids are accepted", lambda: told.read_text().count('"accepted"') > before + 300, 60, interval=0.1)
 
         more_bids()
-        self.kill(self.leader("winter"))
-        self.client.wait_for_voters("winter", [node.name for node in self.cluster.live()], 40)
-        self.kill(self.leader("winter"))
+        self.kill(self.cluster.node(self.client.wait_for_leader("winter", 60)))
+        self.client.wait_for_voters("winter", [node.name for node in self.cluster.live()], 60)
+        self.kill(self.cluster.node(self.client.wait_for_leader("winter", 60)))
         more_bids()
         self.typed("sale end winter --reason 'it is late'")
         bidders.terminate()
