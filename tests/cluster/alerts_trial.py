@@ -199,8 +199,10 @@ def failed_start(house: "Faults") -> Iterator[None]:
 
 @contextlib.contextmanager
 def store_unwritable(house: "Faults") -> Iterator[None]:
+    house.north.ask("login office", "office")  # The earlier faults can outlast an idle login.
     with replaced_by_a_file(house.store / "tmp"):
         upload = house.north.run(f"lot add may/2 --title Rug --start 5 --picture {PHOTO.with_name('rug.jpg')}", "office")
+        house.assertIn("file store", upload.stderr)
         house.assertNotEqual(upload.returncode, 0)
         yield
 
