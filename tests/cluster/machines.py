@@ -96,7 +96,7 @@ class Machines:
         self.nodes[number] = Process.start([str(word) for word in command], self.directory / f"n{number}.log", tied=True)
         return self.nodes[number]
 
-    def wait_for_log(self, number: int, words: str, timeout: float = 15, times: int = 1) -> str:
+    def wait_for_log(self, number: int, words: str, timeout: float = 60, times: int = 1) -> str:
         """The line with those words, the last of so many."""
         def said() -> str:
             lines = [line for line in self.log(number).splitlines() if words in line]

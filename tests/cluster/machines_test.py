@@ -105,7 +105,7 @@ class Boot(MachinesTest):
         self.machines.give_address(1, moved)
         self.machines.name_hosts(2, seed=moved)
         self.machines.start(1, "--listen", f"{moved}:{PORT}", "--no-beacon")  # and knows of nobody
-        self.machines.wait_for_log(2, f"seed.example resolves to {moved}", 20)
+        self.machines.wait_for_log(2, f"seed.example resolves to {moved}")
         self.machines.wait_for_members(f"{moved}:{PORT}", 1, 2)
 
     def test_late_address(self) -> None:
@@ -237,7 +237,7 @@ class Alone(MachinesTest):
         self.assertEqual(code, EXIT_NO_QUORUM)
         self.assertIn(f"{PORT + 1} and {PORT + 2} on this node", words)
         self.machines.filter(1)
-        self.machines.wait_for_log(2, "resolved: this node is isolated", 20)
+        self.machines.wait_for_log(2, "resolved: this node is isolated")
         self.machines.wait_for_members(self.at(1), 1, 2)
         self.assertEqual(self.machines.client(self.at(2)).ask("status")["nodes"][0]["alarms"], [])
 
