@@ -465,7 +465,7 @@ const Note& Lot::add(Note note) {
 
 void Lot::append_to(RopeBuilder& snapshot) const {
   if (!has(RecordLevelScope::level(), Feature::site_outages)) {
-    // An older client's backup omits these fields. After a restore, staff only cannot bring a postponed lot forward.
+    // An older client's backup omits these fields. After a restore, staff cannot bring a postponed lot forward.
     LotRecord readable = record_;
     readable.delay = {};
     readable.awaits_invoice = false;

@@ -217,6 +217,16 @@ TEST_CASE("cards: from level 7, a cancelled purchase whose dispute the house win
   CHECK(room.card().flag == cards::Flag::none);
 }
 
+TEST_CASE("cards: a repeated report of a won dispute does not raise a flag that staff have cleared") {
+  CardRoom room(7);
+  room.status = {"purchase#1", "ann", "", {room.total, room.statements().at(0).document.currency}};
+  room.status.ended = true;
+  room.report_dispute(payment::DisputeState::won);
+  REQUIRE(room.accepts(cards::ClearCardFlag{room.status.key, "repaid by bank"}));
+  room.report();
+  CHECK(room.card().flag == cards::Flag::none);
+}
+
 TEST_CASE("cards: a payment with an unknown key pays no invoice until staff assign it") {
   CardRoom room;
   room.status = {
