@@ -453,16 +453,20 @@ class Cards::State {
       };
       for (const auto& refund : status.refunds)
         if (is_valid(refund)) record(one, refund);
+      const auto won_before = won_disputes(status.key);
       for (const auto& dispute : status.disputes)
         if (is_valid(dispute)) record(one, dispute);
-      if (has(context.level, Feature::closed_periods)) flag_blocked_refund(context, one.row, status);
+      if (status.ended && won_disputes(status.key) > won_before) flag_blocked_refund(context, one.row);
     });
   }
 
+  std::ptrdiff_t won_disputes(const std::string& key) const {
+    return std::ranges::count(disputes_of_.all(key), DisputeState::won, &DisputeRow::state);
+  }
+
   /// A dispute blocks the refund of a cancelled purchase. If the house wins, it owes money that no invoice shows.
-  void flag_blocked_refund(const Context& context, PaymentRow& row, const payment::Status& status) const {
-    const bool has_won = std::ranges::count(status.disputes, DisputeState::won, &payment::DisputeStatus::state) > 0;
-    if (has_won && status.ended && row.document.empty() && refundable(context, row) > 0)
+  void flag_blocked_refund(const Context& context, PaymentRow& row) const {
+    if (has(context.level, Feature::closed_periods) && row.document.empty() && refundable(context, row) > 0)
       row.flags |= bit_of(Flag::refund_failed);
   }
 
