@@ -24,7 +24,11 @@ Result<void> Closing::set(const SetClosingDate& command, WallTime now) {
     return fail("closing_date_invalid"_code,
                 "cannot close the books through " + next.last_day +
                     ": that day has not ended in all of your time zones. Choose a day before today");
-  put_row(rows_, rows_.find(1), Row{1, {wire::encode(next)}});
+  const auto row = rows_.find(1);
+  if (next != ClosedPeriod())
+    put_row(rows_, row, Row{1, {wire::encode(next)}});
+  else if (row)
+    rows_.remove(*row);  // An older client can back up the ledger only while this table is empty.
   return {};
 }
 

@@ -33,3 +33,6 @@ class OlderClients(ClusterTest):
         self.assertNotEqual(code, 0)
         self.assertIn("too old", errors)
         self.assertNotIn("corrupt", errors)
+        self.client.ask("--timeout", 20, "ledger", "close", "--remove", "--yes", timeout=60)
+        code, _, errors = old.run("--timeout", 20, "cluster", "backup", "--to", self.directory / "open.gavel", timeout=60)
+        self.assertEqual(code, 0, errors)
