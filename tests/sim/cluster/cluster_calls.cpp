@@ -39,7 +39,7 @@ void ClusterCalls::on_completed(ClusterClient& client, const client::Completed& 
 
 std::string ClusterCalls::missing() const {
   for (const auto& [key, pending] : pending_)
-    if (!world_.is_orphan(pending.group))
+    if (!world_.is_orphan(pending.group) && !world_.has_lost_ledger(pending.group))
       return "client " + std::to_string(key.first) + " has " + std::to_string(pending_.size()) + " calls unanswered";
   return {};
 }

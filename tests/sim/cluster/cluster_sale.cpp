@@ -166,7 +166,7 @@ std::vector<SQLite::Database*> ClusterSale::ledgers() const {
 }
 
 std::string ClusterSale::missing() const {
-  if (world_.is_orphan(group_)) return {};
+  if (world_.is_orphan(group_) || world_.has_lost_ledger(group_)) return {};
   if (!closes_ || !steps_.empty()) return "the sale is not over";
   for (auto* database : ledgers())
     if (shop::Statement(*database, "SELECT count(*) FROM payments WHERE state IN (?, ?)")
@@ -182,7 +182,7 @@ void ClusterSale::end() const {
   }
   const auto all = books();
   for (const auto* book : all) check_sale_book(*book, answered_);
-  if (all.empty()) return;
+  if (all.empty() || world_.has_lost_ledger(group_)) return;
   if (ledgers().empty()) throw Violation(Invariant::durability, "the sale was billed, but there is no ledger");
   for (auto* database : ledgers())
     check_ledger(ledger::LedgerService(*database), *all.front(), payments_.journal(), cash_);

@@ -1,6 +1,7 @@
 // What of a cluster is lost for good, with the disks that it was on, and what is not.
 #include <algorithm>
 
+#include "common/wire/ledger/messages.hpp"
 #include "node/directory/directory_service.hpp"
 #include "tests/sim/cluster/cluster_world.hpp"
 
@@ -46,6 +47,12 @@ bool ClusterWorld::is_orphan(GroupId group) const {
   if (const auto* sale = sale_of(state, group)) return has_lost_majority(group, sale->genesis, false, {});
   const auto* standing = standing_of(state, group);
   return standing != nullptr && is_orphan(*standing);
+}
+
+bool ClusterWorld::has_lost_ledger(GroupId group) const {
+  const auto& state = checks.directory.newest();
+  const auto listed = state.standing.find(std::string(ledger::kGroupName));
+  return sale_of(state, group) != nullptr && listed != state.standing.end() && is_orphan(listed->second);
 }
 
 bool ClusterWorld::is_served(GroupId group) const {
