@@ -15,7 +15,7 @@ class ManagerDeath(ClusterTest):
     OPTIONS = ("--hold-down", "60000", "--retain-closed", "600")
 
     def refuse_sold(self, sales):
-        """A sold item is not sold again, whoever asks. An auction that closes before its bidder has started sells nothing."""
+        """A sold item cannot be sold again. An auction that closes before its first bid sells nothing."""
         for sale in filter(Sale.accepted, sales):
             code, _, message = self.client.run("start", sale.item, "--for", "2s")
             self.assertEqual(code, EXIT_REJECTED, f"{sale.item}: {message}")

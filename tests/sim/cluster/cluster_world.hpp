@@ -131,7 +131,7 @@ class ClusterWorld {
   bool is_orphan(const directory::Auction& auction, Uid without = {}) const;
   bool is_orphan(const directory::StandingGroup& standing, Uid without = {}) const;
   bool is_orphan(GroupId group) const;
-  /// True for a sale if the ledger has lost its quorum for good. Its billing requests then get no response.
+  /// True for a sale if the ledger has permanently lost its quorum. Its billing requests then get no response.
   bool has_lost_ledger(GroupId group) const;
   /// It is over, and its replicas are to go soon.
   bool is_retired(const directory::Auction& auction) const;
