@@ -222,6 +222,23 @@ ClusterResult<std::vector<std::string>> lots_credited_before_restore(cli::Cluste
   return lots_credited_before(view->restores.back().time, *issued, documents);
 }
 
+ClusterResult<std::vector<std::string>> buyers_lost_in_restore(cli::Cluster& cluster, cli::RemoteSale& sale) {
+  const auto view = sale.view();
+  if (!view) return fail(view.error());
+  if (view->restores.empty()) return {};
+  auto books = cli::read_books(cluster, sale);
+  if (!books) return fail(books.error());
+  const auto drafts = as_statements(ledger::invoices_due(*books, 0, {}));
+  if (!drafts) return fail(drafts.error());
+  books->statements.insert(books->statements.end(), drafts->begin(), drafts->end());
+  const auto billed = ledger::standing_lines(books->statements, ledger::DocumentKind::invoice);
+  std::set<std::string> names;
+  for (const ledger::Extra& extra : books->extras)
+    if (extra.paddle != 0 && extra.kind != ledger::LineKind::discount && !billed.contains({extra.kind, "", extra.id}))
+      names.insert(ledger::display_name(extra.party));
+  return std::vector(names.begin(), names.end());
+}
+
 ClusterResult<Settled> settle_sale(cli::Cluster& cluster, cli::RemoteSale& sale, const SettleRequest& request,
                                    const StepProgress& progress) {
   auto settled = request.preview

@@ -28,6 +28,9 @@ std::vector<std::string> lots_credited_before(WallTime time, const Statements& i
 /// the ledger keeps their credit notes.
 cli::ClusterResult<std::vector<std::string>> lots_credited_before_restore(cli::Cluster& cluster, cli::RemoteSale& sale,
                                                                           const Statements& drafts);
+/// The names of buyers whose extra lines billing credits or omits, because a restore has lost their paddle and another
+/// buyer has its number.
+cli::ClusterResult<std::vector<std::string>> buyers_lost_in_restore(cli::Cluster& cluster, cli::RemoteSale& sale);
 
 struct SettleRequest {
   std::string consignor = {};  ///< The seller as the catalogue names them. Empty selects all.

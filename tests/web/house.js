@@ -119,6 +119,13 @@ export class House {
     return JSON.parse((await run).stdout);
   }
 
+  /** The text that a command prints, with its warnings. @param {string} line */
+  async outputOf(line) {
+    const { stdout, stderr } = await promisify(execFile)(`${programs}/gavel`, ['--timeout', '15', ...line.split(' ')],
+      { cwd: this.directory, env: this.env });
+    return stdout + stderr;
+  }
+
   /** With $PAGES, a directory, the server reads the pages from there, so that a change needs no build. @param {string[]} options */
   async web(...options) {
     const server = this.start('gavel-web', ...options.includes('--listen') ? [] : ['--listen', '127.0.0.1:0'],

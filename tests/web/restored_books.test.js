@@ -23,14 +23,6 @@ await inHouse({ nodes: 1, keyed: false, nodeOptions: ['--allow-restore'] }, asyn
     return page;
   }
 
-  /** Includes the warnings. @param {string} line */
-  async function outputOf(line) {
-    const command = house.start('gavel', '--timeout', '15', ...line.split(' '));
-    const [code] = await once(command, 'close');
-    assert.equal(code, 0, command.said);
-    return command.said;
-  }
-
   await claim('a cashier sees that the restore of a sale has undone a cancellation', async () => {
     await house.gavel('cluster restore sold.gavel winter --force');
     const desk = await visit('sales/winter/cashier', 'cleo');
@@ -40,9 +32,27 @@ await inHouse({ nodes: 1, keyed: false, nodeOptions: ['--allow-restore'] }, asyn
     await shows(desk, 'dialog', 'credited before the sale was restored: 1.');
     await look(desk, 'office-cashier-restored');
     await desk.close();
-    assert.doesNotMatch(await outputOf('ledger list --open'), /restored/);
+    assert.doesNotMatch(await house.outputOf('ledger list --open'), /restored/);
     await house.gavel('login cleo');
-    assert.match(await outputOf('sale bill winter --paddle 301'), /credited before the sale was restored: 1\./);
+    assert.match(await house.outputOf('sale bill winter --paddle 301'), /credited before the sale was restored: 1\./);
+  });
+
+  await claim('billing warns that it credits the fee of a lost buyer, until staff register the buyer again', async () => {
+    await house.gavel('login office');
+    const { id: person } = await house.gavel('person add --name', 'Lena Late');
+    for (const line of ['sale add spring Spring', 'lot add spring/1 --title Lamp --start 10', 'cluster backup --to spring.gavel',
+      `sale register spring --person ${person} --paddle 7`, 'ledger extra add spring shipping 25 --paddle 7', 'sale bill spring',
+      'cluster restore spring.gavel spring --force', 'sale register spring --person 1 --paddle 7',
+      'ledger extra add spring shipping 9 --paddle 7', 'lot sell spring/1 --paddle 7 --price 10 --reason Sheet']) await house.gavel(line);
+    assert.match(await house.outputOf('sale bill spring --preview'), /lost their paddles in a restore: Lena Late\./);
+    const page = await visit('sales/spring/invoices', 'office');
+    await press(page, /^Issue invoices/);
+    await shows(page, 'dialog', 'lost their paddles in a restore: Lena Late.');
+    await look(page, 'office-billing-lost-buyer');
+    await page.close();
+    await house.gavel(`sale register spring --person ${person}`);
+    assert.doesNotMatch(await house.outputOf('sale bill spring'), /lost their paddles/);
+    assert.match(await house.outputOf('ledger list spring --open'), /spring-0001 .* 25\.00/);
   });
 
   await claim('after a full restore, a refund that is due has a warning until staff have checked it', async () => {
@@ -53,7 +63,7 @@ await inHouse({ nodes: 1, keyed: false, nodeOptions: ['--allow-restore'] }, asyn
     await until(() => house.client(url, 'office'));
     await house.gavel('login office');
     for (const line of ['ledger list --open', 'ledger show winter-0001', 'ledger summary', 'sale paid winter-0001 10 --refund --by bank'])
-      assert.match(await outputOf(line), /a refund that is due may already have left/, line);
+      assert.match(await house.outputOf(line), /a refund that is due may already have left/, line);
     const page = await visit('books', 'office');
     await shows(page, '.spread[role=alert]', 'refunds may already have left');
     await look(page, 'office-books-restored');
@@ -62,7 +72,7 @@ await inHouse({ nodes: 1, keyed: false, nodeOptions: ['--allow-restore'] }, asyn
     await press(page, 'Cancel');
     await fillIn(page, 'Mark as checked');
     await page.locator('.spread[role=alert]').waitFor({ state: 'detached' });
-    assert.doesNotMatch(await outputOf('ledger list --open'), /restored/);
+    assert.doesNotMatch(await house.outputOf('ledger list --open'), /restored/);
   });
 
   await claim('the refund form says so if the ledger does not answer the question about a restore', async () => {

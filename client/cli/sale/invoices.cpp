@@ -81,6 +81,18 @@ void check_for_lost_corrections(Context& context, OpenedSale& opened, const staf
   if (!request.preview) confirm(context, "bill them again?");
 }
 
+void check_for_lost_buyers(Context& context, OpenedSale& opened, const staff::BillRequest& request) {
+  if (opened.view.restores.empty()) return;
+  auto found = staff::buyers_lost_in_restore(context.cluster(), opened.sale);
+  if (!found && found.error().kind != ErrorKind::unavailable) return;  // A cashier may not read other buyers' lines.
+  const auto buyers = need(std::move(found));
+  if (buyers.empty()) return;
+  std::cerr << "gavel: warning: these buyers lost their paddles in a restore: " << harmless(joined(buyers))
+            << ". Billing credits or omits their extra lines. Register them again with gavel sale register, or remove "
+               "the lines with gavel ledger extra remove\n";
+  if (!request.preview) confirm(context, "bill without these lines?");
+}
+
 void bill_sale(Context& context, const TypedWords& typed) {
   if (typed.has("--for") && typed.has("--paddle")) fail_with(Exit::usage, "specify either --bidder or --paddle");
   auto opened = open_sale(context, typed["SALE"]);
@@ -88,6 +100,7 @@ void bill_sale(Context& context, const TypedWords& typed) {
       typed.has("--paddle") ? buyer_with(opened, typed_paddle(typed, "--paddle")).account : typed["--for"];
   const staff::BillRequest request{buyer, typed.has("--reissue"), typed.has("--preview")};
   check_for_lost_corrections(context, opened, request);
+  check_for_lost_buyers(context, opened, request);
   const Statements statements = need(staff::bill_sale(context.cluster(), opened.sale, request, step_line()));
   if (!statements.empty() && !typed.has("--preview")) store_issued_files(context, opened.id());
   print_invoices(context, statements, "there are no sold lots left to bill");

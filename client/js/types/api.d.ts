@@ -543,6 +543,7 @@ export interface components {
             left_out: components["schemas"]["LotWarning"][];
             credited_before_restore: string[];
             unconfirmed_vat: components["schemas"]["UnconfirmedVat"][];
+            buyers_lost_in_restore: string[];
         };
         DraftSummary: {
             /** @enum {string} */

@@ -25,7 +25,8 @@ struct DraftSummaries {
   std::vector<payouts::LotWarning> left_out = {};
   std::vector<std::string> credited_before_restore = {};  ///< Lots whose correction a restore may have undone.
   std::vector<staff::UnconfirmedVat> unconfirmed_vat = {};
-  GAVEL_FIELDS(drafts, warnings, left_out, credited_before_restore, unconfirmed_vat);
+  std::vector<std::string> buyers_lost_in_restore = {};
+  GAVEL_FIELDS(drafts, warnings, left_out, credited_before_restore, unconfirmed_vat, buyers_lost_in_restore);
 };
 struct BillingPreview {
   bool reissue = false;
@@ -62,6 +63,7 @@ DraftSummaries preview_billing(TaskCall& call, const BillingPreview& request) {
   const auto drafts = must(staff::bill_sale(call.cluster, sale, {.reissue = request.reissue, .preview = true}));
   DraftSummaries all = summarize_drafts(drafts);
   all.credited_before_restore = must(staff::lots_credited_before_restore(call.cluster, sale, drafts));
+  all.buyers_lost_in_restore = must(staff::buyers_lost_in_restore(call.cluster, sale));
   return all;
 }
 

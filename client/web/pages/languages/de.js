@@ -698,6 +698,8 @@ export default {
   'An equal payment was reversed.': 'Eine gleich hohe Zahlung wurde storniert.',
   'These lots were credited before the sale was restored: {0}. Repeat any lost correction first.':
     'Diese Lose wurden vor der Wiederherstellung gutgeschrieben: {0}. Wiederholen Sie zuerst verlorene Korrekturen.',
+  'These buyers lost their paddles in a restore: {0}. Register them again to bill their extra lines.':
+    'Seit einer Wiederherstellung ohne Bieternummer: {0}. Registrieren Sie sie erneut, um Zusatzposten abzurechnen.',
   'An exempt intra-EU supply requires the buyer’s VAT ID, which is missing for: {0}':
     'Eine steuerfreie innergemeinschaftliche Lieferung erfordert die USt-IdNr. des Käufers. Sie fehlt bei: {0}',
   'Also replace settlements whose commission or tax rates have changed':
@@ -1124,8 +1126,8 @@ export default {
     'Fragen Sie nach. Ein vorhandener Eintrag behält seine Angaben, und die Person erhält eine Rechnung.',
   'No, add a new record': 'Nein, neuen Eintrag anlegen',
   'Deleted person': 'Gelöschte Person',
-  'They have paddles {0} and {1} in the sale {2}. If both pledge the same amount after the merge, it counts only once.':
-    'Sie haben die Bieternummern {0} und {1} in der Auktion {2}. Sagen beide nach dem Zusammenführen denselben Betrag zu, zählt er nur einmal.',
+  'They have paddles {0} and {1} in the sale {2}. If both pledge the same amount after the merge, it counts only once. If both have bid on one lot, void the lower bid, because it still competes.':
+    'Sie haben die Bieternummern {0} und {1} in der Auktion {2}. Sagen beide nach dem Zusammenführen denselben Betrag zu, zählt er nur einmal. Haben beide auf dasselbe Los geboten, streichen Sie das niedrigere Gebot, denn es konkurriert weiter.',
   'The merge keeps the name {0} and deletes {1}.': 'Der Name {0} bleibt, und {1} wird gelöscht.',
   'To keep what you typed, log in again.': 'Melden Sie sich erneut an, damit Ihre Eingaben erhalten bleiben.',
   'This account gets the paddle and the invoices of {0}. That cannot be undone.':

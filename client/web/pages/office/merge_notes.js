@@ -17,7 +17,7 @@ export async function twoGuestsNotes(duplicate, into) {
       .filter(other => other.sale === one.sale)
       .map(other =>
         t(
-          'They have paddles {0} and {1} in the sale {2}. If both pledge the same amount after the merge, it counts only once.',
+          'They have paddles {0} and {1} in the sale {2}. If both pledge the same amount after the merge, it counts only once. If both have bid on one lot, void the lower bid, because it still competes.',
           one.bidder.paddle,
           other.bidder.paddle,
           one.sale,

@@ -82,6 +82,7 @@ export async function issueWithPreview(title, path, { selection = {}, warning = 
       left_out,
       credited_before_restore,
       unconfirmed_vat,
+      buyers_lost_in_restore: lost,
     } = await runTask(`${path}/preview`, values);
     const findPerson = personFinder(await readPeople(drafts.map(one => one.person)));
     const lacking = drafts.filter(one => !one.corrects && !findPerson(`person:${one.person}`)?.details.billing.street);
@@ -89,6 +90,11 @@ export async function issueWithPreview(title, path, { selection = {}, warning = 
     const warnings = [
       warning(drafts, left_out),
       credited_before_restore.length > 0 && lostCorrections(credited_before_restore),
+      lost.length > 0 &&
+        t(
+          'These buyers lost their paddles in a restore: {0}. Register them again to bill their extra lines.',
+          lost.join(', '),
+        ),
       ...risks.map(describeLots),
       ...vatWarnings(unconfirmed_vat),
       ...left_out.map(one => `${t('Left out')}: ${describeLots(one)}`),
