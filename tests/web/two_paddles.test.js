@@ -33,6 +33,14 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await shows(page, '#wrong', '€300 with another paddle still counts');
   });
 
+  await claim('the command line also warns of a higher sealed bid, and only while it is higher', async () => {
+    await house.gavel('cluster settings --accounts required');
+    await house.gavel('login ann');
+    assert.doesNotMatch(await house.outputOf('bid winter/3 350'), /still counts/);
+    assert.match(await house.outputOf('bid winter/3 120'), /150\.00 EUR with another paddle still counts/);
+    await house.gavel('login office');
+  });
+
   await claim('a bid under the other paddle shows as leading before the page has read the bids again', async () => {
     await goToLot(page, '1');
     await shows(page, '#standing', /outbid/i);

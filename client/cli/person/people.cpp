@@ -201,7 +201,8 @@ void warn_of_two_guests(Context& context, const people::Person& duplicate, const
       if (one.sale == other.sale)
         std::cerr << "gavel: warning: they have paddles " << one.bidder.paddle << " and " << other.bidder.paddle
                   << " in the sale " << harmless(one.sale)
-                  << ". If both pledge the same amount after the merge, it counts only once\n";
+                  << ". If both pledge the same amount after the merge, it counts only once. If both have bid on one "
+                     "lot, void the lower bid, because it still competes\n";
 }
 
 void merge_people(Context& context, const TypedWords& typed) {

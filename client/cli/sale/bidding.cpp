@@ -156,6 +156,19 @@ std::string what_bid_did(const OpenedSale& opened, const sale::Bid& bid, const s
          (lot.reserve == sale::Reserve::not_met ? "; the reserve is not met" : "");
 }
 
+/// A sealed bid replaces only one paddle's bid, so a higher one from before a merge can remain. The new bid is already
+/// placed, so a failed read must not fail the command.
+void warn_of_higher_sealed_bid(OpenedSale& opened, const sale::Bid& bid, const sale::LotView& lot) {
+  const bool is_sealed = lot.state != sale::State::planned && lot.bids == 0;
+  if (!is_sealed) return;
+  const auto mine = opened.sale.call(sale::AskMine{.bidder = bid.bidder, .lots = {lot.number}});
+  if (!mine || mine->other_paddles.empty()) return;
+  for (const sale::MyLot& own : mine->lots)
+    if (own.highest > bid.amount.minor)
+      std::cerr << "gavel: warning: your bid of " << opened.money(own.highest)
+                << " with another paddle still counts. Ask the auction house to void it\n";
+}
+
 void add_standing(Context& context, OpenedSale& opened, const std::string& bidder, sale::Mine mine, Section& lots,
                   Section& sums) {
   std::ranges::sort(mine.lots, sale::LotNumberLess(),
@@ -269,6 +282,7 @@ void bid_for_lot(Context& context, const BidOptions& options) {
   const std::string receipt = keep_receipt(opened.sale, {bid.lot, reply.ordinal, bid.bidder, reply.chain}, is_own);
   context.output().record(all.text("receipt", receipt).row,
                           what_bid_did(opened, bid, reply) + " (bid " + std::to_string(reply.ordinal) + ")");
+  if (is_own) warn_of_higher_sealed_bid(opened, bid, *reply.lot);
 }
 
 void add_sale_bidding(const SaleGroups& under, Context& context) {
