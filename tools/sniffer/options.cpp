@@ -106,7 +106,7 @@ void declare(args::Command& app, SniffOptions& options, Typed& typed) {
   flag(what, "-q,--quiet", options.quiet, "Hide heartbeats and other routine traffic");
   option(what, "--color", typed.colour, "Use color: always, never or auto (default: auto, which respects NO_COLOR)",
          "WHEN");
-  flag(what, "--top", options.top, "Show rates by lane, node and type, every second");
+  flag(what, "--top", options.top, "Show rates by channel, node and type, every second");
   option(what, "--follow", typed.follow, "Trace one request: SESSION/NUMBER, or `next`", "REQUEST");
   app.add_flag("--ladder{text}", typed.ladder,
                "Draw a sequence diagram: --ladder (text), --ladder=mermaid or --ladder=svg")

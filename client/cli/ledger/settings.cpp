@@ -199,7 +199,7 @@ void add_tax_commands(args::Command& tax, Context& context) {
       .takes("--hammer PERCENT", "Tax on the hammer price, and in the price of a shop item")
       .takes("--premium PERCENT", "Tax on the buyer's premium and on extra lines")
       .takes("--commission PERCENT", "Tax on the consignor's commission")
-      .takes("--payout PERCENT", "Tax on the hammer price, paid to a consignor who has a VAT ID")
+      .takes("--payout PERCENT", "Tax on the hammer price, paid to a consignor who charges VAT")
       .takes("--tax MODE", "Show the tax, or include it in the amounts as a margin scheme requires")
       .one_of({"shown", "included"})
       .takes("--quoted MODE", "With gross, the premium in a sale's terms already contains the tax")
