@@ -159,7 +159,7 @@ class Parties(PeopleTest):
         for lot, paddle in ((1, 5), (2, 1)):
             self.gavel("office", f"lot add winter/{lot} --title Lamp --start 10")
             self.gavel("office", f"lot sell winter/{lot} --paddle {paddle} --price 10 --reason Sheet")
-        self.gavel("office", "person merge 2 1")
+        self.assertRegex(self.gavel("office", "person merge 2 1"), "paddles 5 and 1 .* void the lower bid")
         wait_until("the sale follows the merge", lambda: len(self.data("office", "sale bill winter --preview")) == 1, 60)
         self.gavel("office", "sale bill winter")
         for who in ("office", "joy"):
