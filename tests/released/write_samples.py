@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Writes the fixtures of a release with that release's programs. README.md describes the files.
 
-    write_samples.py build/release/bin tests/released/format-6
+    write_samples.py build/release/bin tests/released/format-7
 """
 
 import argparse
@@ -32,16 +32,27 @@ from processes import Failure, Process, wait_until  # noqa: E402
 PASSWORD = "correct horse"
 ROLES = {"office": "house", "ann": "bidder", "sue": "seller", "carl": "cashier", "gina": "bidder"}
 DATA = ["n1", "n2", "n3", "payment", "house.key", "house.pub", "ops.key", "pay.key", "web.key"]
+TWO_HOURS_AGO = ["env", "LD_PRELOAD=/usr/$LIB/faketime/libfaketime.so.1", "FAKETIME=-2h", "FAKETIME_DONT_FAKE_MONOTONIC=1"]
+CLOSING_DATE = datetime.date.today() - datetime.timedelta(days=4)  # The next day has also ended in every time zone.
 
 SHEETS = {
     "guests.csv": "Name,Email,Paddle\nGina Ash,gina@example.org,101\nBo Berg,bo@example.org,102\nCy Cole,cy@example.org,103\n",
     "consignors.csv": "Name,Email,Account holder,IBAN\nDora Falk,dora@example.org,Dora Falk,GB82WEST12345698765432\n",
     "statement.csv": f"Date,Amount,Currency,Name,Text\n{datetime.date.today()},148.75,EUR,Bo Berg,summer-0001\n",
+    "savings.csv": f"Date,Amount,Name,Info 2,Status\n{CLOSING_DATE:%m/%d/%Y},15125,Bo Berg,estate-0001,Zugeteilt\n",
+    "old-bank.csv": f"Date,Amount,Name,Info 3\n{CLOSING_DATE},20.00,Cy Cole,estate-0002\n",
 }
 
 # Each line is a command of the admin, unless it has --as. The e-mail of SETUP is sent, and later e-mail stays queued.
-SETUP = """
+BEFORE_LONG_OUTAGE = """
 cluster settings --accounts required --zone Europe/Berlin
+sale add storm "Postponed sale"
+lot add storm/1 --title Barometer --start 100 --ownership own
+lot add storm/2 --title Roses --kind dutch --start 90 --floor 10 --fall 5 --every 5m --ownership own
+sale start storm --duration 1h
+"""
+
+SETUP = """
 cluster profile --name "Lindqvist & Moor" --email office@example.org
 ledger house --name "Moor GmbH" --address "Musterkai 12|Hamburg" --vat-id DE000000001
 ledger house --account-holder "Moor GmbH" --iban DE89370400440532013000
@@ -177,6 +188,9 @@ sale register ball --person 6 --paddle 3
 sale invite ball 3 --yes
 bid ball/1 40 --bidder person:9
 bid ball/2 30 --bidder person:10
+sale register storm --person 9 --paddle 1
+sale register storm --person 10 --paddle 2
+bid storm/1 --max 200 --bidder person:10
 """
 
 AFTER_OUTAGE = """
@@ -186,6 +200,44 @@ sale end ball --reason over
 person merge 10 9
 sale bill ball
 sale pledges ball --cancel 1 --reason Misheard --yes
+
+sale add fair "Book fair"
+lot add fair/1 --title Atlas --start 70 --ownership own
+lot add fair/2 --title Almanac --start 20 --ownership own
+sale register fair --accept --as gina
+bid fair/1 --max 90 --as gina
+bid fair/2 --max 30 --as gina
+sale start fair --duration 2s --every 1s
+"""
+
+ESTATE = f"""
+person add --name "Ida Voss"
+person terms 11 --vat yes
+person terms 2 --vat no
+sale add estate "Estate sale"
+lot add estate/1 --title Table --start 100 --seller person:11
+lot add estate/2 --title Bench --start 200 --seller person:11
+lot add estate/3 --title Etching --start 40 --seller person:2 --tax-treatment margin-art
+sale register estate --person 6 --paddle 1
+sale register estate --person 7 --paddle 2
+sale register estate --person 11 --paddle 3
+lot sell estate/1 --paddle 1 --price 100 --reason Sheet
+lot sell estate/2 --paddle 2 --price 200 --reason Sheet
+lot sell estate/3 --paddle 3 --price 40 --reason Sheet
+sale bill estate
+ledger credit estate-0003 3 --amount 5.95 --reason Foxed
+ledger close {CLOSING_DATE} --yes
+ledger bank import old-bank.csv --currency EUR --map "Info 3=text" --assign 1=estate-0002
+ledger bank import savings.csv --currency EUR --map "Info 2=text" --date-order mdy --decimal cents --booked-word Status=Zugeteilt
+ledger settle estate --paid-only
+ledger payout estate-S0001 --by bank --deduct --date {CLOSING_DATE + datetime.timedelta(days=2)}
+"""
+
+# The pause keeps the postponed lots open on any later date.
+LAST_BIDS = """
+sale register storm --bidder person:9 --limit 500
+bid storm/1 --max 300 --bidder person:9
+sale pause storm --reason Repairs
 """
 
 # The output of these commands must not depend on the date.
@@ -195,6 +247,8 @@ QUERIES = [
     *(f"person {what}" for what in ("list", "show 1", "show 3", "terms 2", "bank 2", "review", "show 5", "bank 8")),
     "sale bidders gala", "sale pledges gala", "sale export gala catalogue", "sale export summer payments", "ledger balance --person 5",
     "sale bidders ball", "sale pledges ball", "sale audit ball", "sale show ball", "lot show ball/3",
+    "sale bidders storm", "lot bids storm/1", "lot show storm/1", "lot show storm/2", "sale show fair", "sale audit fair",
+    "lot show fair/1", "ledger close", "ledger bank layouts", "person terms 11", "sale export estate payments",
     *(f"ledger payouts {what}" for what in ("address", "list", "show 1", "show 2", "show 3")),
     *(f"ledger {what}" for what in ("accounts", "agreements winter", "card list", "extra list winter", "house", "journal", "list",
                                     "pickup winter --all", "shop", "summary", "tax show")),
@@ -239,6 +293,7 @@ class House:
                                      self.directory / "payment.log", tied=True)
         wait_until("the payment service listens", card.exists, 30)
         self.cluster.options = [*map(str, self.cluster.options), "--payment", json.loads(card.read_text())["endpoint"][len("tcp://"):]]
+        self.cluster.prefix = lambda node: TWO_HOURS_AGO
         self.cluster.start(3)
         self.cluster.wait_joined(60)
 
@@ -260,6 +315,21 @@ class House:
                     for part in message.walk() if part.get_content_type() == "text/plain")
         return str(re.findall(r"https://\S+", text.decode())[0])
 
+    def cause_long_outage(self) -> None:
+        """Restarts the nodes on the real clock. They have then missed two hours, which postpones the sale storm."""
+        self.cluster.stop(30)
+        self.cluster.prefix = lambda node: []
+        for node in self.cluster.nodes:
+            self.cluster.launch(node)
+        self.cluster.wait_serving(self.cluster.nodes)
+        self.cluster.wait_joined(60)
+        wait_until("the outage postpones the sale, which needs libfaketime",
+                   lambda: any(note["what"] == "rescheduled" for note in self.gavel("sale show storm")["notes"]), 30, interval=0.3)
+        time.sleep(11)  # Outages within ten seconds of each other count as one.
+
+    def wait_for_end(self, sale: str) -> None:
+        wait_until(f"the sale {sale} ends", lambda: self.gavel(f"sale show {sale}")["state"] == "ended", 120, interval=0.3)
+
     def cause_outage(self) -> None:
         """Freezes all nodes briefly, which extends the Dutch lot."""
         end = self.gavel("lot show ball/3")["ends"]
@@ -276,13 +346,23 @@ class House:
             shutil.copy(ROOT / "tools/docs/sample" / photograph, self.directory)
         for name, role in ROLES.items():
             self.gavel(f"account add {name} --role {role}")
+        self.gavel("login office --remember")
+        self.run_lines(BEFORE_LONG_OUTAGE)
+        self.cause_long_outage()
         for name in reversed(ROLES):
             self.gavel(f"login {name} --remember")
         self.run_lines(SETUP)
-        self.gavel(f"account accept {self.send_invitations()} --as gina")
+        self.gavel(f"account accept {self.send_invitations()} --same-person --as gina")
         self.run_lines(HOUSE)
         self.cause_outage()
         self.run_lines(AFTER_OUTAGE)
+        self.wait_for_end("fair")
+        self.gavel(f"lot reopen fair --since '{CLOSING_DATE} 12:00' --duration 3s --reason Outage --yes")
+        self.wait_for_end("fair")
+        self.run_lines(ESTATE)
+        (old_bank,) = (layout for layout in self.gavel("ledger bank layouts") if "Info 3" in layout["headers"])
+        self.gavel(f"ledger bank forget {old_bank['id']} --yes")
+        self.run_lines(LAST_BIDS)
         wait_until("the purchase is invoiced", lambda: self.gavel("ledger list --shop"), 60, interval=0.3)
         self.gavel("ledger settle --shop")
         self.gavel("ledger pdf --store-missing")
