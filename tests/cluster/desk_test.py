@@ -9,7 +9,7 @@ from zmtp import Gateway, pack, unpack
 
 CALL, ANSWER = 63, 64
 OPEN, COMMAND, QUERY = 1, 2, 3  # kinds of calls
-OK, BUSY, UNKNOWN_GROUP = 1, 4, 5  # statuses of answers
+OK, BUSY, UNKNOWN_GROUP, LOST = 1, 4, 5, 7  # statuses of answers
 DIRECTORY, OPEN_STANDING, STANDING_OPENED = 1, 114, 115
 ENROL, ENTER, ADD_TO_CART, ASK_SALES = 420, 421, 364, 337
 REFUSED, DONE, SESSION_NOW, CART_NOW, PURCHASES = 375, 376, 377, 379, 343
@@ -34,7 +34,7 @@ class Visitor:
                 return unpack(said) if said else opened
             if status == UNKNOWN_GROUP:  # A node that lags may not know a group yet. The real client waits as long.
                 unknown_until = min(unknown_until, time.monotonic() + 0.6)
-            if time.monotonic() > {BUSY: deadline, UNKNOWN_GROUP: unknown_until}.get(status, 0):
+            if time.monotonic() > {BUSY: deadline, LOST: deadline, UNKNOWN_GROUP: unknown_until}.get(status, 0):
                 raise AssertionError(f"status {status}: {message.decode()}")
             time.sleep(max(wait / 1e6, 0.005))
 
