@@ -51,6 +51,15 @@ enum class Feature : Level {
   stored_tax_facts =
       7,             ///< Standing terms decide a consignor's VAT, and a margin lot's credit lowers its premium first.
   waiting_lots = 7,  ///< A settlement names the sold lots that wait for a later one.
+
+  level_checksums = 8,   ///< The tables of each new level have their own checksum, and empty bank layouts are dropped.
+  mailer_levels = 8,     ///< A mailer states its level, and gets only the messages that it knows.
+  late_openings = 8,     ///< An outage counts from a lot's announced opening.
+  restore_warnings = 8,  ///< The bidders of a restored sale are warned that bids may be missing.
+  office_queries = 8,    ///< The office reads payments by time, and only the records that have changed.
+  open_bank_lines = 8,   ///< A statement's line stays open until it is booked, linked or dismissed.
+  link_logins = 8,       ///< A bidder logs in with a mailed link.
+  returning_guests = 8,  ///< A guest who has a login is invited to each sale.
 };
 
 constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }
