@@ -28,7 +28,7 @@ std::string with_names(const DirectoryService* directory, const std::string& tex
   });
 }
 
-/// A client adds up the hashes of the tables that it knows, so a row in a newer table looks like corruption to it.
+/// Level 7's tables share the checksum of the older ones, so their rows look like corruption to an older client.
 bool has_ledger_rows_above(Level level, const order::StateMachine& machine) {
   if (machine.kind() != static_cast<std::uint16_t>(ServiceKind::ledger) || has(level, Feature::closed_periods))
     return false;
@@ -38,11 +38,22 @@ bool has_ledger_rows_above(Level level, const order::StateMachine& machine) {
          layouts != wire::encode_as<ledger::BankAnswer>(ledger::StoredBankLayouts{});
 }
 
+/// An older client would apply these entries by its own rules, and skip the commands that it does not know.
+bool has_entries_with_newer_rules(const host::Hosted& hosted) {
+  using enum ServiceKind;
+  const auto kind = static_cast<ServiceKind>(hosted.machine().kind());
+  if (kind != sale && kind != ledger && kind != people && kind != customers) return false;
+  return has(hosted.replica->level(), Feature::level_checksums) &&
+         std::ranges::any_of(hosted.replica->tail(), [](const wire::FullEntry& one) {
+           return !one.entry.batches.empty() || one.entry.outage > Duration{};
+         });
+}
+
 /// An older client calls a snapshot corrupt if it contains a field that was added since. A state that uses no newer
 /// feature has no such field, so release 1.0.0 can still back it up.
 bool is_readable_at(Level level, const host::Hosted& hosted, const host::Catalogue& services, bool replays_log) {
   if (level >= hosted.replica->level()) return true;
-  if (level == kFirstLevel) return false;
+  if (level == kFirstLevel || (replays_log && has_entries_with_newer_rules(hosted))) return false;
   const auto& machine = hosted.machine();
   if (const auto* metadata = host::service_in<DirectoryService>(machine);
       metadata && has_groups_above(metadata->state(), level))

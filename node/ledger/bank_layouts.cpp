@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/plain_text.hpp"
+#include "common/ledger/layout_answers.hpp"
 #include "common/sale/mistakes.hpp"
 #include "node/ledger/stored.hpp"
 
@@ -31,7 +32,7 @@ BankLayouts::BankLayouts(SQLite::Database& database, shop::RowSum& sum)
       page_(database, "WHERE id > ? ORDER BY id LIMIT ?"),
       size_(database, "SELECT count(*) FROM bank_layouts") {}
 
-Reply BankLayouts::store(BankLayout layout) {
+Reply BankLayouts::store(BankLayout layout, Level level) {
   const std::uint64_t seen = layout.revision++;
   const Row row{layout.id, {wire::encode(layout)}};
   if (layout.id == 0 || row.layout.bytes.size() > kMaxBankLayoutBytes || !has_only_plain_text(layout))
@@ -43,6 +44,8 @@ Reply BankLayouts::store(BankLayout layout) {
       !sale::broken(sale::Mistake::stores_outdated_layout))
     return with_code("edit_conflict"_code,
                      Refused{"a colleague has changed this bank layout. Import the file again to see it"});
+  // Version 1.5.0 sends such a layout after every plain import.
+  if (!before && !has_answers(layout) && has(level, Feature::level_checksums)) return Done{};
   if (!before && size_.value_or(std::uint64_t{0}) >= kMaxBankLayouts)
     return with_code("too_many_bank_layouts"_code, Refused{"the ledger already has " + std::to_string(kMaxBankLayouts) +
                                                            " bank layouts. Forget one that you no longer use"});

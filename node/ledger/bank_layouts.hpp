@@ -11,7 +11,7 @@ class BankLayouts {
  public:
   BankLayouts(SQLite::Database& database, shop::RowSum& sum);
 
-  Reply store(BankLayout layout);
+  Reply store(BankLayout layout, Level level);
   Reply forget(std::uint32_t id);
   StoredBankLayouts page(std::uint64_t after) const;
 

@@ -30,7 +30,7 @@ std::optional<Bytes> BankLines::apply(const Context& context, BytesView bytes) {
   if (!wire::claims_to_be<BankCommand>(bytes)) return {};
   const wire::Decoded<BankCommand> decoded_command(bytes, context.level);
   if (const auto* store = decoded_command.get_if<StoreBankLayout>())
-    return wire::encode_any(layouts_.store(store->layout));
+    return wire::encode_any(layouts_.store(store->layout, context.level));
   if (const auto* forget = decoded_command.get_if<ForgetBankLayout>())
     return wire::encode_any(layouts_.forget(forget->id));
   const auto* command = decoded_command.get_if<BookBankLines>();

@@ -24,7 +24,7 @@ from local_cluster import LocalCluster  # noqa: E402
 from processes import wait_until  # noqa: E402
 from recorder import Recorder  # noqa: E402
 
-NEWEST_LEVEL = 7  # The feature level that a cluster reaches after an upgrade.
+NEWEST_LEVEL = 8  # The feature level that a cluster reaches after an upgrade.
 AUCTION_SECONDS = 300  # longer than any test
 FAILOVER_LIMIT = 10    # seconds; the figures proper are `measure`'s business
 PATIENCE = 60          # Seconds, for a wait that checks no time limit.

@@ -10,6 +10,7 @@
 #include "client/print/rows.hpp"
 #include "client/remote/auction_ids.hpp"
 #include "common/base/print.hpp"
+#include "common/order/applier.hpp"
 #include "common/store/file.hpp"
 #include "common/wire/services/auction_chain.hpp"
 #include "node/survivor/held_group.hpp"
@@ -19,6 +20,13 @@ namespace {
 
 std::string counted_things(std::uint64_t n, const std::string& one, const std::string& many = "") {
   return std::to_string(n) + " " + (n == 1 ? one : many.empty() ? one + "s" : many);
+}
+
+bool is_of_newer_level(const wire::ArchivedGroup& group) {
+  const auto snapshot = wire::snapshot_in(group);
+  if (!snapshot) return false;
+  const auto state = wire::decode<order::AppliedState>(*snapshot->state.joined());
+  return state && state->level > kLevel;
 }
 
 /// Verifies the databases of an archive as they are read. Only one of them is on the disk at a time.
@@ -133,6 +141,8 @@ void verify_file(Context& context, const std::string& file) {
   Section section = unpacked_section();
   section.columns.push_back({"verdict", "VERDICT"});
   std::string wrong;
+  bool has_newer_data = false;
+  bool must_upgrade = false;
   for (const auto& group : archive.groups) {
     const auto parts = take_apart(group);
     Row all =
@@ -140,7 +150,14 @@ void verify_file(Context& context, const std::string& file) {
     std::string fault = parts ? databases.fault_of(group.group) : parts.error().message;
     if (parts && !fault.empty()) fault.insert(0, "the database of " + parts->title() + " is corrupt: ");
     all["verdict"] = fault.empty() ? "holds" : fault;
-    if (!fault.empty()) wrong += (wrong.empty() ? "" : ", ") + fault;
+    const bool is_newer = is_of_newer_level(group);
+    has_newer_data = has_newer_data || is_newer;
+    if (!fault.empty() && is_newer) {
+      all["verdict"] = "needs a newer gavel";
+      must_upgrade = true;
+    } else if (!fault.empty()) {
+      wrong += (wrong.empty() ? "" : ", ") + fault;
+    }
     section.rows.push_back(std::move(all));
     if (parts) groups.push_back(*parts);
   }
@@ -150,6 +167,10 @@ void verify_file(Context& context, const std::string& file) {
       wrong = "it lacks " + counted_things(missing, "file") + " that the house needs";
   context.output().list(section);
   if (!wrong.empty()) fail_with(Exit::internal, file + " failed verification: " + wrong + "; use another backup");
+  if (must_upgrade)
+    fail_with(Exit::internal, "cannot verify " + file + ": it has data of a newer version; upgrade gavel, then retry");
+  if (has_newer_data)
+    std::cerr << "gavel: a newer version wrote this data. To check the tables that it added too, upgrade gavel\n";
   if (archive.files > 0) context.output().text(files_in(archive) + " from the file store, all intact");
   context.output().text((file == kStandardStream ? "the backup" : file) + " is intact: cluster " +
                         harmless(archive.cluster) + ", created " + moment(archive.made));

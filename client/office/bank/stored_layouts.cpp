@@ -7,6 +7,7 @@
 #include "client/office/bank/stored_answers.hpp"
 #include "client/office/bank/values.hpp"
 #include "common/base/digest.hpp"
+#include "common/ledger/layout_answers.hpp"
 
 namespace gavel::bank {
 namespace {
@@ -131,7 +132,7 @@ class LayoutFinder {
     StatementFile file = read_checked_table(*table, options, house);
     if (file.problem.empty() && !confirmed) file.problem = confirmed.error().message;
     if (!file.problem.empty()) return file;
-    if (stored.id == 0 && file.may_be_in_cents)
+    if (!has_answers(stored) && file.may_be_in_cents)
       file.remarks.emplace_back(
           "no amount has decimals. If this bank writes cents, choose that in the import options, or use --decimal "
           "cents");
@@ -170,6 +171,7 @@ std::optional<BankLayout> layout_to_store(const StatementFile& file, const std::
     return one.status == Status::booked || one.status == Status::linked || one.status == Status::imported;
   };
   if (file.next_layout == file.stored_layout || std::ranges::none_of(results, is_in_ledger)) return {};
+  if (!file.stored_layout && !has_answers(file.next_layout.value_or(BankLayout{}))) return {};
   return file.next_layout;
 }
 

@@ -13,8 +13,8 @@ using TableSource = std::function<Result<sheet::Sheet>(const std::string& encodi
 /// Completes `given` from the stored layout that fits the table. Sets StatementFile::problem if it fails.
 StatementFile read_with_stored_layout(const TableSource& source, const ReadOptions& given, const HouseFacts& house);
 
-/// `results` has the file's lines after booking. Returns nothing if the ledger has none of them, or if the stored
-/// layout is up to date.
+/// `results` has the file's lines after booking. Returns nothing if the ledger has none of them, if staff gave
+/// no answer, or if the stored layout is up to date.
 std::optional<ledger::BankLayout> layout_to_store(const StatementFile& file, const std::vector<Proposal>& results);
 
 }  // namespace gavel::bank

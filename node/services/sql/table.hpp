@@ -4,6 +4,7 @@
 // rolls back with the rows.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -11,25 +12,30 @@
 #include <vector>
 
 #include "common/base/digest.hpp"
+#include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
 #include "node/services/sql/mistakes.hpp"
 #include "node/services/sql/statement.hpp"
 
 namespace gavel::shop {
 
+/// The tables up to this feature level share one sum.
+inline constexpr Level kSharedSumLevel = level_of(Feature::level_checksums) - 1;
+
 /// The sum of all row hashes. It is kept in memory while a command is applied.
+/// Each later level's part is stored separately, so that an older program can verify the tables that it knows.
 class RowSum {
  public:
   explicit RowSum(SQLite::Database& database);
 
   /// Call load() before each command that may write, and store() after it.
   void load() {
-    if (!deferred_) now_ = before_ = stored();
+    if (!deferred_) now_ = before_ = read_sums();
   }
   void store() {
     if (!deferred_) flush();
   }
-  std::uint64_t stored() const { return deferred_ ? now_ : select_.value_or(std::uint64_t{0}); }
+  std::uint64_t stored() const;
 
   /// From now on, the sum stays in memory between commands, and only flush() writes it.
   void defer_writes() {
@@ -38,14 +44,20 @@ class RowSum {
   }
   void flush();
 
-  void add(std::uint64_t hash) { now_ += hash; }
-  void subtract(std::uint64_t hash) { now_ -= hash; }
+  void add(std::uint64_t hash, Level level = kSharedSumLevel) { now_.at(level - kSharedSumLevel) += hash; }
+  void subtract(std::uint64_t hash, Level level = kSharedSumLevel) { now_.at(level - kSharedSumLevel) -= hash; }
 
  private:
+  using Sums = std::array<std::uint64_t, kLevel - kSharedSumLevel + 1>;
+
+  Sums read_sums() const;
+
   Statement select_;
   Statement update_;
-  std::uint64_t before_ = 0;
-  std::uint64_t now_ = 0;
+  Statement select_level_;
+  Statement update_level_;
+  Sums before_{};
+  Sums now_{};
   bool deferred_ = false;
 };
 
@@ -107,6 +119,7 @@ class Selection {
   Statement statement_;
 };
 
+/// The Row of a table that is newer than kSharedSumLevel must state its feature level as `kTableLevel`.
 template <wire::Fielded Row>
 class Table {
  public:
@@ -130,23 +143,23 @@ class Table {
   /// The row's key must be new.
   void insert(const Row& row) {
     insert_unsummed(row);
-    sum_.add(hash_of(row));
+    sum_.add(hash_of(row), level());
   }
   /// Does nothing if a row with its key exists.
   void insert_if_new(const Row& row) {
     row.visit_fields([this](const auto&... field) { insert_new_.run(field...); });
-    if (insert_new_.changed_rows() > 0) sum_.add(hash_of(row));
+    if (insert_new_.changed_rows() > 0) sum_.add(hash_of(row), level());
   }
   /// `before` must be the stored row with the same key. The first Row::kFixed fields must not change.
   void update(const Row& before, const Row& now) {
     update_unsummed(now);
     if (broken(Mistake::forgets_the_sum)) return;
-    sum_.subtract(hash_of(before));
-    sum_.add(hash_of(now));
+    sum_.subtract(hash_of(before), level());
+    sum_.add(hash_of(now), level());
   }
   void remove(const Row& row) {
     remove_by_key(row.fields(), std::make_index_sequence<Row::kKeys>());
-    sum_.subtract(hash_of(row));
+    sum_.subtract(hash_of(row), level());
   }
   /// These two are for deferred writes, whose caller has already updated the sum.
   void insert_unsummed(const Row& row) const {
@@ -164,6 +177,10 @@ class Table {
   }
 
  private:
+  static constexpr Level level() {
+    if constexpr (requires { Row::kTableLevel; }) return Row::kTableLevel;
+    return kSharedSumLevel;
+  }
   static std::string name() { return std::string(Row::kTable); }
   static std::string key() { return column_list(Row::kFieldNames, 0, Row::kKeys, " = ?", " AND "); }
   static std::string places() {

@@ -190,8 +190,10 @@ TEST_CASE_METHOD(Bookkeeper, "stored layouts: a new layout without decimals gets
   const std::string top = "Date;Amount\n1.12.2026;";
   CHECK_THAT(read(top + "12500").remarks.at(0), Catch::Contains("no amount has decimals"));
   book(top + "12500");
-  CHECK(read(top + "12500").remarks.empty());
+  CHECK(house.layouts.empty());
+  CHECK(read(top + "12500").remarks.size() == 1);
   book(top + "12500", {.decimal_mark = "cents"});
+  CHECK(read(top + "12500").remarks.empty());
   CHECK(last(top + "700") == "12-01 7.00");
   CHECK_THAT(last(top + "7,50"), Catch::Contains("this file has decimals"));
   book(top + "12500", {.decimal_mark = "point"});

@@ -78,10 +78,16 @@ TEST_CASE_METHOD(LayoutRoom, "bank layouts: their size and number are limited") 
   CHECK(submit(StoreBankLayout{}) == "bank_layout_invalid");
   for (const std::string& header : {std::string("a\x1b"), std::string(20'000, 'a')})
     CHECK(submit(StoreBankLayout{{.id = 1, .headers = {header, header}}}) == "bank_layout_invalid");
-  for (std::uint32_t id = 1; id <= 200; ++id) submit(StoreBankLayout{{.id = id}});
+  for (std::uint32_t id = 1; id <= 200; ++id) submit(StoreBankLayout{{.id = id, .currency = "EUR"}});
   CHECK(layouts().size() == 200);
-  CHECK(submit(StoreBankLayout{{.id = 201}}) == "too_many_bank_layouts");
+  CHECK(submit(StoreBankLayout{{.id = 201, .currency = "EUR"}}) == "too_many_bank_layouts");
   CHECK(submit(StoreBankLayout{{.id = 200, .revision = 1}}).empty());
+}
+
+TEST_CASE_METHOD(LayoutRoom, "bank layouts: from level 8, a layout without answers is not stored") {
+  level = GENERATE(7U, 8U);
+  CHECK(submit(StoreBankLayout{{.id = 1, .headers = {"Date", "Amount"}}}).empty());
+  CHECK(layouts().empty() == (level == 8));
 }
 
 TEST_CASE_METHOD(LayoutRoom, "bank layouts: a ledger at level 6 stores none") {
