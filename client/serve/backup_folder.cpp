@@ -10,6 +10,7 @@
 #include <tuple>
 
 #include "client/serve/backup_checks.hpp"
+#include "client/serve/backup_notes.hpp"
 #include "client/serve/backups.hpp"
 #include "client/serve/programs.hpp"
 #include "client/serve/run_once.hpp"
@@ -104,6 +105,7 @@ bool has_unshared_file(const fs::path& backup) {
   if (!fs::exists(backup / files)) return false;
   const StoredBackups all = backups_in(backup.parent_path(), kCompletePrefix);
   for (const auto& entry : fs::directory_iterator(backup / files)) {
+    if (entry.path().filename() == kFileCheckRecord) continue;
     const auto has_copy = [&](const StoredBackup& other) {
       const fs::path copy = backup.parent_path() / other.name / files / entry.path().filename();
       return other.name != backup.filename() && fs::exists(copy) &&
@@ -148,13 +150,18 @@ StoredBackups backups_in(const fs::path& folder, const std::string& prefix) {
   return backups;
 }
 
-fs::path publish_backup(const fs::path& work, const std::string& prefix) {
-  const fs::path folder = work.parent_path();
-  fs::path backup;
-  while (fs::exists(backup = folder / (prefix + time_stamp(bus::wall_now())))) {
+WallTime start_of_new_backup(const fs::path& folder) {
+  for (;; std::this_thread::sleep_for(100ms)) {
     if (cli::interrupted()) fail_with(Exit::interrupted, "");
-    std::this_thread::sleep_for(100ms);
+    const WallTime now = bus::wall_now();
+    const std::string stamp = time_stamp(now);
+    if (!fs::exists(folder / (kCompletePrefix + stamp)) && !fs::exists(folder / (kPartialPrefix + stamp))) return now;
   }
+}
+
+fs::path publish_backup(const fs::path& work, const std::string& prefix, WallTime started) {
+  const fs::path folder = work.parent_path();
+  fs::path backup = folder / (prefix + time_stamp(started));
   const WallTime date = date_of_backup(backup.filename()).value_or(WallTime{});
   if (const WallTime order = order_after(backups_in(folder), date); order != date)
     write_file(work / kBackupOrderFile, std::to_string(order.micros) + '\n');

@@ -17,8 +17,10 @@ inline constexpr const char* kMissingParts = "missing-parts";
 std::optional<WallTime> date_of_backup(const std::string& name);
 /// The backups whose names begin with `prefix`.
 StoredBackups backups_in(const fs::path& folder, const std::string& prefix = {});
+/// The time for a backup that starts now. It waits until no other backup is named after the current second.
+WallTime start_of_new_backup(const fs::path& folder);
 /// Adds checksums to the backup in the subfolder `work`, and gives it its name. Returns the new path.
-fs::path publish_backup(const fs::path& work, const std::string& prefix);
+fs::path publish_backup(const fs::path& work, const std::string& prefix, WallTime started);
 
 /// Fails if the folder is only the mount point of a missing disk.
 void require_backup_disk(const House& house);

@@ -139,10 +139,11 @@ NewBackup attempt_backup(const House& house) {
     fs::remove_all(work);
     mark_backup_disk(house);
     fs::create_directory(work);
+    const WallTime started = start_of_new_backup(house.backups());
     backup.partial = fill_backup(house, work);
     // Both make a backup due. If one stayed, backups would follow each other without end.
     if (backup.partial.empty()) fs::remove(failed_backup_finding(house));
-    backup.path = publish_backup(work, backup.partial.empty() ? kCompletePrefix : kPartialPrefix);
+    backup.path = publish_backup(work, backup.partial.empty() ? kCompletePrefix : kPartialPrefix, started);
     if (backup.partial.empty() && fs::exists(restored_house_marker(house))) fs::remove(restored_house_marker(house));
   });
   std::error_code ignored;

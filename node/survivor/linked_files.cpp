@@ -15,16 +15,6 @@
 namespace gavel::survivor {
 namespace {
 
-std::string linked_folder(const std::string& backup) {
-  std::error_code error;
-  const auto target = std::filesystem::canonical(backup, error);
-  return (error ? backup : target.string()) + kLinkedFilesSuffix;
-}
-
-std::string linked_path(const std::string& backup, BytesView hash) {
-  return linked_folder(backup) + "/" + files::to_hex(Bytes(hash));
-}
-
 std::string fresh_linked_path(const std::string& backup, BytesView hash) {
   std::string path = linked_path(backup, hash);
   ::mkdir(linked_folder(backup).c_str(), S_IRWXU);
@@ -37,6 +27,16 @@ tl::unexpected<Error> linked_write_failure(const std::string& path, int cause) {
 }
 
 }  // namespace
+
+std::string linked_folder(const std::string& backup) {
+  std::error_code error;
+  const auto target = std::filesystem::canonical(backup, error);
+  return (error ? backup : target.string()) + kLinkedFilesSuffix;
+}
+
+std::string linked_path(const std::string& backup, BytesView hash) {
+  return linked_folder(backup) + "/" + files::to_hex(Bytes(hash));
+}
 
 Result<Bytes> read_linked_file(const std::string& backup, BytesView hash) {
   const std::string folder = linked_folder(backup);
@@ -60,13 +60,8 @@ std::set<Bytes> list_linked_files(const std::string& backup) {
   return hashes;
 }
 
-bool link_previous_file(const std::string& backup, const std::vector<std::string>& previous, BytesView hash,
-                        BytesView contents) {
-  const std::string path = fresh_linked_path(backup, hash);
-  // Comparing keeps a corrupt copy out of later backups.
-  const auto intact = std::ranges::find_if(
-      previous, [&](const std::string& one) { return read_linked_file(one, hash).value_or(Bytes()) == contents; });
-  return intact != previous.end() && ::link(linked_path(*intact, hash).c_str(), path.c_str()) == 0;
+bool link_file(const std::string& backup, BytesView hash, const std::string& source) {
+  return ::link(source.c_str(), fresh_linked_path(backup, hash).c_str()) == 0;
 }
 
 Result<void> write_linked_file(const std::string& backup, BytesView hash, BytesView contents) {
@@ -82,6 +77,14 @@ Result<void> write_linked_file(const std::string& backup, BytesView hash, BytesV
     ::close(fd);
   }
   return {};
+}
+
+Result<void> replace_linked_file(const std::string& backup, BytesView hash, BytesView contents,
+                                 const std::string& source) {
+  if (link_file(backup, hash, source)) return {};
+  if (auto written = write_linked_file(backup, hash, contents); !written) return written;
+  if (read_linked_file(backup, hash).value_or(Bytes()) == contents) return {};
+  return fail(ErrorCode::corrupt, "the new copy is corrupt too");
 }
 
 Result<void> sync_linked_files(const std::string& backup) {

@@ -4,7 +4,6 @@
 
 #include <set>
 #include <string>
-#include <vector>
 
 #include "common/base/bytes.hpp"
 #include "common/base/result.hpp"
@@ -13,14 +12,19 @@ namespace gavel::survivor {
 
 inline constexpr const char* kLinkedFilesSuffix = ".files";
 
+std::string linked_folder(const std::string& backup);
+std::string linked_path(const std::string& backup, BytesView hash);
+
 /// The error is ErrorCode::corrupt if only this file is unreadable. The caller checks the contents against the hash.
 Result<Bytes> read_linked_file(const std::string& backup, BytesView hash);
 /// The hashes that the folder's file names claim.
 std::set<Bytes> list_linked_files(const std::string& backup);
-/// Shares the file with the first previous backup that has these contents. Returns false if it cannot.
-bool link_previous_file(const std::string& backup, const std::vector<std::string>& previous, BytesView hash,
-                        BytesView contents);
+/// Shares the file at the path `source` with this backup. Returns false if it cannot.
+bool link_file(const std::string& backup, BytesView hash, const std::string& source);
 Result<void> write_linked_file(const std::string& backup, BytesView hash, BytesView contents);
+/// Replaces a corrupt copy with a link to `source`, or else with `contents`, and reads it back.
+Result<void> replace_linked_file(const std::string& backup, BytesView hash, BytesView contents,
+                                 const std::string& source);
 /// Makes the links and the written files durable.
 Result<void> sync_linked_files(const std::string& backup);
 

@@ -154,7 +154,7 @@ void ArchivedSales::store_if_missing(const directory::Sale& sale) {
 }
 
 std::map<GroupId, std::string> ArchivedSales::store_missing() {
-  if (is_in_bucket_) reader_.list(true);
+  if (is_in_bucket_) reader_.list();
   std::map<GroupId, std::string> failures;
   for (const directory::Sale& sale : sales_)
     if (auto why = failure_of([&] { store_if_missing(sale); }); !why.empty()) failures[sale.group] = std::move(why);

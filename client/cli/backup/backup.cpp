@@ -37,6 +37,17 @@ std::string backup_written(const std::string& file) {
   return "backup written to " + file + "; for restore instructions, run: gavel cluster restore " + file;
 }
 
+void sync_and_read_back(const std::string& file, const std::vector<files::Hash>& new_files) {
+  if (const auto synced = survivor::sync_linked_files(file); !synced) fail_with(Exit::internal, synced.error().message);
+  for (const files::Hash& hash : new_files) {
+    if (interrupted())
+      fail_with(Exit::interrupted, "interrupted before the backup was complete; run the command again");
+    if (hash_of_file(survivor::read_linked_file(file, hash).value_or(Bytes())) != hash)
+      fail_with(Exit::internal,
+                survivor::linked_path(file, hash) + " does not match its hash; check the disk, then retry");
+  }
+}
+
 /// Returns false if the backup got another name. See ArchiveFile::finish.
 bool write_backup(const std::string& file, wire::Archive& archive, const DatabaseCopies& databases, FileSource files,
                   const BackupOptions& options) {
@@ -58,25 +69,37 @@ bool write_backup(const std::string& file, wire::Archive& archive, const Databas
   for (const auto& group : archive.groups)
     out.add(group, has_database(group) ? databases.at(group.group).get() : nullptr);
   bool must_yield = options.low_priority;
-  write_files(files, archive, [&](BytesView hash, BytesView contents) {
+  const PreviousBackups& previous = files.reader.previous();
+  const auto add_file = [&](const Bytes& hash, BytesView contents) {
     if (archive.file_bytes > kBytesAtFullPriority && std::exchange(must_yield, false)) lower_own_priority();
-    const bool is_shared =
-        options.separate_files && survivor::link_previous_file(file, options.previous, hash, contents);
-    check_room(is_shared ? 0 : contents.size());
+    check_room(contents.size());
     out.add_file(hash, options.separate_files ? BytesView() : contents);
-    if (!options.separate_files || is_shared) return;
+  };
+  const auto link = [&](const Bytes& hash) {
+    const bool is_linked = previous.link_unchanged(file, hash);
+    if (is_linked) add_file(hash, {});
+    return is_linked;
+  };
+  std::vector<Bytes> new_files;
+  write_files(files, archive, link, [&](const Bytes& hash, BytesView contents) {
+    if (const auto copy = previous.repair_copies(hash, contents); copy && survivor::link_file(file, hash, *copy))
+      return add_file(hash, {});
+    add_file(hash, contents);
+    if (!options.separate_files) return;
     if (const auto written = survivor::write_linked_file(file, hash, contents); !written)
       fail_with(Exit::internal, written.error().message);
+    new_files.push_back(hash);
   });
-  if (options.separate_files && archive.files > 0)
-    if (const auto synced = survivor::sync_linked_files(file); !synced)
-      fail_with(Exit::internal, synced.error().message);
+  if (options.separate_files && archive.files > 0) {
+    previous.record_check(file, !files.reader.outage() && !files.reader.has_left_damage());
+    sync_and_read_back(file, new_files);
+  }
   return out.finish(archive.warnings);
 }
 
-/// Reads the backup back, and verifies each file, before it reports success.
-void verify_and_report(Output& output, const std::string& file, const wire::Archive& archive) {
-  if (file != kStandardStream) read_archive(file, {}, BackupFileCheck());
+/// Reads the backup back before it reports success. Separate files were verified when they were written.
+void verify_and_report(Output& output, const std::string& file, const wire::Archive& archive, bool separate_files) {
+  if (file != kStandardStream) read_archive(file, {}, separate_files ? wire::TakeFile() : BackupFileCheck());
   if (archive.files > 0) output.text(files_in(archive) + " from the file store");
   output.text((archive.warnings.empty() ? "" : "partial ") + backup_written(file));
   if (archive.warnings.empty()) return;
@@ -109,7 +132,7 @@ void backup(Context& context, const BackupOptions& options) {
   }
   Output output = output_beside(context, file);
   output.list(section);
-  verify_and_report(output, as_named ? options.file : file + kPartialSuffix, backup.archive);
+  verify_and_report(output, as_named ? options.file : file + kPartialSuffix, backup.archive, options.separate_files);
   if (options.groups.empty()) record_backup(context.cluster(), backup);
 }
 
@@ -187,7 +210,7 @@ void backup_survivor(Context& context, const BackupOptions& options) {
         std::cerr << "gavel: " << harmless(service.name)
                   << " is NOT in the backup: " << survivor.why_missing(service.group) << '\n';
   }
-  verify_and_report(output, as_named ? options.file : file + kPartialSuffix, survivor.archive);
+  verify_and_report(output, as_named ? options.file : file + kPartialSuffix, survivor.archive, options.separate_files);
 }
 
 }  // namespace
@@ -222,7 +245,7 @@ void add_backup_commands(args::Command& app, Context& context) {
                  "Write photographs and other files to the folder FILE.files");
   make->add_option(
           "--previous", options->previous,
-          "With --separate-files, share unchanged files with this backup, and repair the store from it; repeatable")
+          "With --separate-files, link unchanged files from this backup, and repair corrupt copies; repeatable")
       ->allow_extra_args(false)
       ->type_name("FILE");
   make->add_flag("--low-priority", options->low_priority,

@@ -18,14 +18,16 @@
 namespace gavel::cli {
 namespace {
 
+/// The node has dropped its export, as it does after a long pause.
+struct ExportLost {
+  std::string message;
+};
+
 /// Receives one export from one node, piece by piece.
 class Download {
  public:
   Download(const Settings& settings, const NodeAnswer& node, const CopyRequest& request, bool tail)
-      : timeout_(settings.timeout),
-        request_(request),
-        tail_(tail),
-        connection_(settings_for_one_node(settings), node.node.endpoints.client) {}
+      : timeout_(settings.timeout), request_(request), tail_(tail), connection_(settings, node.node.endpoints.client) {}
 
   /// The first part of the export, once the node has applied the log index.
   wire::ArchivedGroup state(Slot at_least) {
@@ -78,9 +80,12 @@ class Download {
  private:
   wire::BackupPiece ask(std::uint64_t offset) {
     const wire::BackupQuery query{0, request_.group, offset, is_database(request_.title), tail_};
+    const TimePoint previous_request = std::exchange(requested_, bus::steady_now());
     const auto outcome = need(checked(connection_.backup(query)));
     auto piece = wire::decode<wire::BackupPiece>(outcome.body);
     if (!piece) fail_with(Exit::internal, "cannot decode its response: " + piece.error().message);
+    if (!piece->message.empty() && offset > 0 && bus::steady_now() - previous_request > 1s)
+      throw ExportLost{harmless(piece->message)};
     if (!piece->message.empty()) fail_with(Exit::no_quorum, harmless(piece->message));
     if (piece->offset != offset) fail_with(Exit::internal, "it sent inconsistent parts of the snapshot");
     return *std::move(piece);
@@ -107,6 +112,7 @@ class Download {
   bool tail_;
   Connection connection_;
   std::uint64_t state_size_ = 0;
+  TimePoint requested_ = bus::steady_now();
   TimePoint shown_ = bus::steady_now();
 };
 
@@ -132,9 +138,8 @@ std::string fresh_database_path(const CopyRequest& request) {
   return path;
 }
 
-}  // namespace
-
-GroupCopy copy_committed(const Settings& settings, const NodeAnswer& node, const CopyRequest& request, Slot at_least) {
+GroupCopy download_committed(const Settings& settings, const NodeAnswer& node, const CopyRequest& request,
+                             Slot at_least) {
   Download download(settings, node, request, false);
   GroupCopy copy{download.state(at_least)};
   if (!is_database(request.title)) return copy;
@@ -151,8 +156,9 @@ GroupCopy copy_committed(const Settings& settings, const NodeAnswer& node, const
   return copy;
 }
 
-GroupCopy copy_whole_log(const Settings& settings, const NodeAnswer& node, const CopyRequest& request, Slot at_least) {
-  if (node.report->level < wire::RecoverGroup::kSince) return copy_committed(settings, node, request, at_least);
+GroupCopy download_whole_log(const Settings& settings, const NodeAnswer& node, const CopyRequest& request,
+                             Slot at_least) {
+  if (node.report->level < wire::RecoverGroup::kSince) return download_committed(settings, node, request, at_least);
   Download download(settings, node, request, true);
   auto log = wire::decode<wire::ReplicaLog>(*download.state(at_least).state);
   if (!log) fail_with(Exit::internal, "cannot decode its log: " + log.error().message);
@@ -162,6 +168,27 @@ GroupCopy copy_whole_log(const Settings& settings, const NodeAnswer& node, const
       survivor::replay(request.group, *std::move(log), {request.scratch, [] { std::this_thread::sleep_for(10ms); }});
   if (!held) fail_with(Exit::internal, "its log cannot be applied: " + harmless(held.error().message));
   return {std::move(held->state), std::move(held->database)};
+}
+
+GroupCopy restart_lost_export(const std::function<GroupCopy()>& download) {
+  constexpr int kMostAttempts = 5;
+  for (int attempt = 1;; ++attempt) {
+    try {
+      return download();
+    } catch (const ExportLost& lost) {
+      if (attempt == kMostAttempts) fail_with(Exit::no_quorum, lost.message);
+    }
+  }
+}
+
+}  // namespace
+
+GroupCopy copy_committed(const Settings& settings, const NodeAnswer& node, const CopyRequest& request, Slot at_least) {
+  return restart_lost_export([&] { return download_committed(settings, node, request, at_least); });
+}
+
+GroupCopy copy_whole_log(const Settings& settings, const NodeAnswer& node, const CopyRequest& request, Slot at_least) {
+  return restart_lost_export([&] { return download_whole_log(settings, node, request, at_least); });
 }
 
 }  // namespace gavel::cli

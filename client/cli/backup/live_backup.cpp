@@ -28,7 +28,7 @@ class Copier {
       : cluster_(cluster), scratch_place_(std::move(scratch_place)), reader_(reader), leaves_room_(leaves_room) {
     backup_.archive.cluster = cluster.settings().cluster;
     backup_.archive.made = bus::now().wall;
-    nodes_ = survey_nodes(cluster);
+    survey();
   }
 
   void copy_named(const std::vector<std::string>& named) {
@@ -76,6 +76,28 @@ class Copier {
   }
 
  private:
+  /// A node that has only paused gets the whole timeout, unless it has already used one up.
+  void survey() {
+    nodes_ = survey_nodes(cluster_);
+    find_hung_nodes(cluster_.settings(), nodes_);
+    at_once(nodes_.size(), [this](std::size_t i) {
+      NodeAnswer& one = nodes_[i];
+      if (!one.hung || one.node.life != directory::Life::up || silent_.contains(one.node.uid)) return;
+      Connection connection(cluster_.settings(), one.node.endpoints.client);
+      if (auto report = report_of(connection); report && report->node == one.node.uid) one.report = *std::move(report);
+    });
+    for (const NodeAnswer& one : nodes_)
+      if (!one.report) silent_.insert(one.node.uid);
+  }
+
+  /// Keeps a node that has just died from costing a timeout for each further group.
+  void skip_if_silent(const NodeAnswer& failed) {
+    if (ask_nodes(cluster_, {failed.node}).front().report) return;
+    silent_.insert(failed.node.uid);
+    for (NodeAnswer& one : nodes_)
+      if (&one == &failed) one.report.reset();
+  }
+
   [[noreturn]] void give_up() const {
     fail_with(Exit::no_quorum, "no backup was written:\n  " + joined(backup_.archive.warnings, "\n  ") +
                                    "\nRun `gavel health`, then retry");
@@ -100,7 +122,7 @@ class Copier {
       backup_.groups.pop_back();
       backup_.archive.groups.pop_back();
       tried_.erase(kDirectoryGroup);
-      nodes_ = survey_nodes(cluster_);
+      survey();
     }
   }
 
@@ -143,7 +165,7 @@ class Copier {
     const auto slot = cluster_.mark({group.id, group.title, {}});
     if (!slot && (slot.error().kind == ErrorKind::interrupted || slot.error().kind == ErrorKind::not_allowed))
       need(slot);
-    if (!slot || !is_known) nodes_ = survey_nodes(cluster_);
+    if (!slot || !is_known) survey();
     has_waited_ = has_waited_ || !slot;
     return slot ? std::optional(*slot) : std::nullopt;
   }
@@ -166,6 +188,7 @@ class Copier {
       } catch (const Failure& failure) {
         if (failure.code == Exit::interrupted || failure.code == Exit::not_authorised) throw;
         refusals += "; " + node + ": " + failure.message;
+        skip_if_silent(*replica.node);
       } catch (const LocalFailure& failure) {
         fail_with(Exit::internal, "cannot back up " + group.title + ": " + failure.message +
                                       "; check the free space and the permissions there, then retry");
@@ -198,6 +221,7 @@ class Copier {
   StoreReader& reader_;
   bool leaves_room_;
   std::vector<NodeAnswer> nodes_;
+  std::set<Uid> silent_;
   std::set<GroupId> tried_;
   bool has_waited_ = false;
   LiveBackup backup_;

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "client/cli/backup/previous_backups.hpp"
 #include "client/files/file_client.hpp"
 
 namespace gavel::cli {
@@ -29,30 +30,31 @@ class StoreReader {
   /// Reads without a cluster, and therefore neither lists nor repairs.
   StoreReader(ReadStoredFile from_store, std::vector<std::string> previous);
 
-  /// The files in the store. Downloads from a bucket cost money, so later reads prefer a previous backup's copy of
-  /// each listed file, except for a small random sample.
-  std::set<files::Hash> list(bool is_bucket);
+  /// The files in the store. Later reads take each unchanged one from a previous backup.
+  std::set<files::Hash> list();
+  /// The size of a listed file that need not be read. See PreviousBackups::is_unchanged.
+  std::optional<std::uint64_t> size_if_unchanged(const files::Hash& hash) const;
   /// Reads a file that the house needs, and puts it back if the store has lost it.
   ClusterResult<Bytes> read(const files::Hash& hash) { return fetch(hash, true); }
   /// Never writes to the store, because a clean-up may have removed the file on purpose.
   ClusterResult<Bytes> read_unneeded(const files::Hash& hash) { return fetch(hash, false); }
 
-  std::set<files::Hash> files_of_previous() const;
+  const PreviousBackups& previous() const { return previous_; }
+  /// Whether a previous backup has supplied a needed file that the store still cannot.
+  bool has_left_damage() const { return has_left_damage_; }
   /// Set once the whole store has failed. Until the next list(), reads skip it, because each would take a timeout.
   const std::optional<ClusterError>& outage() const { return outage_; }
 
  private:
   ClusterResult<Bytes> fetch(const files::Hash& hash, bool repairs);
-  std::optional<Bytes> previous_copy(const files::Hash& hash) const;
   void repair(const ClusterError& damage, BytesView contents);
 
   std::shared_ptr<FileClient> client_;
   ReadStoredFile from_store_;
-  std::vector<std::string> previous_;
-  std::map<files::Hash, std::uint64_t> sizes_in_bucket_;
-  std::set<files::Hash> sample_;
+  PreviousBackups previous_;
+  std::map<files::Hash, std::uint64_t> unchanged_sizes_;
   std::optional<ClusterError> outage_;
-  bool repair_has_failed_ = false;
+  bool has_left_damage_ = false;
 };
 
 }  // namespace gavel::cli

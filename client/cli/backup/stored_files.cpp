@@ -81,15 +81,13 @@ class FileProgress {
 FileSource files_of_cluster(const Settings& settings, StoreReader reader, const std::vector<UnpackedGroup>& groups,
                             bool is_partial) {
   FileSource source{std::move(reader)};
-  std::set<files::Hash> previous = source.reader.files_of_previous();
+  source.retained = source.reader.previous().hashes();
   bool is_whole = needs_whole_store(groups);
-  bool is_bucket = false;
   for (const UnpackedGroup& group : groups) {
     if (!group.directory) continue;
     const auto& store = group.directory->file_store.current;
     // A cluster that was just restored has files before it has recorded its store.
-    is_whole = store || refers_to_files(groups) || !previous.empty();
-    is_bucket = store && store->is_s3();
+    is_whole = store || refers_to_files(groups) || !source.retained.empty();
   }
   if (!is_whole) {
     add_needed_files(source, groups);
@@ -100,10 +98,10 @@ FileSource files_of_cluster(const Settings& settings, StoreReader reader, const 
     source.required.insert(used->begin(), used->end());
   else if (!is_partial && std::ranges::any_of(groups, [](const auto& one) { return one.directory.has_value(); }))
     source.warnings.push_back("cannot tell which files are in use: " + used.error().message);
-  source.optional = source.reader.list(is_bucket);
+  source.optional = source.reader.list();
   // In doubt, any file of a previous backup may be the last copy of one that the house needs.
   if (!add_needed_files(source, groups) || !used || is_partial || source.reader.outage())
-    source.optional.merge(previous);
+    source.optional.merge(source.retained);
   return source;
 }
 
@@ -117,7 +115,7 @@ FileSource files_of_stopped_node(const UnpackedDirectory* metadata, const std::v
   const bool whole = metadata != nullptr && needs_whole_store(groups);
   if (!refers_to_files(groups) && !whole) return source;
   // A stopped node does not report the files that its databases refer to.
-  if (whole) source.optional = source.reader.files_of_previous();
+  if (whole) source.optional = source.reader.previous().hashes();
   const auto missing = [&source](const std::string& why) {
     source.warnings.push_back("the photographs and other files are missing: " + why);
     return source;
@@ -142,8 +140,8 @@ FileSource files_of_stopped_node(const UnpackedDirectory* metadata, const std::v
   return source;
 }
 
-void write_files(FileSource& source, wire::Archive& archive,
-                 const std::function<void(BytesView hash, BytesView contents)>& write) {
+void write_files(FileSource& source, wire::Archive& archive, const std::function<bool(const files::Hash&)>& link,
+                 const std::function<void(const files::Hash&, BytesView contents)>& write) {
   archive.warnings.insert(archive.warnings.end(), source.warnings.begin(), source.warnings.end());
   const auto add = [&](const files::Hash& hash, BytesView contents) {
     write(hash, contents);
@@ -161,6 +159,11 @@ void write_files(FileSource& source, wire::Archive& archive,
     if (interrupted())
       fail_with(Exit::interrupted, "interrupted before the backup was complete; run the command again");
     progress.show(tried++, " of " + std::to_string(all.size()));
+    if (const auto size = reader.size_if_unchanged(hash); size && link(hash)) {
+      ++archive.files;
+      archive.file_bytes += *size;
+      continue;
+    }
     const bool is_needed = source.required.contains(hash);
     const auto contents = is_needed ? reader.read(hash) : reader.read_unneeded(hash);
     if (contents) {
@@ -174,6 +177,8 @@ void write_files(FileSource& source, wire::Archive& archive,
       first_cause = contents.error().message;
     }
   }
+  for (const files::Hash& hash : source.retained)
+    if (!all.contains(hash) && !interrupted()) reader.previous().check_if_due(hash);
   if (const auto& outage = reader.outage())
     archive.warnings.push_back("the photographs and other files are missing, unless a previous backup had them: " +
                                outage->message);

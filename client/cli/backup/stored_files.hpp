@@ -21,6 +21,7 @@ struct FileSource {
   StoreReader reader;
   std::set<files::Hash> required = {};  ///< See needed_files.hpp.
   std::set<files::Hash> optional = {};  ///< A clean-up may remove these at any time.
+  std::set<files::Hash> retained = {};  ///< Those of the previous backups.
   std::vector<std::string> warnings = {};
 
   bool empty() const { return required.empty() && optional.empty() && warnings.empty() && !reader.outage(); }
@@ -34,9 +35,10 @@ FileSource files_of_cluster(const Settings& settings, StoreReader reader, const 
 FileSource files_of_stopped_node(const UnpackedDirectory* metadata, const std::vector<UnpackedGroup>& groups,
                                  const std::vector<std::string>& previous);
 
-/// Passes each file to `write`, counts them in `archive`, and adds a warning there for those that cannot be read.
-void write_files(FileSource& source, wire::Archive& archive,
-                 const std::function<void(BytesView hash, BytesView contents)>& write);
+/// Passes each file to `write`, unless it is unchanged and `link` returns true. Counts the files in `archive`, and adds
+/// a warning there for those that cannot be read.
+void write_files(FileSource& source, wire::Archive& archive, const std::function<bool(const files::Hash&)>& link,
+                 const std::function<void(const files::Hash&, BytesView contents)>& write);
 
 /// Verifies the files of a backup while read_archive() reads it.
 class BackupFileCheck {
