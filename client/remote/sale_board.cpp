@@ -38,6 +38,7 @@ ClusterResult<void> SaleBoard::catch_up() {
     watch_ = cluster_.connection().watch(watched_, remote_.outcome().slot, client::kWholeSlot, {},
                                          {[this](const client::Event& event) { on_event(event); },
                                           [this](const client::Resync& /*resync*/) { stale_ = true; }});
+    view = remote_.view();  // A command can follow the first read within its log entry, which the watch skips.
   }
   auto lots = view ? remote_.lots() : fail(view.error());
   const auto time = lots ? cluster_.now() : fail(lots.error());

@@ -45,6 +45,14 @@ bool is_outage(const client::Outcome& outcome) {
   return outcome.kind == unknown || outcome.kind == busy || outcome.kind == no_answer || outcome.kind == unreachable;
 }
 
+bool is_outdated(const client::Outcome& outcome) {
+  return outcome.kind == client::OutcomeKind::ok && !outcome.message.empty();
+}
+
+Response outdated_view() {
+  return refusal(503, "unavailable", "the cluster is starting or has no quorum; retry in a moment");
+}
+
 Response needs_upgrade(const std::string& feature) {
   return refusal(409, "needs_upgrade", feature + " needs a newer cluster; upgrade all nodes");
 }
@@ -171,14 +179,36 @@ void Link::sales(const Found<std::vector<directory::Sale>>& found, Duration age)
   unstored_sales(drop_archived, age);
 }
 
+void Link::confirm_metadata(Done done) {
+  unconfirmed_.push_back(std::move(done));
+  if (unconfirmed_.size() == 1) begin_confirmation();
+}
+
+void Link::begin_confirmation() {
+  const auto finish = [this, covered = std::ssize(unconfirmed_)](const client::Outcome& outcome) {
+    // A failure also ends the wait of later callers, so that none waits for two timeouts.
+    const auto end = outcome.kind == client::OutcomeKind::ok ? unconfirmed_.begin() + covered : unconfirmed_.end();
+    const std::vector<Done> finished(unconfirmed_.begin(), end);
+    unconfirmed_.erase(unconfirmed_.begin(), end);
+    if (!unconfirmed_.empty()) begin_confirmation();
+    for (const Done& one : finished) one(outcome);
+  };
+  connection().begin_query(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskStanding{}), kTimeout,
+                           finish);
+}
+
 void Link::find_archived_sale(const std::string& id, const Found<GroupId>& found, Duration age) {
   const auto search = [this, id, found, age](const auto& list) {
     if (!list) return found(tl::unexpected(list.error()));
     if (const auto* sale = (*list)->find(id)) return found(sale->group);
     if (age > kJustNow) return find_sale(id, found, kJustNow);
+    if (age > Duration())
+      return confirm_metadata([this, id, found](const client::Outcome& outcome) {
+        outcome.kind == client::OutcomeKind::ok ? find_sale(id, found, {}) : found(tl::unexpected(outdated_view()));
+      });
     found(tl::unexpected(refusal(404, "unknown_sale", "sale not found; GET /api/sales lists the sales")));
   };
-  // The last attempt needs a list that is newer than the one from which the sale has just left.
+  // A repeated attempt needs a list that is newer than the one from which the sale has just left.
   archives_.read(search, age > kJustNow ? age : Duration());
 }
 
@@ -224,10 +254,13 @@ void Link::find_standing(requests::Group which, bool opens, const Found<GroupId>
   };
   // A cached list may be older than the group, for example just after the first invoices are issued.
   const bool is_shared = would_share(kDirectoryGroup, question, 1s);
-  look(kDirectoryGroup, question, 1s, [this, name, question, decide, is_shared](const client::Outcome& outcome) {
+  // A missing accounts group would end the visitor's login. The other groups are optional, and pages probe for them.
+  const bool confirms = which == requests::Group::customers && !opens;
+  look(kDirectoryGroup, question, 1s, [=, this](const client::Outcome& outcome) {
     const auto standing = answer_in<directory::Standing, directory::Answer>(outcome);
-    if (is_shared && standing && std::ranges::count(standing->groups, name, &directory::StandingGroup::name) == 0)
-      return look(kDirectoryGroup, question, 0s, decide);
+    const bool is_miss = standing && std::ranges::count(standing->groups, name, &directory::StandingGroup::name) == 0;
+    if (is_miss && confirms) return confirm_metadata(decide);
+    if (is_miss && is_shared) return look(kDirectoryGroup, question, 0s, decide);
     decide(outcome);
   });
 }

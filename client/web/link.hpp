@@ -20,6 +20,10 @@ Response refusal_for(const client::Outcome& outcome);
 
 /// Whether the cluster did not respond. Otherwise it has accepted or refused the request.
 bool is_outage(const client::Outcome& outcome);
+/// Whether the node warns that its response to a local read may be outdated.
+bool is_outdated(const client::Outcome& outcome);
+/// The response in place of "not found" or an empty list, while the node's view may be outdated.
+Response outdated_view();
 /// The response to a request that needs a feature that some nodes lack.
 Response needs_upgrade(const std::string& feature);
 
@@ -66,7 +70,7 @@ class Link {
   void unstored_sales(const Found<std::vector<directory::Sale>>& found, Duration age = 1s);
   /// The published sales that are not archived.
   void sales(const Found<std::vector<directory::Sale>>& found, Duration age = 1s);
-  /// Also finds an archived sale.
+  /// Also finds an archived sale. Only a miss needs the quorum of the metadata group.
   void find_sale(const std::string& id, const Found<GroupId>& found, Duration age = 1s);
   /// The group of a sale that find_sale() has found within the last 50 ms. This spares a bid the list of all sales.
   std::optional<GroupId> recent_sale(const std::string& id) const;
@@ -87,6 +91,10 @@ class Link {
   void turn();
   void set_clock();
   void sweep();
+  /// Reads the list of built-in groups linearizably, which also brings the node's other metadata up to date. Callers
+  /// that arrive during one read share the next.
+  void confirm_metadata(Done done);
+  void begin_confirmation();
   void find_archived_sale(const std::string& id, const Found<GroupId>& found, Duration age);
 
   std::unique_ptr<cli::Connection> connection_;
@@ -100,6 +108,7 @@ class Link {
   std::size_t kept_bytes_ = 0;
   ArchiveList archives_{*this};
   std::map<std::string, std::pair<GroupId, TimePoint>> recent_sales_;  ///< With the time of the lookup.
+  std::vector<Done> unconfirmed_;
   SpareSessions spare_sessions_;
 };
 

@@ -586,7 +586,9 @@ Gateway::Doubt Gateway::doubt_about_directory(Now now) const {
   const auto* known = placement_.directory();
   auto cut_off = host::why_cut_off(now, setup_, replicas_, mesh_);
   if (cut_off.kept_out || (known && known->nodes().empty())) return {std::move(cut_off.words), {}};
-  if (cut_off.words.empty()) return {};
+  if (cut_off.words.empty() && placement_.current()) return {};
+  if (cut_off.words.empty())
+    return {{}, "this node's view of the cluster is old, because it has not applied its log yet"};
   const std::string age = led_ == kLongAgo ? "from before its restart"
                                            : std::to_string((now.at - led_) / std::chrono::seconds(1)) + " s old";
   return {{}, "this node's view of the cluster is " + age + ": " + cut_off.words};

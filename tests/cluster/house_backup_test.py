@@ -335,7 +335,7 @@ class Timer(ServeTest):
 
 class Buckets(HouseBackupTest):
     def test_providers(self) -> None:
-        """a backup samples and repairs a bucket, and the files move to a provider with other keys"""
+        """a backup downloads only changed files, repairs a bucket, and the files move to a provider with other keys"""
         self.enterContext(mock.patch.dict(os.environ, no_proxy="127.0.0.1"))
         old, new = KeyedBucket("old"), KeyedBucket("new")
         for stop in (old.server_close, old.shutdown, new.server_close, new.shutdown):
@@ -343,7 +343,7 @@ class Buckets(HouseBackupTest):
         house = self.open_house(old.settings)
         self.wait_for_store(old.url)
         files = old.files()
-        for downloads in (SIZES, 1):
+        for downloads in (SIZES, 0):
             old.downloads.clear()
             self.back_up()
             self.assertEqual(len(old.downloads), downloads)

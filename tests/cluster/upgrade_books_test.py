@@ -152,3 +152,12 @@ class UpgradeFromLevel4(UpgradeWithBooks):
     def test_node_by_node(self) -> None:
         """nodes of 1.2.0 are upgraded one by one while the office works, replicas agree, and no document or balance changes"""
         super().test_node_by_node()
+
+
+class UpgradeFromLevel7(UpgradeWithBooks):
+    SAMPLES = released.FORMAT_7
+    LEVEL = 7
+
+    def test_node_by_node(self) -> None:
+        """nodes of 1.5.0 are upgraded one by one while the office works, replicas agree, and no document or balance changes"""
+        super().test_node_by_node()

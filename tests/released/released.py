@@ -2,6 +2,7 @@
 
 import datetime
 import json
+import lzma
 import os
 import pathlib
 import subprocess
@@ -29,8 +30,14 @@ def unpack(archive: str, directory: pathlib.Path, samples: pathlib.Path = FORMAT
 def programs(directory: pathlib.Path, samples: pathlib.Path = FORMAT_1) -> pathlib.Path:
     """Where the released `gavel-node` and `gavel` are now. They are built for Debian 12 on x86-64: elsewhere the test is
     skipped. With GAVEL_REQUIRE_RELEASED, which CI sets, it fails instead."""
-    unpack("programs.tar.xz", directory, samples)
-    for program in ("gavel-node", "gavel"):
+    directory.mkdir(parents=True, exist_ok=True)
+    packed = list(samples.glob("gavel*.xz"))
+    for file in packed:
+        (directory / file.stem).write_bytes(lzma.decompress(file.read_bytes()))
+        (directory / file.stem).chmod(0o755)
+    if not packed:
+        unpack("programs.tar.xz", directory, samples)
+    for program in [file.stem for file in packed] or ("gavel-node", "gavel"):
         try:
             subprocess.run([directory / program, "--version"], check=True, capture_output=True, timeout=20)
         except (OSError, subprocess.CalledProcessError) as error:

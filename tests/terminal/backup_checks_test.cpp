@@ -4,7 +4,10 @@
 #include <map>
 
 #include "client/cli/backup/live_replicas.hpp"
+#include "client/cli/backup/previous_backups.hpp"
 #include "client/cli/backup/unpacked_group.hpp"
+#include "client/files/file_client.hpp"
+#include "common/order/applier.hpp"
 #include "common/wire/recovery.hpp"
 #include "node/process/disk/backup_file.hpp"
 #include "tests/unit/common/store/store_directory.hpp"
@@ -102,6 +105,39 @@ TEST_CASE("verify --file and a restore reject a corrupt database even if the bac
     CHECK_THAT(backup.verification_error(), Contains("the database of shop/products is corrupt"));
     CHECK_THAT(backup.restore_error(), Contains("failed verification"));
   }
+}
+
+TEST_CASE("verify --file asks for an upgrade only if the data that it cannot read is of a newer level") {
+  const Level level = GENERATE(kLevel, kLevel + 1);
+  wire::SnapshotRecord record;
+  record.state = wire::encode(order::AppliedState{Digest{1}, {}, Bytes("unknown fields"), level});
+  const store::Directory directory;
+  const std::string path = directory.path() + "/backup.gavel";
+  write_archive(path, {"gavel", {}, {{kDirectoryGroup, {}, share(wire::encode(record))}}});
+  Context context;
+  try {
+    verify_file(context, path);
+    FAIL("the backup passed");
+  } catch (const Failure& failure) {
+    CHECK_THAT(failure.message, Contains(level > kLevel ? "upgrade gavel" : "use another backup"));
+  }
+}
+
+TEST_CASE("backups at any interval verify each file once in four weeks, in similar shares") {
+  const Duration interval = std::chrono::hours(GENERATE(4, 24, 14 * 24));
+  const WallTime start{1'800'000'000'000'000};
+  std::map<files::Hash, int> checks;
+  for (int file = 0; file < 1000; ++file) checks[hash_of_file(std::to_string(file))] = 0;
+  for (WallTime since = start; since < start + 28 * 24h; since = since + interval) {
+    int due = 0;
+    for (auto& [hash, count] : checks) {
+      if (!is_file_check_due(hash, since, since + interval)) continue;
+      ++count;
+      ++due;
+    }
+    CHECK(due < 15 + 1500 * interval / kFileCheckCycle);
+  }
+  CHECK(std::ranges::all_of(checks, [](const auto& one) { return one.second == 1; }));
 }
 
 TEST_CASE("the best replica has the latest term and then the longest log, and is neither corrupt nor blank") {

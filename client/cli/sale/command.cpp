@@ -130,7 +130,12 @@ bool is_of_sale(Context& context, const std::string& typed) {
   const auto near = need(checked(context.cluster().connection().local(
       kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskSales{typed}))));
   const auto known = expect<directory::Sales, directory::Answer>(near);
-  return known && !known->sales.empty();
+  if (known && !known->sales.empty()) return true;
+  // A known auction needs no metadata quorum. Any other miss may come from an outdated replica.
+  const auto as_auction = need(checked(context.cluster().connection().local(
+      kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskAuction{typed}))));
+  return !expect<directory::AuctionAnswer, directory::Answer>(as_auction) &&
+         !need(context.cluster().sales(typed)).empty();
 }
 
 OpenedSale open_sale(Context& context, const std::string& id, const std::string& file) {

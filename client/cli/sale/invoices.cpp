@@ -164,8 +164,9 @@ std::pair<OpenedSale, std::uint32_t> open_invoice(Context& context, const std::s
   // the list of sales decides whether the last word is a series.
   const std::string whole = in_case(name.substr(0, dash), ::tolower);
   const std::string front = whole.substr(0, whole.rfind('-'));
-  const bool has_series = front != whole && ((name.starts_with(front) && !name.starts_with(whole)) ||
-                                             (!is_of_sale(context, whole) && is_of_sale(context, front)));
+  const bool has_series =
+      front != whole && ((name.starts_with(front) && !name.starts_with(whole)) ||
+                         (need(context.cluster().sales_near(whole)).empty() && is_of_sale(context, front)));
   auto opened = open_sale(context, has_series ? front : whole);
   const std::string series = has_series ? in_case(whole.substr(front.size() + 1), ::toupper) : "";
   const auto serial = static_cast<std::uint32_t>(std::stoul(name.substr(dash + 1)));

@@ -48,9 +48,12 @@ struct SaleList {
   WallTime now = {};
   std::uint32_t total = 0;
   std::optional<std::uint32_t> next = {};
-  GAVEL_FIELDS(sales, now, total, next);
-  static constexpr FieldNote kNotes[]{{"total", "The number of matching sales on all pages"},
-                                      {"next", "Pass it as from to get the next page; null on the last page"}};
+  bool outdated = false;
+  GAVEL_FIELDS(sales, now, total, next, outdated);
+  static constexpr FieldNote kNotes[]{
+      {"total", "The number of matching sales on all pages"},
+      {"next", "Pass it as from to get the next page; null on the last page"},
+      {"outdated", "Sales may be missing, because the cluster is starting or has no quorum"}};
 };
 
 /// Reads one page of the list.
@@ -71,7 +74,12 @@ class SaleListing : public std::enable_shared_from_this<SaleListing> {
         if (self->only_.empty() || self->only_ == reader.sale) self->readers_.push_back(reader);
       self->read_summaries();
     });
-    state_ == "past" ? find_public_sales(link_, found) : find_sales(link_, visit_, found);
+    link_.look(
+        kDirectoryGroup, link_.sales_query(), 1s, [self = shared_from_this(), found](const client::Outcome& outcome) {
+          if (is_outage(outcome)) return self->visit_->answer(refusal_for(outcome));
+          self->outdated_ = is_outdated(outcome);
+          self->state_ == "past" ? find_public_sales(self->link_, found) : find_sales(self->link_, self->visit_, found);
+        });
   }
 
  private:
@@ -179,7 +187,9 @@ class SaleListing : public std::enable_shared_from_this<SaleListing> {
   }
 
   void send(const std::vector<Entry>& entries) const {
-    SaleList list{.now = link_.now(), .total = static_cast<std::uint32_t>(entries.size())};
+    // The home page also needs the past sales, which many houses lack.
+    if (outdated_ && entries.empty() && state_ != "past") return visit_->answer(outdated_view());
+    SaleList list{.now = link_.now(), .total = static_cast<std::uint32_t>(entries.size()), .outdated = outdated_};
     const std::size_t end = std::min(entries.size(), query_.from + query_.limit);
     for (std::size_t at = query_.from; at < end; ++at) list.sales.push_back(brief_of(entries[at]));
     if (end < entries.size()) list.next = static_cast<std::uint32_t>(end);
@@ -191,6 +201,7 @@ class SaleListing : public std::enable_shared_from_this<SaleListing> {
   const ListQuery query_;
   const std::string state_;
   const std::string only_;
+  bool outdated_ = false;
   std::vector<Reader> readers_;
   std::vector<Summary> summaries_;  ///< One for each reader. It has no group if the sale does not respond.
 };

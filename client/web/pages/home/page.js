@@ -129,7 +129,7 @@ async function drawSales() {
   clearTimeout(nextRead);
   nextRead = setTimeout(refresh, 30000);
   /** @type {[import('../all/words.js').Api['SaleList'], void]} */
-  const [{ sales, now: clusterTime }] = await Promise.all([gavel.get('/api/sales', { state: 'current' }), readPast()]);
+  const [{ sales, outdated, now: clusterTime }] = await Promise.all([gavel.get('/api/sales', { state: 'current' }), readPast()]);
   if (reading !== readings) return;
   clockOffset = clusterTime - performance.now();
   const nextDate = (/** @type {Sale} */ sale) =>
@@ -145,12 +145,13 @@ async function drawSales() {
   fill($('sales'), ...others.map(upcomingEntry));
   $('hero').hidden = !featured;
   $('upcoming').hidden = !others.length;
+  $('outdated').hidden = !outdated;
   $('none').hidden = current.length > 0;
   set($('to-office'), { href: url('/office') }).hidden = sales.length > 0 || hasPastSales();
   set($('estimate'), { href: `mailto:${config.house.email}` });
   $('sell').hidden = !config.house.email;
   clearTimeout(nextRead);
-  nextRead = setTimeout(refresh, sales.every(sale => sale.available) ? 30000 : 3000);
+  nextRead = setTimeout(refresh, !outdated && sales.every(sale => sale.available) ? 30000 : 3000);
 }
 
 function refresh() {

@@ -1412,6 +1412,8 @@ export default {
   'The single rate below': 'Der folgende Steuersatz',
   'The winner pays the second-highest bid.': 'Der Höchstbietende zahlt das zweithöchste Gebot.',
   'There are no sales at the moment.': 'Zurzeit gibt es keine Auktionen.',
+  'This list may be outdated. It updates automatically.':
+    'Diese Liste ist möglicherweise veraltet. Sie wird automatisch aktualisiert.',
   'There are no sales yet. Enter your details under Settings, then create a sale.':
     'Es gibt noch keine Auktionen. Tragen Sie unter Einstellungen Ihre Angaben ein und legen Sie dann eine Auktion an.',
   'There is no current invoice.': 'Es gibt keine aktuelle Rechnung.',

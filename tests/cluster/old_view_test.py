@@ -1,0 +1,88 @@
+"""A node whose metadata may be outdated neither denies that a sale exists, nor stops the sales that it knows."""
+
+import json
+import re
+import shlex
+import urllib.error
+import urllib.request
+from typing import Any
+
+import upgrade_test
+import web_server
+from harness import NEWEST_LEVEL, PATIENCE, ClusterTest
+from processes import Process, wait_until
+from upgrade_test import released
+
+NOT_FOUND, UNAVAILABLE = 4, 5
+
+
+class OldViewTest(ClusterTest):
+    LANE = "idle"
+    RECORDS = False
+
+    def gavel(self, line: str) -> Any:
+        return self.client.ask("--timeout", 30, *shlex.split(line), timeout=2 * PATIENCE)
+
+    def open_sale(self) -> None:
+        for line in ("sale add may May --replicas 3", "lot add may/1 --title Jug --start 10", "sale start may --for 1h",
+                     "sale register may --accept --as ann"):
+            self.gavel(line)
+
+    def start_web(self) -> None:
+        log = self.directory / "web.log"
+        server = Process.start([*web_server.command(self.cluster, False), "--listen", "127.0.0.1:0"], log, tied=True)
+        self.addCleanup(server.kill)
+        self.site = wait_until("gavel-web listens", lambda: re.search(r"http://[^/\s]+", log.read_text()), PATIENCE)[0]
+
+    def get(self, path: str) -> tuple[int, Any]:
+        try:
+            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(self.site + path, timeout=PATIENCE) as response:
+                return response.status, json.load(response)
+        except urllib.error.HTTPError as error:
+            return error.code, json.load(error)
+
+
+class FirstNodeBack(OldViewTest, upgrade_test.MixedClusterTest):
+    def make_cluster(self) -> upgrade_test.MixedCluster:
+        return upgrade_test.MixedCluster(self.directory, self.OPTIONS, released.FORMAT_7)
+
+    def test_upgraded_house(self) -> None:
+        """after a power cut, the first node of an upgraded house reports an outage instead of its last snapshot"""
+        for node in self.cluster.nodes:
+            self.upgrade(node)
+        wait_until("the level has risen", lambda: {row["level"] for row in self.gavel("status")["groups"]} == {NEWEST_LEVEL}, PATIENCE)
+        self.open_sale()
+        self.gavel("cluster verify directory")
+        first, *others = self.cluster.nodes
+        self.kill(first, *others)
+        self.restart(first)
+        self.assertIn("view of the cluster is", self.client.run("--timeout", 20, "cluster", "nodes")[2])
+        self.start_web()
+        self.assertEqual([self.get(path)[0] for path in ("/api/sales", "/api/sales/may")], [503, 503])
+        self.assertEqual(self.client.run("--timeout", 1, "show", "may")[0], UNAVAILABLE)
+
+        self.restart(*others)
+        self.assertIn("May", json.dumps(self.gavel("show may")))
+        wait_until("the list is current", lambda: self.get("/api/sales")[1].get("outdated") is False, PATIENCE)
+        self.assertEqual([self.get(f"/api/sales/{sale}")[0] for sale in ("may", "june")], [200, 404])
+        self.assertEqual(self.client.run("--timeout", 20, "show", "june")[0], NOT_FOUND)
+
+
+class WithoutMetadataQuorum(OldViewTest):
+    def test_known_sales(self) -> None:
+        """without a metadata quorum, bids, the list of sales and gavel show work, and only a miss is an outage"""
+        self.client.wait_for_voters("directory", {node.name for node in self.cluster.nodes}, PATIENCE)
+        self.open_sale()
+        of_sale = {row["node"] for row in self.replica_statuses("may", 3) if row["role"] in ("leader", "follower")}
+        for number in range(10):
+            auction = self.client.start_auction(self.client.add_item(f"lamp {number}"), 600, "--replicas", 3)["id"]
+            if len(survivors := sorted(of_sale & self.member_names(auction))[:2]) == 2:
+                break
+        for group in ("directory", "may", auction):
+            self.gavel(f"cluster verify {group}")
+        self.kill(*(node for node in self.cluster.nodes if node.name not in survivors))
+        self.start_web()
+        wait_until("the list warns", lambda: self.get("/api/sales?state=current")[1].get("outdated"), PATIENCE)
+        for line in ("bid may/1 10 --as ann", f"bid {auction} 20 --as ann", f"show {auction}", "show may"):
+            self.gavel(line)
+        self.assertEqual([self.get(f"/api/sales{rest}")[0] for rest in ("?state=past", "/may", "/june")], [200, 200, 503])
