@@ -75,7 +75,7 @@ class FaultTools(ClusterTest):
         self.assertRegex(self.tool("heal"), "^n1 is not running: start it with")
         with Tmux([TOOL, "--dir", self.directory, "sniff"], {"LC_ALL": "", "LC_CTYPE": "", "LANG": "C"}) as screen:
             screen.wait_for("RECEIVES FROM")
-            screen.press("h")
+            screen.press("m", "h")
             self.assertTrue(screen.wait_for(r"n\d . all").isascii())
 
     def test_wrong_use(self):

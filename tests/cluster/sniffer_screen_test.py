@@ -65,6 +65,36 @@ class LiveScreen(ClusterTest):
         self.assertIn(("one_way_link", ["n1"], ["n2"]), found)
         self.assertIn(("partition", ["n1", "n2"], ["n3", "n4"]), found)
 
+    def test_requests(self) -> None:
+        """a bid, a failover and a refusal are rows on the screen and in --requests, live and from a recording"""
+        auction = self.auction()
+        recording = self.directory / "requests.gsniff"
+        printer = Sniffer(self, "rows", "--requests", "--all", "-o", "jsonl", "--record", recording)
+        screen = self.open_screen(f"auction={auction}")
+        screen.resize(100, 50)
+        screen.wait_for("OK: no faults in 4 nodes")
+
+        def is_listening() -> bool:
+            self.client.run("health")
+            return len({row["via"] for row in printer.rows()} - {None}) == self.NODES
+        wait_until("--requests has printed a read through every node", is_listening, 60, interval=0.5)
+        self.client.ask("bid", auction, 25, "--as", "ann")
+        screen.wait_for(rf"ann +bid 25.00 +{auction} +n\d +\d+ +accepted")
+        leader = self.leader(auction)
+        self.kill(leader)
+        screen.wait_for(rf"n\d +replaces {leader.name} +{auction} +elected")
+        self.assertEqual(self.client.run("bid", auction, 2, "--as", "ben")[0], 3)
+        screen.wait_for(r"ben +bid 2.00 .* refused \(too low\)")
+        wait_until("--requests prints the refusal", lambda: "too low" in printer.output.read_text(), 30)
+        self.assertEqual(printer.end(), 0, printer.said())
+
+        bids = [row for row in printer.rows() if row["type"] == "auction.Bid"]
+        self.assertEqual([(row["who"], row["result"]) for row in bids], [("ann", "accepted"), ("ben", "refused (too low)")])
+        replay = Sniffer(self, "replay", "--requests", "--read", recording, "-o", "jsonl", "type=Bid")
+        self.assertEqual(replay.wait(60), 0, replay.said())
+        self.assertEqual([(row["time"], row["request"], row["result"]) for row in replay.rows()],
+                         [(row["time"], row["request"], row["result"]) for row in bids])
+
     def test_slow_replica_and_elections(self) -> None:
         """the sniffer's screen names a slow replica, follows a bid to its late ack, and names repeated elections"""
         auction = self.auction()
@@ -125,6 +155,10 @@ class RecordedScreen(unittest.TestCase):
         screen.wait_for("^Filter: type=Bidé$")
         screen.press("BSpace", "Enter")
         screen.wait_for(r"filter: type=Bid [\s\S]*bid \d+")
+        screen.press("Enter")
+        screen.wait_for(r"TRACE of .* bid \d+[\s\S]*committed by")
+        screen.press("m")
+        screen.wait_for(r"SUMMARY[\s\S]*bid \d+")
         screen.press("Up", "Enter")
         screen.wait_for(r"PAUSED[\s\S]*^channel: ")
         screen.press("End")
@@ -136,6 +170,8 @@ class RecordedScreen(unittest.TestCase):
         screen.resize(120, 40)
         screen.wait_for(r"\A(.*\n){39}.{113}q quit")
         screen.press("Escape")
+        screen.wait_for("SUMMARY")
+        screen.press("m")
         screen.wait_for("RECEIVES FROM")
 
     def test_plain_terminal(self) -> None:

@@ -53,6 +53,16 @@ class Usage(unittest.TestCase):
         recording = pathlib.Path(__file__).parents[1] / "released" / "format-1" / "bus.gsniff.xz"
         self.refused("--diagnose", "--read", recording, "--duration", "1s", code=5, words=["3s of heartbeats"])
 
+    def test_requests_counts_rows_and_refuses_what_it_cannot_do(self) -> None:
+        self.refused("--requests", "--top", words=["choose one"])
+        self.refused("--requests", "type=Ack", words=["only messages"])
+        self.refused("--all", words=["requires --requests"])
+        recording = pathlib.Path(__file__).parents[1] / "released" / "format-1" / "bus.gsniff.xz"
+        run = sniff("--requests", "--read", recording, "type=Bid", "-n", 2)
+        self.assertRegex(run.stdout, r"\ATIME +WHO .*\n(.* bid \d+.* answered .*\n){2}\Z")
+        self.assertIn("2 rows shown", run.stderr)
+        self.refused("--requests", "--read", recording, "sale=wintr", code=0, words=["'wintr'; check the filter"])
+
     def test_a_diagram_format_without_its_equals_sign_suggests_the_option(self):
         self.refused("--ladder", "svg", words=["invalid filter 'svg'", "--ladder=svg"])
 

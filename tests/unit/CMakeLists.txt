@@ -3,7 +3,7 @@ gavel_add_tests_by_layer(unit)
 target_link_libraries(unit_base PRIVATE gavel_threads)
 set_target_properties(unit_host PROPERTIES UNITY_BUILD_BATCH_SIZE 8)
 # sniffer_frames.hpp and sniffer_bus.hpp define the same names, so their users are two translation units.
-gavel_split(unit_sniffer "sniffer_(follow|diagnosis|ladder|screen|stories|watch)_[a-z_]+")
+gavel_split(unit_sniffer "sniffer_(follow|diagnosis|ladder|rows|screen|stories|watch)_[a-z_]+")
 # The program's own rule of when a node may go on under its uid.
 target_link_libraries(unit_store PRIVATE gavel_process)
 # Parts of the program around the node that need neither sockets nor a disk.

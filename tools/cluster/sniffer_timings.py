@@ -22,8 +22,9 @@ from local_cluster import LocalCluster
 
 REDRAW = "\f"  # Otherwise the screen sends only the characters that have changed.
 LOAD_SECONDS = 20
-KEYS = [("?", "KEYS"), ("g", "ROLE"), ("f", "TRACE"), ("m", "SUMMARY"), ("/type=Bid\n", "filter: type=Bid"), ("p", "PAUSED"),
-        ("\n", "FIELDS"), ("pd", "FAULTS"), ("/\x15\n", "SUMMARY"), ("m", "VOTERS")]
+KEYS = [("?", "KEYS"), ("g", "ROLE"), ("f", "Esc back"), ("/accepted\n", "filter: accepted"), ("/\x15\nm", "SUMMARY"),
+        ("/type=Bid\n", "filter: type=Bid"), ("p", "PAUSED"), ("\n", "FIELDS"), ("pd", "FAULTS"), ("/\x15\n", "SUMMARY"),
+        ("m", "VOTERS")]
 
 
 class Screen:

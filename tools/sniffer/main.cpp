@@ -30,6 +30,7 @@
 #include "tools/sniffer/capture/secrets.hpp"
 #include "tools/sniffer/diagnosis/report.hpp"
 #include "tools/sniffer/options.hpp"
+#include "tools/sniffer/rows/row_printer.hpp"
 #include "tools/sniffer/screen/screen_view.hpp"
 #include "tools/sniffer/sniffing.hpp"
 #include "tools/sniffer/view/descriptor_buffer.hpp"
@@ -66,6 +67,13 @@ std::unique_ptr<View> make_view(const SniffOptions& options, int fd, std::ostrea
                        options.read.empty() ? "cluster " + options.settings.cluster
                                             : std::filesystem::path(options.read).filename().string(),
                        options.filter_text, colour);
+  if (options.requests)
+    return make_row_printer(out, names,
+                            {.filter = options.filter,
+                             .with_routine = options.all_requests,
+                             .jsonl = options.jsonl,
+                             .colour = colour,
+                             .most = options.most});
   const auto terminal = cli::terminal_extent(fd);
   // A filter on the contents of a request can judge it only after its batch has revealed the command.
   const auto picks = [&sniffing, needs_command = options.filter.looks_inside()](const Seen& seen) {
@@ -289,7 +297,7 @@ std::string not_seen(const SniffOptions& options) {
 int run(const SniffOptions& options) {
   check_out(options);
   if (options.screen && !screen::is_available())
-    cli::fail_with(cli::Exit::usage, "--screen needs a terminal; in a script, use --diagnose");
+    cli::fail_with(cli::Exit::usage, "--screen needs a terminal; in a script, use --requests or --diagnose");
   std::optional<Recorded> recording;
   if (!options.read.empty()) recording.emplace(open_recording(options.read));
   const bool records_only = !options.record.file.empty() && !options.shows();
@@ -299,9 +307,10 @@ int run(const SniffOptions& options) {
   how.cluster = recording ? recording->head().cluster : options.settings.cluster;
   how.quiet = options.quiet;
   how.watches = options.check || !(records_only || diagnoses);
-  how.most = options.most;
+  how.most = options.requests ? 0 : options.most;
   how.time_limit = options.time_limit;
-  how.filters = !diagnoses && !options.follow && !((options.ladder || options.list) && options.story == StoryKind::bid);
+  how.filters = !diagnoses && !options.requests && !options.follow &&
+                !((options.ladder || options.list) && options.story == StoryKind::bid);
   how.colours_messages = wants_colour(options.colour, STDERR_FILENO);
   const bool only_diagnoses = diagnoses && !options.check && options.record.file.empty();
   std::ostream discarded(nullptr);

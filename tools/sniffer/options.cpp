@@ -20,6 +20,8 @@ constexpr const char* kAbout =
     "Capture, decode and check the traffic of a Gavel cluster.\n\n"
     "Examples:\n"
     "  gavel-sniff --screen                        open the live screen\n"
+    "  gavel-sniff --requests                      print one row per request\n"
+    "  gavel-sniff --requests bidder=ann text=refused -o jsonl\n"
     "  gavel-sniff --diagnose -o json              listen for 5s and report faults\n"
     "  gavel-sniff                                 print one line per message\n"
     "  gavel-sniff -q group=directory              show one group, without heartbeats\n"
@@ -53,7 +55,8 @@ constexpr const char* kFooter =
     "  number             a message number or a range, as printed in the output\n"
     "  time               the arrival time in UTC: 16:20, 16:20:05.25..16:21,\n"
     "                     2026-11-21T16:20:00Z..\n"
-    "  client             the first digits of a client ID\n\n"
+    "  client             the first digits of a client ID\n"
+    "With --requests, a filter applies to the whole row, including its result.\n\n"
     "Exit codes:\n"
     "  0    success, also after Ctrl-C\n"
     "  1    --check or --diagnose found a problem, or the recording is corrupt\n"
@@ -99,7 +102,9 @@ void declare(args::Command& app, SniffOptions& options, Typed& typed) {
   const char* what = "Display";
   option(what, "-o,--output", typed.format, "Print a table, or JSON lines with json or jsonl", "FORMAT");
   flag(what, "--screen", options.screen,
-       "Open a screen with the diagnosis, nodes, groups\nand messages. Press ? there to list its keys");
+       "Open a screen with the diagnosis, nodes, groups\nand requests. Press ? there to list its keys");
+  flag(what, "--requests", options.requests, "Print one row for each request, election and\nchange of members");
+  flag(what, "--all", options.all_requests, "With --requests, also print reads, new sessions\nand room presence");
   flag(what, "--diagnose", options.diagnose, "Print the faults seen in 5s (see --duration),\nor in a recording");
   flag(what, "--hex", options.hex, "Print a hex dump below each message");
   flag(what, "--raw", options.raw, "Append each frame to its line, in hexadecimal");
@@ -120,7 +125,7 @@ void declare(args::Command& app, SniffOptions& options, Typed& typed) {
   flag(what, "--check", options.check, "Exit with code 1 if an invariant is violated");
 
   const char* when = "Limits";
-  option(when, "-n,--count", options.most, "Stop after this many messages", "COUNT")->check(cli::at_least_one);
+  option(when, "-n,--count", options.most, "Stop after this many messages or rows", "COUNT")->check(cli::at_least_one);
   option(when, "--duration,--for", typed.time_limit, "Stop this long after the first message from a node, e.g. 10s",
          "DURATION");
 
@@ -249,6 +254,16 @@ Result<void> understand(const Typed& typed, SniffOptions& options) {
 
 Result<void> check_together(const SniffOptions& options, const args::Command& app) {
   const auto given = [&app](const char* name) { return app.count(name) > 0; };
+  if (options.all_requests && !options.requests) return fail("--all requires --requests");
+  if (options.requests) {
+    for (const char* other :
+         {"--screen", "--diagnose", "--top", "--follow", "--ladder", "--list", "--hex", "--raw", "--lines"})
+      if (given(other)) return fail(std::string("--requests cannot be combined with ") + other + "; choose one");
+    if (options.filter.is_for_messages())
+      return fail(
+          "from=, to=, channel=, number= and types such as Ack match only messages; omit --requests, or use "
+          "a filter such as node=n1 or type=Bid");
+  }
   if (options.screen || options.diagnose) {
     const std::string view = options.screen ? "--screen" : "--diagnose";
     for (const char* other :
@@ -294,7 +309,7 @@ Result<void> check_together(const SniffOptions& options, const args::Command& ap
 
 bool SniffOptions::shows() const {
   return record.file.empty() || lines || jsonl || hex || raw || quiet || top || follow || ladder || list || screen ||
-         diagnose;
+         diagnose || requests;
 }
 
 std::variant<SniffOptions, int> parse_options(int argc, char** argv) {

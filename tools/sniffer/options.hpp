@@ -31,6 +31,8 @@ struct SniffOptions {
   Colour colour = Colour::automatic;
 
   bool screen = false;
+  bool requests = false;
+  bool all_requests = false;
   bool diagnose = false;
   bool top = false;
   std::optional<FollowRequest> follow;

@@ -224,7 +224,7 @@ void Sniffing::say_summary() {
     messages_ << "; " << cli::plural(watch_.found(), "violation")
               << (watch_.not_checkable() > 0 ? ", " + std::to_string(watch_.not_checkable()) + " not checkable" : "");
   messages_ << std::endl;
-  if (!view_ || !filter_ || (shown_ > 0 && view_->told_anything())) return;
+  if (!view_ || !filter_ || (shown_ > 0 && view_->told_anything() && !view_->filtered_out_everything())) return;
   for (const std::string& text : filter_->unknown(names_))
     messages_ << kMe << "saw no node, group or sale named '" << cli::harmless(text) << "'; check the filter"
               << std::endl;

@@ -40,6 +40,13 @@ Bytes value_at(BytesView message, std::string_view path) {
   return found.empty() ? Bytes() : std::move(found.front());
 }
 
+std::vector<Bytes> lots_in(BytesView message) {
+  std::vector<Bytes> lots;
+  for (const std::string_view path : {"lot", "lot.number", "lots.number"})
+    for (Bytes& number : values_at(message, path)) lots.push_back(std::move(number));
+  return lots;
+}
+
 Bytes unwrapped(const Bytes& message) {
   return wire::claimed_kind(message) == sale::Query::kKind ? value_at(message, "question") : message;
 }

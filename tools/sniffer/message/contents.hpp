@@ -14,6 +14,8 @@ namespace gavel::sniffer {
 std::vector<Bytes> values_at(BytesView message, std::string_view path);
 /// The first of them, or an empty string.
 Bytes value_at(BytesView message, std::string_view path);
+/// The numbers of the lots that a request is about.
+std::vector<Bytes> lots_in(BytesView message);
 /// The query that a gateway has wrapped for a sale, or else the message itself.
 Bytes unwrapped(const Bytes& message);
 

@@ -13,6 +13,7 @@
 #include "tools/sniffer/message/nearest.hpp"
 #include "tools/sniffer/message/public_fields.hpp"
 #include "tools/sniffer/message/words.hpp"
+#include "tools/sniffer/rows/row_text.hpp"
 
 namespace gavel::sniffer {
 namespace {
@@ -58,14 +59,19 @@ bool add_kinds_named(const std::string& name, bool of_frames, std::set<std::uint
   return found;
 }
 
-/// Whether the frame carries a request about one of these lots, each written as "3" or "spring/3".
-bool is_about_lot(const std::vector<std::string>& lots, const Seen& seen, const Names& names) {
-  for (const Bytes& message : messages_in(seen))
-    for (const std::string_view path : {"lot", "lot.number", "lots.number"})
-      for (const Bytes& number : values_at(message, path))
-        for (const std::string& lot : lots)
-          if (same_word(lot, number) || same_word(lot, names.group(seen.group) + "/" + number)) return true;
+/// Whether one of the numbers is among these lots, each written as "3" or "spring/3".
+bool includes_lot(const std::vector<std::string>& lots, const std::vector<Bytes>& numbers, const std::string& sale) {
+  for (const Bytes& number : numbers)
+    for (const std::string& lot : lots)
+      if (same_word(lot, number) || same_word(lot, sale + "/" + number)) return true;
   return false;
+}
+
+/// Whether the frame carries a request about one of these lots.
+bool is_about_lot(const std::vector<std::string>& lots, const Seen& seen, const Names& names) {
+  return std::ranges::any_of(messages_in(seen), [&](const Bytes& message) {
+    return includes_lot(lots, lots_in(message), names.group(seen.group));
+  });
 }
 
 /// Whether the frame carries a request that names one of these bidders in a public field.
@@ -282,6 +288,61 @@ bool Filter::passes(const Seen& seen, const Names& names) {
   resolve(names);
   return expression_.evaluate(
       [&](std::size_t term) { return matches(terms_[term], seen, names) != terms_[term].negated; });
+}
+
+bool Filter::matches(const Term& term, const RequestRow& row, const Names& names) {
+  using std::ranges::any_of;
+  switch (term.key) {
+    case Key::node:
+      return any_of(nodes_in(row), [&term](Uid node) { return term.nodes.contains(node); });
+    case Key::group:
+    case Key::auction:
+    case Key::sale:
+      return term.groups.contains(row.group);
+    case Key::lot:
+      return includes_lot(term.texts, summary_of(row, names).lots, names.group(row.group));
+    case Key::bidder:
+      return any_of(term.texts,
+                    [&](const std::string& name) { return same_word(name, summary_of(row, names).bidder); });
+    case Key::text:
+      return any_of(term.texts, [whole = searchable_text(row, names)](const std::string& text) {
+        return ::strcasestr(whole.c_str(), text.c_str()) != nullptr;
+      });
+    case Key::type:
+      return term.kinds.contains(row.type);
+    case Key::slot:
+      return row.index && any_of(term.ranges, [&row](const Range& range) {
+               return row.index.value >= range.first && row.index.value <= range.last;
+             });
+    case Key::time:
+      return any_of(term.times, [&row](const Moments& moments) { return moments.contains(row.at); });
+    case Key::client:
+      return row.client && any_of(term.texts, [&row](const std::string& text) {
+               return padded_hex(row.client.value).starts_with(text);
+             });
+    case Key::from:
+    case Key::to:
+    case Key::lane:
+    case Key::number:
+      break;
+  }
+  return false;
+}
+
+bool Filter::lists(const RequestRow& row, const Names& names, bool with_routine) {
+  const auto names_type = [&row](const Term& term) { return !term.negated && term.kinds.contains(row.type); };
+  if (!with_routine && is_routine(row) && std::ranges::none_of(terms_, names_type)) return false;
+  if (terms_.empty()) return true;
+  resolve(names);
+  return expression_.evaluate(
+      [&](std::size_t term) { return matches(terms_[term], row, names) != terms_[term].negated; });
+}
+
+bool Filter::is_for_messages() const {
+  return std::ranges::any_of(terms_, [](const Term& term) {
+    return term.key == Key::from || term.key == Key::to || term.key == Key::lane || term.key == Key::number ||
+           std::ranges::any_of(term.kinds, is_frame);
+  });
 }
 
 bool Filter::names_routine_traffic() const {

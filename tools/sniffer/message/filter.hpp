@@ -16,6 +16,8 @@
 
 namespace gavel::sniffer {
 
+struct RequestRow;
+
 class Filter final : public Selection {
  public:
   /// Error: what is wrong with a term, and what would be right.
@@ -23,6 +25,10 @@ class Filter final : public Selection {
 
   /// Tap marks pass only where a term asks for their lane.
   bool passes(const Seen& seen, const Names& names) override;
+  /// Whether a list of requests includes this row. A routine row needs `with_routine`, or a term that names its type.
+  bool lists(const RequestRow& row, const Names& names, bool with_routine);
+  /// Whether a term is about something that only a single message has, such as a channel or the type of a frame.
+  bool is_for_messages() const;
   /// Whether a term examines the commands and queries that frames carry.
   bool looks_inside() const { return looks_inside_; }
   /// Whether a term asks for heartbeats or other routine messages by their type or channel.
@@ -72,6 +78,7 @@ class Filter final : public Selection {
   static Result<void> take_value(Term& term, const std::string& value);
   static Result<Range> parse_range(const std::string& value, const std::string& what);
   static bool matches(const Term& term, const Seen& seen, const Names& names);
+  static bool matches(const Term& term, const RequestRow& row, const Names& names);
   void resolve(const Names& names);
 
   std::vector<Term> terms_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "tools/sniffer/rows/row_text.hpp"
 #include "tools/sniffer/screen/tables.hpp"
 #include "tools/sniffer/stories/ladder_draw.hpp"
 
@@ -11,22 +12,26 @@ namespace {
 
 using screen::Ink;
 
-constexpr screen::Size kSmallestScreen{40, 10};
+constexpr screen::Size kSmallestScreen{40, 7};
+/// A lower screen gives its title bar and its blank line to the list.
+constexpr std::size_t kRowsForTitle = 16;
 
 constexpr const char* kKeyHelp = R"(KEYS
-Space, p       Pause or resume the messages. The diagnosis keeps running.
-Up Down, k j   Select a message, or scroll. PgUp, PgDn and Home move further.
-End            Return to the newest messages
-Enter          Open the selected message's fields
+Up Down, k j   Select a row, or scroll. PgUp, PgDn and Home move further.
+Enter          Open the row's trace or election, or the message's fields
+Esc            Go back, resume, or clear the filter
+m              Switch between the requests and the messages
 /              Filter by words or keys, as in: refused or (type=Bid node=n2)
-h              Show or hide heartbeats and other routine messages
-f              Follow the selected request, or else the latest bid
+h              Show or hide reads, sessions, room presence and heartbeats
+Space, p, End  Pause or resume the list. End returns to the newest row.
+f              Follow the selected request, or else the latest listed bid
 e              Draw the last election. Left and Right show the others.
 d              List the current and earlier faults
-n, g, m        Show only the nodes, the groups or the messages
-Esc            Go back, resume, or clear the filter
+r, n, g        Show only the requests, the nodes or the groups
 ?, q           Show this help, quit
 
+VIA, INDEX     The node that the client called last, and the log index
+RESULT         "answered" means that the bus does not show the verdict
 RECEIVES FROM  The peers that a node lists in its heartbeats
 TERM           3.n2 is election round 3, which n2 won
 LAG            The log entries that a replica has not acknowledged
@@ -51,39 +56,71 @@ screen::Line status_bar(const std::string& start, const std::string& end, std::s
   return {{{screen::fit(" " + start, columns - std::min(columns, end.size() + 2)) + " " + end}}, true};
 }
 
-ScreenLines screen_header(const ScreenState& state, const std::string& source, screen::Size size) {
+/// The diagnosis, in at most `room.rows` lines.
+ScreenLines diagnosis_lines(const ScreenState& state, screen::Size room) {
   const Diagnosis& diagnosis = state.diagnosis();
-  const std::string mode = state.is_paused() ? "PAUSED  " : state.has_ended() ? "ended at " : "";
-  const std::string& filter = state.choices().filter;
-  ScreenLines lines{status_bar("gavel-sniff  " + source + (filter.empty() ? "" : "  filter: " + filter),
-                               mode + shown_second(diagnosis.state().at) + " UTC", size.columns)};
+  ScreenLines lines;
   if (!diagnosis.current().empty())
-    append_wrapped(lines, "FAULT: " + diagnosis.sentence(), size.columns, Ink::bad);
+    append_wrapped(lines, "FAULT: " + diagnosis.sentence(), room.columns, Ink::bad);
   else if (diagnosis.is_conclusive())
-    append_wrapped(lines, "OK: " + diagnosis.sentence(), size.columns, Ink::good);
+    append_wrapped(lines, "OK: " + diagnosis.sentence(), room.columns, Ink::good);
   else
     append_wrapped(lines,
                    state.has_ended() ? "There are too few heartbeats for a diagnosis." : "Listening for heartbeats...",
-                   size.columns);
-  if (const std::size_t most = std::max<std::size_t>(3, size.rows / 4); lines.size() > most) {
-    lines.resize(most);
-    lines.back() = screen::line("and more (press d)", Ink::bad);
-  } else if (diagnosis.state().behind) {
+                   room.columns);
+  if (lines.size() > room.rows) {
+    const std::string more = " and more (press d)";
+    lines.resize(room.rows);
+    lines.back() =
+        screen::line(screen::wrap(lines.back().text(), room.columns - more.size() - 1).front() + "…" + more, Ink::bad);
+  } else if (diagnosis.state().behind && lines.size() < room.rows) {
     lines.push_back(screen::line(kBehindNote, Ink::warning));
-  } else if (lines.size() == 2) {
-    const std::size_t ended = diagnosis.ended().size();
-    lines.push_back(screen::line(ended == 0 ? "" : cli::plural(ended, "earlier fault") + " (press d)", Ink::faint));
   }
   return lines;
 }
 
-ScreenLines overview_page(const ScreenState& state, screen::Size room) {
-  const ClusterState& cluster = state.diagnosis().state();
-  ScreenLines lines = node_table(cluster, {room.columns, std::max<std::size_t>(6, room.rows * 2 / 5)});
-  lines.emplace_back();
-  append_lines(lines, group_table(cluster, {room.columns, std::max<std::size_t>(4, room.rows / 4)}));
-  lines.emplace_back();
+ScreenLines screen_header(const ScreenState& state, const std::string& source, screen::Size size) {
+  const std::size_t ended = state.diagnosis().ended().size();
+  const std::string earlier = ended == 0 ? "" : cli::plural(ended, "earlier fault") + " (press d)";
+  if (size.rows < kRowsForTitle) {
+    ScreenLines lines = diagnosis_lines(state, {size.columns, size.rows / 3});
+    if (screen::width_of(lines.back().text()) + 2 + earlier.size() <= size.columns)
+      lines.back().add("  " + earlier, Ink::faint);
+    return lines;
+  }
+  const std::string mode = state.is_paused() ? "PAUSED  " : state.has_ended() ? "ended at " : "";
+  const std::string& filter = state.choices().filter;
+  ScreenLines lines{status_bar("gavel-sniff  " + source + (filter.empty() ? "" : "  filter: " + filter),
+                               mode + shown_second(state.diagnosis().state().at) + " UTC", size.columns)};
+  append_lines(lines, diagnosis_lines(state, {size.columns, size.rows / 4}));
+  if (lines.size() == 2) lines.push_back(screen::line(earlier, Ink::faint));
   return lines;
+}
+
+/// The tables that fit above the requests. The groups are the first to appear, because they name the leaders.
+ScreenLines overview_tables(const ClusterState& cluster, screen::Size size) {
+  constexpr std::size_t kOtherLines = 11;  // The header, the keys, and six requests with their heading.
+  constexpr std::size_t kLeastGroupLines = 4;
+  constexpr std::size_t kLeastNodeLines = 6;
+  if (size.rows <= kOtherLines + kLeastGroupLines + 1) return {};
+  ScreenLines groups = group_table(cluster, {size.columns, std::max(kLeastGroupLines, size.rows / 4 - 1)});
+  groups.emplace_back();
+  const std::size_t left = size.rows - kOtherLines - groups.size() - 1;
+  if (left < std::min(kLeastNodeLines, cluster.nodes.size() + 1)) return groups;
+  ScreenLines lines = node_table(cluster, {size.columns, std::min(left, std::max(kLeastNodeLines, size.rows / 3))});
+  lines.emplace_back();
+  append_lines(lines, groups);
+  return lines;
+}
+
+std::string list_keys(const ScreenState& state, bool has_title) {
+  const Choices& choices = state.choices();
+  std::string keys;
+  if (!has_title && state.is_paused()) keys += "PAUSED  ";
+  if (!has_title && !choices.filter.empty()) keys += "filter: " + choices.filter + "  ";
+  keys += state.is_paused() ? "Esc resume" : choices.filter.empty() ? "Up select" : "Esc clear";
+  return keys + (choices.page == Page::messages ? "  Enter fields  f follow  / filter  m requests"
+                                                : "  Enter trace  / filter  m messages");
 }
 
 ScreenLines faults_page(const Diagnosis& diagnosis, std::size_t columns) {
@@ -104,6 +141,12 @@ ScreenLines trace_page(const ScreenState& state, std::size_t columns) {
                                          : "TRACE\nWaiting for a bid...");
   ScreenLines lines = titled_text("TRACE of request " + std::to_string(way.session().value) + "/" +
                                   std::to_string(way.number().value) + " to " + state.names().group(way.group()));
+  if (const RequestRow* row = state.traced_row()) {
+    const RowCells cells = cells_of(*row, state.names());
+    const std::string& who = cells[row_column::who];
+    lines.front().add(": " + who + (who.empty() ? "" : " ") + cells[row_column::request] + ", " +
+                      cells[row_column::result]);
+  }
   append_lines(lines, hop_table(way, state.names()));
   if (const auto missing = way.not_seen(); !missing.empty())
     append_wrapped(lines, (way.done() || state.has_ended() ? "not seen: " : "waiting for: ") + cli::joined(missing),
@@ -160,12 +203,12 @@ Drawing draw_screen(const ScreenState& state, const std::string& source, screen:
   lines = screen_header(state, source, size);
 
   std::string keys;
-  if (choices.page == Page::overview || choices.page == Page::messages) {
-    if (choices.page == Page::overview) append_lines(lines, overview_page(state, {size.columns, size.rows - 4}));
+  if (state.shows_list()) {
+    if (choices.page == Page::overview) append_lines(lines, overview_tables(state.diagnosis().state(), size));
     drawing.viewport.rows = std::max(bottom, lines.size() + 2) - lines.size() - 1;
-    append_lines(lines, message_table(state, {size.columns, drawing.viewport.rows + 1}));
-    keys = std::string(state.is_paused() ? "Space resume" : "Space pause") +
-           "  / filter  Enter fields  f follow  e election";
+    const screen::Size room{size.columns, drawing.viewport.rows + 1};
+    append_lines(lines, choices.page == Page::messages ? message_table(state, room) : request_table(state, room));
+    keys = list_keys(state, size.rows >= kRowsForTitle);
   } else {
     const ScreenLines page = text_page(state, size.columns);
     lines.push_back(page.front());

@@ -12,6 +12,10 @@ namespace {
 
 constexpr std::size_t kRingWeight = 8U << 20U;
 
+bool is_read_round(const Seen& seen) {
+  return seen.kind == wire::ReadIndex::kKind || seen.kind == wire::ReadIndexReply::kKind;
+}
+
 }  // namespace
 
 void MessageList::Ring::push(const SharedSeen& seen) {
@@ -38,6 +42,7 @@ bool MessageList::track_poll(const Seen& seen) {
 }
 
 bool MessageList::is_match(const Seen& seen, const Names& names) {
+  if (!with_polls_ && is_read_round(seen)) return false;
   if (!with_polls_ && seen.lane == Lane::client &&
       std::ranges::binary_search(routine_.messages, seen.number, {},
                                  [](const SharedSeen& kept) { return kept->number; }))
@@ -46,7 +51,8 @@ bool MessageList::is_match(const Seen& seen, const Names& names) {
 }
 
 void MessageList::add(const SharedSeen& seen, const Names& names) {
-  (is_routine(*seen) || seen->lane == Lane::tap || track_poll(*seen) ? routine_ : others_).push(seen);
+  (is_routine(*seen) || seen->lane == Lane::tap || is_read_round(*seen) || track_poll(*seen) ? routine_ : others_)
+      .push(seen);
   if (is_match(*seen, names)) matches_.push(seen);
 }
 
@@ -80,8 +86,8 @@ std::vector<SharedSeen> MessageList::all() const {
   return merged;
 }
 
-bool MessageList::still_has(const Seen& seen) const {
-  return !others_.messages.empty() && others_.messages.front()->number <= seen.number;
+bool MessageList::still_has(std::uint64_t number) const {
+  return !others_.messages.empty() && others_.messages.front()->number <= number;
 }
 
 }  // namespace gavel::sniffer

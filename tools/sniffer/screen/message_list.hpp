@@ -22,7 +22,7 @@ class MessageList {
  public:
   void add(const SharedSeen& seen, const Names& names);
   /// The earlier messages reappear through work(), newest first. Polls are the reads that an idle bidding screen
-  /// repeats, and their responses.
+  /// repeats, their responses, and all read rounds.
   void select(const Filter& filter, bool with_routine, bool with_polls);
   /// Returns false if there was nothing to do.
   bool work(const Names& names);
@@ -30,7 +30,7 @@ class MessageList {
   /// These two are in the order of arrival.
   const std::deque<SharedSeen>& matches() const { return matches_.messages; }
   std::vector<SharedSeen> all() const;
-  bool still_has(const Seen& seen) const;
+  bool still_has(std::uint64_t number) const;
 
  private:
   struct Ring {

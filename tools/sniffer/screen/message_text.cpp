@@ -2,6 +2,7 @@
 
 #include "tools/sniffer/message/body_json.hpp"
 #include "tools/sniffer/message/words.hpp"
+#include "tools/sniffer/rows/row_text.hpp"
 #include "tools/sniffer/view/lines.hpp"
 
 namespace gavel::sniffer {
@@ -48,6 +49,12 @@ std::vector<std::string> field_lines(const Seen& seen, const Names& names) {
                         {"body", body_as_json(seen, names, kMostOpenedRequests)}};
   std::vector<std::string> lines;
   add_field_lines(fields, 0, lines);
+  return lines;
+}
+
+std::vector<std::string> field_lines(const RequestRow& row, const Names& names) {
+  std::vector<std::string> lines;
+  add_field_lines(row_as_json(row, names), 0, lines);
   return lines;
 }
 

@@ -6,6 +6,7 @@
 
 #include "tools/sniffer/message/names.hpp"
 #include "tools/sniffer/message/seen.hpp"
+#include "tools/sniffer/rows/row.hpp"
 
 namespace gavel::sniffer {
 
@@ -15,5 +16,6 @@ std::string route_of(const Seen& seen, const Names& names);
 std::string type_name_of(const Seen& seen);
 /// One line for each field, indented by its depth.
 std::vector<std::string> field_lines(const Seen& seen, const Names& names);
+std::vector<std::string> field_lines(const RequestRow& row, const Names& names);
 
 }  // namespace gavel::sniffer

@@ -12,6 +12,7 @@ namespace {
 using KeyCode = screen::Key::Code;
 
 constexpr std::size_t kKeptElections = 32;
+constexpr const char* kTraceIsGone = "The trace is gone, because newer messages have replaced it.";
 
 /// One failure starts elections in several groups. Those of auctions and sales come before those of built-in groups.
 bool stays_in_front(const Story& kept, const Story& added, const Names& names) {
@@ -26,7 +27,10 @@ bool stays_in_front(const Story& kept, const Story& added, const Names& names) {
 }  // namespace
 
 ScreenState::ScreenState(const Names& names, const std::string& filter)
-    : names_(names), diagnosis_(names), election_finder_(find_election(names)) {
+    : names_(names),
+      diagnosis_(names),
+      row_source_(names, [this](const SharedRow& row) { live_.rows.update(row, names_); }),
+      election_finder_(find_election(names)) {
   set_filter(filter);
 }
 
@@ -34,13 +38,14 @@ void ScreenState::take(const Seen& seen) {
   diagnosis_.take(seen);
   if (seen.lane != Lane::client) election_finder_->take(seen);
   const auto shared = std::make_shared<const Seen>(seen);
-  live_.add(shared, names_);
-  if (is_bid_call(seen)) latest_bid_ = shared;
+  live_.messages.add(shared, names_);
+  row_source_.take(seen);
   if (trace_) trace_->take(shared);
 }
 
 void ScreenState::tick(WallTime now) {
   diagnosis_.tick(now);
+  row_source_.tick(now);
   if (trace_) trace_->tick(now);
   election_finder_->tick(now);
   while (election_finder_->whole()) keep_election();
@@ -64,7 +69,8 @@ void ScreenState::keep_election() {
 }
 
 bool ScreenState::work() {
-  return (trace_ && trace_->work()) || (paused_ && paused_->work(names_)) || live_.work(names_);
+  const auto work_on = [this](Lists& lists) { return lists.rows.work(names_) || lists.messages.work(names_); };
+  return (trace_ && trace_->work()) || (paused_ && work_on(*paused_)) || work_on(live_);
 }
 
 void ScreenState::press(const screen::Key& key, Viewport viewport) {
@@ -77,7 +83,7 @@ void ScreenState::press(const screen::Key& key, Viewport viewport) {
       if (key.is('j') || key.is('k')) return scroll(key.is('j') ? KeyCode::down : KeyCode::up, viewport);
       return command(key.text.front());
     case KeyCode::enter:
-      return shows_list() ? open_fields() : go_back();
+      return shows_list() ? open_selection() : go_back();
     case KeyCode::escape:
       return go_back();
     case KeyCode::left:
@@ -95,7 +101,7 @@ void ScreenState::command(char letter) {
   constexpr std::pair<char, Page> kPages[]{
       {'n', Page::nodes}, {'g', Page::groups}, {'d', Page::faults}, {'e', Page::election}, {'?', Page::help}};
   for (const auto& [key, page] : kPages)
-    if (key == letter) return open(choices_.page == page ? list_page_ : page);
+    if (key == letter) return open(choices_.page == page ? list_page() : page);
   switch (letter) {
     case 'q':
       choices_.quit = true;
@@ -107,18 +113,27 @@ void ScreenState::command(char letter) {
       return;
     case '/':
       choices_.typed_filter.emplace(choices_.filter);
-      return open(list_page_);
+      return open(list_page());
     case 'h':
       choices_.with_routine = !choices_.with_routine;
-      return select_messages();
+      return apply_filter();
     case 'm':
-      list_page_ = choices_.page == Page::messages ? Page::overview : Page::messages;
-      return open(list_page_);
+      return choose_list(choices_.page == Page::messages ? Page::overview : Page::messages);
+    case 'r':
+      return choose_list(choices_.page == Page::requests ? Page::overview : Page::requests);
     case 'f':
       return follow();
     default:
       choices_.notice = "Unknown key. Press ? to list the keys.";
   }
+}
+
+void ScreenState::choose_list(Page page) {
+  const bool listed_messages = lists_messages();
+  chosen_list_ = page;
+  if (list_page() != page) choices_.notice = "This filter matches only messages. Press Esc to clear it.";
+  if (lists_messages() != listed_messages) apply_filter();
+  open(list_page());
 }
 
 void ScreenState::edit_filter(const screen::Key& key) {
@@ -140,14 +155,21 @@ void ScreenState::set_filter(const std::string& text) {
     choices_.notice = "No node or group is named " + cli::joined(unknown, " or ") + " so far. Check the filter.";
   choices_.typed_filter.reset();
   choices_.with_routine = filter_.names_routine_traffic();
-  select_messages();
+  apply_filter();
+  open(list_page());
 }
 
-void ScreenState::select_messages() {
+void ScreenState::apply_filter() {
   choices_.selected = 0;
   const bool with_polls = choices_.with_routine || !choices_.filter.empty();
-  live_.select(filter_, choices_.with_routine, with_polls);
-  if (paused_) paused_->select(filter_, choices_.with_routine, with_polls);
+  // Filtering is the main cost under load, so the hidden list gets no filter.
+  const auto select = [&](Lists& lists) {
+    lists.rows.select(lists_messages() ? Filter() : filter_, choices_.with_routine);
+    lists.messages.select(lists_messages() ? filter_ : Filter(), choices_.with_routine,
+                          with_polls || !lists_messages());
+  };
+  select(live_);
+  if (paused_) select(*paused_);
 }
 
 void ScreenState::scroll(KeyCode code, Viewport viewport) {
@@ -162,7 +184,7 @@ void ScreenState::scroll(KeyCode code, Viewport viewport) {
   }
   // The list counts from the bottom, and a page of text from the top.
   std::size_t& position = list ? choices_.selected : choices_.offset;
-  const std::size_t last = list ? std::max<std::size_t>(messages().size(), 1) - 1 : viewport.last_offset;
+  const std::size_t last = list ? std::max<std::size_t>(list_size(), 1) - 1 : viewport.last_offset;
   const std::size_t step = by_line ? 1 : code == KeyCode::home || code == KeyCode::end ? last : viewport.rows;
   position = std::min(position, last);
   position = upward == list ? std::min(position + step, last) : position - std::min(position, step);
@@ -173,14 +195,14 @@ void ScreenState::open(Page page) {
   choices_.offset = 0;
   choices_.election = 0;
   trace_.reset();
+  traced_row_.reset();
 }
 
 void ScreenState::go_back() {
-  if (!shows_list()) return open(list_page_);
+  if (!shows_list()) return open(list_page());
   if (paused_) return resume();
   if (!choices_.filter.empty()) return set_filter("");
-  list_page_ = Page::overview;
-  open(list_page_);
+  choose_list(Page::overview);
 }
 
 void ScreenState::resume() {
@@ -188,28 +210,76 @@ void ScreenState::resume() {
   choices_.selected = 0;
 }
 
-SharedSeen ScreenState::selection() const {
-  return choices_.selected < messages().size() ? messages()[messages().size() - 1 - choices_.selected] : nullptr;
+void ScreenState::open_selection() {
+  if (choices_.selected >= list_size()) return;
+  const std::size_t place = list_size() - 1 - choices_.selected;
+  if (!lists_messages()) return open_row(rows()[place]);
+  if (!paused_) paused_ = live_;
+  open_fields(field_lines(*messages()[place], names_));
 }
 
-void ScreenState::open_fields() {
-  const SharedSeen seen = selection();
-  if (!seen) return;
-  if (!paused_) paused_ = live_;
-  choices_.fields = field_lines(*seen, names_);
+void ScreenState::open_row(const SharedRow& row) {
+  if (row->kind == RequestRow::Kind::command) {
+    if (open_trace({row->group, {false, row->session, row->number}, row->place.first, row->at})) {
+      traced_row_ = row;
+      return;
+    }
+    choices_.notice = kTraceIsGone;
+  } else if (row->kind == RequestRow::Kind::election) {
+    if (open_election(*row)) return;
+    choices_.notice = "The sniffer has not seen this whole election, or no longer keeps it.";
+  }
+  open_fields(field_lines(*row, names_));
+}
+
+void ScreenState::open_fields(std::vector<std::string> fields) {
+  choices_.fields = std::move(fields);
   open(Page::fields);
 }
 
+bool ScreenState::open_trace(const TraceStart& start) {
+  const MessageList& source = (paused_ && !live_.messages.still_has(start.message) ? *paused_ : live_).messages;
+  if (!source.still_has(start.message)) return false;
+  open(Page::trace);
+  trace_ = std::make_unique<Trace>(names_, start, source.all());
+  return true;
+}
+
+bool ScreenState::open_election(const RequestRow& row) {
+  const auto found = std::ranges::find_if(
+      elections_, [&row](const Story& story) { return story.group == row.group && story.term == row.term; });
+  if (found == elections_.end()) return false;
+  open(Page::election);
+  choices_.election = static_cast<std::size_t>(found - elections_.begin());
+  return true;
+}
+
 void ScreenState::follow() {
-  const SharedSeen start = paused_ ? selection() : latest_bid_;
-  const MessageList& source = paused_ && start && !live_.still_has(*start) ? *paused_ : live_;
-  const bool traceable = start && command_in(*start) && source.still_has(*start);
-  if (paused_ && !traceable) {
-    choices_.notice = "Select a recent Call or Batch with a command, or press End and f for the latest bid.";
+  const bool is_filtered = !choices_.filter.empty();
+  if (lists_messages() && (paused_ || is_filtered)) return follow_message();
+  if (paused_) return open_selection();
+  const auto bid = std::find_if(rows().rbegin(), rows().rend(), [](const SharedRow& row) { return is_bid(*row); });
+  if (bid != rows().rend()) return open_row(*bid);
+  if (is_filtered) {
+    choices_.notice = "No bid matches the filter. Press Enter to open another row.";
     return;
   }
   open(Page::trace);
-  trace_ = traceable ? std::make_unique<Trace>(names_, *start, source.all()) : std::make_unique<Trace>(names_);
+  trace_ = std::make_unique<Trace>(names_);
+}
+
+/// Follows the selected message, or else the latest listed one that has a command.
+void ScreenState::follow_message() {
+  constexpr std::size_t kMostSearched = 200;
+  const std::vector<SharedSeen> kept = (paused_ ? *paused_ : live_).messages.all();
+  const std::size_t end = std::min(messages().size(), paused_ ? choices_.selected + 1 : kMostSearched);
+  for (std::size_t age = choices_.selected; age < end; ++age) {
+    const auto start = command_in(*messages()[messages().size() - 1 - age], kept, filter_, names_);
+    if (!start) continue;
+    if (!open_trace(*start)) choices_.notice = kTraceIsGone;
+    return;
+  }
+  choices_.notice = "Select a recent Call, Batch or Answer of a command to follow it.";
 }
 
 }  // namespace gavel::sniffer

@@ -8,13 +8,15 @@
 
 #include "client/screen/input.hpp"
 #include "tools/sniffer/diagnosis/diagnosis.hpp"
+#include "tools/sniffer/rows/row_source.hpp"
 #include "tools/sniffer/screen/message_list.hpp"
+#include "tools/sniffer/screen/row_list.hpp"
 #include "tools/sniffer/screen/trace.hpp"
 #include "tools/sniffer/stories/stories.hpp"
 
 namespace gavel::sniffer {
 
-enum class Page : std::uint8_t { overview, messages, nodes, groups, faults, fields, trace, election, help };
+enum class Page : std::uint8_t { overview, requests, messages, nodes, groups, faults, fields, trace, election, help };
 
 /// What scrolling needs to know about the page as it was last drawn.
 struct Viewport {
@@ -26,11 +28,11 @@ struct Viewport {
 struct Choices {
   Page page = Page::overview;
   std::size_t offset = 0;    ///< The first visible line of a page of text.
-  std::size_t selected = 0;  ///< While paused, the number of messages below the selected one.
+  std::size_t selected = 0;  ///< While paused, the number of rows or messages below the selected one.
   std::string filter = {};
   std::optional<screen::Input> typed_filter = {};
   bool with_routine = false;
-  std::vector<std::string> fields = {};  ///< Those of the opened message.
+  std::vector<std::string> fields = {};  ///< Those of the opened row or message.
   std::size_t election = 0;              ///< 0 is the latest.
   std::string notice = {};               ///< Shown until the next key.
   bool quit = false;
@@ -40,6 +42,8 @@ class ScreenState {
  public:
   /// `names` outlives this.
   ScreenState(const Names& names, const std::string& filter);
+  ScreenState(const ScreenState&) = delete;
+  ScreenState& operator=(const ScreenState&) = delete;
 
   void take(const Seen& seen);
   void tick(WallTime now);
@@ -55,35 +59,54 @@ class ScreenState {
   const Diagnosis& diagnosis() const { return diagnosis_; }
   bool is_paused() const { return paused_.has_value(); }
   bool has_ended() const { return ended_; }
-  const std::deque<SharedSeen>& messages() const { return (paused_ ? *paused_ : live_).matches(); }
+  bool shows_list() const { return choices_.page == list_page(); }
+  const std::deque<SharedRow>& rows() const { return (paused_ ? *paused_ : live_).rows.matches(); }
+  const std::deque<SharedSeen>& messages() const { return (paused_ ? *paused_ : live_).messages.matches(); }
   /// Only on the page of the trace.
   const RequestWay& way() const { return trace_->way(); }
+  /// Null if the trace did not start from a row.
+  const RequestRow* traced_row() const { return traced_row_.get(); }
   /// The latest is first.
   const std::deque<Story>& elections() const { return elections_; }
 
  private:
-  bool shows_list() const { return choices_.page == list_page_; }
-  SharedSeen selection() const;
+  struct Lists {
+    RowList rows;
+    MessageList messages;
+  };
+
+  /// Where Esc returns to.
+  Page list_page() const { return filter_.is_for_messages() ? Page::messages : chosen_list_; }
+  bool lists_messages() const { return list_page() == Page::messages; }
+  std::size_t list_size() const { return lists_messages() ? messages().size() : rows().size(); }
+  void choose_list(Page page);
   void command(char letter);
   void edit_filter(const screen::Key& key);
   void set_filter(const std::string& text);
-  void select_messages();
+  void apply_filter();
   void scroll(screen::Key::Code code, Viewport viewport);
   void open(Page page);
   void go_back();
   void resume();
-  void open_fields();
+  void open_selection();
+  void open_row(const SharedRow& row);
+  void open_fields(std::vector<std::string> fields);
+  /// These two return false if the messages or the election are no longer kept.
+  bool open_trace(const TraceStart& start);
+  bool open_election(const RequestRow& row);
   void follow();
+  void follow_message();
   void keep_election();
 
   const Names& names_;
   Choices choices_;
-  Page list_page_ = Page::overview;  ///< Where Esc returns to.
+  Page chosen_list_ = Page::overview;
   Diagnosis diagnosis_;
   Filter filter_;
-  MessageList live_;
-  std::optional<MessageList> paused_;
-  SharedSeen latest_bid_;
+  Lists live_;
+  std::optional<Lists> paused_;
+  RowSource row_source_;
+  SharedRow traced_row_;
   std::unique_ptr<Trace> trace_;
   std::unique_ptr<StoryFinder> election_finder_;
   std::deque<Story> elections_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "tools/sniffer/message/words.hpp"
+#include "tools/sniffer/rows/row_text.hpp"
 #include "tools/sniffer/screen/message_text.hpp"
 #include "tools/sniffer/stories/ladder_draw.hpp"
 
@@ -57,6 +58,52 @@ int urgency_of(const GroupState& group) {
   for (const ReplicaState& replica : group.replicas)
     urgency = std::max(urgency, ink_of(replica) != Ink::plain ? 2 : replica.ack_delay ? 1 : 0);
   return urgency;
+}
+
+/// How many items of a list fit below its heading, and how many newer ones are out of view.
+std::pair<std::size_t, std::size_t> list_window(std::size_t items, std::size_t selected, std::size_t lines) {
+  const std::size_t visible = std::min(items, std::max<std::size_t>(lines, 1) - 1);
+  return {visible, std::min(selected - std::min(selected, visible / 2), items - visible)};
+}
+
+/// The usual widths fill 80 columns, so that the columns rarely move. A width of 0 hides a column.
+RowWidths request_widths(const std::vector<RowCells>& table, std::size_t columns, std::size_t gap) {
+  namespace column = row_column;
+  constexpr std::size_t kRoomyRequest = 32;
+  RowWidths needed{};
+  RowWidths widths{8, 7, kRoomyRequest, 9, 3, 5, 17, 6};
+  for (const RowCells& cells : table)
+    for (std::size_t i = 0; i < cells.size(); ++i) {
+      needed[i] = std::max(needed[i], screen::width_of(cells[i]));
+      widths[i] = std::max(widths[i], needed[i]);
+    }
+  const auto total = [&] {
+    std::size_t sum = 0;
+    for (const std::size_t width : widths) sum += width == 0 ? 0 : width + gap;
+    return sum - gap;
+  };
+  // The least useful space goes first.
+  const std::pair<std::size_t, std::size_t> cuts[]{{column::request, 16},
+                                                   {column::result, needed[column::result]},
+                                                   {column::group, needed[column::group]},
+                                                   {column::request, 13},
+                                                   {column::via, 6},
+                                                   {column::group, 9},
+                                                   {column::who, 8},
+                                                   {column::result, 19},
+                                                   {column::index, 0},
+                                                   {column::took, 0},
+                                                   {column::via, 0},
+                                                   {column::time, 0},
+                                                   {column::group, 6},
+                                                   {column::result, 8}};
+  for (const auto& [cut, least] : cuts) {
+    if (total() <= columns) break;
+    if (widths[cut] > least)
+      widths[cut] = least == 0 ? 0 : widths[cut] - std::min(total() - columns, widths[cut] - least);
+  }
+  if (widths[column::request] < kRoomyRequest) widths[column::request] += columns - std::min(columns, total());
+  return widths;
 }
 
 }  // namespace
@@ -139,11 +186,38 @@ ScreenLines replica_table(const ClusterState& cluster) {
   return in_columns({"GROUP", "TERM", "NODE", "ROLE", "LAG", "ACK DELAY", "STATE"}, std::move(rows));
 }
 
+ScreenLines request_table(const ScreenState& state, screen::Size room) {
+  constexpr std::size_t kWideScreen = 90;
+  const auto& rows = state.rows();
+  const std::size_t selected = state.choices().selected;
+  const auto [visible, below] = list_window(rows.size(), selected, room.rows);
+  const std::size_t first = rows.size() - below - visible;
+  std::vector<RowCells> cells{row_headings()};
+  for (std::size_t i = 0; i < visible; ++i) cells.push_back(cells_of(*rows[first + i], state.names()));
+  const std::size_t gap = room.columns < kWideScreen ? 1 : 2;
+  const RowWidths widths = request_widths(cells, room.columns, gap);
+  ScreenLines table(cells.size());
+  for (std::size_t line = 0; line < table.size(); ++line) {
+    for (std::size_t column = 0; column < widths.size(); ++column) {
+      if (widths[column] == 0) continue;
+      const auto fit = row_column::is_numeric(column) ? screen::fit_right : screen::fit;
+      table[line].add(std::string(table[line].spans.empty() ? 0 : gap, ' ') + fit(cells[line][column], widths[column]),
+                      line == 0 ? Ink::strong : ink_of_cell(*rows[first + line - 1], column));
+    }
+    table[line].highlighted = state.is_paused() && line > 0 && first + line + selected == rows.size();
+  }
+  if (rows.empty())
+    table.push_back(screen::line(state.choices().filter.empty()
+                                     ? "No requests so far. Press h to include reads, or m for the messages."
+                                     : "No row matches the filter. Press / to change it, or m for the messages.",
+                                 Ink::faint));
+  return table;
+}
+
 ScreenLines message_table(const ScreenState& state, screen::Size room) {
   const auto& messages = state.messages();
-  const std::size_t visible = std::min(messages.size(), std::max<std::size_t>(room.rows, 1) - 1);
   const std::size_t selected = state.choices().selected;
-  const std::size_t below = std::min(selected - std::min(selected, visible / 2), messages.size() - visible);
+  const auto [visible, below] = list_window(messages.size(), selected, room.rows);
   ScreenLines rows;
   for (std::size_t age = below + visible; age-- > below;) {
     const Seen& seen = *messages[messages.size() - 1 - age];

@@ -15,6 +15,7 @@ ScreenLines node_table(const ClusterState& cluster, screen::Size room);
 ScreenLines group_table(const ClusterState& cluster, screen::Size room);
 /// One row for each replica.
 ScreenLines replica_table(const ClusterState& cluster);
+ScreenLines request_table(const ScreenState& state, screen::Size room);
 ScreenLines message_table(const ScreenState& state, screen::Size room);
 ScreenLines hop_table(const RequestWay& way, const Names& names);
 

@@ -1,5 +1,7 @@
 #include "tools/sniffer/screen/trace.hpp"
 
+#include <algorithm>
+
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/auction.hpp"
 #include "tools/sniffer/message/contents.hpp"
@@ -11,27 +13,53 @@ constexpr Duration kTracePatience = 10s;
 /// A request's first hop can be this much earlier than the message that was selected.
 constexpr Duration kTraceLookBack = 1s;
 
-}  // namespace
-
+/// Whether this is a client's bid. Below feature level 4 the tap names no request, so any command counts.
 bool is_bid_call(const Seen& seen) {
   const auto* call = seen.as<wire::TappedClient>();
   return call != nullptr && call->incoming && call->session && call->number &&
          (call->request == auction::Bid::kKind || call->request == sale::Bid::kKind || call->request == 0);
 }
 
-std::optional<FollowRequest> command_in(const Seen& seen) {
-  if (const auto* call = seen.as<wire::TappedClient>(); call && call->incoming && call->session && call->number)
-    return FollowRequest{false, call->session, call->number};
-  for (const wire::Batch& batch : batches_in(seen))
-    for (const wire::Request& request : requests_of(batch))
-      if (request.kind == wire::RequestKind::command) return FollowRequest{false, request.session, request.number};
-  return std::nullopt;
+const Seen* call_answered_by(const Seen& response, const std::vector<SharedSeen>& kept) {
+  auto earlier = std::ranges::lower_bound(kept, response.number, {}, [](const SharedSeen& one) { return one->number; });
+  while (earlier != kept.begin()) {
+    const Seen& seen = **--earlier;
+    const auto* call = seen.as<wire::TappedClient>();
+    if (call && call->incoming && seen.client == response.client && call->id == response.as<wire::TappedClient>()->id)
+      return &seen;
+  }
+  return nullptr;
+}
+
+}  // namespace
+
+std::optional<TraceStart> command_in(const Seen& seen, const std::vector<SharedSeen>& kept, Filter& filter,
+                                     const Names& names) {
+  if (const auto* frame = seen.as<wire::TappedClient>()) {
+    if (frame->session && frame->number)
+      return TraceStart{seen.group, {false, frame->session, frame->number}, seen.number, seen.at};
+    const Seen* call = frame->status ? call_answered_by(seen, kept) : nullptr;
+    return call ? command_in(*call, kept, filter, names) : std::nullopt;
+  }
+  std::optional<TraceStart> first;
+  for (const wire::Batch& batch : batches_in(seen)) {
+    Seen single = seen;
+    single.body.emplace<std::monostate>();
+    for (const wire::Request& request : requests_of(batch)) {
+      if (request.kind != wire::RequestKind::command) continue;
+      const TraceStart start{seen.group, {false, request.session, request.number}, seen.number, seen.at};
+      single.command = request.body;
+      if (filter.passes(single, names)) return start;
+      if (!first) first = start;
+    }
+  }
+  return first;
 }
 
 Trace::Trace(const Names& names) : way_(names, {}, kTracePatience, is_bid_call) {}
 
-Trace::Trace(const Names& names, const Seen& start, const std::vector<SharedSeen>& kept)
-    : way_(names, command_in(start).value(), kTracePatience,
+Trace::Trace(const Names& names, const TraceStart& start, const std::vector<SharedSeen>& kept)
+    : way_(names, start.request, kTracePatience,
            [group = start.group](const Seen& seen) { return seen.group == group; }) {
   for (const SharedSeen& seen : kept)
     if (start.at - seen->at < kTraceLookBack) unread_.push_back(seen);

@@ -6,17 +6,23 @@
 
 namespace gavel::sniffer {
 
-/// Whether this is a client's bid. Below feature level 4 the tap names no request, so any command counts.
-bool is_bid_call(const Seen& seen);
-/// The command of a client's call, or the first one in a batch.
-std::optional<FollowRequest> command_in(const Seen& seen);
+/// A command to trace, and a message that carries it.
+struct TraceStart {
+  GroupId group;
+  FollowRequest request;
+  std::uint64_t message = 0;
+  WallTime at;
+};
+
+/// The command of a client's call or its response. In a batch, it is the first command that matches the filter.
+std::optional<TraceStart> command_in(const Seen& seen, const std::vector<SharedSeen>& kept, Filter& filter,
+                                     const Names& names);
 
 class Trace {
  public:
   /// Waits for the next bid.
   explicit Trace(const Names& names);
-  /// Follows the command in `start`, which must have one.
-  Trace(const Names& names, const Seen& start, const std::vector<SharedSeen>& kept);
+  Trace(const Names& names, const TraceStart& start, const std::vector<SharedSeen>& kept);
 
   void take(const SharedSeen& seen);
   void tick(WallTime now);

@@ -378,6 +378,7 @@ Story Election::story() const {
   Story story;
   if (!began_) return story;
   story.group = group_;
+  story.term = new_term_.value_or(wire::Term{});
   story.title = "election of " + names_.group(group_);
   if (new_term_)
     story.title += ", won by " + names_.node(new_term_->uid) + " for term " + shown_term(*new_term_, names_);

@@ -46,6 +46,7 @@ struct Story {
   std::vector<Uid> ring;  ///< in whose order the nodes stand; the others go by their names
   std::set<Actor> gone;   ///< dead since their last step: nothing reaches them
   GroupId group = {};     ///< Set only for an election.
+  wire::Term term = {};   ///< The term that the election's winner began.
 
   void add(Step step);
 };

@@ -29,6 +29,8 @@ class View {
   /// Whether it found what it was made to find. False, when it is over: nothing of the kind was seen, and nothing was
   /// written. Views that show whatever comes have always told.
   virtual bool told_anything() const { return true; }
+  /// Whether it applies the filter itself, and nothing has matched.
+  virtual bool filtered_out_everything() const { return false; }
   /// What it has shown, for the summary, if that is not each message: "3 elections".
   virtual std::string shown() const { return {}; }
 };

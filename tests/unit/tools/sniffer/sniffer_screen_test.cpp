@@ -3,6 +3,7 @@
 
 #include "common/wire/services/directory.hpp"
 #include "tests/unit/tools/sniffer/sniffer_mock_cluster.hpp"
+#include "tests/unit/tools/sniffer/sniffer_row_traffic.hpp"
 #include "tools/sniffer/screen/drawing.hpp"
 #include "tools/sniffer/screen/filter_line.hpp"
 
@@ -28,6 +29,11 @@ struct Screen : MockCluster<ScreenState> {
     return text();
   }
   void bid(std::uint64_t number) { listener.take(call(1, number, 21, number)); }
+  void bid(std::uint64_t number, const std::string& bidder, std::int64_t euros, const Bytes& refusal = {}) {
+    listener.take(named_call(call(1, number, 21, number), auction::Bid::kKind));
+    listener.take(heard(1, batch_of_commands(number, {encoded_bid(bidder, euros)})));
+    listener.take(answer(1, number, 28 + number, wire::AnswerStatus::ok, refusal));
+  }
 
   screen::Size size;
 };
@@ -43,6 +49,7 @@ TEST_CASE("a screen removes control characters, and keeps its columns without UT
 }
 
 TEST_CASE_METHOD(Screen, "a paused screen keeps its selection while messages arrive, and still diagnoses") {
+  type("m");
   for (std::uint64_t number = 1; number <= 30; ++number) bid(number);
   type("kk");
   bid(31);
@@ -58,6 +65,7 @@ TEST_CASE_METHOD(Screen, "a paused screen keeps its selection while messages arr
 }
 
 TEST_CASE_METHOD(Screen, "the screen's filter applies to earlier messages, and a wrong one can be corrected") {
+  type("m");
   run(100ms);
   bid(1);
   CHECK_THAT(text(), Contains("#1") && !Contains("Heartbeat"));
@@ -69,6 +77,7 @@ TEST_CASE_METHOD(Screen, "the screen's filter applies to earlier messages, and a
 }
 
 TEST_CASE_METHOD(Screen, "a word without a key in the screen's filter searches the summaries") {
+  type("m");
   bid(1);
   listener.take(answer(1, 1, 41, wire::AnswerStatus::ok, "too low"));
   for (const std::string filter : {"REFUSED", "too low", "node=n1 refused", "(piano or \"too low\")", "not session"}) {
@@ -91,9 +100,9 @@ TEST_CASE_METHOD(Screen, "every page of the screen fits the height of any termin
   block({2, 4}, {5});
   run(4s);
   bid(1);
-  for (const screen::Size each : {screen::Size{1, 1}, {40, 10}, {80, 24}, {200, 60}}) {
+  for (const screen::Size each : {screen::Size{1, 1}, {40, 7}, {80, 10}, {80, 17}, {80, 24}, {200, 60}}) {
     size = each;
-    for (const char* keys : {"?", "n", "g", "d", "e", "f", "m", "\n", "x", "mm", "/type=x\n"}) {
+    for (const char* keys : {"?", "n", "g", "d", "e", "f", "r", "m", "\n", "x", "mm", "/type=x\n"}) {
       type(keys);
       press({Code::page_down});
       if (size.rows > 1) CHECK(draw().frame.lines.size() == size.rows);
@@ -103,6 +112,7 @@ TEST_CASE_METHOD(Screen, "every page of the screen fits the height of any termin
 }
 
 TEST_CASE_METHOD(Screen, "the screen keeps a bounded number of bytes, and heartbeats do not displace a bid") {
+  type("m");
   bid(1);
   type("h");
   Seen beat = heard(1, follower_beat(leader));
@@ -112,7 +122,8 @@ TEST_CASE_METHOD(Screen, "the screen keeps a bounded number of bytes, and heartb
   CHECK_THAT(type("h"), Contains("#1"));
 }
 
-TEST_CASE_METHOD(Screen, "polls and renewals of watches appear only with the other routine messages") {
+TEST_CASE_METHOD(Screen, "polls, read rounds and renewals of watches appear only with the other routine messages") {
+  type("m");
   wire::TappedClient renewal;
   renewal.incoming = true;
   renewal.kind = wire::Watch::kKind;
@@ -121,8 +132,10 @@ TEST_CASE_METHOD(Screen, "polls and renewals of watches appear only with the oth
   std::get<wire::TappedClient>(poll.body).request = directory::AskSales::kKind;
   listener.take(poll);
   listener.take(answer(1, 7, 1));
-  CHECK_THAT(text(), !Contains("Watch") && !Contains("AskSales") && !Contains("Answer"));
-  CHECK_THAT(type("h"), Contains("Watch") && Contains("AskSales") && Contains("Answer"));
+  listener.take(heard(1, wire::ReadIndex{}, 3));
+  listener.take(heard(3, wire::ReadIndexReply{}, 1));
+  CHECK_THAT(text(), !Contains("ReadIndex") && !Contains("Watch") && !Contains("AskSales") && !Contains("Answer"));
+  CHECK_THAT(type("h"), Contains("ReadIndex") && Contains("Watch") && Contains("AskSales") && Contains("Answer"));
 }
 
 TEST_CASE_METHOD(Screen, "of the elections after one failure, the screen shows the auction's first") {
@@ -139,6 +152,90 @@ TEST_CASE_METHOD(Screen, "of the elections after one failure, the screen shows t
   }
   listener.end();
   CHECK_THAT(type("e"), Contains(pause < 1s ? "election of lot-1" : "election of likes"));
+}
+
+TEST_CASE_METHOD(Screen, "the screen opens on the requests, and one key or a filter for messages shows the messages") {
+  bid(1, "ann", 25);
+  listener.take(heard(2, ack(leader, 29)));
+  const auto shows_rows =
+      Contains("22:13:20 ann     bid 25.00          lot-1     n1     29 accepted           <1 ms\n");
+  CHECK_THAT(text(), shows_rows && !Contains("durable 29"));
+  CHECK_THAT(type("m"), Contains("durable 29"));
+  CHECK_THAT(type("m"), shows_rows);
+  CHECK_THAT(type("/type=Ack\n"), Contains("durable 29"));
+  CHECK_THAT(type("m"), Contains("matches only messages"));
+  CHECK_THAT(press({Code::escape}), shows_rows);
+}
+
+TEST_CASE_METHOD(Screen, "a row on the screen changes in place, and the filter follows it") {
+  bid(1);
+  CHECK_THAT(type("/not answered\n"), Contains("waiting"));
+  run(11s);
+  CHECK_THAT(text(), Contains("no response seen") && !Contains("waiting "));
+  listener.take(answer(1, 1, 29));
+  CHECK_THAT(text(), Contains("No row matches"));
+  CHECK_THAT(press({Code::escape}), Contains("11.0 s"));
+  CHECK(listener.rows().size() == 1);
+}
+
+TEST_CASE_METHOD(Screen, "Enter and f trace the listed bid, and not a later one") {
+  bid(1, "ann", 2, "too low");
+  bid(2, "ben", 25);
+  const std::string keys =
+      GENERATE("kk\n", "kkf", "/bidder=ann\nf", "/ann refused\n\n", "m/bidder=ann\nf", "m/refused\nf");
+  CAPTURE(keys);
+  CHECK_THAT(type(keys), Contains("TRACE of request 21/1") && Contains("response refused (too low)"));
+}
+
+TEST_CASE_METHOD(Screen, "in a batch of several bids, f traces the one that matches the filter") {
+  listener.take(heard(1, batch_of_commands(1, {encoded_bid("ben", 25), encoded_bid("ann", 2)})));
+  CHECK_THAT(type("m/bidder=ann\nf"), Contains("TRACE of request 21/2"));
+}
+
+TEST_CASE_METHOD(Screen, "a row that has outlived its messages says that its trace is gone") {
+  bid(1, "ann", 25);
+  for (int i = 0; i < 50; ++i) {
+    Seen large = heard(2, ack(leader, 29));
+    large.frame.resize(100'000);
+    listener.take(large);
+  }
+  CHECK_THAT(type("\n"), Contains("The trace is gone") && Contains("request: bid 25.00"));
+}
+
+TEST_CASE_METHOD(Screen, "Enter opens the election of its row, which bids do not displace") {
+  for (const std::uint64_t winner : {2U, 3U}) {
+    const wire::Term won = term(winner, winner);
+    listener.take(heard(winner, token_of_three(won), 1));
+    listener.take(heard(winner, order(won, 10 * winner, leader, {view(won)})));
+    listener.take(heard(winner, leader_beat(won, 10 * winner + 1, 10 * winner + 1)));
+  }
+  listener.tick(now + 2s);
+  for (std::uint64_t number = 1; number <= RowList::kMostRows; ++number) bid(number);
+  CHECK(listener.rows().size() == RowList::kMostRows);
+  CHECK_THAT(type("/node=n2\n\n"), Contains("won by n3"));
+  press({Code::escape});
+  CHECK_THAT(type("kk\n"), Contains("won by n2"));
+}
+
+TEST_CASE_METHOD(Screen, "a low screen keeps the diagnosis and the requests, and adds tables where they fit") {
+  run(4s);
+  for (std::uint64_t number = 1; number <= 7; ++number) bid(number, "bidder" + std::to_string(number), 25);
+  size = {80, 10};
+  CHECK_THAT(text(), Contains("OK: no faults") && Contains("bidder1") && Contains("bidder7") && !Contains("LEADER"));
+  size = {80, 17};
+  CHECK_THAT(text(), Contains("bidder1") && Contains("LEADER") && !Contains("RECEIVES FROM"));
+  size = {80, 23};
+  CHECK_THAT(text(), Contains("bidder1") && Contains("LEADER") && Contains("RECEIVES FROM"));
+}
+
+TEST_CASE_METHOD(Screen, "a row fits any width, and keeps its bid and its result") {
+  names.learn_group(kLot, std::string(60, 'g'));
+  bid(1, std::string(60, 'b'), 25, "below increment");
+  for (size = {40, 10}; size.columns < 220; size.columns += 5) {
+    const std::string row = draw().frame.lines.at(2).text();
+    CHECK(screen::width_of(row) <= size.columns);
+    CHECK_THAT(row, Contains("bid 25.00") && Contains("refused"));
+  }
 }
 
 }  // namespace gavel::sniffer::screen_test

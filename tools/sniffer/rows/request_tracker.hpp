@@ -1,0 +1,52 @@
+// Joins the calls, the batch and the response of each client request into one row. A call has no body, so names and
+// amounts come from the batch. A forwarded request's batch can arrive before its call or after its response.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <tuple>
+
+#include "tools/sniffer/message/names.hpp"
+#include "tools/sniffer/rows/row.hpp"
+
+namespace gavel::sniffer {
+
+class RequestTracker {
+ public:
+  /// At most this many rows wait. As many others are remembered for a late batch, retry or response.
+  static constexpr std::size_t kCapacity = 16384;
+
+  /// `names` outlives this.
+  RequestTracker(const Names& names, RowConsumer consumer) : names_(names), consumer_(std::move(consumer)) {}
+
+  void take(const Seen& seen);
+  void tick(WallTime now);
+
+ private:
+  /// Session IDs repeat across groups, and a web server has one client ID for all its visitors.
+  using CommandKey = std::tuple<GroupId, SessionId, RequestNumber>;
+
+  void on_call(const Seen& seen, const wire::TappedClient& call);
+  void on_response(const Seen& seen, const wire::TappedClient& response);
+  void on_command(const Seen& seen, wire::Request& command);
+  void on_mark(GroupId group);
+  SharedRow command_row(const CommandKey& key, WallTime now);
+  SharedRow read_row(const Seen& seen, const wire::TappedClient& call) const;
+  void start_waiting(const SharedRow& row, const Seen& seen);
+  void stop_waiting(const SharedRow& row, RequestRow::State state);
+  void remember(const SharedRow& row);
+  void forget_calls(RequestRow& row, std::size_t keep = 0);
+
+  const Names& names_;
+  RowConsumer consumer_;
+  std::map<std::uint64_t, SharedRow> waiting_;  ///< By their serial numbers.
+  std::deque<SharedRow> remembered_;
+  // These two index only rows that are waiting or remembered.
+  std::map<CommandKey, SharedRow> commands_;
+  std::map<std::pair<ClientId, std::uint64_t>, SharedRow> calls_;
+  std::uint64_t serial_ = 0;
+  bool tap_names_requests_ = false;
+  WallTime checked_at_;
+};
+
+}  // namespace gavel::sniffer

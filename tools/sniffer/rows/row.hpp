@@ -1,0 +1,83 @@
+// One row of the list of requests. It has only what the bus has shown so far, and changes as more messages arrive.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "tools/sniffer/message/seen.hpp"
+
+namespace gavel::sniffer {
+
+/// A row stops waiting after this long without a retry.
+inline constexpr Duration kRowPatience = 10s;
+
+/// The part of a command that rows show and filters match. Its size is bounded.
+struct CommandSummary {
+  std::string who = {};
+  std::string text = {};
+  std::string bidder = {};
+  std::vector<std::string> lots = {};
+};
+
+struct MemberChange {
+  std::string_view verb = {};
+  std::vector<Uid> nodes = {};
+};
+
+struct RequestRow {
+  enum class Kind : std::uint8_t { command, read, session, election, members };
+  enum class State : std::uint8_t { waiting, settled, timed_out };
+  /// The number of the row's first message, and a number that separates the rows of one message.
+  using Place = std::pair<std::uint64_t, std::uint64_t>;
+
+  Kind kind = Kind::command;
+  State state = State::waiting;
+  Place place = {};
+  WallTime at = {};
+  WallTime last_at = {};  ///< The time of its latest call, response or commit.
+  std::optional<Duration> took = {};
+  GroupId group = {};
+  Slot index = {};
+  bool is_consumed = false;  ///< The consumer sets this when it has stored or printed the row.
+
+  // A client's request.
+  ClientId client = {};
+  Uid via = {};
+  SessionId session = {};
+  RequestNumber number = {};
+  std::uint64_t type = 0;  ///< The kind of the request's message, or 0 if it is unknown.
+  std::uint64_t attempts = 0;
+  std::vector<std::uint64_t> call_ids = {};       ///< The latest attempts that can still get a response.
+  std::optional<wire::AnswerStatus> status = {};  ///< Nothing while the latest attempt has no response.
+  std::string refusal = {};
+  bool has_verdict = false;  ///< The tap would report a refusal by this service.
+  bool is_slow = false;      ///< It has waited for a second.
+  /// Under load, most rows are never displayed. A short command is therefore summarized on first use.
+  Bytes command = {};
+  mutable std::unique_ptr<const CommandSummary> summary = {};
+
+  // An election or a change of members.
+  wire::Term term = {};
+  Uid previous_leader = {};
+  std::vector<MemberChange> changes = {};
+
+  bool is_group_event() const { return kind == Kind::election || kind == Kind::members; }
+};
+
+using SharedRow = std::shared_ptr<RequestRow>;
+/// Receives a row when it begins, and after each change.
+using RowConsumer = std::function<void(const SharedRow&)>;
+
+/// Whether the row appears only on request: a read, a new session or room presence that has not waited for a second.
+bool is_routine(const RequestRow& row);
+/// Below feature level 4 the tap names no request, so a command counts until its batch shows otherwise.
+bool is_bid(const RequestRow& row);
+/// The nodes that the row names.
+std::vector<Uid> nodes_in(const RequestRow& row);
+
+}  // namespace gavel::sniffer

@@ -1,0 +1,214 @@
+#include "tools/sniffer/rows/row_text.hpp"
+
+#include <algorithm>
+
+#include "client/screen/frame.hpp"
+#include "common/base/print.hpp"
+#include "common/requests/row.hpp"
+#include "common/wire/kind_ranges.hpp"
+#include "common/wire/sale/messages.hpp"
+#include "common/wire/services/auction.hpp"
+#include "common/wire/services/chat.hpp"
+#include "common/wire/services/likes.hpp"
+#include "tools/sniffer/diagnosis/diagnosis.hpp"
+#include "tools/sniffer/message/body_json.hpp"
+#include "tools/sniffer/message/contents.hpp"
+#include "tools/sniffer/message/words.hpp"
+#include "tools/sniffer/view/lines.hpp"
+
+namespace gavel::sniffer {
+namespace {
+
+constexpr std::size_t kLongestRowText = 200;
+constexpr std::size_t kMostLotsInRow = 100;
+
+std::string clipped_for_row(const std::string& text) {
+  if (text.size() <= kLongestRowText) return text;
+  return screen::displayable(text.substr(0, kLongestRowText)) + "…";
+}
+
+/// Empty if the field is private or absent.
+std::string public_text(const cli::Row& fields, const char* name) {
+  const auto found = fields.find(name);
+  const std::string text = found == fields.end() ? "" : cli::cell(*found);
+  return text == kPrivate ? "" : text;
+}
+
+/// A row's own wording for a common request. It leaves out what `fields` lacks. Empty for other requests.
+std::string row_phrase(std::uint64_t type, const cli::Row& fields) {
+  const auto part = [&fields](const char* before, const char* name, const char* after = "") {
+    const std::string text = public_text(fields, name);
+    return text.empty() ? text : before + text + after;
+  };
+  switch (type) {
+    case auction::Bid::kKind: {
+      const std::string amount = part(" ", "amount");
+      return "bid" + amount.substr(0, amount.rfind(' '));
+    }
+    case sale::Bid::kKind:
+      return "bid" + part(" on lot ", "lot");
+    case auction::Join::kKind:
+      return "join the auction";
+    case auction::Leave::kKind:
+      return "leave the auction";
+    case chat::Say::kKind:
+      return "chat" + part(" \"", "text", "\"") + part(" in ", "room");
+    case chat::Enter::kKind:
+      return "enter room" + part(" ", "room");
+    case chat::Leave::kKind:
+      return "leave room" + part(" ", "room");
+    case chat::Stay::kKind:
+      return "stay in room" + part(" ", "room");
+    case likes::Like::kKind:
+      return "like" + part(" ", "thing") + (public_text(fields, "count") == "1" ? "" : part(" x", "count"));
+    default:
+      return {};
+  }
+}
+
+std::string member_changes_text(const RequestRow& row, const Names& names) {
+  std::vector<std::string> clauses;
+  for (const MemberChange& change : row.changes) {
+    std::vector<std::string> nodes;
+    for (const Uid node : change.nodes) nodes.push_back(names.node(node));
+    std::ranges::sort(nodes, cli::counts_before);
+    clauses.push_back(std::string(change.verb).append(" ").append(cli::joined(nodes, " ")));
+  }
+  return cli::joined(clauses);
+}
+
+std::string request_cell(const RequestRow& row, const Names& names) {
+  if (row.kind == RequestRow::Kind::members) return member_changes_text(row, names);
+  if (row.kind == RequestRow::Kind::session) return "open a session";
+  if (row.kind == RequestRow::Kind::election) {
+    if (!row.previous_leader) return "becomes leader";
+    return row.previous_leader == row.term.uid ? "stays leader" : "replaces " + names.node(row.previous_leader);
+  }
+  if (const std::string& text = summary_of(row, names).text; !text.empty()) return text;
+  if (std::string phrase = row_phrase(row.type, {}); !phrase.empty()) return phrase;
+  const Schema* schema = schema_of_kind(row.type);
+  if (schema == nullptr) return row.kind == RequestRow::Kind::command ? "command" : "request";
+  return (requests::row_of(row.type).mode == requests::Mode::query ? "read " : "") + std::string(schema->short_name());
+}
+
+std::string result_cell(const RequestRow& row) {
+  if (row.state == RequestRow::State::waiting) return "waiting";
+  if (row.kind == RequestRow::Kind::election) return "elected";
+  if (row.kind == RequestRow::Kind::members)
+    return row.state == RequestRow::State::settled ? "committed" : "no commit seen";
+  if (!row.status) return "no response seen";
+  switch (*row.status) {
+    case wire::AnswerStatus::ok:
+      break;
+    case wire::AnswerStatus::busy:
+      return "busy";
+    case wire::AnswerStatus::unknown_group:
+      return "unknown group";
+    case wire::AnswerStatus::lost:
+      return "outcome unknown";
+    case wire::AnswerStatus::expired:
+    case wire::AnswerStatus::stale:
+      return "session expired";
+    case wire::AnswerStatus::malformed:
+      return "refused (malformed)";
+    case wire::AnswerStatus::forbidden:
+      return "refused (forbidden)";
+    case wire::AnswerStatus::needs_log_in:
+      return "refused (no login)";
+  }
+  if (!row.refusal.empty()) return "refused (" + cli::harmless(row.refusal) + ")";
+  return row.has_verdict ? "accepted" : "answered";
+}
+
+std::string took_cell(Duration took) {
+  if (took < 1ms) return "<1 ms";
+  if (took < 1s) return std::to_string(took / 1ms) + " ms";
+  return std::to_string(took / 1s) + "." + std::to_string(took / 100ms % 10) + " s";
+}
+
+}  // namespace
+
+CommandSummary summarize_command(const Bytes& command, const Names& names) {
+  const cli::Row fields = fields_as_json(command, names);
+  if (fields.is_null()) return {};
+  const std::uint64_t type = schema_claimed_by(command)->kind;
+  const std::string phrase = row_phrase(type, fields);
+  CommandSummary summary{.text = clipped_for_row(phrase.empty() ? words_for_message(command, names) : phrase),
+                         .bidder = clipped_for_row(public_text(fields, "bidder"))};
+  if (const auto speaker = fields.find("who"); speaker != fields.end())
+    summary.who = clipped_for_row(public_text(*speaker, "name"));
+  else if (type == auction::Join::kKind || type == auction::Leave::kKind)
+    summary.who = clipped_for_row(public_text(fields, "name"));
+  else
+    summary.who = type == sale::Bid::kKind && summary.bidder.empty() ? "(floor)" : summary.bidder;
+  if (fields.contains("lot") || fields.contains("lots"))
+    for (const Bytes& lot : lots_in(command))
+      if (summary.lots.size() < kMostLotsInRow) summary.lots.push_back(clipped_for_row(lot));
+  return summary;
+}
+
+const CommandSummary& summary_of(const RequestRow& row, const Names& names) {
+  static const CommandSummary kUnknown;
+  if (!row.summary && !row.command.empty())
+    row.summary = std::make_unique<CommandSummary>(summarize_command(row.command, names));
+  return row.summary ? *row.summary : kUnknown;
+}
+
+RowCells row_headings() { return {"TIME", "WHO", "REQUEST", "GROUP", "VIA", "INDEX", "RESULT", "TOOK"}; }
+
+RowCells cells_of(const RequestRow& row, const Names& names) {
+  return {shown_second(row.at),
+          row.is_group_event() ? names.node(row.term.uid) : summary_of(row, names).who,
+          request_cell(row, names),
+          names.group(row.group),
+          row.via ? names.node(row.via) : "",
+          row.index ? std::to_string(row.index.value) : "",
+          result_cell(row),
+          row.took ? took_cell(*row.took) : ""};
+}
+
+cli::Ink ink_of_cell(const RequestRow& row, std::size_t column) {
+  if (column == row_column::time || is_routine(row)) return cli::Ink::faint;
+  if (row.kind == RequestRow::Kind::election) return cli::Ink::strong;
+  if (column != row_column::result) return cli::Ink::plain;
+  if (row.state != RequestRow::State::settled) return cli::Ink::warning;
+  if (row.is_group_event()) return cli::Ink::plain;
+  if (row.status != wire::AnswerStatus::ok || !row.refusal.empty()) return cli::Ink::bad;
+  return row.has_verdict ? cli::Ink::good : cli::Ink::plain;
+}
+
+std::string searchable_text(const RequestRow& row, const Names& names) {
+  const RowCells cells = cells_of(row, names);
+  std::string text;
+  for (std::size_t column = row_column::who; column <= row_column::result; ++column)
+    if (!cells[column].empty()) text.append(text.empty() ? "" : " ").append(cells[column]);
+  return text;
+}
+
+cli::Row row_as_json(const RequestRow& row, const Names& names) {
+  constexpr std::array kKindNames{"command", "read", "session", "election", "members"};
+  const auto text = [](const std::string& value) { return value.empty() ? cli::Row() : cli::Row(value); };
+  const auto number = [](std::uint64_t value) { return value == 0 ? cli::Row() : cli::Row(value); };
+  const RowCells cells = cells_of(row, names);
+  const Schema* schema = schema_of_kind(row.type);
+  cli::Row json;
+  json["time"] = shown_moment(row.at);
+  json["kind"] = kKindNames.at(static_cast<std::size_t>(row.kind));
+  json["who"] = text(cells[row_column::who]);
+  json["request"] = cells[row_column::request];
+  json["group"] = cells[row_column::group];
+  json["via"] = text(cells[row_column::via]);
+  json["index"] = number(row.index.value);
+  json["result"] = cells[row_column::result];
+  json["took_us"] = row.took ? cli::Row(row.took->count()) : cli::Row();
+  json["type"] =
+      text(schema ? std::string(wire::service_of_kind(row.type)) + "." + std::string(schema->short_name()) : "");
+  json["client"] = text(row.client ? hex(row.client.value) : "");
+  json["session"] = number(row.session.value);
+  json["number"] = number(row.number.value);
+  json["attempts"] = number(row.attempts);
+  json["term"] = text(row.term ? shown_term(row.term, names) : "");
+  return json;
+}
+
+}  // namespace gavel::sniffer

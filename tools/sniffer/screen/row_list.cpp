@@ -1,0 +1,54 @@
+#include "tools/sniffer/screen/row_list.hpp"
+
+#include <algorithm>
+
+namespace gavel::sniffer {
+namespace {
+
+bool row_precedes(const SharedRow& a, const SharedRow& b) { return a->place < b->place; }
+
+}  // namespace
+
+void RowList::update(const SharedRow& row, const Names& names) {
+  if (!std::exchange(row->is_consumed, true)) {
+    auto& kept = row->is_group_event() ? group_events_ : is_routine(*row) ? routine_ : commands_;
+    kept.push_back(row);
+    if (kept.size() > kMostRows) kept.pop_front();
+  }
+  examine(row, names);
+}
+
+void RowList::examine(const SharedRow& row, const Names& names) {
+  const bool is_newest = matches_.empty() || row_precedes(matches_.back(), row);
+  const auto place = is_newest ? matches_.end() : std::lower_bound(matches_.begin(), matches_.end(), row, row_precedes);
+  const bool is_listed = place != matches_.end() && *place == row;
+  if (is_listed == filter_.lists(*row, names, with_routine_)) return;
+  if (is_listed)
+    matches_.erase(place);
+  else
+    matches_.insert(place, row);
+  if (matches_.size() > kMostRows) matches_.pop_front();
+}
+
+void RowList::select(const Filter& filter, bool with_routine) {
+  filter_ = filter;
+  with_routine_ = with_routine;
+  matches_.clear();
+  unexamined_.clear();
+  for (const auto* kept : {&group_events_, &routine_, &commands_}) {
+    const auto added = unexamined_.insert(unexamined_.end(), kept->begin(), kept->end());
+    std::inplace_merge(unexamined_.begin(), added, unexamined_.end(), row_precedes);
+  }
+}
+
+bool RowList::work(const Names& names) {
+  constexpr std::size_t kRowsInSlice = 64;
+  std::size_t done = 0;
+  for (; !unexamined_.empty() && done < kRowsInSlice; ++done) {
+    examine(unexamined_.back(), names);
+    unexamined_.pop_back();
+  }
+  return done > 0;
+}
+
+}  // namespace gavel::sniffer
