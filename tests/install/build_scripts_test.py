@@ -81,6 +81,14 @@ class BuildScripts(unittest.TestCase):
         shown = self.output("sh", "-c", 'make=$(command -v make); PATH=$PWD "$make" -s -C "$0" demo 2>&1', ROOT, code=2)
         self.assertRegex(shown, r"^.*make image && docker compose -f tools/package/cluster/compose.yaml run --rm bid.*\n$")
 
+    def test_a_checkout_with_the_settings_of_windows_keeps_line_endings(self) -> None:
+        self.output("git", "init")
+        shutil.copy(ROOT / ".gitattributes", self.folder)
+        self.write("script", "true\n")
+        self.output("git", "add", ".")
+        self.output("git", "-c", "core.autocrlf=true", "checkout-index", "--prefix=copy/", "script")
+        self.assertEqual((self.folder / "copy/script").read_bytes(), b"true\n")
+
     def test_the_estimate_follows_the_speed_of_the_machine(self) -> None:
         self.assertEqual(progress.estimate(40, 25, 100), "about 2 min left")
         self.assertEqual(progress.estimate(120, 25, 100), "about 6 min left")

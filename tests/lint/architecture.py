@@ -157,7 +157,7 @@ REGISTRATION = ("node/core/services.hpp", "node/core/services.cpp")
 KNOWN_TO_HOSTS = re.compile(r".*/services/(directory\w*|catalogue|kinds|refusals|service|records|text|mistakes)\.hpp$")
 
 TOP_LEVEL = set("CMakeLists.txt CMakePresets.json Makefile README.md LICENSE common node client tools tests "
-                ".ci .gitignore .clang-format .clang-tidy .editorconfig".split())
+                ".ci .gitattributes .gitignore .clang-format .clang-tidy .editorconfig".split())
 MACHINE_PATH = re.compile(r"(?<![\w./])/([w]ork|[r]oot|[h]ome/\w+)/")
 
 # Levels 2 and 3 were released before features had names. "Above 3" is another way to write level 4.
