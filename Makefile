@@ -29,7 +29,8 @@ quick_compiler = $(if $(chosen_cxx),,quick-compiler)
 compiler_quick = $(if $(chosen_cxx),,CXX=$$(command -v clang++ || echo c++))
 
 # $(call configure,PRESET,OPTIONS) and $(call compile,PRESET,OPTIONS)
-configure = $(compiler_$(1)) cmake --preset $(1) $(2) $(if $(WERROR),-D GAVEL_WERROR=$(WERROR)) $(if $(UNITS),-D GAVEL_UNITS=$(UNITS)) >/dev/null
+configure = $(compiler_$(1)) cmake --preset $(1) $(2) $(if $(WERROR),-D GAVEL_WERROR=$(WERROR)) $(if $(UNITS),-D GAVEL_UNITS=$(UNITS)) >/dev/null \
+            || { echo 'If this system lacks what Gavel needs, run "make image". See tools/docs/how-to/install.md.' >&2; exit 1; }
 compile   = $(configure) && $(progress) cmake --build --preset $(1) -j $(JOBS)
 
 # $(call targets,PRESET,TARGETS,OPTIONS) builds in build/PRESET, and links the programs among TARGETS into build/bin.

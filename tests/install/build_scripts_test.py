@@ -89,6 +89,11 @@ class BuildScripts(unittest.TestCase):
         self.output("git", "-c", "core.autocrlf=true", "checkout-index", "--prefix=copy/", "script")
         self.assertEqual((self.folder / "copy/script").read_bytes(), b"true\n")
 
+    def test_a_cmake_that_is_too_old_points_to_the_image(self) -> None:
+        self.write_program("cmake", "exit 1")
+        shown = self.output("sh", "-c", 'PATH=$PWD:$PATH make -s -C "$0" house SKIP_DEPS=1 2>&1', ROOT, code=2)
+        self.assertIn('run "make image"', shown)
+
     def test_the_estimate_follows_the_speed_of_the_machine(self) -> None:
         self.assertEqual(progress.estimate(40, 25, 100), "about 2 min left")
         self.assertEqual(progress.estimate(120, 25, 100), "about 6 min left")

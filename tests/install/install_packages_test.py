@@ -50,6 +50,13 @@ class InstallPackages(unittest.TestCase):
             self.assertEqual(code, 1)
             self.assertIn("apt-get install --no-install-recommends old-name tool-package", output)
 
+    def test_every_failure_points_to_the_image(self) -> None:
+        apt = {"apt-get": '[ $1 = update ] || { echo Unable to locate; exit 100; }', "id": "echo 1000"}
+        for commands, expected in (({}, 1), (apt, 1), (apt | {"id": "echo 0"}, 100), (apt | {"sudo": '"$@"'}, 100),
+                                   (apt | {"apt-get": "exit 100", "id": "echo 0"}, 100), ({"apt-get": "", "id": "echo 0"}, 0)):
+            code, output = self.run_with(commands)
+            self.assertEqual((code, '"make image". See tools/docs/how-to/install.md' in output), (expected, expected != 0), output)
+
 
 if __name__ == "__main__":
     unittest.main()
