@@ -1,7 +1,7 @@
 # The everyday commands. How things are built is in CMakeLists.txt and CMakePresets.json, how a cluster is run on this
 # machine in tools/cluster/.
 
-JOBS    ?= $(shell nproc)
+JOBS    ?= $(shell tools/cmake/default-jobs 1500)
 SEEDS   ?= 1..2000
 MINUTES ?= 10
 RUNS    ?= 2
@@ -28,10 +28,13 @@ chosen_cxx     = $(filter-out default undefined,$(origin CXX))
 quick_compiler = $(if $(chosen_cxx),,quick-compiler)
 compiler_quick = $(if $(chosen_cxx),,CXX=$$(command -v clang++ || echo c++))
 
+# Builds other than the quick one need more memory for each compiler. A JOBS that the user sets applies to all of them.
+compilers = $(if $(filter-out file,$(origin JOBS))$(filter quick,$(1)),$(JOBS),$(shell tools/cmake/default-jobs 2500))
+
 # $(call configure,PRESET,OPTIONS) and $(call compile,PRESET,OPTIONS)
 configure = $(compiler_$(1)) cmake --preset $(1) $(2) $(if $(WERROR),-D GAVEL_WERROR=$(WERROR)) $(if $(UNITS),-D GAVEL_UNITS=$(UNITS)) >/dev/null \
             || { echo 'If this system lacks what Gavel needs, run "make image". See tools/docs/how-to/install.md.' >&2; exit 1; }
-compile   = $(configure) && $(progress) cmake --build --preset $(1) -j $(JOBS)
+compile   = $(configure) && $(progress) cmake --build --preset $(1) -j $(compilers)
 
 # $(call targets,PRESET,TARGETS,OPTIONS) builds in build/PRESET, and links the programs among TARGETS into build/bin.
 # A build starts without the tests. Once a target adds them they stay, because Ninja would otherwise recompile them.
@@ -191,7 +194,7 @@ cluster-tests: deps modules build
 	@$(call ctest,build/release,$$(($(JOBS) + 1))) -L '^cluster$$'
 
 sim-tests: deps build
-	@cmake --build --preset release -j $(JOBS) --target sim-tests
+	@cmake --build --preset release -j $(call compilers,release) --target sim-tests
 	@$(call ctest,build/release) -L '^(sim|toolchain)$$'
 
 # What .ci/run adds to test. None of it needs the optimized build.

@@ -94,6 +94,16 @@ class BuildScripts(unittest.TestCase):
         shown = self.output("sh", "-c", 'PATH=$PWD:$PATH make -s -C "$0" house SKIP_DEPS=1 2>&1', ROOT, code=2)
         self.assertIn('run "make image"', shown)
 
+    def test_memory_limits_the_jobs_unless_the_user_sets_them(self) -> None:
+        self.write_program("nproc", "echo 16")
+        command = ("env", f"PATH={self.folder}:{os.environ['PATH']}", ROOT / "tools/cmake/default-jobs", "2500", "meminfo", "limit")
+        for gigabytes, limit, jobs in ((64, "max", 16), (8, "max", 3), (1, "", 1), (64, "5000000000", 2)):
+            self.write("meminfo", f"MemTotal: {gigabytes << 20} kB\n")
+            self.write("limit", limit)
+            self.assertEqual(int(self.output(*command)), jobs)
+        for target in ("quick", "build"):
+            self.assertIn(" -j 999 ", self.output("env", "JOBS=999", "make", "--dry-run", "-C", ROOT, target))
+
     def test_the_estimate_follows_the_speed_of_the_machine(self) -> None:
         self.assertEqual(progress.estimate(40, 25, 100), "about 2 min left")
         self.assertEqual(progress.estimate(120, 25, 100), "about 6 min left")
