@@ -74,6 +74,9 @@ build: ## build the optimized programs into build/bin/
 quick: deps-tests ## build unoptimized programs into build/bin/, or only some TARGETS (make quick TARGETS="gavel unit_sale")
 	@$(call targets,quick,$(or $(TARGETS),$(shipped)),$(with_tests))
 
+.PHONY: bus test-bus
+bus: house ## build only the node, the client and the sniffer
+
 house: deps-quick
 	@$(call targets,quick,gavel-node gavel gavel-sniff)
 
@@ -178,6 +181,11 @@ bench-peers: deps-programs ## compare Gavel with the systems from deps-peers (AR
 test: test-programs ## run the quick tests: unit, property, trace, architecture, installation
 	@GAVEL_FEWER_CASES=1 $(call ctest,build/quick) -LE '$(slow)' -E $(call listed,slow)
 
+test-bus: ## run only the quick tests of the bus, without npm
+	@$(install) programs $(quick_compiler) test-libraries
+	@$(call targets,quick,bus-tests,$(with_tests))
+	@GAVEL_FEWER_CASES=1 $(call ctest,build/quick) -L '^bus$$' -E $(call listed,slow)
+
 test-programs: deps-tests tests/web/node_modules
 	@$(call targets,quick,quick-tests $(filter-out gavel-bench,$(shipped)),$(with_tests))
 
@@ -217,7 +225,7 @@ release-check: ## run or resume the checks for a release: packages, lintian, the
 
 trials: serve-trials house-trials ## run serve-trials, and the model test of the whole house over SEEDS (default 1..2000: about ten minutes)
 
-house-trials: deps-tests
+house-trials: deps-tests ## run the model test of the whole house over SEEDS
 	@$(call targets,quick,property_house,$(with_tests))
 	@GAVEL_HOUSE_SEEDS=$(SEEDS) build/quick/tests/property_house '[seeds]'
 

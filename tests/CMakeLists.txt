@@ -15,6 +15,12 @@ add_custom_target(sim-tests)
 add_custom_target(quick-tests)
 add_dependencies(quick-tests gavel gavel-node gavel-web gavel-payment gavel-mail gavel-sniff gavel_group)
 
+# `make test-bus` builds and runs only these quick tests, which have the label bus.
+# With large units, all_order replaces the first five programs, and must contain no other.
+set(bus_programs unit_base unit_wire unit_order property_order unit_client all_order unit_store unit_bus unit_sniffer)
+add_custom_target(bus-tests)
+add_dependencies(quick-tests bus-tests)
+
 # `make tsan` builds and runs only the tests of code with threads. In that build, they have the label threads.
 # These are regular expressions for Catch2 programs, for MODULE[.CLASS[.METHOD]] in cluster/, and for files in web/.
 set(threaded_programs "unit_(base|bus|database|documents|files|group|integrity|payment|program|store|web)")
@@ -74,6 +80,9 @@ function(gavel_add_test name)
   if(merged_tests MATCHES " ${name}( |;|$)")
     set_target_properties(${name} PROPERTIES EXCLUDE_FROM_ALL ON)
     return()
+  endif()
+  if(name IN_LIST bus_programs)
+    set(test_LABEL bus)
   endif()
   if(TARGET threads-tests AND name MATCHES "^${threaded_programs}$")
     set(test_LABEL threads)

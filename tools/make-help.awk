@@ -17,11 +17,11 @@ function group(title, targets,    names, count, i, lines) {
 }
 
 END {
-  group("Everyday", "bid sniff kill-leader status down demo test help")
+  group("Everyday", "bid sniff kill-leader status down demo test test-bus help")
   group("Local cluster", "up add restart rolling-restart logs sale shop web")
   group("Faults (name a node with N=2 or NODE=2)", "kill partition slow drop heal")
-  group("Build and install", "serve build quick all install install-lib package image deps clean")
-  group("Checks", "check lint tidy format generate sim chaos field fuzz asan tsan trials serve-trials sniffer-trials check-package check-image release-check")
+  group("Build and install", "serve build quick bus all install install-lib package image deps clean")
+  group("Checks", "check lint tidy format generate sim chaos field fuzz asan tsan trials serve-trials house-trials sniffer-trials check-package check-image release-check")
   group("Benchmarks", "bench bench-limits bench-peers deps-peers")
   group("Other", all)
 }

@@ -3,6 +3,7 @@
 
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
@@ -103,6 +104,13 @@ class BuildScripts(unittest.TestCase):
             self.assertEqual(int(self.output(*command)), jobs)
         for target in ("quick", "build"):
             self.assertIn(" -j 999 ", self.output("env", "JOBS=999", "make", "--dry-run", "-C", ROOT, target))
+
+    def test_the_bus_has_the_same_tests_with_small_and_large_units(self) -> None:
+        bus = re.findall(r"set\(bus_programs ([^)]*)\)", (ROOT / "tests/CMakeLists.txt").read_text())[0].split()
+        merged = dict(re.findall(r'"(all_\w+): (.*)"', (ROOT / "tools/cmake/large_units.cmake").read_text()))
+        self.assertIn("all_order", merged)
+        for program, parts in merged.items():
+            self.assertEqual({part in bus for part in parts.split()}, {program in bus}, program)
 
     def test_the_estimate_follows_the_speed_of_the_machine(self) -> None:
         self.assertEqual(progress.estimate(40, 25, 100), "about 2 min left")
