@@ -47,7 +47,7 @@ help: ## list the targets
 	@awk -f tools/make-help.awk Makefile
 
 deps: ## install the packages for development (tools/packages.txt); other targets install only what they need
-	@$(install) programs $(quick_compiler) documents test-libraries quick-tests long-tests lint model
+	@$(install) programs $(quick_compiler) documents test-libraries quick-tests lab long-tests lint model
 
 deps-programs:
 	@$(install) programs
@@ -112,6 +112,13 @@ web: deps-quick ## serve the web UI of the local cluster at http://127.0.0.1:748
 
 # The node that a target acts on. NODE counts only on the command line, because npm sets it in the environment.
 node = $(or $(if $(filter command line,$(origin NODE)),$(NODE)),$(N))
+
+.PHONY: lab deps-lab
+deps-lab:
+	@$(install) programs $(quick_compiler) lab
+
+lab: deps-lab house ## open the sniffer, the bidding screen and a shell together
+	@$(cluster) lab $(if $(BIDDER),--as '$(BIDDER)')
 
 .PHONY: bid sniff restart add
 

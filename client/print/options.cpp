@@ -10,6 +10,7 @@
 
 #include "client/print/output.hpp"
 #include "client/print/times.hpp"
+#include "common/base/money.hpp"
 #include "common/base/nearest.hpp"
 
 namespace gavel::cli {
@@ -201,6 +202,31 @@ std::vector<std::string> missing_in(const args::Command& command) {
   return missing;
 }
 
+/// Joins the word at `index` with the next one, if they are an amount and its currency.
+bool join_currency(std::vector<std::string>& words, std::size_t index) {
+  const std::string& currency = words[index + 1];
+  const std::string number = words[index].substr(words[index].find('=') + 1);
+  if (currency.empty() || currency.find_first_of("0123456789-., ") != std::string::npos ||
+      !parse_money(number + " " + currency))
+    return false;
+  words[index] += " " + currency;
+  words.erase(words.begin() + static_cast<std::ptrdiff_t>(index) + 1);
+  return true;
+}
+
+/// Accepts 27 EUR without quotes. EUR could also be a title, so it joins the amount only if it would be left over.
+std::optional<args::Stop> parse_with_currencies(args::Command& app, std::vector<std::string> words) {
+  // After --max, the currency would not be left over. It would become the AMOUNT that --max excludes.
+  for (std::size_t index = 1; index + 1 < words.size(); ++index)
+    if (words[index - 1] == "--max" || words[index].starts_with("--max=")) join_currency(words, index);
+  auto stop = app.parse(words);
+  if (!stop || stop->reason != args::Stop::Reason::extra) return stop;
+  std::vector<std::string> currencies;
+  for (std::size_t index = 0; index + 1 < words.size(); ++index)
+    if (std::string next = words[index + 1]; join_currency(words, index)) currencies.push_back(std::move(next));
+  return currencies == app.remaining() ? app.parse(std::move(words)) : stop;
+}
+
 }  // namespace
 
 std::string unknown_command(const args::Command& parent, const std::string& word) {
@@ -230,7 +256,7 @@ std::string what_is_wrong(const args::Command& app, const args::Stop& stop) {
 }
 
 Exit parse(args::Command& app, std::vector<std::string> words) {
-  const auto stop = app.parse(std::move(words));
+  const auto stop = parse_with_currencies(app, std::move(words));
   if (!stop || !stop->is_error()) return Exit::ok;
   const std::string command = app.chosen().path();  // empty: in the shell
   const std::string wrong = what_is_wrong(app, *stop);

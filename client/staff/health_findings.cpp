@@ -223,9 +223,9 @@ void Search::look_at_absent(const NodeAnswer& one, const std::string& name) {
     add(Health::degraded, up ? "silent" : "node", code, name, "", text);
   };
   if (one.report)
-    report(finding::kHeartbeatsMissing,
-           "responds to clients, but is marked " + what.substr(std::string_view("is ").size()) +
-               "; if this persists, check the network between it and the leader of the directory group");
+    report(finding::kHeartbeatsMissing, "responds to clients, but is marked " +
+                                            what.substr(std::string_view("is ").size()) +
+                                            "; if this persists, check the network between it and the metadata leader");
   else if (successor_of(sight_, node.uid) != nullptr)
     report(finding::kNodeReplaced, what + "; a node without its data has taken its place. " + advice_for_old_id(node));
   else if (one.lacks_key)

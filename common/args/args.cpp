@@ -38,6 +38,31 @@ string short_number(T number) {
   return text;
 }
 
+/// Prints "N=16 (from 1 to 10000)" where CLI11 prints "UINT:INT in [1 - 10000]=16".
+class PlainTypesFormatter : public CLI::Formatter {
+ public:
+  string make_option_opts(const CLI::Option* option) const override {
+    string text = CLI::Formatter::make_option_opts(option);
+    const string type = option->get_type_name();
+    if (type.empty() || !text.starts_with(" " + type)) return text;
+    const auto [name, range] = name_and_range(type);
+    if (!range.empty()) text.insert(std::min(text.find(" (Env:"), text.size()), " (" + range + ")");
+    return text.replace(1, type.size(), name);
+  }
+
+ private:
+  static std::pair<string, string> name_and_range(const string& type) {
+    string name = type.substr(0, type.find(':'));
+    const string check = type.substr(name.size());
+    if (name == "UINT" || name == "INT" || name == "FLOAT") name = "N";
+    if (check.starts_with(":{")) return {check.substr(1), ""};
+    if (check.starts_with(":from ")) return {name, check.substr(1)};
+    if (check.find(" in [") == string::npos) return {name + check, ""};
+    const auto first = check.find('[') + 1;
+    return {name, "from " + CLI::detail::find_and_replace(check.substr(first, check.find(']') - first), " - ", " to ")};
+  }
+};
+
 }  // namespace
 
 Validator& Validator::description(string_view text) { return shown = text, *this; }
@@ -129,7 +154,9 @@ int Stop::report() const {
 }
 
 Command::Command(string_view description, string_view name)
-    : app_(std::make_shared<CLI::App>(string(description), string(name))) {}
+    : app_(std::make_shared<CLI::App>(string(description), string(name))) {
+  app_->formatter(std::make_shared<PlainTypesFormatter>());
+}
 Command::Command(std::shared_ptr<CLI::App> app, Command* parent) : app_(std::move(app)), parent_(parent) {}
 Command::~Command() = default;
 

@@ -4,6 +4,7 @@
 #include <array>
 #include <charconv>
 #include <optional>
+#include <string>
 #include <utility>
 
 namespace gavel {
@@ -11,14 +12,16 @@ namespace {
 
 /// Takes the unit off the front; seconds if there is none, 0 if it is unknown.
 Duration take_unit(std::string_view& text) {
-  constexpr std::array<std::pair<std::string_view, Duration>, 5> kUnits{
-      {{"ms", 1ms}, {"s", 1s}, {"m", 1min}, {"h", 1h}, {"d", 24h}}};
+  constexpr std::array<std::pair<std::string_view, Duration>, 5> kUnits{{{" ms msec ", 1ms},
+                                                                         {" s sec secs second seconds ", 1s},
+                                                                         {" m min mins minute minutes ", 1min},
+                                                                         {" h hr hrs hour hours ", 1h},
+                                                                         {" d day days ", 24h}}};
   if (text.empty()) return 1s;
-  for (const auto& [name, length] : kUnits) {
-    if (!text.starts_with(name)) continue;
-    text.remove_prefix(name.size());
-    return length;
-  }
+  const std::string name(text.substr(0, text.find_first_not_of("abcdefghijklmnopqrstuvwxyz")));
+  text.remove_prefix(name.size());
+  for (const auto& [names, length] : kUnits)
+    if (names.find(" " + name + " ") != std::string_view::npos) return length;
   return {};
 }
 

@@ -144,8 +144,8 @@ void RingElection::on_home(const wire::Token& token) {
   const bool news = ballot->votes.size() + ballot->way.size() > known;
   if (token.direct && !news && !broken(Mistake::duplicate_votes)) return;  // The response to a repeated request.
   ballot->home = true;
-  core_.say(NoteKind::token_home,
-            "receives its own token back with " + std::to_string(ballot->votes.size()) + " votes");
+  core_.say(NoteKind::token_home, "receives its own token back with " + std::to_string(ballot->votes.size()) +
+                                      (ballot->votes.size() == 1 ? " vote" : " votes"));
   recover(true);
 }
 

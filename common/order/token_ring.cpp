@@ -19,8 +19,8 @@ void TokenRing::send(wire::Token token, Uid to) {
   if (++token.hops > kMaxHops) return;
   token.id = ++next_token_;
   core_.say(token.term.uid == core_.self() ? NoteKind::token_sent : NoteKind::token_passed,
-            "sends the token " + print(token.term) + " with " + std::to_string(token.votes.size()) + " votes to " +
-                print(to));
+            "sends the token " + print(token.term) + " with " + std::to_string(token.votes.size()) +
+                (token.votes.size() == 1 ? " vote to " : " votes to ") + print(to));
   forwards_.push_back({token, to, core_.now.at + core_.timeouts.hop(token.term.round)});
   set_alarm();
   core_.send(to, std::move(token));

@@ -91,7 +91,7 @@ wire::Operated Operations::on(Now now, BytesView /*asker*/, const wire::Transfer
 }
 
 wire::Operated Operations::on(Now now, BytesView /*asker*/, const wire::SyncTime& request, host::NodeEffects& effects) {
-  if (!clock_->synchronize(now.at)) return {request.id, false, "this node is not the leader of the metadata group"};
+  if (!clock_->synchronize(now.at)) return {request.id, false, "this node is not the metadata leader"};
   effects.notes.push_back({{}, {}, "an operator asked to correct the cluster's time to the system clocks"});
   return {request.id, true, {}};
 }

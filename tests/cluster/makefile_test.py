@@ -8,6 +8,7 @@ import unittest
 
 from harness import ROOT
 from local_cluster import LocalCluster
+from processes import Process, stat_of, wait_until
 from tmux import Tmux
 
 
@@ -21,35 +22,72 @@ class MakeTargets(unittest.TestCase):
     def command(self, target: str) -> list[str]:
         """The target skips the build, and uses this test's cluster."""
         return ["env", "MAKEFLAGS=", f"XDG_STATE_HOME={self.directory}", "make", "--silent", "-C", str(ROOT), "--old-file=house",
-                f"cluster=tools/cluster/cluster --dir {self.directory / 'cluster'}", *target.split()]
+                "--old-file=deps-lab", f"cluster=tools/cluster/cluster --dir {self.directory / 'cluster'}", *target.split()]
 
     def make(self, target: str, code: int = 0) -> str:
         done = subprocess.run(self.command(target), capture_output=True, text=True, timeout=90, check=False)
         self.assertEqual(done.returncode, code, done.stderr)
         return done.stdout + done.stderr
 
+    def live_nodes(self) -> list:
+        return LocalCluster.load(self.directory / "cluster").live()
+
     def test_readme(self) -> None:
-        """the README's first bid and failover work as written"""
-        bid, sniff, kill_leader = re.findall(r"(?m)^ *\$ make (.*)", (ROOT / "README.md").read_text())
-        bidding = self.enterContext(Tmux(self.command(bid)))
-        bidding.wait_for("The high bidder is rival-", 90)
-        bidding.type("25\r")
-        bidding.wait_for("accepted: 25.00 EUR")
-        sniffer = self.enterContext(Tmux(self.command(sniff)))
-        sniffer.wait_for("lamp-1")
-        killed, = re.findall(r"killed (n\d), the leader of lamp-1", self.make(kill_leader))
-        bidding.wait_for(r"Failover: n\d replaced")
-        bidding.wait_for(r"(?s)You were outbid by rival-.*\(you\) +25.00 EUR")
-        sniffer.wait_for(f"{killed} .*frozen, down or unreachable")
-        setup, python = re.search(r"\$ (eval .*)\n *\$ (client/python/.*)", (ROOT / "README.md").read_text()).groups()
-        script = setup.replace(" env", f" env --dir {self.directory / 'cluster'}") + " && " + python
-        refused = subprocess.run(script, shell=True, cwd=ROOT, capture_output=True, text=True, timeout=90, check=False)
-        self.assertIn("refused (too low)", refused.stdout, refused.stderr)
-        sniffer.type("/refused auction=lamp-1\r")
-        sniffer.wait_for(r"(?s)filter: refused.*Answer +lamp-1 +refused \(too low\)")
-        for screen in (bidding, sniffer):
+        """the README's lab shows a bid, a failover and a refusal as rows in 80 by 23, without a key in the sniffer"""
+        start, kill_leader, low_bid = re.findall(r"(?m)^   \$ (.*)", (ROOT / "README.md").read_text())
+        self.assertEqual(start, "make lab")
+        lab = self.enterContext(Tmux(self.command("lab BIDDER=ann"), {"GAVEL_CLUSTER": "another"}, rows=23))
+        lab.wait_for(r"rival-\d +bid ", 120)
+        lab.wait_for("The high bidder is rival-")
+        lab.wait_for(rf"(?s)Bid on the left.*{kill_leader}.*{low_bid}.*make restart N=.*A=1,2 B=3,4,5.*make heal.*F9 quit")
+        lab.type("25\r")
+        lab.wait_for(r"ann +bid 25.00 +lamp-1 .* accepted", 60)
+        lab.wait_for("accepted: 25.00 EUR")
+        lab.press("F2")
+        lab.type(kill_leader + "\r")
+        killed, = re.findall(r"killed (n\d)", lab.wait_for(r"killed n\d, the leader of lamp-1", 60))
+        lab.wait_for(rf"n\d +replaces {killed} +lamp-1 .*elected", 60)
+        lab.wait_for(f"{killed} .*frozen, down")
+        lab.type(low_bid + "\r")
+        lab.wait_for(r"python +bid 2.00 +lamp-1 .* refused \(too low\)", 90)
+        lab.type(f"make restart N={killed}\r")
+        lab.wait_for(f"{killed} runs as process", 60)
+        nodes = self.live_nodes()
+        lab.press("F9")
+        self.assertEqual(lab.wait_for_exit(), 0)
+        self.assertEqual([node.alive() for node in nodes], [False] * 5)
+
+    def test_lab_on_a_running_cluster(self) -> None:
+        """the lab follows the mouse and the window's size, and leaves a running cluster to make bid and make sniff"""
+        self.make("up N=3")
+        lab = self.enterContext(Tmux(self.command("lab"), columns=160, rows=50))
+        lab.wait_for("Latest bids", 90)
+        lab.resize(80, 23)
+        lab.wait_for(r"\A(.*\n){21} AMOUNT Enter bid  Tab chat.*\n F2")
+        lab.click(70, 20)
+        lab.type("echo $((6 * 7))nd\r")
+        lab.wait_for("42nd")
+        lab.click(30, 23)
+        lab.wait_for("F4 show all panes")
+        lab.click(77, 23)
+        self.assertEqual(lab.wait_for_exit(), 0)
+        self.assertEqual(len(self.live_nodes()), 3)
+        for target, shown in (("bid", "The high bidder is rival-"), ("sniff", "lamp-1")):
+            screen = self.enterContext(Tmux(self.command(target)))
+            screen.wait_for(shown, 90)
             screen.press("q")
             self.assertEqual(screen.wait_for_exit(), 0)
+
+    def test_lab_in_a_closed_terminal(self) -> None:
+        """closing the terminal stops the lab's cluster and its tmux server"""
+        with Tmux(self.command("lab")) as lab:
+            lab.wait_for("Type tips", 120)
+            lab.press("F2")
+            lab.type("echo server $PPID.\r")
+            server, = map(int, re.findall(r"server (\d+)\.", lab.wait_for(r"server \d+\.")))
+            processes = [Process(server, stat_of(server)[1]), *(node.process for node in self.live_nodes())]
+        wait_until("they have stopped", lambda: not any(process.alive() for process in processes), 60)
+        wait_until("the lab has saved that", lambda: LocalCluster.load(self.directory / "cluster").node(1).process is None, 60)
 
     def test_nodes(self) -> None:
         """make's targets accept N= and NODE=, and their advice works as printed"""
@@ -67,7 +105,8 @@ class MakeTargets(unittest.TestCase):
         self.assertIn("n4 runs", self.make("add"))
 
     def test_help(self) -> None:
-        """make help lists every described target once, with the everyday ones first"""
+        """make help lists every described target once, with the everyday ones first, in 80 columns"""
         listed = re.findall(r"(?m)^  (\S+)", self.make("help"))
-        self.assertEqual(listed[:3], ["bid", "sniff", "kill-leader"])
+        self.assertEqual(listed[:3], ["lab", "bid", "sniff"])
+        self.assertLessEqual(max(map(len, self.make("help").splitlines())), 80)
         self.assertCountEqual(listed, re.findall(r"(?m)^([a-z-]+)[a-z -]*:.*## ", (ROOT / "Makefile").read_text()))

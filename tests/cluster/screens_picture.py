@@ -1,9 +1,8 @@
-"""Takes the README's picture of the bidding screen and the sniffer after a failover.   screens_picture.py FILE.svg"""
+"""Takes the README's picture of the lab after a bid, a failover and a refused bid.   screens_picture.py FILE.svg"""
 
 import html
 import pathlib
 import re
-import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
@@ -11,11 +10,11 @@ from collections.abc import Iterator
 from harness import ROOT
 from tmux import Tmux
 
-COLUMNS, ROWS = 100, 24
+COLUMNS, ROWS = 100, 36
 CELL_WIDTH, CELL_HEIGHT, MARGIN = 8.4, 17, 14
 PAPER, INK, FAINT = "#14191f", "#d8dee6", "#808b98"
 # By their SGR codes.
-BOLD, DIM, REVERSE = 1, 2, 7
+BOLD, DIM, REVERSE, BLUE_PAPER, USUAL_PAPER = 1, 2, 7, 44, 49
 COLOURS = {31: "#ff7b72", 32: "#6fdd8b", 33: "#e8c35a"}
 
 
@@ -27,6 +26,8 @@ def spans(capture: str) -> Iterator[tuple[int, int, str, set[int]]]:
         for codes, text in re.findall(r"\x1b\[([\d;]+)m|([^\x1b]+)", line):
             for code in map(int, re.findall(r"\d+", codes)):
                 style = set() if code == 0 else (style - set(COLOURS) if 30 <= code <= 39 else style) | {code}
+                if code == USUAL_PAPER:
+                    style -= {BLUE_PAPER}
             if text:
                 yield row, column, text, style
             column += len(text)
@@ -37,10 +38,13 @@ def picture(capture: str) -> str:
     for row, column, text, style in spans(capture):
         colour = next((COLOURS[code] for code in style if code in COLOURS), FAINT if DIM in style else INK)
         top = MARGIN + row * CELL_HEIGHT
-        if REVERSE in style:
-            shapes.append(f'<rect x="{MARGIN}" y="{top}" width="{COLUMNS * CELL_WIDTH:g}" height="{CELL_HEIGHT}" fill="#303c4a"/>')
+        if style & {REVERSE, BLUE_PAPER}:
+            # The capture omits the spaces at the end of a row.
+            cells = len(text) if "│" in capture.splitlines()[row] else COLUMNS - column
+            shapes.append(f'<rect x="{MARGIN + column * CELL_WIDTH:g}" y="{top}" width="{cells * CELL_WIDTH:g}" height="{CELL_HEIGHT}" '
+                          f'fill="{"#303c4a" if REVERSE in style else "#1f4f8f"}"/>')
         weight = ' font-weight="bold"' if BOLD in style else ""
-        for words in re.finditer(r"\S+( \S+)*", text):
+        for words in re.finditer(r"│|[^\s│]+( [^\s│]+)*", text):
             shapes.append(f'<text x="{MARGIN + (column + words.start()) * CELL_WIDTH:g}" y="{top + 13}" fill="{colour}"{weight} '
                           f'textLength="{len(words[0]) * CELL_WIDTH:g}">{html.escape(words[0])}</text>')
     width, height = COLUMNS * CELL_WIDTH + 2 * MARGIN, len(capture.splitlines()) * CELL_HEIGHT + 2 * MARGIN
@@ -52,18 +56,21 @@ def picture(capture: str) -> str:
 def capture_screens(directory: str) -> str:
     tool = [str(ROOT / "tools/cluster/cluster"), "--dir", f"{directory}/cluster"]
     environment = {"XDG_STATE_HOME": directory, "NO_COLOR": ""}
-    try:
-        with Tmux([*tool, "bid", "--as", "ann"], environment, COLUMNS, ROWS - 4) as bidding:
-            bidding.wait_for("rival-1", 90)
-            with Tmux([*tool, "sniff"], environment, COLUMNS, ROWS) as sniffer:
-                bidding.wait_for("3 likes", 60)
-                subprocess.run([*tool, "kill-leader"], check=True)
-                sniffer.wait_for("frozen, down or unreachable")
-                bidding.type("25\r")
-                bidding.wait_for(r"(?s)\(you\).*Failover.*accepted")
-                return f"$ make bid\n{bidding.text(styles=True)}\x1b[0m\n$ make sniff\n{sniffer.text(styles=True)}"
-    finally:
-        subprocess.run([*tool, "down"], check=False)
+    with Tmux([*tool, "lab", "--as", "ann"], environment, COLUMNS, ROWS) as lab:
+        lab.wait_for("3 likes", 120)
+        lab.type("25\r")
+        lab.wait_for("accepted: 25.00")
+        lab.press("F2")
+        lab.type("make kill-leader\r")
+        lab.wait_for(r"killed n\d.*\n.*\$")
+        lab.type("client/python/bid.py lamp-1 2\r")
+        lab.wait_for("Failover")
+        lab.wait_for("frozen, down")
+        lab.wait_for(r"(?s)ann +bid 25.00.*replaces.*python +bid 2.00[^\n]*refused.*the minimum bid")
+        capture = lab.text(styles=True)
+        lab.press("F9")
+        lab.wait_for_exit()
+    return capture
 
 
 if __name__ == "__main__":

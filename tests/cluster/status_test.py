@@ -9,6 +9,7 @@ import threading
 from faults import inject
 from harness import DIRECTORY, ClusterTest
 from processes import plain_environment, wait_until
+from tmux import Tmux
 from zmtp import Gateway
 
 
@@ -57,6 +58,7 @@ class Status(ClusterTest):
         self.kill(dead[0])
         wait_until("that one is found, and nothing else", lambda: (h := self.health())[0] == 1 and
                    {f["node"] for f in h[1]["findings"]} == {dead[0].name}, 15)
+        self.check_small_terminals()
         self.kill(dead[1])
         _, told = wait_until("the majority is missed", lambda: (h := self.health())[0] == 5 and h, 15)
         self.assertIn(auction, {f["group"] for f in told["findings"] if f["health"] == "broken"})
@@ -64,6 +66,17 @@ class Status(ClusterTest):
             self.cluster.launch(node)
         code, told = self.health("--wait", "30s")
         self.assertEqual((code, told["findings"]), (0, []))
+
+    def check_small_terminals(self):
+        """While a node is down, status wraps no row and ends with its verdict. A pipe gets every column."""
+        for columns in (80, 33):
+            with Tmux(self.client.command("status"), columns=columns, rows=200) as terminal:
+                terminal.wait_for_exit()
+                shown = terminal.text()
+                terminal.resize(200, 200)  # This would rejoin a row that the terminal has wrapped.
+                self.assertEqual(terminal.text().strip(), shown.strip())
+            self.assertRegex(" ".join(shown.split()), r"NODE STATE ROLE .*\[node_down\] .*nodes up, .* findings? \[exit code 0\]$")
+        self.assertRegex(self.client.run("status")[1], r"\A.*nodes up(?s:.*)UPTIME +ENDPOINT +ALARMS(?s:.*)FIRST +LAST")
 
     def assert_told_at_once(self, auction):
         """Nobody has tried to bid since it came to a standstill."""

@@ -51,6 +51,11 @@ class Tmux:
         """Pastes as a terminal does: between markers, if the program has asked for them."""
         self._tmux("set-buffer", "--", text, ";", "paste-buffer", "-p")
 
+    def click(self, column: int, row: int) -> None:
+        """Sends a click as a terminal reports it. Columns and rows count from 1."""
+        self.type(f"\x1b[<0;{column};{row}M\x1b[<0;{column};{row}m")
+        time.sleep(0.5)  # The next click must not make this a double click.
+
     def resize(self, columns: int, rows: int) -> None:
         self._tmux("resize-window", "-x", str(columns), "-y", str(rows))
 

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "client/cli/bid_screen/drawing.hpp"
+#include "client/cli/bid_screen/outcome.hpp"
 #include "client/screen/key_decoder.hpp"
 
 namespace gavel::cli::bid_screen {
@@ -143,7 +144,7 @@ TEST_CASE_METHOD(Keyboard, "the bidding screen keeps the price and the input vis
   state.snapshot.details.bids.assign(50, {{}, std::string(64, 'x'), "92233720368547758.07 EUR"});
   state.snapshot.details.chat.assign(50, "eve: \x1b[2J" + std::string(500, 'y'));
   type(std::string(300, '1') + "9");
-  for (const screen::Size size : {screen::Size{50, 16}, {80, 24}, {201, 70}}) {
+  for (const screen::Size size : {screen::Size{44, 11}, {46, 30}, {120, 11}, {50, 16}, {80, 24}, {201, 70}}) {
     const screen::Frame frame = draw(state, size, {});
     CHECK(frame.lines.size() == size.rows);
     CHECK_THAT(frame.text(), Contains("25.00 EUR") && Contains("1m30s left") && Contains("119\n") && !Contains("\x1b"));
@@ -264,6 +265,38 @@ TEST_CASE_METHOD(Keyboard, "a question names its bid, even under long terms and 
   state.set_progress({.pending = true, .question = "terms" + std::string(90, '\n') + "accept these terms?"});
   CHECK_THAT(shown(), Contains("a maximum bid of 1200.50 EUR on winter/12."));
   CHECK(draw(state, {50, 16}, {}).lines.size() == 16);
+  state.snapshot.login_problem = std::string(200, 'x');
+  CHECK(draw(state, {44, 11}, {}).lines.size() == 11);
+  CHECK_THAT(draw(state, {44, 11}, {}).text(), Contains("terms") && Contains("1200.50 EUR") && Contains("read more"));
+}
+
+TEST_CASE_METHOD(Keyboard, "a compact bidding screen shows the bids, the chat, the help and a search in turn") {
+  const auto compact = [this] { return draw(state, {44, 11}, {}).text(); };
+  state.snapshot.details = {state.snapshot.listings->front(), "25.00 EUR"};
+  state.snapshot.details.bids.assign(1, {{}, "ben", "24.00 EUR"});
+  state.snapshot.details.chat.assign(1, "eve: hello");
+  CHECK_THAT(compact(), Contains("lot-2 (1 of 2)") && Contains("ben") && !Contains("hello"));
+  send("\t");
+  CHECK_THAT(compact(), Contains("eve: hello"));
+  state.progress.result = {std::string(900, 'x')};
+  CHECK_THAT(compact(), Contains("25.00 EUR") && Contains("1m30s left") && Contains("x…"));
+  send("\t?");
+  CHECK_THAT(compact(), Contains("Every bid is binding"));
+  send("/");
+  CHECK_THAT(compact(), Contains("lot-10"));
+}
+
+TEST_CASE("the bidding screen says that no bid was placed only if that is certain") {
+  const Request bid{Request::Kind::bid, "lamp", "70"};
+  for (const Exit code : {Exit::usage, Exit::rejected, Exit::not_found, Exit::no_quorum, Exit::not_authorised})
+    CHECK(failed_bid(bid, {code, "why"}, true).text == "no bid was placed (70 on lamp): why");
+  for (const Exit code : {Exit::unknown, Exit::internal, Exit::interrupted}) {
+    CHECK(failed_bid(bid, {code, "why"}, true).text == "outcome unknown (70 on lamp): why");
+    CHECK(failed_bid(bid, {code, "outcome unknown: why"}, false).text == "no bid was placed (70 on lamp): why");
+  }
+  CHECK(failed_bid(bid, {Exit::rejected, "no bid was placed"}, true).text == "no bid was placed (70 on lamp)");
+  CHECK(placed_bid({Request::Kind::maximum_bid, "winter/1", "70"}, "outbid immediately").text ==
+        "bid placed (max 70 on winter/1): outbid immediately");
 }
 
 }  // namespace

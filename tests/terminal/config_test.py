@@ -96,10 +96,15 @@ class Configuration(unittest.TestCase):
 
     def test_durations_take_units_in_flags_environment_and_file(self):
         settings = self.check('hold-down = "1m30s"\nreplace-after = "2500ms"\n', "--heartbeat", "2s", "--retain-closed=2h",
-                              "--fault-sync-delay", "0.5s", GAVEL_SUSPECT="6s")
+                              "--fault-sync-delay", "0.5s", GAVEL_SUSPECT="6s", GAVEL_SCRUB_INTERVAL="10min")
         for key, value in (("heartbeat", "2000"), ("suspect", "6000"), ("hold-down", "90000"), ("replace-after", "2.5"),
-                           ("retain-closed", "7200"), ("fault-sync-delay", "500")):
+                           ("retain-closed", "7200"), ("fault-sync-delay", "500"), ("scrub-interval", "600")):
             self.assertEqual(settings[key][0], value, key)
+
+    def test_the_help_gives_ranges_in_plain_words(self):
+        shown = self.run_node("--help").stdout
+        self.assertRegex(shown, r"--priority N +\(from 0 to 65535\)")
+        self.assertNotRegex(shown, "UINT|TEXT:|DURATION:")
 
     def test_the_failure_domain_comes_from_a_flag_the_environment_or_the_file(self):
         text = 'failure-domain = "paris"\nround-trip = "0.2s"\n'

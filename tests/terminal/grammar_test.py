@@ -124,6 +124,9 @@ class Grammar(unittest.TestCase):
         for typed, meant in (("stauts", "mean status?"), ("nodes", "mean cluster nodes?"), ("sale imprt", "mean import?"),
                              ("help stauts", "mean status?"), ("watch --folow", "mean --follow?"),
                              ("bid 30 lot-7", "gavel bid lot-7 30"), ("bid 30 winter/1", "gavel bid winter/1 30"),
+                             ("bid lot-7 1 000", "not expected: 000"), ("bid lot-7 30 all", "not expected: all"),
+                             ("bid 30 lot-7 --as ann", "gavel bid lot-7 30 --as ann\n"),
+                             ("bid lot-7 30 USD --currency EUR", "the amount is in USD"),
                              ("shop show lot-7", "gavel auction show lot-7"), ("shop cart add winter/1", "gavel lot show winter/1"),
                              ("sale end winter/1 --reason x", "gavel lot end winter/1")):
             run = gavel(*typed.split())

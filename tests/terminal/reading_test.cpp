@@ -22,6 +22,8 @@ TEST_CASE("terminal: durations are read in hours, minutes, seconds and milliseco
     CHECK(parse_duration(unclear).error().message.find("no unit") != std::string::npos);
   CHECK(*parse_duration("0.25s") == 250ms);
   CHECK(*parse_duration("1d12h") == 36h);
+  CHECK(*parse_duration("10min") == 10min);
+  CHECK(*parse_duration("2days1hour30sec") == 49h + 30s);
 }
 
 TEST_CASE("terminal: a timeout is in seconds, or as long as any length of time") {
@@ -38,8 +40,8 @@ TEST_CASE("terminal: a timeout is in seconds, or as long as any length of time")
 }
 
 TEST_CASE("terminal: what is no duration is refused with examples of what is") {
-  for (const char* wrong :
-       {"", "s", "-5s", "5 s", "5x", "99999999999999s", "5s!", "1.h", ".5h", "1.5.5h", "999999999d999999999d"}) {
+  for (const char* wrong : {"", "s", "-5s", "5 s", "5x", "5mi", "1month", "99999999999999s", "5s!", "1.h", ".5h",
+                            "1.5.5h", "999999999d999999999d"}) {
     INFO(wrong);
     REQUIRE_FALSE(parse_duration(wrong));
     CHECK(parse_duration(wrong).error().message.find("60s") != std::string::npos);

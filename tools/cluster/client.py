@@ -69,9 +69,10 @@ class Client:
     def auctions(self):
         return self.ask("auctions")
 
-    def running_auction(self):
+    def running_auction(self, preferred=None):
         """The id of an auction that runs, or None."""
-        return next((row["id"] for row in self.auctions() if row["state"] == "running"), None)
+        running = [row["id"] for row in self.auctions() if row["state"] == "running"]
+        return preferred if preferred in running else next(iter(running), None)
 
     def result(self, auction):
         """{"winner", "price", "bids", ...}, or None before the close."""

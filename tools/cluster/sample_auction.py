@@ -1,4 +1,4 @@
-"""The sample auction of `make bid`, and the simulated rivals who bid in it."""
+"""The sample auction of `make bid` and `make lab`, and the simulated rivals who bid in it."""
 
 import contextlib
 import itertools
@@ -21,7 +21,7 @@ def anonymous_client(cluster: LocalCluster) -> Client:
     return cluster.client(prefix=["env", f"XDG_STATE_HOME={cluster.directory / 'rivals'}"])
 
 
-def find_or_start(cluster: LocalCluster) -> str:
+def find_or_start(cluster: LocalCluster, seconds: int = SECONDS) -> str:
     """Returns the ID of the running sample auction."""
     client = anonymous_client(cluster)
     sellers = {item["id"]: item["seller"] for item in client.ask("auction", "item", "list")}
@@ -30,7 +30,7 @@ def find_or_start(cluster: LocalCluster) -> str:
             return str(auction["id"])
     item = next(name for number in itertools.count(1) if (name := f"lamp-{number}") not in sellers)
     client.add_item("A brass desk lamp", "5.00", "0.50", "--id", item, "--as", SELLER)
-    return str(client.start_auction(item, SECONDS, "--as", SELLER)["id"])
+    return str(client.start_auction(item, seconds, "--as", SELLER)["id"])
 
 
 def compete(client: Client, auction: str, stop: threading.Event) -> None:

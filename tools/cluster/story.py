@@ -8,7 +8,7 @@ import re
 import time
 
 TERM = re.compile(r"\b\d+\.n\d+\b")
-TOKEN = re.compile(r"the token (\d+\.n\d+)(?: with (\d+) votes to (n\d+))?")
+TOKEN = re.compile(r"the token (\d+\.n\d+)(?: with (\d+) votes? to (n\d+))?")
 
 
 def seconds_of(text):
@@ -94,7 +94,7 @@ class Election:
 
     def votes(self):
         home = [n for n in self.notes if n["kind"] == "token_home" and n["node"] == (self.won or {}).get("node")]
-        match = re.search(r"with (\d+) votes", home[-1]["text"]) if home else None
+        match = re.search(r"with (\d+) votes?", home[-1]["text"]) if home else None
         return int(match[1]) if match else None
 
     def restored_from(self):

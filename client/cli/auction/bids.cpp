@@ -1,4 +1,7 @@
 // bid, join, leave, watch.
+#include <algorithm>
+#include <cctype>
+
 #include "client/cli/commands.hpp"
 #include "client/cli/sale/lots.hpp"
 #include "client/cli/terminal/question.hpp"
@@ -29,15 +32,28 @@ void confirm_bid(Context& context, const directory::Auction& auction, const std:
     fail_with(Exit::rejected, "no bid was placed");
 }
 
+/// " --as 'Ann Lee'", to append to a suggested command. Empty without a value.
+std::string repeated_option(const std::string& name, const std::string& value) {
+  if (value.empty()) return {};
+  const bool is_plain =
+      std::ranges::all_of(value, [](unsigned char letter) { return std::isalnum(letter) != 0 || letter == '-'; });
+  std::string word;
+  for (const char letter : harmless(value)) word += letter == '\'' ? std::string("'\\''") : std::string(1, letter);
+  return " " + name + " " + (is_plain ? word : "'" + word + "'");
+}
+
 /// `gavel bid 30 lot-7`. An ID may be a number too, so this applies only if the amount is invalid.
-void refuse_swapped_arguments(const BidOptions& options) {
+void refuse_swapped_arguments(const Settings& settings, const BidOptions& options) {
   if (options.amount.empty() || !parse_money(options.auction, {})) return;
   try {
     check_amount(options.amount, options.currency);
   } catch (const Failure&) {
     if (options.amount.front() < 'a' || options.amount.front() > 'z') throw;
     fail_with(Exit::usage, "the auction or lot comes before the amount; run: gavel bid " +
-                               harmless(options.amount.substr(0, directory::kMaxText)) + " " + options.auction);
+                               harmless(options.amount.substr(0, directory::kMaxText)) + " " + options.auction +
+                               repeated_option("--as", settings.as_given ? settings.as : "") +
+                               repeated_option("--bidder", options.absentee) +
+                               repeated_option("--currency", options.currency));
   }
 }
 
@@ -53,7 +69,7 @@ void tell_leader(Context& context, const directory::Auction& auction, const std:
 }
 
 void bid(Context& context, const BidOptions& options) {
-  refuse_swapped_arguments(options);
+  refuse_swapped_arguments(context.settings, options);
   if (names_lot(options.auction)) return bid_for_lot(context, options);
   if (!options.maximum.empty() || !options.absentee.empty())
     fail_with(Exit::usage, "--max and --bidder apply only to a lot of a sale, such as winter/12A");

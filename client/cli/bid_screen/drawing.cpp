@@ -12,7 +12,11 @@ namespace {
 using screen::fit, screen::line;
 using Lines = std::vector<screen::Line>;
 
-constexpr screen::Size kSmallest{50, 16};
+constexpr screen::Size kSmallest{44, 11};
+/// A smaller window is compact. It shows either the list or the selection, and either its bids or its chat.
+constexpr screen::Size kSmallestFull{50, 16};
+/// The selection's heading, price and countdown.
+constexpr std::size_t kSummaryRows = 3;
 constexpr std::size_t kMessageRows = 2;
 /// The title bar above the body, and the connection, the message, the input and the keys below it.
 constexpr std::size_t kFixedRows = 4 + kMessageRows;
@@ -33,6 +37,17 @@ constexpr const char* kKeyHelp =
     "/, *, l, ? and q work while the bid line is empty. Every bid is binding.\n"
     "Edit a line with Left, Right, Home, End, Delete and Ctrl-A, E, K, U and W.\n"
     "A * after a price means that the reserve is not met.";
+
+constexpr const char* kCompactKeyHelp =
+    "25 Enter  bid      max 400 Enter  maximum\n"
+    "Up, Down  select   /  search   *  mine\n"
+    "Tab       chat     l  like     q  quit\n"
+    "Esc       clear the line, or the search\n"
+    "Every bid is binding.";
+
+bool is_compact(screen::Size window) {
+  return window.columns < kSmallestFull.columns || window.rows < kSmallestFull.rows;
+}
 
 Lines paragraphs(const std::string& text, std::size_t columns, Ink ink = Ink::plain) {
   Lines lines;
@@ -97,32 +112,71 @@ screen::Line draw_bid(const BidLine& bid, std::size_t columns) {
   return line(time, Ink::faint).add(fit(bidder + amount, columns - time.size()), bid.own ? Ink::good : Ink::plain);
 }
 
-Lines draw_bids_and_chat(const Details& details, screen::Size size) {
-  const std::size_t left = std::min<std::size_t>(size.columns / 2, 50);
-  const std::size_t right = size.columns - left - 1;
-  const std::size_t rows = size.rows - 1;
+std::vector<std::string> latest_chat(const Details& details, std::size_t columns, std::size_t rows) {
   std::vector<std::string> chat;
   for (auto message = details.chat.rbegin(); message != details.chat.rend() && chat.size() < rows; ++message) {
-    auto parts = screen::wrap(*message, right - 3);
+    auto parts = screen::wrap(*message, columns - 3);
     // The indentation keeps the rest of a long message from passing for another user's message.
     for (std::size_t index = 1; index < parts.size(); ++index) parts[index].insert(0, "  ");
     chat.insert(chat.begin(), parts.begin(), parts.end());
   }
-  const std::size_t hidden = chat.size() - std::min(chat.size(), rows);
+  chat.erase(chat.begin(), chat.end() - static_cast<std::ptrdiff_t>(std::min(chat.size(), rows)));
+  return chat;
+}
+
+Lines draw_bids_or_chat(const State& state, screen::Size size) {
+  const Details& details = state.snapshot.details;
+  Lines lines;
+  if (state.mode == Mode::chat) {
+    for (const std::string& text : latest_chat(details, size.columns, size.rows)) lines.push_back(line(" " + text));
+    return lines;
+  }
+  for (auto bid = details.bids.rbegin(); bid != details.bids.rend() && lines.size() < size.rows; ++bid)
+    lines.push_back(draw_bid(*bid, std::min<std::size_t>(size.columns, 50)));
+  return lines;
+}
+
+Lines draw_bids_and_chat(const Details& details, screen::Size size) {
+  const std::size_t left = std::min<std::size_t>(size.columns / 2, 50);
+  const std::size_t right = size.columns - left - 1;
+  const std::size_t rows = size.rows - 1;
+  const auto chat = latest_chat(details, right, rows);
   Lines lines{line(heading("Latest bids", left) + "┬" + heading("Chat", right), Ink::faint)};
   for (std::size_t row = 0; row < rows; ++row) {
     const std::size_t bids = details.bids.size();
     lines.push_back(row < bids ? draw_bid(details.bids[bids - 1 - row], left) : line(fit("", left)));
-    lines.back().add("│ ", Ink::faint).add(row < chat.size() ? chat[hidden + row] : "");
+    lines.back().add("│ ", Ink::faint).add(row < chat.size() ? chat[row] : "");
   }
   return lines;
 }
 
-Lines draw_auctions(const State& state, screen::Size size, WallTime now) {
+/// Omits what does not fit, because a number that is cut off would read as another number.
+screen::Line draw_countdown(const Details& details, std::size_t columns, WallTime now) {
+  const bool ends_soon = details.listing.status.empty() && details.listing.end - now < 30s;
+  screen::Line facts = line(" " + countdown(details.listing, now), ends_soon ? Ink::bad : Ink::plain);
+  for (const std::string& fact : {details.minimum.empty() ? "" : "   minimum bid " + details.minimum,
+                                  details.listing.bids == "sealed" ? "" : "   " + plural(details.bid_count, "bid"),
+                                  "   " + plural(details.likes, "like")})
+    if (screen::width_of(facts.text() + fact) <= columns) facts.add(fact);
+  return facts;
+}
+
+/// Without the list, this shows that there are other auctions to select.
+std::string place_in_list(const State& state) {
+  const auto position = state.position();
+  if (!position || (state.visible.size() == 1 && !state.only_own)) return {};
+  return " (" + std::to_string(*position + 1) + (state.only_own ? " of your " : " of ") +
+         std::to_string(state.visible.size()) + ")";
+}
+
+Lines draw_auctions(const State& state, screen::Size size, WallTime now, bool compact) {
   if (!state.snapshot.listings) return paragraphs("\nLoading the auctions...", size.columns);
   if (state.selected.empty() && state.visible.empty())
     return paragraphs("\nNo auction is running. New auctions and lots appear here when they start.", size.columns);
-  Lines lines = draw_list(state, {size.columns, (size.rows - 4) * 2 / 5}, now);
+  const bool is_choosing =
+      state.mode == Mode::search || state.selected.empty() || (state.only_own && !state.position());
+  if (compact && is_choosing) return draw_list(state, {size.columns, size.rows - 2}, now);
+  Lines lines = compact ? Lines() : draw_list(state, {size.columns, (size.rows - 4) * 2 / 5}, now);
   const Details& details = state.snapshot.details;
   if (state.selected.empty()) return lines;
   const Listing* listed = state.selection();
@@ -132,22 +186,22 @@ Lines draw_auctions(const State& state, screen::Size size, WallTime now) {
                          line(" " + rule, Ink::warning)});
     return lines;
   }
-  lines.push_back(line(heading(state.selected + ": " + details.listing.title, size.columns), Ink::faint));
+  const std::string place = compact ? place_in_list(state) : "";
+  lines.push_back(line(heading(state.selected + place + ": " + details.listing.title, size.columns), Ink::faint));
   lines.push_back(line(" " + details.price + "   ", Ink::strong).add(details.standing.text, details.standing.ink));
-  const bool ends_soon = details.listing.status.empty() && details.listing.end - now < 30s;
-  lines.push_back(line(" " + countdown(details.listing, now), ends_soon ? Ink::bad : Ink::plain)
-                      .add(details.minimum.empty() ? "" : "   minimum bid " + details.minimum)
-                      .add(details.listing.bids == "sealed" ? "" : "   " + plural(details.bid_count, "bid"))
-                      .add("   " + plural(details.likes, "like")));
+  lines.push_back(draw_countdown(details, size.columns, now));
   if (!rule.empty()) lines.push_back(line(" " + rule, Ink::warning));
   if (!details.own_bid.empty()) lines.push_back(line(" " + details.own_bid));
-  if (lines.size() < size.rows)
-    append_lines(lines, draw_bids_and_chat(details, {size.columns, size.rows - lines.size()}));
+  if (lines.size() >= size.rows) return lines;
+  const screen::Size rest{size.columns, size.rows - lines.size()};
+  append_lines(lines, compact ? draw_bids_or_chat(state, rest) : draw_bids_and_chat(details, rest));
   return lines;
 }
 
 /// What the user must know whichever lot is selected.
-Lines draw_alert(const State& state, std::size_t columns) {
+Lines draw_alert(const State& state, screen::Size size) {
+  if (is_compact(size) && !state.progress.question.empty()) return {};  // The question needs these rows.
+  const std::size_t columns = size.columns;
   if (!state.snapshot.login_problem.empty()) {
     Lines lines = paragraphs(state.snapshot.login_problem, columns, Ink::bad);
     lines.resize(std::min<std::size_t>(lines.size(), 2));
@@ -174,8 +228,11 @@ Lines draw_consequence(const State& state, std::size_t columns) {
 
 /// The most rows that a message can use.
 std::size_t message_room(const State& state, screen::Size size) {
-  return size.rows - kFixedRows + kMessageRows - draw_alert(state, size.columns).size() -
-         draw_consequence(state, size.columns).size();
+  const std::size_t room = size.rows - kFixedRows + kMessageRows - draw_alert(state, size).size();
+  if (!is_compact(size) || !state.progress.question.empty() || !state.hint.empty())
+    return room - draw_consequence(state, size.columns).size();
+  // A result stays until the next request, so it must not cover the price, the list or the help.
+  return state.shows_help || state.mode == Mode::search ? kMessageRows : room - kSummaryRows;
 }
 
 screen::Span message_of(const State& state) {
@@ -201,13 +258,21 @@ std::string unsent_note(const State& state) {
   return state.mode == Mode::chat ? "  (type a message)" : "  (type an amount)";
 }
 
-std::string key_summary(const State& state, bool scrolls) {
+std::string key_summary(const State& state, bool scrolls, std::size_t columns) {
+  const auto fitting = [columns](const std::string& full, const std::string& brief) {
+    return full.size() <= columns ? full : brief;
+  };
   if (!state.progress.question.empty())
-    return std::string(" y Enter confirm   Esc cancel") + (scrolls ? "   Up/Down read more" : "");
+    return scrolls ? fitting(" y Enter confirm   Esc cancel   Up/Down read more",
+                             " y Enter confirm  Esc cancel  Down read more")
+                   : " y Enter confirm   Esc cancel";
   if (state.shows_help) return " Esc close help   q quit";
   if (state.mode == Mode::search) return " Up/Down choose   Enter select   Esc cancel";
-  if (state.mode == Mode::chat) return " Enter send   Tab back to bidding   Esc clear   Ctrl-C quit";
-  return " AMOUNT Enter bid  Up/Down  / search  * mine  Tab chat  l like  ? help  q quit";
+  if (state.mode == Mode::chat)
+    return fitting(" Enter send   Tab back to bidding   Esc clear   Ctrl-C quit",
+                   " Enter send  Tab back to bidding  Esc clear");
+  return fitting(" AMOUNT Enter bid  Up/Down  / search  * mine  Tab chat  l like  ? help  q quit",
+                 " AMOUNT Enter bid  Tab chat  ? help  q quit");
 }
 
 }  // namespace
@@ -221,8 +286,8 @@ std::size_t scroll_limit(const State& state, screen::Size size) {
 }
 
 screen::Frame draw(const State& state, screen::Size size, WallTime now) {
-  if (is_too_small(size)) return {{line("Enlarge the window"), line("to 50 by 16.")}};
-  const Lines alert = draw_alert(state, size.columns);
+  if (is_too_small(size)) return {{line("Enlarge the window"), line("to 44 by 11.")}};
+  const Lines alert = draw_alert(state, size);
   const screen::Size body{size.columns, size.rows - kFixedRows - alert.size()};
   const std::string user = !state.snapshot.user.empty()           ? "bidding as " + state.snapshot.user
                            : state.snapshot.login_problem.empty() ? ""
@@ -231,14 +296,18 @@ screen::Frame draw(const State& state, screen::Size size, WallTime now) {
   const std::string link = gateway.empty() ? "connecting " : "connected to " + screen::head(gateway, 16) + " ";
   Lines lines{line(fit(" Gavel   " + user, size.columns - screen::width_of(link)) + link)};
   lines.back().highlighted = true;
-  append_lines(lines, state.shows_help ? paragraphs(kKeyHelp, size.columns) : draw_auctions(state, body, now));
+  const bool compact = is_compact(size);
+  append_lines(lines, state.shows_help ? paragraphs(compact ? kCompactKeyHelp : kKeyHelp, size.columns)
+                                       : draw_auctions(state, body, now, compact));
 
   // A long message, such as the terms of a sale, covers the body from the bottom.
   const auto [text, ink] = message_of(state);
   Lines message = paragraphs(text, size.columns, ink);
   const std::size_t limit = scroll_limit(state, size);
   message.erase(message.begin(), message.begin() + static_cast<std::ptrdiff_t>(std::min(state.scroll, limit)));
-  message.resize(std::clamp(message.size(), kMessageRows, message_room(state, size)));
+  const std::size_t room = message_room(state, size);
+  if (state.progress.question.empty() && message.size() > room) message[room - 1].add("…", ink);
+  message.resize(std::clamp(message.size(), kMessageRows, room));
   append_lines(message, draw_consequence(state, size.columns));
   lines.resize(1 + body.rows + kMessageRows - message.size());
   append_lines(lines, alert);
@@ -248,7 +317,7 @@ screen::Frame draw(const State& state, screen::Size size, WallTime now) {
   const std::string note = unsent_note(state);
   state.input.draw(frame, prompt_of(state, size.columns - note.size()), size.columns - note.size());
   frame.lines.back().add(note, Ink::warning);
-  frame.lines.push_back(line(key_summary(state, limit > 0)));
+  frame.lines.push_back(line(key_summary(state, limit > 0, size.columns)));
   frame.lines.back().highlighted = true;
   return frame;
 }

@@ -78,8 +78,7 @@ void run_bid_screen(Context& context, const std::string& auction) {
     std::raise(SIGINT);  // Cancels the calls that the two threads are waiting for.
   }
   forget_interrupt();
-  const bool was_bid = last.kind == Request::Kind::bid || last.kind == Request::Kind::maximum_bid;
-  if (was_bid && state.progress.pending && state.progress.question.empty())
+  if (last.is_bid() && state.progress.pending && state.progress.question.empty())
     fail_with(Exit::unknown,
               "you quit before your last bid had a response, so it may have been placed. To check, run: " +
                   (names_lot(last.target) ? "gavel sale mine" : "gavel auction history " + last.target));

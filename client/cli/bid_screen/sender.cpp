@@ -2,6 +2,7 @@
 
 #include <sstream>
 
+#include "client/cli/bid_screen/outcome.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/login_watch.hpp"
 #include "client/cli/sale/lots.hpp"
@@ -15,7 +16,8 @@ namespace {
 constexpr Duration kRetryFor = 30s;
 constexpr Duration kOverdueAfter = 1s;
 
-void send_request(Context& context, const Request& request) {
+/// Sets `attempted` when it reaches the bid itself.
+void send_request(Context& context, const Request& request, bool& attempted) {
   adopt_saved_login(context.cluster());
   const std::string target = names_lot(request.target) ? request.target : exact_auction_id(request.target);
   const std::string room = target.substr(0, target.find('/'));
@@ -24,16 +26,17 @@ void send_request(Context& context, const Request& request) {
 
   const bool is_maximum = request.kind == Request::Kind::maximum_bid;
   if (is_maximum && !names_lot(target))
-    fail_with(Exit::usage, "no bid was placed: only the lots of a sale accept maximum bids. Type just the amount");
+    fail_with(Exit::usage, "only the lots of a sale accept maximum bids. Type just the amount");
   try {
     check_amount(request.text, {});
   } catch (const Failure& failure) {
-    fail_with(failure.code, "no bid was placed: " + failure.message + ". To chat, press Tab");
+    fail_with(failure.code, failure.message + ". To chat, press Tab");
   }
   if (names_lot(target)) register_if_needed(context, room);
   BidOptions options;
   options.auction = target;
   (is_maximum ? options.maximum : options.amount) = request.text;
+  attempted = true;
   place_bid(context, options);
 }
 
@@ -94,16 +97,18 @@ void Sender::run(const Settings& settings) {
     changed_.wait_for(lock, 100ms, [this] { return request_.has_value() || stopping_; });
     const auto request = std::exchange(request_, std::nullopt);
     lock.unlock();
+    const bool is_bid = request && request->is_bid();
+    bool attempted = false;
     screen::Span result;
     try {
       // Connecting in advance also learns the other nodes' addresses, which a failover needs.
       if (!context.made) context.cluster().connection().begin_status(kRetryFor, [](const client::Outcome&) {});
       context.cluster().connection().turn_without_waiting();
       printed.str({});
-      if (request) send_request(context, *request);
-      result = {printed.str()};
+      if (request) send_request(context, *request, attempted);
+      result = is_bid ? placed_bid(*request, printed.str()) : screen::Span{printed.str()};
     } catch (const Failure& failure) {
-      result = {failure.message, Ink::bad};
+      result = is_bid ? failed_bid(*request, failure, attempted) : screen::Span{failure.message, Ink::bad};
     }
     lock.lock();
     // The time keeps "25.00 EUR is the high bid" from reading as current after the user has been outbid.

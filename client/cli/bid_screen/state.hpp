@@ -65,6 +65,7 @@ struct Request {
   std::string target = {};
   std::string text = {};
 
+  bool is_bid() const { return kind == Kind::bid || kind == Kind::maximum_bid; }
   bool operator==(const Request&) const = default;
 };
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <iostream>
 
+#include "client/cli/cluster/narrow_output.hpp"
 #include "client/cli/commands.hpp"
 #include "client/print/rows.hpp"
 #include "client/staff/health_check.hpp"
@@ -51,7 +52,7 @@ void health(Context& context, const HealthOptions& options) {
   const Health worst = worst_of(verdict.findings);
   if (output.for_people()) {
     output.text(cell(verdict.summary["summary"]));
-    if (!verdict.findings.empty()) output.list(findings_table(verdict.findings));
+    print_findings(output, findings_table(verdict.findings), output_width());
   } else if (output.format() == Format::json) {
     Row all = verdict.summary;
     all["findings"] = findings_section(verdict.findings).rows;

@@ -268,7 +268,7 @@ void add_node_commands(args::Command& app, Context& context) {
                      "  gavel cluster nodes\n"
                      "  gavel cluster nodes -o jsonl\n\n"
                      "USED and SLOTS are the number of auctions that a node hosts and can host.\n"
-                     "ROOM is its client limit. MANAGER marks the leader of the metadata group.\n"
+                     "ROOM is its client limit. MANAGER marks the metadata leader.\n"
                      "DOMAIN is the node's failure domain, and appears if any node has one.")
       ->callback(context.deferred([&context] { servers(context); }));
   auto* who = app.add_subcommand("clients",

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "client/cli/cluster/narrow_output.hpp"
 #include "client/cli/cluster/ring.hpp"
 #include "client/cli/cluster/status_rows.hpp"
 #include "client/cli/commands.hpp"
@@ -32,22 +33,44 @@ struct Picture {
   Picture& operator=(const Picture&) = delete;
 };
 
-std::string headline(const Picture& picture, bool coloured) {
+/// `prefix` is the time of a picture of --follow.
+std::string headline(const Picture& picture, bool coloured, const std::string& prefix = {}) {
   const Health worst = worst_of(picture.findings);
   const Ink ink = worst == Health::healthy ? Ink::good : worst == Health::degraded ? Ink::warning : Ink::bad;
-  return painted(summary_of(picture.sight, picture.groups, picture.findings), ink, coloured);
+  const std::string summary = summary_of(picture.sight, picture.groups, picture.findings);
+  return painted(folded_text(prefix + summary, output_width()), ink, coloured);
 }
 
-void show_to_people(const Picture& picture, Output output, bool all) {
-  output.text(headline(picture, output.coloured()));
-  if (!picture.findings.empty()) {
-    output.text("");
-    output.list(findings_table(picture.findings));
-  }
+void show_status_tables(const Picture& picture, Output output, bool all) {
+  const std::size_t width = output_width();
+  Section nodes = nodes_for_people(picture.sight, picture.groups);
+  Section groups = groups_for_people(picture.groups, all);
+  auto hidden = narrow_table(nodes, {"uptime", "endpoint", "clients", "version", "slots", "leads", "alarms"}, width);
+  for (const std::string& heading :
+       narrow_table(groups, {"first", "last", "commit", "durable_lag", "remark", "term", "lag"}, width))
+    hidden.push_back(heading);
   output.text("\n" + painted("nodes", Ink::strong, output.coloured()));
-  output.list(nodes_for_people(picture.sight, picture.groups));
+  output.list(nodes);
   output.text("\n" + painted("groups (members in ring order)", Ink::strong, output.coloured()));
-  output.list(groups_for_people(picture.groups, all));
+  output.list(groups);
+  if (hidden.empty()) return;
+  const std::string note = "To also see " + joined(hidden) + ", widen the window or use a pipe.";
+  output.text(painted(folded_text(note, width), Ink::faint, output.coloured()));
+}
+
+void show_verdict_first(const Picture& picture, Output output, bool all, const std::string& prefix = {}) {
+  output.text(headline(picture, output.coloured(), prefix));
+  print_findings(output, findings_table(picture.findings), output_width());
+  show_status_tables(picture, output, all);
+}
+
+/// A terminal scrolls, so only the last lines are sure to stay in view.
+void show_verdict_last(const Picture& picture, const Context& context, bool all) {
+  Output output = context.output();
+  show_status_tables(picture, output, all);
+  *context.out << '\n';
+  print_findings(output, findings_table(picture.findings), output_width());
+  output.text(headline(picture, output.coloured()));
 }
 
 std::vector<Section> sections_of(const Picture& picture) {
@@ -71,8 +94,10 @@ Row whole(const Picture& picture) {
 void show_once(Context& context, bool all) {
   const Picture picture(need(look_around(context.cluster())));
   Output output = context.output();
-  if (output.for_people())
-    show_to_people(picture, output, all);
+  if (output.for_people() && output_width() != 0)
+    show_verdict_last(picture, context, all);
+  else if (output.for_people())
+    show_verdict_first(picture, output, all);
   else if (output.format() == Format::json)
     output.record(whole(picture), "");
   else
@@ -122,8 +147,8 @@ class Following {
     const std::string gist_now = gist(*picture_);
     if (!repainter_ && gist_now == shown_) return;
     std::ostringstream text;
-    show_to_people(*picture_, Output(text, Format::table, output.coloured()), all_);
-    draw(moment(now) + "  " + text.str());
+    show_verdict_first(*picture_, Output(text, Format::table, output.coloured()), all_, moment(now) + "  ");
+    draw(text.str());
     shown_ = gist_now;
   }
 
@@ -135,7 +160,7 @@ class Following {
       return output.line(
           {{"at", iso(now)}, {"summary", summary_row(why)}, {"findings", findings_section({finding}).rows}}, "");
     const std::string& what = finding.what;
-    if (repainter_ || shown_ != what) draw(moment(now) + "  " + what + "\n");
+    if (repainter_ || shown_ != what) draw(folded_text(moment(now) + "  " + what, output_width()) + "\n");
     shown_ = what;
   }
 

@@ -90,7 +90,10 @@ SaleCommand& SaleCommand::needs(std::string_view name, std::string_view about) {
 
 SaleCommand& SaleCommand::takes_many(const char* name, const char* about) {
   last_ = app_->add_option(name, *app_->keep<args::Words>(), about)->check(given);
-  last_->each([&all = typed_->words[name]](const std::string& word) { all += word + '\n'; });
+  last_->each([&all = typed_->words[name], option = last_, seen = std::size_t{0}](const std::string& word) mutable {
+    if (seen++ == option->count()) all.clear();  // The command line is being parsed a second time.
+    all += word + '\n';
+  });
   return *this;
 }
 

@@ -76,7 +76,7 @@ std::string check_identity(const std::string& text) {
 
 /// Rewrites "2s" as a number of `unit`s. A bare number already is one, as in version 1.0.0. Returns what is wrong.
 std::string convert_to_unit(std::string& text, Duration unit, bool allows_fraction) {
-  if (text.empty() || std::string_view("smhd").find(text.back()) == std::string_view::npos) {
+  if (text.find_first_of("smhd") == std::string::npos) {
     if (text.size() > 1 && text.find_first_not_of("0123456789") == std::string::npos)
       text.erase(0, std::min(text.find_first_not_of('0'), text.size() - 1));  // CLI11 would read 010 as octal
     return {};

@@ -1,0 +1,114 @@
+"""The tmux window of `make lab`: the sniffer across the top, and the bidding screen and a shell below it."""
+
+import os
+import pathlib
+import shlex
+import shutil
+import signal
+import subprocess
+import tempfile
+import time
+
+from local_cluster import ROOT, LocalCluster
+from processes import Failure
+
+COLUMNS, ROWS = 80, 23
+AUCTION_SECONDS = 2 * 60 * 60
+CONFIGURATION = pathlib.Path(__file__).resolve().with_name("lab.tmux.conf")
+# In the smallest window, the bidding screen gets 46 columns and 11 rows.
+LAYOUT = "if -F '#{window_zoomed_flag}' '' 'resize-pane -t %1 -x 58% -y 50%'"
+# The panes must not act as parts of the make or the tmux that started the lab.
+OUTER_VARIABLES = ("TMUX", "TMUX_PANE", "MAKEFLAGS", "MFLAGS", "MAKELEVEL", "MAKEOVERRIDES")
+
+# Quitting a screen quits the lab. A screen that fails keeps its pane, so that the user can read the error.
+SCREEN_SCRIPT = """\
+trap : INT
+until {command} || [ $? = 130 ]; do
+  printf 'Press Enter to try again. '
+  read -r line || break
+done
+tmux kill-session"""
+
+# The shell's pane has at least 33 columns and 11 rows.
+TIPS = """\
+Bid on the left: type 25, Enter.
+Then click here (or F2) and try:
+  make kill-leader
+  client/python/bid.py {auction} 2
+  make restart N=<killed node>
+  make partition A=1,2 B=3,4,5
+  make heal
+  gavel status
+Type tips to see this again."""
+
+SHELL_SETUP = """\
+PS1='$ '
+unset HISTFILE PROMPT_COMMAND
+make() {{ command {make} "$@"; }}
+tips() {{ echo {tips}; }}
+trap 'tmux kill-session 2>/dev/null' EXIT
+tips
+"""
+
+
+class StopRequest:
+    """Records a signal instead of raising an exception, so that a closed terminal cannot interrupt the cleanup."""
+
+    def __init__(self) -> None:
+        self.signal = 0
+        for number in (signal.SIGHUP, signal.SIGINT, signal.SIGTERM):
+            signal.signal(number, self._record)
+
+    def _record(self, number: int, _frame: object) -> None:
+        self.signal = number
+
+
+def check_requirements() -> None:
+    for program in ("tmux", "bash"):
+        if not shutil.which(program):
+            raise Failure(f"the lab needs {program}. Install it, or run `make bid` and `make sniff` in two terminals")
+    columns, rows = os.get_terminal_size()
+    if 0 < columns < COLUMNS or 0 < rows < ROWS:
+        raise Failure(f"the lab needs {COLUMNS} columns and {ROWS} rows, but this window has {columns} and {rows}. "
+                      "Enlarge it, and try again")
+
+
+def pane_environment(cluster: LocalCluster, auction: str | None, inherited: dict[str, str]) -> dict[str, str]:
+    """Names the cluster explicitly, so that no pane uses another one that the user has chosen."""
+    programs = str(cluster.programs.resolve())
+    return {**{name: value for name, value in inherited.items() if name not in OUTER_VARIABLES}, **cluster.environment(),
+            "GAVEL_BIN": programs, "GAVEL_LAB_AUCTION": auction or "", "PATH": f"{programs}:{inherited.get('PATH', os.defpath)}"}
+
+
+def shell_setup(cluster: LocalCluster, auction: str | None) -> str:
+    tool = shlex.join(["tools/cluster/cluster", "--dir", str(cluster.directory)])
+    return SHELL_SETUP.format(make=shlex.join(["make", "--no-print-directory", "-C", str(ROOT), f"cluster={tool}"]),
+                              tips=shlex.quote(TIPS.format(auction=auction or "AUCTION")))
+
+
+def show(cluster: LocalCluster, auction: str | None, bidder: str | None, environment: dict[str, str], stop: StopRequest) -> int:
+    """Returns an exit code once the user has quit, or the terminal has closed."""
+    bidding = ["gavel", "bid", "--screen", *(["--as", bidder] if bidder else []), *([auction] if auction else [])]
+    with tempfile.TemporaryDirectory(prefix="gavel-lab-") as folder:
+        setup = pathlib.Path(folder, "bashrc")
+        setup.write_text(shell_setup(cluster, auction))
+        tmux = ["tmux", "-f", str(CONFIGURATION), "-S", f"{folder}/socket"]
+        window = subprocess.Popen([
+            *tmux, "new-session", SCREEN_SCRIPT.format(command="gavel-sniff --screen"), ";",
+            "split-window", "-v", "-l", "50%", SCREEN_SCRIPT.format(command=shlex.join(bidding)), ";",
+            "split-window", "-d", "-h", "-l", "42%", "bash", "--rcfile", str(setup), ";",
+            "set-hook", "-g", "window-resized", LAYOUT,
+        ], cwd=ROOT, env=pane_environment(cluster, auction, environment))
+        while window.poll() is None and not stop.signal:
+            time.sleep(0.1)
+        subprocess.run([*tmux, "kill-server"], capture_output=True, check=False)
+        window.terminate()
+        code = window.wait()
+    return 128 + stop.signal if stop.signal else code
+
+
+def stop_cluster(started: LocalCluster) -> None:
+    """Reads the state again, because the user may have restarted nodes or replaced the whole cluster."""
+    current = LocalCluster.load(started.directory)
+    if current is not None and current.name == started.name:
+        current.stop()
