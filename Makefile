@@ -128,6 +128,14 @@ bid: house ## open the bidding screen on a sample auction; starts the local clus
 sniff: house ## open the sniffer's screen, which shows the local cluster's traffic and diagnoses faults
 	@$(cluster) sniff
 
+# $(call typed,VARIABLE,OPTION) passes on a variable only from the command line, because names such as KEY are common in the environment.
+typed = $(if $(filter command line,$(origin $(1))),--$(2)="$$$(1)")
+
+.PHONY: node
+node: house ## run one node on the local network until Ctrl-C (FIRST=1 creates the cluster; INTERFACE=, KEY=, CLUSTER=)
+	@exec $(cluster) node $(call typed,FIRST,first) $(call typed,INTERFACE,interface) $(call typed,CLUSTER,cluster) \
+	  $(call typed,KEY,key) $(call typed,JOIN,join) $(call typed,ARGS,args)
+
 restart: ## restart node N or a service with its data (make restart N=3)
 	@$(cluster) restart $(node)
 

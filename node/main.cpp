@@ -37,21 +37,26 @@ Result<DataDirectory> open_directory(const Settings& settings, bool leaves_clust
 }
 
 /// One life of the node: until it is to end, or to begin anew with a cluster that goes on without what it holds.
+/// `subnet` is set when the address changes, so that later restarts stay in that network.
 Result<host::Exit> live(const Settings& settings, const Signals& signals, Log& log, DiskRecovery& recovery,
-                        bool leaves_cluster) {
+                        bool leaves_cluster, std::string& subnet) {
+  const auto dropped = dropped_options(settings.data_directory + kCardFile, settings);
   const auto former = former_name(settings.data_directory + kCardFile);
   auto directory = open_directory(settings, leaves_cluster, recovery.has_restarted());
   if (!directory) return tl::unexpected<Error>(directory.error());
   recovery.on_opened();
   const auto uid = directory->identity.uid();
   log.set_name(!settings.name.empty() ? settings.name : !former.empty() ? former : name_from(uid));
-  const auto place = find_whereabouts(settings, signals, log);
+  for (const auto& warning : dropped) log.warn(warning);
+  const auto place = find_whereabouts(settings, subnet, signals, log);
   if (!place || !*place) directory->take_back();
   if (!place) return tl::unexpected<Error>(place.error());
   if (!*place) return host::Exit{};  // asked to go before there was a network
   auto runtime = Runtime::open(settings, **place, *std::move(directory), signals, log, recovery);
   if (!runtime) return tl::unexpected<Error>(runtime.error());
-  return (*runtime)->run();
+  auto end = (*runtime)->run();
+  if (!(*runtime)->moved_within().empty()) subnet = (*runtime)->moved_within();
+  return end;
 }
 
 /// Waits after a restart has failed. Returns false if a signal stops the node first.
@@ -93,8 +98,9 @@ int main(int argc, char** argv) {
   const Signals signals;
   Log log(settings);
   DiskRecovery recovery(settings.data_directory);
+  std::string subnet;
   for (bool leaves_cluster = false;;) {
-    const auto end = live(settings, signals, log, recovery, leaves_cluster);
+    const auto end = live(settings, signals, log, recovery, leaves_cluster, subnet);
     if (!end && (!recovery.has_restarted() || end.error().code == gavel::ErrorCode::corrupt)) {
       log.print("gavel-node: " + end.error().message + "\n");
       return kFailed;

@@ -72,6 +72,7 @@ void add_ring_command(args::Command& app, Context& context);
 void add_sync_time_command(args::Command& cluster, Context& context);
 void add_log_level_command(args::Command& app, Context& context);
 void add_find_command(args::Command& app, Context& context);
+void add_use_command(args::Command& cluster, Context& context);
 void add_node_commands(args::Command& app, Context& context);
 void add_operator_commands(args::Command& app, Context& context);
 void add_members_command(args::Command& app, Context& context);
@@ -122,6 +123,9 @@ void send_like(Context& context, const std::string& thing);
 void send_chat_message(Context& context, const std::string& room, const std::string& text);
 /// If the user has no paddle in the sale, asks them to accept its terms and registers them.
 void register_if_needed(Context& context, const std::string& sale_id);
+
+/// If no node has accepted the client, adds to the message where the client looked for the cluster, and why.
+Failure with_search_note(const Context& context, Failure failure);
 
 /// Puts the log-in that was kept into the settings: that of --as if there is one, else the latest. Without --as, the
 /// user acts as that account, or under the system user name if there is none.

@@ -604,6 +604,13 @@ void Client::on_datagram(TimePoint now, BytesView datagram) {
 }
 
 void Client::on(TimePoint now, const wire::Welcome& welcome) {
+  if (options_.only_cluster && welcome.cluster != options_.only_cluster) {
+    // This is not a final refusal, because the cluster may be discovered at another address.
+    last_failure_ = address_of(endpoint_) + (welcome.cluster ? ": belongs to another cluster of the same name"
+                                                             : ": has not joined the cluster");
+    gateways_.failed(endpoint_, now);
+    return leave(now, NoteKind::refused, last_failure_);
+  }
   if (former_clusters_.contains(welcome.cluster))
     return on_refusal(now, welcome.name + " belongs to the old cluster, which was replaced by a restore from a backup");
   learn_cluster(welcome.cluster);

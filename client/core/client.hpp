@@ -101,6 +101,7 @@ class Client {
 
   // -- what can be seen -----------------------------------------------------------------------------------------------
 
+  ClusterId cluster_id() const { return cluster_; }
   bool welcomed() const { return link_ == Link::welcomed; }
   /// Why the watches get no events, so that what the user sees may be out of date. Empty while they do, and during a
   /// failover of normal length.

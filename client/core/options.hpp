@@ -15,6 +15,8 @@ namespace gavel::client {
 
 struct Options {
   std::string cluster;
+  /// If it is not 0, the client sends nothing but Hello to a gateway of another cluster, even a restored one.
+  ClusterId only_cluster = {};
   /// Tells this run of the program from all others; drawn at random, never 0.
   ClientId id;
   /// What makes its sessions its own (wire::Credential), drawn where nobody can guess it. Empty: whoever knows a

@@ -70,16 +70,22 @@ void add_global_options(args::Command& app, Settings& settings) {
   app.add_option("--beacon-address", settings.beacon_address, "Broadcast or multicast address for discovery")
       ->envname("GAVEL_BEACON_ADDRESS")
       ->type_name("ADDRESS");
-  app.add_option("--beacon-interface", settings.beacon_interface, "Local address for discovery")
+  app.add_option("--beacon-interface", settings.beacon_interface, "Interface or address for discovery")
       ->envname("GAVEL_BEACON_INTERFACE")
       ->capture_default_str()
       ->type_name("ADDRESS");
   app.add_flag("-v,--verbose", settings.verbose, "Log connections and sessions to stderr");
 }
 
-bool names_cluster(const args::Command& app) {
-  const auto options = {"--cluster", "--node", "--key", "--beacon-port", "--beacon-address", "--beacon-interface"};
-  return std::ranges::any_of(options, [&app](const char* name) { return app.count(name) > 0; });
+ClusterOptions cluster_options(const args::Command& app) {
+  ClusterOptions sources;
+  for (const char* name : {"--cluster", "--node", "--key", "--beacon-port", "--beacon-address", "--beacon-interface"}) {
+    const args::Option* option = app.find_option(name);
+    if (option == nullptr || option->count() == 0) continue;
+    const char* variable = std::getenv(option->get_envname().c_str());
+    sources[name] = variable != nullptr && joined(option->results(), ",") == variable ? option->get_envname() : name;
+  }
+  return sources;
 }
 
 std::vector<std::string> choices_of(const args::Option& option) {

@@ -1,6 +1,7 @@
 // What the options of all programs have in common: how they are declared, read and refused.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -13,8 +14,10 @@
 namespace gavel::cli {
 
 void add_global_options(args::Command& app, Settings& settings);
-/// Whether an option or an environment variable says which cluster to use, or where to look for it.
-bool names_cluster(const args::Command& app);
+/// The options that say which cluster to use or where to look for it. Each one that is set maps to its source: the
+/// option itself, or its environment variable.
+using ClusterOptions = std::map<std::string, std::string>;
+ClusterOptions cluster_options(const args::Command& app);
 void add_output_option(args::Command& app, Settings& settings);
 /// Has `app` parse the words of a line: help goes to stdout, what is wrong to stderr.
 Exit parse(args::Command& app, std::vector<std::string> words);

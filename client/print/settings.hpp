@@ -2,17 +2,32 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "common/base/ids.hpp"
 #include "common/base/time.hpp"
 
 namespace gavel::cli {
 
 enum class Format { table, json, jsonl };
 
+/// Where a client discovers nodes.
+enum class DiscoveryScope : std::uint8_t {
+  none,       ///< It uses only Settings::nodes.
+  interface,  ///< At Settings::beacon_interface.
+  machine,    ///< On loopback, including this machine's network nodes.
+  networks    ///< On every interface.
+};
+
 struct Settings {
   std::string cluster = "gavel";
+  /// Set for a cluster that was chosen with `gavel cluster use`. It is 0 while that command asks a node for the ID.
+  std::optional<ClusterId> chosen_id = {};
+  DiscoveryScope discovery = DiscoveryScope::interface;
+  /// Says where the client looks for the cluster and why, for the error if no node responds.
+  std::string search_note = {};
   /// "host:port" of gateways, as the user wrote them.
   std::vector<std::string> nodes;
   /// Where beacons are heard: an own address, the broadcast or multicast address (empty: chosen from the former), a

@@ -1,31 +1,16 @@
 #include "client/remote/checkout_cluster.hpp"
 
-#include <poll.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <cstdlib>
-#include <filesystem>
 #include <fstream>
-#include <iostream>
-#include <optional>
 #include <sstream>
 
 #include "client/print/output.hpp"
-#include "common/bus/beacon.hpp"
-#include "common/bus/clock.hpp"
-#include "common/wire/discovery_messages.hpp"
-#include "common/wire/envelope.hpp"
 
 namespace gavel::cli {
 namespace {
-
-struct CheckoutCluster {
-  std::filesystem::path directory;
-  std::string name;
-  std::uint16_t beacon_port = 0;
-};
 
 std::string text_of_file(const std::filesystem::path& path) {
   std::ostringstream text;
@@ -62,6 +47,8 @@ std::optional<CheckoutCluster> running_cluster_in(const std::filesystem::path& d
   }
 }
 
+}  // namespace
+
 std::optional<CheckoutCluster> find_checkout_cluster() {
   std::error_code error;
   const std::filesystem::path start = std::filesystem::current_path(error);
@@ -69,47 +56,6 @@ std::optional<CheckoutCluster> find_checkout_cluster() {
     if (std::filesystem::exists(root / "tools/cluster/cluster", error))
       return running_cluster_in((root / "build/cluster").lexically_relative(start));
   return std::nullopt;
-}
-
-bool may_have_udp_listener(std::uint16_t port) {
-  std::ifstream sockets("/proc/net/udp");
-  if (!sockets) return true;
-  for (std::string number, local, rest; sockets >> number >> local && std::getline(sockets, rest);)
-    if (std::strtoul(local.substr(local.find(':') + 1).c_str(), nullptr, 16) == port) return true;
-  return false;
-}
-
-bool default_cluster_responds(const Settings& settings) {
-  constexpr Duration kWaitForBeacon = 1s;
-  constexpr int kPollMillis = 20;
-  // Default discovery reaches only this machine, so without a listener there is nothing to wait for.
-  if (!may_have_udp_listener(settings.beacon_port)) return false;
-  bus::BeaconOptions options;
-  options.port = settings.beacon_port;
-  auto beacon = bus::Beacon::open(options, settings.beacon_interface);
-  if (!beacon) return false;
-  beacon->announce(wire::seal(wire::Envelope{settings.cluster, {}, {}, {}}, wire::Probe{}), bus::steady_now());
-  bool responded = false;
-  for (const TimePoint until = bus::steady_now() + kWaitForBeacon; !responded && bus::steady_now() < until;) {
-    beacon->tick(bus::steady_now());
-    pollfd readable{beacon->fd(), POLLIN, 0};
-    ::poll(&readable, 1, kPollMillis);
-    beacon->receive([&](BytesView datagram, const std::string& /*from*/) {
-      const auto opened = wire::open(datagram, settings.cluster);
-      responded = responded || (opened && opened->kind == wire::Beacon::kKind);
-    });
-  }
-  return responded;
-}
-
-}  // namespace
-
-void fall_back_to_checkout_cluster(Settings& settings, std::string_view program) {
-  const auto local = find_checkout_cluster();
-  if (!local || default_cluster_responds(settings)) return;
-  settings.cluster = local->name;
-  settings.beacon_port = local->beacon_port;
-  std::cerr << program << ": using the local cluster in " << local->directory.string() << '\n';
 }
 
 }  // namespace gavel::cli

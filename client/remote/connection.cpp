@@ -8,6 +8,7 @@
 #include "client/print/full_screen.hpp"
 #include "client/print/output.hpp"
 #include "client/print/paint.hpp"
+#include "client/remote/beacon_search.hpp"
 #include "client/remote/pass.hpp"
 #include "common/bus/clock.hpp"
 #include "common/bus/endpoint.hpp"
@@ -56,6 +57,8 @@ client::Outcome allowing_for_slow_disks(const Settings& settings, Request reques
 client::Options options_without_gateways(const Settings& settings) {
   client::Options options;
   options.cluster = settings.cluster;
+  options.only_cluster = settings.chosen_id.value_or(ClusterId{});
+  options.only_given = settings.discovery == DiscoveryScope::none;
   options.id = ClientId{bus::random_seed() | 1U};
   options.secret = bus::random_bytes(wire::kLeastSecret);
   options.name = settings.as;
@@ -70,6 +73,7 @@ ClusterResult<client::Options> options_for(const Settings& settings) {
   client::Options options = options_without_gateways(settings);
   for (const std::string& node : settings.nodes) {
     const auto address = bus::resolve(node);
+    if (!address && settings.chosen_id && !options.only_given) continue;  // A saved host name may be out of date.
     if (!address) return fail(ErrorKind::misused, node + ": " + address.error().message, {Remedy::correct_node});
     if (address->port == 0) return fail(ErrorKind::misused, node + ": the port is missing", {Remedy::add_port});
     options.gateways.push_back(bus::to_endpoint(*address));
@@ -300,7 +304,9 @@ void Connection::check_outage(TimePoint now) {
   check_outage_at_ = now + 100ms;
   const bool had_outage = !outage_.empty();
   outage_ = harmless(client_.outage(now));
-  if (!outage_.empty() && !client_.welcomed())
+  if (!outage_.empty() && !client_.welcomed() && settings_.chosen_id)
+    outage_ += "; to stop using this cluster, run: gavel cluster use --forget";
+  else if (!outage_.empty() && !client_.welcomed())
     outage_ += has_key_ ? "; if the cluster's key was rotated, restart with the new key"
                         : "; if the cluster now requires a key, restart with --key FILE";
   if (full_screen_is_open || Repainter::is_active() || had_outage == !outage_.empty()) return;
@@ -399,21 +405,13 @@ void Connection::complete(client::Completed& completed) {
 }
 
 void Connection::probe(const Bytes& datagram) {
-  if (!beacon_ && !beacon_failed_) {
-    bus::BeaconOptions options;
-    options.address = settings_.beacon_address;
-    options.port = settings_.beacon_port;
-    auto opened = bus::Beacon::open(options, settings_.beacon_interface);
-    if (opened) {
-      beacon_.emplace(std::move(*opened));
-      socket_.watch_fd(beacon_->fd());
-    } else {
-      beacon_failed_ = true;
-      std::cerr << "gavel: cannot listen for beacons: " << opened.error().message
-                << "; specify a node with --node HOST:PORT\n";
-    }
+  if (!beacon_) {
+    beacon_ = std::make_unique<BeaconSearch>(settings_);
+    if (beacon_->fd() >= 0) socket_.watch_fd(beacon_->fd());
+    if (const std::string problem = beacon_->problem(); !problem.empty())
+      std::cerr << "gavel: cannot listen for beacons: " << problem << "; specify a node with --node HOST:PORT\n";
   }
-  if (beacon_) static_cast<void>(beacon_->send(datagram));
+  beacon_->probe(datagram);
 }
 
 }  // namespace gavel::cli

@@ -12,10 +12,11 @@
 #include "client/print/cluster_error.hpp"
 #include "client/print/settings.hpp"
 #include "client/remote/interrupts.hpp"
-#include "common/bus/beacon.hpp"
 #include "common/bus/client_socket.hpp"
 
 namespace gavel::cli {
+
+class BeaconSearch;
 
 /// The round trip that this program last measured to its cluster. Zero on a LAN, and before the first response. Further
 /// connections start from it, so that short timeouts to single nodes also hold behind a tunnel.
@@ -123,8 +124,7 @@ class Connection final : private bus::ClientSink {
   bool to_one_node_;
   client::Client client_;
   bus::ClientSocket socket_;
-  std::optional<bus::Beacon> beacon_;
-  bool beacon_failed_ = false;
+  std::unique_ptr<BeaconSearch> beacon_;
   int watched_fd_ = -1;
   bool fd_ready_ = false;
   client::CallId awaited_;

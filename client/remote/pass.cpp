@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "client/remote/private_file.hpp"
+#include "client/remote/saved_cluster.hpp"
 #include "client/remote/state_place.hpp"
 #include "common/bus/clock.hpp"
 #include "common/keys/key_file.hpp"
@@ -30,7 +31,9 @@ bus::KeyPair own_pair() {
 
 }  // namespace
 
-std::string accepted_key_file(const Settings& settings) { return state_file("cluster-" + settings.cluster + ".pub"); }
+std::string accepted_key_file(const Settings& settings) {
+  return state_file("cluster-" + credentials_name(settings) + ".pub");
+}
 
 ClusterResult<std::optional<keys::Key>> key_for(const Settings& settings) {
   const std::string path = settings.key.empty() ? accepted_key_file(settings) : settings.key;

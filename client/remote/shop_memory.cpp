@@ -10,6 +10,7 @@
 
 #include "client/remote/pass.hpp"
 #include "client/remote/private_file.hpp"
+#include "client/remote/saved_cluster.hpp"
 #include "client/remote/state_place.hpp"
 #include "common/base/digest.hpp"
 #include "common/base/print.hpp"
@@ -75,7 +76,7 @@ ClusterError no_place() {
 
 ShopMemory ShopMemory::of_user(const Settings& settings) {
   const auto key = key_for(settings);
-  return {settings.cluster, std::filesystem::path(state_file("session")).parent_path().string(),
+  return {credentials_name(settings), std::filesystem::path(state_file("session")).parent_path().string(),
           key && *key ? keys::fingerprint((*key)->open) : std::string()};
 }
 

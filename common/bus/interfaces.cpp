@@ -5,6 +5,7 @@
 #include <net/if.h>
 #include <netinet/in.h>
 
+#include <bit>
 #include <cerrno>
 #include <cstring>
 #include <memory>
@@ -33,6 +34,11 @@ std::string broadcast_of(const ifaddrs& each) {
   return text_of({address_in(each.ifa_addr).s_addr | ~mask.s_addr});
 }
 
+std::string subnet_of(const ifaddrs& each) {
+  const in_addr_t mask = address_in(each.ifa_netmask).s_addr;
+  return text_of(in_addr{address_in(each.ifa_addr).s_addr & mask}) + "/" + std::to_string(std::popcount(mask));
+}
+
 }  // namespace
 
 Result<std::vector<Interface>> interfaces() {
@@ -43,7 +49,7 @@ Result<std::vector<Interface>> interfaces() {
   for (const ifaddrs* each = list; each != nullptr; each = each->ifa_next) {
     if (each->ifa_addr == nullptr || each->ifa_addr->sa_family != AF_INET || (each->ifa_flags & IFF_UP) == 0) continue;
     out.push_back({each->ifa_name, text_of(address_in(each->ifa_addr)), broadcast_of(*each),
-                   (each->ifa_flags & IFF_LOOPBACK) != 0});
+                   (each->ifa_flags & IFF_LOOPBACK) != 0, subnet_of(*each)});
   }
   return out;
 }

@@ -14,6 +14,7 @@ struct Interface {
   std::string address;    ///< "a.b.c.d"; an interface with several is listed with each
   std::string broadcast;  ///< its network's, from the netmask where the interface was given none; empty: it has none
   bool loopback = false;
+  std::string subnet = {};  ///< Such as "192.168.1.0/24".
 };
 
 /// Those that are up and have an IPv4 address, in the kernel's order.

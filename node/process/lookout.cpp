@@ -70,6 +70,7 @@ Lookout::Lookout(const Settings& settings, Log& log)
 
 void Lookout::look(Now now, const host::Node& node, const bus::Bus& bus) {
   next_ = now.at + kLookAgain;
+  conditions_.update(now.at, wire::finding::kAddressUnreachable, "this node has lost its address", lost_address_);
   look_for_company(now, node, bus);
   look_at_disk(now);
   machine_findings_.refresh();
@@ -109,6 +110,7 @@ void Lookout::look_for_company(Now now, const host::Node& node, const bus::Bus& 
   const auto company = node.company(now);
   look_at_callers(now.at, company, reach);
   std::string why = isolation(company, reach);
+  if (!why.empty() && !lost_address_.empty()) why = "cannot reach the other nodes, because it has lost its address";
   const bool uninvited = company.member && company.known == 0 && !invited_;
   if (why.empty() && !uninvited) {
     alone_since_ = kNever;

@@ -57,6 +57,8 @@ class Lookout {
   void on_objection(TimePoint now, const std::string& node, std::string why);
   /// The operator added a seed, which the warning about isolation names too.
   void add_seed(const std::string& seed);
+  /// The machine has lost the node's address. An empty text means that it has the address.
+  void set_lost_address(std::string text) { lost_address_ = std::move(text); }
   /// A message to this node could not be sent.
   void on_unsent(Uid peer) { unsent_.insert(peer); }
   void add_alarms(std::vector<wire::Alarm>& alarms) const {
@@ -98,6 +100,7 @@ class Lookout {
   };
   std::map<Uid, OneWay> one_way_;
   TimePoint alone_since_ = kNever;
+  std::string lost_address_;
   bool invited_ = false;
 };
 

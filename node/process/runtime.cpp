@@ -116,6 +116,10 @@ Result<void> Runtime::open_bus(const Whereabouts& place) {
   if (!bus_->beacon_trouble().empty())
     log_.warn("cannot send or receive beacons: " + bus_->beacon_trouble() +
               " (--beacon-address), or connect nodes with --join");
+  if (settings_.beacon)
+    if (const auto repeated = machine_beacon_.open(*bus_, settings_.beacon_port); !repeated)
+      log_.warn(repeated.error().message + "; clients on this machine need --node");
+  address_watch_ = AddressWatch(settings_, place);
   return {};
 }
 
@@ -277,7 +281,9 @@ Result<void> Runtime::publish_card() const {
                   .durable = settings_.durable,
                   .endpoints = at,
                   .bound = bus_->bound(),
-                  .metrics = metrics};
+                  .metrics = metrics,
+                  .listen = settings_.listen,
+                  .key = settings_.keys.empty() ? "" : keys::fingerprint(settings_.keys.front().open)};
   if (auto written = directory_.publish(as_json(card)); !written) return written;
   log_.info("ready: uid " + hex(card.uid.value) + ", clients and --join at " + at.client.substr(6) + ", cluster " +
             settings_.cluster + (settings_.durable ? "" : ", durability memory") +
@@ -319,6 +325,8 @@ void Runtime::look_around() {
   log_.report_dropped_lines();
   bus::Watchdog::feed();
   const Now now = bus::now();
+  machine_beacon_.send();
+  look_at_address();
   lookout_.look(now, *node_, *bus_);
   if (disk_watch_ && !storage_failed_) look_at_disk(now);
   if (disk_watch_) node_->on_sync_time(now, disk_watch_->slow_sync_time(), effects_);
@@ -337,6 +345,15 @@ void Runtime::look_around() {
   if (!node_->ailment(now).empty()) return;
   neighbours_.keep(node_->neighbours());
   seeds_.forget_former(*bus_);
+}
+
+/// After a disk error, only look_at_failed_disk() may restart the node.
+void Runtime::look_at_address() {
+  auto change = address_watch_.check();
+  if (!change.restarts) return lookout_.set_lost_address(std::move(change.text));
+  if (exit_ || stopping_ || storage_failed_) return;
+  moved_within_ = address_watch_.subnet();
+  exit_ = host::Exit{.reason = std::move(change.text), .restarts = true};
 }
 
 /// Writes to deleted files still succeed, but a restart would lose them. The node must stop acknowledging them.
@@ -442,7 +459,7 @@ void Runtime::on_fd(int fd) {
   if (fd == hashing_.fd()) return on_hashed();
   if (fd == files_.fd()) return on_file_results();
   if (metrics_ && fd == metrics_->asked_fd()) return on_metrics_wanted();
-  if (payments_.on_fd(fd)) return;
+  if (payments_.on_fd(fd) || machine_beacon_.on_fd(fd)) return;
   if (fd != console_.fd()) return on_storage();
   console_.on_readable(*node_, bus::now(), effects_);
   if (console_.fd() < 0) bus_->unwatch_fd(fd);
@@ -602,7 +619,11 @@ void Runtime::carry_out_sends() {
   for (auto& password : effects_.hashing) hashing_.give(std::move(password));
   for (auto& task : effects_.file_tasks) files_.give(std::move(task));
   if (effects_.beacon_stretch) bus_->stretch_beacons(*effects_.beacon_stretch);
-  if (effects_.beacon) bus_->announce(proofs_.sign(*std::move(effects_.beacon)));
+  if (effects_.beacon) {
+    Bytes beacon = proofs_.sign(*std::move(effects_.beacon));
+    machine_beacon_.set(beacon);
+    bus_->announce(std::move(beacon));
+  }
   if (effects_.beacon_now) bus_->send_beacon_now();
 }
 

@@ -23,6 +23,8 @@
 #include "node/process/log.hpp"
 #include "node/process/lookout.hpp"
 #include "node/process/metrics/metrics_server.hpp"
+#include "node/process/network/address_watch.hpp"
+#include "node/process/network/machine_beacon.hpp"
 #include "node/process/network/payments.hpp"
 #include "node/process/network/proofs.hpp"
 #include "node/process/network/seeds.hpp"
@@ -45,6 +47,8 @@ class Runtime final : private bus::Sink {
 
   /// Until the node is to end.
   host::Exit run();
+  /// The subnet of the new address, if run() has returned because the address changed. Otherwise empty.
+  const std::string& moved_within() const { return moved_within_; }
 
  private:
   Runtime(const Settings& settings, DataDirectory directory, const Signals& signals, Log& log, DiskRecovery& recovery);
@@ -72,6 +76,7 @@ class Runtime final : private bus::Sink {
   Result<void> add_seed(const std::string& seed);
   void tell_of_lost_peers();
   void look_around();
+  void look_at_address();
   void look_at_disk(Now now);
   void look_at_failed_disk(Now now);
   void exit_after_failed_write(const Error& error);
@@ -95,6 +100,9 @@ class Runtime final : private bus::Sink {
   Proofs proofs_;
   std::uint32_t room_ = 0;  ///< clients at most
   std::unique_ptr<bus::Bus> bus_;
+  MachineBeacon machine_beacon_;
+  AddressWatch address_watch_;
+  std::string moved_within_;
   Neighbours neighbours_;
   PeerNames peer_names_{directory_.path + "/names"};
   TimeNote time_note_;

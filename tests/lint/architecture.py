@@ -283,7 +283,7 @@ def read_tree(root):
     if git.returncode == 0 and git.stdout:
         paths = [root / name for name in git.stdout.split("\0") if name]
     else:
-        paths = [p for p in root.rglob("*") if not {".git", "build", "__pycache__", "node_modules"} & set(p.relative_to(root).parts)]
+        paths = [p for p in root.rglob("*") if not {".git", ".node", "build", "__pycache__", "node_modules"} & set(p.relative_to(root).parts)]
     return {p.relative_to(root).as_posix(): p.read_text(errors="replace") for p in paths if p.is_file()}
 
 

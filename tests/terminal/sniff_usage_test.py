@@ -19,6 +19,8 @@ import time
 import unittest
 
 SNIFF = sys.argv.pop(1)
+# These commands must not reach the cluster that the developer has saved.
+os.environ["XDG_STATE_HOME"] = unittest.enterModuleContext(tempfile.TemporaryDirectory())
 HEAD = b"GAVLSNF1"
 
 

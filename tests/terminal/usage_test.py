@@ -13,6 +13,8 @@ import time
 import unittest
 
 GAVEL = sys.argv.pop(1)
+# These commands must not reach the cluster that the developer has saved.
+os.environ["XDG_STATE_HOME"] = unittest.enterModuleContext(tempfile.TemporaryDirectory())
 
 
 def a_free_port() -> int:

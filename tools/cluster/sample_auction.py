@@ -23,7 +23,10 @@ def anonymous_client(cluster: LocalCluster) -> Client:
 
 def find_or_start(cluster: LocalCluster, seconds: int = SECONDS) -> str:
     """Returns the ID of the running sample auction."""
-    client = anonymous_client(cluster)
+    return find_or_start_with(anonymous_client(cluster), seconds)
+
+
+def find_or_start_with(client: Client, seconds: int) -> str:
     sellers = {item["id"]: item["seller"] for item in client.ask("auction", "item", "list")}
     for auction in client.auctions():
         if auction["state"] == "running" and sellers.get(auction["id"]) == SELLER:

@@ -13,7 +13,7 @@
 #include "client/print/output.hpp"
 #include "client/print/paint.hpp"
 #include "client/print/rows.hpp"
-#include "client/remote/checkout_cluster.hpp"
+#include "client/remote/cluster_selection.hpp"
 #include "client/remote/connection.hpp"
 #include "client/remote/pass.hpp"
 #include "client/screen/terminal.hpp"
@@ -200,7 +200,7 @@ void check_key_of_nodes(const cli::Settings& settings, const std::vector<std::st
     said += options.settings.nodes.empty()
                 ? "; check that this machine can reach that address"
                 : "; check that a node runs there. --node takes the client port, which is two lower";
-  cli::fail_with(cli::Exit::no_quorum, said);
+  cli::fail_with(cli::Exit::no_quorum, said + "\ngavel-sniff: " + options.settings.search_note);
 }
 
 Result<void> take_without_secrets(Sniffing& sniffing, const Capture& capture) {
@@ -366,8 +366,7 @@ int main(int argc, char** argv) {
   std::signal(SIGPIPE, SIG_IGN);  // whoever reads may go; a recording goes on to its end
   try {
     auto& options = std::get<SniffOptions>(parsed);
-    if (options.read.empty() && !options.names_cluster)
-      cli::fall_back_to_checkout_cluster(options.settings, "gavel-sniff");
+    if (options.read.empty()) cli::need(cli::select_cluster(options.settings, options.cluster_options, "gavel-sniff"));
     return run(options);
   } catch (const cli::Failure& failure) {
     std::cerr << "gavel-sniff: " << failure.message << '\n';

@@ -163,7 +163,8 @@ void declare(args::Command& app, SniffOptions& options, Typed& typed) {
   option(where, "--beacon-address", settings.beacon_address, "Discover nodes at this broadcast or multicast address",
          "ADDRESS")
       ->envname("GAVEL_BEACON_ADDRESS");
-  option(where, "--beacon-interface", settings.beacon_interface, "Listen for beacons on this local address", "ADDRESS")
+  option(where, "--beacon-interface", settings.beacon_interface, "Listen for beacons on this interface or address",
+         "ADDRESS")
       ->envname("GAVEL_BEACON_INTERFACE")
       ->capture_default_str();
 
@@ -323,7 +324,7 @@ std::variant<SniffOptions, int> parse_options(int argc, char** argv) {
     std::cout << bash_completion(names_of_options(app));
     return 0;
   }
-  options.names_cluster = cli::names_cluster(app);
+  options.cluster_options = cli::cluster_options(app);
   auto understood = understand(typed, options);
   if (understood) understood = check_together(options, app);
   if (!understood) return refuse(understood.error().message);

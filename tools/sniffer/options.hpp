@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "client/print/options.hpp"
 #include "client/print/settings.hpp"
 #include "common/base/time.hpp"
 #include "tools/sniffer/capture/keeping.hpp"
@@ -20,7 +21,7 @@ enum class Colour : std::uint8_t { automatic, always, never };
 
 struct SniffOptions {
   cli::Settings settings;  ///< `timeout`: for finding the cluster
-  bool names_cluster = false;
+  cli::ClusterOptions cluster_options;
   Filter filter;
   std::string filter_text;
 

@@ -3,6 +3,7 @@
 
 #include "client/cli/commands.hpp"
 #include "client/print/rows.hpp"
+#include "client/remote/beacon_search.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
 
@@ -12,11 +13,8 @@ namespace {
 void find(Context& context, const std::string& duration) {
   const auto length = parse_duration(duration);
   if (!length) fail_with(Exit::usage, "--duration " + length.error().message);
-  bus::BeaconOptions options;
-  options.address = context.settings.beacon_address;
-  options.port = context.settings.beacon_port;
-  auto beacon = bus::Beacon::open(options, context.settings.beacon_interface);
-  if (!beacon) fail_with(Exit::internal, "cannot listen for beacons: " + beacon.error().message);
+  BeaconSearch search(context.settings);
+  if (!search.problem().empty()) fail_with(Exit::internal, "cannot listen for beacons: " + search.problem());
 
   std::map<Uid, wire::Beacon> found;
   std::map<std::string, std::uint64_t> strangers;
@@ -30,19 +28,15 @@ void find(Context& context, const std::string& duration) {
     if (const auto* one = message ? std::get_if<wire::Beacon>(&*message) : nullptr) found[one->uid] = *one;
   };
   const Bytes probe = wire::seal(wire::Envelope{context.settings.cluster, {}, {}, {}}, wire::Probe{});
-  bus::ClientSocket waiter;
-  bus::ClientSink sink;
-  waiter.watch_fd(beacon->fd());
   const TimePoint until = bus::steady_now() + *length;
   for (TimePoint probe_at = kLongAgo; bus::steady_now() < until && !interrupted();) {
     if (probe_at <= bus::steady_now()) {
-      static_cast<void>(beacon->send(probe));
+      search.probe(probe);
       probe_at = bus::steady_now() + 200ms;
     }
-    waiter.poll(std::min(until, probe_at), sink);
-    beacon->receive(on_datagram);
+    search.wait();
+    search.receive(on_datagram);
   }
-  waiter.unwatch_fd(beacon->fd());
 
   Section section{
       "nodes",
@@ -62,10 +56,12 @@ void find(Context& context, const std::string& duration) {
   for (const auto& [what, count] : strangers)
     std::cerr << "gavel: ignored " << plural(count, "packet") << " from " << what << '\n';
   if (found.empty())
-    fail_with(Exit::no_quorum,
-              "found no node of cluster '" + context.settings.cluster + "' on UDP port " +
-                  std::to_string(context.settings.beacon_port) + " within " + print(*length) +
-                  "; check --cluster and --beacon-port, or use --beacon-interface ADDRESS to search the network");
+    fail_with(
+        Exit::no_quorum,
+        "found no node of cluster '" + context.settings.cluster + "' on UDP port " +
+            std::to_string(context.settings.beacon_port) + " within " + print(*length) +
+            "; check --cluster and --beacon-port, or run `gavel cluster use` to search the local networks\ngavel: " +
+            context.settings.search_note);
 }
 
 }  // namespace

@@ -200,6 +200,7 @@ void add_commands(args::Command& app, Context& context) {
   add_listing_commands(app, context);
   add_move_commands(app, context);
   add_staff_log_command(*app.find_subcommand("account"), context);
+  add_use_command(*app.find_subcommand("cluster"), context);
   add_sync_time_command(*app.find_subcommand("cluster"), context);
   add_machine_commands(*app.find_subcommand("cluster"), context);
   add_recover_command(*app.find_subcommand("cluster"), context);

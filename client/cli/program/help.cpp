@@ -114,6 +114,8 @@ std::set<std::string> relevant_global_options(const std::string& path) {
   if (path == "help" || path == "completion") return {};
   if (path == "version" || path == "cluster keygen" || path == "serve" || path == "cluster invite") return {"--output"};
   if (path == "lot receipt verify") return {"--key", "--output"};
+  if (path == "cluster use")
+    return {"--node", "--key", "--output", "--timeout", "--beacon-port", "--beacon-address", "--beacon-interface"};
   if (path == "cluster find")
     return {"--cluster", "--key", "--output", "--beacon-port", "--beacon-address", "--beacon-interface"};
   std::set<std::string> names{"--cluster", "--node", "--key", "--output", "--timeout"};

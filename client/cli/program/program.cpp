@@ -11,7 +11,7 @@
 #include "client/cli/program/grammar.hpp"
 #include "client/cli/program/wrong_kind.hpp"
 #include "client/print/failure_report.hpp"
-#include "client/remote/checkout_cluster.hpp"
+#include "client/remote/cluster_selection.hpp"
 #include "client/remote/pass.hpp"
 #include "common/base/version.hpp"
 #include "common/bus/standard_streams.hpp"
@@ -38,6 +38,17 @@ std::function<void()> Context::deferred(const std::function<void()>& work) {
   return [this, work] {
     if (!action) action = work;
   };
+}
+
+Failure with_search_note(const Context& context, Failure failure) {
+  const Settings& settings = context.settings;
+  if (!context.made || settings.search_note.empty()) return failure;
+  const client::Client& client = context.made->connection().client();
+  const bool unreachable = settings.chosen_id ? !client.welcomed() && (failure.code == Exit::no_quorum ||
+                                                                       failure.code == Exit::not_authorised)
+                                              : client.gateway_name().empty() && failure.code == Exit::no_quorum;
+  if (unreachable) failure.message += (failure.message.empty() ? "" : "\ngavel: ") + settings.search_note;
+  return failure;
 }
 
 int run_program(int argc, char** argv) {
@@ -72,8 +83,8 @@ int run_program(int argc, char** argv) {
     const std::string command = current_spelling(path_of(app.chosen()));
     if (command == "cluster keygen" || command == "version" || command == "serve" || command == "cluster invite")
       context.settings.key.clear();  // GAVEL_KEY may name what it is to make
-    else if (command != "help" && command != "completion" && !names_cluster(app))
-      fall_back_to_checkout_cluster(context.settings, "gavel");
+    else if (command != "help" && command != "completion" && command != "cluster use")
+      need(select_cluster(context.settings, cluster_options(app), "gavel"));
     if (const auto checked = check_key(context.settings); !checked) fail_with(checked.error());
     recall_log_in(context.settings);
     try {
@@ -84,7 +95,7 @@ int run_program(int argc, char** argv) {
       run_action(app, context);
     }
   } catch (const Failure& failure) {
-    report_failure(std::cerr, failure, context.settings.format);
+    report_failure(std::cerr, with_search_note(context, failure), context.settings.format);
     return static_cast<int>(failure.code);
   } catch (const std::exception& error) {
     std::cerr << "gavel: internal error: " << error.what() << '\n';

@@ -167,7 +167,7 @@ Exit Shell::execute(const std::string& line) {
   try {
     return execute(*words);
   } catch (const Failure& failure) {
-    report_failure(std::cerr, failure, context_.settings.format);
+    report_failure(std::cerr, with_search_note(context_, failure), context_.settings.format);
     return failure.code;
   }
 }

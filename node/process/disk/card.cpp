@@ -9,6 +9,7 @@
 #include "common/base/version.hpp"
 #include "node/process/disk/whole_file.hpp"
 #include "node/process/node_name.hpp"
+#include "node/process/settings/settings.hpp"
 
 namespace gavel::node {
 namespace {
@@ -31,6 +32,8 @@ std::string as_json(const Card& card) {
   };
   if (card.bound != card.endpoints) out["listening"] = as_object(card.bound);
   if (!card.metrics.empty()) out["metrics"] = card.metrics;
+  out["listen"] = card.listen;
+  if (!card.key.empty()) out["key"] = card.key;
   return out.dump(1) + "\n";
 }
 
@@ -54,6 +57,30 @@ std::uint16_t former_port(const std::string& file, Uid uid) {
   const auto endpoint = client.get<std::string>();
   const auto place = bus::parse_host(endpoint.substr(endpoint.rfind('/') + 1));
   return place ? place->port : 0;
+}
+
+std::vector<std::string> dropped_options(const std::string& file, const Settings& settings) {
+  const auto card = nlohmann::ordered_json::parse(read_whole_file(file).value_or(Bytes()), nullptr, false);
+  const auto text_at = [&card](const char* path) {
+    const nlohmann::ordered_json::json_pointer at(path);
+    return card.contains(at) && card[at].is_string() ? card[at].get<std::string>() : std::string();
+  };
+  std::string listen = text_at("/listen");
+  if (listen.empty()) {  // Version 1.5.0 wrote only the endpoints.
+    listen = text_at(card.contains("listening") ? "/listening/client" : "/endpoints/client");
+    listen.erase(0, listen.rfind('/') + 1);
+  }
+  std::vector<std::string> warnings;
+  const auto former = bus::parse_host(listen);
+  if (settings.listen == Settings().listen && former && former->host != settings.listen)
+    warnings.push_back("this node now listens only on " + settings.listen +
+                       ", which other machines cannot reach. To listen as in its last run, restart it with --listen " +
+                       listen);
+  if (settings.keys.empty() && !text_at("/key").empty())
+    warnings.push_back("this node had the cluster key " + text_at("/key") +
+                       " in its last run, and now has none. Anyone who can reach it can read its data, and nodes that "
+                       "require the key ignore it. Restart it with --key FILE");
+  return warnings;
 }
 
 }  // namespace gavel::node

@@ -4,11 +4,14 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "common/base/ids.hpp"
 #include "common/bus/endpoint.hpp"
 
 namespace gavel::node {
+
+struct Settings;
 
 struct Card {
   Uid uid;
@@ -18,6 +21,8 @@ struct Card {
   bus::Endpoints endpoints;  ///< what others are told
   bus::Endpoints bound;      ///< where it listens
   std::string metrics;       ///< their URL; empty: none
+  std::string listen;        ///< The value of --listen.
+  std::string key;           ///< The fingerprint of --key, or empty.
 };
 
 std::string as_json(const Card& card);
@@ -25,5 +30,7 @@ std::string as_json(const Card& card);
 std::string former_name(const std::string& file);
 /// The first port at which this node listened in the life that this file is of; 0 if it is another node's, or no card.
 std::uint16_t former_port(const std::string& file, Uid uid);
+/// Returns a warning for --listen and for --key, if the run that wrote this file had the option and this run does not.
+std::vector<std::string> dropped_options(const std::string& file, const Settings& settings);
 
 }  // namespace gavel::node

@@ -5,9 +5,9 @@
 namespace gavel::node {
 namespace {
 
-bool only_this_machine(const Reach& reach) {
-  return reach.clients.starts_with("127.") || reach.clients.starts_with("[::1]");
-}
+bool is_on_loopback(const std::string& address) { return address.starts_with("127.") || address.starts_with("[::1]"); }
+
+bool only_this_machine(const Reach& reach) { return is_on_loopback(reach.clients); }
 
 /// "7401 and 7402", of "10.0.0.5:7400".
 std::string ports_for_nodes(const std::string& clients, int door) {
@@ -55,8 +55,12 @@ std::string unreachable_caller(const host::Company::Caller& caller, const Reach&
   if (caller.address == reach.clients)
     return "cannot respond to node " + caller.name + ", because both nodes advertise the address " + reach.clients +
            ". Restart each node with --advertise HOST:PORT, set to an address at which the other nodes can reach it";
+  if (is_on_loopback(caller.address) && !only_this_machine(reach))
+    return "cannot respond to node " + caller.name + ", because it advertises the loopback address " + caller.address +
+           ". Restart it with --listen, set to its network interface or address";
   return "receives messages from node " + caller.name + ", but cannot connect to the address that it advertises" +
-         (caller.address.empty() ? "" : ", " + caller.address) + ". If " + caller.name +
+         (caller.address.empty() ? "" : ", " + caller.address) +
+         ". If its machine has a new address, restart it with that address in --listen. If " + caller.name +
          " runs in a container or behind NAT, restart it with --advertise HOST:PORT. Otherwise open its TCP ports in "
          "the firewall";
 }

@@ -21,20 +21,6 @@ constexpr int kLookAgainMs = 200;
 
 bool is_numeric(const std::string& host) { return bus::parse_address(host).has_value(); }
 
-/// Whether a socket can have this address. Asked of the kernel, which knows of more than interfaces.
-bool is_here(const std::string& address) {
-  addrinfo wanted{};
-  wanted.ai_flags = AI_NUMERICHOST;
-  wanted.ai_socktype = SOCK_STREAM;
-  addrinfo* found = nullptr;
-  if (::getaddrinfo(address.c_str(), nullptr, &wanted, &found) != 0) return false;
-  const std::unique_ptr<addrinfo, void (*)(addrinfo*)> at(found, ::freeaddrinfo);
-  const int probe = ::socket(at->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  const bool here = probe >= 0 && ::bind(probe, at->ai_addr, at->ai_addrlen) == 0;
-  if (probe >= 0) ::close(probe);
-  return here;
-}
-
 /// Those that other machines could reach.
 std::vector<std::string> outside_of(const std::vector<bus::Interface>& all) {
   std::vector<std::string> out;
@@ -71,8 +57,9 @@ struct Look {
 
 class Search {
  public:
-  explicit Search(const Settings& settings)
-      : listen_(*bus::parse_host(settings.listen)),
+  Search(const Settings& settings, std::string subnet)
+      : subnet_(std::move(subnet)),
+        listen_(*bus::parse_host(settings.listen)),
         advertise_(settings.advertise.empty() ? bus::HostAndPort{} : *bus::parse_host(settings.advertise)),
         metrics_(settings.metrics.empty() ? std::string() : bus::parse_address(settings.metrics)->host) {
     for (const auto& host : {listen_.host, advertise_.host})
@@ -87,6 +74,7 @@ class Search {
   Result<Look> look_everywhere(const std::vector<bus::Interface>& all) const;
   std::string address_of(const std::string& host, const std::vector<bus::Interface>& all, Look& look);
 
+  const std::string subnet_;
   const bus::HostAndPort listen_;
   const bus::HostAndPort advertise_;
   const std::string metrics_;
@@ -137,9 +125,16 @@ Result<Look> Search::look_everywhere(const std::vector<bus::Interface>& all) con
 }
 
 Result<Look> Search::look() {
-  const auto all = bus::interfaces();
+  auto all = bus::interfaces();
   if (!all) return tl::make_unexpected(all.error());
   Look out;
+  if (!subnet_.empty()) {
+    std::erase_if(*all, [this](const bus::Interface& each) {
+      return each.subnet != subnet_ || !(bus::is_any(listen_.host) || each.name == listen_.host);
+    });
+    if (all->empty()) return Look{.found = {}, .missing = "there is no address in the network " + subnet_};
+    all->resize(1);
+  }
   if (bus::is_any(listen_.host)) {
     auto everywhere = look_everywhere(*all);
     if (!everywhere || !everywhere->missing.empty()) return everywhere;
@@ -169,9 +164,23 @@ bool Search::wait(const Signals& signals, Log& log) {
 
 }  // namespace
 
-Result<std::optional<Whereabouts>> find_whereabouts(const Settings& settings, const Signals& signals, Log& log) {
+bool is_here(const std::string& address) {
+  addrinfo wanted{};
+  wanted.ai_flags = AI_NUMERICHOST;
+  wanted.ai_socktype = SOCK_STREAM;
+  addrinfo* found = nullptr;
+  if (::getaddrinfo(address.c_str(), nullptr, &wanted, &found) != 0) return false;
+  const std::unique_ptr<addrinfo, void (*)(addrinfo*)> at(found, ::freeaddrinfo);
+  const int probe = ::socket(at->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  const bool here = probe >= 0 && ::bind(probe, at->ai_addr, at->ai_addrlen) == 0;
+  if (probe >= 0) ::close(probe);
+  return here;
+}
+
+Result<std::optional<Whereabouts>> find_whereabouts(const Settings& settings, const std::string& subnet,
+                                                    const Signals& signals, Log& log) {
   constexpr int kLooksBeforeAnswer = 10;
-  Search search(settings);
+  Search search(settings, subnet);
   std::string said;
   for (int looks = 0;; ++looks) {
     auto look = search.look();

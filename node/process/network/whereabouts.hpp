@@ -20,8 +20,13 @@ struct Whereabouts {
   std::string own;        ///< the address that beacons are sent from
 };
 
+/// Whether a socket can have this address. Asked of the kernel, which knows of more than interfaces.
+bool is_here(const std::string& address);
+
 /// Returns when the machine has the addresses that the node is to listen at, for metrics too; says once what it waits
 /// for. Nothing: a signal came first. Error: it can never be, and what would be right.
-Result<std::optional<Whereabouts>> find_whereabouts(const Settings& settings, const Signals& signals, Log& log);
+/// A node that has followed a change of address passes its `subnet`, and gets an address in it.
+Result<std::optional<Whereabouts>> find_whereabouts(const Settings& settings, const std::string& subnet,
+                                                    const Signals& signals, Log& log);
 
 }  // namespace gavel::node

@@ -27,7 +27,8 @@ Examples:
                                                         restore a cluster from a backup
   gavel-node --data-dir n1 --bootstrap --key house.key  create an encrypted cluster
   gavel-node --config /etc/gavel.toml --check-config    print the effective settings
-  gavel-node --data-dir n2                              restart after a stop or crash)";
+  gavel-node --data-dir n3 --listen 10.0.0.7:7400 --key house.key
+                                                        restart: repeat --listen and --key)";
 
 int complain(const std::string& why) {
   std::cerr << "gavel-node: " << why << "\n";

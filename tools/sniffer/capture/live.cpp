@@ -45,19 +45,16 @@ bus::SubscriberOptions listening(const cli::Settings& settings, int queue) {
 }  // namespace
 
 Live::Live(const cli::Settings& settings, int queue) : settings_(settings), subscriber_(listening(settings, queue)) {
-  for (const std::string& node : settings.nodes) given_.insert(pub_endpoint_of(node));
-  bus::BeaconOptions options;
-  options.address = settings.beacon_address;
-  options.port = settings.beacon_port;
-  auto beacon = bus::Beacon::open(options, settings.beacon_interface);
-  if (beacon) {
-    beacon_.emplace(*std::move(beacon));
-    subscriber_.watch_fd(beacon_->fd());
-  } else if (given_.empty()) {
+  // A saved address may now belong to another cluster. The directory's client checks the ID, and then lists the nodes.
+  if (!settings.chosen_id)
+    for (const std::string& node : settings.nodes) given_.insert(pub_endpoint_of(node));
+  if (beacon_.problem().empty()) {
+    subscriber_.watch_fd(beacon_.fd());
+  } else if (settings.nodes.empty()) {
     cli::fail_with(cli::Exit::no_quorum,
-                   "cannot listen for beacons: " + beacon.error().message + "; specify a node with --node HOST:PORT");
+                   "cannot listen for beacons: " + beacon_.problem() + "; specify a node with --node HOST:PORT");
   } else {
-    std::cerr << "gavel-sniff: cannot listen for beacons: " << beacon.error().message << '\n';
+    std::cerr << "gavel-sniff: cannot listen for beacons: " << beacon_.problem() << '\n';
   }
   // Everything first, so that nothing is missed that the node says between the two. A node copies its unicast traffic
   // only for those who ask for exactly this topic.
@@ -87,14 +84,14 @@ void Live::turn(TimePoint until, const std::function<void(const Capture&)>& take
 
 /// Nodes answer a probe at once; without one, their next beacon may be half a second away.
 void Live::probe() {
-  if (!beacon_ || found_) {
+  if (!beacon_.problem().empty() || found_) {
     probe_at_ = kNever;
     return;
   }
   if (bus::steady_now() < probe_at_) return;
   probe_at_ = bus::steady_now() + kProbeEvery;
   const wire::Envelope self{settings_.cluster, {}, Uid{directory_->client().value}, {}};
-  static_cast<void>(beacon_->send(wire::seal(self, wire::Probe{})));
+  beacon_.probe(wire::seal(self, wire::Probe{}));
 }
 
 void Live::hand_over(const Capture& capture) {
@@ -133,6 +130,9 @@ void Live::ask_about(std::uint64_t unknown) {
 }
 
 void Live::on_published(BytesView topic, BytesView payload) {
+  // ZeroMQ reconnects by itself, even if a node of another cluster has taken over the address.
+  if (settings_.chosen_id)
+    if (const auto header = peek(payload); header && !places_.knows(header->from)) return;
   look_at(payload);
   const WallTime now = bus::wall_now();
   ++read_in_turn_;
@@ -145,8 +145,8 @@ void Live::on_published(BytesView topic, BytesView payload) {
 }
 
 void Live::on_fd(int fd) {
-  if (beacon_ && fd == beacon_->fd())
-    beacon_->receive([this](BytesView datagram, const std::string& /*from*/) { on_datagram(datagram); });
+  if (fd == beacon_.fd())
+    beacon_.receive([this](BytesView datagram, const std::string& /*from*/) { on_datagram(datagram); });
   if (fd == directory_->fd())
     if (const auto news = directory_->take()) on_news(*news);
 }

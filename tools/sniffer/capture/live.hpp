@@ -11,7 +11,7 @@
 #include <string>
 
 #include "client/print/settings.hpp"
-#include "common/bus/beacon.hpp"
+#include "client/remote/beacon_search.hpp"
 #include "common/bus/subscriber.hpp"
 #include "tools/sniffer/capture/capture.hpp"
 #include "tools/sniffer/capture/directory.hpp"
@@ -51,7 +51,7 @@ class Live final : private bus::SubscriberSink {
 
   const cli::Settings settings_;
   bus::Subscriber subscriber_;
-  std::optional<bus::Beacon> beacon_;
+  cli::BeaconSearch beacon_{settings_};
   std::unique_ptr<Directory> directory_;
   TimePoint probe_at_ = kLongAgo;
   Places places_;

@@ -84,6 +84,25 @@ TEST_CASE("client: a gap that no absence explains tells of a restoration, if no 
   CHECK(s.resyncs.size() == 2);
 }
 
+TEST_CASE("client: only the chosen cluster receives the login and the requests") {
+  Script s({kA}, [](Options& options) {
+    options.only_cluster = ClusterId{7};
+    options.secret = Bytes(wire::kLeastSecret, 's');
+  });
+  s.client.set_log_in("ann", "token");
+  s.client.query(s.now, kGroup, "show", 5s);
+  for (const ClusterId id : {ClusterId{8}, ClusterId{}, ClusterId{7}}) {
+    s.pass(150ms);
+    s.expect<wire::Hello>();
+    s.say(wire::Welcome{Uid{1}, "one", {kB}, 2, id});
+    const bool chosen = id == ClusterId{7};
+    CHECK(s.sent_any<wire::Credential>() == chosen);
+    CHECK(s.sent_any<wire::Call>() == chosen);
+    CHECK(s.connects.back() == kA);
+  }
+  CHECK(s.probes > 0);
+}
+
 TEST_CASE("client: being sent on is not held against the gateway that did it") {
   Script s({kA}, stay);
   s.client.query(s.now, kGroup, "show", 5s);

@@ -1,0 +1,24 @@
+// Lists the clusters whose beacons reach this machine. It only listens, so it sends no packet.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "client/print/output.hpp"
+
+namespace gavel::cli {
+
+struct ListedCluster {
+  std::string name;
+  ClusterId id;
+  bool requires_key = false;
+  std::map<std::string, std::string> nodes;  ///< The members' names, by "host:port".
+};
+
+/// Sorted by name and ID. Throws Failure if there is none.
+std::vector<ListedCluster> listen_for_clusters(const Settings& settings, Duration duration);
+/// The rows are numbered from 1.
+Section cluster_list_section(const std::vector<ListedCluster>& clusters);
+
+}  // namespace gavel::cli

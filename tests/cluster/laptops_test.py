@@ -1,0 +1,235 @@
+"""`make node` and `gavel cluster use`. Each laptop is a network namespace with its own home folder and built checkout."""
+
+import json
+import os
+import pathlib
+import re
+import shlex
+import shutil
+import subprocess
+
+from harness import ROOT
+from machines import CLIENT, ip
+from machines_test import MachinesTest
+from processes import Process, plain_environment, wait_until
+from tmux import Tmux
+
+LAPTOPS = {"ann": 1, "ben": 2, "cat": 3, "dan": CLIENT}
+PATIENCE = 60
+
+
+class LaptopsTest(MachinesTest):
+    def home(self, laptop: int) -> pathlib.Path:
+        home = self.machines.directory / f"laptop{laptop}"
+        if not home.exists():
+            shutil.copytree(ROOT / "tools/cluster", home / "tools/cluster", ignore=shutil.ignore_patterns("__pycache__"))
+            shutil.copy(ROOT / "Makefile", home)
+            (home / "build").mkdir()
+            (home / "build/bin").symlink_to(self.machines.programs.resolve())
+        return home
+
+    def command(self, laptop: int, line: str) -> list[str]:
+        """make skips the build."""
+        home = self.home(laptop)
+        return ["ip", "netns", "exec", self.machines.namespace(laptop), "env", "-C", str(home), "-u", "GAVEL_BIN", "MAKEFLAGS=",
+                f"HOME={home}", f"XDG_STATE_HOME={home}/state", f"PATH={home}/build/bin:{plain_environment()['PATH']}",
+                *shlex.split(re.sub(r"^make ", "make --silent --old-file=house JOBS=1 ", line))]
+
+    def run_on(self, laptop: int, line: str, code: int = 0) -> str:
+        done = subprocess.run(self.command(laptop, line), env=plain_environment(), input="a good password\n", text=True,
+                              capture_output=True, timeout=2 * PATIENCE, check=False, start_new_session=True)
+        print(f"{laptop}$ {line}\n{done.stderr}{done.stdout}", end="", flush=True)
+        self.assertEqual(done.returncode, code, line)
+        return done.stderr + done.stdout
+
+    def terminal(self, laptop: int, line: str) -> Tmux:
+        command = self.command(laptop, line)
+        return self.enterContext(Tmux(["env", *(f"--unset={name}" for name in os.environ if name.startswith("GAVEL_")), *command],
+                                      columns=160))
+
+    def start(self, laptop: int, line: str) -> Process:
+        """Starts a node, and waits until it is ready. make passes SIGTERM on to it."""
+        starts = self.machines.log(laptop).count("ready: uid")
+        node = Process.start(self.command(laptop, line), self.machines.directory / f"n{laptop}.log", tied=True)
+        self.addCleanup(node.end, 30)
+        self.machines.wait_for_log(laptop, "ready: uid", times=starts + 1)
+        return node
+
+    def cluster_id(self, laptop: int, data: str = ".node/data") -> str:
+        file = self.home(laptop) / data / "cluster"
+        wait_until("the node has a cluster", file.exists, PATIENCE)
+        return file.read_text().splitlines()[1]
+
+    def add_docker(self, laptop: int) -> None:
+        for words in ("link add docker0 type veth peer name container", "addr add 172.17.0.1/16 brd + dev docker0",
+                      "link set container up", "link set docker0 up"):
+            ip("-n", self.machines.namespace(laptop), *words.split())
+        wait_until("docker0 has a link", lambda: "state UP" in self.run_on(laptop, "ip link show docker0"), PATIENCE, interval=0.3)
+
+    def move(self, laptop: int, address: str) -> None:
+        self.machines.take_address(laptop)
+        ip("-n", self.machines.namespace(laptop), "addr", "add", f"{address}/24", "brd", "+", "dev", "eth0")
+
+
+class Tutorial(LaptopsTest):
+    LANE = "patient"
+    COUNT = 3
+
+    def step(self, containing: str) -> tuple[int, str]:
+        """Returns the page's next command. A loaded machine needs more than the default timeout."""
+        who, line = self.steps.pop(0)
+        self.assertIn(containing, line)
+        return LAPTOPS[who], line + " --timeout 30" * line.startswith("build/bin/gavel")
+
+    def packets_of_bidder(self) -> int:
+        return int(re.findall(r"packets (\d+)", self.run_on(CLIENT, "nft list chain ip test sent"))[0])
+
+    def test_three_laptops(self) -> None:
+        """the tutorial of three laptops works as written, and its bidder keeps to the cluster that he chose"""
+        self.steps = re.findall(r"(?m)^(\w+)\$ (.*)", (ROOT / "tools/docs/tutorials/three-laptops.md").read_text())
+        in_readme = re.findall(r"(?m)^(.*?) +# on ", (ROOT / "README.md").read_text())
+        self.assertEqual(len(set(in_readme) & {line for _, line in self.steps}), 3)
+        self.add_docker(2)
+        for laptop in (2, CLIENT):
+            ip("-n", self.machines.namespace(laptop), "route", "add", "default", "via", self.machines.address(254))
+        self.machines.set_rules(CLIENT, "add table ip test", "add chain ip test sent { type filter hook output priority 0; }",
+                                "add rule ip test sent oifname != lo counter")
+        nodes = [self.start(*self.step("make node")) for _ in range(3)]
+        self.assertIn("The traffic is open", self.machines.log(1))
+        self.assertIn("using this machine's node", self.run_on(*self.step("health")))
+        self.run_on(2, "gavel-sniff -n 1 --timeout 30")
+        screen = self.terminal(*self.step("make bid"))
+        screen.wait_for("A brass desk lamp", PATIENCE)
+
+        self.choose()
+        self.assertIn(f"using the saved cluster 'gavel' (ID {self.cluster_id(1)})", self.run_on(*self.step("bid lamp-1 25")))
+        screen.wait_for(r"dan +25.00 EUR", PATIENCE)
+        screen.press("q")
+        self.lose_the_leader()
+        sniffer = self.terminal(CLIENT, "make sniff")
+        sniffer.wait_for("lamp-1", PATIENCE)
+        sniffer.press("q")
+
+        for node in nodes:
+            node.end(30)
+        shutil.rmtree(self.home(1) / ".node")
+        self.start(1, "make node FIRST=1")
+        for line in ("gavel auction list", "gavel health", "gavel-sniff -n 1"):
+            self.assertIn("gavel cluster use --forget", self.run_on(CLIENT, f"{line} --timeout 1.2", code=5))
+        self.run_on(*self.step("--forget"))
+        self.run_on(CLIENT, "gavel cluster use --show", code=4)
+        self.assertEqual(self.steps, [])
+
+    def choose(self) -> None:
+        self.run_on(*self.step("make bus"))
+        for line in ("gavel status --timeout 1.2", "gavel-sniff --timeout 1.2", "gavel cluster find"):
+            self.assertRegex(self.run_on(CLIENT, line, code=5), "on this machine .*not chosen.*`gavel cluster use`")
+        choosing = self.terminal(*self.step("cluster use"))
+        choosing.wait_for(rf"(?s)1 +gavel +{self.cluster_id(1)} +no .*{self.at(2)}.*Use which cluster\? \[1\]", PATIENCE)
+        self.assertEqual(self.packets_of_bidder(), 0)
+        choosing.press("Enter")
+        self.assertEqual(choosing.wait_for_exit(), 0)
+        self.assertGreater(self.packets_of_bidder(), 0)
+
+    def lose_the_leader(self) -> None:
+        self.assertIn("lamp-1", self.run_on(*self.step("status")))
+        laptops = {json.loads((self.home(number) / ".node/data/node.json").read_text())["name"]: number for number in (1, 2, 3)}
+        self.machines.cluster = "gavel"
+        observer = self.machines.client(self.at(1))
+        for group in ("directory", "lamp-1"):
+            observer.wait_for_voters(group, laptops, PATIENCE)
+        leader = laptops[observer.wait_for_leader("lamp-1", PATIENCE)]
+        self.machines.take_address(leader)
+        self.run_on(*self.step("bid lamp-1 30"))
+        history = self.run_on(*self.step("history"))
+        self.assertEqual(re.findall(r"(\S+) +(\d+)\.00 EUR", history), [("dan", "25"), ("eve", "30")])
+        self.move(leader, self.machines.address(53))
+        self.run_on(*self.step("health"))
+        self.assertIn(self.at(53), self.run_on(CLIENT, "gavel cluster nodes -o json --timeout 30"))
+
+
+class OneLaptop(LaptopsTest):
+    COUNT = 1
+
+    def test_settings(self) -> None:
+        """make node asks for an unclear interface, remembers its settings, and bootstraps only once"""
+        self.add_docker(1)
+        self.assertRegex(self.run_on(1, "make node", code=2), "INTERFACE=eth0.*\n.*INTERFACE=docker0")
+        self.run_on(1, "gavel cluster keygen 'our house.key'")
+        self.start(1, "make node INTERFACE=eth0 CLUSTER=blue 'KEY=~/our house.key'").end(30)
+        for mistake, error in (("KEY=none.key", "none.key"), ("CLUSTER=red", "CLUSTER=blue"), ("INTERFACE=wlan9", "INTERFACE=eth0")):
+            self.assertIn(error, self.run_on(1, f"make node {mistake}", code=2))
+        self.start(1, "make node FIRST=1").end(30)
+        created = self.cluster_id(1)
+        node = self.start(1, "make node FIRST=1")
+        self.assertIn("already running", self.run_on(1, "make node", code=2))
+        self.assertNotRegex(self.machines.log(1), "traffic is open|its last run")
+        self.assertIn("node of cluster 'blue'", self.run_on(1, "gavel --key 'our house.key' health --wait 60s"))
+
+        self.assertIn("--key", self.run_on(CLIENT, f"gavel cluster use blue --node {self.at(1)} --timeout 30", code=7))
+        trusting = self.terminal(CLIENT, f"gavel cluster use blue --node {self.at(1)} --timeout 30")
+        trusting.wait_for("Trust this key", PATIENCE)
+        trusting.type("y\r")
+        self.assertEqual(trusting.wait_for_exit(), 0)
+        self.assertIn(created, self.run_on(CLIENT, "gavel auction list --timeout 30"))
+        self.run_on(1, f"gavel cluster use {created[:6]} --key 'our house.pub' --timeout 30")
+        self.run_on(1, "env -C / gavel auction list --timeout 30")
+        self.assertIn(created, self.run_on(1, "gavel-sniff --key 'our house.key' -n 1 --timeout 30"))
+
+        node.end(30)
+        self.start(1, "gavel-node --data-dir .node/data --cluster blue")
+        self.assertRegex(self.machines.log(1), "restart it with --listen eth0:7400\n.*Restart it with --key FILE")
+
+    def test_new_address(self) -> None:
+        """a node follows a new address only within its subnet, and never away from a typed one"""
+        self.start(1, "gavel-node --data-dir any --bootstrap --listen 0.0.0.0:7400")
+        self.start(CLIENT, f"gavel-node --data-dir typed --bootstrap --cluster typed --listen {self.at(CLIENT)}")
+        self.add_docker(1)
+        self.move(1, "10.213.79.1")
+        self.move(CLIENT, self.machines.address(52))
+        self.machines.wait_for_log(1, "Reconnect eth0 to the network 10.213.78.0/24")
+        self.machines.wait_for_log(CLIENT, "with the new one in --listen")
+        self.move(1, self.machines.address(51))
+        self.assertIn(self.at(51), self.machines.wait_for_log(1, "ready: uid", times=2))
+        self.run_on(CLIENT, "gavel --beacon-interface eth0 health --wait 60s")
+        self.assertEqual(self.machines.log(CLIENT).count("ready: uid"), 1)
+
+    def test_order(self) -> None:
+        """a client prefers variables, the saved choice, the loopback cluster, build/cluster and a network node, in that order"""
+        def assert_uses(node: str, variables: str = "") -> None:
+            self.assertRegex(self.run_on(1, f"{variables} gavel -v health --wait 60s"), f"welcomed {node} at")
+        self.start(1, "make node FIRST=1 'ARGS=--name network'")
+        assert_uses("network")
+        self.addCleanup(self.run_on, 1, "make down")
+        self.run_on(1, "make up N=1")
+        assert_uses("n1")
+        self.start(1, "gavel-node --data-dir loopback --name loopback --bootstrap")
+        assert_uses("loopback")
+        for name in ("", "gavel"):
+            listed = self.run_on(1, f"gavel cluster use {name}", code=2)
+            self.assertCountEqual(re.findall(r"(?m)^ *\d +gavel +(\w+)", listed), [self.cluster_id(1), self.cluster_id(1, "loopback")])
+        self.run_on(1, f"gavel cluster use --node {self.at(1)} --timeout 30")
+        assert_uses("network")
+        assert_uses("loopback", "GAVEL_CLUSTER=gavel")
+        self.assertIn("because GAVEL_CLUSTER is set", self.run_on(1, "GAVEL_CLUSTER=gone gavel status --timeout 0.1", code=5))
+
+    def test_namesake(self) -> None:
+        """a chosen cluster gets no sample auction, and another one at its address gets neither requests nor its login"""
+        choose = f"gavel cluster use --node {self.at(1)} --timeout 30"
+        node = self.start(1, "gavel-node --data-dir first --bootstrap --listen eth0:7400")
+        self.run_on(CLIENT, choose)
+        screen = self.terminal(CLIENT, "make bid")
+        screen.wait_for("q quit", PATIENCE)
+        screen.press("q")
+        self.assertNotIn("lamp", self.run_on(CLIENT, "gavel auction item list --timeout 30"))
+        for line in ("account create dan", "login dan", "cluster report"):
+            self.assertIn("dan", self.run_on(CLIENT, f"gavel {line} --timeout 30"))
+        node.end(30)
+
+        self.start(1, "gavel-node --data-dir second --bootstrap --listen eth0:7400")
+        for line in ("gavel auction list", "gavel-sniff -n 1"):
+            self.assertIn("--forget", self.run_on(CLIENT, f"{line} --timeout 1.5", code=5))
+        (self.home(CLIENT) / "state/gavel/saved-cluster").write_text("corrupt")
+        self.assertIn("--forget", self.run_on(CLIENT, "gavel auction list", code=1))
+        self.run_on(CLIENT, choose)
+        self.assertNotIn("dan", self.run_on(CLIENT, "gavel cluster report --timeout 30"))
