@@ -144,6 +144,14 @@ bool site_responds(const House& house) {
          (!config.has("site.domain") || http_status(config.caddy_address("site.http-port"), kTarget, "", false) != 0);
 }
 
+bool serves_expired_certificate(const Config& config) {
+  const bool has_domain = config.has("site.domain");
+  if (!has_domain && !web_server_has_tls(config)) return false;
+  const Descriptor socket = connect_to(has_domain ? config.caddy_address("site.https-port") : config.web_address());
+  const auto life = served_certificate(start_tls(socket, config["site.domain"]).session);
+  return life && life->until <= bus::wall_now();
+}
+
 std::string probe_bidding(const House& house, const SiteCertificates& certificates) {
   const Config& config = house.config;
   constexpr const char* kTarget = "/api/health?bidding";

@@ -21,6 +21,9 @@ SiteCertificates check_certificates(const House& house, CertificateState elsewhe
 /// Whether this machine's web server and Caddy send any response. It needs no cluster.
 bool site_responds(const House& house);
 
+/// Whether this machine serves an expired certificate for the site. One that was never issued has not expired.
+bool serves_expired_certificate(const Config& config);
+
 /// Requests /api/health?bidding as a visitor would, through Caddy if there is a domain, and then checks site.url.
 /// Returns why bidders cannot bid and what to do, or an empty string.
 std::string probe_bidding(const House& house, const SiteCertificates& certificates);

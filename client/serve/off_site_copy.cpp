@@ -124,6 +124,7 @@ bool copy_off_site(const House& house, bool has_new_backup) {
 }
 
 void resume_off_site_copy(const House& house) {
+  clear_outdated_restic_findings(house);
   for (const CopyMethod& method : kCopyMethods) {
     std::error_code ignored;
     fs::remove(house.data() / method.failure_record, ignored);

@@ -1,6 +1,9 @@
 #include "client/serve/public_address.hpp"
 
 #include <algorithm>
+#include <array>
+#include <ctime>
+#include <fstream>
 
 #include "client/print/output.hpp"
 #include "client/serve/findings.hpp"
@@ -9,6 +12,7 @@
 namespace gavel::serve {
 namespace {
 
+constexpr const char* kHealthyResponse = R"({"house":)";
 constexpr const char* kProxyAdvice = R"(set site.options = ["--proxy", "ADDRESS"] with the address of your proxy)";
 
 bool has_web_option(const Config& config, std::string_view name) {
@@ -40,11 +44,21 @@ struct PublicResponse {
   std::string text = {};
   std::string status = {};
   std::string error = {};  ///< Why there is no response.
+  int exit_code = 0;
+  std::optional<WallTime> certificate_until = {};
 
   bool contains(const char* part) const { return text.find(part) != std::string::npos; }
 };
 
-PublicResponse request_public_health(const Config& config) {
+/// Reads a line of curl's %{certs}.
+std::optional<WallTime> certificate_expiry_in(const std::string& line) {
+  std::tm parts{};
+  if (::strptime(line.c_str(), "Expire date:%b %d %T %Y GMT", &parts) == nullptr) return {};
+  return WallTime{} + std::chrono::seconds(::timegm(&parts));
+}
+
+/// `options` for curl override the usual ones.
+PublicResponse request_public_health(const Config& config, const Words& options = {}) {
   constexpr std::size_t kMostBytes = 4096;
   const PublicAddress address = public_address_in(config);
   Program curl{"curl", {find_program("curl", "curl"), "--disable", "--silent", "--show-error", "--globoff"}};
@@ -52,20 +66,23 @@ PublicResponse request_public_health(const Config& config) {
   // A bid carries this header, and the web server refuses it if a proxy hides the scheme or the host.
   curl.add({"--header", "Origin: " + address.origin});
   curl.add({"--url", address.origin + address.path + "/api/health"});
+  curl.add(options);
   PublicResponse response;
   curl.on_line = [&response](const std::string& line) {
     if (response.text.size() < kMostBytes) response.text += line;
+    // The site's own certificate is the first of the chain.
+    if (!response.certificate_until) response.certificate_until = certificate_expiry_in(line);
     if (!line.empty()) (line.starts_with("curl: ") ? response.error : response.status) = line;
   };
-  if (const int code = run_once(std::move(curl)); code != 0 && response.error.empty())
-    response.error = "curl " + describe_exit(code);
+  response.exit_code = run_once(std::move(curl));
+  if (response.exit_code != 0 && response.error.empty()) response.error = "curl " + describe_exit(response.exit_code);
   return response;
 }
 
 std::string public_failure_in(const PublicResponse& response) {
   if (!response.error.empty()) return "cannot be reached (" + cli::harmless(response.error) + ")";
   if (response.status != "200") return "responds with status " + cli::harmless(response.status);
-  return response.contains(R"({"house":)") ? "" : "shows another site";
+  return response.contains(kHealthyResponse) ? "" : "shows another site";
 }
 
 }  // namespace
@@ -74,12 +91,33 @@ bool web_server_has_tls(const Config& config) {
   return config.has("site.certificate") || has_web_option(config, "--certificate");
 }
 
+bool has_own_proxy(const Config& config) { return has_web_option(config, "--proxy"); }
+
+AddressVisit visit_public_address(const Config& config) {
+  const PublicResponse response =
+      request_public_health(config, {"--insecure", "--max-time", "4", "--write-out", R"(\n%{certs}\n%{http_code}\n)"});
+  // The connection failed, timed out, had no TLS handshake, or closed early. See EXIT CODES in curl(1).
+  constexpr std::array kNoResponse{7, 28, 35, 52, 55, 56};
+  AddressVisit visit{.certificate_until = response.certificate_until};
+  if (response.status == "200" && response.contains(kHealthyResponse))
+    visit.state = AddressState::works;
+  else if (std::ranges::count(kNoResponse, response.exit_code) > 0 && !response.contains("Resolving timed out"))
+    visit.state = AddressState::silent;
+  return visit;
+}
+
+bool is_public_address_lost(const House& house) {
+  std::string url;
+  std::getline(std::ifstream(lost_address_record(house)), url);
+  return url == house.config.site_url();
+}
+
 Words public_address_warnings(const Config& config) {
   if (!config.has("site.url")) return {};
   const PublicAddress address = public_address_in(config);
   const bool has_tls = web_server_has_tls(config);
   const bool has_domain = config.has("site.domain");
-  const bool has_proxy = has_web_option(config, "--proxy");
+  const bool has_proxy = has_own_proxy(config);
   const bool is_local = address.host == "localhost" || bus::is_loopback(address.host);
   Words warnings;
   if (has_domain && !has_proxy && address.host != config["site.domain"] && address.host != config["machine.alias"])
@@ -99,8 +137,12 @@ Words public_address_warnings(const Config& config) {
 }
 
 std::string probe_public_address(const House& house) {
-  if (!house.config.has("site.url")) return {};
   const std::string url = house.config.site_url();
+  if (is_public_address_lost(house))
+    return url +
+           " does not respond, and a machine is unreachable. Start that machine, or point the address at another one. "
+           "Lots are extended while no machine gets a response";
+  if (!house.config.has("site.url")) return {};
   PublicResponse response;
   if (auto error = failure_of([&] { response = request_public_health(house.config); }); !error.empty())
     response.error = std::move(error);
@@ -128,8 +170,8 @@ std::string probe_public_address(const House& house) {
            ". Make your proxy send Host and X-Forwarded-Proto, and " + kProxyAdvice;
   if (!failure.empty())
     return url + " " + failure +
-           ". Check your proxy, its certificate and the DNS record. Lots are not extended, so pause any sale that is "
-           "closing";
+           ". Check your proxy, its certificate and the DNS record. This finding does not extend lots, so pause any "
+           "sale that is closing";
   if (!was_reached) failure_of([&] { write_file(record, url); });  // The next probe tries again.
   return {};
 }

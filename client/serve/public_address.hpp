@@ -1,11 +1,23 @@
 // Checks that visitors can use the site at its public address.
 #pragma once
 
+#include "client/serve/address_history.hpp"
 #include "client/serve/house.hpp"
 
 namespace gavel::serve {
 
 bool web_server_has_tls(const Config& config);
+bool has_own_proxy(const Config& config);
+
+struct AddressVisit {
+  AddressState state = AddressState::unclear;
+  std::optional<WallTime> certificate_until = {};
+};
+/// Requests site.url or site.domain, and waits only a few seconds. It accepts any certificate.
+AddressVisit visit_public_address(const Config& config);
+/// Contains the public address while that is lost with a machine.
+inline fs::path lost_address_record(const House& house) { return house.data() / "site-lost"; }
+bool is_public_address_lost(const House& house);
 
 /// Describes the settings that are valid, but probably keep visitors out. It uses no network.
 Words public_address_warnings(const Config& config);

@@ -1,9 +1,13 @@
 #include "client/serve/restic.hpp"
 
+#include <algorithm>
+
 #include "client/serve/run_once.hpp"
 
 namespace gavel::serve {
 namespace {
+
+constexpr Duration kResticOpeningLimit = 1min;
 
 Program restic_program(const Restic& restic, const Words& arguments) {
   Program program{"restic", {}};
@@ -26,23 +30,43 @@ void Restic::run(const Words& arguments, const fs::path& folder) const {
     fail_with(Exit::no_quorum, "restic " + arguments.front() + " " + why);
 }
 
-std::optional<ResticSnapshots> Restic::snapshots(bool may_be_new) const {
+bool Restic::open(bool may_be_new) const {
+  std::string fatal_error;  // Restic exits after it, so holding it back delays nothing.
+  Program program = restic_program(*this, {"cat", "config", "--no-lock"});
+  program.on_line = [&fatal_error](const std::string& line) {
+    const bool is_config = line == "{" || line == "}" || line.starts_with("  \"");
+    if (!fatal_error.empty() || line.starts_with("Fatal: "))
+      fatal_error.append(fatal_error.empty() ? "" : " ").append(line);
+    else if (!is_config)
+      log("restic", line);
+  };
+  const Duration allowed = limit > Duration{} ? std::min(limit, kResticOpeningLimit) : kResticOpeningLimit;
+  const TimePoint deadline = bus::steady_now() + allowed;
+  const std::string why = run_within(std::move(program), allowed);
+  if (why.empty()) return true;
+  // A restic that is stopped also asks whether there is a repository.
+  if (bus::steady_now() >= deadline)
+    fail_with(Exit::no_quorum, "restic cannot open the repository within " + cli::print(allowed) +
+                                   "; check its address, the storage's keys and the network");
+  // Before version 0.17, every failure has the same exit code.
+  const bool is_missing = fatal_error.find("Is there a repository at") != std::string::npos;
+  if (!fatal_error.empty() && !(is_missing && may_be_new)) log("restic", fatal_error);
+  if (!is_missing) fail_with(Exit::no_quorum, "restic cannot open the repository, and " + why);
+  return false;
+}
+
+ResticSnapshots Restic::snapshots() const {
   std::string json;
-  std::string messages;
   Program program = restic_program(*this, {"snapshots", "--json", "--no-lock"});
-  program.on_line = [&](const std::string& line) {
+  program.on_line = [&json](const std::string& line) {
     if (!json.empty() || line.starts_with('[') || line == "null")
       json += line;  // A long list arrives in pieces.
     else
-      messages.append(messages.empty() ? "" : " ").append(line);
+      log("restic", line);
   };
-  const std::string why = run_within(std::move(program), limit);
-  // Before version 0.17, every failure has the same exit code.
-  const bool is_missing = messages.find("Is there a repository at") != std::string::npos;
-  if (!messages.empty() && !(is_missing && may_be_new)) log("restic", messages);
-  if (why.empty()) return read_restic_snapshots(json);
-  if (is_missing) return {};
-  fail_with(Exit::no_quorum, "restic snapshots " + why);
+  if (const std::string why = run_within(std::move(program), limit); !why.empty())
+    fail_with(Exit::no_quorum, "restic snapshots " + why);
+  return read_restic_snapshots(json);
 }
 
 }  // namespace gavel::serve

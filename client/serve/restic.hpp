@@ -13,8 +13,10 @@ struct Restic {
 
   /// Runs a command, in `folder` if there is one.
   void run(const Words& arguments, const fs::path& folder = {}) const;
-  /// Returns nothing if restic finds no repository. With `may_be_new`, that error is not logged.
-  std::optional<ResticSnapshots> snapshots(bool may_be_new = false) const;
+  /// Call it before any other command, because it gives up after a minute, and those may retry for 15. Returns false if
+  /// restic finds no repository. With `may_be_new`, that error is not logged.
+  bool open(bool may_be_new = false) const;
+  ResticSnapshots snapshots() const;
 };
 
 }  // namespace gavel::serve

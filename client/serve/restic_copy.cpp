@@ -4,7 +4,9 @@
 #include <fstream>
 
 #include "client/files/file_client.hpp"
+#include "client/print/output.hpp"
 #include "client/serve/backup_folder.hpp"
+#include "client/serve/findings.hpp"
 #include "client/serve/restic.hpp"
 #include "client/serve/supervisor.hpp"
 #include "common/bus/clock.hpp"
@@ -56,15 +58,40 @@ std::string restic_house_id(const House& house) {
   return restic_digest(keys::text_of(keys::share_of(house.cluster_key(), keys::Holder::everybody)));
 }
 
+/// The same on all machines of a cluster, and different after each restore. Empty if the node has not recorded it.
+std::string restic_cluster_id(const House& house) {
+  std::ifstream in(house.node_data() / "cluster");
+  std::string title;
+  std::string id;
+  std::getline(in, title) >> id;
+  return id;
+}
+
+fs::path restic_claim_marker(const House& house) { return house.data() / "restic-claim"; }
+/// Exists while the data of forgotten snapshots is still in the repository.
+fs::path restic_prune_marker(const House& house) {
+  return house.data() / ("restic-prune-" + restic_digest(house.config["machine.restic-repository"]));
+}
+
+void report_restic_conflict(const House& house, bool has_conflict) {
+  if (!has_conflict) return clear_finding(house, wire::finding::kOffSiteConflict);
+  const std::string text =
+      "a replaced server and its replacement have both written to the restic repository, so no snapshot expires, and a "
+      "restore asks which one you mean. Stop and disable gavel serve on the server that you no longer use. Then run "
+      "this on "
+      "the one that you keep, with its folder: gavel serve DIR --back-up --claim-repository";
+  log_warning("backup", text);
+  raise_finding(house, wire::finding::kOffSiteConflict, text);
+}
+
 /// A repository that has vanished is never created again, because its disk may only be unmounted.
 ResticSnapshots existing_snapshots(const Restic& restic) {
-  auto snapshots = restic.snapshots();
-  if (!snapshots) fail_with(Exit::no_quorum, "restic cannot reach the repository, or it no longer exists");
-  return *std::move(snapshots);
+  if (!restic.open()) fail_with(Exit::no_quorum, "restic cannot reach the repository, or it no longer exists");
+  return restic.snapshots();
 }
 
 ResticSnapshots set_up_restic(const House& house, const Restic& restic) {
-  const auto snapshots = restic.snapshots(/*may_be_new=*/true);
+  const auto snapshots = restic.open(/*may_be_new=*/true) ? std::optional(restic.snapshots()) : std::nullopt;
   if (!snapshots) {
     log("backup", "creating the restic repository");
     restic.run({"init"});
@@ -81,9 +108,8 @@ ResticSnapshots set_up_restic(const House& house, const Restic& restic) {
 }
 
 void upload_backup(const House& house, const Restic& restic, const ResticSnapshots& snapshots,
-                   const std::string& name) {
-  const std::string tags =
-      next_snapshot_tags(snapshots, restic_house_id(house), date_of_backup(name).value_or(WallTime{}));
+                   const SnapshotOrigin& origin, const std::string& name) {
+  const std::string tags = next_snapshot_tags(snapshots, origin, date_of_backup(name).value_or(WallTime{}));
   // With a parent, restic reads only new photographs. It finds none by itself, because each backup has another path.
   // Each new hard link changes a file's ctime.
   Words command{"backup", ".", "--ignore-ctime", "--host", house.config["machine.name"], "--tag", tags};
@@ -93,15 +119,44 @@ void upload_backup(const House& house, const Restic& restic, const ResticSnapsho
 }
 
 void upload_latest_backup(const House& house, const Restic& restic, ResticSnapshots snapshots,
-                          const std::string& latest) {
+                          const std::string& latest, bool has_copied) {
+  SnapshotOrigin origin{.house = restic_house_id(house), .cluster = restic_cluster_id(house)};
+  const bool is_claimed = fs::exists(restic_claim_marker(house));
+  origin.has_conflict = !is_claimed && is_in_conflict(snapshots, origin.cluster, has_copied);
   // If the latest backup is partial, the copy also needs the last complete one.
   const StoredBackups complete = backups_in(house.backups(), kCompletePrefix);
   if (!complete.empty() && complete.back().name != latest &&
       std::ranges::count(snapshots.complete, complete.back().date, &StoredBackup::date) == 0) {
-    upload_backup(house, restic, snapshots, complete.back().name);
-    snapshots = existing_snapshots(restic);
+    upload_backup(house, restic, snapshots, origin, complete.back().name);
+    snapshots = restic.snapshots();
   }
-  upload_backup(house, restic, snapshots, latest);
+  upload_backup(house, restic, snapshots, origin, latest);
+  report_restic_conflict(house, origin.has_conflict);
+  if (is_claimed && fs::remove(restic_claim_marker(house)))
+    log("backup", "claimed the restic repository for this house");
+}
+
+/// Returns how many of them remain. If the storage refuses, restic 0.14 fails and 0.18 succeeds, so only a new list
+/// shows the result.
+std::size_t forget_snapshots(const Restic& restic, const Words& ids) {
+  if (ids.empty()) return 0;
+  Words command{"forget"};
+  command.insert(command.end(), ids.begin(), ids.end());
+  failure_of([&] { restic.run(command); });
+  const ResticSnapshots after = restic.snapshots();
+  const auto is_expired = [&ids](const StoredBackup& one) { return std::ranges::count(ids, one.name) > 0; };
+  return static_cast<std::size_t>(std::ranges::count_if(after.complete, is_expired) +
+                                  std::ranges::count_if(after.partial, is_expired));
+}
+
+void report_remaining_snapshots(const House& house, std::size_t count) {
+  if (count == 0) return clear_finding(house, wire::finding::kOffSiteNotPruned);
+  const std::string text = "the backups arrive off site, but restic could not delete " +
+                           cli::plural(count, "expired snapshot") +
+                           ". If the repository is append-only, prune it from a machine that may delete, or it keeps "
+                           "growing and retains deleted people's data";
+  log("backup", text);
+  raise_finding(house, wire::finding::kOffSiteNotPruned, text);
 }
 
 /// The check comes first, so that a damaged repository loses no snapshot.
@@ -110,12 +165,19 @@ void check_and_prune(const House& house, const Restic& restic, WallTime last_suc
   constexpr std::int64_t kParts = 50;
   const std::int64_t part = 1 + (last_success - WallTime{}) / kResticPruneInterval % kParts;
   restic.run({"check", "--read-data-subset", std::to_string(part) + '/' + std::to_string(kParts)});
-  Words forget = expired_snapshots(existing_snapshots(restic), house.config.number("backups.keep"), bus::wall_now());
-  if (!forget.empty()) {
-    forget.insert(forget.begin(), "forget");
-    restic.run(forget);
+  const ResticSnapshots snapshots = restic.snapshots();
+  if (is_in_conflict(snapshots, restic_cluster_id(house), /*has_copied=*/true)) {
+    report_restic_conflict(house, true);
+    return log("backup", "checked the restic repository");
   }
+  const Words expired = expired_snapshots(snapshots, house.config.number("backups.keep"), bus::wall_now());
+  const std::size_t remaining = forget_snapshots(restic, expired);
+  report_remaining_snapshots(house, remaining);
+  // Pruning an append-only repository would upload repacked data, and then fail.
+  if (remaining < expired.size()) write_file(restic_prune_marker(house), "");
+  if (!fs::exists(restic_prune_marker(house))) return log("backup", "checked the restic repository");
   restic.run({"prune"});
+  fs::remove(restic_prune_marker(house));
   log("backup", "checked and pruned the restic repository");
 }
 
@@ -148,14 +210,27 @@ bool is_restic_copy_due(const House& house, const std::string& latest) {
   return progress.copied != latest || progress.is_prune_due();
 }
 
+void claim_restic_repository(const House& house) {
+  if (!house.config.has("machine.restic-repository"))
+    fail_with(Exit::usage, "this machine has no repository to claim; set machine.restic-repository, and restart");
+  write_file(restic_claim_marker(house), "");
+}
+
+void clear_outdated_restic_findings(const House& house) {
+  if (is_restic_set_up(house)) return;
+  for (const char* code : {wire::finding::kOffSiteConflict, wire::finding::kOffSiteNotPruned})
+    clear_finding(house, code);
+}
+
 void copy_with_restic(const House& house, const std::string& latest) {
   check_restic_settings(house);
   const Restic restic = restic_of(house);
   ResticSnapshots snapshots = is_restic_set_up(house) ? existing_snapshots(restic) : set_up_restic(house, restic);
-  restic.run({"unlock"});  // This removes only the locks of commands that have died.
+  // This removes only the locks of commands that have died. If the storage refuses that, a copy can still arrive.
+  failure_of([&restic] { restic.run({"unlock"}); });
   ResticProgress progress = read_restic_progress(house);
   if (progress.copied != latest) {
-    upload_latest_backup(house, restic, std::move(snapshots), latest);
+    upload_latest_backup(house, restic, std::move(snapshots), latest, !progress.copied.empty());
     progress.copied = latest;
     save_restic_progress(house, progress);
   }

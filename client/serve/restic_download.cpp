@@ -4,6 +4,8 @@
 
 #include <cstdlib>
 
+#include "client/print/output.hpp"
+#include "client/print/times.hpp"
 #include "client/serve/backups.hpp"
 #include "client/serve/restic.hpp"
 #include "client/serve/supervisor.hpp"
@@ -25,16 +27,25 @@ Words take_restic_environment() {
   return variables;
 }
 
-std::string latest_snapshot_in(const Restic& restic) {
-  const auto snapshots = restic.snapshots();
-  if (!snapshots)
-    fail_with(Exit::not_found, "restic finds no repository; check RESTIC_REPOSITORY, the keys and the network");
+[[noreturn]] void ask_for_restic_writer(const std::vector<ResticWriter>& writers) {
+  std::string text =
+      "a replaced server has written to this repository again, so the latest snapshot may be of the wrong server. Name "
+      "one of these after --restore:";
+  for (const ResticWriter& one : writers)
+    text += "\n  " + std::string(kResticPrefix) + cli::harmless(one.latest.name) + "  " + cli::moment(one.latest.date) +
+            " on " + cli::harmless(one.host) + ", with " + cli::plural(one.snapshots, "snapshot") + " since " +
+            cli::moment(one.first) + (one.is_partial ? " (partial)" : "");
+  fail_with(Exit::rejected, text + "\nTo list all IDs, run: restic snapshots");
+}
+
+std::string latest_snapshot_in(const ResticSnapshots& snapshots) {
+  if (snapshots.has_conflict()) ask_for_restic_writer(snapshots.writers);
   // A backup command writes snapshots without Gavel's tags.
-  if (snapshots->houses.empty()) return "latest";
-  if (snapshots->complete.empty())
+  if (snapshots.houses.empty()) return "latest";
+  if (snapshots.complete.empty())
     fail_with(Exit::rejected,
-              "the repository has only partial backups. For the latest, name restic:" + snapshots->partial.back().name);
-  return latest_backup_of(snapshots->complete, snapshots->partial, std::string(kResticPrefix));
+              "the repository has only partial backups. For the latest, name restic:" + snapshots.partial.back().name);
+  return latest_backup_of(snapshots.complete, snapshots.partial, std::string(kResticPrefix));
 }
 
 }  // namespace
@@ -53,7 +64,9 @@ fs::path download_backup(const House& house, const std::string& source) {
     fail_with(Exit::usage, "expected restic:latest or restic:ID; to list the IDs, run: restic snapshots");
   Restic restic{.environment = take_restic_environment(), .options = {"--no-lock", "--no-cache"}};
   restic.environment.emplace_back("RESTIC_PROGRESS_FPS=0.1");
-  if (source == kLatestResticBackup) id = latest_snapshot_in(restic);
+  if (!restic.open())
+    fail_with(Exit::not_found, "restic finds no repository; check RESTIC_REPOSITORY, the keys and the network");
+  if (source == kLatestResticBackup) id = latest_snapshot_in(restic.snapshots());
 
   // The files keep the old machine's user IDs, so they go below a folder that only this user can enter.
   const fs::path folder = house.root / kDownloadFolder;

@@ -12,11 +12,22 @@ namespace {
 
 constexpr const char* kSnapshotHouseTag = "gavel-house=";
 constexpr const char* kSnapshotOrderTag = "gavel-order=";
+constexpr const char* kSnapshotClusterTag = "gavel-cluster=";
+constexpr const char* kSnapshotConflictTag = "gavel-conflict=";
 
 std::string snapshot_tag(const cli::Row& snapshot, std::string_view prefix) {
   for (const std::string& tag : snapshot.value("tags", Words()))
     if (tag.starts_with(prefix)) return tag.substr(prefix.size());
   return {};
+}
+
+void add_restic_writer(std::vector<ResticWriter>& writers, ResticWriter writer) {
+  if (writer.cluster.empty()) return;
+  const auto known = std::ranges::find(writers, writer.cluster, &ResticWriter::cluster);
+  if (known == writers.end()) return writers.push_back(std::move(writer));
+  writer.snapshots = ++known->snapshots;
+  writer.first = known->first = std::min(known->first, writer.first);
+  if (known->latest.order <= writer.latest.order) *known = std::move(writer);
 }
 
 void add_restic_snapshot(ResticSnapshots& snapshots, const cli::Row& snapshot) {
@@ -28,7 +39,14 @@ void add_restic_snapshot(ResticSnapshots& snapshots, const cli::Row& snapshot) {
   StoredBackup backup{.name = snapshot.at("short_id").get<std::string>(), .date = *date, .order = *date};
   const std::string order = snapshot_tag(snapshot, kSnapshotOrderTag);
   std::from_chars(order.data(), order.data() + order.size(), backup.order.micros);
-  (name.starts_with(kCompletePrefix) ? snapshots.complete : snapshots.partial).push_back(std::move(backup));
+  const bool is_partial = !name.starts_with(kCompletePrefix);
+  add_restic_writer(snapshots.writers, {.cluster = snapshot_tag(snapshot, kSnapshotClusterTag),
+                                        .first = backup.date,
+                                        .latest = backup,
+                                        .host = snapshot.value("hostname", std::string()),
+                                        .is_partial = is_partial,
+                                        .has_conflict = !snapshot_tag(snapshot, kSnapshotConflictTag).empty()});
+  (is_partial ? snapshots.partial : snapshots.complete).push_back(std::move(backup));
   snapshots.houses.insert(house);
 }
 
@@ -46,12 +64,22 @@ ResticSnapshots read_restic_snapshots(const std::string& json) {
   }
   std::ranges::stable_sort(snapshots.complete, {}, &StoredBackup::order);
   std::ranges::stable_sort(snapshots.partial, {}, &StoredBackup::order);
+  std::ranges::stable_sort(snapshots.writers, std::greater(), [](const ResticWriter& one) { return one.latest.order; });
   return snapshots;
 }
 
-std::string next_snapshot_tags(const ResticSnapshots& snapshots, const std::string& house, WallTime date) {
+std::string next_snapshot_tags(const ResticSnapshots& snapshots, const SnapshotOrigin& origin, WallTime date) {
   const WallTime order = order_after(snapshots.partial, order_after(snapshots.complete, date));
-  return kSnapshotHouseTag + house + ',' + kSnapshotOrderTag + std::to_string(order.micros);
+  Words tags{kSnapshotHouseTag + origin.house, kSnapshotOrderTag + std::to_string(order.micros)};
+  if (!origin.cluster.empty()) tags.push_back(kSnapshotClusterTag + origin.cluster);
+  if (origin.has_conflict) tags.push_back(kSnapshotConflictTag + std::string("yes"));
+  return cli::joined(tags, ",");
+}
+
+bool is_in_conflict(const ResticSnapshots& snapshots, const std::string& cluster, bool has_copied) {
+  if (snapshots.has_conflict()) return true;
+  if (cluster.empty() || snapshots.writers.empty() || snapshots.writers.front().cluster == cluster) return false;
+  return has_copied || std::ranges::count(snapshots.writers, cluster, &ResticWriter::cluster) > 0;
 }
 
 Words expired_snapshots(const ResticSnapshots& snapshots, std::size_t keep, WallTime now) {

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <cstdlib>
 
 #include "client/remote/interrupts.hpp"
 #include "client/serve/agent.hpp"
@@ -91,6 +92,8 @@ void report_missing_safeguards(const House& house) {
     raise_finding(house, wire::finding::kNoOffSiteCopy, "this machine copies no backup off site", "settings");
   if (!house.config.has("machine.monitor-url"))
     raise_finding(house, wire::finding::kNoMonitor, "this machine reports to no outside monitor", "settings");
+  if (std::getenv("GAVEL_IN_CONTAINER") != nullptr && !house.user("node"))
+    raise_finding(house, wire::finding::kOneUser, "the programs share the user of their container", "container");
 }
 
 bool accepts_visitors(const Config& config) {

@@ -12,6 +12,7 @@ namespace gavel::serve {
 namespace {
 
 constexpr Duration kSiteWatchInterval = 500ms;
+constexpr Duration kAddressWatchInterval = 1s;
 constexpr Duration kSiteSilence = 2s;
 
 void report_site_to_nodes(const House& house) {
@@ -31,6 +32,7 @@ void report_site_to_nodes(const House& house) {
 SiteWatch::SiteWatch(const House& house)
     : house_(house),
       prober_([this](const std::stop_token& stop) { probe(stop); }),
+      address_watcher_([this](const std::stop_token& stop) { watch_address(stop); }),
       reporter_([this](const std::stop_token& stop) { report(stop); }) {}
 
 void SiteWatch::probe(const std::stop_token& stop) {
@@ -40,13 +42,32 @@ void SiteWatch::probe(const std::stop_token& stop) {
   }
 }
 
+void SiteWatch::watch_address(const std::stop_token& stop) {
+  AddressWatch watch(house_);
+  for (TimePoint check_at = kLongAgo; !stop.stop_requested() && !cli::interrupted();
+       std::this_thread::sleep_for(100ms)) {
+    if (bus::steady_now() < check_at) continue;
+    check_at = bus::steady_now() + kAddressWatchInterval;
+    address_fault_ = watch.check();
+  }
+}
+
+std::string SiteWatch::fault() const {
+  if (waiting_since_.load() <= bus::steady_now() - kSiteSilence) return "this machine's site does not respond";
+  const AddressFault found = address_fault_;
+  if (found == AddressFault::certificate_expired) return "the site's certificate has expired";
+  if (found == AddressFault::lost_with_machine) return "a machine is unreachable, and the public address is silent";
+  return {};
+}
+
 void SiteWatch::report(const std::stop_token& stop) const {
-  bool was_down = false;
+  std::string last_fault;
   std::string last_failure;
   for (; !stop.stop_requested() && !cli::interrupted(); std::this_thread::sleep_for(kSiteWatchInterval)) {
-    const bool is_down = waiting_since_.load() <= bus::steady_now() - kSiteSilence;
-    if (std::exchange(was_down, is_down) != is_down)
-      log("serve", is_down ? "this machine's site does not respond; lots are extended while no machine's site responds"
+    const std::string present = fault();
+    const bool is_down = !present.empty();
+    if (std::exchange(last_fault, present) != present)
+      log("serve", is_down ? present + "; lots are extended while every reachable machine reports a fault"
                            : "this machine's site responds");
     const std::string failure = is_down ? failure_of([this] { report_site_to_nodes(house_); }) : "";
     if (std::exchange(last_failure, failure).empty() && !failure.empty() && !cli::interrupted())

@@ -34,7 +34,16 @@ ProductionGap optional_accounts_gap() {
           "--accounts required"};
 }
 
-void add_machine_gaps(std::vector<directory::MachineSetup> machines, std::vector<ProductionGap>& gaps) {
+/// The image runs without root, so it cannot give each program its own user.
+std::vector<std::string> nodes_in_containers(const std::vector<cli::NodeAnswer>& nodes) {
+  std::vector<std::string> names;
+  for (const cli::NodeAnswer& one : nodes)
+    if (node_reports(one, wire::finding::kOneUser)) names.push_back(one.node.name);
+  return names;
+}
+
+void add_machine_gaps(std::vector<directory::MachineSetup> machines, const std::vector<std::string>& in_containers,
+                      std::vector<ProductionGap>& gaps) {
   // The reports of gavel serve cover every machine, and that of gavel-mail only the latest to start.
   if (machines.size() > 1) std::erase_if(machines, [](const auto& machine) { return machine.node.empty(); });
   std::vector<std::string> with_folder;
@@ -42,7 +51,7 @@ void add_machine_gaps(std::vector<directory::MachineSetup> machines, std::vector
   for (const directory::MachineSetup& machine : machines) {
     if (machine.mail_to_folder)
       with_folder.push_back(machine.node.empty() ? "the machine of gavel-mail" : machine.node);
-    if (machine.one_user) with_one_user.push_back(machine.node);
+    if (machine.one_user && std::ranges::count(in_containers, machine.node) == 0) with_one_user.push_back(machine.node);
   }
   if (machines.empty())
     gaps.push_back(
@@ -98,7 +107,7 @@ cli::ClusterResult<std::vector<ProductionGap>> production_gaps(cli::Cluster& clu
         {finding::kPaymentsSimulated,
          "card payments mark invoices as paid, but move no money. Use a live Stripe key, or the provider none"});
   add_payment_host_gap(cluster, setup->deployment.payment, gaps);
-  add_machine_gaps(setup->deployment.machines, gaps);
+  add_machine_gaps(setup->deployment.machines, nodes_in_containers(nodes), gaps);
   if (any_node_reports(nodes, finding::kNoAlertRecipient))
     gaps.push_back({finding::kNoAlertRecipient,
                     "alerts reach no one, because no admin has a verified e-mail address. Log in as an admin, enter an "
@@ -122,6 +131,11 @@ std::vector<ProductionGap> production_advice(const std::vector<cli::NodeAnswer>&
     advice.push_back({wire::finding::kNoMonitor,
                       "no running machine reports to an outside monitor, so an outage of the whole house sends no "
                       "alert. Set machine.monitor-url in house.toml"});
+  if (const auto names = nodes_in_containers(nodes); !names.empty())
+    advice.push_back(
+        {wire::finding::kOneUser,
+         "the programs share the container's user on " + cli::joined(names) +
+             ", so the web server can read the cluster key. Only the packaged service gavel-serve separates them"});
   return advice;
 }
 

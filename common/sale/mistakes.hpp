@@ -49,6 +49,8 @@ namespace gavel::sale {
 
 #define GAVEL_OUTAGE_MISTAKES(X)                                                                \
   X(postpones_extended_end, "a postponement adds its days to a closing time that was extended") \
+  X(counts_before_opening, "the time before a lot's opening makes an outage a long one")        \
+  X(moves_distant_closing, "a lot that opens late moves although it closes hours later")        \
   X(reopens_billed_lots, "a lot is reopened with others although it has an invoice")
 
 #define GAVEL_HANDOVER_MISTAKES(X)                                                      \

@@ -7,6 +7,8 @@
 #include <cstddef>
 #include <string_view>
 
+#include "common/wire/finding_codes.hpp"
+
 namespace gavel::wire::finding {
 
 inline constexpr const char* kChildHung = "child_hung";
@@ -16,12 +18,14 @@ inline constexpr const char* kFileMissing = "file_missing";
 inline constexpr const char* kBackupFailed = "backup_failed";
 inline constexpr const char* kBackupCommandFailed = "backup_command_failed";
 inline constexpr const char* kOffSiteCopyFailed = "off_site_copy_failed";
+inline constexpr const char* kOffSiteConflict = "off_site_conflict";
+inline constexpr const char* kOffSiteNotPruned = "off_site_not_pruned";
 inline constexpr const char* kCertificateMissing = "certificate_missing";
 inline constexpr const char* kCertificateExpiring = "certificate_expiring";
 inline constexpr const char* kSettingsDiffer = "settings_differ";
 inline constexpr const char* kSettingInvalid = "setting_invalid";
 inline constexpr const char* kSiteDown = "site_down";
-inline constexpr const char* kSiteUnconfirmed = "site_unconfirmed";  ///< This advice fails no check.
+inline constexpr const char* kSiteUnconfirmed = "site_unconfirmed";
 inline constexpr const char* kNoAlertRecipient = "no_alert_recipient";
 inline constexpr const char* kNoOffSiteCopy = "no_off_site_copy";
 inline constexpr const char* kNoMonitor = "no_monitor";
@@ -30,16 +34,20 @@ inline constexpr const char* kBiddingStopped = "bidding_stopped";
 
 inline constexpr std::size_t kLongestText = 1000;
 
-/// These are standing advice, so a node reports each as a counter of that name, and not as an alarm.
+/// These are standing advice, so a node reports each as a counter of that name, and not as an alarm. Only a container
+/// raises kOneUser, which turns that gap into advice.
 constexpr bool is_counter(std::string_view code) {
-  return code == kNoAlertRecipient || code == kNoOffSiteCopy || code == kNoMonitor;
+  return code == kNoAlertRecipient || code == kNoOffSiteCopy || code == kNoMonitor || code == kOneUser;
 }
+
+/// These fail no check and send no alert. A node reports them as notices.
+constexpr bool is_advice(std::string_view code) { return code == kSiteUnconfirmed || code == kOffSiteNotPruned; }
 
 /// These fail only `gavel health --production`, so a node reports them as notices.
 constexpr bool is_for_production(std::string_view code) {
   return code == kBackupFailed || code == kBackupCommandFailed || code == kCertificateMissing ||
          code == kCertificateExpiring || code == kSettingsDiffer || code == kSettingInvalid || code == kChildCrashing ||
-         code == kSiteDown || code == kOffSiteCopyFailed;
+         code == kSiteDown || code == kOffSiteCopyFailed || code == kOffSiteConflict;
 }
 
 }  // namespace gavel::wire::finding

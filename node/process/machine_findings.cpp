@@ -26,7 +26,7 @@ std::vector<wire::Alarm> read_machine_findings(const char* folder) {
     std::string text(wire::finding::kLongestText, '\0');
     text.resize(static_cast<std::size_t>(std::ifstream(entry->path()).read(text.data(), std::ssize(text)).gcount()));
     if (std::error_code gone; text.empty() && entry->file_size(gone) == 0) text = kFindingWithoutText;
-    const bool is_notice = wire::finding::is_for_production(code) || code == wire::finding::kSiteUnconfirmed;
+    const bool is_notice = wire::finding::is_for_production(code) || wire::finding::is_advice(code);
     if (!code.empty() && !text.empty()) alarms.push_back({code, text, "", is_notice});
   }
   std::ranges::sort(alarms, {}, &wire::Alarm::text);

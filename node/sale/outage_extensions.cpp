@@ -31,18 +31,51 @@ WallTime record_downtime(Downtime& downtime, const BiddingOutage& outage, WallTi
   return began;
 }
 
-/// The closing time without the extensions of the downtime that began then.
-WallTime announced_end(const LotRecord& lot, WallTime began) {
-  return broken(Mistake::postpones_extended_end) ? lot.end : lot.end + -lot.delay.added_by(began);
+/// When the downtime that began at `began` starts to count for this lot, and how far it has moved the lot so far.
+OutageDelay delay_during(const LotRecord& lot, WallTime began, Level level) {
+  OutageDelay delay{.outage = began, .added = lot.delay.added_by(began), .postponed_from = lot.delay.postponed_from};
+  if (!has(level, Feature::late_openings) || broken(Mistake::counts_before_opening)) return delay;
+  // Once this downtime has moved the lot, `start` may no longer be the announced opening.
+  if (lot.delay.added > Duration{} && lot.delay.outage >= began) return lot.delay;
+  delay.outage = std::max(began, lot.start);
+  return delay;
 }
 
-/// The fewest whole days that leave kTimeToReturn for every timed lot.
-std::chrono::days days_to_postpone(const SaleBook& book, WallTime began, WallTime now) {
+/// The part of an outage of this length that follows the lot's opening.
+Duration lost_by(const LotRecord& lot, Duration length, const Context& context) {
+  if (!has(context.level, Feature::late_openings)) return length;
+  return std::max(Duration{}, std::min(length, context.time - lot.start));
+}
+
+/// The closing time without the extensions of the present downtime.
+WallTime announced_end(const LotRecord& lot, const OutageDelay& delay) {
+  return broken(Mistake::postpones_extended_end) ? lot.end : lot.end + -delay.added;
+}
+
+/// The fewest whole days that leave kTimeToReturn for every timed lot that has had a long outage.
+std::chrono::days days_to_postpone(const SaleBook& book, WallTime began, const Context& context) {
   Duration missing{};
-  for (LotIndex i = 0; i < book.size(); ++i)
-    if (const LotRecord& lot = book.lot(i).record(); is_timed_lot(lot))
-      missing = std::max(missing, now + kTimeToReturn - announced_end(lot, began));
+  for (LotIndex i = 0; i < book.size(); ++i) {
+    const LotRecord& lot = book.lot(i).record();
+    const OutageDelay delay = delay_during(lot, began, context.level);
+    if (is_timed_lot(lot) && context.time - delay.outage > kLongOutage)
+      missing = std::max(missing, context.time + kTimeToReturn - announced_end(lot, delay));
+  }
   return std::chrono::ceil<std::chrono::days>(missing);
+}
+
+bool opens_late(const LotRecord& lot, WallTime now) { return opens_on_time(lot) && lot.start < now; }
+
+/// The first closing decides for all, so that they keep their order. Dutch lots always move, because they would
+/// otherwise open at a fallen price.
+bool late_lots_keep_closings(const SaleBook& book, const Context& context) {
+  if (!has(context.level, Feature::late_openings) || broken(Mistake::moves_distant_closing)) return false;
+  for (LotIndex i = 0; i < book.size(); ++i) {
+    const LotRecord& lot = book.lot(i).record();
+    if (opens_late(lot, context.time) && lot.terms.kind != Kind::dutch && lot.end < context.time + kTimeToReturn)
+      return false;
+  }
+  return true;
 }
 
 }  // namespace
@@ -72,7 +105,7 @@ void SaleService::extend_after_outage(const Context& context, Duration length, b
 
 bool SaleService::postpone(const Context& context, const BiddingOutage& outage, WallTime began, Events& events) {
   if (context.time - began <= kLongOutage) return false;
-  const std::chrono::days days = days_to_postpone(*book_, began, context.time);
+  const std::chrono::days days = days_to_postpone(*book_, began, context);
   if (days.count() == 0) return false;
   bool moves_start = true;
   for (LotIndex i = 0; i < book_->size(); ++i) {
@@ -80,7 +113,7 @@ bool SaleService::postpone(const Context& context, const BiddingOutage& outage, 
     moves_start = moves_start && (opens_on_time(lot) || lot.state == State::withdrawn);
     if (lot.offered_to != 0) book_->change(i, [&](Lot& one) { one.shift(outage.recent); });
     if (!is_timed_lot(lot)) continue;
-    const WallTime announced = announced_end(lot, began);
+    const WallTime announced = announced_end(lot, delay_during(lot, began, context.level));
     book_->change(i, [&](Lot& one) {
       one.shift(std::max(Duration{}, announced + days - lot.end));
       one.set_delay({.postponed_from = lot.delay.postponed_from == WallTime{} ? announced : lot.delay.postponed_from});
@@ -108,31 +141,40 @@ void SaleService::put_off(const Context& context, const BiddingOutage& outage, W
   for (LotIndex i = 0; i < book_->size(); ++i) {
     const auto& lot = book_->lot(i).record();
     if (closes_in_sequence(lot) && is_closing(lot) && lot.short_outages.allows(outage))
-      by = std::max(by, outage.owed + grace_period(lot));
+      by = std::max(by, lost_by(lot, outage.owed, context) + grace_period(lot));
   }
+  const bool keeps_closings = late_lots_keep_closings(*book_, context);
+  const auto extension_of = [&](const LotRecord& lot) {
+    if (closes_in_sequence(lot)) return by;
+    if (closes_on_time(lot)) return lost_by(lot, outage.recent, context);
+    if (opens_late(lot, context.time) && (lot.terms.kind == Kind::dutch || !keeps_closings))
+      return context.time - lot.start;
+    return lot.offered_to != 0 ? outage.recent : Duration{};
+  };
   bool moved = false;
+  Duration longest{};
   for (LotIndex i = 0; i < book_->size(); ++i) {
     const auto& lot = book_->lot(i).record();
-    Duration later = lot.offered_to != 0 || closes_on_time(lot) ? outage.recent : Duration{};
-    if (closes_in_sequence(lot)) later = by;
-    if (opens_on_time(lot) && lot.start < context.time) later = context.time - lot.start;
+    const Duration later = extension_of(lot);
     const bool closing = is_closing(lot);
     if (later == Duration{} || !lot.short_outages.allows(outage)) continue;
     if (!closing && !lot.early_outages.allows(outage)) continue;
     // A lot that only moves with an earlier one keeps its extensions for its own closing.
     const bool counts = !closes_in_sequence(lot) || closing;
+    OutageDelay delay = delay_during(lot, began, context.level);
+    delay.added += later;
     book_->change(i, [&](Lot& one) {
       one.shift(later);
       if (counts) one.count(outage, later, closing);
-      if (has(context.level, Feature::site_outages) && is_timed_lot(lot))
-        one.set_delay({began, lot.delay.added_by(began) + later, lot.delay.postponed_from});
+      if (has(context.level, Feature::site_outages) && is_timed_lot(lot)) one.set_delay(delay);
     });
+    longest = std::max(longest, later);
     moved = true;
   }
   if (!moved) return;
   if (by > Duration{}) book_->record().outage.mark_compensated();
-  std::string reason =
-      by > Duration{} ? words_for_delay(outage.owed, by) : words_for_delay(outage.recent, outage.recent);
+  const Duration stated = has(context.level, Feature::late_openings) ? longest : outage.recent;
+  std::string reason = by > Duration{} ? words_for_delay(outage.owed, by) : words_for_delay(outage.recent, stated);
   // Staff cannot pause or end a sale whose notes are full, so lasting trouble leaves half of them free.
   if (has(context.level, Feature::stall_outages) && book_->record().notes.size() >= kMaxNotes / 2)
     events.push_back({wire::encode_any(Event{SaleNews{{context.slot, context.time, "put off", std::move(reason)}}})});

@@ -14,18 +14,6 @@ from served import Served, until
 
 
 class Alerts(AlertTest):
-    def certificate(self, first_day: int, last_day: int) -> pathlib.Path:
-        """Replaces the site's certificate. The days count from today."""
-        (self.directory / "index").write_text("")
-        (self.directory / "ca.conf").write_text("[own]\ndatabase=index\nserial=serial\npolicy=names\n[names]\ncommonName=supplied\n")
-        start, end = (time.strftime("%y%m%d%H%M%SZ", time.gmtime(time.time() + 86400 * day)) for day in (first_day, last_day))
-        for line in ("req -newkey ed25519 -nodes -subj /CN=localhost -keyout key -out request",
-                     "ca -batch -config ca.conf -name own -selfsign -keyfile key -in request -out signed -outdir . -rand_serial"
-                     f" -md default -notext -startdate {start} -enddate {end}"):
-            subprocess.run(["openssl", *line.split()], cwd=self.directory, check=True, capture_output=True)
-        (self.directory / "both").write_text("".join((self.directory / name).read_text() for name in ("signed", "key")))
-        return (self.directory / "both").replace(self.directory / "site.pem")
-
     def test_one_machine(self) -> None:
         """a bad certificate and a hung child reach health, the office and the admin, and a failed start alerts once"""
         house = self.with_smtp("north")

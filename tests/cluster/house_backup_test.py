@@ -397,6 +397,12 @@ class OffSiteTest(HouseBackupTest):
         """The IDs, by the name of the folder that was copied."""
         return {pathlib.Path(one["paths"][0]).name: one["short_id"] for one in json.loads(self.restic("snapshots", "--json"))}
 
+    def let_a_day_pass(self) -> None:
+        (record,) = self.house.folder.glob("data/restic-copied-*")
+        draft = self.directory / "record"
+        draft.write_text("0 " + record.read_text().split()[1])
+        draft.rename(record)
+
     def set_up_off_site_copy(self, house: Served) -> None:
         (settings,) = re.findall(r"(?s)```toml\n(.*?) *```", (ROOT / OFF_SITE).read_text())
         file = house.folder / "house.toml"
@@ -418,12 +424,6 @@ class OffSiteTest(HouseBackupTest):
 
 
 class ResticUpkeep(OffSiteTest):
-    def let_a_day_pass(self) -> None:
-        (record,) = self.house.folder.glob("data/restic-copied-*")
-        draft = self.directory / "record"
-        draft.write_text("0 " + record.read_text().split()[1])
-        draft.rename(record)
-
     def test_daily_work(self) -> None:
         """the daily work prunes only Gavel's snapshots, also after a restore, and reports damage and a missing repository"""
         house = self.open_house("--set backups.keep=1")

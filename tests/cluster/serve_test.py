@@ -9,6 +9,7 @@ import ssl
 import subprocess
 from unittest import mock
 
+from alerted import wait_for_finding
 from processes import Process, stat_of
 from served import ADVICE, DOMAIN, Served, ServeTest, until
 
@@ -39,12 +40,15 @@ class OneMachine(ServeTest):
         until("health lists the gaps", lambda: house.gaps() == gaps)
         self.assertEqual({gap["code"] for gap in house.api("settings/readiness", token=admin)["gaps"]}, gaps)
         self.assertEqual([house.run("health --production", user).returncode for user in ("", "ann")], [1, 7])
+        self.assertEqual(wait_for_finding(house, "one_user", "--production")["health"], "degraded")
         children = house.children()
         house.stop()
         self.assertEqual([name for name, pid in children.items() if stat_of(pid)], [])
 
         house.folder = house.folder.rename(self.directory / "moved")
+        house.prefix = ["env", "GAVEL_IN_CONTAINER=1"]
         self.assertIsNone(house.start("--set backups.every=24h").ready["setup_url"])
+        until("one user is only advice in the image", lambda: wait_for_finding(house, "one_user", "--production")["health"] == "healthy")
         self.assertGreater(house.ask("files verify")["files"], 0)
         until("the scheduled backup is written", lambda: "backup written" in house.log.read_text())
         self.assertNotIn("backup_old", house.gaps())

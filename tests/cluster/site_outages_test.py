@@ -3,6 +3,9 @@
 import contextlib
 import http.client
 import http.server
+import os
+import signal
+import ssl
 import threading
 import time
 from typing import Any
@@ -80,6 +83,72 @@ class Extensions(ServeTest):
             self.assertEqual(lot_view(north, "june/1")["ends"], before)
             with paused(south.children()["gavel-web"]):
                 wait_for_extensions(north)
+
+
+def wait_for_log(house: Served, words: str) -> None:
+    until(f"{house.name} logs: {words}", lambda: words in house.log.read_text())
+
+
+class BehindFront(Served):
+    """A machine of a house whose domain points only to the first machine."""
+
+    def arguments(self, options: str) -> str:
+        front = self.test.houses[0]
+        self.https_port, self.authority = front.https_port, front.authority
+        return super().arguments(options).replace("bind=127.0.0.1", f"bind=127.0.0.{1 + self.test.houses.index(self)}")
+
+
+class AddressFaults(AlertTest):
+    def test_expired_certificate(self) -> None:
+        """lots are extended while the certificate has expired, but not behind the operator's own proxy"""
+        house = Served(self, "north")
+        house.authority = self.certificate(-1, 89)
+        house.start(f"--set backups.every=0 --set site.certificate={house.authority} --set site.url=https://localhost:{house.port + 13}")
+        open_dutch_lot(house)
+
+        def replace_certificate(last_day: int) -> None:
+            self.certificate(-90, last_day)
+            os.kill(house.children()["gavel-web"], signal.SIGHUP)
+        replace_certificate(-1)
+        wait_for_log(house, "certificate has expired")
+        wait_for_extensions(house)
+        replace_certificate(89)
+        until("the outage ends", lambda: "site responds" in house.log.read_text().rpartition("has expired")[2])
+        house.stop()
+        house.start("--set alerts.after=3s --set 'site.options=--proxy 127.0.0.1'")
+        replace_certificate(-1)
+        wait_for_finding(house, "certificate_missing")
+        time.sleep(2)
+        self.assertNotIn("certificate has expired; lots", house.log.read_text())
+
+    def test_lost_front_machine(self) -> None:
+        """lots are extended while the domain's machine is lost, also after a restart of another machine"""
+        north, south, west = Served(self, "north"), BehindFront(self, "south"), BehindFront(self, "west")
+        open_dutch_lot(north.start("--domain localhost --address 127.0.0.1 --set alerts.after=3s --set backups.every=0"))
+        north.ask(f"cluster invite {north.folder}")
+        for machine in (south, west):
+            machine.start(f"--join {self.directory}/house.invite")
+            wait_for_log(machine, "watching the public address")
+        north.ask("health --wait 100s --expect 3")
+        north.stop()
+        for machine in (south, west):
+            wait_for_log(machine, "the public address is silent")
+        wait_for_extensions(south)
+        until("health names the cause", lambda: "a machine is unreachable" in south.run("health").stdout)
+        west.stop()
+        west.launch()
+        wait_for_log(west, "the public address is silent")
+
+        # The address now responds, but with a certificate that only that server has.
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        tls.load_cert_chain(self.certificate(-90, -1))
+        front = self.enterContext(http.server.HTTPServer(("127.0.0.1", north.https_port), http.server.BaseHTTPRequestHandler))
+        front.socket = tls.wrap_socket(front.socket, server_side=True)
+        threading.Thread(target=front.serve_forever, daemon=True).start()
+        self.addCleanup(front.shutdown)
+        wait_for_log(south, "certificate has expired")
+        tls.load_cert_chain(self.certificate(-1, 89))
+        until("an error page is no outage", lambda: "site responds" in south.log.read_text().rpartition("has expired")[2])
 
 
 class PublicAddress(ServeTest):

@@ -76,6 +76,7 @@ class BuildScripts(unittest.TestCase):
             shown = self.output(*command)
             self.assertRegex(shown, f"^{engine} build .*--build-arg BASE=my-base")
             self.assertEqual("--format docker" in shown, engine != "Docker")
+        self.assertIn("--platform linux/amd64", self.output("env", "PLATFORM=linux/amd64", *command))
 
     def test_outside_linux_the_demo_prints_only_the_command_for_containers(self) -> None:
         self.write_program("uname", "echo Darwin")

@@ -65,8 +65,13 @@ class House(unittest.TestCase):
         self.assertRaisesRegex(AssertionError, "exited with code 1", self.house.check_health)
         os.kill(programs["caddy"], signal.SIGCONT)
 
+        findings = json.loads(self.house.execute("sh", "-c", "gavel health --production -o json 2>/dev/null || true"))["findings"]
+        self.assertEqual([one["health"] for one in findings if one["code"] == "one_user"], ["healthy"])
+        self.house.execute("ssh-keygen", "-t", "ed25519", "-N", "", "-f", ".ssh/id_ed25519")
+
         self.down()
         self.up()
+        self.assertIn("ssh-ed25519", self.house.execute("cat", ".ssh/id_ed25519.pub"))
         self.assertIn('"bids":1,', self.api("sales/may"))
         self.bid("ben", 200)
         self.house.close()  # This kills the container.

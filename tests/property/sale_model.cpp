@@ -64,10 +64,12 @@ class World {
       send(PutLot{terms, {}});
       lots_.emplace_back().terms = terms;
     }
-    send(Schedule{now_ + seconds(30), now_ + seconds(90), seconds(8)});
+    // In the long sales, an outage at the opening leaves a little more or less than an hour.
+    const WallTime first_end = now_ + seconds(seed % 8 == 0 ? 3'645 : 90);
+    send(Schedule{now_ + seconds(30), first_end, seconds(8)});
     for (std::size_t i = 0; i < lots_.size(); ++i) {
       lots_[i].start = now_ + seconds(30);
-      lots_[i].end = now_ + seconds(90 + 8 * static_cast<std::int64_t>(i));
+      lots_[i].end = first_end + seconds(8 * static_cast<std::int64_t>(i));
     }
   }
 
@@ -144,10 +146,14 @@ class World {
       const Duration grace = std::min<Duration>(seconds(30), (lot.end - lot.start) / 4);
       if (lot.end < now_ + grace) later = std::max(later, outage + grace);
     }
+    const bool leaves_an_hour = std::ranges::none_of(lots_, [this](const PaperLot& lot) {
+      return lot.state == State::planned && lot.terms.kind != Kind::dutch && lot.end < now_ + seconds(3'600);
+    });
     for (auto& lot : lots_) {
       if (lot.state == State::open) go_on_after(lot, lot.terms.kind == Kind::dutch ? outage : later);
       lot.until = lot.until + outage;
       if (lot.state != State::planned || lot.start >= now_) continue;
+      if (leaves_an_hour && lot.terms.kind != Kind::dutch) continue;
       lot.end = lot.end + (now_ - lot.start);
       lot.start = now_;
     }

@@ -60,7 +60,7 @@ gavel_add_test(unit_parties LABEL unit
 gavel_add_test(unit_mail LABEL unit SOURCES tools/mail/mail_message_test.cpp node/people/mail_queue_test.cpp
                LIBRARIES gavel_mail gavel_people gavel_sale_service)
 gavel_add_test(unit_amounts LABEL unit SOURCES common/ledger/ledger_amounts_test.cpp LIBRARIES gavel_books)
-gavel_add_test(unit_alerts LABEL unit SOURCES client/serve/alerts_test.cpp LIBRARIES gavel_serve)
+gavel_add_test(unit_alerts LABEL unit SOURCES client/serve/alerts_test.cpp client/serve/address_history_test.cpp LIBRARIES gavel_serve)
 gavel_add_test(unit_backup_retention LABEL unit SOURCES client/serve/backup_retention_test.cpp LIBRARIES gavel_serve)
 gavel_add_test(unit_documents LABEL unit SOURCES client/documents/documents_test.cpp client/documents/documents_ledger_test.cpp
                LIBRARIES gavel_documents gavel_books gavel_ledger)

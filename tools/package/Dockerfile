@@ -17,16 +17,17 @@ RUN --mount=type=cache,id=gavel-ccache,target=/var/cache/ccache \
 FROM $BASE
 # The user's ID is fixed, so that a newer image can use an existing volume.
 RUN groupadd --system --gid 999 gavel && useradd --system --uid 999 --gid gavel --create-home gavel && \
-    install -d -o gavel -g gavel -m 700 /var/lib/gavel-house && \
+    install -d -o gavel -g gavel -m 700 /var/lib/gavel-house /home/gavel/.ssh && \
     apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends \
-      ca-certificates caddy curl fonts-noto-core fonts-symbola fonts-wqy-microhei libvips-tools nano restic tini && \
+      ca-certificates caddy curl fonts-noto-core fonts-symbola fonts-wqy-microhei libvips-tools nano openssh-client restic tini && \
     apt-get clean && rm -rf /var/lib/apt/lists/*
 COPY --from=packages /gavel*.deb /tmp/packages/
 RUN apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends /tmp/packages/*.deb && \
     apt-get clean && rm -rf /var/lib/apt/lists/* /tmp/packages
 COPY --chmod=755 tools/package/container/gavel-* /usr/local/bin/
 
-ENV HOME=/home/gavel LANG=C.UTF-8
+# Without root, all programs share one user. GAVEL_IN_CONTAINER makes that only advice in gavel health --production.
+ENV HOME=/home/gavel LANG=C.UTF-8 GAVEL_IN_CONTAINER=1
 USER 999:999
 WORKDIR /home/gavel
 VOLUME /var/lib/gavel-house

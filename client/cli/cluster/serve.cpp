@@ -12,6 +12,7 @@
 #include "client/serve/invitation.hpp"
 #include "client/serve/opening.hpp"
 #include "client/serve/payment_role.hpp"
+#include "client/serve/restic_copy.hpp"
 #include "client/serve/running.hpp"
 #include "client/serve/settings_check.hpp"
 #include "client/serve/start_alert.hpp"
@@ -24,6 +25,7 @@ struct ServeOptions {
   serve::Opening opening;
   std::vector<std::string> assignments;
   bool back_up = false;
+  bool claims_repository = false;
   bool test_alert = false;
   bool agent = false;
 };
@@ -80,13 +82,14 @@ void test_alerts(const Context& context, const serve::House& house) {
                                                               sent.destination + "; to send alerts, set mail.smtp");
 }
 
-void back_up_house(const Context& context, const serve::House& house) {
+void back_up_house(const Context& context, const serve::House& house, bool claims_repository) {
   house.config.validate("backups");
   bool is_edited = false;
   serve::failure_of([&] { is_edited = serve::read_file(house.settings_file()) != house.config.text(); });
   if (is_edited) serve::log_warning("backup", "house.toml has changed; restart gavel serve to apply it to backups");
   // The backup must belong to the user who later removes it.
   become_node_user(house);
+  if (claims_repository) serve::claim_restic_repository(house);
   if (::isatty(STDERR_FILENO) != 0) std::cerr << "gavel: backing up to " << house.backups().string() << '\n';
   const std::string backup = serve::take_backup(house);
   if (!backup.empty()) context.output().record({{"backup", backup}}, "backup written to " + backup);
@@ -138,7 +141,7 @@ void serve_house(const Context& context, ServeOptions options) {
   }
   if (options.test_alert) return test_alerts(context, serve::started_house(opening.folder));
   if (options.agent) return serve::run_agent(serve::started_house(opening.folder));
-  if (options.back_up) return back_up_house(context, serve::started_house(opening.folder));
+  if (options.back_up) return back_up_house(context, serve::started_house(opening.folder), options.claims_repository);
   if (opening.check) return report_valid_settings(context, serve::open_house(opening));
   start_house(context, opening);
 }
@@ -222,6 +225,10 @@ void add_serve_command(args::Command& app, Context& context) {
       command->add_flag("--check", opening.check,
                         "Check the settings and save them if they are valid, but start nothing")};
   auto* back_up = command->add_flag("--back-up", options->back_up, "Back up the running house now, and exit");
+  command
+      ->add_flag("--claim-repository", options->claims_repository,
+                 "End an off-site conflict with a replaced server, and keep this house")
+      ->needs(back_up);
   auto* agent = command->add_flag("--agent", options->agent, "Run only the agent (gavel serve starts it for you)")
                     ->excludes(back_up);
   auto* test_alert = command->add_flag("--test-alert", options->test_alert, "Send a test alert to the admins, and exit")

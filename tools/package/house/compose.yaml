@@ -5,17 +5,18 @@
 services:
   house:
     image: ${GAVEL_IMAGE:-localhost/gavel}
+    hostname: gavel-house  # Restic recognizes the stale locks of an earlier container by this name.
     command: [gavel, serve, /var/lib/gavel-house, --domain, "${GAVEL_DOMAIN:?set GAVEL_DOMAIN to your domain in the file .env}"]
     environment:  # These are for commands such as: docker compose exec house gavel health
       GAVEL_NODE: 127.0.0.1:7400
       GAVEL_KEY: /var/lib/gavel-house/keys/operator.key
-    volumes: ["data:/var/lib/gavel-house"]
+    volumes: ["data:/var/lib/gavel-house", "ssh:/home/gavel/.ssh"]
     ports: ["80:80", "443:443"]
     sysctls:
       net.ipv4.ip_unprivileged_port_start: 0  # Caddy binds its ports without root.
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
-    restart: unless-stopped
+    restart: always  # After a reboot, podman-restart.service starts only containers with this policy.
     stop_grace_period: 2m  # Each program has 20 seconds to stop.
     logging:
       driver: json-file
@@ -24,3 +25,5 @@ services:
 volumes:
   data:
     name: gavel-house  # The default includes this folder's name, so renaming the folder would start an empty house.
+  ssh:
+    name: gavel-ssh  # The key and known_hosts for sftp: copies. A restore needs them while the data volume is empty.

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <catch2/catch.hpp>
+#include <sstream>
 
 #include "client/print/output.hpp"
 #include "client/serve/restic_snapshots.hpp"
@@ -143,16 +144,19 @@ TEST_CASE("exactly the latest backups and the last of each of the latest days st
 struct ListedRepository {
   WallTime now = WallTime{} + 20'000 * 24h;
   cli::Row list = cli::Row::array();
+  SnapshotOrigin origin{.house = "ours"};
 
   ResticSnapshots read() const { return read_restic_snapshots(list.dump()); }
   void copy_after(Duration wait, const std::string& kind = "backup") {
     now = now + wait;
     const std::string id = std::to_string(list.size() + 1);
-    const std::string tags = next_snapshot_tags(read(), "ours", now);
+    Words tags;
+    std::istringstream in(next_snapshot_tags(read(), origin, now));
+    for (std::string tag; std::getline(in, tag, ',');) tags.push_back(tag);
     list.push_back({{"short_id", id},
                     {"hostname", id},
                     {"paths", Words{"/" + id + "/" + kind + "-" + time_stamp(now)}},
-                    {"tags", Words{tags.substr(0, tags.find(',')), tags.substr(tags.find(',') + 1)}}});
+                    {"tags", tags}});
   }
 };
 
@@ -180,6 +184,37 @@ TEST_CASE("a snapshot from the future does not push out the one that was written
   repository.copy_after(-400 * 24h);
   CHECK(repository.read().complete.back().name == "2");
   CHECK(expired_snapshots(repository.read(), 1, repository.now) == Words{"1"});
+}
+
+TEST_CASE("only a cluster that writes again after its replacement causes a conflict, which lasts until a claim") {
+  // Each letter is a copy by that cluster. "-" is one by version 1.5.0, and "!" is a claim by the previous writer.
+  const auto [history, has_conflict] = GENERATE(table<std::string, bool>({{"aaa", false},
+                                                                          {"aabbcc", false},
+                                                                          {"-a-a", false},
+                                                                          {"aba", true},
+                                                                          {"ababbb", true},
+                                                                          {"abac", true},
+                                                                          {"abab!b", false},
+                                                                          {"aba!ac", false},
+                                                                          {"abab!a", true}}));
+  const Duration step = GENERATE(as<Duration>(), 1h, -1h);
+  ListedRepository repository;
+  SnapshotOrigin& origin = repository.origin;
+  for (const char writer : history) {
+    if (writer != '!') origin.cluster = writer == '-' ? "" : std::string(1, writer);
+    origin.has_conflict = writer != '!' && is_in_conflict(repository.read(), origin.cluster, false);
+    repository.copy_after(step);
+  }
+  INFO(history);
+  CHECK(repository.read().has_conflict() == has_conflict);
+}
+
+TEST_CASE("a replaced server notices its replacement although its own snapshots have expired") {
+  ListedRepository repository;
+  repository.origin.cluster = "new";
+  repository.copy_after(1h);
+  CHECK(is_in_conflict(repository.read(), "old", /*has_copied=*/true));
+  CHECK_FALSE(is_in_conflict(repository.read(), "new", /*has_copied=*/true));
 }
 
 TEST_CASE("an unreadable list of snapshots is not taken for an empty repository") {

@@ -1,16 +1,12 @@
 // How outages without a leader change extend a sale's lots.
+#include <array>
+
 #include "common/sale/mistakes.hpp"
 #include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::sale::outages_test {
 
-/// A sale whose lot 1 ends in ten minutes, and lot 2 an hour later.
-struct TwoLots : Saleroom {
-  TwoLots() {
-    for (const char* number : {"1", "2"}) done(PutLot{lot_from(number, 100), {}});
-    done(Schedule{now, now + 10min, 1h});
-    pass({});
-  }
+struct OutageRoom : Saleroom {
   /// Every declaration is followed by a restart from a snapshot.
   void declare(Duration length) {
     Events pushed;
@@ -32,6 +28,15 @@ struct TwoLots : Saleroom {
     now = view(lot).end;
     declare(length);
     return view(lot).state == State::open ? view(lot).end - now : Duration{};
+  }
+};
+
+/// A sale whose lot 1 ends in ten minutes, and lot 2 an hour later.
+struct TwoLots : OutageRoom {
+  TwoLots() {
+    for (const char* number : {"1", "2"}) done(PutLot{lot_from(number, 100), {}});
+    done(Schedule{now, now + 10min, 1h});
+    pass({});
   }
 };
 
@@ -177,6 +182,149 @@ TEST_CASE_METHOD(TwoLots,
   if (GENERATE(false, true)) done(Reschedule{.length = 1h, .reason = "back"});
   pass(view("3").end - now - 1min);
   CHECK(view("3").price == euros(410));
+}
+
+/// The sale opens at 12:00. Its second lot closes a minute after the first. Times count from that day's midnight.
+struct OutageCase {
+  Duration closes;
+  Duration down_at;
+  Duration length;
+  Duration english;  ///< How far an English sale's closings move.
+  Duration dutch;
+};
+
+constexpr Duration kNight = 10h;
+constexpr Duration kShortLot = 12h + 10min;
+constexpr auto kOutageCases = std::to_array<OutageCase>({
+    // Before the opening
+    {21h, 11h, 1s, 0s, 0s},
+    {21h, 11h, 1min, 0s, 0s},
+    {21h, 11h, 1h, 0s, 0s},
+    {21h, 110min, kNight, 0s, 0s},
+    {kShortLot, 11h + 59min, 1s, 0s, 0s},
+    {kShortLot, 11h + 59min, 1min, 0s, 0s},
+    {kShortLot, 11h, 1h, 0s, 0s},
+    {kShortLot, 110min, kNight, 0s, 0s},
+    // Across the opening
+    {21h, 12h - 500ms, 1s, 0s, 500ms},
+    {21h, 12h - 20s, 1min, 0s, 40s},
+    {21h, 11h + 5min, 1h, 0s, 5min},
+    {21h, 7h, kNight, 0s, 5h},
+    {21h, 10h, kNight, 0s, 8h},
+    {21h, 10h + 1s, kNight, 24h, 24h},
+    {13h + 5min, 11h + 5min, 1h, 0s, 5min},
+    {13h + 5min, 11h + 6min, 1h, 6min, 6min},
+    {kShortLot, 12h - 500ms, 1s, 500ms, 500ms},
+    {kShortLot, 12h - 20s, 1min, 40s, 40s},
+    {kShortLot, 11h + 5min, 1h, 5min, 5min},
+    {kShortLot, 2h + 5min, kNight, 5min, 5min},
+    // During bidding
+    {21h, 15h, 1s, 0s, 1s},
+    {21h, 15h, 1min, 0s, 1min},
+    {21h, 15h, 1h, 0s, 1h},
+    {24h + 21h, 22h, kNight, 0s, kNight},
+    {24h + 8h + 30min, 22h, kNight, 24h, 24h},
+    {kShortLot, 12h + 5min, 1s, 0s, 1s},
+    {kShortLot, 12h + 5min, 1min, 0s, 1min},
+    // Across the closing
+    {21h, 21h - 500ms, 1s, 31s, 1s},
+    {21h, 21h - 20s, 1min, 90s, 1min},
+    {21h, 20h + 30min, 1h, 1h + 30s, 1h},
+    {21h, 20h + 30min, kNight, 24h, 24h},
+    {kShortLot, kShortLot - 500ms, 1s, 31s, 1s},
+    {kShortLot, kShortLot - 20s, 1min, 90s, 1min},
+    {kShortLot, 12h + 5min, 1h, 1h + 30s, 1h},
+    {kShortLot, 12h + 5min, kNight, 24h, 24h},
+    {12h + 20s, 12h + 10s, 1min, 80s, 1min},
+    // Across both
+    {kShortLot, 11h + 30min, 1h, 30min, 30min},
+    {kShortLot, 3h, kNight, 1h, 1h},
+    {kShortLot, 3h + 1s, kNight, 24h, 24h},
+    {21h, 11h + 30min, kNight, 24h, 24h},
+});
+
+struct NoonSale : OutageRoom {
+  NoonSale(Kind kind, Duration closes, Duration down_at) : announced(WallTime{} + closes) {
+    for (const char* number : {"1", "2"}) {
+      auto lot = lot_from(number, 500);
+      lot.kind = kind;
+      if (kind == Kind::dutch) {
+        lot.floor = lot.fall = 1'000;
+        lot.every = 1min;
+      }
+      done(PutLot{lot, {}});
+    }
+    done(Schedule{WallTime{} + 12h, announced, 1min});
+    pass(WallTime{} + down_at - now);
+  }
+  Duration moved_by() { return view("1").end - announced; }
+
+  WallTime announced;
+};
+
+TEST_CASE("outages of a second, a minute, an hour and a night count from the announced opening") {
+  const OutageCase row = GENERATE(from_range(kOutageCases));
+  const Kind kind = GENERATE(Kind::english, Kind::sealed, Kind::dutch);
+  CAPTURE(row.closes / 1s, row.down_at / 1s, row.length / 1s, kind);
+  NoonSale room(kind, row.closes, row.down_at);
+  const Money price = room.view("1").price;
+  room.stay_down(row.length, row.length);
+  const Duration expected = kind == Kind::dutch ? row.dutch : row.english;
+  CHECK(room.moved_by() / 1ms == expected / 1ms);
+  CHECK(room.view("2").end - room.view("1").end == 1min);
+  CHECK(room.sale.book().record().schedule_mail.next == (expected == 24h ? 1 : 0));
+  if (expected == 24h) return;
+  CHECK(room.view("1").state == (room.now < WallTime{} + 12h ? State::planned : State::open));
+  CHECK(room.view("1").price == price);
+}
+
+bool matches_outage_table(Level level) {
+  return std::ranges::all_of(kOutageCases, [level](const OutageCase& row) {
+    NoonSale room(Kind::english, row.closes, row.down_at);
+    room.level = level;
+    room.stay_down(row.length, row.length);
+    return room.moved_by() == row.english;
+  });
+}
+
+TEST_CASE("the table of outages notices the rules of level 7, together and one at a time") {
+  CHECK(matches_outage_table(kLevel));
+  CHECK_FALSE(matches_outage_table(7));
+#ifdef GAVEL_MUTANTS
+  for (const Mistake mistake : {Mistake::counts_before_opening, Mistake::moves_distant_closing}) {
+    active_mistake() = mistake;
+    CHECK_FALSE(matches_outage_table(kLevel));
+  }
+  active_mistake() = Mistake::none;
+#endif
+}
+
+TEST_CASE("entries of level 7 still count the time before the opening") {
+  const auto [closes, down_at, later] =
+      GENERATE(table<Duration, Duration, Duration>({{21h, 7h, 5h}, {kShortLot, 110min, 24h}}));
+  NoonSale room(Kind::english, closes, down_at);
+  room.level = 7;
+  room.stay_down(kNight, kNight);
+  CHECK(room.moved_by() == later);
+}
+
+TEST_CASE("a lasting outage becomes long an hour after the announced opening, although it has moved the lot") {
+  const Duration interval = GENERATE(as<Duration>(), 1min, 7min, 170min);
+  const Duration after_noon = GENERATE(as<Duration>(), 1h, 61min, 3h);
+  const Kind kind = GENERATE(Kind::english, Kind::dutch);
+  CAPTURE(interval / 1min, after_noon / 1min, kind);
+  NoonSale room(kind, kShortLot, 10h);
+  room.stay_down(2h + after_noon, interval);
+  CHECK(room.view("1").end > room.now);
+  CHECK((after_noon > 1h ? room.moved_by() == 24h : room.moved_by() < 65min));
+}
+
+TEST_CASE_METHOD(TwoLots, "a lot that has not opened moves with its postponed sale") {
+  const WallTime start = now + 5h;
+  done(PutLot{lot_from("3", 100), {}});
+  done(Schedule{start, start + 1h, {}});
+  stay_down(2h, 2h);
+  CHECK(view("3").start == start + 24h);
 }
 
 }  // namespace gavel::sale::outages_test

@@ -1,0 +1,78 @@
+#include "client/serve/address_watch.hpp"
+
+#include <algorithm>
+
+#include "client/remote/interrupts.hpp"
+#include "client/remote/node_answers.hpp"
+#include "client/serve/machine_checks.hpp"
+#include "client/serve/supervisor.hpp"
+#include "common/bus/clock.hpp"
+
+namespace gavel::serve {
+namespace {
+
+constexpr Duration kAddressVisitInterval = 10s;
+
+}  // namespace
+
+AddressWatch::AddressWatch(const House& house) : house_(house) {
+  if (is_public_address_lost(house)) history_.resume_outage(bus::steady_now());
+}
+
+AddressFault AddressWatch::check() {
+  const Config& config = house_.config;
+  if (!config.has("site.url") && !config.has("site.domain")) return AddressFault::none;
+  failure_of([this] { check_machines(); });  // Without a response from the node, its last one still applies.
+  const bool has_expired = !has_own_proxy(config) && serves_expired_certificate(config);
+  if (std::exchange(own_certificate_expired_, has_expired) != has_expired) visit_at_ = kLongAgo;
+  const bool needs_visits = has_other_machines_ || has_expired;
+  if (!needs_visits) latest_visit_ = {};
+  if (history_.is_at_risk() || (needs_visits && bus::steady_now() >= visit_at_)) visit();
+  if (!cli::interrupted()) failure_of([this] { record_loss(); });  // The next check tries again.
+  if (history_.is_lost()) return AddressFault::lost_with_machine;
+  return visitors_get_expired_certificate() ? AddressFault::certificate_expired : AddressFault::none;
+}
+
+void AddressWatch::check_machines() {
+  if (!cluster_) cluster_.emplace(cli::need(cli::Cluster::at(cli::settings_for_one_node(house_.operator_settings()))));
+  auto nodes = cli::need(cluster_->nodes());
+  if (nodes.empty()) return;
+  std::erase_if(nodes, [this](const auto& node) { return node.name == house_.config["machine.name"]; });
+  has_other_machines_ = !nodes.empty();
+  // A node that has lost its data is listed twice under its name.
+  const auto is_unreachable = [&nodes](const directory::NodeRecord& node) {
+    return std::ranges::none_of(
+        nodes, [&node](const auto& one) { return one.name == node.name && one.life == directory::Life::up; });
+  };
+  history_.note_machines(bus::steady_now(), std::ranges::any_of(nodes, is_unreachable));
+}
+
+void AddressWatch::visit() {
+  latest_visit_ = {};
+  const std::string failure = failure_of([this] { latest_visit_ = visit_public_address(house_.config); });
+  if (cli::interrupted()) return;
+  if (std::exchange(last_failure_, failure) != failure && !failure.empty())
+    log_warning("serve", "cannot watch the public address: " + failure);
+  if (latest_visit_.state == AddressState::works && !std::exchange(has_worked_, true))
+    log("serve", "watching the public address " + house_.config.site_url());
+  history_.note_address(bus::steady_now(), latest_visit_.state);
+  visit_at_ = bus::steady_now() + kAddressVisitInterval;
+}
+
+void AddressWatch::record_loss() const {
+  if (!history_.is_lost())
+    fs::remove(lost_address_record(house_));
+  else if (!is_public_address_lost(house_))
+    write_file(lost_address_record(house_), house_.config.site_url());
+}
+
+// What the public address shows takes precedence. It may lead to another machine's Caddy, or to a proxy that the
+// settings do not name.
+bool AddressWatch::visitors_get_expired_certificate() const {
+  if (has_own_proxy(house_.config)) return false;
+  if (!latest_visit_.certificate_until) return own_certificate_expired_ && latest_visit_.state != AddressState::works;
+  return *latest_visit_.certificate_until <= bus::wall_now() &&
+         (own_certificate_expired_ || house_.config.has("site.domain"));
+}
+
+}  // namespace gavel::serve

@@ -1,0 +1,83 @@
+"""The off-site copy with a wrong key, an append-only repository, and a replaced server that returns."""
+
+import os
+import re
+import shutil
+from unittest import mock
+
+from alerted import wait_for_finding
+from house_backup_test import OffSiteTest
+from served import Served, until
+
+REJECTED = 3
+# Restic 0.18 behaves like this if the storage refuses the key.
+RETRIES_FOREVER = """trap 'echo "Fatal: context canceled"; echo "Is there a repository at the following location?"; exit 1' TERM
+echo "Stat(<config/>) returned error, retrying: The signature does not match your key."
+sleep 900 & wait"""
+
+
+class OffSiteFaults(OffSiteTest):
+    def wait_for_daily_work(self) -> None:
+        def count() -> int:
+            return len(re.findall("checked (?:and pruned )?the restic repository", self.house.log.read_text()))
+        (record,) = self.house.folder.glob("data/restic-copied-*")
+        before = count()
+        self.let_a_day_pass()
+        until("the daily work is done", lambda: count() > before and not record.read_text().startswith("0 "))
+
+    def test_refusing_storage(self) -> None:
+        """a refused key is shown at once and creates no repository, and a refused deletion is only advice"""
+        wrapper, fault, calls = (self.directory / name for name in ("restic", "fault", "calls"))
+        wrapper.write_text(f'#!/bin/sh\necho $1 >>{calls}\n. {fault}\nexec {shutil.which("restic")} "$@"\n')
+        wrapper.chmod(0o755)
+        self.enterContext(mock.patch.dict(os.environ, PATH=f"{self.directory}:{os.environ['PATH']}"))
+        fault.write_text(RETRIES_FOREVER)
+        self.house = house = Served(self, "north").start(f"{self.settings} --set backups.keep=1")
+        until("the log has the storage's reason", lambda: "signature does not match" in house.log.read_text())
+        self.assertNotIn("off-site copy failed", house.log.read_text())
+        house.stop()
+        house.start("--set backups.every=0 --set machine.backup-command-timeout=1s")
+        self.assertIn("cannot open the repository within 1s", wait_for_finding(house, "off_site_copy_failed")["what"])
+        house.stop()
+        self.assertEqual(set(calls.read_text().split()), {"cat"})
+
+        fault.write_text("")
+        house.start("--set machine.backup-command-timeout=1h")
+        until("the backup is copied", lambda: "copied backup" in house.log.read_text())
+        self.back_up()
+        for code in (0, 1):  # Those of restic 0.18 and 0.14.
+            fault.write_text(f"[ $1 != forget ] || exit {code}")
+            self.wait_for_daily_work()
+            self.assertEqual(wait_for_finding(house, "off_site_not_pruned", "--production")["health"], "healthy")
+            self.wait_for_findings()
+        self.assertNotIn("prune", calls.read_text())
+        fault.write_text("")
+        self.wait_for_daily_work()
+        self.assertIn("checked and pruned", house.log.read_text())
+        until("the advice ends", lambda: "off_site_not_pruned" not in house.gaps())
+
+    def test_returning_server(self) -> None:
+        """a replaced server that copies again stops the expiry and makes a restore ask, until the repository is claimed"""
+        self.house = old = Served(self, "north").start(f"{self.settings} --set backups.every=0 --set backups.keep=1")
+        self.back_up()
+        self.enterContext(mock.patch.dict(os.environ, self.variables))
+        new, spare = Served(self, "south"), Served(self, "west")
+        new.name = old.name
+        self.house = new.start(f"--restore restic:latest {self.settings}")
+        wanted = self.back_up().name
+        self.assertEqual(list(new.folder.glob("findings/off_site_*")), [])
+
+        self.house = old
+        self.back_up()
+        self.assertEqual(wait_for_finding(old, "off_site_conflict", "--production")["health"], "degraded")
+        self.wait_for_daily_work()
+        self.assertEqual(len(list(self.repository.glob("snapshots/*"))), 3)
+        old.stop()
+        restore = spare.arguments("--restore restic:latest --check")
+        spare.refuses(restore, REJECTED, f"restic:{self.snapshots()[wanted]}")
+
+        new.ask(f"serve {new.folder} --back-up")
+        advice = wait_for_finding(new, "off_site_conflict")["what"].rpartition(": gavel ")[2]
+        new.ask(advice.replace("DIR", str(new.folder)))
+        until("the alert ends", lambda: "off_site_conflict" not in new.gaps())
+        spare.ask(restore)

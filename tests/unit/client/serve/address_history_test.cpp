@@ -1,0 +1,37 @@
+#include "client/serve/address_history.hpp"
+
+#include <catch2/catch.hpp>
+#include <string>
+
+namespace gavel::serve {
+
+TEST_CASE("a silent address is an outage only while a machine is unreachable, and if it worked just before") {
+  // One event every ten seconds. The address works (w), is silent (s) or unclear (u). A machine is lost (-) or back
+  // (+).
+  const auto [events, is_lost] = GENERATE(table<std::string, bool>({{"w-s", true},
+                                                                    {"ws-", true},
+                                                                    {"w-s-s-s-s-s", true},
+                                                                    {"w-wwwwws", true},
+                                                                    {"w-sus", true},
+                                                                    {"wss", false},
+                                                                    {"-s", false},
+                                                                    {"u-s", false},
+                                                                    {"w-u", false},
+                                                                    {"wssss-s", false},
+                                                                    {"w-sw", false},
+                                                                    {"w-s+s", false},
+                                                                    {"w-s+s-s", false}}));
+  AddressHistory history;
+  TimePoint now{};
+  for (const char event : events) {
+    now = now + 10s;
+    if (event == '-' || event == '+') history.note_machines(now, event == '-');
+    if (event == 'w') history.note_address(now, AddressState::works);
+    if (event == 's') history.note_address(now, AddressState::silent);
+    if (event == 'u') history.note_address(now, AddressState::unclear);
+  }
+  INFO(events);
+  CHECK(history.is_lost() == is_lost);
+}
+
+}  // namespace gavel::serve
