@@ -33,7 +33,7 @@ set(threaded_cluster_tests
     # gavel serve and the screens
     serve_test alerts_test bid_screen_test sniffer_screen_test sales_test.Terminals)
 list(JOIN threaded_cluster_tests "|" threaded_cluster_tests)
-set(threaded_web_tests "cluster|invoice_document|office_import|search|site_api")
+set(threaded_web_tests "cluster|invoice_document|office_caches|office_import|search|site_api")
 if(GAVEL_SANITIZE STREQUAL "tsan")
   add_custom_target(threads-tests)
   add_dependencies(threads-tests gavel gavel-node gavel-web gavel-payment gavel-mail gavel-pdf gavel-sniff)

@@ -15,13 +15,14 @@ class BookTotalsCache {
  public:
   /// One for each currency.
   cli::ClusterResult<std::vector<ledger::Summary>> totals(cli::Cluster& cluster);
-  /// The invoices and settlements that have a balance, in the order of issue.
+  /// The invoices and settlements that have a balance, in the order of issue. Their parties have no keys, because a
+  /// merge changes a key without changing the sale.
   cli::ClusterResult<std::vector<ledger::Statement>> open_documents(cli::Cluster& cluster);
 
  private:
   struct OfSale {
-    std::vector<ledger::Summary> totals = {};
-    bool has_balance = false;
+    std::map<Currency, ledger::Summary> totals = {};
+    std::vector<ledger::Statement> open = {};
   };
 
   cli::ClusterResult<void> update(cli::Cluster& cluster);
@@ -30,6 +31,7 @@ class BookTotalsCache {
 
   std::mutex mutex_;
   ledger::HistoryMark mark_;
+  Slot slot_;  ///< The ledger's log index at the mark.
   std::map<std::string, OfSale> sales_;
 };
 

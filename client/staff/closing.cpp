@@ -2,6 +2,7 @@
 
 #include "client/office/books/booking_days.hpp"
 #include "client/remote/ledger_queries.hpp"
+#include "client/staff/ledger_pages.hpp"
 #include "common/requests/ledger.hpp"
 
 namespace gavel::staff {
@@ -18,10 +19,11 @@ cli::ClusterResult<ledger::ClosedPeriod> close_books(cli::Cluster& cluster, cons
   if (!last_day.empty()) {
     const auto rules = cluster.house_rules();
     if (!rules) return cli::fail(rules.error());
-    const auto statements = cli::read_statements(cluster, {});
-    if (!statements) return cli::fail(statements.error());
     std::set<std::string> zones;
-    for (const ledger::Statement& one : *statements) zones.insert(one.document.zone);
+    const auto read = for_each_ledger_page(cluster, {}, [&zones](const office::Statements& page) {
+      for (const ledger::Statement& one : page) zones.insert(one.document.zone);
+    });
+    if (!read) return cli::fail(read.error());
     if (zones.empty() || !rules->zone.empty()) zones.insert(rules->zone);
     const auto period = office::period_through(last_day, zones);
     if (!period) return cli::fail(period.error().refusal, cli::ErrorKind::misused, period.error().message);

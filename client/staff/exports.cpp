@@ -9,8 +9,9 @@
 #include "client/sheet/text_file.hpp"
 #include "client/staff/billing.hpp"
 #include "client/staff/consignments.hpp"
-#include "client/staff/reports.hpp"
+#include "client/staff/ledger_pages.hpp"
 #include "client/staff/sale_records.hpp"
+#include "client/staff/takings.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/released.hpp"
 
@@ -87,7 +88,7 @@ class SaleExporter {
     records_.ledger = *std::move(books);
     // Only an admin gets the ledger's documents, and with them the IDs of the payments.
     if (request_.name != "payments" || source_.cluster() == nullptr || records_.ledger.statements.empty()) return {};
-    auto cashiers = read_cashiers(*source_.cluster());
+    auto cashiers = read_cashiers(*source_.cluster(), records_.ledger.statements);
     if (!cashiers) return fail(cashiers.error());
     records_.cashiers = *std::move(cashiers);
     return {};
@@ -326,11 +327,15 @@ ClusterResult<Export> export_sale(DocumentSource& source, cli::RemoteSale& sale,
 
 ClusterResult<Export> export_journal(cli::Cluster& cluster, cli::FileClient& files, const office::Period& period,
                                      bool printed) {
-  const auto statements = cli::read_statements(cluster, {});
-  if (!statements) return fail(statements.error());
+  // The journal is sorted by time, so the documents of the period stay in memory.
+  office::Statements statements;
+  const auto read = for_each_ledger_page_in(cluster, period, [&statements](office::Statements& page) {
+    for (ledger::Statement& one : page) statements.push_back(std::move(one));
+  });
+  if (!read) return fail(read.error());
   DocumentSource source(cluster, files);
   Export made{"Journal"};
-  if (const auto done = make_journal(source, *statements, period, printed, made); !done) return fail(done.error());
+  if (const auto done = make_journal(source, statements, period, printed, made); !done) return fail(done.error());
   return made;
 }
 

@@ -6,10 +6,13 @@
 #include "client/office/people/person_import.hpp"
 #include "client/remote/account_queries.hpp"
 #include "client/remote/ledger_queries.hpp"
+#include "client/remote/pages.hpp"
 #include "client/remote/people_queries.hpp"
 #include "client/remote/remote_sale.hpp"
+#include "client/staff/people_cache.hpp"
 #include "common/ledger/line_paddles.hpp"
 #include "common/ledger/totals.hpp"
+#include "common/requests/office_queries.hpp"
 #include "common/sale/parties.hpp"
 
 namespace gavel::staff {
@@ -79,12 +82,7 @@ cli::ClusterResult<void> check_no_shared_payment(cli::Cluster& cluster, cli::Rem
   return {};
 }
 
-}  // namespace
-
-cli::ClusterResult<office::SalePeople> read_people(cli::Cluster& cluster) {
-  auto everyone = cli::all_people(cluster);
-  if (!everyone) return cli::fail(everyone.error());
-  office::SalePeople known{.people = *std::move(everyone)};
+cli::ClusterResult<office::SalePeople> with_all_accounts(cli::Cluster& cluster, office::SalePeople known) {
   const auto open = cluster.standing("shop/customers");
   if (!open) return cli::fail(open.error());
   if (!*open) return known;
@@ -92,6 +90,45 @@ cli::ClusterResult<office::SalePeople> read_people(cli::Cluster& cluster) {
   if (!accounts) return cli::fail(accounts.error());
   for (const customers::Account& account : *accounts) known.accounts.push_back(account.name);
   return known;
+}
+
+/// Only a name that was entered below feature level 4 is compared with the accounts.
+bool has_names_without_keys(const office::SalePeople& known) {
+  if (!known.parties.empty()) return std::ranges::any_of(known.parties, &SaleParty::unconfirmed);
+  return std::ranges::any_of(known.lots, [](const sale::LotEntry& lot) { return !lot.terms.seller.empty(); });
+}
+
+}  // namespace
+
+cli::ClusterResult<office::SalePeople> read_people(cli::Cluster& cluster) {
+  auto everyone = cli::all_people(cluster);
+  if (!everyone) return cli::fail(everyone.error());
+  return with_all_accounts(cluster, {.people = *std::move(everyone)});
+}
+
+cli::ClusterResult<office::SalePeople> read_for_review(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                                       PeopleCache& cache) {
+  office::SalePeople known;
+  if (const auto read = read_parties(cluster, sale, known); !read) return cli::fail(read.error());
+  auto related = cache.related_to(cluster, known);
+  if (!related) return cli::fail(related.error());
+  known.people = *std::move(related);
+  if (!has_names_without_keys(known)) return known;
+  return with_all_accounts(cluster, std::move(known));
+}
+
+cli::ClusterResult<std::vector<std::string>> accounts_without_role(cli::Cluster& cluster) {
+  const auto level = cluster.level();
+  if (!level) return cli::fail(level.error());
+  if (has(*level, Feature::office_queries))
+    return cli::read_pages(cluster, customers::AskAccountsWithoutRole{}, &customers::AskAccountsWithoutRole::after,
+                           &customers::AccountsWithoutRole::names);
+  const auto accounts = cli::all_accounts(cluster);
+  if (!accounts) return cli::fail(accounts.error());
+  std::vector<std::string> names;
+  for (const customers::Account& account : *accounts)
+    if (account.profile.role == shop::AccountRole::usual) names.push_back(account.name);
+  return names;
 }
 
 cli::ClusterResult<void> read_parties(cli::Cluster& cluster, cli::RemoteSale& sale, office::SalePeople& known) {

@@ -8,10 +8,17 @@
 
 namespace gavel::staff {
 
+class PeopleCache;
+
 /// Reads the people and the accounts. They can serve for several sales.
 cli::ClusterResult<office::SalePeople> read_people(cli::Cluster& cluster);
 /// Replaces the parties and lots. For an archived sale, the parties are the recipients of its documents.
 cli::ClusterResult<void> read_parties(cli::Cluster& cluster, cli::RemoteSale& sale, office::SalePeople& known);
+/// Reads one sale's parties and lots, and only the people and accounts that its review needs.
+cli::ClusterResult<office::SalePeople> read_for_review(cli::Cluster& cluster, cli::RemoteSale& sale,
+                                                       PeopleCache& cache);
+/// If the house approves its bidders, these accounts may wait for that.
+cli::ClusterResult<std::vector<std::string>> accounts_without_role(cli::Cluster& cluster);
 /// The person's paddles. For an archived sale, this follows the confirmations and unlinks since the archiving.
 cli::ClusterResult<std::vector<sale::BidderEntry>> registrations_of(cli::Cluster& cluster, cli::RemoteSale& sale,
                                                                     const people::Person& person);

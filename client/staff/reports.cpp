@@ -1,134 +1,138 @@
 #include "client/staff/reports.hpp"
 
-#include <set>
+#include <algorithm>
+#include <tuple>
 
 #include "client/office/books/printed_books.hpp"
 #include "client/office/books/reports.hpp"
 #include "client/remote/ledger_queries.hpp"
-#include "client/remote/pages.hpp"
-#include "client/remote/people_queries.hpp"
-#include "common/ledger/parties.hpp"
-#include "common/ledger/totals.hpp"
-#include "common/requests/transfers.hpp"
-#include "common/wire/ledger/person_ref.hpp"
+#include "client/staff/ledger_pages.hpp"
+#include "client/staff/takings.hpp"
+#include "client/staff/unsettled_owners.hpp"
 
 namespace gavel::staff {
 namespace {
 
-/// Finds whose lot each row of `unsettled lots` concerns. All rows of one lot get the same owner, who is the current
-/// one.
-class UnsettledOwners {
- public:
-  UnsettledOwners(cli::Cluster& cluster, const office::Statements& statements)
-      : cluster_(cluster), statements_(statements) {}
+/// Keeps one row for all rows that the report does not tell apart.
+cli::ClusterResult<office::Book> read_tax_report(cli::Cluster& cluster, const ReportRequest& request) {
+  std::map<std::tuple<Currency, ledger::Account, std::string, std::string, std::string>, std::size_t> positions;
+  office::Journal sums;
+  const auto read = for_each_ledger_page_in(cluster, request.period, [&](const office::Statements& page) {
+    for (const ledger::JournalRow& row : office::journal_in(page, request.period)) {
+      const auto [entry, is_new] = positions.try_emplace(
+          {row.currency, row.account, row.supply_code, office::tax_code_of(row), row.treatment}, sums.size());
+      if (is_new)
+        sums.push_back(row);
+      else
+        sums[entry->second].amount += row.amount;
+    }
+  });
+  if (!read) return cli::fail(read.error());
+  return office::tax_report(sums, request.by_treatment);
+}
 
-  cli::ClusterResult<void> read(const office::Journal& journal) {
-    add_settled_lots();
-    std::map<Key, sale::Amount> open;
-    for (const ledger::JournalRow& row : journal)
-      if (row.account == ledger::Account::unsettled) open[{row.sale, row.lot}] += row.amount;
-    std::set<std::string> sales;
-    for (const auto& [lot, amount] : open)
-      if (amount != 0 && !lots_.contains(lot)) sales.insert(lot.first);
-    for (const std::string& id : sales)
-      if (auto done = id.empty() ? read_shop() : read_sale(id); !done) return done;
-    return {};
+/// Keeps only the documents that have a balance so far.
+cli::ClusterResult<office::Book> read_open_items(cli::Cluster& cluster, const office::Period& period) {
+  struct OpenItem {
+    sale::Amount balance = 0;
+    office::Statements documents = {};
+  };
+  std::map<std::string, OpenItem> items;
+  const auto read = for_each_ledger_page_in(cluster, period, [&](office::Statements& page) {
+    for (const ledger::JournalRow& row : office::journal_in(page, period))
+      if (row.account == ledger::Account::buyers || row.account == ledger::Account::consignors)
+        items[row.original].balance += row.amount;
+    std::erase_if(items, [](const auto& item) { return item.second.balance == 0; });
+    for (ledger::Statement& one : page)
+      if (const auto item = items.find(one.document.number); item != items.end())
+        item->second.documents.push_back(std::move(one));
+  });
+  if (!read) return cli::fail(read.error());
+  office::Journal balances;
+  office::Statements open;
+  for (auto& [number, item] : items) {
+    // A correction on a later page can reopen a document that was discarded.
+    if (item.documents.empty()) {
+      auto reopened = cli::read_statements(cluster, {.number = number});
+      if (!reopened) return cli::fail(reopened.error());
+      item.documents = *std::move(reopened);
+    }
+    balances.push_back({.account = ledger::Account::buyers, .amount = item.balance, .original = number});
+    for (ledger::Statement& one : item.documents) open.push_back(std::move(one));
+  }
+  std::ranges::sort(open, {}, [](const ledger::Statement& one) { return one.document.id; });
+  return office::open_items_report(balances, open);
+}
+
+/// Keeps one sum for each unsettled lot, and one for each consignor in each sale.
+class HeldMoneySums {
+ public:
+  void add(const ledger::JournalRow& row) {
+    const bool is_settled = row.account == ledger::Account::consignors;
+    if (!is_settled && row.account != ledger::Account::unsettled) return;
+    const auto subject = is_settled ? UnsettledOwners::Key{row.sale, row.party_id, 0} : UnsettledOwners::key_of(row);
+    Sum& sum = sums_[{row.currency, is_settled, subject}];
+    sum.amount += row.amount;
+    const Position position{row.time.micros, ++rows_};
+    if (position < sum.latest) return;
+    sum.latest = position;
+    if (is_settled) sum.name = row.party;
   }
 
-  office::LotOwner of(const ledger::JournalRow& row) {
-    if (!row.sale.empty()) return lots_[{row.sale, row.lot}];
-    return shop_lines_[{row.is_consignors ? "" : row.original, row.extra}];
+  /// In the order of their latest rows.
+  std::vector<office::HeldAmount> amounts(const UnsettledOwners& owners) const {
+    std::map<Position, const Sums::value_type*> ordered;
+    for (const auto& entry : sums_) ordered[entry.second.latest] = &entry;
+    std::vector<office::HeldAmount> all;
+    all.reserve(ordered.size());
+    for (const auto& [position, entry] : ordered) {
+      const auto& [currency, is_settled, subject] = entry->first;
+      const Sum& sum = entry->second;
+      all.push_back({.owner = is_settled ? office::LotOwner{sum.name, std::get<1>(subject)} : owners.of(subject),
+                     .sale = std::get<0>(subject),
+                     .currency = currency,
+                     .is_settled = is_settled,
+                     .amount = sum.amount});
+    }
+    return all;
   }
 
  private:
-  using Key = std::pair<std::string, std::string>;
+  /// A row's time and arrival, which give its place in the whole journal.
+  using Position = std::pair<std::int64_t, std::uint64_t>;
+  struct Sum {
+    sale::Amount amount = 0;
+    Position latest = {INT64_MIN, 0};
+    std::string name = {};
+  };
+  using Sums = std::map<std::tuple<Currency, bool, UnsettledOwners::Key>, Sum>;
 
-  static office::LotOwner owner_in(const ledger::LotResult& lot, const std::string& id) {
-    if (lot.billing.ownership != sale::Ownership::consigned || lot.consignor.account.empty()) return {};
-    return {ledger::display_name(lot.consignor), ledger::recipient_of({.sale = id, .party = lot.consignor}).text()};
-  }
-
-  void add_settled_lots() {
-    for (const auto& [document, credited, payments] : statements_)
-      for (const ledger::Line& line : document.lines) {
-        if (line.kind != ledger::LineKind::lot || document.sale.empty()) continue;
-        if (document.kind == ledger::DocumentKind::settlement_correction) lots_.erase({document.sale, line.lot});
-        if (document.kind == ledger::DocumentKind::settlement)
-          lots_[{document.sale, line.lot}] = {ledger::display_name(document.party),
-                                              ledger::recipient_of(document).text()};
-      }
-  }
-
-  cli::ClusterResult<void> read_sale(const std::string& id) {
-    auto remote = cli::RemoteSale::open(cluster_, id);
-    if (!remote && remote.error().kind == cli::ErrorKind::not_found) return {};
-    if (!remote) return cli::fail(remote.error());
-    const auto books = cli::read_books(cluster_, *remote);
-    if (!books) return cli::fail(books.error());
-    for (const ledger::LotResult& lot : books->results) lots_.try_emplace({id, lot.lot}, owner_in(lot, id));
-    return {};
-  }
-
-  cli::ClusterResult<void> read_shop() {
-    auto proceeds = cli::read_pages(cluster_, consigned::AskShopProceeds{}, &consigned::AskShopProceeds::after,
-                                    &consigned::ProceedsPage::proceeds);
-    if (!proceeds) return cli::fail(proceeds.error());
-    std::vector<people::PersonRef> refs;
-    for (const consigned::ShopProceeds& sold : *proceeds) refs.push_back(ledger::person_ref(sold.goods.lot.consignor));
-    const auto found = cli::find_people(cluster_, refs);
-    std::map<std::string, const ledger::Document*> invoices;
-    for (const ledger::Statement& one : statements_) invoices[one.document.number] = &one.document;
-    for (std::size_t i = 0; i < proceeds->size(); ++i) {
-      consigned::ShopProceeds& sold = (*proceeds)[i];
-      ledger::LotResult& lot = sold.goods.lot;
-      if (found && i < found->size()) {
-        lot.consignor.name = (*found)[i].details.name;
-        lot.consignor.company = (*found)[i].details.company;
-      }
-      const office::LotOwner& owner = shop_lines_[{"", sold.id}] = owner_in(lot, {});
-      if (!invoices.contains(sold.invoice)) continue;
-      // The proceeds of one invoice are in the order of its lines.
-      for (const ledger::Line& line : invoices[sold.invoice]->lines)
-        if (line.description == lot.title && line.ownership == sale::Ownership::consigned &&
-            shop_lines_.try_emplace({sold.invoice, line.extra}, owner).second)
-          break;
-    }
-    return {};
-  }
-
-  cli::Cluster& cluster_;
-  const office::Statements& statements_;
-  std::map<Key, office::LotOwner> lots_;  ///< By sale and lot.
-  /// By invoice and line number. For a settlement's line, by an empty text and the ID of its proceeds.
-  std::map<std::pair<std::string, std::uint64_t>, office::LotOwner> shop_lines_;
+  Sums sums_;
+  std::uint64_t rows_ = 0;
 };
 
+cli::ClusterResult<office::Book> read_held_money(cli::Cluster& cluster, const office::Period& period) {
+  HeldMoneySums sums;
+  UnsettledOwners owners;
+  // A settlement after the period also names the owner of its lots.
+  auto read = for_each_ledger_page(cluster, {}, [&](const office::Statements& page) {
+    const office::Journal journal = office::journal_in(page, period);
+    owners.add(page, journal);
+    for (const ledger::JournalRow& row : journal) sums.add(row);
+  });
+  if (read) read = owners.read_missing(cluster);
+  if (!read) return cli::fail(read.error());
+  return office::held_money_report(sums.amounts(owners));
+}
+
 cli::ClusterResult<office::Book> make_report(cli::Cluster& cluster, const ReportRequest& request) {
-  const auto statements = cli::read_statements(cluster, {});
-  if (!statements) return cli::fail(statements.error());
-  const office::Journal journal = office::journal_in(*statements, request.period);
-  if (request.name == "tax") return office::tax_report(journal, request.by_treatment);
-  if (request.name == "open-items") return office::open_items_report(journal, *statements);
-  if (request.name == "takings") {
-    const auto cashiers = read_cashiers(cluster);
-    if (!cashiers) return cli::fail(cashiers.error());
-    return office::takings_report(journal, *cashiers);
-  }
-  UnsettledOwners owners(cluster, *statements);
-  if (const auto read = owners.read(journal); !read) return cli::fail(read.error());
-  return office::held_money_report(journal, [&owners](const ledger::JournalRow& row) { return owners.of(row); });
+  if (request.name == "takings") return read_takings(cluster, request.period);
+  if (request.name == "tax") return read_tax_report(cluster, request);
+  if (request.name == "open-items") return read_open_items(cluster, request.period);
+  return read_held_money(cluster, request.period);
 }
 
 }  // namespace
-
-cli::ClusterResult<std::map<std::uint64_t, std::string>> read_cashiers(cli::Cluster& cluster) {
-  const auto rows = cli::empty_before_upgrade(cli::read_pages(
-      cluster, ledger::AskTransfers{}, &ledger::AskTransfers::after, &ledger::TransferredPayments::payments));
-  if (!rows) return cli::fail(rows.error());
-  std::map<std::uint64_t, std::string> cashiers;
-  for (const ledger::TransferredPayment& row : *rows) cashiers[row.payment] = row.recorded_by;
-  return cashiers;
-}
 
 cli::ClusterResult<Export> export_report(cli::Cluster& cluster, cli::FileClient& files, ReportRequest request) {
   const std::map<std::string, std::string> titles{{"takings", "Takings"},

@@ -15,7 +15,4 @@ struct ReportRequest {
 };
 cli::ClusterResult<Export> export_report(cli::Cluster& cluster, cli::FileClient& files, ReportRequest request);
 
-/// Who recorded each payment, by its ID.
-cli::ClusterResult<std::map<std::uint64_t, std::string>> read_cashiers(cli::Cluster& cluster);
-
 }  // namespace gavel::staff

@@ -12,6 +12,7 @@
 #include "common/requests/gateway.hpp"
 #include "common/requests/ledger.hpp"
 #include "common/requests/likes.hpp"
+#include "common/requests/office_queries.hpp"
 #include "common/requests/payouts.hpp"
 #include "common/requests/people.hpp"
 #include "common/requests/sale.hpp"

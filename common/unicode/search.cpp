@@ -13,6 +13,7 @@
 #include <set>
 #include <utility>
 
+#include "common/unicode/search_terms.hpp"
 #include "common/unicode/unicode.hpp"
 
 namespace gavel::unicode {
@@ -167,15 +168,22 @@ bool is_only_punctuation(std::string_view search) {
   return search.find_first_not_of(" \t\r\n") != std::string_view::npos && search_phrase(search).empty();
 }
 
-bool contains_words(std::string_view text, std::string_view search) {
-  if (search.empty()) return true;
-  const std::string words = findable_words(text);
+SearchTerms::SearchTerms(std::string_view search) : finds_nothing_(is_only_punctuation(search)) {
   for (std::size_t from = 0; from < search.size();) {
     const std::size_t end = std::min(search.find_first_of(" ,", from), search.size());
-    if (words.find(search_phrase(search.substr(from, end - from))) == std::string::npos) return false;
+    phrases_.push_back(search_phrase(search.substr(from, end - from)));
     from = end + 1;
   }
-  return !is_only_punctuation(search);
+}
+
+bool SearchTerms::occur_in(std::string_view words) const {
+  for (const std::string& phrase : phrases_)
+    if (words.find(phrase) == std::string_view::npos) return false;
+  return !finds_nothing_;
+}
+
+bool contains_words(std::string_view text, std::string_view search) {
+  return search.empty() || SearchTerms(search).occur_in(findable_words(text));
 }
 
 std::vector<std::vector<std::string>> other_spellings(std::string_view search) {

@@ -47,6 +47,7 @@ CustomersService::CustomersService(SQLite::Database& database)
     : sum_(database),
       sessions_(database, sum_),
       profiles_(database, sum_),
+      approvals_(database),
       carts_(database, sum_),
       ratings_(database, sum_),
       book_(database, sum_, shop::PurchaseBook::SellerIndex::no),
@@ -269,6 +270,7 @@ Reply CustomersService::on(const SessionRow& session, const UnwatchLot& unwatch)
 }
 
 Bytes CustomersService::query(BytesView question) const {
+  if (auto answer = approvals_.query(question)) return *std::move(answer);
   const auto asked = wire::decode_any<Question>(question);
   if (!asked)
     return wire::encode_any(Answer{Refused{Refusal::malformed, "invalid account query: " + asked.error().message}});

@@ -10,6 +10,7 @@
 
 #include "common/wire/shop/customers.hpp"
 #include "node/accounts/account_people.hpp"
+#include "node/accounts/approvals.hpp"
 #include "node/accounts/change_log.hpp"
 #include "node/accounts/profiles.hpp"
 #include "node/accounts/second_factors.hpp"
@@ -152,6 +153,7 @@ class CustomersService {
   shop::RowSum sum_;
   shop::Sessions sessions_;
   shop::Profiles profiles_;
+  shop::ApprovalList approvals_;
   shop::Carts carts_;
   shop::Ratings ratings_;
   shop::PurchaseBook book_;

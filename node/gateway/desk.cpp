@@ -6,6 +6,7 @@
 #include "common/unicode/search.hpp"
 #include "common/unicode/unicode.hpp"
 #include "common/wire/msgpack.hpp"
+#include "common/wire/shop/approvals.hpp"
 #include "common/wire/shop/products.hpp"
 #include "common/wire/shop/rows.hpp"
 #include "node/access/likeness.hpp"
@@ -95,6 +96,7 @@ Desk::Seen Desk::look_at_customers(Now now, wire::Call& call, Place place, host:
   };
   if (is_question(call)) {
     if (auto question = wire::decode_any<customers::Question>(call.body)) return pass_on(*question);
+    if (wire::decode_any<customers::ApprovalQuestion>(call.body)) return {};
   } else {
     if (auto command = wire::decode_any<customers::Command>(call.body)) {
       auto* take = std::get_if<customers::TakeAlias>(&*command);

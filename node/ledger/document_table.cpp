@@ -19,13 +19,15 @@ constexpr const char* kDocumentIndexes =
 static_assert(static_cast<int>(Method::service) == 2 && static_cast<int>(PaymentState::made) == 0);
 constexpr const char* kPaymentIndexes =
     "CREATE INDEX IF NOT EXISTS payments_by_document ON payments (document, id);"
+    "CREATE INDEX IF NOT EXISTS payments_by_time ON payments (time, id) WHERE state = 0;"
     "CREATE INDEX IF NOT EXISTS payments_by_card ON payments (time) WHERE method = 2 AND state = 0;";
 
 /// Every change of an amount adds a row, except that a completed card payment replaces its attempt, with a new time.
 constexpr const char* kChangedSales =
     "SELECT DISTINCT +sale FROM documents WHERE id IN (SELECT id FROM documents WHERE id > ?1 UNION ALL "
     "SELECT document FROM payments WHERE id > ?2 UNION ALL "
-    "SELECT document FROM payments WHERE method = 2 AND state = 0 AND time >= ?3) ORDER BY 1";
+    "SELECT document FROM payments INDEXED BY payments_by_card "
+    "WHERE method = 2 AND state = 0 AND time >= ?3) ORDER BY 1";
 
 /// The documents that mention the account ?1, the person ?2, or an ID or account of that person.
 constexpr const char* kRecipientCandidates =
@@ -63,7 +65,9 @@ DocumentTable::DocumentTable(SQLite::Database& database, shop::RowSum& sum)
       last_document_(database, "SELECT max(id) FROM documents"),
       last_position_(database, "SELECT max(position) FROM documents WHERE sale = ?"),
       last_payment_(database, "SELECT max(id) FROM payments"),
-      last_card_paid_(database, "SELECT max(time) FROM payments WHERE method = 2 AND state = 0 AND time <= ?"),
+      last_card_paid_(database,
+                      "SELECT max(time) FROM payments INDEXED BY payments_by_card "
+                      "WHERE method = 2 AND state = 0 AND time <= ?"),
       changed_sales_(database, kChangedSales) {}
 
 std::optional<Statement> DocumentTable::find(const std::string& number) const {

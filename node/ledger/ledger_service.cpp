@@ -46,6 +46,7 @@ LedgerService::LedgerService(SQLite::Database& database)
       credits_(database, sum_, store_, proceeds_),
       transfers_(database, sum_, store_,
                  [this](const Context& context, const Document& settlement) { return hold_on(context, settlement); }),
+      payments_by_time_(database),
       bank_lines_(database, sum_, store_, transfers_),
       payouts_(database, sum_, store_, transfers_, office_, proceeds_) {
   store_.complete_books_with([this](Books& books) { office_.complete(books); });
@@ -240,6 +241,7 @@ Bytes LedgerService::query(BytesView question) const {
   if (auto answer = bank_lines_.query(question)) return *std::move(answer);
   if (auto answer = payouts_.query(question)) return *std::move(answer);
   if (auto answer = links_.query(question)) return *std::move(answer);
+  if (auto answer = payments_by_time_.query(question)) return *std::move(answer);
   if (filing::is_filing_kind(kind)) return store_.files().query(question);
   if (kind == consigned::AskUninvoiced::kKind)
     if (const wire::Decoded<consigned::Question> ask(question); ask)

@@ -10,6 +10,7 @@
 #include "node/ledger/move_table.hpp"
 #include "node/ledger/office.hpp"
 #include "node/ledger/payment_links.hpp"
+#include "node/ledger/payments_by_time.hpp"
 #include "node/ledger/payout_runs.hpp"
 #include "node/ledger/sale_requests.hpp"
 #include "node/ledger/shop_credits.hpp"
@@ -72,6 +73,7 @@ class LedgerService {
   ShopInvoices shop_;
   ShopCredits credits_;
   Transfers transfers_;
+  PaymentsByTime payments_by_time_;
   BankLines bank_lines_;
   PayoutBook payouts_;
 };

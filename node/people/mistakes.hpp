@@ -16,7 +16,10 @@ enum class Mistake {
 #define X(name, text) name,
   GAVEL_PEOPLE_MISTAKES(X)
 #undef X
-      none
+      none,
+  // The test of the office's reads finds these two.
+  hides_merged_record,  ///< The log of changes omits the record that a merge removes.
+  repeats_marks         ///< After a restore, other changes get the marks of the lost ones.
 };
 
 #ifdef GAVEL_MUTANTS

@@ -7,6 +7,7 @@
 #include "node/people/link_changes.hpp"
 #include "node/people/links.hpp"
 #include "node/people/mail_queue.hpp"
+#include "node/people/record_changes.hpp"
 
 namespace gavel::people {
 
@@ -21,6 +22,7 @@ std::vector<std::unique_ptr<Part>> make_parts(SQLite::Database& database, shop::
   parts.push_back(std::move(invitations));
   parts.push_back(link_change_log(database, sum, records));
   parts.push_back(std::move(banks));
+  parts.push_back(record_change_log(database, sum, records));
   return parts;
 }
 

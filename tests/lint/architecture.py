@@ -131,6 +131,7 @@ MAY_INCLUDE = {
     "tests/trace": NODE + [CORE, SIM, "tests/sim"],
     "tests/property": NODE + [DATABASE, FILE_STORE, CORE, SIM, TOOLS, "tests"],
     "tests/property/house": NODE + [DATABASE, FILE_STORE, CORE, SIM, TOOLS, OFFICE, "tests", "tests/property"],
+    "tests/property/office_reads": NODE + [OFFICE, REMOTE, STAFF, "tests", "tests/property/house"],
     "tests": EVERYTHING + [SERVE, STAFF, THREADS, FILE_STORE, FILE_CLIENT, "tests/sim"],
 }
 for reader in (ACCESS, GATEWAY, REMOTE, FILE_CLIENT, DOCUMENTS, STAFF, CLI, WEB, MAIL, TOOLS):

@@ -35,3 +35,6 @@ gavel_add_test(property_ledger LABEL property SOURCES ledger_balance.cpp LIBRARI
 file(GLOB house_sources CONFIGURE_DEPENDS house/*.cpp)
 gavel_add_test(property_house LABEL property SOURCES ${house_sources} LIBRARIES gavel_bank_statements gavel_host gavel_payment)
 set_target_properties(property_house PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+# The back office's reports and searches in that house, beside the results from all records.
+target_sources(property_house PRIVATE office_reads/office_reads_test.cpp)
+target_link_libraries(property_house PRIVATE gavel_staff)

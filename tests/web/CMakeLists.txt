@@ -2,7 +2,7 @@
 file(GLOB tests CONFIGURE_DEPENDS *.test.js)
 # `make asan` runs the tests that mainly exercise the server. The others spend most of their time in the browser.
 set(server_tests api_examples bank bid_path exports freshness interface office_import office_payouts office_roles same_rules
-    search selective_feed signals site_api zeromq)
+    office_caches search selective_feed signals site_api zeromq)
 list(JOIN server_tests "|" server_tests)
 foreach(test IN LISTS tests)
   file(STRINGS ${test} claim LIMIT_COUNT 1)

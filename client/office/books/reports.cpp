@@ -81,23 +81,21 @@ Book open_items_report(const Journal& journal, const Statements& statements) {
   return book;
 }
 
-Book held_money_report(const Journal& journal, const std::function<LotOwner(const ledger::JournalRow&)>& owner_of) {
+Book held_money_report(const std::vector<HeldAmount>& amounts) {
   struct Held {
     std::string name = {};
     sale::Amount unsettled = 0;
     sale::Amount settled = 0;
   };
   std::map<std::pair<Currency, std::string>, Held> groups;
-  for (const ledger::JournalRow& row : journal) {
-    const bool is_settled = row.account == ledger::Account::consignors;
-    if (!is_settled && row.account != ledger::Account::unsettled) continue;
-    LotOwner owner = is_settled ? LotOwner{row.party, row.party_id} : owner_of(row);
+  for (const HeldAmount& row : amounts) {
+    LotOwner owner = row.owner;
     // A typed name means one party only within its sale. The shop's documents already have this form.
     if (constexpr std::string_view kTyped = "name:"; owner.party_id.starts_with(kTyped) && !row.sale.empty())
       owner.party_id.insert(kTyped.size(), row.sale + '/');
     Held& sum = groups[{row.currency, owner.party_id}];
     sum.name = owner.party_id.empty() ? "(no seller)" : owner.name;
-    (is_settled ? sum.settled : sum.unsettled) -= row.amount;
+    (row.is_settled ? sum.settled : sum.unsettled) -= row.amount;
   }
   Book book{"consignors", "consignor party_id unsettled settled held currency", "no money is held for consignors"};
   for (const auto& [key, sum] : groups)

@@ -1,7 +1,6 @@
 // The accountant's reports. Each adds up rows of the journal, so its totals are those of the journal's accounts.
 #pragma once
 
-#include <functional>
 #include <map>
 
 #include "client/office/books/ledger_books.hpp"
@@ -15,15 +14,24 @@ using Journal = std::vector<ledger::JournalRow>;
 Book takings_report(const Journal& journal, const std::map<std::uint64_t, std::string>& cashiers);
 Book tax_report(const Journal& journal, bool by_treatment = false);
 
-// These two need the journal from its beginning.
+/// Needs the journal from its beginning.
 Book open_items_report(const Journal& journal, const Statements& statements);
 
 struct LotOwner {
   std::string name = {};
   std::string party_id = {};  ///< Empty if the lot has no seller.
 };
-/// An invoice books a lot's price under its buyer, so `owner_of` names the owner for each row of `unsettled lots`.
-Book held_money_report(const Journal& journal, const std::function<LotOwner(const ledger::JournalRow&)>& owner_of);
+/// A row of the account `consignors` or `unsettled lots`, or the sum of several.
+struct HeldAmount {
+  /// An invoice books a lot's price under its buyer, so for an unsettled lot this is not the row's party.
+  LotOwner owner = {};
+  std::string sale = {};
+  Currency currency = {};
+  bool is_settled = false;
+  sale::Amount amount = 0;
+};
+/// Needs the amounts from the journal's beginning, in its order. An owner is listed with their latest name.
+Book held_money_report(const std::vector<HeldAmount>& amounts);
 
 /// Appends a row with the sums for each currency, and returns how many it has added.
 std::size_t add_totals(Book& report);

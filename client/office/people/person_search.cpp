@@ -42,12 +42,21 @@ std::vector<std::string> keys_of(const people::Details& details) {
   return keys;
 }
 
+/// The most reliable key comes first.
+std::vector<std::string> identifying_keys(const std::string& seller) {
+  return {"reference " + seller, "number " + unicode::folded(seller), "email " + people::email_key(seller)};
+}
+
 }  // namespace
 
-bool matches_search(const people::Person& person, const std::string& text) {
+std::string searchable_text(const people::Person& person) {
   std::string all = person.account + ' ' + person.staff.reference + ' ' + person.staff.notes;
   for (const people::DetailField& field : people::kDetailFields) all.append(" ").append(field.of(person.details));
-  return contains_words(all, text);
+  return all;
+}
+
+bool matches_search(const people::Person& person, const std::string& text) {
+  return contains_words(searchable_text(person), text);
 }
 
 people::PersonRef holder_of_paddle(const sale::BidderEntry& bidder) {
@@ -110,21 +119,28 @@ std::vector<DuplicatePair> likely_duplicates(const std::vector<people::Person>& 
 }
 
 ConsignorIndex::ConsignorIndex(const std::vector<people::Person>& everyone) {
-  for (const people::Person& person : everyone) {
-    std::set<std::string> keys{"reference " + person.staff.reference,
-                               "number " + unicode::folded(person.staff.reference)};
-    if (person.account.empty() || person.email_verified)
-      keys.insert("email " + people::email_key(person.details.email));
-    for (const std::string& name : {person.details.name, person.details.company, person.account})
-      if (const std::string key = name_key({.name = name}); !key.empty())
-        keys.insert((person.account.empty() ? "name " : "unverified ") + key);
-    for (const std::string& key : keys) by_key_[key].push_back(&person);
-  }
+  for (const people::Person& person : everyone)
+    for (const std::string& key : keys_of_person(person)) by_key_[key].push_back(&person);
+}
+
+std::set<std::string> ConsignorIndex::keys_of_person(const people::Person& person) {
+  std::set<std::string> keys{"reference " + person.staff.reference,
+                             "number " + unicode::folded(person.staff.reference)};
+  if (person.account.empty() || person.email_verified) keys.insert("email " + people::email_key(person.details.email));
+  for (const std::string& name : {person.details.name, person.details.company, person.account})
+    if (const std::string key = name_key({.name = name}); !key.empty())
+      keys.insert((person.account.empty() ? "name " : "unverified ") + key);
+  return keys;
+}
+
+std::vector<std::string> ConsignorIndex::keys_of_seller(const std::string& seller) {
+  std::vector<std::string> keys = identifying_keys(seller);
+  for (const char* kind : {"name ", "unverified "}) keys.push_back(kind + name_key({.name = seller}));
+  return keys;
 }
 
 std::vector<const people::Person*> ConsignorIndex::find(const std::string& seller) const {
-  for (const std::string& key :
-       {"reference " + seller, "number " + unicode::folded(seller), "email " + people::email_key(seller)})
+  for (const std::string& key : identifying_keys(seller))
     if (const auto found = by_key_.find(key); found != by_key_.end()) return found->second;
   const auto named = by_key_.find("name " + name_key({.name = seller}));
   if (named == by_key_.end()) return {};

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,8 @@ namespace gavel::office {
 
 using unicode::contains_words;
 
+/// All fields in which a search looks.
+std::string searchable_text(const people::Person& person);
 /// Whether every word of the text occurs in the record.
 bool matches_search(const people::Person& person, const std::string& text);
 
@@ -60,6 +63,10 @@ class ConsignorIndex {
   std::vector<const people::Person*> find(const std::string& seller) const;
   /// The holders of accounts whose name, company or account resembles the seller.
   std::vector<const people::Person*> find_unverified(const std::string& seller) const;
+
+  /// A person can match a seller only if they share one of these keys.
+  static std::set<std::string> keys_of_person(const people::Person& person);
+  static std::vector<std::string> keys_of_seller(const std::string& seller);
 
  private:
   std::map<std::string, std::vector<const people::Person*>> by_key_;

@@ -158,9 +158,9 @@ ImportPlan import_persons(TaskCall& call, const SheetImport& request) {
   if (!request.sale.empty())
     registrar = must(
         staff::Registrar::open(call.cluster, sale.emplace(must(cli::RemoteSale::open(call.cluster, request.sale)))));
-  office::PeoplePlan people =
-      must(office::compare_people(spreadsheet_in(call, request, office::person_vocabulary()),
-                                  must(cli::all_people(call.cluster)), registrar ? &registrar->bidders() : nullptr));
+  office::PeoplePlan people = must(office::compare_people(spreadsheet_in(call, request, office::person_vocabulary()),
+                                                          must(call.records.everyone(call.cluster)),
+                                                          registrar ? &registrar->bidders() : nullptr));
   must(staff::plan_payee_details(call.cluster, people));
   ImportPlan plan = plan_of(people, office::person_vocabulary());
   std::size_t cells = 0;
@@ -179,7 +179,7 @@ struct IgnoredTaxValues {
 };
 
 IgnoredTaxValues list_ignored_tax_values(TaskCall& call, const NoFields& /*request*/) {
-  return {office::ignored_tax_values(must(cli::all_people(call.cluster)))};
+  return {office::ignored_tax_values(must(call.records.everyone(call.cluster)))};
 }
 
 }  // namespace

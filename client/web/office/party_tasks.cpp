@@ -1,6 +1,5 @@
 // Tasks that decide who a bidder or a seller is.
 #include "client/office/people/person_search.hpp"
-#include "client/remote/people_queries.hpp"
 #include "client/staff/parties.hpp"
 #include "client/web/office/tasks.hpp"
 
@@ -8,9 +7,7 @@ namespace gavel::web {
 namespace {
 
 office::SalePeople people_of(TaskCall& call, cli::RemoteSale& sale) {
-  office::SalePeople known = must(staff::read_people(call.cluster));
-  must(staff::read_parties(call.cluster, sale, known));
-  return known;
+  return must(staff::read_for_review(call.cluster, sale, call.records));
 }
 
 struct PartyReview {
@@ -67,7 +64,7 @@ struct LikelyDuplicates {
 };
 
 LikelyDuplicates find_duplicates(TaskCall& call, const NoFields& /*none*/) {
-  const auto everyone = must(cli::all_people(call.cluster));
+  const auto everyone = must(call.records.everyone(call.cluster));
   LikelyDuplicates found;
   for (const office::DuplicatePair& pair : office::likely_duplicates(everyone))
     found.duplicates.push_back({pair.newer->id, pair.older->id, pair.reason});

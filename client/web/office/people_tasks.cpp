@@ -4,6 +4,7 @@
 
 #include "client/office/people/person_search.hpp"
 #include "client/remote/people_queries.hpp"
+#include "client/staff/parties.hpp"
 #include "client/staff/person_lots.hpp"
 #include "client/web/office/tasks.hpp"
 
@@ -49,21 +50,18 @@ people::People search_people(TaskCall& call, const PeopleSearch& search) {
                       "invalid limit: expected a number from 1 to " + std::to_string(people::kPage));
   const auto excluded =
       search.not_in_sale.empty() ? PaddleHolders() : paddle_holders_in(call.cluster, search.not_in_sale);
-  people::People found;
-  people::PersonId after = search.after;
-  do {
-    people::People page = must(call.cluster.call(people::AskPeople{after}));
-    for (people::Person& person : page.people) {
-      if (excluded.contains(person) || !office::matches_search(person, search.q)) continue;
-      if (found.people.size() == search.limit) {
-        found.next = found.people.back().id;
-        return found;
-      }
-      found.people.push_back(std::move(person));
-    }
-    after = page.next;
-  } while (after != 0);
-  return found;
+  const auto has_paddle = [&excluded](const people::Person& person) { return excluded.contains(person); };
+  return must(call.records.search(
+      call.cluster, {.words = search.q, .after = search.after, .limit = search.limit, .excludes = has_paddle}));
+}
+
+struct NamesWithoutRole {
+  std::vector<std::string> names = {};
+  GAVEL_FIELDS(names);
+};
+
+NamesWithoutRole list_accounts_without_role(TaskCall& call, const NoFields& /*none*/) {
+  return {must(staff::accounts_without_role(call.cluster))};
 }
 
 struct PeopleLookup {
@@ -96,6 +94,9 @@ staff::PersonLots lots_of_person(TaskCall& call, const staff::PersonLotsQuery& q
 void add_people_tasks(Routes& routes) {
   routes.push_back(task<search_people>("GET", "/api/people/search", Access::clerk,
                                        "List a page of the people whose records contain every word of `q`"));
+  routes.push_back(
+      task<list_accounts_without_role>("GET", "/api/people/accounts-without-role", Access::clerk,
+                                       "List the accounts that have no role, and so may wait for approval"));
   routes.push_back(task<look_up_people>("POST", "/api/people/lookup", Access::clerk,
                                         "Get the records of several people; unknown names are left out"));
   routes.push_back(

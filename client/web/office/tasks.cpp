@@ -12,8 +12,9 @@
 namespace gavel::web {
 namespace {
 
+/// For each of the two queues.
 constexpr std::size_t kTaskThreads = 2;
-/// This bounds the bodies in memory, and the queue of the workers.
+/// This bounds the bodies in memory, and the length of each queue.
 constexpr long kMostTasks = 16;
 constexpr Duration kLongestTask = std::chrono::minutes(30);
 constexpr std::size_t kWeightOfTask = 10;
@@ -21,6 +22,18 @@ constexpr std::size_t kWeightOfTask = 10;
 constexpr std::size_t kMaxSpreadsheetBody = std::size_t{32} << 20U;
 /// An object finds its keys one by one.
 constexpr std::ptrdiff_t kMostKeys = 20'000;
+
+/// These tasks can read the whole ledger or render a long file. They have their own queue and workers, so that a
+/// cashier never waits for them.
+bool is_long_task(const Route& route) {
+  constexpr std::string_view kPrefixes[]{
+      "/api/ledger/reports/",    "/api/ledger/journal",        "/api/ledger/bank/",
+      "/api/ledger/summary",     "/api/ledger/open-documents", "/api/ledger/uninvoiced",
+      "/api/ledger/due-payouts", "/api/sales/{sale}/exports/", "/api/people/{person}/export"};
+  const std::string_view path = route.path;
+  if (path == "/api/ledger/closing-date") return route.method == "POST";
+  return std::ranges::any_of(kPrefixes, [path](std::string_view prefix) { return path.starts_with(prefix); });
+}
 
 struct PendingTask {
   const Route& route;
@@ -84,14 +97,20 @@ Result<void> read_body(const PendingTask& pending, TaskCall& call) {
 }
 
 /// Runs on a worker thread.
-Response run_task(const PendingTask& pending, const cli::Settings& settings, staff::BookTotalsCache& books) {
+Response run_task(const PendingTask& pending, const cli::Settings& settings, staff::BookTotalsCache& books,
+                  staff::PeopleCache& records) {
   try {
     thread_local cli::Cluster cluster = must(cli::Cluster::at(settings));
     cluster.connection().act_for(pending.visitor);
-    TaskCall call{cluster,      file_client(settings, pending.visitor),
-                  settings,     pending.visitor,
-                  books,        pending.named,
-                  pending.site, {pending.visitor.credential.account, {pending.visitor.credential.log_in}}};
+    TaskCall call{cluster,
+                  file_client(settings, pending.visitor),
+                  settings,
+                  pending.visitor,
+                  books,
+                  records,
+                  pending.named,
+                  pending.site,
+                  {pending.visitor.credential.account, {pending.visitor.credential.log_in}}};
     must(read_body(pending, call));
     return pending.run(call);
   } catch (const TaskFailure& failure) {
@@ -105,20 +124,22 @@ Response run_task(const PendingTask& pending, const cli::Settings& settings, sta
 class TaskRunner {
  public:
   TaskRunner(Loop& loop, Link& link, cli::Settings settings)
-      : link_(link), settings_(std::move(settings)), workers_(loop, kTaskThreads) {}
+      : link_(link), settings_(std::move(settings)), short_tasks_(loop), long_tasks_(loop) {}
 
   void start(const Call& call, Response (*respond)(TaskCall&)) {
     const Visit& visit = call.visit;
     const Request& request = visit->request;
     if (!link_.has_level(3)) return visit->answer(needs_upgrade("the back office"));
-    if (seats_.use_count() > kMostTasks)
+    Queue& queue = is_long_task(call.route) ? long_tasks_ : short_tasks_;
+    if (queue.seats.use_count() > kMostTasks)
       return visit->answer(
           refusal(429, "busy", "the back office has too many requests in progress; retry in a moment"));
-    const auto pending = std::make_shared<PendingTask>(PendingTask{
-        call.route, respond, seats_, call.named, request.query, request.origin() + request.base, visitor_of(request)});
-    const auto run = [this, pending, visit] {
+    const auto pending =
+        std::make_shared<PendingTask>(PendingTask{call.route, respond, queue.seats, call.named, request.query,
+                                                  request.origin() + request.base, visitor_of(request)});
+    const auto run = [this, workers = &queue.workers, pending, visit] {
       visit->allow(kLongestTask);
-      workers_.run([this, pending] { pending->response = run_task(*pending, settings_, books_); },
+      workers->run([this, pending] { pending->response = run_task(*pending, settings_, books_, records_); },
                    [pending, visit] { visit->answer(pending->response); });
     };
     if (!request.streams) {
@@ -133,11 +154,18 @@ class TaskRunner {
   }
 
  private:
+  struct Queue {
+    explicit Queue(Loop& loop) : workers(loop, kTaskThreads) {}
+    Seat seats = std::make_shared<int>();
+    Workers workers;
+  };
+
   Link& link_;
   const cli::Settings settings_;
-  Seat seats_ = std::make_shared<int>();
   staff::BookTotalsCache books_;
-  Workers workers_;
+  staff::PeopleCache records_;
+  Queue short_tasks_;
+  Queue long_tasks_;
 };
 
 }  // namespace

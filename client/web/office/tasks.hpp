@@ -9,6 +9,7 @@
 #include "client/files/file_client.hpp"
 #include "client/remote/remote_sale.hpp"
 #include "client/staff/book_totals.hpp"
+#include "client/staff/people_cache.hpp"
 #include "client/web/api/shape.hpp"
 #include "client/web/link.hpp"
 #include "client/web/route.hpp"
@@ -43,6 +44,7 @@ struct TaskCall {
   const cli::Settings& settings;  ///< For further connections, which must act for `visitor`.
   const wire::Visitor& visitor;
   staff::BookTotalsCache& books;
+  staff::PeopleCache& records;
   Fields named = {};         ///< The values in the path.
   std::string site = {};     ///< The site's address, without a slash at the end.
   shop::Caller caller = {};  ///< The visitor's login, for the shop's messages.

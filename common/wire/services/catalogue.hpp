@@ -11,6 +11,7 @@
 #include "common/wire/ledger/bank.hpp"
 #include "common/wire/ledger/cards.hpp"
 #include "common/wire/ledger/consigned.hpp"
+#include "common/wire/ledger/dated_payments.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
 #include "common/wire/ledger/payouts.hpp"
@@ -24,11 +25,13 @@
 #include "common/wire/people/links.hpp"
 #include "common/wire/people/mail.hpp"
 #include "common/wire/people/messages.hpp"
+#include "common/wire/people/record_changes.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/auction.hpp"
 #include "common/wire/services/chat.hpp"
 #include "common/wire/services/directory.hpp"
 #include "common/wire/services/likes.hpp"
+#include "common/wire/shop/approvals.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "common/wire/shop/desk.hpp"
 #include "common/wire/shop/products.hpp"
@@ -162,6 +165,12 @@ constexpr void for_each_family(Visit&& visit) {
   visit("products-consigned-answer", Form::service, std::type_identity<consigned::ShopAnswer>{});
   visit("products-ledger-command", Form::service, std::type_identity<ledger::ShopCommand>{});
   visit("products-ledger-question", Form::service, std::type_identity<ledger::ShopQuestion>{});
+  visit("ledger-dated-payments-question", Form::service, std::type_identity<ledger::DatedPaymentsQuestion>{});
+  visit("ledger-dated-payments-answer", Form::service, std::type_identity<ledger::DatedPaymentsAnswer>{});
+  visit("people-record-changes-question", Form::service, std::type_identity<people::RecordChangesQuestion>{});
+  visit("people-record-changes-answer", Form::service, std::type_identity<people::RecordChangesAnswer>{});
+  visit("customers-approval-question", Form::service, std::type_identity<customers::ApprovalQuestion>{});
+  visit("customers-approval-answer", Form::service, std::type_identity<customers::ApprovalAnswer>{});
 }
 
 /// What stands without a kind: its place says what it is.

@@ -6,7 +6,6 @@ import { day, t } from '../all/words.js';
 import { balanceFigures, readBalance } from './balances.js';
 import {
   currentPerson,
-  listAccounts,
   nameOf,
   personFinder,
   readPeople,
@@ -93,8 +92,7 @@ export const approve = (name, approved = true) => gavel.command('/api/people/app
 /** Lists the accounts that cannot bid until staff approve them. */
 export async function approvals() {
   const { rules } = await gavel.get('/api/settings');
-  const accounts = rules.bidders_approved ? await listAccounts() : [];
-  const withoutRole = accounts.filter(one => one.profile.role === 'usual').map(one => one.name);
+  const withoutRole = rules.bidders_approved ? (await gavel.get('/api/people/accounts-without-role')).names : [];
   const findPerson = personFinder(await readPeople(withoutRole));
   const names = withoutRole.filter(name => !findPerson(name)?.approved);
   return () =>

@@ -1,0 +1,99 @@
+#include "client/staff/takings.hpp"
+
+#include <set>
+
+#include "client/office/books/reports.hpp"
+#include "client/print/zones.hpp"
+#include "client/remote/pages.hpp"
+#include "client/staff/ledger_pages.hpp"
+#include "common/requests/office_queries.hpp"
+#include "common/requests/transfers.hpp"
+
+namespace gavel::staff {
+namespace {
+
+using CashiersByPayment = std::map<std::uint64_t, std::string>;
+
+/// Skips the pages that have none of the payments.
+cli::ClusterResult<CashiersByPayment> cashiers_of(cli::Cluster& cluster, const std::set<std::uint64_t>& payments) {
+  CashiersByPayment cashiers;
+  for (auto next = payments.upper_bound(0); next != payments.end();) {
+    const auto page = cli::empty_before_upgrade(cluster.call(ledger::AskTransfers{*next - 1}));
+    if (!page) return cli::fail(page.error());
+    for (const ledger::TransferredPayment& row : page->payments)
+      if (payments.contains(row.payment)) cashiers[row.payment] = row.recorded_by;
+    next = page->next == 0 ? payments.end() : payments.upper_bound(page->next);
+  }
+  return cashiers;
+}
+
+void add_money_rows(office::Journal& journal, const office::Statements& statements, const office::Period& period) {
+  for (ledger::JournalRow& row : office::journal_in(statements, period))
+    if (ledger::is_money(row.account)) journal.push_back(std::move(row));
+}
+
+std::optional<WallTime> start_of_utc_day(const std::string& day) {
+  const auto start = cli::parse_time(day + " 00:00", "UTC");
+  if (!start || office::day_of(*start, "UTC") != day) return {};
+  return *start;
+}
+
+/// Each document has its own time zone, so the query covers the period in every zone.
+ledger::AskDatedPayments payments_around(const office::Period& period) {
+  constexpr std::chrono::hours kLargestOffset{15};
+  const auto first = start_of_utc_day(period.from);
+  const auto last = start_of_utc_day(period.to);
+  return {.after = {.time = first ? *first + -kLargestOffset : WallTime{INT64_MIN}},
+          .before = last ? *last + std::chrono::days(1) + kLargestOffset : WallTime{INT64_MAX}};
+}
+
+cli::ClusterResult<office::Book> takings_from_payments(cli::Cluster& cluster, const office::Period& period) {
+  office::Journal journal;
+  CashiersByPayment cashiers;
+  ledger::AskDatedPayments ask = payments_around(period);
+  for (bool more = true; more;) {
+    const auto page = cluster.call(ask);
+    if (!page) return cli::fail(page.error());
+    for (const ledger::DatedPayment& one : page->payments) {
+      // A document without lines has only the journal rows of its payments.
+      ledger::Statement statement{.payments = {one.payment}};
+      statement.document.kind = one.kind;
+      statement.document.currency = one.currency;
+      statement.document.zone = one.zone;
+      add_money_rows(journal, {statement}, period);
+      cashiers[one.payment.id] = one.recorded_by;
+    }
+    more = cli::turn_page(ask.after, page->next);
+  }
+  return office::takings_report(journal, cashiers);
+}
+
+cli::ClusterResult<office::Book> takings_from_documents(cli::Cluster& cluster, const office::Period& period) {
+  office::Journal journal;
+  const auto read = for_each_ledger_page_in(
+      cluster, period, [&](const office::Statements& page) { add_money_rows(journal, page, period); });
+  if (!read) return cli::fail(read.error());
+  std::set<std::uint64_t> payments;
+  for (const ledger::JournalRow& row : journal) payments.insert(row.payment);
+  const auto cashiers = cashiers_of(cluster, payments);
+  if (!cashiers) return cli::fail(cashiers.error());
+  return office::takings_report(journal, *cashiers);
+}
+
+}  // namespace
+
+cli::ClusterResult<office::Book> read_takings(cli::Cluster& cluster, const office::Period& period) {
+  const auto level = cluster.level();
+  if (!level) return cli::fail(level.error());
+  return has(*level, Feature::office_queries) ? takings_from_payments(cluster, period)
+                                              : takings_from_documents(cluster, period);
+}
+
+cli::ClusterResult<CashiersByPayment> read_cashiers(cli::Cluster& cluster, const office::Statements& statements) {
+  std::set<std::uint64_t> payments;
+  for (const ledger::Statement& one : statements)
+    for (const ledger::Payment& payment : one.payments) payments.insert(payment.id);
+  return cashiers_of(cluster, payments);
+}
+
+}  // namespace gavel::staff
