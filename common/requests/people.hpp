@@ -63,7 +63,7 @@ GAVEL_REQUEST(people::DeleteOwnAccount, people::Saved, Group::people, needs(Role
               post("/api/person/delete", "Request the deletion of your account, or cancel the request"));
 // The mail adapter's commands are routine, so they are not logged.
 GAVEL_REQUEST(mail::TakeMail, mail::MailTaken, Group::people, needs(Role::owners, "sending e-mail"), kNoSubject,
-              kNotLogged, secret_except("lease"), kNoRoute);
+              kNotLogged, secret_except("lease level"), kNoRoute);
 GAVEL_REQUEST(mail::AddUnsubscribeLink, mail::MailDone, Group::people, needs(Role::owners, "sending e-mail"),
               kNoSubject, kNotLogged, secret_except("job"), kNoRoute);
 GAVEL_REQUEST(mail::ReportMail, mail::MailDone, Group::people, needs(Role::owners, "sending e-mail"), kNoSubject,

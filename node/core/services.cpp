@@ -67,6 +67,7 @@ class SaleMachine final : public MachineOf<sale::SaleService> {
                         cursor.array(fields) && cursor.number(verdict);
     return judges ? std::optional(static_cast<std::uint8_t>(verdict)) : std::nullopt;
   }
+  void note_backup(Slot slot, WallTime time) override { state().note_backup(slot, time); }
   void hold_overdue(Slot slot, WallTime now) override { state().hold_overdue(slot, now); }
   void reopen(Slot slot, WallTime now) override { state().reopen(slot, now); }
   std::optional<directory::ArchiveSummary> archive_summary(GroupId group) const override {

@@ -101,6 +101,8 @@ void mark_restored(const Catalogue& services, Opened& opened, std::uint64_t iden
   GAVEL_CHECK(readable, "what was read once can be read again");
   if (!machine->mark_restored(identity, opened.snapshot.slot, now)) return;
   opened.state.level = std::max({opened.state.level, kMarksRestores, level});
+  if (has(opened.state.level, Feature::restore_warnings))
+    machine->note_backup(opened.snapshot.slot, opened.snapshot.stamp);
   if (has(opened.state.level, Feature::restore_holds)) machine->hold_overdue(opened.snapshot.slot, now);
   opened.state.machine = machine->snapshot();
 }

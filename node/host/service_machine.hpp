@@ -46,6 +46,8 @@ class ServiceMachine : public order::StateMachine {
   virtual bool mark_restored(std::uint64_t /*identity*/, Slot /*slot*/, WallTime /*now*/) { return false; }
   /// Follows mark_restored() for a backup, but not for a recovery. Stops what has become due since the backup.
   virtual void hold_overdue(Slot /*slot*/, WallTime /*now*/) {}
+  /// Precedes hold_overdue(). Records the time of the backup's last entry.
+  virtual void note_backup(Slot /*slot*/, WallTime /*time*/) {}
   /// Lets an archived state that is being restored accept commands again.
   virtual void reopen(Slot /*slot*/, WallTime /*now*/) {}
   /// Returns nothing unless this is an archived sale.

@@ -1,6 +1,7 @@
 #include "node/people/mail_jobs.hpp"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "common/base/features.hpp"
@@ -29,6 +30,20 @@ static_assert(Kind::verify == Kind{0} && Kind::reset == Kind{1});
 
 std::string among_awaited_links(const char* rest) {
   return std::string("INDEXED BY mail_links_by_due") + kAwaitedLinks + rest;
+}
+
+/// The messages that need an adapter of a certain level, by the start of their document. Add every new message here.
+constexpr std::array kNewerMessages{std::pair{kRestored, Feature::restore_warnings}};
+
+/// The condition for jobs that an adapter can send. Its one parameter is the adapter's level.
+std::string known_to_adapter() {
+  std::string condition = "? >= CASE";
+  for (const auto& [start, feature] : kNewerMessages)
+    condition.append(" WHEN CAST(document AS TEXT) GLOB '")
+        .append(start)
+        .append("*' THEN ")
+        .append(std::to_string(level_of(feature)));
+  return condition + " ELSE 0 END";
 }
 
 /// Invitations come in hundreds, but a guest waits for one that is resent or is sent alone.
@@ -105,8 +120,9 @@ JobTable::JobTable(SQLite::Database& database, shop::RowSum& sum)
       keys_(database, sum, "CREATE INDEX IF NOT EXISTS mail_keys_by_expiry ON mail_keys (expires)"),
       unattempted_(database, "WHERE person = ? AND kind = ? AND attempts = 0 ORDER BY id DESC LIMIT 1"),
       of_person_(database, "WHERE person = ? ORDER BY id"),
-      first_due_(database, "WHERE priority = ? ORDER BY due, id LIMIT 1"),
-      least_attempted_(database, "WHERE priority < ? AND due <= ? ORDER BY attempts, priority DESC, id LIMIT 1"),
+      first_due_(database, "WHERE priority = ? AND " + known_to_adapter() + " ORDER BY due, id LIMIT 1"),
+      least_attempted_(database, "WHERE priority < ? AND due <= ? AND " + known_to_adapter() +
+                                     " ORDER BY attempts, priority DESC, id LIMIT 1"),
       page_(database, "WHERE id > ? ORDER BY id LIMIT ?"),
       page_of_priority_(database, "WHERE priority = ? AND id > ? ORDER BY id LIMIT ?"),
       keys_of_(database, "WHERE person = ? ORDER BY request"),
@@ -142,6 +158,7 @@ void JobTable::hold_sale(const std::string& sale, WallTime restored) {
 }
 
 bool JobTable::must_hold(const Request& request, WallTime happened) const {
+  if (is_notice(request) && request.document.starts_with(kRestored)) return false;
   const bool is_document = request.kind >= Kind::invoice;
   // New outbid and closing notices are up to date, and bidders need them to bid again in time.
   if (const auto sale = restored_sales_.find(request.sale); sale && sale->held)
@@ -167,11 +184,11 @@ std::uint64_t JobTable::release(WallTime now, bool discard) {
 
 std::uint64_t JobTable::held() const { return count_of_priority_.value_or(std::uint64_t{0}, kHeld); }
 
-std::optional<JobRow> JobTable::most_urgent(WallTime now, Level level) const {
+std::optional<JobRow> JobTable::most_urgent(WallTime now, Level level, Level adapter) const {
   if (has(level, Feature::confirmed_guests))
     if (auto link = first_link_.first(); link && link->due <= now) return link;
   for (std::uint8_t priority = 0; priority < kPriorities; ++priority)
-    if (auto row = first_due_.first(priority); row && row->due <= now) return row;
+    if (auto row = first_due_.first(priority, adapter); row && row->due <= now) return row;
   return {};
 }
 
@@ -190,7 +207,7 @@ MailStatus JobTable::status() const {
     if (earliest == WallTime{} || time < earliest) earliest = time;
   };
   for (std::uint8_t priority = 0; priority < kPriorities && all.waiting != 0; ++priority) {
-    if (const auto row = first_due_.first(priority)) keep_earlier(status.next_due, row->due);
+    if (const auto row = first_due_.first(priority, kLevel)) keep_earlier(status.next_due, row->due);
     if (const auto row = page_of_priority_.first(priority, 0, 1)) keep_earlier(status.oldest, row->started);
   }
   return status;

@@ -119,10 +119,13 @@ class JobTable {
     return all_unattempted_.all(person, kind);
   }
   std::vector<JobRow> of_person(std::uint64_t person) const { return of_person_.all(person); }
-  std::optional<JobRow> most_urgent(WallTime now, Level level) const;
+  /// This and least_attempted() skip the jobs that are too new for the level of the `adapter`.
+  std::optional<JobRow> most_urgent(WallTime now, Level level, Level adapter) const;
   /// The due job that best shows whether a pause can end. Jobs take turns, and documents go first, because a visitor
   /// cannot queue those.
-  std::optional<JobRow> least_attempted(WallTime now) const { return least_attempted_.first(kPriorities, now); }
+  std::optional<JobRow> least_attempted(WallTime now, Level adapter) const {
+    return least_attempted_.first(kPriorities, now, adapter);
+  }
   /// At most `limit` jobs after that ID.
   std::vector<JobRow> page(std::uint64_t after, bool only_failed, std::size_t limit) const;
   TotalsRow totals() const { return totals_.find(0).value_or(TotalsRow{}); }

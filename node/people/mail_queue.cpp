@@ -264,7 +264,8 @@ Reply Queue::on(WallTime now, const TakeMail& take) {
   jobs_.save(totals);
   TroubleRow trouble = pauses_.trouble();
   if (now < trouble.next_attempt) return MailTaken{{}, now};
-  const auto row = trouble.is_paused() ? jobs_.least_attempted(now) : jobs_.most_urgent(now, level_);
+  const auto row =
+      trouble.is_paused() ? jobs_.least_attempted(now, take.level) : jobs_.most_urgent(now, level_, take.level);
   if (!row) return MailTaken{{}, now};
   if (trouble.is_paused()) {
     trouble.next_attempt = now + bounded_lease(take.lease);  // Other adapters wait for the result.

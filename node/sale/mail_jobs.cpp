@@ -271,6 +271,20 @@ class NoticeMail final : public outbox::Source {
   WallTime gather_until_;
 };
 
+/// Adds the request for each bidder from paddle `next` on, until the batch is full. Returns the paddle with which to
+/// continue, or 0 after the last one.
+Paddle add_for_bidders(const SaleBook& book, Paddle next, mail::Request request, mail::QueueMail& queue) {
+  for (; next <= book.bidders() && queue.requests.size() < mail::kMaxBatch; ++next) {
+    if (!book.has_paddle(next)) continue;
+    const PartyKey party = holder_of(book, next).key;
+    if (party.kind == PartyKind::name) continue;
+    request.person = party.person;
+    request.account = party.name.empty() ? book.bidder(next).name : party.name;
+    queue.requests.push_back(request);
+  }
+  return next > book.bidders() ? 0 : next;
+}
+
 /// Sends each registered bidder one message about a new schedule, or about reopened lots.
 class ScheduleMail final : public outbox::Source {
  public:
@@ -284,19 +298,12 @@ class ScheduleMail final : public outbox::Source {
     const std::string change = (reopens ? "reopened/" : "schedule/") + std::to_string(progress.changed.micros);
     const std::string job = change + " " + std::to_string(progress.next);
     mail::QueueMail queue = empty_mail_batch(book);
-    for (; progress.next <= book.bidders() && queue.requests.size() < mail::kMaxBatch; ++progress.next) {
-      if (!book.has_paddle(progress.next)) continue;
-      const PartyKey party = holder_of(book, progress.next).key;
-      if (party.kind == PartyKind::name) continue;
-      queue.requests.push_back(
-          {.key = mail_key_prefix(book) + change,
-           .person = party.person,
-           .account = party.name.empty() ? book.bidder(progress.next).name : party.name,
-           .sale = book.terms().sale,
-           .document = std::string(reopens ? mail::kReopened : mail::kRescheduled) + book.terms().sale,
-           .time = progress.changed});
-    }
-    if (progress.next > book.bidders()) progress.next = 0;
+    const mail::Request notice{
+        .key = mail_key_prefix(book) + change,
+        .sale = book.terms().sale,
+        .document = std::string(reopens ? mail::kReopened : mail::kRescheduled) + book.terms().sale,
+        .time = progress.changed};
+    progress.next = add_for_bidders(book, progress.next, notice, queue);
     due.push_back(queue_mail(job, std::move(queue), {ServiceKind::sale, wire::encode_as<Command>(progress)}));
     return true;
   }
@@ -382,6 +389,48 @@ class RestoreMail final : public outbox::Source {
  private:
   const SaleService& sale_;
   bool is_reported_ = false;
+};
+
+/// Warns each registered bidder of a restored sale that bids may be missing. The sale does not record this. A new
+/// leader starts again, and the mail queue ignores the keys that it already has.
+class LostBidsMail final : public outbox::Source {
+ public:
+  explicit LostBidsMail(const SaleService& sale) : Source({.interval = 250ms}), sale_(sale) {}
+
+  bool list(const outbox::View& view, outbox::Jobs& due) override {
+    const SaleBook& book = sale_.book();
+    const WallTime restored = book.record().hold.restored;
+    if (restored == WallTime{} || restored + kRecent < view.time) return true;
+    if (!has(view.level, Feature::restore_warnings) || !sends_mail(book, view)) return true;
+    if (next_ == 1 && !book.was_unfinished_at(restored)) next_ = 0;
+    if (!job_ && next_ != 0) collect(book, restored);
+    if (job_) due.push_back(*job_);
+    return true;
+  }
+
+ private:
+  /// The mail queue remembers a key for longer.
+  static constexpr Duration kRecent = std::chrono::hours(24);
+
+  void collect(const SaleBook& book, WallTime restored) {
+    const std::string& id = book.terms().sale;
+    // A recovery changes mail_key_prefix(), and must not repeat the warning.
+    const mail::Request warning{.key = "restored/" + hex(digest_of(id + "/" + std::to_string(restored.micros)).value),
+                                .sale = id,
+                                .document = std::string(mail::kRestored) + id,
+                                .time = restored};
+    mail::QueueMail queue = empty_mail_batch(book);
+    next_ = add_for_bidders(book, next_, warning, queue);
+    const auto then = [this](const outbox::View& /*view*/, BytesView reply, outbox::Jobs& /*next*/) {
+      if (has_queued_mail(reply)) job_.reset();
+    };
+    job_ = outbox::Job{"lost bids " + std::to_string(next_),
+                       outbox::Command{ServiceKind::people, wire::encode_as<mail::Command>(queue), then}};
+  }
+
+  const SaleService& sale_;
+  Paddle next_ = 1;
+  std::optional<outbox::Job> job_;
 };
 
 /// Lots whose watchers are notified together.
@@ -473,6 +522,7 @@ outbox::Sources with_mail_sources(const SaleService& sale, outbox::Sources sourc
   sources.push_back(std::make_unique<ScheduleMail>(sale));
   sources.push_back(std::make_unique<ReserveMail>(sale));
   sources.push_back(std::make_unique<RestoreMail>(sale));
+  sources.push_back(std::make_unique<LostBidsMail>(sale));
   return sources;
 }
 

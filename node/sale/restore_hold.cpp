@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/wire/people/notices.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {
@@ -34,6 +35,18 @@ std::vector<LotIndex> SaleBook::held_lots() const {
            lot(index).record().paused >= record_.hold.restored;
   });
   return held;
+}
+
+bool SaleBook::was_unfinished_at(WallTime time) const {
+  if (record_.archived != WallTime{}) return false;
+  for (LotIndex index = 0; index < size(); ++index)
+    if (!has_ended(lot(index).state()) || lot(index).record().closed > time) return true;
+  return false;
+}
+
+void SaleService::note_backup(Slot slot, WallTime time) {
+  Events unsent;
+  if (book_->was_unfinished_at(time)) push_note({slot, time, {}, {}}, std::string(mail::kBackupNote), {}, unsent);
 }
 
 void SaleService::hold_overdue(Slot slot, WallTime now) {

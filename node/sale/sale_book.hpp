@@ -144,6 +144,8 @@ class SaleBook {
   bool is_held() const { return is_paused() && record_.paused < record_.hold.restored; }
   /// The lots that a restore has paused one by one, and that staff have not released.
   std::vector<LotIndex> held_lots() const;
+  /// Whether a lot had not ended by then. It is false once the sale is archived.
+  bool was_unfinished_at(WallTime time) const;
   bool waits_after_restore() const { return is_held() || !held_lots().empty(); }
   /// The clock for the lots, which stops while the sale is paused.
   WallTime now() const { return is_paused() ? record_.paused : record_.now; }

@@ -35,6 +35,8 @@ class SaleService {
   Bytes query(BytesView question) const;
   /// Starts a new series of invoices, named after the restore's random identity. The state needs level 3 afterwards.
   void mark_restored(std::uint64_t identity, Slot slot, WallTime now);
+  /// Records the time after which a restored sale may have lost bids, unless all its lots had ended.
+  void note_backup(Slot slot, WallTime time);
   /// Pauses the lots of a restored sale that would have ended since its backup, and holds its e-mail.
   void hold_overdue(Slot slot, WallTime now);
   /// Lets a restored sale accept commands again if it was archived.

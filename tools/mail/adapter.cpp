@@ -92,7 +92,14 @@ cli::ClusterResult<bool> Adapter::send_next() {
     if (!found->has_value()) return false;
     queue_ = *found;
     next_due_ = {};
-    can_pause_ = false;
+    can_pause_ = states_level_ = false;
+    check_level_at_ = kLongAgo;
+  }
+  if (!states_level_ && bus::steady_now() >= check_level_at_) {
+    const auto level = cluster_.level();
+    if (!level) return cli::fail(level.error());
+    states_level_ = has(*level, Feature::mailer_levels);
+    check_level_at_ = bus::steady_now() + kLongestWait;
   }
   if (!was_busy_) {
     // One replica responds, so that an idle sender adds nothing to the log.
@@ -110,7 +117,7 @@ cli::ClusterResult<bool> Adapter::send_next() {
       return cli::fail(accepted.error());
     can_pause_ = static_cast<bool>(accepted);
   }
-  const auto taken = Pending(cluster_, queue_.value(), TakeMail{lease()}).wait();
+  const auto taken = Pending(cluster_, queue_.value(), take_request()).wait();
   if (!taken) return cli::fail(taken.error());
   const TimePoint now = bus::steady_now();
   take_at_ = now + std::clamp(next_due_ - taken->now, Duration{}, kLongestWait);
@@ -184,6 +191,11 @@ Duration Adapter::lease() const {
   return (can_pause_ ? std::min(attempt, kUsualAttempt) : attempt) + kLeaseMargin;
 }
 
+TakeMail Adapter::take_request() const {
+  if (!states_level_) return {.lease = lease()};
+  return {.lease = lease(), .level = kLevel};
+}
+
 Delivery Adapter::transmit(const Job& job, const Message& message) {
   const TimePoint began = bus::steady_now();
   TimePoint renew_at = began + kRenewalInterval;
@@ -201,7 +213,7 @@ Delivery Adapter::transmit(const Job& job, const Message& message) {
 
 bool Adapter::report_and_take(const Job& job, Outcome outcome) {
   const Pending reporting(cluster_, queue_.value(), ReportMail{job.id, job.attempts, outcome, {}});
-  const auto taken = Pending(cluster_, queue_.value(), TakeMail{lease()}).wait();
+  const auto taken = Pending(cluster_, queue_.value(), take_request()).wait();
   const TimePoint now = bus::steady_now();
   if (const auto done = reporting.wait(); !done && done.error().kind != cli::ErrorKind::not_found) return false;
   next_ = taken.value_or(MailTaken{});

@@ -36,6 +36,7 @@ class Adapter {
   bool report_and_take(const Job& job, Outcome outcome);
   void report(const Job& job, const Delivery& delivery);
   Duration lease() const;
+  TakeMail take_request() const;
   /// Tells the cluster once whether messages are really sent, for gavel health --production.
   void report_setup();
 
@@ -49,7 +50,9 @@ class Adapter {
   SharedContent shared_;
   TimePoint shared_since_ = kLongAgo;
   TimePoint last_taken_ = kLongAgo;
-  bool can_pause_ = false;  ///< The queue has Feature::mail_pauses.
+  bool can_pause_ = false;     ///< The queue has Feature::mail_pauses.
+  bool states_level_ = false;  ///< The cluster has Feature::mailer_levels.
+  TimePoint check_level_at_ = kLongAgo;
   TimePoint report_setup_at_ = kLongAgo;
   MailTaken next_;  ///< The job that came with the last report, if any.
   TimePoint lease_end_;

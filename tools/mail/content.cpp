@@ -9,6 +9,7 @@
 #include "client/remote/remote_sale.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
+#include "common/requests/directory.hpp"
 #include "common/sale/proof.hpp"
 #include "common/wire/people/invitations.hpp"
 #include "common/wire/people/links.hpp"
@@ -135,53 +136,68 @@ ClusterResult<void> add_lots(const Gathering& from, Content& content) {
   return {};
 }
 
-ClusterResult<void> add_schedule(const Gathering& from, Content& content) {
-  const std::string id = from.job.document.substr(kRescheduled.size());
-  auto remote = cli::RemoteSale::open(from.cluster, id);
-  content.obsolete = remote ? remote->listed().archived.has_value() : remote.error().kind == cli::ErrorKind::not_found;
-  if (content.obsolete) return {};
-  if (!remote) return cli::fail(remote.error());
-  const auto view = remote->view();
-  if (!view) return cli::fail(view.error());
-  const std::string zone =
-      view->terms.zone.empty() ? from.cluster.house_rules_near().value_or({}).zone : view->terms.zone;
-  const auto if_ahead = [&](WallTime time) {
-    return time > from.job.queued ? time_text(time, zone, from.language, view->terms.limit.currency) : "";
-  };
-  Fields& fields = content.values.fields;
-  fields["sale_title"] = view->terms.title;
-  fields["sale_url"] = from.site + "/sales/" + url_segment(id);
-  fields["start"] = if_ahead(view->start);
-  fields["end"] = if_ahead(view->first_end);
+/// The sale that a notice is about.
+struct NoticedSale {
+  cli::RemoteSale& remote;
+  const sale::SaleView& view;
+  std::string zone;
+  std::string language;
+
+  std::string text_of(WallTime time) const { return time_text(time, zone, language, view.terms.limit.currency); }
+};
+
+ClusterResult<void> add_schedule(const Gathering& from, const NoticedSale& about, Content& content) {
+  const auto if_ahead = [&](WallTime time) { return time > from.job.queued ? about.text_of(time) : ""; };
+  content.values.fields["start"] = if_ahead(about.view.start);
+  content.values.fields["end"] = if_ahead(about.view.first_end);
   return {};
 }
 
-ClusterResult<void> add_reopened_lots(const Gathering& from, Content& content) {
-  const std::string id = from.job.document.substr(kReopened.size());
+ClusterResult<void> add_reopened_lots(const Gathering& from, const NoticedSale& about, Content& content) {
+  const auto reopened = about.remote.call(sale::AskReopened{from.recipient.person, from.recipient.account});
+  if (!reopened) return cli::fail(reopened.error());
+  content.obsolete = reopened->first_end == WallTime{} && reopened->lots.empty();
+  for (const sale::MyLot& lot : reopened->lots) {
+    Fields& listed = content.values.lots.emplace_back(lot_id_fields(from, about.remote.id(), lot.view.number));
+    listed["sale_title"] = about.view.terms.title;
+    listed["title"] = lot.title;
+    listed["end"] = sale::has_ended(lot.view.state) ? "" : about.text_of(lot.view.end);
+  }
+  Fields& fields = content.values.fields;
+  fields["first_end"] = reopened->first_end == WallTime{} ? "" : about.text_of(reopened->first_end);
+  fields["count"] = reopened->lots.empty() ? "" : std::to_string(reopened->lots.size());
+  return {};
+}
+
+ClusterResult<void> add_backup_time(const Gathering& from, const NoticedSale& about, Content& content) {
+  // The guests of a draft do not know of the sale yet.
+  const auto listed = from.cluster.call(directory::AskSales{about.remote.id()});
+  if (!listed) return cli::fail(listed.error());
+  content.obsolete = std::ranges::count(listed->drafts, about.remote.id()) > 0;
+  for (const sale::Note& note : about.view.notes)
+    if (note.what == kBackupNote) content.values.fields["backup_time"] = about.text_of(note.time);
+  return {};
+}
+
+ClusterResult<void> add_sale_notice(const Gathering& from, Content& content) {
+  const std::string& document = from.job.document;
+  const std::string id = document.substr(document.find('/') + 1);
   auto remote = cli::RemoteSale::open(from.cluster, id);
   content.obsolete = remote ? remote->listed().archived.has_value() : remote.error().kind == cli::ErrorKind::not_found;
   if (content.obsolete) return {};
   if (!remote) return cli::fail(remote.error());
   const auto view = remote->view();
   if (!view) return cli::fail(view.error());
-  const auto reopened = remote->call(sale::AskReopened{from.recipient.person, from.recipient.account});
-  if (!reopened) return cli::fail(reopened.error());
-  content.obsolete = reopened->first_end == WallTime{} && reopened->lots.empty();
-  const std::string zone =
-      view->terms.zone.empty() ? from.cluster.house_rules_near().value_or({}).zone : view->terms.zone;
-  const auto shown = [&](WallTime time) { return time_text(time, zone, from.language, view->terms.limit.currency); };
-  for (const sale::MyLot& lot : reopened->lots) {
-    Fields& listed = content.values.lots.emplace_back(lot_id_fields(from, id, lot.view.number));
-    listed["sale_title"] = view->terms.title;
-    listed["title"] = lot.title;
-    listed["end"] = sale::has_ended(lot.view.state) ? "" : shown(lot.view.end);
-  }
-  Fields& fields = content.values.fields;
-  fields["sale_title"] = view->terms.title;
-  fields["sale_url"] = from.site + "/sales/" + url_segment(id);
-  fields["first_end"] = reopened->first_end == WallTime{} ? "" : shown(reopened->first_end);
-  fields["count"] = reopened->lots.empty() ? "" : std::to_string(reopened->lots.size());
-  return {};
+  const NoticedSale about{
+      .remote = *remote,
+      .view = *view,
+      .zone = view->terms.zone.empty() ? from.cluster.house_rules_near().value_or({}).zone : view->terms.zone,
+      .language = from.language};
+  content.values.fields["sale_title"] = view->terms.title;
+  content.values.fields["sale_url"] = from.site + "/sales/" + url_segment(id);
+  if (document.starts_with(kReopened)) return add_reopened_lots(from, about, content);
+  if (document.starts_with(kRestored)) return add_backup_time(from, about, content);
+  return add_schedule(from, about, content);
 }
 
 /// Whether the name has the form that a sign-up without a name gets. It cannot carry a message to a stranger.
@@ -347,8 +363,7 @@ ClusterResult<RequestedContent> request_content(cli::Cluster& cluster, GroupId q
 
 ClusterResult<void> gather(const Gathering& from, Content& content) {
   const Kind kind = from.job.kind;
-  if (is_notice(from.job) && from.job.document.starts_with(kRescheduled)) return add_schedule(from, content);
-  if (is_notice(from.job) && from.job.document.starts_with(kReopened)) return add_reopened_lots(from, content);
+  if (is_notice(from.job) && is_sale_notice(from.job.document)) return add_sale_notice(from, content);
   if (is_notice(from.job)) {
     content.values.fields["account_url"] = from.site + "/account/settings";
     return {};

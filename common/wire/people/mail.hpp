@@ -149,7 +149,10 @@ struct TakeMail {
   static constexpr std::uint64_t kKind = 6701;
   static constexpr Level kSince = 3;
   Duration lease = {};
-  GAVEL_FIELDS(lease);
+  /// The adapter's feature level. It gets no newer kind of message, because it has no template for one.
+  Level level = 0;
+  GAVEL_FIELDS(lease, level);
+  static constexpr std::size_t fields_at(Level at) { return has(at, Feature::mailer_levels) ? 2 : 1; }
 };
 /// Stores the hash (sale::hash_of) of the token in a job's unsubscribe link.
 struct AddUnsubscribeLink {

@@ -23,13 +23,16 @@ inline constexpr std::array<std::string_view, 5> kNoticeNames{
     "address_requested", "address_changed", "password_changed", "second_factor_on", "second_factor_off"};
 constexpr std::string_view words_for(Notice notice) { return kNoticeNames[static_cast<std::size_t>(notice)]; }
 
-/// These travel in the same way. The last two are followed by the ID of the sale.
+/// These travel in the same way. All but the first are followed by the ID of the sale.
 inline constexpr std::string_view kBankAccountChanged = "bank_account_changed";
 inline constexpr std::string_view kRescheduled = "rescheduled/";
 inline constexpr std::string_view kReopened = "reopened/";
+inline constexpr std::string_view kRestored = "restored/";
 constexpr bool is_sale_notice(std::string_view document) {
-  return document.starts_with(kRescheduled) || document.starts_with(kReopened);
+  return document.starts_with(kRescheduled) || document.starts_with(kReopened) || document.starts_with(kRestored);
 }
+/// The sale's note whose time a `restored/` notice shows. The backup has every bid up to that time.
+inline constexpr std::string_view kBackupNote = "backed up";
 
 /// For a Request, a Job or a stored job.
 template <class Message>

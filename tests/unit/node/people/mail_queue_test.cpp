@@ -34,6 +34,7 @@ struct PostOffice {
   WallTime now = WallTime{} + 1h;
   Slot slot;
   Level level;
+  Level adapter = kLevel;
   people::PersonId people_added = 0;
 
   Bytes apply(const Bytes& command) {
@@ -65,7 +66,7 @@ struct PostOffice {
   }
   std::optional<Job> take_after(Duration wait) {
     now = now + wait;
-    return tell<MailTaken>(TakeMail{40s}).job;
+    return tell<MailTaken>(TakeMail{40s, has(level, Feature::mailer_levels) ? adapter : 0}).job;
   }
   void report(const Job& job, Outcome outcome) { tell(ReportMail{job.id, job.attempts, outcome, "451 later"}); }
   void refuse(const Job& job, bool certain) {
@@ -194,11 +195,16 @@ struct MailingSale : sale::Saleroom {
     for (auto& source : sale::with_mail_sources(sale, {})) outboxes.emplace_back(std::move(source));
   }
   /// With `records` false, the leader fails before the sale has recorded what the queue accepted.
-  void run_outbox(bool records = true) {
+  void run_outbox(bool records = true) { run(outboxes.front(), records); }
+  void run_all_outboxes() {
+    for (int turns = 0; turns < 4; ++turns)
+      for (outbox::Outbox& one : outboxes) run(one, true);
+  }
+  void run(outbox::Outbox& one, bool records) {
     const std::map<std::string, directory::Auction> auctions;
     std::vector<payment::Call> payments;
     outbox::Turn turn{clock += 1s, {level, now, auctions, {}}, ticket, payments};
-    outboxes.front().run(turn);
+    one.run(turn);
     for (std::size_t next = 0; next < turn.proposals.size(); ++next, ++commands) {
       const auto proposal = turn.proposals[next];
       const bool to_sale = proposal.to == ServiceKind::sale;
@@ -207,7 +213,7 @@ struct MailingSale : sale::Saleroom {
       Events pushed;
       const Bytes reply =
           to_sale ? sale.apply({++slot, now, {}, {}}, proposal.body, pushed) : office.apply(proposal.body);
-      outboxes.front().on_reply(turn, proposal.ticket, reply);
+      one.on_reply(turn, proposal.ticket, reply);
     }
   }
   void drain() {
@@ -582,6 +588,52 @@ TEST_CASE("restoring one sale holds its results until staff release them") {
   room.office.tell(QueueMail{{}, {}, "winter", restored});  // A new leader reports the same restore.
   CHECK(room.office.take_after(1s));
   CHECK(room.office.service.digest() == room.office.service.count_digest());
+}
+
+TEST_CASE("a restore warns each bidder once, although the sale's mail is held and its leader changes") {
+  MailingSale room;
+  room.put_up(sale::lot_from("1", 100));
+  std::multiset<people::PersonId> registered;
+  while (registered.size() <= kMaxBatch) {
+    const std::string name = "guest" + std::to_string(registered.size());
+    room.office.add_person(name);
+    room.done(sale::Register{name});
+    registered.insert(room.office.people_added);
+  }
+  SECTION("the sale is open") {}
+  SECTION("the sale had ended") {
+    room.pass(1h);
+    registered.clear();
+  }
+  SECTION("the cluster is not upgraded") {
+    room.level = level_of(Feature::restore_warnings) - 1;
+    registered.clear();
+  }
+  room.office.now = room.now;
+  room.now = room.now + 2s;  // The sale's clock is ahead.
+  room.sale.hold_overdue(room.slot, room.now);
+  std::multiset<people::PersonId> warned;
+  for (const Duration later : {Duration(1min), JobTable::kKeyLifetime, Duration()}) {
+    room.lead_again();
+    room.run_all_outboxes();
+    while (const auto job = room.office.take_after(0s)) {
+      if (template_of(*job) == "restored") warned.insert(job->person);
+      room.office.report(*job, Outcome::sent);
+    }
+    CHECK(warned == registered);
+    room.office.now = room.now = room.now + later;
+  }
+}
+
+TEST_CASE("a newer message waits for an adapter that states its level, and blocks no other message") {
+  PostOffice office;
+  office.adapter = 0;
+  office.tell(QueueMail{{{.person = 1, .document = "restored/winter"}, {.person = 1, .document = "reopened/winter"}}});
+  if (GENERATE(false, true)) office.refuse(office.take_after(0s).value(), true);
+  CHECK(office.send_all_after(1min) == "reopened");
+  CHECK(office.status().waiting == 1);
+  office.adapter = kLevel;
+  CHECK(office.send_all_after(0s) == "restored");
 }
 
 TEST_CASE("a restore holds the overdue lots and those right behind them, while later lots take bids") {
